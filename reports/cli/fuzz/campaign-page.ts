@@ -12,7 +12,7 @@ import { planOfSpec } from './worker-jobs.ts';
  */
 export async function campaignPage(
   deps: CommandLineDeps,
-  { failures, remembered, only = 0, seed, release }: FuzzReport,
+  { failures, remembered, only = 0, seed, strategy, release }: FuzzReport,
   profile: Profile,
   pathOf: (file: string) => string = (file) => file,
 ): Promise<string> {
@@ -27,7 +27,7 @@ export async function campaignPage(
     const { plan } = loaded;
     return [runRequest({ scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan })];
   });
-  const first = drawRunSpec(profile, seed, only);
+  const first = drawRunSpec(profile, strategy, seed, only);
   const firstRun = { scenario: 'fuzz', seed: first.seed, plan: planOfSpec(first, release) };
   return pageWith(deps.pages.built(), failed.length > 0 ? failed : [runRequest(firstRun)]);
 }

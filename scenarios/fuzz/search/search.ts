@@ -1,6 +1,7 @@
 import { drawDraft, type RunDraft } from '../generator/draft.ts';
 import type { Profile } from '../generator/profiles.ts';
 import type { FuzzOutcome } from '../run-one.ts';
+import type { StrategyName } from './strategies.ts';
 
 /** One run of a campaign, before it is made. */
 export interface RunSpec {
@@ -30,8 +31,8 @@ export class RandomSearch implements Search {
   readonly #indexes: Iterator<number, undefined>;
   #next: number | undefined;
 
-  constructor(profile: Profile, seed: string, indexes: Iterator<number, undefined>) {
-    this.#draw = (index) => drawRunSpec(profile, seed, index);
+  constructor(draw: (index: number) => RunSpec, indexes: Iterator<number, undefined>) {
+    this.#draw = draw;
     this.#indexes = indexes;
     this.#next = indexes.next().value;
   }
@@ -52,10 +53,16 @@ export class RandomSearch implements Search {
   }
 }
 
-/** Run `index` of a campaign if it does not build on another run. */
-export function drawRunSpec(profile: Profile, campaignSeed: string, index: number): RunSpec {
+/** Run `index` of a campaign. It depends on no other run. */
+export function drawRunSpec(
+  profile: Profile,
+  strategy: StrategyName,
+  campaignSeed: string,
+  index: number,
+): RunSpec {
   const seed = seedOfRun(campaignSeed, index);
-  return { index, seed, draft: drawDraft(profile, seed) };
+  const drawn = strategy === 'priorities' ? { ...profile, priorities: 100 } : profile;
+  return { index, seed, draft: drawDraft(drawn, seed) };
 }
 
 export const seedOfRun = (campaignSeed: string, index: number): string => `${campaignSeed}/${index}`;

@@ -174,7 +174,9 @@ describe('zabsim fuzz', () => {
     const run = await fuzz(['--only', '17', '--profile', 'disk', '--json'], {
       onJob: (job) => jobs.push(job),
     });
-    expect(jobs).toEqual([{ kind: 'run', spec: drawRunSpec(PROFILE.disk, '7', 17), learns: false }]);
+    expect(jobs).toEqual([
+      { kind: 'run', spec: drawRunSpec(PROFILE.disk, 'random', '7', 17), learns: false },
+    ]);
     expect(reportIn(run)).toMatchObject({ runs: 1, only: 17, strategy: 'random' });
   });
 
@@ -269,7 +271,7 @@ describe('zabsim fuzz', () => {
       { outcomes: OUTCOMES, onJob: ({ spec }) => specs.push(spec) },
       { profiles },
     );
-    expect(specs[0]).toEqual(drawRunSpec(profile, '7', 0));
+    expect(specs[0]).toEqual(drawRunSpec(profile, 'random', '7', 0));
     expect(reportIn(run).profile).toBe('my profiles/x.yaml');
     const [text = ''] = filesOf(run).values();
     expect(text).toContain("npx zabsim fuzz --seed 7 --only 3 --profile 'my profiles/x.yaml'");

@@ -66,7 +66,7 @@ describe('a campaign with runs that hang, run out of memory or throw', () => {
     expect(file).toMatch(/^\.zabsim\/troubles\/[0-9a-f]{8}-(hung|out-of-memory|threw)\.yaml$/);
     expect(reproduce).toBe(`npx zabsim run ${file} --seed ${seed}`);
     const loaded = loadText(file, files.get(file) ?? '');
-    const drawn = planOfSpec(drawRunSpec(PROFILE.quick, '7', index), undefined);
+    const drawn = planOfSpec(drawRunSpec(PROFILE.quick, 'random', '7', index), undefined);
     const fingerprintOf = (plan: typeof drawn): string => runSimulation(plan, seed).fingerprint;
     expect(loaded.ok && fingerprintOf(loaded.plan)).toBe(fingerprintOf(drawn));
   });

@@ -23,7 +23,7 @@ describe('a worker', () => {
   afterEach(() => worker.close());
 
   const run = (index: number): Promise<FuzzOutcome> =>
-    worker.run({ kind: 'run', spec: drawRunSpec(PROFILE.default, '7', index), learns: false });
+    worker.run({ kind: 'run', spec: drawRunSpec(PROFILE.default, 'random', '7', index), learns: false });
 
   it.each([
     [1, 'hung', 'stopped after 0.5 s'],
@@ -67,7 +67,7 @@ describe('a worker', () => {
 
   it('returns nothing if shrinking does not end', async () => {
     limits.timeoutMs = 500;
-    const spec = drawRunSpec(PROFILE.default, '7', 1);
+    const spec = drawRunSpec(PROFILE.default, 'random', '7', 1);
     const job = { kind: 'shrink', spec, promise: 'x', timeMs: 1 } as const;
     expect(await worker.shrink(job)).toBeUndefined();
   });

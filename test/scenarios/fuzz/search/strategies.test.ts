@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
-import { seedOfRun, type RunSpec, type Search } from '../../../../scenarios/fuzz/search/search.ts';
+import type { RunSpec, Search } from '../../../../scenarios/fuzz/search/search.ts';
 import { createSearch, STRATEGIES, type StrategyName } from '../../../../scenarios/fuzz/search/strategies.ts';
 import { indexesOf, CORPORA, WHOLE, type Shard } from '../../../../scenarios/fuzz/shard.ts';
 import { outcomeOf } from '../../../support/fuzz-world.ts';
@@ -61,13 +61,8 @@ describe.each(STRATEGIES)('A %s search', (strategy) => {
   });
 });
 
-describe('A guided search', () => {
-  it('makes some new runs, and others that continue from situations that earlier runs reached', () => {
-    const specs = [...allOf(search('guided', 600), 1, inTurn).values()];
-    const fresh = specs.filter(({ index, seed }) => seed === seedOfRun('7', index));
-    expect(fresh.length / specs.length).toBeGreaterThan(0.3);
-    expect(fresh.length / specs.length).toBeLessThan(0.6);
-    const later = specs.filter(({ draft }) => draft.actions.some(({ when }) => 'atMs' in when));
-    expect(later.length / specs.length).toBeGreaterThan(0.3);
+describe('The strategy guided', () => {
+  it('chooses the runs of random', () => {
+    expect(allOf(search('guided', 50), 1, inTurn)).toEqual(allOf(search('random', 50), 1, inTurn));
   });
 });
