@@ -107,6 +107,10 @@ export class CheckerSuite implements TraceSink {
     this.#handlers = handlersByType([...context.readers, ...this.checkers]);
   }
 
+  reads(type: TraceEventType): boolean {
+    return this.#handlers.has(type);
+  }
+
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     this.#context.now = at;
     const handlers = this.#handlers.get(event.type);

@@ -146,5 +146,10 @@ export type EventOf<T extends TraceEventType> = Extract<TraceEvent, { readonly t
 export interface TraceSink {
   /** It gets the party of each seat (`seatParty`). Other sinks get that of the process. */
   readonly knowsSeats?: boolean;
+  /**
+   * Whether it needs the events of this type; by default all. The answer must never change. PERF: the trace asks once,
+   * and then leaves the sink out.
+   */
+  reads?(type: TraceEventType): boolean;
   onEvent(at: Micros, party: Party, event: TraceEvent): void;
 }

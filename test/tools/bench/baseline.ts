@@ -1,0 +1,47 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+/** The commit that today's speed is compared with. */
+export const BASELINE = '457be05';
+
+/** Git and all tools ignore this folder, and what is built in it finds today's dependencies. */
+const CACHE = 'node_modules/.cache/zabsim';
+const COMPILER = 'node_modules/typescript7/bin/tsc';
+
+export class MissingCommit extends Error {
+  override readonly name = 'MissingCommit';
+}
+
+/**
+ * Returns the absolute path of a folder with the files of this commit and their `dist/`, which has no page. The first
+ * call builds it from git; later calls find it. Throws MissingCommit if git does not have the commit.
+ */
+export function builtBaseline(commit = BASELINE): string {
+  const hash = hashOf(commit);
+  const folder = resolve(CACHE, hash);
+  if (existsSync(folder)) return folder;
+  mkdirSync(CACHE, { recursive: true });
+  // It gets its name last, so that a build that was interrupted is never used.
+  const unfinished = mkdtempSync(`${folder}-`);
+  try {
+    const archive = execFileSync('git', ['archive', hash], { maxBuffer: Infinity });
+    execFileSync('tar', ['-x', '-f', '-', '-C', unfinished], { input: archive });
+    const project = join(unfinished, 'tsconfig.build.json');
+    execFileSync(process.execPath, [COMPILER, '-p', project, '--noCheck'], { stdio: 'inherit' });
+    if (!existsSync(folder)) renameSync(unfinished, folder);
+  } finally {
+    rmSync(unfinished, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+function hashOf(commit: string): string {
+  const words = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${commit}^{commit}`];
+  const { status, stdout } = spawnSync('git', words, { encoding: 'utf8' });
+  if (status === 0) return stdout.trim();
+  throw new MissingCommit(
+    `git does not find the commit ${commit}, with which the speed is compared. ` +
+      'Use a clone of the repository; in a shallow one, run `git fetch --unshallow` first.',
+  );
+}
