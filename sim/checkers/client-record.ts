@@ -107,6 +107,13 @@ export class ClientRecord extends TraceReader {
     return this.#owners.get(session);
   }
 
+  /** The turn of the oldest operation that may still be answered. Infinity if there is none. */
+  get oldestOpenTurn(): number {
+    let oldest = Infinity;
+    for (const [first] of this.#open.values()) oldest = Math.min(oldest, first?.[1].turn ?? Infinity);
+    return oldest;
+  }
+
   /** How many of the operations that a client had invoked by this turn it still waits for. */
   waitingSince(turn: number, client: Party): number {
     return this.#waiting(client).filter(({ operation }) => operation.turn <= turn).length;

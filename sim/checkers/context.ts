@@ -17,6 +17,7 @@ import { ClientRecord, type Operation } from './client-record.ts';
 import { CommittedLog } from './committed-log.ts';
 import { Configurations } from './configurations.ts';
 import { DurablePositions } from './durable-positions.ts';
+import { Horizon } from './horizon.ts';
 import { ReferenceModel } from './model/reference-tree.ts';
 import { Applications } from './progress/applications.ts';
 import { Quorums } from './quorums.ts';
@@ -41,9 +42,14 @@ export class CheckerContext {
   readonly model: Readonly<ReferenceModel>;
   readonly quotas: QuotaDecisions;
   readonly applications: Applications;
+  /**
+   * Long runs forget old txns and old states of the tree. A checker that looks further back than servers and open
+   * operations do, or that keeps something for each txn, calls `horizon.add({ oldestNeeded, forgetBefore })` once.
+   */
+  readonly horizon: Horizon;
   /** Absent in a run that is repeated without its code. */
   readonly codeView: CodeView | undefined;
-  /** These see each event before the checkers do, in this order: the model follows the log. */
+  /** These see each event before the checkers do, in this order: the horizon first, the model after the log. */
   readonly readers: readonly TraceReader[];
   readonly #nameOf: PartyNames;
 
@@ -58,7 +64,9 @@ export class CheckerContext {
     this.quotas = new QuotaDecisions(plan, this.model.tree);
     this.codeView = codeView;
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });
+    this.horizon = new Horizon(this);
     this.readers = [
+      this.horizon,
       this.quorums,
       this.log,
       this.disks,
