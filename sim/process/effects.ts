@@ -11,29 +11,40 @@ import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
 
-/** A call that protocol code made to its host during a step, as data. */
+/**
+ * A call that protocol code made to its host during a step, as data. PERF: all have the same properties, so V8 reads
+ * them without a look-up, and each knows the next one, so a step allocates no list.
+ */
+interface Call<Kind extends string, Subject, Detail = undefined> {
+  readonly kind: Kind;
+  readonly subject: Subject;
+  readonly detail: Detail;
+  next: Effect | undefined;
+}
+
+interface Destination {
+  readonly address: string;
+  readonly channel: Channel;
+  readonly timeoutMs: number;
+}
+
+/** Subject and detail are the parameters of the method of `EffectRecorder` with this name. */
 export type Effect =
-  | {
-      readonly kind: 'connect';
-      readonly connection: ConnectionId;
-      readonly address: string;
-      readonly channel: Channel;
-      readonly timeoutMs: number;
-    }
-  | { readonly kind: 'send'; readonly connection: ConnectionId; readonly packet: Packet }
-  | { readonly kind: 'flush'; readonly connection: ConnectionId }
-  | { readonly kind: 'close'; readonly connection: ConnectionId }
-  | { readonly kind: 'setTimer'; readonly timer: string; readonly delayMs: number }
-  | { readonly kind: 'cancelTimer'; readonly timer: string }
-  | { readonly kind: 'emit'; readonly event: TraceEvent }
+  | Call<'connect', ConnectionId, Destination>
+  | Call<'send', ConnectionId, Packet>
+  | Call<'flush', ConnectionId>
+  | Call<'close', ConnectionId>
+  | Call<'setTimer', string, number>
+  | Call<'cancelTimer', string>
+  | Call<'emit', TraceEvent>
   | ServerEffect;
 
 export type ServerEffect =
-  | { readonly kind: 'listen'; readonly address: string; readonly channel: Channel }
-  | { readonly kind: 'unlisten'; readonly address: string }
-  | { readonly kind: 'wake'; readonly stage: Stage }
-  | { readonly kind: 'exit'; readonly code: ExitCode; readonly reason: string }
-  | { readonly kind: 'write'; readonly change: DiskChange };
+  | Call<'listen', string, Channel>
+  | Call<'unlisten', string>
+  | Call<'wake', Stage>
+  | Call<'exit', ExitCode, string>
+  | Call<'write', DiskChange>;
 
 /** Carries out what the server has requested. */
 export function changeDisk(disk: ServerDisk, [name, ...values]: DiskChange): void {
@@ -44,43 +55,67 @@ export function changeDisk(disk: ServerDisk, [name, ...values]: DiskChange): voi
 export class EffectRecorder implements ServerHost, ClientHost {
   elapsedMs = 0;
   wallMs = 0;
-  /** In the order of the calls. After each step, the process replaces the list by an empty one. */
-  effects: Effect[] = [];
+  /** The others follow in the order of the calls. */
+  first: Effect | undefined = undefined;
+  #last: Effect | undefined = undefined;
 
   connect(connection: ConnectionId, address: string, channel: Channel, timeoutMs: number): void {
-    this.effects.push({ kind: 'connect', connection, address, channel, timeoutMs });
+    this.#add({
+      kind: 'connect',
+      subject: connection,
+      detail: { address, channel, timeoutMs },
+      next: undefined,
+    });
   }
   send(connection: ConnectionId, packet: Packet): void {
-    this.effects.push({ kind: 'send', connection, packet });
+    this.#add({ kind: 'send', subject: connection, detail: packet, next: undefined });
   }
   flush(connection: ConnectionId): void {
-    this.effects.push({ kind: 'flush', connection });
+    this.#add({ kind: 'flush', subject: connection, detail: undefined, next: undefined });
   }
   close(connection: ConnectionId): void {
-    this.effects.push({ kind: 'close', connection });
+    this.#add({ kind: 'close', subject: connection, detail: undefined, next: undefined });
   }
   setTimer(timer: string, delayMs: number): void {
-    this.effects.push({ kind: 'setTimer', timer, delayMs });
+    this.#add({ kind: 'setTimer', subject: timer, detail: delayMs, next: undefined });
   }
   cancelTimer(timer: string): void {
-    this.effects.push({ kind: 'cancelTimer', timer });
+    this.#add({ kind: 'cancelTimer', subject: timer, detail: undefined, next: undefined });
   }
   listen(address: string, channel: Channel): void {
-    this.effects.push({ kind: 'listen', address, channel });
+    this.#add({ kind: 'listen', subject: address, detail: channel, next: undefined });
   }
   unlisten(address: string): void {
-    this.effects.push({ kind: 'unlisten', address });
+    this.#add({ kind: 'unlisten', subject: address, detail: undefined, next: undefined });
   }
   wake(stage: Stage): void {
-    this.effects.push({ kind: 'wake', stage });
+    this.#add({ kind: 'wake', subject: stage, detail: undefined, next: undefined });
   }
   write(...change: DiskChange): void {
-    this.effects.push({ kind: 'write', change });
+    this.#add({ kind: 'write', subject: change, detail: undefined, next: undefined });
   }
   emit(event: TraceEvent): void {
-    this.effects.push({ kind: 'emit', event });
+    this.#add({ kind: 'emit', subject: event, detail: undefined, next: undefined });
   }
   exit(code: ExitCode, reason: string): void {
-    this.effects.push({ kind: 'exit', code, reason });
+    this.#add({ kind: 'exit', subject: code, detail: reason, next: undefined });
+  }
+
+  has(kind: Effect['kind']): boolean {
+    for (let effect = this.first; effect !== undefined; effect = effect.next)
+      if (effect.kind === kind) return true;
+    return false;
+  }
+
+  /** Called after each step. */
+  clear(): void {
+    this.first = undefined;
+    this.#last = undefined;
+  }
+
+  #add(effect: Effect): void {
+    if (this.#last === undefined) this.first = effect;
+    else this.#last.next = effect;
+    this.#last = effect;
   }
 }

@@ -115,17 +115,16 @@ export abstract class SimulatedProcess implements Endpoint {
 
   /** If the process dies between two effects, the remaining ones are dropped. */
   #carryOut(): void {
-    const { effects } = this.recorder;
+    const { recorder } = this;
     const deaths = this.#deaths;
-    for (const effect of effects) {
+    for (let effect = recorder.first; effect !== undefined; effect = effect.next) {
       // An interruption that this effect triggers starts counting with the next one.
       const interruptions = this.#interruptions;
       this.#apply(effect);
       if (interruptions.length > 0) this.#countDown(interruptions, effect, deaths);
       if (this.#deaths !== deaths) break;
     }
-    // PERF: setting the length to 0 takes 35 ns more.
-    this.recorder.effects = [];
+    recorder.clear();
   }
 
   #countDown(interruptions: readonly Interruption[], effect: Effect, deaths: number): void {
@@ -139,29 +138,23 @@ export abstract class SimulatedProcess implements Endpoint {
   #apply(effect: Effect): void {
     const { network } = this.context;
     switch (effect.kind) {
-      case 'connect':
-        return network.connect(
-          this,
-          effect.connection,
-          effect.address,
-          effect.channel,
-          effect.timeoutMs,
-          this.resolve?.(effect.address),
-        );
-      case 'send':
-        return network.send(this, effect.connection, effect.packet);
-      case 'flush':
-        return network.flush(this, effect.connection);
-      case 'close':
-        return network.close(this, effect.connection);
-      case 'setTimer':
-        return this.#timers.set(effect.timer, effect.delayMs);
-      case 'cancelTimer':
-        return this.#timers.cancel(effect.timer);
       case 'emit':
-        this.record(effect.event);
-        this.context.afterEffect();
-        return;
+        this.record(effect.subject);
+        return this.context.afterEffect();
+      case 'send':
+        return network.send(this, effect.subject, effect.detail);
+      case 'setTimer':
+        return this.#timers.set(effect.subject, effect.detail);
+      case 'cancelTimer':
+        return this.#timers.cancel(effect.subject);
+      case 'flush':
+        return network.flush(this, effect.subject);
+      case 'close':
+        return network.close(this, effect.subject);
+      case 'connect': {
+        const { address, channel, timeoutMs } = effect.detail;
+        return network.connect(this, effect.subject, address, channel, timeoutMs, this.resolve?.(address));
+      }
       default:
         this.applyServerEffect(effect);
     }

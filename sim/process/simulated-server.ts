@@ -269,15 +269,15 @@ export class SimulatedServer extends SimulatedProcess {
     const { network } = this.context;
     switch (effect.kind) {
       case 'listen':
-        return this.#listen(effect.address, effect.channel);
+        return this.#listen(effect.subject, effect.detail);
       case 'unlisten':
-        return network.unlisten(this, effect.address);
+        return network.unlisten(this, effect.subject);
       case 'wake':
-        return this.#wake(effect.stage);
+        return this.#wake(effect.subject);
       case 'exit':
-        return this.#exit(effect.code, effect.reason);
+        return this.#exit(effect.subject, effect.detail);
       case 'write':
-        return changeDisk(this.disk, effect.change);
+        return changeDisk(this.disk, effect.subject);
       default:
         unreachable(effect, 'SimulatedServer');
     }
@@ -350,7 +350,7 @@ export class SimulatedServer extends SimulatedProcess {
     this.step(() => {
       if (write === 'log') this.disk.reopenLog();
       this.peer?.onWriteFailed(write);
-      this.#exitedOverWrite = this.recorder.effects.some(({ kind }) => kind === 'exit');
+      this.#exitedOverWrite = this.recorder.has('exit');
     });
   }
 }

@@ -8,7 +8,7 @@ import type { Packet } from '../../protocol/packets.ts';
 import type { Release } from '../../protocol/release/release.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { Random } from '../../sim/kernel/random.ts';
-import type { Effect } from '../../sim/process/effects.ts';
+import type { Effect } from './named-effects.ts';
 import { PASSWORD } from './client-driver.ts';
 import { RecordingHost } from './recording-host.ts';
 

@@ -1,7 +1,8 @@
 import type { ClientEvent } from '../../protocol/client-events.ts';
 import type { ServerEvent } from '../../protocol/events.ts';
 import type { Packet } from '../../protocol/packets.ts';
-import { type Effect, EffectRecorder } from '../../sim/process/effects.ts';
+import { EffectRecorder } from '../../sim/process/effects.ts';
+import { type Effect, effectsOf, takeEffects } from './named-effects.ts';
 
 /**
  * The host that simulated processes use, without a process that carries out the effects: a test looks at them instead.
@@ -11,9 +12,14 @@ export class RecordingHost<Event extends ServerEvent | ClientEvent = ServerEvent
   /** Timers that are set, with the elapsed time at which they ring. */
   readonly timers = new Map<string, number>();
 
+  /** The effects since the last take(). */
+  get effects(): Effect[] {
+    return effectsOf(this);
+  }
+
   /** The effects since the last call. */
   take(): Effect[] {
-    return this.effects.splice(0);
+    return takeEffects(this);
   }
 
   /** The packets sent since the last take(), on all connections. */

@@ -11,7 +11,7 @@ import { ServerContext } from '../../protocol/server-context.ts';
 import { EMPTY_DISK, type DurableState } from '../../protocol/storage/durable-state.ts';
 import type { Snapshot } from '../../protocol/storage/snapshot.ts';
 import { makeZxid, type Zxid } from '../../protocol/zxid.ts';
-import type { Effect } from '../../sim/process/effects.ts';
+import type { Effect } from './named-effects.ts';
 import { ensembleOf, serverSpecs } from './plans.ts';
 import { RecordingHost } from './recording-host.ts';
 import { NOBODY, txnOf } from './tree.ts';

@@ -7,7 +7,8 @@ import type { Sid } from '../../../protocol/ids.ts';
 import type { Release } from '../../../protocol/release/release.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { MODES } from '../../../sim/gateway/commands/monitored-server.ts';
-import { changeDisk, type Effect, EffectRecorder } from '../../../sim/process/effects.ts';
+import { changeDisk, EffectRecorder } from '../../../sim/process/effects.ts';
+import { type Effect, takeEffects } from '../../support/named-effects.ts';
 import { RealConnections } from './connections.ts';
 import { readDataFolder } from './data-folder.ts';
 import { RealDisk } from './disk.ts';
@@ -73,7 +74,7 @@ export class RealServer {
   #step(run: (peer: ServerProcess) => void): void {
     this.#readClocks();
     run(this.#peer);
-    for (const effect of this.#host.effects.splice(0)) this.#apply(effect);
+    for (const effect of takeEffects(this.#host)) this.#apply(effect);
   }
 
   #apply(effect: Effect): void {
