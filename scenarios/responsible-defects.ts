@@ -2,8 +2,8 @@ import { behaviourOf, type BehaviourName } from '../protocol/release/behaviours.
 import { behavioursOf, ISSUES, withoutDefects } from '../protocol/release/release.ts';
 import { knownRelease } from '../sim/plan/plan-release.ts';
 import type { RunPlan } from '../sim/plan/plan.ts';
+import { JudgedRun } from '../sim/run/judged-run.ts';
 import { isBroken, type BrokenBy, type PromiseResult } from '../sim/run/result.ts';
-import { Simulation } from '../sim/run/simulation.ts';
 import { shapeOf } from './fuzz/shape.ts';
 
 /** What a search needs: it yields a plan, and gets the result of a run of this plan with the same seed. */
@@ -63,7 +63,7 @@ export function responsibleFor(promise: string, plan: RunPlan, seed: string): Br
   if (knownDefectsOf(plan).length === 0) return undefined;
   const run = (of: RunPlan): Rerun => {
     const asked = new Set<BehaviourName>();
-    const broken = new Simulation(of, seed, { slices: false, asked }).runUntilBroken(promise);
+    const broken = new JudgedRun(of, seed, { asked }).runUntilBroken(promise);
     return { promises: broken === undefined ? [] : [broken], asked };
   };
   try {

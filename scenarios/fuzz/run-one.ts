@@ -1,7 +1,7 @@
 import { isBroken, type BrokenBy } from '../../sim/run/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { Simulation, SimulationFailure } from '../../sim/run/simulation.ts';
+import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
 import { SituationWatch } from './search/situation-watch.ts';
 
@@ -51,14 +51,13 @@ export function runOne(
 ): Omit<FuzzOutcome, 'wallMs'> {
   const coverage = new Coverage();
   const watch = learns ? new SituationWatch(plan.durationMs * LEARNING_SHARE) : undefined;
-  const simulation = new Simulation(plan, seed, {
+  const simulation = new JudgedRun(plan, seed, {
     sinks: watch === undefined ? [coverage] : [coverage, watch],
-    slices: false,
   });
   const situations = (): Pick<FuzzOutcome, 'situations'> =>
     watch === undefined ? {} : { situations: [...watch.seen].flat() };
   try {
-    const result = simulation.advance(Infinity);
+    const result = simulation.runToEnd();
     assert(result !== undefined, 'the run did not end');
     const broken = result.promises
       .filter(isBroken)

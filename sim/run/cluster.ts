@@ -22,11 +22,19 @@ import { Trace } from '../trace/trace.ts';
 import { type ClientCode, recordedCode } from '../workload/client-code.ts';
 import { SettlingProbe } from './settling-probe.ts';
 
+interface ClusterOptions {
+  readonly trace?: Trace;
+  readonly messages?: MessageSink | undefined;
+  /** The code of a client that has some, by name. Otherwise the plan says what it did. */
+  readonly code?: ReadonlyMap<string, ClientCode> | undefined;
+  readonly asked?: Set<BehaviourName> | undefined;
+}
+
 /** An ensemble with its clients, its network and its faults. Nothing happens before `start`. */
 export class Cluster {
   readonly plan: RunPlan;
   readonly queue = new EventQueue();
-  readonly trace = new Trace();
+  readonly trace: Trace;
   readonly network: Network;
   readonly processes: Processes;
   readonly faults: FaultRunner;
@@ -38,16 +46,11 @@ export class Cluster {
   /** The client whose code has to run now. Nothing else may happen before. */
   awaited: SimulatedClient | undefined = undefined;
 
-  /** `codeOf`: the code of a client that has some, by name. Otherwise the plan says what it did. */
-  constructor(
-    plan: RunPlan,
-    random: Random,
-    messages?: MessageSink,
-    codeOf?: ReadonlyMap<string, ClientCode>,
-    asked?: Set<BehaviourName>,
-  ) {
+  constructor(plan: RunPlan, random: Random, options: ClusterOptions = {}) {
+    const { trace = new Trace(), messages, code: codeOf, asked } = options;
     this.plan = plan;
-    const { queue, trace } = this;
+    this.trace = trace;
+    const { queue } = this;
     this.#random = random;
     this.network = new Network({ queue, random, trace, plan: plan.network, dns: plan.dns, messages });
     const context: ProcessContext = {

@@ -43,6 +43,10 @@ export class Outages implements TraceSink {
     }));
   }
 
+  reads(type: TraceEventType): boolean {
+    return CHANGES.has(type) || type === 'settlingBegan';
+  }
+
   onEvent(at: Micros, _: Party, { type }: TraceEvent): void {
     if (CHANGES.has(type)) this.#lookAt = at;
     if (type === 'settlingBegan') this.#endedAt ??= at;

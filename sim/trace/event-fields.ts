@@ -1,6 +1,6 @@
 import type { Micros } from '../kernel/time.ts';
 import { definitionOf, EVENT_TYPES } from './event-kinds.ts';
-import { type FieldKind, type FieldType, union } from './field-types.ts';
+import { type FieldKind, type FieldType, type Hasher, hashersOf } from './field-types.ts';
 import type { Fingerprint } from './fingerprint.ts';
 import type { Party } from './party.ts';
 import type { TraceEvent, TraceEventType } from './trace-events.ts';
@@ -36,11 +36,19 @@ function comparable(value: unknown): unknown {
 }
 
 const fields = Object.fromEntries(EVENT_TYPES.map((type) => [type, definitionOf(type).fields]));
-const event = union<TraceEvent, 'type'>('type', fields as never);
 
-/** Adds an event to a fingerprint. */
-export function hashEvent(into: Fingerprint, at: Micros, from: Party, value: TraceEvent): void {
+/** What adds the events of one type to a fingerprint, without their time and party. */
+export const hasherOf: (type: TraceEventType) => Hasher<TraceEvent> = hashersOf(fields as never);
+
+/** Adds an event to a fingerprint. A caller that has looked up `hash` already passes it. */
+export function hashEvent(
+  into: Fingerprint,
+  at: Micros,
+  from: Party,
+  event: TraceEvent,
+  hash = hasherOf(event.type),
+): void {
   into.number(at);
   into.number(from);
-  event.hash(into, value);
+  hash(into, event);
 }

@@ -16,10 +16,12 @@ import { textKey } from '../kernel/keyed-draws.ts';
 import type { Fingerprint } from './fingerprint.ts';
 import type { Party } from './party.ts';
 
+/** Adds a value to a fingerprint. */
+export type Hasher<T> = (into: Fingerprint, value: T) => void;
+
 /** The type of a field of events, packets, txns and other data. */
 export interface FieldType<T> {
-  /** Adds a value to a fingerprint. */
-  readonly hash: (into: Fingerprint, value: T) => void;
+  readonly hash: Hasher<T>;
   /** How scenarios write a value. Absent if they cannot. */
   readonly kind?: FieldKind;
 }
@@ -76,32 +78,66 @@ export const config: FieldType<Configuration | undefined> = {
   },
 };
 
-export const record = <T>(fields: Fields<T>): FieldType<T> => ({ hash: hashFields(fields) });
+export function record<T>(fields: Fields<T>): FieldType<T> {
+  let hash: Hasher<T> | undefined;
+  return { hash: (into, value) => (hash ??= hashFields(fields))(into, value) };
+}
 
 /** A union whose members are distinguished by their property `key`. Scenarios write the value of that property. */
 export function union<Union extends Readonly<Record<Key, string>>, Key extends string>(
   key: Key,
   members: { readonly [Name in Union[Key]]: Fields<Member<Union, Key, Name>> },
 ): FieldType<Union> {
-  const hashers = new Map(
-    Object.entries(members).map(([name, fields]) => [
-      name,
-      hashFields(fields as Fields<Union>, textKey(name)),
-    ]),
-  );
-  return { hash: (into, value) => defined(hashers.get(value[key]), 'a type')(into, value), kind: 'kind' };
+  const hasherOf = hashersOf<Union>(members as never);
+  return { hash: (into, value) => hasherOf(value[key])(into, value), kind: 'kind' };
+}
+
+/** Returns the hasher of each member of a union. Each is made when it is first needed: most runs need few of them. */
+export function hashersOf<T>(members: Readonly<Record<string, Fields<T>>>): (name: string) => Hasher<T> {
+  const hashers = new Map<string, Hasher<T>>();
+  const add = (name: string): Hasher<T> => {
+    const hash = hashFields(defined(members[name], 'a type'), textKey(name));
+    hashers.set(name, hash);
+    return hash;
+  };
+  return (name) => hashers.get(name) ?? add(name);
 }
 
 /** `code` stands for the type of the object. */
-function hashFields<T>(fields: Fields<T>, code?: number): FieldType<T>['hash'] {
-  const parts = (Object.keys(fields) as (keyof T)[]).map((name) => {
-    const { hash }: FieldType<never> = fields[name];
-    return { name, hash };
-  });
-  return (into, value) => {
+function hashFields<T>(fields: Fields<T>, code?: number): Hasher<T> {
+  const parts = Object.entries<FieldType<never>>(fields).map(([name, { hash }]) => ({ name, hash }));
+  return writtenOut(parts, code) ?? inALoop(parts, code);
+}
+
+interface Part {
+  readonly name: string;
+  readonly hash: Hasher<never>;
+}
+
+const inALoop =
+  <T>(parts: readonly Part[], code: number | undefined): Hasher<T> =>
+  (into, value) => {
     if (code !== undefined) into.number(code);
-    for (const { name, hash } of parts) hash(into, value[name] as never);
+    for (const { name, hash } of parts) hash(into, value[name as keyof T] as never);
   };
+
+/**
+ * The same as `inALoop`, with a statement for each field. Undefined where code may not be made from text, as under a
+ * content security policy. The text has only the names of fields in the catalogues, and nothing from a run.
+ * PERF: V8 learns for each statement where its field is and what it calls. The loop has to look up both.
+ */
+function writtenOut<T>(parts: readonly Part[], code: number | undefined): Hasher<T> | undefined {
+  const first = code === undefined ? '' : `into.number(${code});`;
+  const statements = parts.map(({ name }, i) => `hash${i}(into, value[${JSON.stringify(name)}]);`);
+  const source = `return (into, value) => { ${first} ${statements.join(' ')} };`;
+  try {
+    // oxlint-disable-next-line typescript/no-implied-eval
+    const make = new Function(...parts.map((_, i) => `hash${i}`), source);
+    return (make as (...hashers: Hasher<never>[]) => Hasher<T>)(...parts.map(({ hash }) => hash));
+  } catch (error) {
+    if (error instanceof EvalError) return undefined;
+    throw error;
+  }
 }
 
 // ------------------------------------------------------------------------------------------------ data of the protocol

@@ -1,8 +1,10 @@
+import { defined } from '../../protocol/assert.ts';
 import type { Micros } from '../kernel/time.ts';
-import { hashEvent } from './event-fields.ts';
+import { hashEvent, hasherOf } from './event-fields.ts';
+import type { Hasher } from './field-types.ts';
 import { Fingerprint } from './fingerprint.ts';
 import { type Party, isFurtherSeat, processOf } from './party.ts';
-import type { TraceEvent, TraceSink } from './trace-events.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from './trace-events.ts';
 
 export interface TraceRecord {
   readonly at: Micros;
@@ -10,12 +12,18 @@ export interface TraceRecord {
   readonly event: TraceEvent;
 }
 
+/** What is done with the events of one type. */
+interface Route {
+  readonly hash: Hasher<TraceEvent> | undefined;
+  readonly sinks: readonly TraceSink[];
+}
+
 /** The number of events that an assertion failure can show. */
 const RECENT = 50;
 
 /**
- * Receives all events of a run, in order. It adds each event to the fingerprint and passes it on to every sink,
- * and keeps the last few for error reports.
+ * Receives all events of a run, in order. It adds each event to the fingerprint and passes it on to every sink
+ * that reads it, and keeps the last few for error reports.
  */
 export class Trace {
   /** The number of events so far. */
@@ -23,15 +31,24 @@ export class Trace {
   /** Whether a process has had several sessions at once. */
   hasSeats = false;
 
-  readonly #fingerprint = new Fingerprint();
+  readonly #fingerprint: Fingerprint | undefined;
   readonly #sinks: TraceSink[] = [];
+  /** PERF: one look-up for an event, instead of one in each sink. */
+  readonly #routes = new Map<TraceEventType, Route>();
   /** The last events: event n is at n mod RECENT. Three arrays, so that no object is allocated for an event. */
   readonly #at = new Float64Array(RECENT);
   readonly #party = new Int32Array(RECENT);
   readonly #event: TraceEvent[] = [];
 
+  /** `hashes`: false if nobody will ask for the fingerprint. */
+  constructor({ hashes = true } = {}) {
+    this.#fingerprint = hashes ? new Fingerprint() : undefined;
+  }
+
+  /** It gets the events from the next one on. */
   addSink(sink: TraceSink): void {
     this.#sinks.push(sink);
+    this.#routes.clear();
   }
 
   record(at: Micros, party: Party, event: TraceEvent): void {
@@ -39,21 +56,31 @@ export class Trace {
     this.#at[slot] = at;
     this.#party[slot] = party;
     this.#event[slot] = event;
-    // How code rests is Zabsim's reading of it, and nothing that happens in the run.
-    if (event.type !== 'rested') hashEvent(this.#fingerprint, at, party, event);
+    const { hash, sinks } = this.#routes.get(event.type) ?? this.#addRoute(event.type);
+    if (this.#fingerprint !== undefined && hash !== undefined)
+      hashEvent(this.#fingerprint, at, party, event, hash);
     if (!this.hasSeats) {
-      for (const sink of this.#sinks) sink.onEvent(at, party, event);
+      for (const sink of sinks) sink.onEvent(at, party, event);
       return;
     }
     const ofProcess = eventOfProcess(party, event);
-    for (const sink of this.#sinks)
+    for (const sink of sinks)
       if (sink.knowsSeats === true) sink.onEvent(at, party, event);
       else if (ofProcess !== undefined) sink.onEvent(at, processOf(party), ofProcess);
   }
 
+  #addRoute(type: TraceEventType): Route {
+    // How code rests is Zabsim's reading of it, and nothing that happens in the run.
+    const isHashed = this.#fingerprint !== undefined && type !== 'rested';
+    const sinks = this.#sinks.filter((sink) => sink.reads?.(type) ?? true);
+    const route = { hash: isHashed ? hasherOf(type) : undefined, sinks };
+    this.#routes.set(type, route);
+    return route;
+  }
+
   /** A hash of all events so far, 16 hex digits. */
   fingerprint(): string {
-    return this.#fingerprint.hex();
+    return defined(this.#fingerprint, 'the fingerprint of the trace').hex();
   }
 
   /** The last events, oldest first. */

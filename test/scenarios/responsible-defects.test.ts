@@ -8,7 +8,8 @@ import {
 } from '../../scenarios/responsible-defects.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { isBroken as isBrokenPromise, type BrokenBy, type PromiseResult } from '../../sim/run/result.ts';
-import { runSimulation, Simulation } from '../../sim/run/simulation.ts';
+import { JudgedRun } from '../../sim/run/judged-run.ts';
+import { runSimulation } from '../../sim/run/simulation.ts';
 import { libraryPlan } from '../support/library-plan.ts';
 import { planOf } from '../support/report-runs.ts';
 
@@ -113,7 +114,7 @@ describe('the defect that is responsible for a broken promise', () => {
 
 describe('a run that ends when a promise is broken', () => {
   const plan = { ...libraryPlan('ZOOKEEPER-3911'), release: '3.6.2' };
-  const start = (): Simulation => new Simulation(plan, '1', { slices: false });
+  const start = (): JudgedRun => new JudgedRun(plan, '1');
 
   it('has the evidence of the whole run for every promise', () => {
     for (const promise of promisesOf(plan))
@@ -125,7 +126,7 @@ describe('a run that ends when a promise is broken', () => {
   it('has fewer events than the whole run', () => {
     const simulation = start();
     expect(simulation.runUntilBroken('quorum-commits')).toBeDefined();
-    expect(simulation.cluster.queue.processed).toBeLessThan(start().advance(Infinity)?.events ?? 0);
+    expect(simulation.cluster.queue.processed).toBeLessThan(start().runToEnd()?.events ?? 0);
   });
 });
 

@@ -1,6 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { Simulation } from '../../../sim/run/simulation.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { withOnlyDefects } from '../../responsible-defects.ts';
 import { runOne } from '../run-one.ts';
 import { shapeOf } from '../shape.ts';
@@ -40,7 +40,7 @@ export function shrinkFailure(failing: FailingRun): ShrunkFailure {
   const { seed, promise } = failing;
   const untilBroken: EvidenceOf = (plan) => {
     try {
-      return new Simulation(plan, seed, { slices: false }).runUntilBroken(promise)?.evidence;
+      return new JudgedRun(plan, seed).runUntilBroken(promise)?.evidence;
     } catch {
       return undefined;
     }

@@ -44,6 +44,10 @@ export class ExpectationWatcher implements TraceSink {
     if (this.#listeners.has('answered')) this.#trackOperations();
   }
 
+  reads(type: TraceEventType): boolean {
+    return this.#listeners.has(type);
+  }
+
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const listeners = this.#listeners.get(event.type);
     if (listeners === undefined) return;

@@ -1,5 +1,8 @@
+import { execFileSync } from 'node:child_process';
+import { serialize } from 'node:v8';
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
+import { Trace } from '../../../sim/trace/trace.ts';
 import { hashEvent } from '../../../sim/trace/event-fields.ts';
 import { Fingerprint } from '../../../sim/trace/fingerprint.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
@@ -151,5 +154,21 @@ describe('the fingerprint', () => {
     for (const [, event] of everyEvent) hashEvent(fingerprint, 123_456, 1, event);
     expect(fingerprint.hex()).toMatch(/^[0-9a-f]{16}$/);
     expect(fingerprint.hex()).toMatchInlineSnapshot(`"1231ceec4bb5adbe"`);
+  });
+
+  it('is the same where code may not be made from text', () => {
+    const events = everyEvent.map(([, event]) => event);
+    const script = `
+      import { readFileSync } from 'node:fs';
+      import { deserialize } from 'node:v8';
+      import { Trace } from './dist/sim/trace/trace.js';
+      const trace = new Trace();
+      for (const event of deserialize(readFileSync(0))) trace.record(7, 1, event);
+      process.stdout.write(trace.fingerprint());`;
+    const words = ['--disallow-code-generation-from-strings', '--input-type=module', '--eval', script];
+    const there = execFileSync(process.execPath, words, { input: serialize(events), encoding: 'utf8' });
+    const here = new Trace();
+    for (const event of events) here.record(7, 1, event);
+    expect(there).toBe(here.fingerprint());
   });
 });

@@ -25,6 +25,22 @@ describe('the trace', () => {
     expect(trace.count).toBe(2);
   });
 
+  it('passes to a sink only the types that it reads, also if it was added later', () => {
+    const trace = new Trace();
+    trace.record(1, 1, started(1));
+    const times: number[] = [];
+    trace.addSink({ reads: (type) => type === 'started', onEvent: (at) => times.push(at) });
+    trace.record(2, 1, sampleEvents.delivered);
+    trace.record(3, 1, started(2));
+    expect(times).toEqual([3]);
+  });
+
+  it('has no fingerprint if it was told not to hash', () => {
+    expect(() => new Trace({ hashes: false }).fingerprint()).toThrow(
+      'the fingerprint of the trace is missing',
+    );
+  });
+
   it('keeps the last 50 events', () => {
     const trace = new Trace();
     expect(trace.recent).toEqual([]);

@@ -1,0 +1,173 @@
+import { AssertionFailure } from '../../protocol/assert.ts';
+import type { BehaviourName } from '../../protocol/release/behaviours.ts';
+import type { Checker, TraceScope } from '../checkers/checker.ts';
+import { CheckerSuite } from '../checkers/index.ts';
+import { FaultModel } from '../faults/fault-model.ts';
+import { Random } from '../kernel/random.ts';
+import { type DrawListener, RecordingRandom } from '../kernel/recording-random.ts';
+import { fromMs, toMs, type Micros } from '../kernel/time.ts';
+import type { MessageSink } from '../network/messages.ts';
+import { ASKED_BY_CHECKERS } from '../plan/plan-release.ts';
+import type { RunPlan } from '../plan/plan.ts';
+import type { TraceSink } from '../trace/trace-events.ts';
+import { formatTraceEvent } from '../trace/trace-format.ts';
+import { Trace } from '../trace/trace.ts';
+import type { ClientCode, CodeView } from '../workload/client-code.ts';
+import { Cluster } from './cluster.ts';
+import { isBroken, type PromiseResult, type RunResult } from './result.ts';
+import { Settling } from './settling.ts';
+
+export interface RunOptions {
+  /** They receive every trace event, in order. */
+  readonly sinks?: readonly TraceSink[];
+  /** Receives what happens to each message, from its sending to its delivery or loss. */
+  readonly messages?: MessageSink;
+  /** False only to measure what the checkers cost. */
+  readonly checkers?: boolean;
+  /** From this time on, all draws come from another seed. */
+  readonly redraw?: Redraw;
+  /** Called for every draw before `redraw`. */
+  readonly onDraw?: DrawListener;
+  /** The run adds each behaviour that it asks a release for. It does not depend on the others. */
+  readonly asked?: Set<BehaviourName> | undefined;
+  /** The code of clients, by name. The caller runs it, and then calls `finishTurn`. */
+  readonly code?: ReadonlyMap<string, ClientCode>;
+  readonly codeView?: CodeView;
+}
+
+export interface Redraw {
+  readonly at: Micros;
+  readonly seed: string;
+}
+
+/** A bug of Zabsim, with what is needed to reproduce it. */
+export class SimulationFailure extends Error {
+  override readonly name = 'SimulationFailure';
+  readonly seed: string;
+  readonly atMs: number;
+  /** As text, oldest first. */
+  readonly lastEvents: readonly string[];
+
+  constructor(init: { seed: string; atMs: number; lastEvents: readonly string[]; cause: Error }) {
+    super(init.cause.message, { cause: init.cause });
+    this.seed = init.seed;
+    this.atMs = init.atMs;
+    this.lastEvents = init.lastEvents;
+  }
+}
+
+/** What a report shows of the trace for a broken promise. */
+export type Excerpt = Pick<PromiseResult, 'slice' | 'sliceEvents' | 'story'>;
+
+/**
+ * A run with its checkers and nothing else, for those who make many runs and read only the verdicts: campaigns, and
+ * the searches that shrink and explain a failure. `Simulation` is the same run with a fingerprint and all that reports
+ * show. Both throw SimulationFailure for a bug of Zabsim.
+ */
+export class JudgedRun {
+  readonly cluster: Cluster;
+  readonly checkers: CheckerSuite | undefined;
+  readonly model: FaultModel;
+  readonly settling: Settling;
+  readonly #seed: string;
+
+  constructor(plan: RunPlan, seed: string, options: RunOptions = {}, trace = new Trace({ hashes: false })) {
+    this.#seed = seed;
+    const { redraw, onDraw, asked } = options;
+    for (const behaviour of ASKED_BY_CHECKERS) asked?.add(behaviour);
+    const random = onDraw === undefined ? new Random(seed) : new RecordingRandom(seed, onDraw);
+    this.cluster = new Cluster(plan, random, {
+      trace,
+      messages: options.messages,
+      code: options.code,
+      asked,
+    });
+    if (random instanceof RecordingRandom) random.clock = this.cluster.queue;
+    // Scheduled before everything else, so it is the first event at its time.
+    if (redraw !== undefined) this.cluster.queue.schedule(redraw.at, () => random.redraw(redraw.seed));
+    this.checkers = options.checkers === false ? undefined : new CheckerSuite(plan, options.codeView);
+    // Comes after the checkers: a promise that is broken when the fault strikes was broken before it.
+    this.model = new FaultModel(plan, this.checkers?.checkers ?? []);
+    this.settling = new Settling(this.cluster);
+    if (this.checkers !== undefined) trace.addSink(this.checkers);
+    if (FaultModel.concerns(plan)) trace.addSink(this.model);
+    for (const sink of options.sinks ?? []) trace.addSink(sink);
+    this.cluster.start();
+    this.cluster.queue.schedule(fromMs(plan.durationMs), () => this.settling.begin());
+  }
+
+  /** Undefined if the run stands still because the code of a client has to run. */
+  runToEnd(): Pick<RunResult, 'promises' | 'events' | 'virtualMs'> | undefined {
+    const { queue } = this.cluster;
+    if (!this.runWhile(() => true)) return undefined;
+    const promises = this.guarded(() => this.judge());
+    return { promises, events: queue.processed, virtualMs: toMs(queue.now) };
+  }
+
+  /**
+   * Runs until it is known whether this promise is broken, and returns it if it is. The first contradiction decides:
+   * it is the evidence, and no later fault voids it.
+   */
+  runUntilBroken(promise: string): PromiseResult | undefined {
+    const checker = this.checkers?.checkers.find(({ name }) => name === promise);
+    if (checker === undefined) return undefined;
+    if (this.runWhile(() => checker.contradictions.length === 0)) this.guarded(() => this.judge());
+    const result = this.#promiseResult(checker);
+    return isBroken(result) ? result : undefined;
+  }
+
+  /** Calls `goesOn` before each event. Returns whether the run is over. */
+  runWhile(goesOn: () => boolean): boolean {
+    const { cluster, settling } = this;
+    this.guarded(() => {
+      while (!settling.isOver && cluster.awaited === undefined && goesOn())
+        if (!cluster.queue.runNext()) break;
+    });
+    return settling.isOver;
+  }
+
+  /** To be called once, when the run is over. */
+  judge(excerptOf?: (promise: string, scope: TraceScope) => Excerpt): readonly PromiseResult[] {
+    const suite = this.checkers;
+    if (suite === undefined) return [];
+    suite.finish(this.settling.finalState);
+    return suite.checkers.map((checker) => this.#promiseResult(checker, excerptOf));
+  }
+
+  /** Whatever `run` throws is a bug of Zabsim. */
+  guarded<Result>(run: () => Result): Result {
+    try {
+      return run();
+    } catch (error) {
+      throw error instanceof Error ? this.#failure(error) : error;
+    }
+  }
+
+  #failure(cause: Error): SimulationFailure {
+    const { queue, trace } = this.cluster;
+    const lastEvents = trace.recent.map(({ at, party, event }) => formatTraceEvent(at, party, event));
+    const known = cause instanceof AssertionFailure ? cause : new AssertionFailure(cause.message, { cause });
+    return new SimulationFailure({ seed: this.#seed, atMs: toMs(queue.now), lastEvents, cause: known });
+  }
+
+  #promiseResult(
+    { name, checked, contradictions: [first], undecided, knownGap }: Checker,
+    excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
+  ): PromiseResult {
+    if (first === undefined && undecided !== undefined)
+      return { name, kept: false, checked, unknown: undecided };
+    if (first === undefined)
+      return { name, kept: true, checked, ...(knownGap !== undefined && { knownGap: knownGap.evidence }) };
+    const { evidence, scope } = first;
+    const voidedBy = this.model.voiderOf(name);
+    return {
+      name,
+      kept: false,
+      checked,
+      evidence,
+      atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
+      ...excerptOf?.(name, scope),
+      ...(voidedBy !== undefined && { voidedBy }),
+    };
+  }
+}
