@@ -1,0 +1,85 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { messageOf, UsageError } from '../../../reports/cli/exit-status.ts';
+import { nearestWord } from '../../../scenarios/yaml/nearest-word.ts';
+
+const MUTANT = z.strictObject({
+  name: z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected words in lower case, joined by hyphens'),
+  /** What goes wrong, in one sentence. */
+  mistake: z.string().min(1),
+  file: z.string().regex(/^protocol(\/[\w-]+)+\.ts$/, 'expected a file such as protocol/leader/leader.ts'),
+  from: z.string().trim().min(1),
+  to: z.string().trim(),
+  /** What is known about a mutant that survives. */
+  note: z.string().min(1).optional(),
+  /** Why it changes nothing that users can get. */
+  equivalent: z.string().min(1).optional(),
+});
+
+/** A small mistake in one function of protocol/. */
+export type Mutant = Readonly<z.infer<typeof MUTANT>>;
+
+/** The mutants of all .yaml files in a folder. */
+export function readCatalogue(folder: string): readonly Mutant[] {
+  const mutants = inFile(folder, () => readdirSync(folder))
+    .filter((name) => name.endsWith('.yaml'))
+    .sort((a, b) => (a < b ? -1 : 1))
+    .map((name) => join(folder, name))
+    .flatMap((file) => inFile(file, () => parseMutants(readFileSync(file, 'utf8'))));
+  if (mutants.length === 0) throw new UsageError(`${folder}: no .yaml file with mutants`);
+  const second = mutants.find(({ name }, at) => mutants.findIndex((other) => other.name === name) < at);
+  if (second !== undefined) throw new UsageError(`${folder}: two mutants have the name ${second.name}`);
+  return mutants;
+}
+
+function inFile<Result>(file: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw new UsageError(`${file}: ${messageOf(error)}`);
+  }
+}
+
+function parseMutants(text: string): readonly Mutant[] {
+  const parsed = z.array(MUTANT).safeParse(parse(text));
+  if (!parsed.success) throw new Error(z.prettifyError(parsed.error));
+  return parsed.data;
+}
+
+/** `leader` for protocol/leader/…, and `root` for the files directly in protocol/. */
+export function folderOf({ file }: Mutant): string {
+  const [, folder = '', ...below] = file.split('/');
+  return below.length === 0 ? 'root' : folder;
+}
+
+/** The mutants with these names or in these folders; all if there are no words. */
+export function select(catalogue: readonly Mutant[], words: readonly string[]): readonly Mutant[] {
+  const wordsOf = (mutant: Mutant): string[] => [mutant.name, folderOf(mutant)];
+  const known = catalogue.flatMap(wordsOf);
+  const unknown = words.find((word) => !known.includes(word));
+  if (unknown !== undefined) {
+    const nearest = nearestWord(unknown, known);
+    const hint = nearest === undefined ? '--list prints all of them' : `did you mean ${nearest}?`;
+    throw new UsageError(`no mutant and no folder has the name ${unknown} (${hint})`);
+  }
+  return catalogue.filter(
+    (mutant) => words.length === 0 || wordsOf(mutant).some((one) => words.includes(one)),
+  );
+}
+
+export interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Where the text of a mutant is in its file. The indentation of its lines does not matter. */
+export function locate({ name, file, from }: Mutant, source: string): Range {
+  const lines = from.split('\n').map((line) => line.trim().replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const matches = [...source.matchAll(new RegExp(lines.join('\\r?\\n *'), 'g'))];
+  const [match] = matches;
+  if (match === undefined || matches.length > 1)
+    throw new UsageError(`${name}: its text occurs ${matches.length} times in ${file}, and must occur once`);
+  return { start: match.index, end: match.index + match[0].length };
+}

@@ -1,0 +1,54 @@
+/** The process that makes runs, in the normal build or in the copy with the mutants. It answers one job at a time. */
+import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
+import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { runOne } from '../../../scenarios/fuzz/run-one.ts';
+import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
+import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/search/strategies.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { Answer, Campaign, Job } from './runner.ts';
+import { mutation } from './switch.ts';
+import { cpuSeconds, startWatchdog } from './watchdog.ts';
+
+const campaign = JSON.parse(process.argv[2] ?? '') as Campaign;
+const allow = startWatchdog();
+let answeredAt = 0;
+
+type Outcome = Pick<Answer, 'failures' | 'fingerprint'>;
+
+const threw = (message: string): Outcome => ({
+  failures: [{ what: 'threw', evidence: message.split('\n') }],
+});
+
+function outcomeOf({ index, wants }: Job): Outcome {
+  const { draft, seed } = drawRunSpec(PROFILE[campaign.profile], DEFAULT_STRATEGY, campaign.seed, index);
+  const plan = planOf(draft, seed);
+  // The outcome of a campaign's run has no fingerprint.
+  if (wants === 'fingerprint')
+    return { failures: [], fingerprint: runSimulation(plan, seed, { slices: false }).fingerprint };
+  const { broken, error } = runOne(index, seed, plan);
+  if (error !== undefined) return threw(error);
+  return { failures: broken.map(({ promise, evidence }) => ({ what: promise, evidence })) };
+}
+
+/** The generator uses parts of protocol/ too, so a mutant may throw before the run has begun. */
+function attempt(job: Job): Outcome {
+  try {
+    return outcomeOf(job);
+  } catch (error) {
+    return threw(error instanceof Error ? error.message : String(error));
+  }
+}
+
+function answer(job: Job): Answer {
+  mutation.active = job.mutant;
+  mutation.isReached = false;
+  allow(campaign.runSeconds);
+  const outcome = attempt(job);
+  allow(Infinity);
+  const before = answeredAt;
+  answeredAt = cpuSeconds();
+  return { ...outcome, isReached: mutation.isReached, cpuSeconds: answeredAt - before };
+}
+
+process.on('disconnect', () => process.exit());
+process.on('message', (job: Job) => process.send?.(answer(job)));
