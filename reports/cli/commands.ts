@@ -302,15 +302,18 @@ const addFuzzOptions = (command: Command): Command =>
       ]),
     )
     .option('--jobs <n>', 'how many worker processes; one per core by default', wholeNumber(1))
-    .option('--shard <i/n>', 'only this part of the campaign, for one of several machines; see merge', shard)
+    .addOption(
+      option(
+        '--shard [i/n]',
+        'only this part of the campaign, for one of several machines; see merge. auto: that of this job in GitLab or Buildkite; auto/n: in a Kubernetes Indexed Job',
+        shard,
+      ).preset('auto'),
+    )
     .option(
       '--profile <name>',
       'what is generated: the name of a profile, or a .yaml file; `default` by default',
     )
-    .option(
-      '--strategy <name>',
-      'how runs are chosen: random (the default), guided by earlier runs, or with priorities',
-    )
+    .option('--strategy <name>', 'how runs are chosen: random (the default), or with priorities')
     .option('--release <version>', RELEASE)
     .option('--json', 'print one JSON object at the end and nothing else')
     .option('--junit <file>', JUNIT)

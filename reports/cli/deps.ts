@@ -18,6 +18,8 @@ export interface CommandLineDeps extends Terminal, RunHost {
   readonly nodeVersions: NodeVersions;
   /** Loaded on demand, because `--help` needs neither YAML nor the scenarios. */
   scenarios(): Promise<Scenarios>;
+  /** The plan as the text of a scenario file. `header` becomes a comment at its top. Loads less than `scenarios`. */
+  writeScenario(plan: RunPlan, header: string): Promise<string>;
   /** Starts `count` workers for `zabsim fuzz`, or one per core. */
   startWorkers(count: number | undefined, limits: WorkerLimits): Promise<readonly FuzzWorker[]>;
   drawSeed(): string;
@@ -95,8 +97,6 @@ export interface Scenarios {
   /** Reads a zoo.cfg as ZooKeeper does when it is started like this. Undefined if the file is none. */
   readonly loadZooCfg: (path: string, launch: Launch) => LoadedZooCfg | undefined;
   readonly loadProfile: (path: string) => ProfileResult;
-  /** The plan as the text of a scenario file. `header` becomes a comment at its top. */
-  readonly writeScenario: (plan: RunPlan, header: string) => string;
   readonly drawSwarm: (seed: string) => DrawnPlan;
   readonly listLibrary: () => readonly { readonly name: string; readonly title: string }[];
   /** The issues that have a scenario of the same name, which shows the defect. */

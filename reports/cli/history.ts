@@ -14,7 +14,7 @@ import { DivergenceFinder } from '../../sim/trace/divergence.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { UsageError, ExitStatus } from './exit-status.ts';
 import { defectsOfRelease, findDefect, loadKnownDefects } from './known-defects.ts';
-import { tableStyle, textStyle } from './outputs.ts';
+import { tableStyle, textStyle } from './terminal-output.ts';
 import { showProgress } from './progress.ts';
 import { runToEnd } from './run-to-end.ts';
 import { givenSeed, oneSeed, type SeedOptions, type Seeds } from './sources.ts';

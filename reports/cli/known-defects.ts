@@ -6,7 +6,7 @@ import { type KnownDefect, knownDefectOf } from '../history/known-defect.ts';
 import type { ReleaseDefects } from '../history/lists.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { BadInput, UsageError } from './exit-status.ts';
-import { existingRelease } from './sources.ts';
+import { existingRelease } from './existing-release.ts';
 
 /** All known defects, in the order of the table of behaviours, which groups them by the part of ZooKeeper. */
 export async function loadKnownDefects(deps: CommandLineDeps): Promise<readonly KnownDefect[]> {

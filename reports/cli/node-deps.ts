@@ -35,6 +35,8 @@ export function nodeDeps(): CommandLineDeps {
     pages: PAGES,
     nodeVersions: installedNodes(process.env.PATH),
     scenarios,
+    writeScenario: async (plan, header) =>
+      (await import('../../scenarios/format/scenario.ts')).writeScenario(plan, header),
     async startRun(plan, seed, options) {
       const { Simulation } = await import('../../sim/run/simulation.ts');
       const { BUILD_ID: build } = await import('../build-id.ts');
@@ -79,19 +81,13 @@ class Interrupt {
 }
 
 async function scenarios(): Promise<Scenarios> {
-  const [
-    { loadScenario, loadScenarioOn, loadZooCfg },
-    { loadProfile },
-    { listLibrary, defectNames },
-    { writeScenario },
-    swarm,
-  ] = await Promise.all([
-    import('../../scenarios/loader.ts'),
-    import('../../scenarios/profile.ts'),
-    import('../../scenarios/library.ts'),
-    import('../../scenarios/format/scenario.ts'),
-    import('../../scenarios/fuzz/swarm.ts'),
-  ]);
+  const [{ loadScenario, loadScenarioOn, loadZooCfg }, { loadProfile }, { listLibrary, defectNames }, swarm] =
+    await Promise.all([
+      import('../../scenarios/loader.ts'),
+      import('../../scenarios/profile.ts'),
+      import('../../scenarios/library.ts'),
+      import('../../scenarios/fuzz/swarm.ts'),
+    ]);
   return {
     loadScenario: (nameOrPath, config, release) =>
       config === undefined
@@ -99,7 +95,6 @@ async function scenarios(): Promise<Scenarios> {
         : loadScenarioOn(config, nameOrPath, undefined, release),
     loadZooCfg: (path, launch) => loadZooCfg(path, launch),
     loadProfile: (path) => loadProfile(path),
-    writeScenario,
     drawSwarm: (seed) => {
       const { plan, options } = swarm.drawSwarm(seed);
       return { plan, drawn: options };

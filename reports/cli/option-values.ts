@@ -2,6 +2,7 @@ import { InvalidArgumentError } from 'commander';
 import { isValidPath } from '../../protocol/database/path.ts';
 import type { Shard } from '../../scenarios/fuzz/shard.ts';
 import { TIME_UNITS } from '../../sim/plan/text/quantities.ts';
+import type { AutoShard } from './fuzz/ci-shard.ts';
 import { parseSeedRange, type Seeds } from './sources.ts';
 
 /**
@@ -75,9 +76,12 @@ export function duration(text: string): number {
   return ms;
 }
 
-export function shard(text: string): Shard {
+export function shard(text: string): Shard | AutoShard {
+  if (text === 'auto') return { part: 'auto' };
+  const count = /^auto\/([1-9]\d{0,5})$/.exec(text)?.[1];
+  if (count !== undefined) return { part: 'auto', of: Number(count) };
   const [, part, of] = /^(\d{1,6})\/(\d{1,6})$/.exec(text)?.map(Number) ?? [];
   if (part === undefined || of === undefined || part < 1 || part > of)
-    throw new InvalidArgumentError('Expected I/N, such as 2/4 for the second of four.');
+    throw new InvalidArgumentError('Expected I/N, such as 2/4 for the second of four; or auto, or auto/N.');
   return { part, of };
 }

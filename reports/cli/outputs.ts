@@ -1,19 +1,16 @@
-import { colourLevel, createPalette, detectedLevels, PLAIN, type TextStyle } from '../text/colours.ts';
+import { PLAIN } from '../text/colours.ts';
 import { textReporter, type Reporter, type Write } from '../reporter.ts';
 import { githubReporter } from '../formats/github-reporter.ts';
 import { runJson } from '../formats/json.ts';
 import { junitXml, type Suite, runSuite } from '../formats/junit.ts';
 import { pageReporter } from '../formats/page-file.ts';
 import { VERSION } from '../../sim/run/version.ts';
-import type { TableStyle } from '../text/table.ts';
 import { createFile } from './created-files.ts';
-import type { CommandLineDeps, OutputFile, Terminal } from './deps.ts';
+import type { CommandLineDeps, OutputFile } from './deps.ts';
 import type { ReportFile } from './option-values.ts';
-import { annotations, jobSummary, type JobReport } from '../formats/github.ts';
-import { messageOf } from './exit-status.ts';
+import { textStyle, writeForGithub } from './terminal-output.ts';
 
-/** The width of text for a terminal that does not tell its own, and for a file. */
-const DEFAULT_COLUMNS = 100;
+/** The width of text in a file. */
 const FILE_COLUMNS = 120;
 
 export interface OutputOptions {
@@ -79,39 +76,5 @@ function reporterFor(
         onRun: ({ result }) => void suites.push(runSuite(result)),
         end: () => write(junitXml(suites)),
       };
-  }
-}
-
-/** The style of text on standard output. */
-export const textStyle = ({ stdout, env }: Terminal): TextStyle => ({
-  columns: stdout.columns ?? DEFAULT_COLUMNS,
-  palette: createPalette(colourLevel(env, stdout.isTty, detectedLevels.stdout)),
-});
-
-/** The style of tables on standard output. If it is piped, no row is wrapped. */
-export const tableStyle = (terminal: Terminal): TableStyle => ({
-  ...textStyle(terminal),
-  columns: terminal.stdout.columns,
-});
-
-/**
- * In a GitHub workflow, writes annotations and adds to the summary of the job. Annotations go to standard
- * error, which GitHub reads as well, so that standard output has only the report.
- */
-export function writeForGithub(
-  { env, files, stderr }: Pick<CommandLineDeps, 'env' | 'files' | 'stderr'>,
-  report: JobReport,
-): void {
-  if (env.GITHUB_ACTIONS === undefined) return;
-  for (const line of annotations(report)) stderr.write(`${line}\n`);
-  const path = env.GITHUB_STEP_SUMMARY ?? '';
-  if (path === '') return;
-  try {
-    // Other commands of the same step write to this file too.
-    const file = files.open(path, 'append');
-    file.write(jobSummary(report));
-    file.close();
-  } catch (error) {
-    stderr.write(`cannot write the job summary: ${messageOf(error)}\n`);
   }
 }

@@ -96,9 +96,8 @@ async function savePlan(
   seed: string,
   path: string,
 ): Promise<void> {
-  const { writeScenario } = await deps.scenarios();
   const header = `A random run. The same run: ${reproduceCommand({ scenario: path, seed })}`;
-  saveScenario(deps.files, path, writeScenario(source.planOf(seed).plan, header));
+  saveScenario(deps.files, path, await deps.writeScenario(source.planOf(seed).plan, header));
   deps.stderr.write(`saved as ${path}\n`);
 }
 

@@ -10,7 +10,7 @@ import { versionIn } from '../../protocol/release/release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { CommandLineDeps, Files, LoadResult } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { existingRelease } from './sources.ts';
+import { existingRelease } from './existing-release.ts';
 
 export interface CheckOptions {
   /** The path of a zoo.cfg whose ensemble replaces that of the scenarios. */

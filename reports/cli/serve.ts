@@ -12,7 +12,8 @@ import { type Tape, temporaryTape } from '../serve/tape.ts';
 import { createFile } from './created-files.ts';
 import type { CommandLineDeps, Files } from './deps.ts';
 import { BadInput, UsageError, ExitStatus } from './exit-status.ts';
-import { existingRelease, loadSources, type SourceOptions, givenSeed, type SeedOptions } from './sources.ts';
+import { existingRelease } from './existing-release.ts';
+import { loadSources, type SourceOptions, givenSeed, type SeedOptions } from './sources.ts';
 
 export interface EnsembleOptions
   extends Pick<SourceOptions, 'config' | 'release'>, Pick<SeedOptions, 'seed'> {

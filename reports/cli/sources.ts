@@ -1,6 +1,4 @@
-import { releaseNamed, type Release } from '../../protocol/release/release.ts';
 import type { Problem } from '../../scenarios/yaml/problem.ts';
-import { expectedRelease } from '../../scenarios/format/release.ts';
 import type { RecordedPlan } from '../../sim/plan/plan.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { CommandLineDeps, DrawnPlan, Terminal } from './deps.ts';
@@ -40,7 +38,7 @@ export async function loadSources(
   names: readonly string[],
   { swarm = false, release, config }: SourceOptions,
 ): Promise<readonly PlanSource[]> {
-  if (release !== undefined) existingRelease(release);
+  if (release !== undefined) (await import('./existing-release.ts')).existingRelease(release);
   const { drawSwarm } = await deps.scenarios();
   const sources = swarm
     ? [{ scenario: SWARM, planOf: drawSwarm }]
@@ -88,13 +86,6 @@ export async function loadRun(deps: CommandLineDeps, scenario: string, options: 
   if (source === undefined || seed === undefined)
     throw new UsageError(`${scenario} is not a failure file, so the seed of the run is needed: --seed N`);
   return { scenario, seed, plan: source.planOf(seed).plan };
-}
-
-/** Throws UsageError if there is no such release. */
-export function existingRelease(name: string): Release {
-  const release = releaseNamed(name);
-  if ('unknown' in release) throw new UsageError(`--release: expected ${expectedRelease(release.unknown)}`);
-  return release;
 }
 
 /** The seeds to run a scenario with. */

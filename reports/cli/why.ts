@@ -8,7 +8,7 @@ import { explainedPromise, explainFailure, maxRuns } from '../../scenarios/fuzz/
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus, UsageError } from './exit-status.ts';
 import { loadRun, type OneRunOptions } from './sources.ts';
-import { textStyle } from './outputs.ts';
+import { textStyle } from './terminal-output.ts';
 import { showProgress } from './progress.ts';
 import { runToEnd } from './run-to-end.ts';
 

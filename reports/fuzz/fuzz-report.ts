@@ -23,6 +23,8 @@ export interface FuzzReport {
   readonly only?: number;
   /** Missing if the whole campaign ran on one machine. */
   readonly shard?: Shard;
+  /** In the report of a shard, unless an earlier build started it. */
+  readonly shardsTakeTurns?: true;
   readonly interrupted: boolean;
   readonly runs: number;
   readonly seconds: number;

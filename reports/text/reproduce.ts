@@ -38,32 +38,26 @@ export interface CampaignWords {
   readonly length: { readonly runs: number } | { readonly timeMs: number };
 }
 
-/** The shell command that repeats one run of a campaign. In a guided campaign, a run needs all runs before it. */
-export function fuzzCommand(
+/** The shell command that repeats one run of a campaign. */
+export const fuzzCommand = (
   run: Omit<CampaignWords, 'length' | 'shard'> & { readonly index: number },
-): string {
-  const { strategy, index } = run;
-  return strategy === 'guided'
-    ? fuzzLine(run, `--runs ${index + 1}`, DEFAULT_STRATEGY)
-    : fuzzLine(run, `--only ${index}`, 'random');
-}
+): string => fuzzLine(run, `--only ${run.index}`);
 
 /** The shell command that starts a campaign again. */
 export function campaignCommand(campaign: CampaignWords, journal: string): string {
   const { length, shard } = campaign;
   const which = 'runs' in length ? `--runs ${length.runs}` : `--time ${length.timeMs}ms`;
   const part = shard === undefined ? '' : ` --shard ${shard.part}/${shard.of}`;
-  return `${fuzzLine(campaign, which + part, DEFAULT_STRATEGY)} ${option('--journal', journal)}`;
+  return `${fuzzLine(campaign, which + part)} ${option('--journal', journal)}`;
 }
 
 function fuzzLine(
   { seed, profile, strategy, release }: Omit<CampaignWords, 'length' | 'shard'>,
   which: string,
-  defaultStrategy: StrategyName,
 ): string {
   return [
     `npx zabsim fuzz ${option('--seed', seed)} ${which}`,
-    ...(strategy === defaultStrategy ? [] : [`--strategy ${strategy}`]),
+    ...(strategy === DEFAULT_STRATEGY ? [] : [`--strategy ${strategy}`]),
     ...(profile === 'default' ? [] : [`--profile ${shellWord(profile)}`]),
     ...(release === undefined ? [] : [`--release ${shellWord(release)}`]),
   ].join(' ');

@@ -6,25 +6,32 @@ export interface Shard {
 
 export const WHOLE: Shard = { part: 1, of: 1 };
 
+/** What a journal or a report says about its shard. */
+export interface Sharded {
+  /** Undefined for a whole campaign. */
+  readonly shard?: Shard | undefined;
+  /** The shards take turns, run by run. Missing in the journals and reports of earlier builds. */
+  readonly shardsTakeTurns?: true | undefined;
+}
+
 /**
- * A guided search has this many corpora, and runs take turns among them. A run learns only from runs with the same
- * corpus.
+ * After how many runs the first shard has its turn again. Earlier builds dealt rounds of four runs to three shards, so
+ * that the first one got two of them. Their campaigns go on like that, or a run would be in two shards or in none.
  */
-export const CORPORA = 4;
-export const corpusOf = (index: number): number => index % CORPORA;
+export const roundOf = ({ shard = WHOLE, shardsTakeTurns }: Sharded): number =>
+  shard.of === 3 && shardsTakeTurns !== true ? 4 : shard.of;
 
-/** Each run is in one shard. A shard has whole corpora, unless there are more shards than corpora. */
-const isInShard = ({ part, of }: Shard, index: number): boolean =>
-  (of > CORPORA ? index : corpusOf(index)) % of === part - 1;
-
-/** The runs of a shard, where the campaign has `runs`. They may be infinitely many. */
-export function* indexesOf(shard: Shard, runs: number): Generator<number, undefined> {
-  for (let index = 0; index < runs; index++) if (isInShard(shard, index)) yield index;
+/** The runs of a shard in ascending order, where the campaign has `runs`. They may be infinitely many. */
+export function* indexesOf(sharded: Sharded, runs: number): Generator<number, undefined> {
+  const { part, of } = sharded.shard ?? WHOLE;
+  const round = roundOf(sharded);
+  for (let first = 0; first < runs; first += round)
+    for (let index = first + part - 1; index < Math.min(first + round, runs); index += of) yield index;
   return undefined;
 }
 
-export function runsOfShard(shard: Shard, runs: number): number {
-  const round = Math.max(shard.of, CORPORA);
-  const count = (until: number): number => [...indexesOf(shard, until)].length;
+export function runsOfShard(sharded: Sharded, runs: number): number {
+  const round = roundOf(sharded);
+  const count = (until: number): number => [...indexesOf(sharded, until)].length;
   return Math.floor(runs / round) * count(round) + count(runs % round);
 }

@@ -131,8 +131,6 @@ function dependencies(
         loadScenario: (name) => (world.scenarios ?? new Map([['first', valid()]])).get(name) ?? unknown(name),
         loadZooCfg: () => undefined,
         loadProfile: (path) => world.profiles?.get(path) ?? unknown(path),
-        writeScenario: (plan, header) =>
-          `# ${header}\nname: ${plan.name}\n${plan.release === undefined ? '' : `release: ${plan.release}\n`}`,
         drawSwarm: (seed) => ({
           plan: { ...planOf(), name: `swarm-${seed}` },
           drawn: [['servers', `as ${seed} says`]],
@@ -143,6 +141,10 @@ function dependencies(
         ],
         listKnownDefects: () => world.knownDefects ?? [],
       }),
+    writeScenario: (plan, header) =>
+      Promise.resolve(
+        `# ${header}\nname: ${plan.name}\n${plan.release === undefined ? '' : `release: ${plan.release}\n`}`,
+      ),
     startRun: (plan, seed, { sinks = [], ...options }) =>
       Promise.resolve(
         world.simulate === undefined ? ended(sinks, seed) : world.simulate(plan, seed, sinks, options),

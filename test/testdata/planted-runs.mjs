@@ -13,9 +13,15 @@ function misbehave() {
 }
 
 const { LearnerHandler } = await built('protocol/leader/learner-handler.js');
+let portion = [];
 process.on('message', (job) => {
-  run = job.spec?.index ?? -1;
+  [run = -1, ...portion] = job.indexes ?? [];
 });
+const send = process.send.bind(process);
+process.send = (...answer) => {
+  run = portion.shift() ?? -1;
+  return send(...answer);
+};
 const { queuePacket } = LearnerHandler.prototype;
 LearnerHandler.prototype.queuePacket = function (packet) {
   if (packet.type === 'UPTODATE') misbehave();

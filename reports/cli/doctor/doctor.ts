@@ -3,7 +3,7 @@ import { RunComparison } from '../../../sim/run/run-comparison.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { loadRun, type OneRunOptions } from '../sources.ts';
-import { textStyle } from '../outputs.ts';
+import { textStyle } from '../terminal-output.ts';
 import { runToEnd, type Run } from '../run-to-end.ts';
 
 export interface DoctorOptions extends OneRunOptions {

@@ -1,10 +1,9 @@
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
-import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
 import type { FuzzReport } from '../../fuzz/fuzz-report.ts';
 import { MAX_RUNS_IN_PAGE, pageWith, runRequest } from '../../formats/page-file.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import type { CommandLineDeps } from '../deps.ts';
-import { planOfSpec } from './worker-jobs.ts';
+import { drawnRun } from './worker-jobs.ts';
 
 /**
  * A page with the failures of a campaign, or with the first run if there are none. `pathOf`: where a failure
@@ -27,7 +26,9 @@ export async function campaignPage(
     const { plan } = loaded;
     return [runRequest({ scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan })];
   });
-  const first = drawRunSpec(profile, strategy, seed, only);
-  const firstRun = { scenario: 'fuzz', seed: first.seed, plan: planOfSpec(first, release) };
+  const firstRun = {
+    scenario: 'fuzz',
+    ...drawnRun({ draws: { profile, strategy, seed, release }, index: only }),
+  };
   return pageWith(deps.pages.built(), failed.length > 0 ? failed : [runRequest(firstRun)]);
 }

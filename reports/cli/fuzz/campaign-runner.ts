@@ -1,6 +1,4 @@
 import { dirname, join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
-import { defined } from '../../../protocol/assert.ts';
 import {
   CampaignTotals,
   groupKey,
@@ -8,17 +6,17 @@ import {
   type FailureGroup,
 } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
-import type { RunSpec, Search } from '../../../scenarios/fuzz/search/search.ts';
-import { createSearch } from '../../../scenarios/fuzz/search/strategies.ts';
-import { indexesOf, WHOLE } from '../../../scenarios/fuzz/shard.ts';
+import { indexesOf, runsOfShard } from '../../../scenarios/fuzz/shard.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RetriedFailure } from '../../fuzz/fuzz-report.ts';
 import { fuzzCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { messageOf } from '../exit-status.ts';
 import { saveFailure, saveRunError } from './failure-files.ts';
 import { savedFailure, type EarlierCampaign, type Journal, type SavedFailure } from './journal.ts';
-import type { CampaignSettings, FuzzOptions } from './settings.ts';
-import { planOfSpec, type ExplainedFailure, type FuzzWorker } from './worker-jobs.ts';
+import { Portions, type PlannedRuns } from './portions.ts';
+import { drawsOf, type CampaignSettings, type FuzzOptions } from './settings.ts';
+import type { Draws, ExplainedFailure, FuzzWorker } from './worker-jobs.ts';
 
 interface Campaign {
   readonly settings: CampaignSettings;
@@ -28,34 +26,46 @@ interface Campaign {
   /** What was recorded before, if the campaign is resumed. */
   readonly earlier: EarlierCampaign | undefined;
   readonly retried: readonly RetriedFailure[];
+  /** Called when a new failure has been shrunk and written. */
+  readonly onFailure?: (group: FailureGroup, saved: SavedFailure) => void;
 }
+
+/** What the workers of other machines need of a campaign. */
+export interface OpenRuns {
+  readonly draws: Draws;
+  readonly portions: Portions;
+  /** Has to be called once for each run. */
+  readonly onOutcome: (outcome: FuzzOutcome) => Promise<void>;
+}
+
+/** A portion for a worker on this machine takes about this long at most. */
+const PORTION_MS = 500;
 
 /** Makes the runs of a campaign, shrinks every new failure, and writes it to a file. */
 export class CampaignRunner {
   readonly totals = new CampaignTotals();
   readonly #deps: CommandLineDeps;
   readonly #campaign: Campaign;
+  readonly #draws: Draws;
   readonly #startedMs: number;
-  readonly #search: Search;
-  /** Runs that are under way, and runs that found a failure. */
-  readonly #specs = new Map<number, RunSpec>();
-  readonly #endedRuns = new Set<number>();
-  /** Outcomes of an earlier process that have not been used yet. */
-  readonly #earlierOutcomes: Map<number, FuzzOutcome>;
+  readonly #portions: Portions;
   /** Groups of failures that have a file, or are being shrunk. */
   readonly #handledGroups: Set<string>;
   readonly #savedFailures: Map<string, SavedFailure>;
   readonly #errorFiles = new Map<number, string>();
   #isStopped = false;
+  /** Ends the wait of `run`, because idle workers may have a job now. */
+  #wake: () => void = () => undefined;
 
   constructor(deps: CommandLineDeps, campaign: Campaign) {
     this.#deps = deps;
     this.#campaign = campaign;
     const { settings, earlier, retried } = campaign;
+    this.#draws = drawsOf(settings);
     this.#startedMs = deps.nowMs() - (earlier?.spentMs ?? 0);
-    const { strategy, profileContent: profile, seed } = settings;
-    this.#search = createSearch({ strategy, profile, seed, indexes: () => this.#indexes() });
-    this.#earlierOutcomes = new Map(earlier?.outcomes);
+    const outcomes = [...(earlier?.outcomes.values() ?? [])];
+    for (const outcome of outcomes) this.totals.add(outcome);
+    this.#portions = new Portions(this.#plannedRuns(), outcomes);
     this.#savedFailures = new Map([
       ...retried.flatMap((one) =>
         one.state === 'failing' ? [[groupKey(one), savedFailure(one.file, one.brokenBy)] as const] : [],
@@ -79,26 +89,39 @@ export class CampaignRunner {
     return this.#errorFiles.get(index);
   }
 
-  /** Keeps all workers busy until there is nothing left to do. */
-  async run(workers: readonly FuzzWorker[]): Promise<void> {
+  /**
+   * Keeps all workers busy until there is nothing left to do. If the runs are made `elsewhere`, these workers only
+   * shrink.
+   */
+  async run(workers: readonly FuzzWorker[], elsewhere?: (runs: OpenRuns) => Promise<void>): Promise<void> {
+    for (const outcome of this.#campaign.earlier?.outcomes.values() ?? [])
+      if (runErrorOf(outcome) !== undefined) await this.#saveRunError(outcome);
+    // The one whose job has ended last comes first: its process is warm, whereas another may not have started yet.
     const idle = [...workers];
-    const jobs = new Set<Promise<void>>();
-    for (;;) {
-      for (const worker of idle.splice(0)) {
-        const started = this.#startJob(worker);
-        if (started === undefined) idle.push(worker);
-        else {
-          const job: Promise<void> = started.then(() => {
-            jobs.delete(job);
-            idle.push(worker);
-          });
-          jobs.add(job);
-        }
+    let jobs = 0;
+    const errors: unknown[] = [];
+    const waitFor = (job: Promise<unknown>): void => {
+      jobs++;
+      void job
+        .catch((error: unknown) => errors.push(error))
+        .finally(() => {
+          jobs--;
+          this.#wake();
+        });
+    };
+    if (elsewhere !== undefined) waitFor(this.#runElsewhere(elsewhere));
+    while (errors.length === 0) {
+      for (let worker = idle[0]; worker !== undefined && !this.#isStopped; worker = idle[0]) {
+        const job =
+          this.#shrinkNext(worker) ?? (elsewhere ? undefined : this.#runNext(worker, workers.length));
+        if (job === undefined) break;
+        const busy = idle.splice(0, 1);
+        waitFor(job.then(() => idle.unshift(...busy)));
       }
-      if (jobs.size === 0) return;
-      // The end of a job may allow idle workers to do another one.
-      await Promise.race(jobs);
+      if (jobs === 0) return;
+      await new Promise<void>((resolve) => (this.#wake = resolve));
     }
+    throw errors[0];
   }
 
   /**
@@ -111,64 +134,56 @@ export class CampaignRunner {
       if (this.savedFailure(group) === undefined) await this.#saveFailure(group, undefined);
   }
 
-  /** Undefined if there is nothing to do now. */
-  #startJob(worker: FuzzWorker): Promise<void> | undefined {
-    if (this.#isStopped) return undefined;
-    const failure = this.totals.failures.find(
-      (group) => !this.#handledGroups.has(groupKey(group)) && this.#isFirstOfGroup(group.index),
-    );
-    if (failure !== undefined) {
-      this.#handledGroups.add(groupKey(failure));
-      return this.#shrink(worker, failure);
-    }
-    const { length } = this.#campaign.settings;
-    const isTimeOver = 'timeMs' in length && this.elapsedMs >= length.timeMs;
-    if (isTimeOver && this.#earlierOutcomes.size === 0) return undefined;
-    const spec = this.#search.next();
-    return spec && this.#makeRun(worker, spec);
+  /** Undefined if there is no portion now. */
+  #runNext(worker: FuzzWorker, workers: number): Promise<void> | undefined {
+    const indexes = this.#portions.deal(workers, PORTION_MS);
+    return indexes.length === 0 ? undefined : this.#runPortion(worker, indexes);
   }
 
-  async #makeRun(worker: FuzzWorker, spec: RunSpec): Promise<void> {
-    const { index } = spec;
-    const { strategy, release } = this.#campaign.settings;
-    this.#specs.set(index, spec);
-    let outcome = this.#earlierOutcomes.get(index);
-    if (outcome === undefined) {
-      const learns = strategy === 'guided';
-      outcome = await worker.run({ kind: 'run', spec, learns, ...(release !== undefined && { release }) });
+  async #runPortion(worker: FuzzWorker, indexes: readonly number[]): Promise<void> {
+    for await (const outcome of worker.run({ kind: 'run', draws: this.#draws, indexes })) {
       if (this.#isStopped || (await isCutOff(this.#deps, outcome))) return;
-      this.#campaign.journal?.runEnded(outcome, this.elapsedMs);
-    } else {
-      this.#earlierOutcomes.delete(index);
-      // Otherwise an interrupt would not be noticed while earlier outcomes are read.
-      await setImmediate();
+      await this.#runEnded(outcome);
     }
+    this.#portions.giveBack(indexes);
+  }
+
+  async #runElsewhere(elsewhere: (runs: OpenRuns) => Promise<void>): Promise<void> {
+    const onOutcome = async (outcome: FuzzOutcome): Promise<void> => {
+      if (this.#isStopped) return;
+      await this.#runEnded(outcome);
+      // Once for all outcomes that have arrived together.
+      setImmediate(this.#wake);
+    };
+    await elsewhere({ draws: this.#draws, portions: this.#portions, onOutcome });
+  }
+
+  async #runEnded(outcome: FuzzOutcome): Promise<void> {
+    this.#campaign.journal?.runEnded(outcome, this.elapsedMs);
     this.totals.add(outcome);
-    this.#search.ended(outcome);
-    this.#endedRuns.add(index);
-    if (outcome.kind === 'kept') this.#specs.delete(index);
-    const runError = runErrorOf(outcome);
-    if (runError === undefined) return;
-    const folder = join(dirname(this.#campaign.options.failures), 'troubles');
-    const plan = planOfSpec(spec, release);
-    const file = await this.#save(spec.seed, () => saveRunError(this.#deps, folder, runError, plan));
-    if (file !== undefined) this.#errorFiles.set(index, file);
+    this.#portions.ended(outcome);
+    await this.#saveRunError(outcome);
+  }
+
+  /** Undefined if there is no new failure, or if a run that has not ended may be the first one to find it. */
+  #shrinkNext(worker: FuzzWorker): Promise<void> | undefined {
+    const group = this.totals.failures.find((one) => !this.#handledGroups.has(groupKey(one)));
+    if (group === undefined || !this.#portions.haveAllEndedBefore(group.index)) return undefined;
+    this.#handledGroups.add(groupKey(group));
+    return this.#shrink(worker, group);
   }
 
   async #shrink(worker: FuzzWorker, group: FailureGroup): Promise<void> {
-    const { settings, options, journal } = this.#campaign;
-    const { release } = settings;
-    const shrunk = await worker.shrink({
-      kind: 'shrink',
-      spec: this.#specOf(group),
-      promise: group.promise,
-      timeMs: options.shrinkTime,
-      ...(release !== undefined && { release }),
-    });
+    const { options, journal, onFailure } = this.#campaign;
+    const { index, promise } = group;
+    const timeMs = options.shrinkTime;
+    const shrunk = await worker.shrink({ kind: 'shrink', draws: this.#draws, index, promise, timeMs });
     if (this.#isStopped) return;
     const saved = await this.#saveFailure(group, shrunk);
+    if (saved === undefined) return;
     // A failure that was not shrunk is shrunk when the campaign is resumed.
-    if (saved !== undefined && shrunk !== undefined) journal?.failureSaved(group, saved, this.elapsedMs);
+    if (shrunk !== undefined) journal?.failureSaved(group, saved, this.elapsedMs);
+    onFailure?.(group, saved);
   }
 
   async #saveFailure(
@@ -177,15 +192,25 @@ export class CampaignRunner {
   ): Promise<SavedFailure | undefined> {
     const { settings, options } = this.#campaign;
     const { seed, promise, index } = group;
-    const drawn = planOfSpec(this.#specOf(group), settings.release);
-    const notShrunk = { plan: drawn, attempts: 0, isMinimal: false, keepsShape: true };
     const foundBy = fuzzCommand({ ...settings, index });
-    const failure = { ...(shrunk ?? notShrunk), seed, promise, drawn, foundBy };
-    const file = await this.#save(seed, () => saveFailure(this.#deps, options.failures, failure));
+    const file = await this.#save(seed, async () => {
+      const failure = shrunk ?? notShrunk(await this.#planOf(index));
+      return saveFailure(this.#deps, options.failures, { ...failure, seed, promise, foundBy });
+    });
     if (file === undefined) return undefined;
     const saved = savedFailure(file, shrunk?.brokenBy);
     this.#savedFailures.set(groupKey(group), saved);
     return saved;
+  }
+
+  async #saveRunError(outcome: FuzzOutcome): Promise<void> {
+    const error = runErrorOf(outcome);
+    if (error === undefined) return;
+    const folder = join(dirname(this.#campaign.options.failures), 'troubles');
+    const file = await this.#save(error.seed, async () =>
+      saveRunError(this.#deps, folder, error, await this.#planOf(error.index)),
+    );
+    if (file !== undefined) this.#errorFiles.set(error.index, file);
   }
 
   /** If the file can't be written, the campaign goes on without it. */
@@ -198,27 +223,25 @@ export class CampaignRunner {
     }
   }
 
-  /** Whether no run that is still to come or to end can be the first one that found the failure. */
-  #isFirstOfGroup(found: number): boolean {
-    for (const index of this.#indexes()) {
-      if (index >= found) return true;
-      if (!this.#endedRuns.has(index)) return false;
-    }
-    return true;
+  /** Workers draw their own runs, so this process loads the generator only if something has gone wrong. */
+  async #planOf(index: number): Promise<RunPlan> {
+    const { drawnRun } = await import('./worker-jobs.ts');
+    return drawnRun({ draws: this.#draws, index }).plan;
   }
 
-  /** The numbers of all runs, in ascending order. */
-  #indexes(): Iterator<number, undefined> & Iterable<number> {
+  #plannedRuns(): PlannedRuns {
     const { settings, options } = this.#campaign;
-    const { shard = WHOLE, length } = settings;
-    if (options.only !== undefined) return [options.only].values();
-    return indexesOf(shard, 'runs' in length ? length.runs : Infinity);
-  }
-
-  #specOf({ index }: FailureGroup): RunSpec {
-    return defined(this.#specs.get(index), 'the run that found the failure');
+    const { length } = settings;
+    const timeLeftMs = (): number => ('timeMs' in length ? length.timeMs - this.elapsedMs : Infinity);
+    if (options.only !== undefined) return { indexes: [options.only].values(), count: 1, timeLeftMs };
+    return 'runs' in length
+      ? { indexes: indexesOf(settings, length.runs), count: runsOfShard(settings, length.runs), timeLeftMs }
+      : { indexes: indexesOf(settings, Infinity), count: Infinity, timeLeftMs };
   }
 }
+
+const notShrunk = (drawn: RunPlan) =>
+  ({ plan: drawn, drawn, attempts: 0, isMinimal: false, keepsShape: true }) as const;
 
 /** Ctrl-C in a terminal also ends workers that are still starting. Such a run is not a defect of Zabsim. */
 export const isCutOff = async (deps: CommandLineDeps, outcome: FuzzOutcome): Promise<boolean> =>

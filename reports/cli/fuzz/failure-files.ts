@@ -9,6 +9,7 @@ import { counted } from '../../../sim/plan/text/numbers.ts';
 import { replayCommand, reproduceCommand, viewFileCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { runToEnd } from '../run-to-end.ts';
+import type { RecordedResult } from './worker-jobs.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
 export interface Failure {
@@ -24,6 +25,8 @@ export interface Failure {
   /** False if the evidence looks different from that of the drawn plan. */
   readonly keepsShape: boolean;
   readonly brokenBy?: BrokenBy | undefined;
+  /** Of `plan`. Without it, the plan is run once more. */
+  readonly result?: RecordedResult;
   /** The command that found it. */
   readonly foundBy: string;
 }
@@ -34,10 +37,7 @@ export interface Failure {
  */
 export async function saveFailure(deps: CommandLineDeps, folder: string, failure: Failure): Promise<string> {
   const { seed, promise, brokenBy } = failure;
-  // Failures are also saved after an interrupt.
-  const host = { ...deps, isInterrupted: () => Promise.resolve(false) };
-  const run = { scenario: failure.plan.name, plan: failure.plan, seed, options: { slices: false } };
-  const { promises, version, build, fingerprint } = defined((await runToEnd(host, run))[0], 'a result');
+  const { promises, version, build, fingerprint } = failure.result ?? (await resultOf(deps, failure));
   const broken = promises.find((each) => each.name === promise && isBroken(each));
   assert(broken !== undefined, `the failure that is saved does not break ${promise} with seed ${seed}`);
   const { evidence = [] } = broken;
@@ -60,6 +60,13 @@ export async function saveFailure(deps: CommandLineDeps, folder: string, failure
     `To see it as a page:   ${viewFileCommand(path)}`,
     `To see all its events: ${reproduceCommand({ scenario: path, seed })} --trace`,
   ]);
+}
+
+async function resultOf(deps: CommandLineDeps, { plan, seed }: Failure): Promise<RecordedResult> {
+  // Failures are also saved after an interrupt.
+  const host = { ...deps, isInterrupted: () => Promise.resolve(false) };
+  const [result] = await runToEnd(host, { scenario: plan.name, plan, seed, options: { slices: false } });
+  return defined(result, 'a result');
 }
 
 function shrinkLines({ attempts, isMinimal, keepsShape, plan, promise }: Failure): readonly string[] {
@@ -92,10 +99,7 @@ const ERROR_TEXTS = {
   outOfMemory: 'used too much memory',
 } as const;
 
-/**
- * Writes the plan of a run without a verdict as a scenario file: `FOLDER/<hash>-<kind>.yaml`. In a guided
- * campaign the plan depends on earlier runs, so the number of the run alone would not reproduce it.
- */
+/** Writes the plan of a run without a verdict as a scenario file: `FOLDER/<hash>-<kind>.yaml`. */
 export function saveRunError(
   deps: CommandLineDeps,
   folder: string,
@@ -123,8 +127,9 @@ async function writePlan(
   plan: RunPlan,
   header: (path: string) => readonly string[],
 ): Promise<string> {
-  const { writeScenario } = await deps.scenarios();
-  const hash = createHash('sha256').update(writeScenario(plan, '')).digest('hex');
+  const hash = createHash('sha256')
+    .update(await deps.writeScenario(plan, ''))
+    .digest('hex');
   const paths = HASH_LENGTHS.map((length) => join(folder, `${hash.slice(0, length)}-${plan.name}.yaml`));
   // A file of the same plan contains its whole hash.
   const isFree = (path: string): boolean => deps.files.read(path)?.includes(hash) ?? true;
@@ -132,6 +137,6 @@ async function writePlan(
   // The file of the same failure is kept: the user may have edited it.
   if (deps.files.read(path) !== undefined) return path;
   const comment = [...header(path), `Hash of what follows: ${hash}`].join('\n');
-  deps.files.write(path, writeScenario(plan, comment));
+  deps.files.write(path, await deps.writeScenario(plan, comment));
   return path;
 }

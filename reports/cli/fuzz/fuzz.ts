@@ -1,4 +1,4 @@
-import { runsOfShard, WHOLE } from '../../../scenarios/fuzz/shard.ts';
+import { runsOfShard } from '../../../scenarios/fuzz/shard.ts';
 import type { FuzzReport, RetriedFailure } from '../../fuzz/fuzz-report.ts';
 import { counted, duration, grouped } from '../../../sim/plan/text/numbers.ts';
 import { fuzzCommand, replayCommand, reproduceCommand } from '../../text/reproduce.ts';
@@ -6,7 +6,6 @@ import { checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps, Files } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { showProgress } from '../progress.ts';
-import { campaignPage } from './campaign-page.ts';
 import { CampaignRunner, isCutOff } from './campaign-runner.ts';
 import { readEarlier, Journal } from './journal.ts';
 import { checkPaths, openReports, publish } from './publish.ts';
@@ -17,7 +16,9 @@ import {
   newSettings,
   resumedSettings,
   type CampaignSettings,
+  withShard,
   type FuzzOptions,
+  type GivenOptions,
 } from './settings.ts';
 import type { FuzzWorker } from './worker-jobs.ts';
 
@@ -25,7 +26,8 @@ import type { FuzzWorker } from './worker-jobs.ts';
 const PROGRESS_MS = 10_000;
 
 /** `zabsim fuzz`: runs the failures of earlier campaigns again, then many new plans, and reports what was found. */
-export async function fuzz(deps: CommandLineDeps, options: FuzzOptions): Promise<ExitStatus> {
+export async function fuzz(deps: CommandLineDeps, given: GivenOptions): Promise<ExitStatus> {
+  const options = withShard(deps, given);
   const { only } = options;
   checkFiles(deps.files, options);
   const earlier = options.resume === true ? readEarlier(deps, journalPath(options)) : undefined;
@@ -33,6 +35,8 @@ export async function fuzz(deps: CommandLineDeps, options: FuzzOptions): Promise
     earlier === undefined
       ? await newSettings(deps, options)
       : resumedSettings(earlier.settings, await givenSettings(deps, options));
+  if (settings.strategy === 'guided')
+    deps.stderr.write('The strategy guided found no more than random, so it now chooses the same runs.\n');
   const reports = openReports(deps, options);
   const limits = { timeoutMs: options.runTimeout, heapMb: options.runMemory };
   // First, because Ctrl-C ends the process at once until there are workers, and would leave a journal without a run.
@@ -54,8 +58,8 @@ export async function fuzz(deps: CommandLineDeps, options: FuzzOptions): Promise
     progress.clear();
     await runner.stop();
     const report = reportOf(runner, settings, { only, retried, interrupted: !isComplete });
-    return await publish(deps, report, options, reports, () =>
-      campaignPage(deps, report, settings.profileContent),
+    return await publish(deps, report, options, reports, async () =>
+      (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent),
     );
   } finally {
     await Promise.all(workers.map((worker) => worker.close()));
@@ -107,11 +111,11 @@ async function isCompleted(
 }
 
 function progressText({ totals, elapsedMs }: CampaignRunner, settings: CampaignSettings): string {
-  const { length, shard = WHOLE } = settings;
+  const { length } = settings;
   const { runs, failures, errors } = totals;
   const planned =
     'runs' in length
-      ? `of ${counted(runsOfShard(shard, length.runs), 'run')}`
+      ? `of ${counted(runsOfShard(settings, length.runs), 'run')}`
       : `runs, ${duration(length.timeMs)} in all`;
   const perSecond = grouped(Math.round(perSecondOf(runs, elapsedMs)));
   const withoutVerdict = errors.length === 0 ? '' : `, ${counted(errors.length, 'run')} without a verdict`;
@@ -130,7 +134,7 @@ function reportOf(
     readonly interrupted: boolean;
   },
 ): FuzzReport {
-  const { version, build, seed, profile, strategy, release, shard, length } = settings;
+  const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
   const { totals, elapsedMs } = runner;
   const reproduce = (index: number): string => fuzzCommand({ ...settings, index });
   return {
@@ -143,6 +147,7 @@ function reportOf(
     asked: length,
     ...(ended.only !== undefined && { only: ended.only }),
     ...(shard !== undefined && { shard }),
+    ...(shardsTakeTurns && { shardsTakeTurns }),
     interrupted: ended.interrupted,
     runs: totals.runs,
     seconds: rounded(elapsedMs / 1000),

@@ -6,7 +6,7 @@ import { shapeOf } from '../../../scenarios/fuzz/shape.ts';
 import type { BrokenBy } from '../../../sim/run/result.ts';
 import type { CommandLineDeps, OutputFile } from '../deps.ts';
 import { messageOf, UsageError } from '../exit-status.ts';
-import type { CampaignSettings } from './settings.ts';
+import { currentProfile, type CampaignSettings } from './settings.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../build-id.ts';
 import { buildText, campaignCommand, type CampaignWords } from '../../text/reproduce.ts';
@@ -170,9 +170,9 @@ export function readEarlier(
   if (text === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
   const earlier = readJournal(text);
   if (earlier === undefined) throw new UsageError(`--resume: ${whyUnreadable(path, text)}`);
-  const { settings, saved } = earlier;
-  if (settings.build === BUILD_ID) return earlier;
-  const outcomes = outcomesForOthers(earlier.outcomes, saved);
+  const settings = { ...earlier.settings, profileContent: currentProfile(earlier.settings) };
+  if (settings.build === BUILD_ID) return { ...earlier, settings };
+  const outcomes = outcomesForOthers(earlier.outcomes, earlier.saved);
   const kept =
     outcomes.size === earlier.outcomes.size
       ? 'Its runs are kept'

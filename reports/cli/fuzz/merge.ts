@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { isUtf16 } from '../../../scenarios/yaml/text-file.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { groupKey, mergeGroups } from '../../../scenarios/fuzz/campaign-totals.ts';
-import { WHOLE } from '../../../scenarios/fuzz/shard.ts';
+import { roundOf, WHOLE } from '../../../scenarios/fuzz/shard.ts';
 import type { FuzzReport } from '../../fuzz/fuzz-report.ts';
 import { listed } from '../../../sim/plan/text/numbers.ts';
 import type { CommandLineDeps, Files } from '../deps.ts';
@@ -25,6 +25,7 @@ export function mergeReports(
   const shards = paths.map((path) => ({ path, report: readReport(deps, path) }));
   for (const shard of shards) checkSameCampaign(shards, shard);
   checkComplete(shards);
+  checkSameTurns(shards);
   const report = mergedReport(shards);
   return publish(deps, report, options, openReports(deps, options), async () => {
     const profile = await readProfile(deps, report.profile);
@@ -97,6 +98,14 @@ function checkComplete(shards: readonly ShardFile[]): void {
   const missing = Array.from({ length: of }, (_, index) => index + 1).filter((part) => !seen.has(part));
   if (missing.length > 0)
     throw new UsageError(`missing: shard ${listed(missing.map((part) => `${part}/${of}`))}`);
+}
+
+function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
+  const other = others.find(({ report }) => roundOf(report) !== roundOf(first?.report ?? report));
+  if (other !== undefined)
+    throw new UsageError(
+      `${first?.path} and ${other.path} were started by builds that divide a campaign into three shards differently; run all three with the same build`,
+    );
 }
 
 function mergedReport(shards: readonly ShardFile[]): FuzzReport {

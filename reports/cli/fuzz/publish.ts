@@ -1,10 +1,9 @@
 import { fuzzJob, fuzzSuite, fuzzText } from '../../fuzz/fuzz-formats.ts';
 import { findingsOf, type FuzzReport } from '../../fuzz/fuzz-report.ts';
-import { junitXml } from '../../formats/junit.ts';
 import { checkReports, createFile } from '../created-files.ts';
 import type { CommandLineDeps, Files, OutputFile } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { writeForGithub, textStyle } from '../outputs.ts';
+import { writeForGithub, textStyle } from '../terminal-output.ts';
 
 export interface PublishOptions {
   readonly json?: boolean;
@@ -55,7 +54,7 @@ export async function publish(
   page?.write(await pageText());
   page?.close();
   deps.stdout.write(json ? `${JSON.stringify(report)}\n` : fuzzText(report, { ...textStyle(deps), verbose }));
-  junit?.write(junitXml([fuzzSuite(report)]));
+  junit?.write((await import('../../formats/junit.ts')).junitXml([fuzzSuite(report)]));
   junit?.close();
   writeForGithub(deps, fuzzJob(report));
   if (report.interrupted) return ExitStatus.INTERRUPTED;

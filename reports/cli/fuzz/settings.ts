@@ -7,13 +7,15 @@ import {
   STRATEGIES,
   type StrategyName,
 } from '../../../scenarios/fuzz/search/strategies.ts';
-import { CORPORA, type Shard } from '../../../scenarios/fuzz/shard.ts';
+import type { Shard, Sharded } from '../../../scenarios/fuzz/shard.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../build-id.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { PublishOptions } from './publish.ts';
 import { BadInput, UsageError } from '../exit-status.ts';
-import { existingRelease, chooseSeeds } from '../sources.ts';
+import { chooseSeeds, givenSeed } from '../sources.ts';
+import { shardOfJob, type AutoShard } from './ci-shard.ts';
+import type { Draws } from './worker-jobs.ts';
 
 /** The options of `zabsim fuzz`. Times are in ms. */
 export interface FuzzOptions extends PublishOptions {
@@ -34,11 +36,26 @@ export interface FuzzOptions extends PublishOptions {
   readonly runMemory: number;
 }
 
+/** The options as the user wrote them. */
+export type GivenOptions = Omit<FuzzOptions, 'shard'> & { readonly shard?: Shard | AutoShard };
+
+/** Reads the shard of `--shard auto` from the environment. */
+export function withShard(deps: CommandLineDeps, { shard, ...options }: GivenOptions): FuzzOptions {
+  if (shard === undefined) return options;
+  if (shard.part !== 'auto') return { ...options, shard };
+  const found = shardOfJob(shard, deps.env);
+  if (found.of > 1 && options.resume !== true && givenSeed(options, deps) === undefined)
+    throw new UsageError(
+      '--shard: each shard would draw a seed of its own; give all of them the same --seed',
+    );
+  return { ...options, shard: found };
+}
+
 /**
  * What decides which runs a campaign makes. It can only be resumed with the same settings, except for a
  * greater length.
  */
-export interface CampaignSettings {
+export interface CampaignSettings extends Sharded {
   /** Of Zabsim, like `build`. A resumed campaign has those that resumed it. */
   readonly version: string;
   /** Undefined in the journals of older builds. */
@@ -54,6 +71,13 @@ export interface CampaignSettings {
   readonly length: FuzzReport['asked'];
 }
 
+export const drawsOf = ({ profileContent, strategy, seed, release }: CampaignSettings): Draws => ({
+  profile: profileContent,
+  strategy,
+  seed,
+  ...(release !== undefined && { release }),
+});
+
 /** The settings that are given on the command line. */
 export type GivenSettings = Partial<Omit<CampaignSettings, 'version' | 'build'>>;
 
@@ -68,23 +92,20 @@ export function journalPath({ journal, shard }: FuzzOptions): string {
 /** Throws UsageError if the options make no sense. */
 export async function newSettings(deps: CommandLineDeps, options: FuzzOptions): Promise<CampaignSettings> {
   const given = await givenSettings(deps, options);
-  const { strategy = options.only === undefined ? DEFAULT_STRATEGY : 'random', shard } = given;
-  if (strategy === 'guided' && shard !== undefined && shard.of > CORPORA)
-    throw new UsageError(
-      `--shard: a guided search has at most ${CORPORA} shards; use --strategy random for more`,
-    );
+  const { strategy = DEFAULT_STRATEGY, shard } = given;
+  const turns = shard && ({ shardsTakeTurns: true } as const);
   const seed = given.seed ?? chooseSeeds({}, deps).at(0);
-  return { ...DEFAULTS, ...given, version: VERSION, build: BUILD_ID, seed, strategy };
+  return { ...DEFAULTS, ...given, ...turns, version: VERSION, build: BUILD_ID, seed, strategy };
 }
 
 export async function givenSettings(deps: CommandLineDeps, options: FuzzOptions): Promise<GivenSettings> {
   const { seed, profile, strategy, release, shard } = options;
-  if (release !== undefined) existingRelease(release);
+  if (release !== undefined) (await import('../existing-release.ts')).existingRelease(release);
   const length = givenLength(options);
   return {
     ...(seed !== undefined && { seed }),
     ...(profile !== undefined && { profile, profileContent: await readProfile(deps, profile) }),
-    ...(strategy !== undefined && { strategy: strategyNamed(strategy, options) }),
+    ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
@@ -109,13 +130,18 @@ export async function readProfile(deps: CommandLineDeps, name: string): Promise<
   return loaded.profile;
 }
 
-function strategyNamed(name: string, { only }: FuzzOptions): StrategyName {
+/**
+ * The profile of a journal as this build draws it. Another build may have had another profile of this name, or fewer
+ * keys.
+ */
+export function currentProfile({ profile, profileContent }: CampaignSettings): Profile {
+  const builtIn = PROFILES.find((known) => known === profile);
+  return builtIn === undefined ? { ...PROFILE.default, ...profileContent } : PROFILE[builtIn];
+}
+
+function strategyNamed(name: string): StrategyName {
   const found = STRATEGIES.find((strategy) => strategy === name);
   if (found === undefined) throw new UsageError(`--strategy: ${expectedOneOf(STRATEGIES, name)}`);
-  if (only !== undefined && found === 'guided')
-    throw new UsageError(
-      '--only: a run of a guided search depends on those before it; use --strategy random',
-    );
   return found;
 }
 

@@ -1,27 +1,44 @@
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
+import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
-import type { RunSpec } from '../../../scenarios/fuzz/search/search.ts';
+import { drawRunSpec, type RunSpec } from '../../../scenarios/fuzz/search/search.ts';
+import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
 import type { ShrunkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { BrokenBy } from '../../../sim/run/result.ts';
+import type { BrokenBy, RunResult } from '../../../sim/run/result.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type Job = RunJob | ReplayJob | ExplainJob | ShrinkJob;
 
-/** Makes one run of the campaign. */
+/** All that a worker needs to draw each run of a campaign from its number. */
+export interface Draws {
+  readonly profile: Profile;
+  readonly strategy: StrategyName;
+  readonly seed: string;
+  readonly release?: string | undefined;
+}
+
+/** A run that the worker draws itself. */
+export interface NumberedRun {
+  readonly draws: Draws;
+  readonly index: number;
+}
+
+export interface PlannedRun {
+  readonly plan: RunPlan;
+  readonly seed: string;
+}
+
+/** Makes a portion of runs, in this order. It ends after a run that did not keep every promise. */
 export interface RunJob {
   readonly kind: 'run';
-  readonly spec: RunSpec;
-  readonly release?: string;
-  /** Also reports the situations that the run reached, for a guided search. */
-  readonly learns: boolean;
+  readonly draws: Draws;
+  readonly indexes: readonly number[];
 }
 
 /** Makes a run smaller while it still breaks this promise. */
-export interface ShrinkJob {
+export interface ShrinkJob extends NumberedRun {
   readonly kind: 'shrink';
-  readonly spec: RunSpec;
-  readonly release?: string;
   readonly promise: string;
   /** The responsible known defects. The worker finds them before it shrinks the run. */
   readonly defects?: readonly string[];
@@ -31,21 +48,25 @@ export interface ShrinkJob {
 /** Finds the known defects that are responsible for a broken promise. */
 export interface ExplainJob {
   readonly kind: 'explain';
-  readonly plan: RunPlan;
-  readonly seed: string;
+  readonly run: NumberedRun | PlannedRun;
   readonly promise: string;
 }
 
 /** Runs the plan of a failure file. */
-export interface ReplayJob {
+export interface ReplayJob extends PlannedRun {
   readonly kind: 'replay';
-  readonly plan: RunPlan;
-  readonly seed: string;
 }
+
+/** What a failure file records of its run. */
+export type RecordedResult = Pick<RunResult, 'promises' | 'version' | 'build' | 'fingerprint'>;
 
 export interface ExplainedFailure extends ShrunkFailure {
   /** The known defects that are responsible. Undefined if the release has none. */
   readonly brokenBy?: BrokenBy | undefined;
+  /** The plan before it was shrunk. */
+  readonly drawn: RunPlan;
+  /** Of the shrunk plan. The worker has it at hand, whereas the campaign would have to load the simulator. */
+  readonly result?: RecordedResult;
 }
 
 export interface WorkerLimits {
@@ -59,15 +80,22 @@ export interface WorkerLimits {
  * rejected.
  */
 export interface FuzzWorker {
-  run(job: RunJob): Promise<FuzzOutcome>;
+  /** Gives each outcome as soon as its run has ended. */
+  run(job: RunJob): AsyncIterable<FuzzOutcome>;
   /** If the run still breaks its promise, the outcome also names the responsible defects. */
   replay(job: ReplayJob): Promise<FuzzOutcome>;
   /** Undefined if one of the smaller runs hung or used too much memory. */
   shrink(job: ShrinkJob): Promise<ExplainedFailure | undefined>;
+  /** For good. A job that is under way ends without a verdict. */
   close(): Promise<void>;
 }
 
 export function planOfSpec({ draft, seed }: RunSpec, release: string | undefined): RunPlan {
   const plan = planOf(draft, seed);
   return release === undefined ? plan : { ...plan, release };
+}
+
+export function drawnRun({ draws, index }: NumberedRun): PlannedRun {
+  const spec = drawRunSpec(draws.profile, draws.strategy, draws.seed, index);
+  return { plan: planOfSpec(spec, draws.release), seed: spec.seed };
 }

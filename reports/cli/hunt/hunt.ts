@@ -12,7 +12,7 @@ import { BUILD_ID } from '../../build-id.ts';
 import { repeatCommand, replayCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus, UsageError } from '../exit-status.ts';
-import { textStyle } from '../outputs.ts';
+import { textStyle } from '../terminal-output.ts';
 import { type EnsembleOptions, planToServe, wordsAllowedBy } from '../serve.ts';
 import { givenSeed } from '../sources.ts';
 import { type HuntReport, huntText, lastLines, type ReportedFailure } from './hunt-text.ts';

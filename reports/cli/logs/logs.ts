@@ -18,7 +18,7 @@ import { timelineLines } from '../../text/timeline-text.ts';
 import { checkReplaceable, createFile } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { BadInput, ExitStatus, UsageError } from '../exit-status.ts';
-import { textStyle } from '../outputs.ts';
+import { textStyle } from '../terminal-output.ts';
 import { showProgress } from '../progress.ts';
 import { readDataFolders } from './data-folders.ts';
 import { STANDARD_INPUT } from './file-text.ts';

@@ -1,7 +1,8 @@
 import { drawDraft, type RunDraft } from '../generator/draft.ts';
 import type { Profile } from '../generator/profiles.ts';
-import type { FuzzOutcome } from '../run-one.ts';
-import type { StrategyName } from './strategies.ts';
+import { seedOfRun, type StrategyName } from './strategies.ts';
+
+export { seedOfRun };
 
 /** One run of a campaign, before it is made. */
 export interface RunSpec {
@@ -10,47 +11,6 @@ export interface RunSpec {
   /** The seed of the simulation. */
   readonly seed: string;
   readonly draft: RunDraft;
-}
-
-/**
- * Chooses the runs of a campaign. They depend on the campaign's seed only, not on how many are made at the same
- * time, nor on the order in which they end.
- */
-export interface Search {
-  /** All runs have been handed out. */
-  readonly isOver: boolean;
-  /** Undefined if no run is left, or if every run that is left depends on one that has not ended. */
-  next(): RunSpec | undefined;
-  /** Has to be called once for each run, in any order. */
-  ended(outcome: FuzzOutcome): void;
-}
-
-/** Every run is new, whatever the others found. */
-export class RandomSearch implements Search {
-  readonly #draw: (index: number) => RunSpec;
-  readonly #indexes: Iterator<number, undefined>;
-  #next: number | undefined;
-
-  constructor(draw: (index: number) => RunSpec, indexes: Iterator<number, undefined>) {
-    this.#draw = draw;
-    this.#indexes = indexes;
-    this.#next = indexes.next().value;
-  }
-
-  get isOver(): boolean {
-    return this.#next === undefined;
-  }
-
-  next(): RunSpec | undefined {
-    const index = this.#next;
-    if (index === undefined) return undefined;
-    this.#next = this.#indexes.next().value;
-    return this.#draw(index);
-  }
-
-  ended(): void {
-    // A random search learns nothing.
-  }
 }
 
 /** Run `index` of a campaign. It depends on no other run. */
@@ -64,5 +24,3 @@ export function drawRunSpec(
   const drawn = strategy === 'priorities' ? { ...profile, priorities: 100 } : profile;
   return { index, seed, draft: drawDraft(drawn, seed) };
 }
-
-export const seedOfRun = (campaignSeed: string, index: number): string => `${campaignSeed}/${index}`;

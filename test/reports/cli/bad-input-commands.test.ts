@@ -68,7 +68,7 @@ const USAGE: readonly Case[] = [
   ['fuzz --profile nowhere.yaml', 'no such file'],
   ['fuzz --profile mine.yaml', 'unknown key `name`'],
   ['fuzz --strategy randm', 'did you mean random?'],
-  ['fuzz --only 3 --strategy guided', 'use --strategy random'],
+  ['fuzz --shard auto', 'none of these is set'],
   ['fuzz --only 3 --resume', 'cannot be used with'],
   ['fuzz --seed=', 'It is empty'],
   ['fuzz --resume', 'there is no journal'],

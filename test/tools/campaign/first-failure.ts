@@ -1,8 +1,8 @@
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
-import { createSearch, type StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
-import { indexesOf, WHOLE } from '../../../scenarios/fuzz/shard.ts';
+import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
+import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
 /** A campaign that looks for one defect. */
@@ -26,16 +26,13 @@ export interface Found {
 }
 
 /** The first run of a campaign that breaks the promise. */
-export function firstFailure(failureSearch: FailureSearch): Found | undefined {
-  const { release, promise } = failureSearch;
-  const search = createSearch({ ...failureSearch, indexes: () => indexesOf(WHOLE, failureSearch.runs) });
-  for (let runs = 1; !search.isOver; runs++) {
-    const spec = search.next();
-    if (spec === undefined) return undefined;
-    const plan: RunPlan = { ...planOf(spec.draft, spec.seed), release, gaps: 'broken' };
-    const outcome = runOne(spec.index, spec.seed, plan, failureSearch.strategy === 'guided');
-    if (outcome.broken.some((broken) => broken.promise === promise)) return { plan, seed: spec.seed, runs };
-    search.ended({ ...outcome, wallMs: 0 });
+export function firstFailure(search: FailureSearch): Found | undefined {
+  const { profile, strategy, release, promise } = search;
+  for (let index = 0; index < search.runs; index++) {
+    const { draft, seed } = drawRunSpec(profile, strategy, search.seed, index);
+    const plan: RunPlan = { ...planOf(draft, seed), release, gaps: 'broken' };
+    if (runOne(index, seed, plan).broken.some((broken) => broken.promise === promise))
+      return { plan, seed, runs: index + 1 };
   }
   return undefined;
 }

@@ -49,7 +49,8 @@ function realWorld(alter: (result: RunResult) => RunResult = (result) => result)
   const loadScenario = (path: string) => loadText(path, files.get(path) ?? '', memoryFiles({}));
   const real: CommandLineDeps = {
     ...deps,
-    scenarios: async () => ({ ...(await deps.scenarios()), loadScenario, writeScenario }),
+    scenarios: async () => ({ ...(await deps.scenarios()), loadScenario }),
+    writeScenario: (plan, header) => Promise.resolve(writeScenario(plan, header)),
   };
   return { deps: real, written, files };
 }

@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { FuzzReport } from '../../../../reports/fuzz/fuzz-report.ts';
-import type { RunJob, ShrinkJob } from '../../../../reports/cli/fuzz/worker-jobs.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
-import { drawRunSpec, type RunSpec } from '../../../../scenarios/fuzz/search/search.ts';
 import { commandLine, ended, valid, type Ended, type World } from '../../../support/command-line.ts';
-import { scriptedWorker, type ScriptedWorker } from '../../../support/fuzz-world.ts';
+import { scriptedWorker, type BegunRun, type ScriptedWorker } from '../../../support/fuzz-world.ts';
 import { planOf } from '../../../support/report-runs.ts';
 
 const EVIDENCE = ['server 1 lost 0x100000007 at 12.5 ms'];
@@ -65,7 +63,7 @@ describe('zabsim fuzz', () => {
 
   it('makes 1000 runs by default, each drawn from the seed and its number', async () => {
     const seeds = new Set<string>();
-    const run = await fuzz(['--json'], { onJob: ({ spec }) => seeds.add(spec.seed) });
+    const run = await fuzz(['--json'], { onJob: ({ draws, index }) => seeds.add(`${draws.seed}/${index}`) });
     expect(reportIn(run).runs).toBe(1000);
     expect([seeds.size, seeds.has('7/0'), seeds.has('7/999')]).toEqual([1000, true, true]);
   });
@@ -137,8 +135,7 @@ describe('zabsim fuzz', () => {
 
   it('shrinks the first run that found a defect, even if a later one ended before it', async () => {
     const shrunk: number[] = [];
-    const onJob = ({ kind, spec }: RunJob | ShrinkJob): unknown =>
-      kind === 'shrink' && shrunk.push(spec.index);
+    const onJob = ({ kind, index }: BegunRun): unknown => kind === 'shrink' && shrunk.push(index);
     const turns = (index: number): number => (index === 3 ? 500 : 1);
     await fuzz(['--runs', '40', '--jobs', '4'], { outcomes: OUTCOMES, turns, onJob });
     expect(shrunk).toEqual([3]);
@@ -170,30 +167,32 @@ describe('zabsim fuzz', () => {
   });
 
   it('makes only the run of --only', async () => {
-    const jobs: (RunJob | ShrinkJob)[] = [];
+    const jobs: BegunRun[] = [];
     const run = await fuzz(['--only', '17', '--profile', 'disk', '--json'], {
       onJob: (job) => jobs.push(job),
     });
     expect(jobs).toEqual([
-      { kind: 'run', spec: drawRunSpec(PROFILE.disk, 'random', '7', 17), learns: false },
+      { kind: 'run', draws: { profile: PROFILE.disk, strategy: 'random', seed: '7' }, index: 17 },
     ]);
     expect(reportIn(run)).toMatchObject({ runs: 1, only: 17, strategy: 'random' });
   });
 
-  it.each([
-    [['--only', '17', '--strategy', 'guided'], '--only: a run of a guided search depends on those before it'],
-    [
-      ['--strategy', 'gided'],
-      '--strategy: expected one of random, guided, priorities, not gided (did you mean guided?)',
-    ],
-    [
-      ['--strategy', 'guided', '--shard', '1/5'],
-      'a guided search has at most 4 shards; use --strategy random for more',
-    ],
-  ])('refuses %j with a reason', async (words, message) => {
-    const run = await fuzz(words, {});
-    expect(run.status).toBe(2);
-    expect(run.stderr).toContain(message);
+  it('says in one line that guided chooses the runs of random, and accepts it with any shard', async () => {
+    const run = await fuzz(['--runs', '10', '--strategy', 'guided', '--shard', '1/5', '--json'], {});
+    expect(run.stderr).toBe(
+      'The strategy guided found no more than random, so it now chooses the same runs.\n',
+    );
+    expect(reportIn(run)).toMatchObject({ strategy: 'guided', runs: 2 });
+  });
+
+  it('shrinks in the worker that has made runs, not in one that has yet to start', async () => {
+    const used = new Set<object>();
+    const worker: World['worker'] = () => {
+      const script: ScriptedWorker = { outcomes: new Map([[0, broken]]), onJob: () => used.add(script) };
+      return scriptedWorker(script);
+    };
+    expect((await fuzz(['--runs', '1', '--jobs', '4'], {}, { worker })).status).toBe(1);
+    expect(used.size).toBe(1);
   });
 
   it('starts no run after the time is over', async () => {
@@ -265,13 +264,13 @@ describe('zabsim fuzz', () => {
   it('reads a profile from a file, and prints its path in the report and in the command', async () => {
     const profile = { ...PROFILE.disk, clients: 1 };
     const profiles = new Map([['my profiles/x.yaml', { ok: true, profile } as const]]);
-    const specs: RunSpec[] = [];
+    const jobs: BegunRun[] = [];
     const run = await fuzz(
       ['--runs', '6', '--strategy', 'random', '--profile', 'my profiles/x.yaml', '--json'],
-      { outcomes: OUTCOMES, onJob: ({ spec }) => specs.push(spec) },
+      { outcomes: OUTCOMES, onJob: (job) => jobs.push(job) },
       { profiles },
     );
-    expect(specs[0]).toEqual(drawRunSpec(profile, 'random', '7', 0));
+    expect(jobs[0]?.draws.profile).toEqual(profile);
     expect(reportIn(run).profile).toBe('my profiles/x.yaml');
     const [text = ''] = filesOf(run).values();
     expect(text).toContain("npx zabsim fuzz --seed 7 --only 3 --profile 'my profiles/x.yaml'");
@@ -340,6 +339,7 @@ describe('zabsim fuzz', () => {
     [['--runs', '5', '--time', '1m'], 'cannot be used with'],
     [['--time', '10'], 'a time with its unit'],
     [['--shard', '3/2'], 'Expected I/N'],
+    [['--strategy', 'gided'], 'expected one of random, guided, priorities, not gided (did you mean guided?)'],
     [['--profile', 'calm'], '--profile: expected one of quick, default'],
     [['--release', '3.4.99'], '--release: expected'],
   ])('refuses %j', async (words, message) => {

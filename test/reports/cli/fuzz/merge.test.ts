@@ -79,6 +79,19 @@ describe('zabsim merge', () => {
     expect(merged.files.get('all.html')).toContain('"seed":"7/4"');
   });
 
+  it('combines three shards of an earlier build, but not with those of this one, which has other runs in them', async () => {
+    const earlier = (json: string): string => json.replace('"shardsTakeTurns":true,', '');
+    const [a, b, c] = [
+      await fuzz('--shard', '1/3'),
+      await fuzz('--shard', '2/3'),
+      await fuzz('--shard', '3/3'),
+    ];
+    expect((await merge({ a: earlier(a), b: earlier(b), c: earlier(c) })).stderr).toBe('');
+    const mixed = await merge({ a, b: earlier(b), c });
+    expect(mixed.status).toBe(2);
+    expect(mixed.stderr).toContain('a and b were started by builds that divide a campaign');
+  });
+
   it('refuses a missing shard and a repeated one', async () => {
     const a = await fuzz('--shard', '1/3');
     const c = await fuzz('--shard', '3/3');

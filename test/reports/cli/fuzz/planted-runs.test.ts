@@ -5,6 +5,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import type { FuzzReport } from '../../../../reports/fuzz/fuzz-report.ts';
 import { loadText } from '../../../../scenarios/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import type { CommandLineDeps } from '../../../../reports/cli/deps.ts';
 import { ProcessWorker } from '../../../../reports/cli/fuzz/process-worker.ts';
 import { planOfSpec } from '../../../../reports/cli/fuzz/worker-jobs.ts';
 import { runCommandLine } from '../../../../reports/cli/program.ts';
@@ -31,15 +32,12 @@ describe('a campaign with runs that hang, run out of memory or throw', () => {
 
   beforeAll(async () => {
     expect(existsSync('dist/reports/cli/fuzz/worker-process.js'), 'run "npm run build" first').toBe(true);
-    const scenarios = { ...(await deps.scenarios()), writeScenario };
+    const real: CommandLineDeps = {
+      ...deps,
+      writeScenario: (plan, header) => Promise.resolve(writeScenario(plan, header)),
+    };
     const words = ['--runs', String(RUNS), '--seed', '7', '--profile', 'quick', '--strategy', 'random'];
-    status = await runCommandLine({ ...deps, scenarios: () => Promise.resolve(scenarios) }, [
-      'fuzz',
-      ...words,
-      '--jobs',
-      '2',
-      '--json',
-    ]);
+    status = await runCommandLine(real, ['fuzz', ...words, '--jobs', '2', '--json']);
     report = JSON.parse(written.stdout) as FuzzReport;
   }, 120_000);
 

@@ -7,9 +7,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessWorker } from '../../../../reports/cli/fuzz/process-worker.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
-import { drawRunSpec } from '../../../../scenarios/fuzz/search/search.ts';
 
 const PLANTED = pathToFileURL('test/testdata/planted-process.mjs');
+
+const draws = { profile: PROFILE.default, strategy: 'random', seed: '7' } as const;
 
 describe('a worker', () => {
   /** On a busy machine, even a short run may take long. */
@@ -22,29 +23,45 @@ describe('a worker', () => {
   });
   afterEach(() => worker.close());
 
-  const run = (index: number): Promise<FuzzOutcome> =>
-    worker.run({ kind: 'run', spec: drawRunSpec(PROFILE.default, 'random', '7', index), learns: false });
+  async function run(...indexes: number[]): Promise<readonly FuzzOutcome[]> {
+    const outcomes: FuzzOutcome[] = [];
+    for await (const outcome of worker.run({ kind: 'run', draws, indexes })) {
+      outcomes.push(outcome);
+      // Only the run that never ends gets little time.
+      limits.timeoutMs = indexes[outcomes.length] === 1 ? 500 : LONG_MS;
+    }
+    return outcomes;
+  }
 
   it.each([
     [1, 'hung', 'stopped after 0.5 s'],
     [2, 'outOfMemory', 'memory'],
     [3, 'threw', 'planted'],
     [4, 'threw', 'the process ended (7)'],
-  ])('reports that run %i %s, and makes the next run', async (index, kind, error) => {
-    if (kind === 'hung') limits.timeoutMs = 500;
-    expect(await run(index)).toMatchObject({
-      index,
-      seed: `7/${String(index)}`,
-      kind,
-      error: expect.stringContaining(error) as string,
-    });
-    limits.timeoutMs = LONG_MS;
-    expect(await run(5)).toMatchObject({ index: 5, kind: 'kept' });
+    [8, 'threw', 'the process ended (by a signal)'],
+  ])(
+    'reports that run %i %s in the middle of a portion, and makes the next portion',
+    async (index, kind, error) => {
+      expect(await run(5, 6, index, 10)).toMatchObject([
+        { index: 5, kind: 'kept' },
+        { index: 6, kind: 'kept' },
+        { index, seed: `7/${String(index)}`, kind, error: expect.stringContaining(error) as string },
+      ]);
+      limits.timeoutMs = LONG_MS;
+      expect(await run(5)).toMatchObject([{ index: 5, kind: 'kept' }]);
+    },
+  );
+
+  it('makes all portions in the same process', async () => {
+    expect([...(await run(5, 6)), ...(await run(10))].map(({ events }) => events)).toEqual([1, 2, 3]);
   });
 
-  it('makes several runs in the same process', async () => {
-    expect(await run(5)).toMatchObject({ index: 5, kind: 'kept' });
-    expect(await run(6)).toMatchObject({ index: 6, kind: 'kept' });
+  it('makes a run again in a new process if the old one is killed from outside', async () => {
+    expect(await run(5, 9, 10)).toMatchObject([
+      { index: 5, kind: 'kept', events: 1 },
+      { index: 9, kind: 'kept', events: 1 },
+      { index: 10, kind: 'kept', events: 2 },
+    ]);
   });
 
   it('can be closed while an answer of its process is on the way', async () => {
@@ -67,8 +84,7 @@ describe('a worker', () => {
 
   it('returns nothing if shrinking does not end', async () => {
     limits.timeoutMs = 500;
-    const spec = drawRunSpec(PROFILE.default, 'random', '7', 1);
-    const job = { kind: 'shrink', spec, promise: 'x', timeMs: 1 } as const;
+    const job = { kind: 'shrink', draws, index: 1, promise: 'x', timeMs: 1 } as const;
     expect(await worker.shrink(job)).toBeUndefined();
   });
 });

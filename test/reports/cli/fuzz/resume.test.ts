@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { BUILD_ID } from '../../../../reports/build-id.ts';
 import type { FuzzReport } from '../../../../reports/fuzz/fuzz-report.ts';
+import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
 import { commandLine, ended, type Ended, type World } from '../../../support/command-line.ts';
-import { scriptedWorker, type ScriptedWorker } from '../../../support/fuzz-world.ts';
+import { outcomeOf, scriptedWorker, type ScriptedWorker } from '../../../support/fuzz-world.ts';
 import { planOf } from '../../../support/report-runs.ts';
 
 const JOURNAL = '.zabsim/campaign.jsonl';
@@ -52,8 +53,8 @@ describe('zabsim fuzz --resume', () => {
       const disk = killedAfter(lines, whole);
       const before = new Set((disk.get(JOURNAL) ?? '').match(/"index":\d+/g));
       const runs = new Set<string>();
-      const onJob: ScriptedWorker['onJob'] = ({ kind, spec }) =>
-        kind === 'run' && runs.add(`"index":${spec.index}`);
+      const onJob: ScriptedWorker['onJob'] = ({ kind, index }) =>
+        kind === 'run' && runs.add(`"index":${index}`);
       const again = await fuzz(['--resume'], { onJob }, { disk });
       expect(findings(again)).toEqual(findings(whole));
       expect(again.status).toBe(70);
@@ -116,7 +117,7 @@ describe('zabsim fuzz --resume', () => {
     const text = killed.get(JOURNAL) ?? '';
     const disk = new Map([[JOURNAL, text.replace(`"build":"${BUILD_ID}"`, '"build":"0ther000"')]]);
     const runs: number[] = [];
-    const onJob: ScriptedWorker['onJob'] = ({ kind, spec }) => kind === 'run' && runs.push(spec.index);
+    const onJob: ScriptedWorker['onJob'] = ({ kind, index }) => kind === 'run' && runs.push(index);
     const again = await fuzz(['--resume', '--jobs', '1'], { onJob }, { disk });
     expect(again.stderr).toContain(
       `${JOURNAL} was written by Zabsim 0.1.0, build 0ther000. 3 of its 4 runs are kept`,
@@ -126,6 +127,53 @@ describe('zabsim fuzz --resume', () => {
     const third = await fuzz(['--resume'], {}, { disk: again.files });
     expect(third.stderr).not.toContain('was written by');
     expect(findings(third)).toEqual(findings(again));
+  });
+
+  /** The journal of an earlier build, which gave the runs 0, 3, 4, 7, 8, … to the first of three shards. */
+  function earlierJournal(settings: object, indexes: readonly number[]): World {
+    const started = {
+      version: '0.1.0',
+      build: '0ther000',
+      seed: '7',
+      strategy: 'guided',
+      length: { runs: 12 },
+    };
+    const entries = [
+      { kind: 'started', settings: { ...started, profile: 'disk', profileContent: {}, ...settings } },
+      ...indexes.map((index) => ({ kind: 'run', ms: 1, outcome: outcomeOf(index) })),
+    ];
+    return { disk: new Map([[JOURNAL, entries.map((entry) => `${JSON.stringify(entry)}\n`).join('')]]) };
+  }
+
+  it.each([
+    [1, [0, 4], [3, 7, 8, 11]],
+    [2, [5], [1, 9]],
+    [3, [2], [6, 10]],
+  ])(
+    'gives shard %i of 3 of an earlier build the runs that this build gave it',
+    async (part, before, after) => {
+      const runs: number[] = [];
+      const script: ScriptedWorker = { outcomes: new Map(), onJob: ({ index }) => runs.push(index) };
+      const again = await fuzz(
+        ['--resume', '--jobs', '1'],
+        script,
+        earlierJournal({ shard: { part, of: 3 } }, before),
+      );
+      const third = await fuzz(['--resume'], script, { disk: again.files });
+      expect(runs).toEqual(after);
+      expect(reportIn(third)).toMatchObject({ runs: before.length + after.length, strategy: 'guided' });
+      expect(reportIn(third)).not.toHaveProperty('shardsTakeTurns');
+    },
+  );
+
+  it.each([
+    ['disk', PROFILE.disk],
+    ['mine.yaml', { ...PROFILE.default, clients: 1 }],
+  ])('has all keys of the profile %s, which an earlier build did not know', async (profile, expected) => {
+    const drawn = new Set<unknown>();
+    const world = earlierJournal({ profile, profileContent: { clients: 1 } }, [0]);
+    await fuzz(['--resume'], { onJob: ({ draws }) => drawn.add(draws.profile) }, world);
+    expect([...drawn]).toEqual([expected]);
   });
 
   it('says who wrote a journal that is older than version 1, keeps it, and says what to do', async () => {

@@ -1,0 +1,42 @@
+import { annotations, jobSummary, type JobReport } from '../formats/github.ts';
+import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../text/colours.ts';
+import type { TableStyle } from '../text/table.ts';
+import type { CommandLineDeps, Terminal } from './deps.ts';
+import { messageOf } from './exit-status.ts';
+
+/** The width of text for a terminal that does not tell its own. */
+const DEFAULT_COLUMNS = 100;
+
+/** The style of text on standard output. */
+export const textStyle = ({ stdout, env }: Terminal): TextStyle => ({
+  columns: stdout.columns ?? DEFAULT_COLUMNS,
+  palette: createPalette(colourLevel(env, stdout.isTty, detectedLevels.stdout)),
+});
+
+/** The style of tables on standard output. If it is piped, no row is wrapped. */
+export const tableStyle = (terminal: Terminal): TableStyle => ({
+  ...textStyle(terminal),
+  columns: terminal.stdout.columns,
+});
+
+/**
+ * In a GitHub workflow, writes annotations and adds to the summary of the job. Annotations go to standard
+ * error, which GitHub reads as well, so that standard output has only the report.
+ */
+export function writeForGithub(
+  { env, files, stderr }: Pick<CommandLineDeps, 'env' | 'files' | 'stderr'>,
+  report: JobReport,
+): void {
+  if (env.GITHUB_ACTIONS === undefined) return;
+  for (const line of annotations(report)) stderr.write(`${line}\n`);
+  const path = env.GITHUB_STEP_SUMMARY ?? '';
+  if (path === '') return;
+  try {
+    // Other commands of the same step write to this file too.
+    const file = files.open(path, 'append');
+    file.write(jobSummary(report));
+    file.close();
+  } catch (error) {
+    stderr.write(`cannot write the job summary: ${messageOf(error)}\n`);
+  }
+}
