@@ -49,6 +49,12 @@ export interface TraceScope {
 /** By default, the current event is the later fact. */
 export type Scope = Partial<TraceScope>;
 
+/** A contradiction as a checker states it: where to look, and the lines of the evidence. */
+export type Finding = readonly [Scope, ...string[]];
+
+/** Counts a comparison that must be true. Otherwise, there is this contradiction. */
+export type Expect = (isKept: boolean, contradiction: () => Finding) => void;
+
 /** Later contradictions are mostly consequences of the first ones. */
 const MAX_CONTRADICTIONS = 3;
 
@@ -79,11 +85,11 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
     this.checked++;
   }
 
-  /** Counts a comparison that must be true. Otherwise, there is this contradiction. */
-  protected expect(isKept: boolean, contradiction: () => readonly [Scope, ...string[]]): void {
+  /** A checker hands it to its rules. */
+  protected readonly expect: Expect = (isKept, contradiction) => {
     if (isKept) this.pass();
     else this.fail(...contradiction());
-  }
+  };
 
   /** Counts a comparison that found no objection, or one to this fact. */
   protected expectNone(objection: string | undefined, fact: () => readonly [Scope, string]): void {
@@ -106,6 +112,22 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
   }
 
   /** The name of a server or client in evidence. */
+  protected who(party: Party): string {
+    return this.context.nameOf(party);
+  }
+}
+
+/** A part of a promise that has state of its own. Its checker passes the events on, and counts its comparisons. */
+export abstract class Rule extends TraceReader {
+  protected readonly context: CheckerContext;
+  protected readonly expect: Expect;
+
+  constructor(context: CheckerContext, expect: Expect) {
+    super();
+    this.context = context;
+    this.expect = expect;
+  }
+
   protected who(party: Party): string {
     return this.context.nameOf(party);
   }

@@ -11,6 +11,8 @@ import { PromiseChecker, type EventHandlers } from './checker.ts';
  * Allowed: a server does not start because a fault has damaged or replaced its data; a server starts and exits
  * later because it cannot write; a reconfiguration has removed the server. Which txns a crash cost is checked by
  * other promises.
+ * Not looked at: any start of a server whose data a fault has ever changed; how long a start takes; how many files
+ * stay on the disk; when snapshots are taken.
  * Planted defects: 'torn record refused', 'older snapshots deleted too early'.
  */
 export class CrashRecovery extends PromiseChecker {

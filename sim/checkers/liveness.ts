@@ -18,6 +18,8 @@ import type { Absence, FinalServer, FinalState } from './final-state.ts';
  * Allowed: only an excuse that the trace confirms. A server may be down if a crash for good took it, or if
  * ZooKeeper refused to start with the data that it found. If the other servers are not a quorum, the ensemble need
  * not serve.
+ * Not looked at: anything before the settling phase; how soon within it the write completes; a leader that is lost
+ * again after the probe's write.
  * Planted defects: 'quorum of all', 'election without end'.
  */
 export class Liveness extends PromiseChecker {

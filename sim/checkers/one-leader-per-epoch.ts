@@ -1,25 +1,31 @@
 import type { Sid } from '../../protocol/ids.ts';
+import { formatZxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { Party } from '../trace/party.ts';
+import { type Party, serverParty } from '../trace/party.ts';
+import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { setText } from './context.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 
 /**
- * Promise: an epoch has at most one leader, chosen by a quorum, and no server ever goes back to an older epoch.
- * Source: Zab paper, discovery phase; TLA+ Leadership1 and Leadership2.
- * Reads: what leaders report about their epochs, and the epoch files.
- * Cost: a few map operations per election.
+ * Promise: an epoch has at most one leader, chosen by a quorum, and no server ever goes back to an older epoch, or
+ * changes its vote to an older history.
+ * Source: Zab paper, discovery phase; TLA+ Leadership1 and Leadership2; FastLeaderElection.totalOrderPredicate.
+ * Reads: what leaders report about their epochs, the epoch files, LEADERINFO, and votes.
+ * Cost: a few map operations per election, and a few entries per epoch.
  * Allowed:
  * - Two leaders choose the same epoch; only one of them can then get it acknowledged by a quorum.
  * - A leader learns that it is established after its successor was (see CommittedLog).
  * - A fault changes an epoch file.
+ * Not looked at: which of two servers with the same zxid wins; the rounds; the zxid that a server votes with; whether
+ * a quorum had voted for a server that tries to lead; the time that an election takes.
  * Planted defects: 'epoch used again', 'epoch goes back', 'quorum of half'.
  */
 export class OneLeaderPerEpoch extends PromiseChecker {
   readonly name = 'one-leader-per-epoch';
   readonly handlers: EventHandlers = {
     epochFixed: (party, { epoch, connecting }) => {
+      this.#toldBy.set(party, party);
       this.#needsQuorum(party, epoch, connecting, 'connected to it');
       const accepted = this.#accepted.get(party) ?? 0;
       this.expect(epoch >= accepted, () => [
@@ -31,12 +37,22 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     epochAcked: (party, { epoch, acks }) => {
       this.#needsQuorum(party, epoch, acks, 'acknowledged the epoch');
       this.#isOnlyLeader(this.#acked, party, epoch, 'had its epoch acknowledged by a quorum');
+      const accepting = acks.filter((sid) => this.#hasAccepted(serverParty(sid), epoch, party));
+      this.#needsQuorum(party, epoch, accepting, 'written its new epoch to acceptedEpoch');
     },
-    established: (party, { epoch }) => {
+    established: (party, { epoch, acks }) => {
       this.#isOnlyLeader(this.#established, party, epoch, 'was established');
       this.#neverFalls(this.#led, party, epoch, 'was established in epoch');
+      this.#hasCurrentEpochs(party, epoch, acks);
     },
+    delivered: (party, { from, packet }) => {
+      if (packet.type === 'LEADERINFO') this.#toldBy.set(party, from);
+    },
+    roundStarted: (party) => void this.#votes.delete(party),
+    voteChanged: (party, vote) => this.#onVote(party, vote),
     epochWritten: (party, { file, epoch }) => {
+      if (file === 'acceptedEpoch' && epoch > (this.#accepted.get(party) ?? 0))
+        getOrAdd(this.#acceptances, epoch, () => []).push({ server: party, from: this.#toldBy.get(party) });
       const epochs = file === 'acceptedEpoch' ? this.#accepted : this.#current;
       this.#neverFalls(epochs, party, epoch, `wrote ${file}`);
       const accepted = this.#accepted.get(party);
@@ -68,6 +84,53 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   readonly #led = new Map<Party, number>();
   readonly #accepted = new Map<Party, number>();
   readonly #current = new Map<Party, number>();
+  /** By server: the leader that last told it of an epoch, and its votes in the present election. */
+  readonly #toldBy = new Map<Party, Party>();
+  readonly #votes = new Map<Party, { readonly own: Vote; last: Vote }>();
+  /** By epoch: the servers that have raised their acceptedEpoch to it. */
+  readonly #acceptances = new Map<number, Acceptance[]>();
+
+  /** A leader whose followers have moved on to a later epoch can commit nothing. */
+  #hasCurrentEpochs(party: Party, epoch: number, acks: readonly Sid[]): void {
+    const currentOf = (sid: Sid): number => this.#current.get(serverParty(sid)) ?? epoch;
+    if (acks.some((sid) => currentOf(sid) > epoch)) return;
+    const current = acks.filter((sid) => currentOf(sid) === epoch);
+    if (current.length < acks.length)
+      this.#needsQuorum(party, epoch, current, 'written its new epoch to currentEpoch');
+  }
+
+  /** A server counts only for the leader from which it has first heard of the epoch. */
+  #hasAccepted(server: Party, epoch: number, leader: Party): boolean {
+    const acceptances = this.#acceptances.get(epoch) ?? [];
+    return acceptances.some((one) => one.server === server && (one.from ?? leader) === leader);
+  }
+
+  /** An election begins with the server's own vote. In each later round it goes back to that, or to a better one. */
+  #onVote(party: Party, vote: Vote): void {
+    const votes = this.#votes.get(party);
+    if (votes === undefined) {
+      this.#votes.set(party, { own: vote, last: vote });
+      return this.#votesWithItsEpoch(party, vote);
+    }
+    const before = vote.round === votes.last.round ? votes.last : votes.own;
+    votes.last = vote;
+    this.expect(vote.zxid === before.zxid || !isOlder(vote, before), () => [
+      { parties: [party] },
+      `${this.who(party)} voted for ${voteText(vote)} ${this.when()}`,
+      `but it knew of a newer history: ${voteText(before)}`,
+    ]);
+  }
+
+  /** An observer proposes nobody. */
+  #votesWithItsEpoch(party: Party, { leader, peerEpoch }: Vote): void {
+    const current = this.#current.get(party);
+    if (current === undefined || serverParty(leader) !== party) return;
+    this.expect(peerEpoch === current, () => [
+      { parties: [party] },
+      `${this.who(party)} voted for itself with epoch ${peerEpoch} ${this.when()}`,
+      `but its currentEpoch is ${current}`,
+    ]);
+  }
 
   #needsQuorum(party: Party, epoch: number, sids: readonly Sid[], did: string): void {
     const { quorums } = this.context;
@@ -103,3 +166,17 @@ interface Leader {
   readonly at: Micros;
   readonly party: Party;
 }
+
+interface Acceptance {
+  readonly server: Party;
+  /** The leader that had told it of the epoch, if any had. */
+  readonly from: Party | undefined;
+}
+
+type Vote = EventOf<'voteChanged'>;
+
+const isOlder = (a: Vote, b: Vote): boolean =>
+  a.peerEpoch === b.peerEpoch ? a.zxid < b.zxid : a.peerEpoch < b.peerEpoch;
+
+const voteText = ({ leader, zxid, peerEpoch }: Vote): string =>
+  `server ${leader} with ${formatZxid(zxid)} in epoch ${peerEpoch}`;

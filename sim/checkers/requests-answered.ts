@@ -7,7 +7,9 @@ import {
   type RequestBody,
   SET_WATCHES_XID,
 } from '../../protocol/client-packets.ts';
+import type { KeeperState } from '../../protocol/client-events.ts';
 import { ErrorCode, errorName } from '../../protocol/errors.ts';
+import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
 import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import { isClient, type Party } from '../trace/party.ts';
@@ -17,7 +19,8 @@ import { isConnected, isLaterXid, isSessionOver, type Operation } from './client
 
 /**
  * Promise: every request on a living connection is answered once and in order, and a client whose session is alive
- * makes progress.
+ * makes progress. Operations that fail, or were never sent, keep that order, and their error says whether the session
+ * has ended.
  * Source: ClientCnxn: replies come in the order of the requests. FinalRequestProcessor: after SESSIONMOVED the
  * server closes the connection; otherwise client and leader might never agree on which server has the session.
  * Reads: requests and replies between clients and servers, answers to applications, and the state of connections.
@@ -28,21 +31,29 @@ import { isConnected, isLaterXid, isSessionOver, type Operation } from './client
  * connection itself.
  * Allowed: when a connection ends, the server does not answer its outstanding requests. After a client restarts or
  * opens another session, its replies are not checked if its xids start again, because old requests may still arrive.
- * Planted defects: 'lost reply', 'operation forgotten'.
+ * A client that is being closed refuses new operations at once, and so does the C client while it reports a lost
+ * connection. The answer to auth overtakes others.
+ * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; why a server
+ * closes a connection; when and in which order a client tries the servers; what sync and whoAmI answer.
+ * Planted defects: 'lost reply', 'operation forgotten', 'unsent operations fail first'.
  */
 export class RequestsAnswered extends PromiseChecker {
   readonly name = 'requests-answered';
   readonly handlers: EventHandlers = {
     delivered: (party, { from, packet }) => {
       if (packet.type === 'reply') {
+        if (packet.err === ErrorCode.SESSIONEXPIRED) this.#refusedAt.set(party, this.now);
         const requests = this.#connected.get(party);
         if (requests !== undefined) this.#onReply(party, requests, packet.xid);
       } else if (packet.type === 'request' && this.#isExpected(from, packet.body)) {
         this.#connected.get(from)?.onRequest(this.now, party, packet.xid, packet.body);
       }
     },
+    invoked: (client, { body }) => {
+      if (body.op === 'closeSession') this.#closing.add(client);
+    },
     answered: (client, event) => this.#onAnswered(client, event),
-    keeperState: (client, { state }) => {
+    keeperState: (client, { state, sessionId }) => {
       if (isConnected(state)) {
         if (!this.#ignored.has(client))
           this.#connected.set(client, new OutstandingRequests(this.#disconnected.get(client)));
@@ -50,7 +61,8 @@ export class RequestsAnswered extends PromiseChecker {
       }
       this.#onDisconnected(client);
       if (!isSessionOver(state)) return;
-      this.#sessionEnds.set(client, { at: this.now, turn: this.context.clients.turn });
+      this.#closing.delete(client);
+      this.#sessionEnds.set(client, { at: this.now, turn: this.context.clients.turn, sessionId, state });
       if (!this.#external.has(client)) this.#ignored.add(client);
     },
     crashed: (party) => {
@@ -66,16 +78,24 @@ export class RequestsAnswered extends PromiseChecker {
    * request.
    */
   readonly #ignored = new Set<Party>();
-  /** For each client, the last sent operation that was answered. */
+  /** Clients that have been asked to close their session. */
+  readonly #closing = new Set<Party>();
+  /** When a server last told each client SESSIONEXPIRED in a reply. */
+  readonly #refusedAt = new Map<Party, Micros>();
+  /** The turn of the client history at which each client last crashed. */
+  readonly #crashes = new Map<Party, number>();
+  /** For each client, the last operation that was answered in its order. */
   readonly #lastAnswered = new Map<Party, number>();
   /** Clients that got SESSIONMOVED on their current connection. */
   readonly #moved = new Map<Party, { readonly at: Micros; readonly operation: Operation }>();
   /** When the last session of a client ended, also as the turn of the client history. */
-  readonly #sessionEnds = new Map<Party, { readonly at: Micros; readonly turn: number }>();
+  readonly #sessionEnds = new Map<Party, SessionEnd>();
   /** The xids of these clients go on in their next session. */
   readonly #external = this.context.clientsWith(({ external }) => external === true);
   /** The library of these clients sends a sync of its own before each read. */
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
+  /** These may have other handles, and may continue a session with one of them. */
+  readonly #withCode = this.context.clientsWith(({ code }) => code !== undefined);
 
   /** When its session ends, a client must get an answer to all its operations. */
   override finish(): void {
@@ -87,6 +107,18 @@ export class RequestsAnswered extends PromiseChecker {
         `but the number of operations that were never answered is ${unanswered}`,
       ]);
     }
+    for (const { operation } of this.context.clients.unanswered()) this.#isNotForgotten(operation);
+  }
+
+  #isNotForgotten(operation: Operation): void {
+    const { client, op, body, turn, invokedAt } = operation;
+    if (body.op === 'auth' || turn <= (this.#crashes.get(client) ?? 0)) return;
+    const last = this.#lastAnswered.get(client) ?? 0;
+    this.expect(op > last, () => [
+      { from: invokedAt, parties: [client], operations: [operation] },
+      `${this.context.operationText(operation)} was never answered`,
+      `but the later operation ${last} was`,
+    ]);
   }
 
   /**
@@ -127,16 +159,40 @@ export class RequestsAnswered extends PromiseChecker {
         `operation ${event.op} of ${this.who(client)} was answered ${errorName(event.err)} ${this.when()}`,
         'but there was no such operation, or it had already been answered',
       );
-    // The answer to auth overtakes others.
-    if (!event.sent || operation.body.op === 'auth') return;
-    this.#isInOrder(operation);
-    this.#connected.get(client)?.finish(event.xid);
-    if (event.zxid === NO_TXNS) return;
+    if (operation.body.op === 'auth') return;
+    if (event.sent || !this.#isRefusedAtOnce(operation)) this.#isInOrder(operation);
+    if (event.sent) this.#connected.get(client)?.finish(event.xid);
+    if (event.zxid === NO_TXNS) return this.#saysWhetherSessionEnded(operation, event);
     const text = (): string =>
       `${this.context.operationText(operation)} was answered ${errorName(event.err)}`;
     this.#isNotAfterMove(client, text);
     if (event.err === ErrorCode.SESSIONMOVED || hasMovedResult(event.body))
       this.#moved.set(client, { at: this.now, operation });
+  }
+
+  #isRefusedAtOnce({ client, invokedAt }: Operation): boolean {
+    return invokedAt === this.now && (this.#closing.has(client) || this.#withCode.has(client));
+  }
+
+  /**
+   * ClientCnxn.conLossPacket: an application tries again after CONNECTIONLOSS, and gives up its ephemerals after
+   * SESSIONEXPIRED. A synced read may fail with the error of its sync.
+   */
+  #saysWhetherSessionEnded(operation: Operation, { err, sessionId }: EventOf<'answered'>): void {
+    const { client } = operation;
+    if (err !== ErrorCode.CONNECTIONLOSS && err !== ErrorCode.SESSIONEXPIRED) return;
+    if (sessionId === NO_SESSION || this.#withCode.has(client) || this.#external.has(client)) return;
+    const end = this.#sessionEnds.get(client);
+    const hasEnded = end?.sessionId === sessionId;
+    const isFromServer = this.#syncing.has(client) || this.#refusedAt.get(client) === this.now;
+    this.expect(
+      err === ErrorCode.CONNECTIONLOSS ? !hasEnded || end.state !== 'Expired' : hasEnded || isFromServer,
+      () => [
+        { sessions: [sessionId], parties: [client], operations: [operation] },
+        `${this.context.operationText(operation)} failed with ${errorName(err)} ${this.when()}`,
+        `but its application had ${hasEnded ? '' : 'not '}been told of the end of session ${sessionId}`,
+      ],
+    );
   }
 
   #isInOrder(operation: Operation): void {
@@ -174,7 +230,16 @@ export class RequestsAnswered extends PromiseChecker {
     this.#onDisconnected(client);
     this.#ignored.add(client);
     this.#sessionEnds.delete(client);
+    this.#closing.delete(client);
+    this.#crashes.set(client, this.context.clients.turn);
   }
+}
+
+interface SessionEnd {
+  readonly at: Micros;
+  readonly turn: number;
+  readonly sessionId: SessionId;
+  readonly state: KeeperState;
 }
 
 const hasMovedResult = (body: ReplyBody | undefined): boolean =>

@@ -3,13 +3,15 @@ import type { Micros } from '../kernel/time.ts';
 import { serverParty } from '../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { serversInTouch, type FinalServer, type FinalState } from './final-state.ts';
+import { Timeliness } from './timeliness.ts';
 
 /**
- * Promise: once the faults have stopped, every server that can run serves the same tree within the stated time.
+ * Promise: once the faults have stopped, every server that can run serves the same tree within the stated time. A
+ * server that is cut off from its ensemble stops serving after syncLimit.
  * Source: the documented guarantee "timeliness", made exact.
  * Reads: the state of every server at the end of the run, the voters that it knows, and when the settling phase began
- * and ended.
- * Cost: nothing during the run.
+ * and ended; the packets between servers, their clocks and pauses.
+ * Cost: three map lookups per packet between servers.
  * Allowed:
  * - If no server serves at all, this promise is not broken; the liveness checker decides then.
  * - A server may be down if it is lost for good or refuses to start. The liveness checker verifies that.
@@ -17,11 +19,16 @@ import { serversInTouch, type FinalServer, type FinalState } from './final-state
  * - A leader at (e, 0) equals followers that are at the end of its initial history.
  * - The settling phase ends as soon as all trees are equal. A deposed leader that has not noticed yet may then lack
  *   txns that changed nothing.
- * Planted defects: 'create left out by one server', 'follower stops applying'.
+ * Not looked at: how far a server that is in touch lags during the story; a server that stops serving up to a second
+ * late, a leader a tick more; a learner that stops late in a run with txns of more than 724 bytes; when a leader drops
+ * a single learner.
+ * Planted defects: 'create left out by one server', 'follower stops applying', 'leader outlives its quorum'.
  */
 export class ServersEqual extends PromiseChecker {
   readonly name = 'servers-equal';
+  readonly #timeliness = new Timeliness(this.context, this.expect);
   readonly handlers: EventHandlers = {
+    ...this.#timeliness.handlers,
     settlingBegan: () => {
       this.#settlingBegan = this.now;
     },
@@ -33,6 +40,7 @@ export class ServersEqual extends PromiseChecker {
   #settledAt: Micros | undefined;
 
   override finish({ servers }: FinalState): void {
+    this.#timeliness.finish();
     const [first, ...others] = servers.filter(({ serving }) => serving);
     if (this.#settlingBegan === undefined || first === undefined) return;
     const { quorums } = this.context;

@@ -19,3 +19,21 @@ export abstract class TraceReader implements TraceSink {
     handler?.(party, event, at);
   }
 }
+
+/** One table of handlers that calls those of all these tables, in this order. */
+export function allOf(...tables: readonly EventHandlers[]): EventHandlers {
+  const merged: Partial<Record<TraceEventType, EventHandler>> = {};
+  for (const table of tables)
+    for (const [type, handler] of Object.entries(table) as [TraceEventType, EventHandler][]) {
+      const earlier = merged[type];
+      merged[type] = earlier === undefined ? handler : inTurn(earlier, handler);
+    }
+  return merged;
+}
+
+const inTurn =
+  (first: EventHandler, second: EventHandler): EventHandler =>
+  (party, event, at) => {
+    first(party, event, at);
+    second(party, event, at);
+  };

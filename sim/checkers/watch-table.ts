@@ -1,12 +1,12 @@
 import type { AddWatchRequest, EventType, WatchesRequest } from '../../protocol/client-packets.ts';
 import { hasFailed, type TxnBody } from '../../protocol/database/txn.ts';
-import { addTo, type Multimap } from '../../protocol/multimap.ts';
+import { addTo, type Multimap, removeFrom } from '../../protocol/multimap.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Party } from '../trace/party.ts';
 import type { CommittedLog } from './committed-log.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { parentOf } from './model/argument-rules.ts';
-import { CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from './model/node-history.ts';
+import { Change, CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from './model/node-history.ts';
 import type { ReferenceTree } from './model/reference-tree.ts';
 
 /**
@@ -23,9 +23,10 @@ export interface Watch {
   since: Zxid;
   /** That first change; NO_TXNS until there is one. */
   due: Zxid;
+  /** All changes of the node since then, as bits of Change. */
+  changes: number;
   /** False if the server may have removed the watch without an event, or may still have it. */
   isRequired: boolean;
-  isSet: boolean;
 }
 
 /** The kinds of watches that each event removes (ZKWatchManager.materialize). */
@@ -49,8 +50,8 @@ const changesFor = (kind: WatchKind): number => (kind === 'child' ? CHILD_WATCH_
 export class WatchTable {
   readonly #byPath = new Map<string, Watch[]>();
   readonly #byClient: Multimap<Party, Watch> = new Map();
-  /** For each client, the watches that a change should have triggered. Some of them may have been removed since. */
-  readonly #due = new Map<Party, Watch[]>();
+  /** For each client, the watches that a change should have triggered. */
+  readonly #due: Multimap<Party, Watch> = new Map();
   readonly #tree: ReferenceTree;
 
   constructor(tree: ReferenceTree) {
@@ -71,9 +72,8 @@ export class WatchTable {
    */
   set(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
     const watch = this.#find(client, path, [kind])[0] ?? this.#add(client, path, kind);
-    watch.since = since;
     watch.isRequired = true;
-    this.#setDue(watch, this.firstChange(watch, since, last));
+    this.postpone(watch, since, last);
   }
 
   /** A committed txn has changed the node at `path` or its children. */
@@ -81,8 +81,10 @@ export class WatchTable {
     const watches = this.#byPath.get(path);
     if (watches === undefined) return;
     const changes = this.#tree.historyOf(path)?.changesBy(zxid) ?? 0;
-    for (const watch of watches)
+    for (const watch of watches) {
+      watch.changes |= changes;
       if (watch.due === NO_TXNS && (changes & changesFor(watch.kind)) !== 0) this.#setDue(watch, zxid);
+    }
   }
 
   /** The client got an event. Removes and returns the watches that it triggered. */
@@ -103,28 +105,32 @@ export class WatchTable {
     }
   }
 
+  /** Whether the client certainly has a watch that this request is about. */
+  hasType(client: Party, { path, type }: WatchesRequest): boolean {
+    return this.#find(client, path, KINDS_OF_TYPE[type] ?? []).some(({ isRequired }) => isRequired);
+  }
+
   /** The client's watches that a change up to `zxid` should have triggered. */
   overdue(client: Party, zxid: Zxid): readonly Watch[] {
     const due = this.#due.get(client);
-    if (due === undefined || due.length === 0) return [];
-    const stillSet = due.filter((watch) => watch.isSet && watch.due !== NO_TXNS);
-    this.#due.set(client, stillSet);
-    return stillSet.filter((watch) => watch.isRequired && watch.due <= zxid);
+    return due === undefined ? [] : [...due].filter((watch) => watch.isRequired && watch.due <= zxid);
   }
 
   /** Changes up to `since` need not trigger the watch; the first one after it must. */
   postpone(watch: Watch, since: Zxid, last: Zxid): void {
     watch.since = since;
-    watch.due = this.firstChange(watch, since, last);
-  }
-
-  firstChange(watch: Watch, after: Zxid, until: Zxid): Zxid {
-    return this.#tree.historyOf(watch.path)?.firstChange(changesFor(watch.kind), after, until) ?? NO_TXNS;
+    watch.changes = 0;
+    const history = this.#tree.historyOf(watch.path);
+    const due = history?.firstChange(changesFor(watch.kind), since, last) ?? NO_TXNS;
+    this.#setDue(watch, due);
+    if (due === NO_TXNS) return;
+    for (const change of Object.values(Change))
+      if (history?.firstChange(change, since, last) !== NO_TXNS) watch.changes |= change;
   }
 
   remove(watch: Watch): void {
-    watch.isSet = false;
-    this.#byClient.get(watch.client)?.delete(watch);
+    removeFrom(this.#due, watch.client, watch);
+    removeFrom(this.#byClient, watch.client, watch);
     const others = (this.#byPath.get(watch.path) ?? []).filter((other) => other !== watch);
     if (others.length > 0) this.#byPath.set(watch.path, others);
     else this.#byPath.delete(watch.path);
@@ -145,17 +151,16 @@ export class WatchTable {
   }
 
   #add(client: Party, path: string, kind: WatchKind): Watch {
-    const watch: Watch = { client, path, kind, since: NO_TXNS, due: NO_TXNS, isRequired: true, isSet: true };
+    const watch: Watch = { client, path, kind, since: NO_TXNS, due: NO_TXNS, changes: 0, isRequired: true };
     getOrAdd(this.#byPath, path, () => []).push(watch);
     addTo(this.#byClient, client, watch);
     return watch;
   }
 
   #setDue(watch: Watch, zxid: Zxid): void {
-    const wasDue = watch.due !== NO_TXNS;
     watch.due = zxid;
-    if (wasDue || zxid === NO_TXNS) return;
-    getOrAdd(this.#due, watch.client, () => []).push(watch);
+    if (zxid === NO_TXNS) removeFrom(this.#due, watch.client, watch);
+    else addTo(this.#due, watch.client, watch);
   }
 }
 
@@ -226,6 +231,21 @@ export class PersistentWatches {
     }
   }
 
+  hasWatches(client: Party): boolean {
+    return Object.values(this.#clients.get(client)?.paths ?? {}).some((paths) => paths.size > 0);
+  }
+
+  /** See WatchTable.hasType. */
+  hasType(client: Party, { path, type }: WatchesRequest): boolean {
+    const paths = this.#clients.get(client)?.paths;
+    return (MODES_OF_TYPE[type] ?? []).some((mode) => paths?.[mode].get(path) === true);
+  }
+
+  /** Whether the client certainly has a watch for this event of a change. */
+  requires(client: Party, event: WatchEvent): boolean {
+    return event.zxid > NO_TXNS && this.#clients.get(client)?.expects(event) === true;
+  }
+
   removeAll(client: Party): void {
     this.#clients.delete(client);
   }
@@ -258,7 +278,8 @@ export class PersistentWatches {
   onReply(client: Party, zxid: Zxid): readonly WatchEvent[] {
     const watches = this.#clients.get(client);
     if (watches === undefined || zxid <= NO_TXNS) return [];
-    const missing = watches.seen === undefined ? [] : this.#missing(watches, watches.seen, zxid);
+    const { seen } = watches;
+    const missing = seen === undefined || !this.hasWatches(client) ? [] : this.#missing(watches, seen, zxid);
     watches.seen = zxid;
     watches.events = [];
     return missing;

@@ -1,4 +1,4 @@
-import { isRead, type EventType, type RequestBody } from '../../protocol/client-packets.ts';
+import { isRead, PING_XID, type EventType, type RequestBody } from '../../protocol/client-packets.ts';
 import { permits, Perms } from '../../protocol/auth/acl.ts';
 import type { Id } from '../../protocol/database/txn.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
@@ -8,6 +8,7 @@ import type { Party } from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { isSessionOver } from './client-record.ts';
+import type { CheckerContext } from './context.ts';
 import { CONFIG_NODE } from './model/argument-rules.ts';
 import { Change } from './model/node-history.ts';
 import {
@@ -25,7 +26,7 @@ import {
  * connected. A client gets no event of a change if it may not read the node.
  * Source: the documented watch guarantees; DataTree (which change triggers which watch) and its setWatches (which
  * events a client gets after it has reconnected).
- * Reads: answers, watch events and connection states of clients, and committed txns.
+ * Reads: answers, replies to pings, watch events and connection states of clients, and committed txns.
  * Cost: while any watch is set, one lookup per changed path; one look at the client's overdue watches per reply.
  * Allowed:
  * - Several changes during a disconnection cause one event. setWatches derives its type from the watch and the
@@ -36,7 +37,10 @@ import {
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
  * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost.
- * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change'.
+ * Not looked at: how many of an application's watches one event notifies; whether checkWatches or removeWatches
+ * succeed without a watch; the order of the events of one txn; watches that stay on a server after their connection.
+ * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
+ * 'fired watch is set again'.
  */
 export class Watches extends PromiseChecker {
   readonly name = 'watches';
@@ -45,25 +49,31 @@ export class Watches extends PromiseChecker {
       if (this.context.log.isForked) return;
       const body = this.context.clients.answered?.body;
       if (event.zxid !== NO_TXNS || showsEmptyTree(event, body)) this.#onReply(client, event);
+      if (event.err === ErrorCode.NOWATCHER && event.zxid > NO_TXNS) this.#hasNoWatch(client, body);
       if (event.err !== ErrorCode.OK) return;
       if (body?.op === 'addWatch') this.#persistent.add(client, body, event.zxid);
       if (body?.op !== 'removeWatches' && body?.op !== 'checkWatches') return;
       this.#table.removeType(client, body);
       this.#persistent.removeType(client, body);
     },
+    // An idle client gets no other replies.
+    delivered: (client, { packet }) => {
+      if (packet.type === 'reply' && packet.xid === PING_XID && packet.zxid > NO_TXNS)
+        if (!this.context.log.isForked) this.#hasHadItsEvents(client, packet.zxid);
+    },
     watchEvent: (client, event) => {
       if (!this.context.log.isForked) this.#onWatchEvent(client, event);
     },
     keeperState: (client, { state }) => {
       this.#lastEvent.delete(client);
+      this.#stillOnServer.delete(client);
       if (isSessionOver(state) || (state === 'Disconnected' && this.#withoutReset.has(client)))
         this.#removeAll(client);
       else if (state === 'Disconnected') {
         this.#reconnecting.add(client);
         this.#persistent.onDisconnected(client);
-        if (this.#real.has(client))
-          for (const watches of [this.#table, this.#persistent]) watches.excuse(client);
-      }
+        if (this.#real.has(client)) this.#excuse(client);
+      } else if (!this.#lastReply.has(client)) this.#lastReply.set(client, this.context.horizon.zxid);
     },
     // A client's watches are only in its memory.
     crashed: (client) => {
@@ -82,6 +92,28 @@ export class Watches extends PromiseChecker {
   readonly #real = this.context.clientsWith(({ external, code }) => external === true && code === undefined);
   /** The zxid of the last event on each client's connection. */
   readonly #lastEvent = new Map<Party, Zxid>();
+  /** The watches that an event from setWatches has removed at the client, and that the server has yet to look at. */
+  readonly #stillOnServer = new Map<Party, readonly Watch[]>();
+  /** The zxid of the last reply to each client. Its next events are of later txns. */
+  readonly #lastReply = new Map<Party, Zxid>();
+
+  constructor(context: CheckerContext) {
+    super(context);
+    context.horizon.add({ oldestNeeded: () => this.#oldestNeeded() });
+  }
+
+  #oldestNeeded(): Zxid | undefined {
+    const needed = [...this.#lastReply]
+      .filter(([client]) => this.#table.hasWatches(client) || this.#persistent.hasWatches(client))
+      .map(([, zxid]) => zxid);
+    return needed.length === 0 ? undefined : needed.reduce((a, b) => (b < a ? b : a));
+  }
+
+  /** A real client need not get the events of what it misses, and may never come back. */
+  #excuse(client: Party): void {
+    for (const watches of [this.#table, this.#persistent]) watches.excuse(client);
+    this.#lastReply.delete(client);
+  }
 
   #removeAll(client: Party): void {
     this.#reconnecting.delete(client);
@@ -98,9 +130,7 @@ export class Watches extends PromiseChecker {
   #onReply(client: Party, event: EventOf<'answered'>): void {
     const body = this.context.clients.answered?.body;
     if (body === undefined) return;
-    if (this.#table.hasWatches(client)) this.#noneOverdue(client, event.zxid);
-    for (const missing of this.#persistent.onReply(client, event.zxid)) this.#onMissing(client, missing);
-    this.#reconnecting.delete(client);
+    this.#hasHadItsEvents(client, event.zxid);
     const kind = watchSetBy(body, event.err);
     if (kind === undefined || !('path' in body)) return;
     const since = zxidShownBy(event);
@@ -109,6 +139,23 @@ export class Watches extends PromiseChecker {
   }
 
   /** A client must get the event of a change before any reply that can show the change. */
+  #hasHadItsEvents(client: Party, zxid: Zxid): void {
+    if (this.#table.hasWatches(client)) this.#noneOverdue(client, zxid);
+    for (const missing of this.#persistent.onReply(client, zxid)) this.#onMissing(client, missing);
+    this.#reconnecting.delete(client);
+    if (zxid > NO_TXNS) this.#lastReply.set(client, zxid);
+  }
+
+  /** A server or the client library has said NOWATCHER. */
+  #hasNoWatch(client: Party, body: RequestBody | undefined): void {
+    if (body?.op !== 'removeWatches' && body?.op !== 'checkWatches') return;
+    this.expect(!this.#table.hasType(client, body) && !this.#persistent.hasType(client, body), () => [
+      { paths: [body.path], parties: [client] },
+      `${this.who(client)} was told NOWATCHER for ${body.path} ${this.when()}`,
+      'but it has a watch of that type there, which has not triggered',
+    ]);
+  }
+
   #noneOverdue(client: Party, zxid: Zxid): void {
     const overdue = this.#table
       .overdue(client, zxid)
@@ -159,12 +206,11 @@ export class Watches extends PromiseChecker {
   #onWatchEvent(client: Party, event: EventOf<'watchEvent'>): void {
     const { eventType, path, zxid } = event;
     const triggered = this.#table.trigger(client, path, eventType);
-    const isFromSetWatches = zxid < NO_TXNS;
-    // The second event for a deleted node that had two kinds of watches.
-    if (isFromSetWatches && triggered.length === 0) return;
-    const objection = isFromSetWatches
-      ? this.#setWatchesObjection(eventType, triggered)
-      : this.#changeObjection(client, event, triggered);
+    const objection =
+      (zxid < NO_TXNS
+        ? this.#setWatchesObjection(client, event, triggered)
+        : this.#changeObjection(client, event, triggered)) ??
+      this.#libraryObjection(client, event, triggered);
     this.expectNone(objection, () => [
       { paths: [path], parties: [client] },
       `${this.who(client)} got ${eventType} for ${path} (zxid ${formatZxid(zxid)}) ${this.when()}`,
@@ -175,17 +221,48 @@ export class Watches extends PromiseChecker {
    * An event from setWatches: something must have changed since the watch was set, and the event must suit the
    * watch.
    */
-  #setWatchesObjection(eventType: EventType, triggered: readonly Watch[]): string | undefined {
-    const text = triggered.map(watchText).join(' and ');
-    if (!triggered.some((watch) => this.#hasChanged(watch))) return `nothing has triggered ${text}`;
-    if (triggered.every(({ kind }) => !EVENTS_OF_SET_WATCHES[kind].includes(eventType)))
-      return `setWatches never causes that event for ${text}`;
-    return undefined;
+  #setWatchesObjection(
+    client: Party,
+    { eventType, path }: EventOf<'watchEvent'>,
+    triggered: readonly Watch[],
+  ): string | undefined {
+    // setWatches looks at each kind of watch on its own, so a node with two kinds causes a second event.
+    const waiting = this.#stillOnServer.get(client) ?? [];
+    const watches = [...triggered, ...waiting.filter((watch) => watch.path === path)];
+    const cause = watches.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
+    this.#stillOnServer.set(
+      client,
+      [...waiting, ...triggered].filter((watch) => watch !== cause),
+    );
+    // A real program may set watches again that it had in another process.
+    if (watches.length === 0) return this.#real.has(client) ? undefined : NO_WATCH;
+    const text = watches.map(watchText).join(' and ');
+    if (!watches.some((watch) => this.#hasChanged(watch))) return `nothing has triggered ${text}`;
+    if (cause === undefined) return `setWatches never causes that event for ${text}`;
+    const isUnknown = path === CONFIG_NODE || cause.since === NO_TXNS;
+    if (isUnknown || watches.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
+      return undefined;
+    return `no such change has happened to ${text}`;
   }
 
+  /** The client library passes an event on only to the watches that it has registered. */
+  #libraryObjection(
+    client: Party,
+    event: EventOf<'watchEvent'>,
+    triggered: readonly Watch[],
+  ): string | undefined {
+    if (event.watches > 0) return undefined;
+    const isWatched =
+      triggered.some(({ isRequired }) => isRequired) || this.#persistent.requires(client, event);
+    return isWatched
+      ? 'its library has told the application nothing, although that has a watch there'
+      : undefined;
+  }
+
+  /** If the reply that set the watch did not say which state it showed, any change may count. */
   #hasChanged(watch: Watch): boolean {
-    const { log, configurations } = this.context;
-    if (this.#table.firstChange(watch, watch.since, log.last) !== NO_TXNS) return true;
+    const { configurations } = this.context;
+    if (watch.due !== NO_TXNS || watch.since === NO_TXNS) return true;
     return watch.path === CONFIG_NODE && watch.kind === 'data' && configurations.hasChangedSince(watch.since);
   }
 
@@ -205,8 +282,7 @@ export class Watches extends PromiseChecker {
     const isPersistent = this.#persistent.onEvent(client, event);
     if ((changes & CHANGE_OF[eventType]) === 0) return `${formatZxid(zxid)} did not make that change`;
     if (this.#isDenied(client, path, zxid)) return 'it may not read that node';
-    if (!isPersistent && triggered.length === 0)
-      return 'it has no watch there, or has already had its one event';
+    if (!isPersistent && triggered.length === 0) return NO_WATCH;
     if (!isPersistent && triggered.every(({ since }) => since >= zxid))
       return `that change is older than ${triggered.map(watchText).join(' and ')}`;
     if (zxid < previous) return `it had already got an event of ${formatZxid(previous)} on this connection`;
@@ -267,6 +343,16 @@ const EVENTS_OF_SET_WATCHES: Readonly<Record<WatchKind, readonly EventType[]>> =
   exists: ['NodeCreated'],
   child: ['NodeChildrenChanged', 'NodeDeleted'],
 };
+
+/** What must have happened to a node for setWatches to cause this event. It may have been deleted and created again. */
+const CHANGES_SINCE: Readonly<Record<EventType, number>> = {
+  NodeCreated: Change.CREATED,
+  NodeDeleted: Change.DELETED,
+  NodeDataChanged: Change.DATA | Change.CREATED,
+  NodeChildrenChanged: Change.CHILDREN | Change.CREATED,
+};
+
+const NO_WATCH = 'it has no watch there, or has already had its one event';
 
 const CHANGE_OF: Readonly<Record<EventType, number>> = {
   NodeCreated: Change.CREATED,

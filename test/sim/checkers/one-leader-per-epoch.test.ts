@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sid } from '../../../protocol/ids.ts';
-import { NO_TXNS } from '../../../protocol/zxid.ts';
+import { makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
 import { TraceBuilder } from '../../support/trace-builder.ts';
 
 const NAME = 'one-leader-per-epoch';
@@ -70,5 +70,76 @@ describe(NAME, () => {
       .lead(1, 1)
       .emit(2, { type: 'epochWritten', file: 'currentEpoch', epoch: 2 });
     expect(trace.broken).toEqual([NAME]);
+  });
+});
+
+describe(`${NAME} believes the epoch files`, () => {
+  const ACKS = [1, 2].map(sid);
+  const accepted = { type: 'epochWritten', file: 'acceptedEpoch', epoch: 2 } as const;
+  const leaderInfo = (from: number) =>
+    ({ type: 'delivered', from, packet: { type: 'LEADERINFO', zxid: makeZxid(2, 0) } }) as const;
+  /** Server 1 has chosen epoch 2. */
+  const chosen = (): TraceBuilder =>
+    new TraceBuilder()
+      .lead(1, 1)
+      .emit(1, { type: 'epochFixed', epoch: 2, connecting: ACKS })
+      .emit(1, accepted);
+  const acked = (trace: TraceBuilder): TraceBuilder =>
+    trace.emit(1, { type: 'epochAcked', epoch: 2, acks: ACKS });
+
+  it('and is kept when a follower has written the epoch that this leader told it', () => {
+    expect(acked(chosen().emit(2, leaderInfo(1)).emit(2, accepted)).broken).toEqual([]);
+  });
+
+  it.each([
+    ['has not written acceptedEpoch', () => chosen().emit(2, leaderInfo(1))],
+    [
+      'had the epoch from another leader',
+      () => chosen().emit(2, leaderInfo(3)).emit(2, accepted).emit(2, leaderInfo(1)),
+    ],
+  ])('and is broken when a leader counts a follower that %s', (_, trace) => {
+    expect(acked(trace()).evidence(NAME)).toContain('only {1} had written its new epoch to acceptedEpoch');
+  });
+
+  it('and is broken when a leader is established by a follower that has not written currentEpoch', () => {
+    const trace = acked(chosen().emit(2, accepted)).emit(1, { ...accepted, file: 'currentEpoch' });
+    trace.emit(1, { type: 'established', epoch: 2, acks: ACKS, lastZxid: NO_TXNS, digest: 1 });
+    expect(trace.evidence(NAME)).toContain('only {1} had written its new epoch to currentEpoch');
+  });
+});
+
+describe(`${NAME} with votes`, () => {
+  type Vote = readonly [round: number, leader: number, counter: number, peerEpoch: number];
+
+  /** The evidence after server 1, whose currentEpoch is 2, has voted so. */
+  function evidenceOf(votes: readonly Vote[]): string {
+    const trace = new TraceBuilder().lead(1, 2).emit(1, { type: 'roundStarted', round: 1 });
+    for (const [round, leader, counter, peerEpoch] of votes)
+      trace.emit(1, {
+        type: 'voteChanged',
+        round,
+        leader: sid(leader),
+        zxid: makeZxid(1, counter),
+        peerEpoch,
+      });
+    return trace.evidence(NAME);
+  }
+  const OWN: Vote = [1, 1, 5, 2];
+
+  it.each<[string, Vote[]]>([
+    ['a longer log', [OWN, [1, 2, 6, 2]]],
+    ['a shorter log with a later epoch', [OWN, [1, 2, 4, 3]]],
+    ['itself again in a later round', [OWN, [1, 2, 6, 2], [2, 1, 5, 2]]],
+  ])('is kept when a server votes for %s', (_, votes) => {
+    expect(evidenceOf(votes)).toBe('');
+  });
+
+  it.each<[string, Vote[], string]>([
+    ['a shorter log', [OWN, [1, 3, 4, 2]], 'it knew of a newer history'],
+    ['a longer log with an earlier epoch', [OWN, [1, 3, 6, 1]], 'it knew of a newer history'],
+    ['a shorter log than its own in a later round', [OWN, [2, 3, 4, 2]], 'it knew of a newer history'],
+    ['itself with another epoch than it has', [[1, 1, 5, 3]], 'its currentEpoch is 2'],
+  ])('is broken when a server votes for %s', (_, votes, objection) => {
+    expect(evidenceOf(votes)).toContain(objection);
   });
 });

@@ -287,3 +287,39 @@ describe(`${NAME} is broken`, () => {
     );
   });
 });
+
+describe(`${NAME} with operations that fail in the client library`, () => {
+  const UNSENT = { sent: false, xid: 0 };
+
+  it('is broken when one that was never sent fails before an earlier one', () => {
+    const alice = new Connection();
+    const [first, second] = [alice.invoke(), alice.invoke()];
+    expect(alice.lose(second, UNSENT).lose(first).end()).toContain(
+      'the later operation 2 had already been answered',
+    );
+  });
+
+  it('is kept when a client that is being closed refuses one at once', () => {
+    const { trace, session } = new Connection();
+    const close = trace.invoke(ALICE, { op: 'closeSession' });
+    const refused = trace.invoke(ALICE, SYNC);
+    // The answer comes at the time of the invocation.
+    trace.wait(-1).answer(ALICE, refused, session, NO_TXNS, { ...UNSENT, err: CONNECTIONLOSS });
+    expect(trace.answer(ALICE, close, session, ZXID).end().evidence(NAME)).toBe('');
+  });
+
+  it('is broken when one is never answered, although a later one is', () => {
+    const alice = new Connection();
+    const [, second] = [alice.invoke(), alice.invoke()];
+    expect(alice.lose(second, UNSENT).end()).toContain('operation 1 (sync /a) was never answered');
+  });
+
+  it.each([
+    ['SESSIONEXPIRED while its session lives', 'Disconnected', SESSIONEXPIRED, 'had not been told'],
+    ['CONNECTIONLOSS after the end of its session', 'Expired', CONNECTIONLOSS, 'had been told'],
+  ] as const)('is broken when one fails with %s', (_, state, err, evidence) => {
+    const alice = new Connection();
+    const op = alice.invoke();
+    expect(alice.state(state).lose(op, { err }).end()).toContain(evidence);
+  });
+});

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { KeeperState } from '../../../protocol/client-events.ts';
-import type { EventType, ReplyBody, RequestBody, WatchableRead } from '../../../protocol/client-packets.ts';
+import {
+  type EventType,
+  PING_XID,
+  type ReplyBody,
+  type RequestBody,
+  type WatchableRead,
+} from '../../../protocol/client-packets.ts';
 import { OPEN_ACL_UNSAFE, type TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { sessionId } from '../../../protocol/ids.ts';
@@ -45,13 +51,22 @@ class Alice {
     return this.ask({ op: 'sync', path: '/' }, zxid);
   }
 
-  ask(body: RequestBody, zxid: Zxid): this {
-    this.#trace.ask(ALICE, SESSION, body, zxid);
+  pingReply(zxid: Zxid): this {
+    this.#trace.emit(ALICE, {
+      type: 'delivered',
+      from: 1,
+      packet: { type: 'reply', xid: PING_XID, zxid, err: 0 },
+    });
     return this;
   }
 
-  event(eventType: EventType, path: string, zxid: Zxid): this {
-    this.#trace.emit(ALICE, { type: 'watchEvent', eventType, path, zxid, watches: 1 });
+  ask(body: RequestBody, zxid: Zxid, err = 0): this {
+    this.#trace.ask(ALICE, SESSION, body, zxid, { err });
+    return this;
+  }
+
+  event(eventType: EventType, path: string, zxid: Zxid, watches = 1): this {
+    this.#trace.emit(ALICE, { type: 'watchEvent', eventType, path, zxid, watches });
     return this;
   }
 
@@ -234,6 +249,24 @@ describe(`${NAME} across a reconnection`, () => {
     expect(watchData().reconnect().commit(setDataTxn('/a', 1)).reply(z(3)).isBroken).toBe(true);
   });
 
+  it.each(['NodeCreated', 'NodeDataChanged', 'NodeChildrenChanged', 'NodeDeleted'] as const)(
+    'is broken when %s comes without a watch',
+    (eventType) => {
+      const alice = new Alice().reconnect().commit(deleteA).event(eventType, '/a', UNKNOWN);
+      expect(alice.evidence).toContain('it has no watch there');
+    },
+  );
+
+  it('is broken when a deleted node with one kind of watch causes two events', () => {
+    const alice = watchData().reconnect().commit(deleteA).event('NodeDeleted', '/a', UNKNOWN);
+    expect(alice.event('NodeDeleted', '/a', UNKNOWN).evidence).toContain('it has no watch there');
+  });
+
+  it('is broken when a node that has only changed is reported as deleted', () => {
+    const alice = watchData().reconnect().commit(setDataTxn('/a', 1)).event('NodeDeleted', '/a', UNKNOWN);
+    expect(alice.evidence).toContain('no such change has happened');
+  });
+
   it('is broken when an event comes without a change', () => {
     const alice = watchData().reconnect().event('NodeDataChanged', '/a', UNKNOWN);
     expect(alice.isBroken).toBe(true);
@@ -413,5 +446,28 @@ describe(`${NAME} on a node that not everyone may read`, () => {
   it('is broken when a change causes an event', () => {
     const alice = hidden().event('NodeDataChanged', '/a', z(4));
     expect(alice.evidence).toContain('but it may not read that node');
+  });
+});
+
+describe(`${NAME} beyond answers to reads`, () => {
+  const changed = (): Alice => watchData().commit(setDataTxn('/a', 1));
+
+  it('is broken when the reply to a ping shows a change whose event has not come', () => {
+    expect(changed().pingReply(z(2)).isBroken).toBe(false);
+    expect(changed().pingReply(z(3)).evidence).toContain('but no event for /a');
+  });
+
+  it('is broken when the client library keeps an event from the application', () => {
+    expect(changed().event('NodeDataChanged', '/a', z(3), 0).evidence).toContain(
+      'has told the application nothing',
+    );
+  });
+
+  it.each([
+    [1, false],
+    [2, true],
+  ])('with a data watch and NOWATCHER for the type %i is broken: %s', (type, isBroken) => {
+    const alice = watchData().ask({ op: 'removeWatches', path: '/a', type }, z(2), ErrorCode.NOWATCHER);
+    expect(alice.isBroken).toBe(isBroken);
   });
 });

@@ -1,5 +1,6 @@
 import type { ReplyBody } from '../../../protocol/client-packets.ts';
 import { RequestQueues } from '../../../protocol/client/request-queues.ts';
+import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
 import { Connections } from '../../../protocol/connections.ts';
 import { WatchManager } from '../../../protocol/database/watch-manager.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
@@ -15,6 +16,7 @@ import { all, everyNth, replaceMethod, type PlantedDefect, type Removal } from '
 import { Stages } from '../../../protocol/stages.ts';
 import {
   CLIENTS_MOVE_AND_CLOSE,
+  FEW_REQUESTS,
   LEADER_CUT_OFF_WITH_CLIENTS,
   LEADER_PAUSES,
   QUIET,
@@ -98,6 +100,18 @@ export const CLIENT_DEFECTS: readonly PlantedDefect[] = [
     plan: CLIENTS_MOVE_AND_CLOSE,
     plant: () => replaceMethod(RequestQueues, 'drain', (original) => (self) => original(self).slice(0, -1)),
   },
+  // A client that loses its connection fails the operations that it has not sent before those that it has.
+  {
+    name: 'unsent operations fail first',
+    breaks: 'requests-answered',
+    plan: FEW_REQUESTS,
+    plant: () =>
+      replaceMethod(
+        RequestQueues,
+        'drain',
+        (original) => (self) => original(self).toSorted((a, b) => Math.sign(a.xid) - Math.sign(b.xid)),
+      ),
+  },
   // A server goes on answering its clients while it looks for a leader.
   {
     name: 'serves while it synchronizes',
@@ -168,6 +182,13 @@ export const CLIENT_DEFECTS: readonly PlantedDefect[] = [
         original(self, ...event);
         original(self, ...event);
       }),
+  },
+  // A client keeps a watch that has fired, and sets it again on its next connection.
+  {
+    name: 'fired watch is set again',
+    breaks: 'watches',
+    plan: FEW_REQUESTS,
+    plant: () => replaceMethod(WatchRegistrations, 'materialize', () => () => 1),
   },
   // Every fifth setData fires no watch.
   {

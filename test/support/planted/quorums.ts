@@ -1,12 +1,15 @@
 import { FastLeaderElection } from '../../../protocol/election/fast-leader-election.ts';
 import type { Sid } from '../../../protocol/ids.ts';
+import { Leader } from '../../../protocol/leader/leader.ts';
+import { LearnerHandler } from '../../../protocol/leader/learner-handler.ts';
 import { Proposals } from '../../../protocol/leader/proposals.ts';
 import { Membership } from '../../../protocol/membership.ts';
 import { QuorumMaj } from '../../../protocol/quorum.ts';
 import { Storage } from '../../../protocol/storage/storage.ts';
 import { DataDirectory } from '../../../sim/disk/data-directory.ts';
-import { everyNth, replaceGetter, replaceMethod, type PlantedDefect, type Removal } from './planted.ts';
+import { all, everyNth, replaceGetter, replaceMethod, type PlantedDefect, type Removal } from './planted.ts';
 import {
+  LEADER_ALONE,
   LEADER_CRASHES,
   MEMBERS_CHANGE,
   MINORITY_OF_FIVE,
@@ -87,6 +90,17 @@ export const QUORUM_DEFECTS: readonly PlantedDefect[] = [
         elected.add(self);
       });
     },
+  },
+  // A leader takes each of its learners to be alive, and does not notice when one is gone.
+  {
+    name: 'leader outlives its quorum',
+    breaks: 'servers-equal',
+    plan: LEADER_ALONE,
+    plant: () =>
+      all(
+        replaceMethod(LearnerHandler, 'isSynced', () => () => true),
+        replaceMethod(Leader, 'removeLearnerHandler', () => () => undefined),
+      ),
   },
   // The leader logs every thirtieth setData without sending it to its followers.
   {

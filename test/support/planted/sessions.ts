@@ -1,12 +1,20 @@
 import { DataTree } from '../../../protocol/database/data-tree.ts';
 import { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
 import { LeaderSessionTracker } from '../../../protocol/server/leader-session-tracker.ts';
+import { LearnerSessionTracker } from '../../../protocol/server/learner-session-tracker.ts';
+import { ZooKeeperServer } from '../../../protocol/server/zookeeper-server.ts';
 import { SessionTracker } from '../../../protocol/server/session-tracker.ts';
 import { NO_SESSION } from '../../../protocol/ids.ts';
 import { passwordOf } from '../../../protocol/server/session-id.ts';
 import { changeReceived } from './clients.ts';
 import { replaceMethod, type PlantedDefect } from './planted.ts';
-import { GUESTS_LEAVE, LOCAL_SESSIONS, POWER_CUT_AFTER_SNAPSHOTS, SESSION_GUESSED } from './stories.ts';
+import {
+  FEW_REQUESTS,
+  GUESTS_LEAVE,
+  LOCAL_SESSIONS,
+  POWER_CUT_AFTER_SNAPSHOTS,
+  SESSION_GUESSED,
+} from './stories.ts';
 
 const TICK_MS = 500;
 
@@ -34,6 +42,37 @@ export const SESSION_DEFECTS: readonly PlantedDefect[] = [
         'touchSession',
         (original) => (self, id, timeOut) => original(self, id, timeOut * 100),
       ),
+  },
+  // A server grants each timeout that is not too short.
+  {
+    name: 'timeout without a maximum',
+    breaks: 'sessions-and-ephemerals',
+    plan: FEW_REQUESTS,
+    plant: () =>
+      replaceMethod(
+        ZooKeeperServer,
+        'negotiate',
+        (original) => (self, timeOut) => Math.max(timeOut, original(self, timeOut)),
+      ),
+  },
+  // A learner does not empty its table of touched sessions when it reports them.
+  {
+    name: 'learner reports silent sessions',
+    breaks: 'sessions-and-ephemerals',
+    plan: FEW_REQUESTS,
+    plant: () =>
+      replaceMethod(LearnerSessionTracker, 'snapshot', (original) => (self) => {
+        const touched = original(self);
+        for (const { sessionId, timeOut } of touched) self.touchSession(sessionId, timeOut);
+        return touched;
+      }),
+  },
+  // A learner answers each PING with an empty table.
+  {
+    name: 'learner reports no sessions',
+    breaks: 'sessions-and-ephemerals',
+    plan: FEW_REQUESTS,
+    plant: () => replaceMethod(LearnerSessionTracker, 'snapshot', () => () => []),
   },
   // The leader lets a local session create ephemeral nodes.
   {

@@ -278,3 +278,28 @@ export const GUESTS_LEAVE = story({
     'at: 6s, crash: guest-3, power: lost, forGood: true',
   ],
 });
+
+/** Clients that do little, at one follower. One of them crashes, and the others lose their connections. */
+export const FEW_REQUESTS = story({
+  clients: `
+clients:
+  watcher:
+    session: 1m
+    servers: [zk1]
+    start: 1s
+    does:
+      - { at: 2s, exists: /a, watch: true }
+      - { at: 2500ms, create: /a }
+      - { every: 30ms, from: 4s, until: 4200ms, sync: / }
+  idler: { session: 2s, servers: [zk1], start: 1s }
+  guest: { session: 2s, servers: [zk1], start: 1s }
+`,
+  timeline: [
+    'at: 3s, crash: guest, power: lost, forGood: true',
+    'at: 3900ms, link: [watcher, zk1], latency: 50ms',
+    'at: 4050ms, disconnect: [watcher, all]',
+  ],
+});
+
+/** The leader is cut off until the story ends. There are no clients. */
+export const LEADER_ALONE = story({ clients: '', timeline: ['at: 3s, partition: [[leader], [rest]]'] });

@@ -1,24 +1,7 @@
-import type { SessionId } from '../../protocol/ids.ts';
-import type { Micros } from '../kernel/time.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
-
-/** A server's monotonic clock, as the trace describes it. */
-export class ServerClock {
-  #changedAt: Micros = 0;
-  #elapsedThen: Micros = 0;
-  #rate = 1;
-
-  /** What the clock shows at a moment of virtual time. */
-  elapsed(at: Micros): Micros {
-    return this.#elapsedThen + (at - this.#changedAt) * this.#rate;
-  }
-
-  setRate(at: Micros, rate: number): void {
-    this.#elapsedThen = this.elapsed(at);
-    this.#changedAt = at;
-    this.#rate = rate;
-  }
-}
+import type { SessionId } from '../../../protocol/ids.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { ProcessClock } from '../process-clocks.ts';
 
 /**
  * What one leader's SessionTracker must know about its sessions: when it last heard of each. The leader is judged
@@ -30,22 +13,19 @@ export class ServerClock {
  */
 export class ExpectedSessionTracker {
   readonly epoch: number;
-  /** Sessions that this leader is closing, for whatever reason. */
+  /** Sessions whose closeSession this leader has proposed. */
   readonly closing = new Set<SessionId>();
-  readonly #clock: ServerClock;
+  readonly #clock: ProcessClock;
   readonly #grace: Micros;
   /** When the leader's term began: all sessions started with a fresh timeout. */
   readonly #start: Micros;
   readonly #signs = new Map<SessionId, SignsOfLife>();
-  #resumedAt: Micros;
-  #pausedAt: Micros | undefined;
 
-  constructor(epoch: number, at: Micros, clock: ServerClock, grace: Micros) {
+  constructor(epoch: number, at: Micros, clock: ProcessClock, grace: Micros) {
     this.epoch = epoch;
     this.#clock = clock;
     this.#grace = grace;
     this.#start = clock.elapsed(at);
-    this.#resumedAt = this.#start;
   }
 
   /** The leader has certainly touched the session because of this. */
@@ -63,13 +43,10 @@ export class ExpectedSessionTracker {
     this.#signsOf(session).latest = this.#clock.elapsed(at);
   }
 
-  pause(at: Micros): void {
-    this.#pausedAt = this.#clock.elapsed(at);
-  }
-
-  resume(at: Micros): void {
-    this.#pausedAt = undefined;
-    this.#resumedAt = this.#clock.elapsed(at);
+  /** The session has ended. */
+  forget(session: SessionId): void {
+    this.#signs.delete(session);
+    this.closing.delete(session);
   }
 
   /** The last touch that the leader must have handled by now, or the start of its term. */
@@ -81,8 +58,7 @@ export class ExpectedSessionTracker {
 
   /** For how long the leader has been running without any sign of life from the session. */
   silence(session: SessionId, at: Micros): Micros {
-    const lastSign = Math.max(this.#signs.get(session)?.latest ?? 0, this.#resumedAt);
-    return (this.#pausedAt ?? this.#clock.elapsed(at)) - lastSign;
+    return this.#clock.runningSince(this.#signs.get(session)?.latest ?? this.#start, at);
   }
 
   #signsOf(session: SessionId): SignsOfLife {
