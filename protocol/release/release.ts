@@ -71,6 +71,20 @@ export interface UnknownRelease {
  * `3.4.13,-ZOOKEEPER-3911`.
  */
 export function releaseNamed(text: string): Release | UnknownRelease {
+  const release = NAMED.get(text) ?? parseRelease(text);
+  if (NAMED.size >= MOST_NAMED) NAMED.clear();
+  NAMED.set(text, release);
+  return release;
+}
+
+/**
+ * PERF: each server, client and checker of each run asks for its release, which took a twelfth of the time to shrink a
+ * failure. A name always means the same, so runs cannot affect each other through this.
+ */
+const NAMED = new Map<string, Release | UnknownRelease>();
+const MOST_NAMED = 256;
+
+function parseRelease(text: string): Release | UnknownRelease {
   const parts = partsOf(text);
   const unknown = parts.find((part) => !isRelease(part));
   if (unknown !== undefined) return { unknown };

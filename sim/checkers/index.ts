@@ -68,9 +68,11 @@ function handlersByType(
   readers: readonly TraceReader[],
 ): ReadonlyMap<TraceEventType, readonly EventHandler[]> {
   const byType = new Map<TraceEventType, EventHandler[]>();
-  for (const reader of readers)
+  for (const reader of readers) {
+    const isOfCode = judgesCode(reader);
     for (const [type, handler] of Object.entries(reader.handlers) as [TraceEventType, EventHandler][])
-      getOrAdd(byType, type, () => []).push(judgesCode(reader) ? withoutSeats(handler) : handler);
+      getOrAdd(byType, type, () => []).push(isOfCode ? withoutSeats(handler) : handler);
+  }
   return byType;
 }
 

@@ -157,6 +157,7 @@ function createClients(
     const code = client.code && (codeOf?.get(client.name) ?? recordedCode(client.code));
     const release = observed(releaseOfClient(plan, client), context.asked);
     const shared = { context, random, addressOf, juteMaxBuffer, release, onCodeAwaited };
-    return new SimulatedClient({ ...shared, index, plan: client, servers, code });
+    // PERF: on Node 20, `{ ...shared, index }` gives each object a shape of its own, which slows all its readers.
+    return new SimulatedClient({ index, plan: client, servers, code, ...shared });
   });
 }
