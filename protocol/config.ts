@@ -9,7 +9,22 @@ export interface EnsembleConfig extends ServerSettings {
   readonly groups?: ReadonlyMap<number, readonly Sid[]>;
   /** For hierarchical quorums. The default weight is 1. */
   readonly weights?: ReadonlyMap<Sid, number>;
+  readonly constants?: Constants | undefined;
 }
+
+/**
+ * Numbers that no setting of ZooKeeper can lower. With small ones, a short run gets to behaviour that otherwise takes
+ * a large tree or many txns.
+ */
+export const CONSTANTS = {
+  committedLog:
+    'Txns that are kept in memory for learners, instead of `commitLogCount`, which is at least 500.',
+  snapshotNodes: 'Znodes that a snapshot reads before other threads may run; 64 if absent.',
+  senderPackets: 'Packets that the leader writes to a learner before other threads may run; 64 if absent.',
+  setWatchesLength: 'Characters of paths after which a client begins another setWatches; 131072 if absent.',
+} as const;
+
+export type Constants = { readonly [Name in keyof typeof CONSTANTS]?: number | undefined };
 
 /** A line `server.N=host:quorumPort:electionPort[:role][;clientPort]`. */
 export interface ServerSpec {

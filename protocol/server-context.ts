@@ -84,6 +84,7 @@ export class ServerContext {
     this.sessionIds = new SessionIds(sid, host.elapsedMs);
     this.database = new ZKDatabase({
       commitLogCount,
+      capacity: config.constants?.committedLog,
       watches: this.cnxns,
       onDigestMismatch: (zxid) => host.emit({ type: 'digestMismatch', zxid }),
       release,

@@ -1,4 +1,4 @@
-import { ACTION_KINDS, PROFILE, PROFILES, type Profile } from './fuzz/generator/profiles.ts';
+import { ACTION_KINDS, PROFILE, PROFILES, STORY_KINDS, type Profile } from './fuzz/generator/profiles.ts';
 import { MOST_TICKS } from './fuzz/generator/limits.ts';
 import { DISK, type FileReader } from './files.ts';
 import { sortProblems, toProblem, type Problem } from './yaml/problem.ts';
@@ -108,6 +108,10 @@ const profileSchema = z
     lastRestarts: percent.exactOptional(),
     priorities: percent.exactOptional(),
     reconfigs: percent.exactOptional(),
+    constants: percent.exactOptional(),
+    explorers: percent.exactOptional(),
+    load: percent.exactOptional(),
+    stories: weights(STORY_KINDS).exactOptional(),
   })
   .meta({ title: 'Zabsim profile', description: 'What the runs of a fuzzing campaign are like.' });
 
@@ -149,7 +153,17 @@ const refuse = (problems: readonly Problem[]): ProfileResult => ({
   problems: sortProblems(problems),
 });
 
+/** A file with one of these keys gets the clients and faults that it describes, and no others unless it asks for them. */
+const OWN_STORY = ['duration', 'clients', 'requests', 'workloads', 'actions', 'core', 'faults'] as const;
+const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
+
 /** A file that names faults and no core draws the core from these faults. */
 function profileOf({ extends: base, ...changes }: WrittenProfile): Profile {
-  return { ...PROFILE[base], ...(changes.faults && { core: changes.faults }), ...changes };
+  const isOwn = OWN_STORY.some((key) => key in changes);
+  return {
+    ...PROFILE[base],
+    ...(isOwn && NO_ADDITIONS),
+    ...(changes.faults && { core: changes.faults }),
+    ...changes,
+  };
 }

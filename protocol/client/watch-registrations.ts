@@ -115,13 +115,16 @@ export class WatchRegistrations {
    * SendThread.primeConnection: the requests that register all watches on a new connection. Each one names a path at
    * most once per kind. Servers before 3.6 know only the first of the two requests.
    */
-  setWatchesRequests(relativeZxid: Zxid): readonly (SetWatchesRequest | SetWatches2Request)[] {
+  setWatchesRequests(
+    relativeZxid: Zxid,
+    maxLength = SET_WATCHES_MAX_LENGTH,
+  ): readonly (SetWatchesRequest | SetWatches2Request)[] {
     const batches: Record<WatchKind, string[]>[] = [];
     let lists = emptyLists();
-    let length = SET_WATCHES_MAX_LENGTH;
+    let length = maxLength;
     for (const kind of KINDS) {
       for (const path of this.#tables[kind].keys()) {
-        if (length >= SET_WATCHES_MAX_LENGTH) {
+        if (length >= maxLength) {
           lists = emptyLists();
           length = 0;
           batches.push(lists);

@@ -58,6 +58,8 @@ export interface ZooKeeperClientInit {
   readonly firstOperation?: number;
   /** EnsembleConfig.juteMaxBuffer. */
   readonly juteMaxBuffer?: number;
+  /** Constants.setWatchesLength. */
+  readonly setWatchesLength?: number | undefined;
   readonly release?: Release;
   /** The session that it continues. */
   readonly session?: ZooKeeperClient['session'];
@@ -95,6 +97,7 @@ export class ZooKeeperClient implements ClientProcess {
   readonly sessionTimeoutMs: number;
   readonly #syncsReads: boolean;
   readonly #autoWatchReset: boolean;
+  readonly #setWatchesLength: number | undefined;
   readonly #canBeReadOnly: boolean;
   readonly #library: ClientLibrary;
   /** Only in Curator. */
@@ -124,6 +127,7 @@ export class ZooKeeperClient implements ClientProcess {
     this.sessionTimeoutMs = init.sessionTimeoutMs;
     this.#syncsReads = init.reads === 'synced';
     this.#autoWatchReset = init.autoWatchReset ?? true;
+    this.#setWatchesLength = init.setWatchesLength;
     this.#canBeReadOnly = init.canBeReadOnly ?? false;
     const { release = DEFAULT_RELEASE, library = java, juteMaxBuffer = DEFAULT_CONFIG.juteMaxBuffer } = init;
     this.#library = library;
@@ -289,7 +293,7 @@ export class ZooKeeperClient implements ClientProcess {
     this.#emitState(readOnly ? 'ConnectedReadOnly' : 'SyncConnected', 'session established');
     // Java adds each request to the front of the queue, so they are sent in reverse order.
     if (this.#autoWatchReset && this.#library.setsWatchesAgain) {
-      for (const body of this.#watches.setWatchesRequests(this.#lastZxid))
+      for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#setWatchesLength))
         this.#queues.addFirst(new QueuedRequest(NO_OPERATION, body));
     }
     for (const request of this.#authInfo) this.#queues.addFirst(request);

@@ -29,6 +29,8 @@ export class ZKDatabase {
   /** `onDigestMismatch`: after the txn `zxid`, the tree is not the one that the leader expects. */
   constructor(init: {
     commitLogCount: number;
+    /** Constants.committedLog. */
+    capacity?: number | undefined;
     watches: WatchSink;
     onDigestMismatch?: (zxid: Zxid) => void;
     release?: Release;
@@ -36,7 +38,8 @@ export class ZKDatabase {
     const { release } = init;
     const acceptsHoles =
       release?.syncedTxnsSkipTheCommittedLog === true || release?.replayCrossesHoles === true;
-    this.committedLog = new CommittedLog(Math.max(init.commitLogCount, MIN_COMMIT_LOG_COUNT), acceptsHoles);
+    const capacity = init.capacity ?? Math.max(init.commitLogCount, MIN_COMMIT_LOG_COUNT);
+    this.committedLog = new CommittedLog(capacity, acceptsHoles);
     this.#watches = init.watches;
     this.#release = release;
     this.#onDigestMismatch = init.onDigestMismatch ?? (() => undefined);

@@ -12,6 +12,7 @@ import type { LearnerType, Packet, QuorumPacket } from '../packets.ts';
 import { Queue } from '../queue.ts';
 import { Request } from '../processors/request.ts';
 import type { ServerContext } from '../server-context.ts';
+import { NODES_PER_STEP } from '../storage/snapshot-thread.ts';
 import { ReadTimeout } from '../timers.ts';
 import { epochOf, makeZxid } from '../zxid.ts';
 import type { Leader } from './leader.ts';
@@ -41,7 +42,6 @@ export interface LearnerView {
 
 /** Packets that the sender thread writes before other threads may run. */
 const SENDER_BATCH = 64;
-const SNAPSHOT_NODES_PER_STEP = 64;
 
 export class LearnerHandler {
   readonly connection: ConnectionId;
@@ -255,7 +255,7 @@ export class LearnerHandler {
   #serializeSnapshot(): void {
     const fuzzy = this.#snapshot;
     if (this.#phase !== 'send SNAP' || fuzzy === undefined) return;
-    if (!fuzzy.step(SNAPSHOT_NODES_PER_STEP)) {
+    if (!fuzzy.step(this.#context.config.constants?.snapshotNodes ?? NODES_PER_STEP)) {
       this.#context.stages.wake(this.#snapshotStage);
       return;
     }
@@ -334,9 +334,10 @@ export class LearnerHandler {
 
   #sendPackets(): void {
     if (this.#isWriting || this.#phase === 'ended') return;
-    const { host } = this.#context;
+    const { host, config } = this.#context;
+    const batch = config.constants?.senderPackets ?? SENDER_BATCH;
     let written = 0;
-    for (; written < SENDER_BATCH; written++) {
+    for (; written < batch; written++) {
       const packet = this.#queue.shift();
       if (packet === undefined) break;
       if (packet.type === 'PROPOSAL') this.#syncLimitCheck.updateProposal(packet.txn.zxid, host.elapsedMs);

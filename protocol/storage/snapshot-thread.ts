@@ -10,7 +10,7 @@ import { formatZxid } from '../zxid.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** How many nodes are read before other stages may run. */
-const NODES_PER_STEP = 64;
+export const NODES_PER_STEP = 64;
 
 /** ExitCode.TXNLOG_ERROR_TAKING_SNAPSHOT. */
 const SNAPSHOT_ERROR: ExitCode = 10;
@@ -21,7 +21,7 @@ export interface SnapshotOptions {
   readonly exitCode?: ExitCode;
 }
 
-type Context = Pick<ServerContext, 'host' | 'stages' | 'storage' | 'database' | 'release'>;
+type Context = Pick<ServerContext, 'config' | 'host' | 'stages' | 'storage' | 'database' | 'release'>;
 
 export class SnapshotThread {
   readonly #context: Context;
@@ -74,8 +74,8 @@ export class SnapshotThread {
   #step(): void {
     const running = this.#running;
     if (running === undefined) return;
-    const { stages, storage, database, release } = this.#context;
-    if (!running.step(NODES_PER_STEP)) {
+    const { config, stages, storage, database, release } = this.#context;
+    if (!running.step(config.constants?.snapshotNodes ?? NODES_PER_STEP)) {
       stages.wake('SnapshotThread');
       return;
     }

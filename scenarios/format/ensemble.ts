@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
+import { CONSTANTS, type Constants, type EnsembleConfig, type ServerSpec } from '../../protocol/config.ts';
 import { MOST_SERVERS, type Sid, sid as toSid } from '../../protocol/ids.ts';
 import {
   defaultOf,
@@ -14,7 +14,7 @@ import {
 import type { ServerRelease } from '../../sim/plan/plan.ts';
 import type { Flow } from '../../sim/plan/text/flow.ts';
 import { fileKey, sizeText, timeText } from '../../sim/plan/text/quantities.ts';
-import { block, item, type Lines, pair } from './lines.ts';
+import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { isReserved } from './names.ts';
 import type { Place } from './place.ts';
 import { size, wholeMs, wholeMsOrNone } from './quantities.ts';
@@ -136,6 +136,16 @@ function within(
 
 const settings = Object.fromEntries(SETTING_NAMES.map((name) => [fileKey(name), settingSchema(name)]));
 
+const constant = z.int({ error: 'a whole number' }).min(1, { error: 'at least 1' }).optional();
+const constants = z
+  .strictObject(
+    Object.fromEntries(Object.entries(CONSTANTS).map(([name, text]) => [name, constant.describe(text)])),
+  )
+  .optional()
+  .describe(
+    'Numbers that real servers and clients do not let you lower. Small ones let a short run reach rare behaviour.',
+  );
+
 const fromFile = z.strictObject({
   config: z
     .union([file, z.array(file).min(1)], { error: 'the path of a file, relative to this one' })
@@ -149,6 +159,7 @@ const fromFile = z.strictObject({
     .optional()
     .describe('Options of the JVM, as JVMFLAGS has them: `-Djute.maxbuffer=4194304`.'),
   ...settings,
+  constants,
 });
 
 const inline = z.strictObject({
@@ -157,6 +168,7 @@ const inline = z.strictObject({
     .min(1, { error: 'at least one server' })
     .max(MOST_SERVERS, { error: `at most ${MOST_SERVERS} servers, because their numbers go from 0 to 254` }),
   ...settings,
+  constants,
 });
 
 export const ensemble = z
@@ -168,19 +180,23 @@ type InlineEnsemble = z.output<typeof inline>;
 type WrittenServer = z.output<typeof server>;
 
 /** Reads the `ensemble:` of a scenario. Undefined after a problem that leaves no ensemble. */
-export const readEnsemble = (
+export function readEnsemble(
   written: FileEnsemble | InlineEnsemble,
   place: Place,
   open: OpenFile,
   version?: string,
-): EnsembleConfig | undefined =>
-  'config' in written
-    ? readEnsembleFile(written, place, open, {
-        version,
-        jvmFlags: written.jvmFlags,
-        settings: settingsIn(written),
-      })
-    : readInline(written, place);
+): EnsembleConfig | undefined {
+  const config =
+    'config' in written
+      ? readEnsembleFile(written, place, open, {
+          version,
+          jvmFlags: written.jvmFlags,
+          settings: settingsIn(written),
+        })
+      : readInline(written, place);
+  const constants: Constants | undefined = written.constants;
+  return config && { ...config, ...(constants && { constants }) };
+}
 
 /** The settings that the scenario itself has. */
 function settingsIn(written: object): Partial<ServerSettings> {
@@ -294,6 +310,7 @@ export function ensembleLines(config: EnsembleConfig, releases: readonly ServerR
   return block('ensemble', [
     ...(areNames ? [pair('servers', servers)] : block('servers', servers.map(item))),
     ...settings.map((name) => pair(fileKey(name), settingText(name, config))),
+    ...pairs({ constants: config.constants }),
   ]);
 }
 

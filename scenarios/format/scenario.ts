@@ -16,7 +16,7 @@ import { expectation, expectationLines, readExpectations } from './expectations.
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { listOf, Names } from './names.ts';
 import type { Place } from './place.ts';
-import { time } from './quantities.ts';
+import { time, wholeMs } from './quantities.ts';
 import { release } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readWorld, worldKeys, worldLines } from './world.ts';
@@ -63,6 +63,19 @@ export const scenarioSchema = z
       .optional()
       .describe(
         'Guarantees that many expect of ZooKeeper, but that it does not give, are judged like promises.',
+      ),
+    healthy: z
+      .strictObject(
+        {
+          answersWithin: wholeMs.describe(
+            'While nothing fails, a client that waits gets its next answer within this time.',
+          ),
+        },
+        { error: 'a mapping such as { answersWithin: 100ms }' },
+      )
+      .optional()
+      .describe(
+        'Network, disks and load stay well within the limits, so no server or client may be given up without a cause.',
       ),
     history: z
       .strictObject({
@@ -164,6 +177,7 @@ export function readScenario(written: WrittenScenario, file: Place, open: OpenFi
     release: written.release,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
+    healthy: written.healthy && { answersWithinMs: written.healthy.answersWithin },
     history: written.history,
     recorded: written.recorded,
   };
@@ -228,6 +242,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
   const { name, description, ensemble, clients, expectations, durationMs, settlingMs } = plan;
   const { release, gaps } = plan;
+  const healthy = plan.healthy && { answersWithin: timeText(plan.healthy.answersWithinMs) };
   const history = plan.history && { ...plan.history };
   const recorded = plan.recorded && { ...plan.recorded };
   const nameOf = scenarioNames(
@@ -236,7 +251,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   );
   const lines = [
     ...comment(header),
-    ...pairs({ name, description, release, gaps, history, recorded, generated: true }),
+    ...pairs({ name, description, release, gaps, healthy, history, recorded, generated: true }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...worldLines(plan, nameOf),
     ...clientLines(plan, nameOf),

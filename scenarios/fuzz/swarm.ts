@@ -1,7 +1,7 @@
 import type { FaultKind } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { drawDraft, type RunDraft } from './generator/draft.ts';
-import { planOf } from './generator/plan.ts';
+import { fitted, planOf } from './generator/plan.ts';
 import { PROFILE } from './generator/profiles.ts';
 import { worldOf } from './generator/world.ts';
 
@@ -17,15 +17,19 @@ export function drawSwarm(seed: string, profile = PROFILE.swarm): Swarm {
   const draft = drawDraft(profile, seed);
   const plan = planOf(draft, seed);
   const description = `A random run, drawn from the seed ${JSON.stringify(seed)}.`;
-  return { plan: { ...plan, name: 'swarm', description }, options: optionsOf(draft, plan) };
+  return { plan: { ...plan, name: 'swarm', description }, options: optionsOf(fitted(draft), plan) };
 }
 
-const optionsOf = (draft: RunDraft, { ensemble, durationMs, timeline }: RunPlan): Swarm['options'] => [
+const optionsOf = (
+  draft: RunDraft,
+  { ensemble, durationMs, timeline, clients }: RunPlan,
+): Swarm['options'] => [
   ['duration', `${durationMs} ms`],
+  ['story', draft.story.kind],
   ['servers', serversText(draft, ensemble)],
   ['limits', limitsText(ensemble)],
   ...worldOf(draft, ensemble.servers).texts,
-  ['clients', clientsText(draft)],
+  ['clients', clientsText(draft, clients)],
   ['faults', faultsText(draft, timeline)],
 ];
 
@@ -45,12 +49,15 @@ const limitsText = (limits: RunPlan['ensemble']): string =>
     ...(limits.txnLogSizeLimit > 0 ? [`txnLogSizeLimit ${limits.txnLogSizeLimit}`] : []),
     ...(limits.purgeInterval > 0 ? [`purgeInterval ${limits.purgeInterval} ms`] : []),
     ...(limits.initialCounter > 0 ? [`initialCounter ${limits.initialCounter}`] : []),
+    ...Object.entries(limits.constants ?? {}).map(([name, value]) => `${name} ${value}`),
   ].join(', ');
 
-function clientsText({ clients }: RunDraft): string {
+function clientsText({ clients }: RunDraft, all: RunPlan['clients']): string {
   const requests = clients.reduce((sum, client) => sum + client.requests, 0);
   const workloads = new Set(clients.map(({ workload }) => workload));
-  return `${clients.length} clients, about ${requests} requests: ${[...workloads].join(', ')}`;
+  const text = `${clients.length} clients, about ${requests} requests: ${[...workloads].join(', ')}`;
+  const further = all.slice(clients.length).map(({ name }) => name);
+  return further.length === 0 ? text : `${text}; also ${further.join(', ')}`;
 }
 
 function faultsText({ quorumLoss }: RunDraft, timeline: RunPlan['timeline']): string {

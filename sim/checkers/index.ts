@@ -15,6 +15,7 @@ import { LegalPackets } from './legal-packets.ts';
 import { LinearizableWrites } from './linearizable-writes.ts';
 import { Liveness } from './liveness.ts';
 import { NothingCommittedLost } from './nothing-committed-lost.ts';
+import { NothingGivenUp } from './nothing-given-up.ts';
 import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
 import { CodeProgresses } from './progress/code-progresses.ts';
 import { DeadlinesMet } from './progress/deadlines.ts';
@@ -103,6 +104,7 @@ export class CheckerSuite implements TraceSink {
     const ofClients = hasCode ? CODE_PROMISES : speakersOf(plan).length > 0 ? STATED : [];
     this.checkers = [
       ...PROMISES.map((name) => new CHECKERS[name](context)),
+      ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),
       ...ofClients.map((name) => new CODE_CHECKERS[name](context)),
       ...(plan.ownChecks ?? []).map((name) => new OwnCheck(name, context)),
     ];

@@ -22,6 +22,9 @@ export const PROMISES = [
 
 export type PromiseName = (typeof PROMISES)[number];
 
+/** Only runs that are `healthy` have this promise. */
+export const HEALTHY_PROMISE = 'nothing-given-up';
+
 /** What clients with code of their own must keep. Only runs with such clients have these. */
 export const CODE_PROMISES = [
   'mutual-exclusion',
@@ -34,6 +37,9 @@ export const CODE_PROMISES = [
 export type CodePromiseName = (typeof CODE_PROMISES)[number];
 
 /** Editors suggest the known names. Checks that users write have names of their own. */
-export type AnyPromiseName = PromiseName | CodePromiseName | (string & Record<never, never>);
+export type AnyPromiseName =
+  PromiseName | typeof HEALTHY_PROMISE | CodePromiseName | (string & Record<never, never>);
 
-export const isPromise = (name: string): name is PromiseName => PROMISES.some((promise) => promise === name);
+/** Whether it is a promise of ZooKeeper, and not one of code. */
+export const isPromise = (name: string): boolean =>
+  name === HEALTHY_PROMISE || PROMISES.some((promise) => promise === name);

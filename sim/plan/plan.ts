@@ -50,6 +50,8 @@ export interface RunPlan {
    * Otherwise it is only reported.
    */
   readonly gaps?: 'broken' | undefined;
+  /** Network, disks and load stay well within ZooKeeper's limits, so the promise `nothing-given-up` applies. */
+  readonly healthy?: HealthyPlan | undefined;
   /** The names of checks that the user has written for what the code of clients reports. */
   readonly ownChecks?: readonly string[] | undefined;
   /** Only in the recorded plan of a run with code that was not kept. It has no influence on the run. */
@@ -59,6 +61,11 @@ export interface RunPlan {
   readonly tape?: readonly TapeEntry[] | undefined;
   /** `zabsim replay` compares its run with this one. */
   readonly recorded?: RecordedPlan | undefined;
+}
+
+export interface HealthyPlan {
+  /** While nothing fails, a client that waits gets its next answer within this time. */
+  readonly answersWithinMs: number;
 }
 
 /** Client → line of code (`/project/lock.ts:31:15`) → the numbers of the operations that it asked for there. */

@@ -41,6 +41,7 @@ export interface SimulatedClientInit {
   readonly servers: readonly string[];
   readonly addressOf: ReadonlyMap<Sid, string>;
   readonly juteMaxBuffer: number;
+  readonly setWatchesLength?: number | undefined;
   readonly release: Release;
   /** Only for a client that runs code of its own. */
   readonly code?: ClientCode | undefined;
@@ -326,7 +327,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     settings?: HandleSettings,
     host: ClientHost = this.recorder,
   ): ZooKeeperClient {
-    const { plan, random, servers, juteMaxBuffer, release } = this.#init;
+    const { plan, random, servers, juteMaxBuffer, setWatchesLength, release } = this.#init;
     return new ZooKeeperClient({
       host,
       servers: settings?.servers ?? servers,
@@ -340,6 +341,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
       firstXid: settings?.session === undefined ? (plan.firstXid ?? 1) : Math.ceil(this.now / 10),
       firstOperation,
       juteMaxBuffer,
+      setWatchesLength,
       release,
       library: plan.external === true ? npmZookeeper : libraryOf(plan),
     });

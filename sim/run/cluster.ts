@@ -149,6 +149,7 @@ function createClients(
   { codeOf, onCodeAwaited }: CodeOfClients,
 ): readonly Client[] {
   const { juteMaxBuffer } = plan.ensemble;
+  const setWatchesLength = plan.ensemble.constants?.setWatchesLength;
   const addressOf = new Map(plan.ensemble.servers.map((spec) => [spec.sid, clientAddress(spec)]));
   return plan.clients.map((client, index) => {
     const servers = client.servers.map((sid) => defined(addressOf.get(sid), `server ${sid}`));
@@ -156,7 +157,7 @@ function createClients(
       return new ExternalClient({ context, index, plan: client, servers });
     const code = client.code && (codeOf?.get(client.name) ?? recordedCode(client.code));
     const release = observed(releaseOfClient(plan, client), context.asked);
-    const shared = { context, random, addressOf, juteMaxBuffer, release, onCodeAwaited };
+    const shared = { context, random, addressOf, juteMaxBuffer, setWatchesLength, release, onCodeAwaited };
     // PERF: on Node 20, `{ ...shared, index }` gives each object a shape of its own, which slows all its readers.
     return new SimulatedClient({ index, plan: client, servers, code, ...shared });
   });

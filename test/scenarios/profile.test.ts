@@ -39,6 +39,9 @@ describe('a profile file', () => {
       core: { crash: 8, stallDisk: 4, slowDisk: 2, isolate: 1 },
       faults: { crash: 8, stallDisk: 4, slowDisk: 2, isolate: 1 },
       limits: 50,
+      stories: { mixed: 1 },
+      explorers: 0,
+      load: 0,
     } satisfies Profile);
   });
 
@@ -58,9 +61,13 @@ describe('a profile file', () => {
         'world',
         'lastRestarts',
         'reconfigs',
+        'constants',
+        'explorers',
+        'load',
+        'stories',
       ].includes(key),
     );
-    expect(named).toHaveLength(15);
+    expect(named).toHaveLength(19);
     const profile = profileOf(named.map(([key, value]) => `${key}: ${value}`).join('\n'));
     const sorted = (one: Profile): unknown => ({ ...one, participants: new Set(one.participants) });
     expect(sorted(profile)).toEqual(sorted(PROFILE.default));

@@ -74,7 +74,9 @@ const fromFree = (entries: readonly TimelineEntry[]): readonly TimelineEntry[] =
 /** Releases, and where a file comes from. */
 const arbitraryPast = (
   servers: readonly ServerSpec[],
-): fc.Arbitrary<Pick<RunPlan, 'release' | 'serverReleases' | 'gaps' | 'history' | 'recorded'>> => {
+): fc.Arbitrary<
+  Pick<RunPlan, 'release' | 'serverReleases' | 'gaps' | 'healthy' | 'history' | 'recorded'>
+> => {
   const release = fc.constantFrom('3.4.13', '3.9.4', 'default', 'ZOOKEEPER-1419', '3.5.5,ZOOKEEPER-1419');
   const sids = fc.subarray(
     servers.map((server) => server.sid),
@@ -87,6 +89,7 @@ const arbitraryPast = (
         .tuple(sids, release)
         .map(([some, one]) => some.map((sid) => ({ sid, release: one }))),
       gaps: fc.constant('broken' as const),
+      healthy: fc.record({ answersWithinMs: fc.integer({ min: 1, max: 100_000 }) }),
       history: fc.record({
         issue: fc.constantFrom(...ISSUES),
         title: fc.string({ minLength: 1 }),

@@ -4,8 +4,8 @@ import { type Dice, diceOf } from '../dice.ts';
 import type { ClientDraft } from './draft.ts';
 import { withRareOperations } from './rare-operations.ts';
 
-const CLIENT_NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
-const TEXT: DataPlan = { kind: 'text', text: '{client}-{n}' };
+export const CLIENT_NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
+export const TEXT: DataPlan = { kind: 'text', text: '{client}-{n}' };
 const TOP = ['/a', '/b', '/c'];
 const PATHS = [...TOP, '/a/x', '/a/y', '/b/z'];
 const SHORT_LIVED = ['/x', '/y'];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { defined } from '../../../protocol/assert.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import { diceOf, type Weights } from '../dice.ts';
-import type { ActionKind, Profile } from './profiles.ts';
+import { STORY_KINDS, type ActionKind, type Profile, type StoryKind } from './profiles.ts';
 import type { WorkloadName } from './clients.ts';
 
 /**
@@ -31,6 +31,13 @@ export interface RunDraft {
   readonly quorumLoss: number | undefined;
   /** Undefined: the members of the ensemble stay the same. */
   readonly reconfigs: number | undefined;
+  /** Undefined: ZooKeeper's own constants. */
+  readonly constants: number | undefined;
+  /** Undefined: no further clients that use every operation. */
+  readonly explorers: number | undefined;
+  /** Undefined: no further client that writes much. */
+  readonly load: number | undefined;
+  readonly story: { readonly kind: StoryKind; readonly details: number };
 }
 
 export interface LimitsDraft extends Pick<
@@ -67,11 +74,7 @@ export type WhenDraft =
   /** When a phase of the protocol changes. */
   | { readonly kind: 'when'; readonly details: number }
   /** Repeatedly. */
-  | { readonly kind: 'every'; readonly details: number }
-  /** At a time that another run has shown to be interesting. */
-  | { readonly kind: 'moment'; readonly atMs: number }
-  /** When a phase changes after such a time. */
-  | { readonly kind: 'next'; readonly atMs: number; readonly details: number };
+  | { readonly kind: 'every'; readonly details: number };
 
 /** A fault that ends just before one of these is a different test from one that ends just after it. */
 const TIME_LIMITS = ['tick', 'syncLimit', 'initLimit', 'session'] as const;
@@ -92,12 +95,8 @@ export type LengthDraft =
 /** With fewer than this share of the actions that a run may have, little goes wrong. */
 const FEWEST_ACTIONS = 0.25;
 
-/** The draft of a run that does not build on another one. */
 export const drawDraft = (profile: Profile, seed: string): RunDraft =>
   drawValue(drafts(profile, Math.floor(FEWEST_ACTIONS * profile.actions)), seed);
-
-export const drawActions = (profile: Profile, seed: string): readonly ActionDraft[] =>
-  drawValue(actions(profile), seed);
 
 function drawValue<T>(arbitrary: fc.Arbitrary<T>, seed: string): T {
   const word = new Random(seed).stream('fuzz').int(2 ** 32) - 2 ** 31;
@@ -132,8 +131,15 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
     actions: actions(profile, fewestActions),
     quorumLoss: sometimes(profile.quorumLosses),
     reconfigs: sometimes(profile.reconfigs),
+    constants: sometimes(profile.constants),
+    explorers: sometimes(profile.explorers),
+    load: sometimes(profile.load),
+    story: record({ kind: weighted(storiesOf(profile)), details }),
   });
 }
+
+const storiesOf = ({ stories }: Profile): Weights<StoryKind> =>
+  STORY_KINDS.flatMap((kind) => (stories[kind] === undefined ? [] : [[stories[kind], kind] as const]));
 
 const limits = ({
   limits: percent,
@@ -154,7 +160,7 @@ const firstXid = (details: number | undefined): number | undefined =>
  * A flat list, because only that shrinks well. Each run has a few kinds of fault only: some defects show only when
  * other kinds are absent. The kinds of a run are chosen first and never shrink, as they are not part of the run.
  */
-const actions = (profile: Profile, fewest = 0): fc.Arbitrary<readonly ActionDraft[]> =>
+const actions = (profile: Profile, fewest: number): fc.Arbitrary<readonly ActionDraft[]> =>
   fc.tuple(weighted(profile.kinds), details).chain(([count, seed]) => {
     const action = record({
       kind: weighted(kindsOf(profile, count, seed)),

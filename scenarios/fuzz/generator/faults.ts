@@ -115,7 +115,11 @@ const DRAW_FAULT = {
     sessions: dice.chance(0.5),
     port: dice.chance(0.8) ? 'client' : 'election',
   }),
-  expire: (dice, context) => ({ kind: 'expire', target: client(dice, context) }),
+  expire: (dice, context) => ({
+    kind: 'expire',
+    target: client(dice, context),
+    ...(dice.chance(0.1) && { password: 'wrong' }),
+  }),
   heal: () => ({ kind: 'heal' }),
   /** Several machines lose power at once, with what they had not flushed, and soon have it back. */
   powerCut: drawPowerCut,

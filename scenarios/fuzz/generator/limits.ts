@@ -1,4 +1,4 @@
-import { DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
+import { DEFAULT_CONFIG, type Constants, type EnsembleConfig } from '../../../protocol/config.ts';
 import { type Dice, diceOf } from '../dice.ts';
 import type { LimitsDraft, RunDraft } from './draft.ts';
 import { LAST_WAY_MS } from './priorities.ts';
@@ -91,6 +91,19 @@ function drawFlushing(dice: Dice): Partial<Limits> {
 
 const drawThrottling = (dice: Dice): Partial<Limits> =>
   dice.chance(RARE) ? { globalOutstandingLimit: dice.oneOf([1, 4, 15]) } : {};
+
+/** A large tree that is read znode by znode would keep learners from joining in time. */
+export function constantsOf({ constants, load }: RunDraft): Pick<Limits, 'constants'> {
+  if (constants === undefined || load !== undefined) return {};
+  const dice = diceOf('constants', constants);
+  const small: Constants = {
+    snapshotNodes: dice.oneOf([1, 2, 5]),
+    ...(dice.chance(0.4) && { committedLog: dice.oneOf([1, 2, 5, 12]) }),
+    ...(dice.chance(0.3) && { senderPackets: dice.oneOf([2, 5]) }),
+    ...(dice.chance(0.5) && { setWatchesLength: dice.oneOf([1, 5]) }),
+  };
+  return { constants: small };
+}
 
 /** TCP's longest interval between two retransmissions, twice. A long cut leaves connections waiting that long. */
 const RETRANSMISSIONS_MS = 240_000;

@@ -5,15 +5,21 @@ import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { diceOf, type Dice } from '../dice.ts';
+import { calm } from './calm.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { featureOf, settingsFor, withFeature } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
-import { limitsOf, settlingMsFor } from './limits.ts';
+import { guestsOf, settingsForGuests } from './guests.ts';
+import { laggard } from './laggard.ts';
+import { constantsOf, limitsOf, settlingMsFor } from './limits.ts';
 import { faultsAtReconfigs, withOperator } from './operator.ts';
 import { prioritiesOf } from './priorities.ts';
 import { possibleConfigurations, reconfigsOf } from './reconfigs.ts';
+import type { StoryKind } from './profiles.ts';
+import { relay } from './relay.ts';
+import { at, type Setting, type Story } from './story.ts';
 import { faultsOf } from './timeline.ts';
 import { drawExpendable, topologyOf, type Topology } from './topology.ts';
 import { worldOf } from './world.ts';
@@ -22,20 +28,27 @@ import { worldOf } from './world.ts';
  * The plan that a draft stands for. Whatever is left out of the draft, the rest is a run that stays inside the
  * fault model.
  */
-export function planOf(draft: RunDraft, seed: string): RunPlan {
-  const { durationMs } = draft;
+export function planOf(drawn: RunDraft, seed: string): RunPlan {
+  const draft = fitted(drawn);
   const topology = topologyOf(draft);
   const { servers } = topology;
   const world = worldOf(draft, servers);
-  const limits = limitsOf(draft, world);
   const feature = featureOf(draft);
-  const drawn = draft.clients.map((client, index) =>
-    clientOf(client, index, { servers, durationMs, tickTime: limits.tickTime }),
-  );
   const reconfigs = reconfigsOf(draft, servers);
   const configurations = possibleConfigurations(topology, reconfigs);
-  const operated = { servers, reconfigs, tickTime: limits.tickTime };
-  const clients = withOperator(withFeature(drawn, feature, draft), operated, draft);
+  const hosts = { servers, limits: limitsOf(draft, world), durationMs: draft.durationMs };
+  const { tickTime } = hosts.limits;
+  const regulars = draft.clients.map((client, index) => clientOf(client, index, { ...hosts, tickTime }));
+  const everybody = [
+    ...withOperator(withFeature(regulars, feature, draft), { servers, reconfigs, tickTime }, draft),
+    ...guestsOf(draft, hosts),
+  ];
+  const story = STORIES[draft.story.kind](diceOf('story', draft.story.details), {
+    ...hosts,
+    world,
+    clients: everybody,
+  });
+  const { limits, clients, durationMs, healthy } = story;
   const context: FaultContext = {
     durationMs,
     limits,
@@ -50,6 +63,7 @@ export function planOf(draft: RunDraft, seed: string): RunPlan {
   };
   const parts: readonly (readonly TimedFault[])[] = [
     prioritiesOf(draft, servers),
+    story.faults,
     faultsOf(draft.actions, context),
     faultsAtReconfigs(draft, context),
     quorumLoss(draft, servers, context.expendable),
@@ -64,6 +78,8 @@ export function planOf(draft: RunDraft, seed: string): RunPlan {
       ...limits,
       ...topology,
       ...settingsFor(feature, draft),
+      ...settingsForGuests(draft),
+      ...constantsOf(draft),
       ...(reconfigs.length > 0 && { reconfigEnabled: true, skipACL: true }),
     },
     network: world.network,
@@ -80,6 +96,37 @@ export function planOf(draft: RunDraft, seed: string): RunPlan {
     expectations: [],
     durationMs: durationMs + (draft.lastRestart === undefined ? 0 : UNTIL_RESTART_MS),
     settlingMs: settlingMsFor(limits),
+    ...(healthy && { healthy }),
+  };
+}
+
+const STORIES: Readonly<Record<StoryKind, (dice: Dice, setting: Setting) => Story>> = {
+  mixed: (_dice, setting) => ({ ...setting, faults: [] }),
+  calm,
+  relay,
+  laggard,
+};
+
+/** The draft without the parts that would spoil its story. */
+export function fitted(draft: RunDraft): RunDraft {
+  const { story, actions, clients } = draft;
+  if (story.kind === 'mixed') return draft;
+  const plain = { ...draft, reconfigs: undefined, quorumLoss: undefined };
+  if (story.kind === 'calm')
+    return {
+      ...plain,
+      actions: [],
+      priorities: undefined,
+      lastRestart: undefined,
+      clients: clients.slice(0, 2),
+      explorers: story.details % 2 === 0 ? story.details : undefined,
+    };
+  const few = diceOf('few actions', story.details).oneOf([0, 0, 1, 3]);
+  return {
+    ...plain,
+    groups: undefined,
+    actions: actions.slice(0, few),
+    clients: clients.slice(0, story.kind === 'relay' ? 1 : 3),
   };
 }
 
@@ -130,11 +177,6 @@ function lastRestart({ lastRestart, durationMs }: RunDraft): readonly TimedFault
     restartAfterMs: 100,
     forGood: false,
   };
-  const at = (atMs: number, fault: Fault): TimedFault => ({
-    trigger: { kind: 'at', atMs },
-    fault,
-    ending: undefined,
-  });
   return [
     at(durationMs - 1, { kind: 'heal' }),
     at(durationMs - 1, { kind: 'restart', target }),

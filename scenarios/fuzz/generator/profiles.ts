@@ -19,6 +19,10 @@ export type ProfileName = (typeof PROFILES)[number];
 export type ActionKind = SingleFaultName | SequenceName;
 export const ACTION_KINDS = [...SINGLE_FAULTS, ...Object.keys(SEQUENCES)] as readonly ActionKind[];
 
+/** `mixed` has drawn actions only. Each of the others has a file of its name. */
+export const STORY_KINDS = ['mixed', 'calm', 'relay', 'laggard'] as const;
+export type StoryKind = (typeof STORY_KINDS)[number];
+
 type KindWeights = Readonly<Partial<Record<ActionKind, number>>>;
 
 /**
@@ -67,6 +71,13 @@ export interface Profile {
   readonly quorumLosses: number;
   /** Share of runs in which an operator changes the members of the ensemble. */
   readonly reconfigs: number;
+  /** Share of runs in which ZooKeeper's constants are small. */
+  readonly constants: number;
+  /** Share of runs with two further clients that use every operation. */
+  readonly explorers: number;
+  /** Share of runs with a further client that writes much. */
+  readonly load: number;
+  readonly stories: Readonly<Partial<Record<StoryKind, number>>>;
 }
 
 const PROCESSES = {
@@ -163,11 +174,23 @@ const DEFAULT: Profile = {
   priorities: 0,
   quorumLosses: 0,
   reconfigs: 3,
+  constants: 40,
+  explorers: 20,
+  load: 3,
+  stories: { mixed: 55, calm: 15, relay: 20, laggard: 10 },
 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
   default: DEFAULT,
-  quick: { ...DEFAULT, duration: [3_000, 6_000], clients: 2, requests: [3, 15], actions: 12 },
+  quick: {
+    ...DEFAULT,
+    duration: [3_000, 6_000],
+    clients: 2,
+    requests: [3, 15],
+    actions: 12,
+    explorers: 5,
+    load: 0,
+  },
   disk: {
     ...DEFAULT,
     requests: [8, 60],
@@ -185,6 +208,8 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     tickTime: [200, 200, 500],
     snapCount: [100_000, 4, 4, 10],
     lastRestarts: 70,
+    explorers: 10,
+    stories: { mixed: 90, relay: 10 },
   },
   clocks: {
     ...DEFAULT,
@@ -193,6 +218,8 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     core: { clock: 1 },
     faults: { clock: 6, pause: 4, slowCpu: 2, crash: 2, isolate: 1, clog: 1 },
     lastRestarts: 0,
+    explorers: 0,
+    stories: { mixed: 1 },
   },
   sessions: {
     ...DEFAULT,
@@ -231,6 +258,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     maxSessionTicks: [20, 4, 2],
     lastXids: 10,
     lastRestarts: 0,
+    stories: { mixed: 89, calm: 3, laggard: 8 },
   },
   elections: {
     ...DEFAULT,
@@ -251,6 +279,9 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     faults: { ...NETWORK, ...PROCESSES, lossForGood: 10 },
     tickTime: [200, 200, 500],
     lastRestarts: 0,
+    explorers: 0,
+    load: 0,
+    stories: { mixed: 92, calm: 2, relay: 6 },
   },
   recovery: {
     ...DEFAULT,
@@ -280,6 +311,8 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     snapCount: [100_000, 4, 4, 10],
     world: 80,
     lastRestarts: 70,
+    explorers: 10,
+    stories: { mixed: 70, relay: 30 },
   },
   /**
    * A little of everything, and more of it: large ensembles, long stories, many clients. `zabsim run --swarm` draws
@@ -317,5 +350,6 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     world: 100,
     lastRestarts: 0,
     quorumLosses: 2,
+    stories: { mixed: 85, calm: 5, relay: 5, laggard: 5 },
   },
 };

@@ -9,12 +9,19 @@ import { type Dice, diceOf } from '../dice.ts';
  * as they are.
  */
 const SHARE_OF_CLIENTS = 0.08;
-const TOP = ['/a', '/b', '/c'];
-/** Znodes that few clients need. An ACL on the others would make most requests of a run fail. */
-const BELOW = ['/a/x', '/a/y', '/b/z'];
+
+interface Paths {
+  readonly top: readonly string[];
+  /** Znodes that few clients need. An ACL on the others would make most requests of a run fail. */
+  readonly below: readonly string[];
+}
+
+const PATHS: Paths = { top: ['/a', '/b', '/c'], below: ['/a/x', '/a/y', '/b/z'] };
+
+export const IDENTITY: OperationPlan = { op: 'auth', scheme: 'digest', credentials: '{client}:secret' };
 
 const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'anyone' });
-const ACLS: readonly (readonly Acl[])[] = [
+export const ACLS: readonly (readonly Acl[])[] = [
   [anyone(31)],
   [anyone(1)],
   [{ perms: 31, scheme: 'auth', id: '' }],
@@ -25,46 +32,50 @@ const ACLS: readonly (readonly Acl[])[] = [
 type Other =
   | ('create' | 'setData' | 'delete' | 'check' | 'multi' | 'getData' | 'exists' | 'getChildren' | 'sync')
   | ('auth' | 'close' | 'reconfig');
-type Draw = (dice: Dice) => OperationPlan;
+type Draw = (dice: Dice, paths: Paths) => OperationPlan;
 
 const RARE: Readonly<Record<Exclude<OperationKind, Other>, readonly Draw[]>> = {
   setACL: [
-    (dice) => ({
+    (dice, { below }) => ({
       op: 'setACL',
-      path: dice.oneOf(BELOW),
+      path: dice.oneOf(below),
       acl: dice.oneOf(ACLS),
       version: dice.oneOf([-1, -1, 1]),
     }),
   ],
-  getACL: [(dice) => ({ op: 'getACL', path: dice.oneOf(BELOW) })],
+  getACL: [(dice, { below }) => ({ op: 'getACL', path: dice.oneOf(below) })],
   addWatch: [
-    (dice) => ({ op: 'addWatch', path: dice.oneOf(['/', ...TOP, ...BELOW]), recursive: dice.chance(0.5) }),
-    (dice) => ({ op: 'addWatch', path: dice.oneOf(BELOW), recursive: false }),
+    (dice, { top, below }) => ({
+      op: 'addWatch',
+      path: dice.oneOf(['/', ...top, ...below]),
+      recursive: dice.chance(0.5),
+    }),
+    (dice, { below }) => ({ op: 'addWatch', path: dice.oneOf(below), recursive: false }),
   ],
   removeWatches: [
-    (dice) => ({
+    (dice, { top, below }) => ({
       op: dice.oneOf(['removeWatches', 'removeWatches', 'checkWatches']),
-      path: dice.oneOf([...TOP, ...BELOW]),
+      path: dice.oneOf([...top, ...below]),
       type: dice.oneOf(WATCHER_TYPES),
       local: dice.chance(0.2),
     }),
   ],
   checkWatches: [],
   multiRead: [
-    (dice) => ({
+    (dice, { top, below }) => ({
       op: 'multiRead',
       ops: [
-        { op: 'getData', path: dice.oneOf(BELOW) },
-        { op: 'getChildren', path: dice.oneOf(TOP) },
+        { op: 'getData', path: dice.oneOf(below) },
+        { op: 'getChildren', path: dice.oneOf(top) },
       ],
     }),
   ],
-  getAllChildrenNumber: [(dice) => ({ op: 'getAllChildrenNumber', path: dice.oneOf(TOP) })],
-  getEphemerals: [(dice) => ({ op: 'getEphemerals', path: dice.oneOf(['/', ...TOP]) })],
+  getAllChildrenNumber: [(dice, { top }) => ({ op: 'getAllChildrenNumber', path: dice.oneOf(top) })],
+  getEphemerals: [(dice, { top }) => ({ op: 'getEphemerals', path: dice.oneOf(['/', ...top]) })],
   // Its answer is the same whatever happens to the ensemble.
   whoAmI: [],
 };
-const OPERATIONS = Object.values(RARE).flat();
+export const RARE_OPERATIONS = Object.values(RARE).flat();
 
 /** The operations of a client, some of which may be replaced. */
 export function withRareOperations(
@@ -74,7 +85,9 @@ export function withRareOperations(
   const dice = diceOf('rare operations', details);
   if (!dice.chance(SHARE_OF_CLIENTS)) return { operations, identity: undefined };
   return {
-    operations: operations.map((operation) => (dice.chance(0.6) ? dice.oneOf(OPERATIONS)(dice) : operation)),
-    identity: dice.chance(0.7) ? { op: 'auth', scheme: 'digest', credentials: '{client}:secret' } : undefined,
+    operations: operations.map((operation) =>
+      dice.chance(0.6) ? dice.oneOf(RARE_OPERATIONS)(dice, PATHS) : operation,
+    ),
+    identity: dice.chance(0.7) ? IDENTITY : undefined,
   };
 }

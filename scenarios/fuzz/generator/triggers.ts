@@ -10,16 +10,12 @@ export function triggerOf(when: WhenDraft, previous: Trigger | undefined, contex
   switch (when.kind) {
     case 'at':
       return { kind: 'at', atMs: timeOf(when.share, durationMs) };
-    case 'moment':
-      return { kind: 'at', atMs: when.atMs };
     case 'together':
       return previous === undefined ? { kind: 'at', atMs: 0 } : { kind: 'then', delayMs: 0 };
     case 'every':
       return drawRepetition(diceOf('when', when.details), context);
     case 'when':
       return afterPrevious(when.details, previous, context);
-    case 'next':
-      return { ...drawPhaseChange(diceOf('when', when.details), 0, context), afterMs: when.atMs };
   }
 }
 
@@ -27,7 +23,7 @@ export function triggerOf(when: WhenDraft, previous: Trigger | undefined, contex
 export const timeOf = (share: number, durationMs: number): number => Math.floor((durationMs * share) / 1000);
 
 /** Whether an action that is drawn from these details waits for the action before it in the list. Most do. */
-export const isFollowUp = (details: number): boolean => diceOf('follow-up', details).chance(0.75);
+const isFollowUp = (details: number): boolean => diceOf('follow-up', details).chance(0.75);
 
 /**
  * An event that the fault before it may have caused: it counts only from the time at which that fault struck, or

@@ -1,5 +1,10 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
-import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
+import {
+  PERFECT_NETWORK,
+  QUIET_DISKS,
+  QUIET_NETWORK,
+  QUIET_PROCESSES,
+} from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type {
   ClockPlan,
@@ -84,8 +89,38 @@ const QUIET_WORLD: DrawnWorld = {
   texts: [],
 };
 
-export const worldOf = ({ world }: RunDraft, servers: readonly ServerSpec[]): DrawnWorld =>
-  world === undefined ? QUIET_WORLD : drawWorld(diceOf('world', world), servers);
+export function worldOf({ world, story }: RunDraft, servers: readonly ServerSpec[]): DrawnWorld {
+  if (story.kind === 'calm') return drawBoundedWorld(diceOf('world', story.details), servers);
+  return world === undefined ? QUIET_WORLD : drawWorld(diceOf('world', world), servers);
+}
+
+/** No time has a long tail, so it is known how long an answer may take. */
+function drawBoundedWorld(dice: Dice, servers: readonly ServerSpec[]): DrawnWorld {
+  const [wayMs, fsyncMs, stageMs] = [
+    dice.oneOf([0.5, 0.5, 4, 15]),
+    dice.oneOf([0.3, 0.3, 4, 40]),
+    dice.oneOf([0.02, 0.4, 2]),
+  ];
+  const upTo = (maxMs: number): Distribution => ({ kind: 'uniform', minMs: maxMs / 4, maxMs });
+  const clocks = dice.chance(0.3) ? drawClocks(dice, servers) : [];
+  return {
+    network: { ...PERFECT_NETWORK, latency: upTo(wayMs) },
+    disks: { fsync: upTo(fsyncMs), throughput: undefined },
+    processes: { ...PROCESSES, stage: { kind: 'uniform', minMs: 0, maxMs: stageMs } },
+    clocks,
+    slowWayMs: wayMs,
+    texts: [
+      ['network', `up to ${wayMs} ms`],
+      ['disks', `up to ${fsyncMs} ms`],
+      ...processTexts(stageMs, clocks),
+    ],
+  };
+}
+
+const processTexts = (stageMs: number, clocks: readonly ClockPlan[]): DrawnWorld['texts'] => [
+  ['stages', `up to ${stageMs} ms`],
+  ['clocks', clocks.length === 0 ? 'right' : `${clocks.length} wrong`],
+];
 
 function drawWorld(dice: Dice, servers: readonly ServerSpec[]): DrawnWorld {
   const distance = dice.weighted(DISTANCES);
@@ -115,12 +150,7 @@ function drawWorld(dice: Dice, servers: readonly ServerSpec[]): DrawnWorld {
     processes: { ...PROCESSES, stage: { kind: 'uniform', minMs: 0, maxMs: stageMs } },
     clocks,
     slowWayMs: distance.slowMs + 5 * jitterMs + (loss > 0 || bursts !== undefined ? LOSS_ROOM_MS : 0),
-    texts: [
-      ['network', network.join(', ')],
-      ['disks', disks.text],
-      ['stages', `up to ${stageMs} ms`],
-      ['clocks', clocks.length === 0 ? 'right' : `${clocks.length} wrong`],
-    ],
+    texts: [['network', network.join(', ')], ['disks', disks.text], ...processTexts(stageMs, clocks)],
   };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createVerifier } from '../../../protocol/quorum.ts';
+import { CLIENT_NAMES } from '../../../scenarios/fuzz/generator/clients.ts';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import { FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -41,8 +42,9 @@ describe('The swarm', () => {
   });
 
   it('draws 1 to 8 clients and stories of 8 to 60 seconds', () => {
-    const withoutOperator = PLANS.filter(({ ensemble }) => !ensemble.reconfigEnabled);
-    expect(ascending(withoutOperator.map(({ clients }) => clients.length))).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+    const regulars = ({ clients }: RunPlan): number =>
+      clients.filter(({ name }) => CLIENT_NAMES.includes(name)).length;
+    expect(ascending(PLANS.map(regulars))).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     const durations = ascending(PLANS.map(({ durationMs }) => durationMs));
     expect(durations[0]).toBeLessThan(10_000);
     expect(durations.at(-1)).toBeGreaterThan(58_000);
@@ -77,6 +79,7 @@ describe('The swarm', () => {
     const names = drawSwarm('1').options.map(([name]) => name);
     expect(names).toEqual([
       'duration',
+      'story',
       'servers',
       'limits',
       'network',

@@ -1,0 +1,204 @@
+import type { Sid } from '../../../protocol/ids.ts';
+import type { Fault, FaultOf, Target, Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
+import type { Dice, Weights } from '../dice.ts';
+import { create } from './clients.ts';
+import type { TimedFault } from './fault-sequences.ts';
+import { guest, repeated } from './guests.ts';
+import { at, crashOf, then, type Setting, type Story } from './story.ts';
+
+/** A dangerous moment: a server has just written something durable, or has just acted as if it had. */
+interface Moment {
+  readonly event: TraceEventType;
+  readonly fields?: When['fields'];
+}
+
+const moments = (...list: readonly (readonly [number, TraceEventType, When['fields']?])[]): Weights<Moment> =>
+  list.map(([weight, event, fields]) => [weight, { event, ...(fields && { fields }) }]);
+
+/** Every server that joins has these. */
+const JOINING = moments(
+  [1, 'syncDecision'],
+  [1, 'delivered', { packet: 'NEWLEADER' }],
+  [4, 'epochWritten', { file: 'currentEpoch' }],
+  [3, 'newLeaderAcked'],
+  [1, 'delivered', { packet: 'UPTODATE' }],
+  [2, 'serving'],
+);
+/** Every new leader has these. */
+const LEADING = moments(
+  [1, 'elected'],
+  [1, 'epochFixed'],
+  [2, 'epochWritten', { file: 'acceptedEpoch' }],
+  [1, 'epochAcked'],
+  [3, 'established'],
+);
+/** Every write has these. */
+const WRITING = moments(
+  [4, 'proposed'],
+  [2, 'logFlushed'],
+  [1, 'delivered', { packet: 'ACK' }],
+  [4, 'committed'],
+  [2, 'applied'],
+);
+/** Only some runs have these, so no other fault waits for them. */
+const RARE = moments(
+  [2, 'snapshotStarted'],
+  [2, 'snapshotTaken'],
+  [4, 'snapshotWritten'],
+  [2, 'snapshotInstalled'],
+  [2, 'logTruncated'],
+  [1, 'logsDeleted'],
+  [1, 'stoppedServing'],
+);
+
+const LEGS = 14;
+
+/**
+ * The history is handed from one quorum to the next. Mostly only a bare quorum is up, so whatever one of its servers
+ * forgets is lost. Each change comes at a dangerous moment, or a few milliseconds later.
+ */
+export function relay(dice: Dice, drawn: Setting): Story {
+  // Most of the time servers wait for timeouts, which costs nothing.
+  const setting = { ...drawn, durationMs: Math.floor(1.5 * drawn.durationMs) };
+  const { servers, durationMs } = setting;
+  const voters = servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').map(({ sid }) => sid);
+  const all = servers.map(({ sid }) => sid);
+  const partitions = dice.oneOf([0, 0.3, 0.7]);
+  const faults: TimedFault[] = [];
+  let last: Leg = { up: all, next: 'writing' };
+  for (let leg = 0; leg < LEGS; leg++) {
+    const up = leg === LEGS - 1 || dice.chance(0.12) ? all : drawQuorum(dice, voters, all);
+    const change = (up.length < all.length && dice.chance(partitions) ? byPartition : byCrash)(
+      dice,
+      last,
+      up,
+      all,
+    );
+    faults.push(...change.faults.map((fault, index) => (leg + index === 0 ? first(fault, dice) : fault)));
+    last = change;
+  }
+  const cuts = Array.from({ length: dice.int(0, 2) }, () => drawCut(dice, all, durationMs));
+  const clients = [...setting.clients, ...writers(dice, setting)];
+  return {
+    ...setting,
+    clients,
+    faults: [...faults, ...cuts, ...(dice.chance(0.5) ? [drawSlowDisk(dice, all)] : [])],
+  };
+}
+
+/** The servers that are up, and the most that happens among them. */
+interface Leg {
+  readonly up: readonly Sid[];
+  readonly next: 'writing' | 'joining' | 'leading';
+}
+
+function drawQuorum(dice: Dice, voters: readonly Sid[], all: readonly Sid[]): readonly Sid[] {
+  const quorum = dice.shuffled(voters).slice(0, Math.floor(voters.length / 2) + 1);
+  return all.filter((sid) => (voters.includes(sid) ? quorum.includes(sid) : dice.chance(0.5)));
+}
+
+const named = (sids: readonly Sid[]): readonly Target[] => sids.map((sid) => ({ kind: 'server', sid }));
+
+interface Change extends Leg {
+  readonly faults: readonly TimedFault[];
+}
+
+/** The servers that are left out crash, and often all others too. */
+function byCrash(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Sid[]): Change {
+  const isBlackout = dice.chance(0.6) || up.join() === last.up.join();
+  const how = drawLoss(dice);
+  const crash = crashOf(named(isBlackout ? all : without(all, up)), how);
+  const next = isBlackout ? 'leading' : nextOf(last, up);
+  const restart = then(0, restartOf(up));
+  if (!isBlackout && up.length === all.length)
+    return { up, next, faults: [when(drawMoment(dice, last), restartOf(up))] };
+  if (dice.chance(0.75)) return { up, next, faults: [when(drawMoment(dice, last), crash), restart] };
+  // The leader goes on alone for a moment, and logs a txn that nobody else has.
+  const alone = when(after({ event: 'proposed' }, dice.int(1, 3), 0), crashOf([{ kind: 'followers' }], how));
+  return { up, next, faults: [alone, then(dice.ms(5, 300), crash), restart] };
+}
+
+/** The servers that are left out are cut off until the next change. They keep what they have in memory. */
+function byPartition(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Sid[]): Change {
+  const sides = [named(up), named(without(all, up))] as const;
+  const faults: readonly TimedFault[] = [
+    when(drawMoment(dice, last), restartOf(up)),
+    then(0, { kind: 'disconnect', between: sides, told: dice.oneOf(['first', 'both'] as const) }),
+    { ...then(0, { kind: 'partition', groups: sides, oneWay: false }), ending: { kind: 'untilNext' } },
+  ];
+  return { up, next: nextOf(last, up), faults };
+}
+
+const without = (all: readonly Sid[], some: readonly Sid[]): readonly Sid[] =>
+  all.filter((sid) => !some.includes(sid));
+const nextOf = (last: Leg, up: readonly Sid[]): Leg['next'] =>
+  without(up, last.up).length > 0 ? 'joining' : 'writing';
+const restartOf = (sids: readonly Sid[]): Fault => ({ kind: 'restart', target: named(sids) });
+const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
+
+const after = ({ event, fields = {} }: Moment, count: number, delayMs: number): Trigger => ({
+  kind: 'when',
+  event,
+  fields,
+  on: undefined,
+  count,
+  afterMs: 0,
+  afterPrevious: true,
+  delayMs,
+});
+
+const drawLoss = (dice: Dice): Partial<FaultOf<'crash'>> =>
+  dice.chance(0.65) ? { power: 'lost', lose: dice.oneOf(['all', 'all', 'some', 'torn'] as const) } : {};
+
+function drawMoment(dice: Dice, { next, up }: Leg): Trigger {
+  if (next === 'writing' || up.length === 1 || dice.chance(0.4))
+    return after(dice.weighted(WRITING), dice.int(1, 4), drawDelay(dice));
+  return after(dice.weighted(next === 'leading' && dice.chance(0.3) ? LEADING : JOINING), 1, drawDelay(dice));
+}
+
+const drawDelay = (dice: Dice): number => dice.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
+
+/** The first fault has none to wait for. */
+const first = ({ fault }: TimedFault, dice: Dice): TimedFault => at(dice.int(300, 1500), fault);
+
+/** One server loses power at a rare moment, and comes back at once. */
+function drawCut(dice: Dice, all: readonly Sid[], durationMs: number): TimedFault {
+  const { event, fields = {} } = dice.weighted(RARE);
+  const on: Target = { kind: 'server', sid: dice.oneOf(all) };
+  const afterMs = dice.int(500, Math.floor(durationMs / 2));
+  return {
+    trigger: {
+      kind: 'when',
+      event,
+      fields,
+      on,
+      count: 1,
+      afterMs,
+      afterPrevious: false,
+      delayMs: drawDelay(dice),
+    },
+    fault: crashOf([on], { ...drawLoss(dice), restartAfterMs: 0 }),
+    ending: undefined,
+  };
+}
+
+/** One server applies txns long before it has logged them. */
+const drawSlowDisk = (dice: Dice, all: readonly Sid[]): TimedFault =>
+  at(500, {
+    kind: 'slowDisk',
+    target: named([dice.oneOf(all)]),
+    fsync: { kind: 'constant', ms: dice.ms(30, 250) },
+    throughput: undefined,
+  });
+
+/** A client needs up to a second to find a server. With several, one of them writes soon after each election. */
+const writers = (dice: Dice, setting: Setting): Story['clients'] =>
+  ['walter', 'wendy'].map((name) => {
+    const timing = { startMs: dice.int(300, 500), everyMs: dice.int(150, 500), untilMs: setting.durationMs };
+    const client = guest(name, setting, [
+      repeated(create('/{client}-{n}', { ephemeral: dice.chance(0.15) }), timing),
+    ]);
+    // Only its timeout tells a client that its server has lost power.
+    return { ...client, sessionTimeoutMs: dice.oneOf([800, 1500]) };
+  });

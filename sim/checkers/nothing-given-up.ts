@@ -1,0 +1,209 @@
+import { ErrorCode } from '../../protocol/errors.ts';
+import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
+import type { Zxid } from '../../protocol/zxid.ts';
+import { fromMs, toMs, type Micros } from '../kernel/time.ts';
+import type { HealthyPlan } from '../plan/plan.ts';
+import { clientParty, serverParty, type Party } from '../trace/party.ts';
+import type { EventOf } from '../trace/trace-events.ts';
+import { PromiseChecker, type EventHandlers } from './checker.ts';
+import type { CheckerContext } from './context.ts';
+import { Health } from './health.ts';
+import { HEALTHY_PROMISE } from './promise-names.ts';
+
+interface Client {
+  /** Undefined while it has no connection, or one that it may lose. */
+  connection: Connection | undefined;
+  sessionId: SessionId;
+  /** Its next connection may end: its session has expired, or a server that it has left may still claim the session. */
+  isDoomed: boolean;
+  /** Operations without an answer. */
+  open: number;
+  /** Since its last answer, or since it had none to wait for. */
+  waitsSince: Micros;
+}
+
+interface Connection {
+  readonly server: Party;
+  /** When the server got the connect request. */
+  readonly since: Micros;
+  isAnswered: boolean;
+}
+
+/**
+ * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
+ * answers come in time.
+ * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
+ * `healthy` has this promise, because a slow network or too much load is a reason to give up.
+ * Reads: the roles of servers, the connections and answers of clients, and faults.
+ * Cost: one map operation per packet, answer and applied txn.
+ * Allowed: the consequences of a crash, of a dropped client and of the last zxid of an epoch; a server refuses a client
+ * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
+ * excuses only late answers.
+ * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; servers that do not serve
+ * yet, or have served for less than `answersWithin`; clients with code of their own.
+ * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
+ * 'commit waits for the next one'. They are in the test of this file.
+ */
+export class NothingGivenUp extends PromiseChecker {
+  readonly name = HEALTHY_PROMISE;
+  readonly handlers: EventHandlers = {
+    fault: (_party, event) => {
+      this.#health.onFault(event);
+      if (event.kind === 'disconnect') for (const party of event.struck) this.#excuse(party);
+    },
+    faultEnded: (_party, event) => this.#health.onFaultEnded(event),
+    established: (party, { epoch }) => this.#health.onEstablished(party, epoch),
+    epochWritten: (_party, { epoch }) => this.#health.onEpochWritten(epoch),
+    proposed: (_party, event) => this.#health.onProposed(event),
+    serving: (party, { epoch, lastZxid }) => {
+      this.#health.onServing(party, epoch);
+      this.#trees.set(party, lastZxid);
+    },
+    applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
+    stoppedServing: (party, { reason }) => this.#onStopped(party, `stopped serving`, reason),
+    exited: (party, { reason }) => this.#onStopped(party, 'exited', reason),
+    crashed: (party) => {
+      this.#health.onGone(party);
+      this.#excuse(party);
+      const client = this.#clients.get(party);
+      if (client !== undefined) client.open = 0;
+    },
+    learnerDropped: (party, { learner, reason }) => {
+      const dropped = `${this.who(party)} dropped ${this.who(serverParty(learner))}`;
+      this.#judge(serverParty(learner), this.now, [party], `${dropped} ${this.when()}: ${reason}`);
+    },
+    delivered: (party, event) => this.#onDelivered(party, event),
+    disconnected: (party, { from }) => {
+      const connection = this.#clients.get(party)?.connection;
+      if (connection?.server !== from) return;
+      const what = connection.isAnswered ? 'closed the connection of' : 'refused';
+      this.#onLost(party, `${this.who(from)} ${what} ${this.who(party)} ${this.when()}`);
+    },
+    keeperState: (party, event) => this.#onKeeperState(party, event),
+    sessionExpired: (_party, event) => this.#onExpired(event),
+    invoked: (party, { body }) => {
+      const client = this.#clients.get(party);
+      if (client === undefined) return;
+      if (client.open++ === 0) client.waitsSince = this.now;
+      if (body.op !== 'closeSession') return;
+      client.isDoomed = true;
+      client.connection = undefined;
+    },
+    answered: (party) => this.#onAnswered(party),
+  };
+  readonly #health: Health;
+  readonly #answersWithin: Micros;
+  /** The last txn in the tree of each server. */
+  readonly #trees = new Map<Party, Zxid>();
+  readonly #clients = new Map<Party, Client>();
+
+  constructor(context: CheckerContext, healthy: HealthyPlan) {
+    super(context);
+    this.#health = new Health(context, healthy);
+    this.#answersWithin = fromMs(healthy.answersWithinMs);
+    for (const [index, { code, external }] of context.plan.clients.entries())
+      if (code === undefined && external === undefined)
+        this.#clients.set(clientParty(index), {
+          connection: undefined,
+          sessionId: NO_SESSION,
+          isDoomed: false,
+          open: 0,
+          waitsSince: 0,
+        });
+  }
+
+  #onStopped(server: Party, what: string, reason: string): void {
+    this.#judge(server, this.now, [], `${this.who(server)} ${what} ${this.when()}: ${reason}`);
+    this.#health.onGone(server);
+  }
+
+  /** A contradiction if the server has been healthy since before `from`. */
+  #judge(server: Party, from: Micros, others: readonly Party[], fact: string): void {
+    if (this.#health.hasServedSince(server, from - this.#answersWithin))
+      this.fail(
+        {
+          from: Math.max(0, this.now - fromMs(this.context.plan.ensemble.tickTime)),
+          parties: [server, ...others],
+        },
+        fact,
+        `but nothing had failed: ${this.who(server)}, the leader and a quorum were serving, and no delay had reached a timeout`,
+      );
+  }
+
+  #excuse(party: Party): void {
+    const client = this.#clients.get(party);
+    if (client === undefined) return;
+    if (client.connection?.isAnswered === false) client.isDoomed = true;
+    client.connection = undefined;
+  }
+
+  #onDelivered(party: Party, { from, packet }: EventOf<'delivered'>): void {
+    if (packet.type === 'connectRequest') {
+      const client = this.#clients.get(from);
+      if (client === undefined) return;
+      const isBehind = packet.lastZxidSeen > (this.#trees.get(party) ?? 0);
+      client.connection = isBehind ? undefined : { server: party, since: this.now, isAnswered: false };
+    } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
+      this.#excuse(party);
+    }
+  }
+
+  #onKeeperState(party: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
+    const client = this.#clients.get(party);
+    const connection = client?.connection;
+    if (client === undefined || connection === undefined) return;
+    if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);
+    // Whether a server was right to say that a session has expired is a matter of `sessions-and-ephemerals`.
+    if (state === 'Disconnected' && (connection.isAnswered || this.#isLate(connection.since)))
+      this.#onLost(
+        party,
+        `${this.who(party)} gave up ${this.who(connection.server)} ${this.when()}: ${reason}`,
+      );
+    this.#excuse(party);
+  }
+
+  #onConnected(client: Client, connection: Connection, sessionId: SessionId): void {
+    this.pass();
+    connection.isAnswered = true;
+    if (client.isDoomed) client.connection = undefined;
+    client.isDoomed = false;
+    client.sessionId = sessionId;
+    client.waitsSince = this.now;
+  }
+
+  #onLost(party: Party, fact: string): void {
+    const client = this.#clients.get(party);
+    if (client?.connection === undefined) return;
+    const { server, since, isAnswered } = client.connection;
+    this.#judge(server, isAnswered ? this.now : since, [party], fact);
+    this.#excuse(party);
+  }
+
+  /** A session may expire while its client is away, and the client may be back before the servers have closed it. */
+  #onExpired({ sessionId, timeOut }: EventOf<'sessionExpired'>): void {
+    for (const client of this.#clients.values()) {
+      const { connection } = client;
+      if (client.sessionId !== sessionId || this.now - (connection?.since ?? this.now) > fromMs(timeOut))
+        continue;
+      client.isDoomed = connection?.isAnswered !== true;
+      client.connection = undefined;
+    }
+  }
+
+  #onAnswered(party: Party): void {
+    const client = this.#clients.get(party);
+    if (client === undefined) return;
+    const { connection, waitsSince } = client;
+    client.open--;
+    client.waitsSince = this.now;
+    if (connection?.isAnswered !== true) return;
+    if (!this.#isLate(waitsSince)) return this.pass();
+    const waited = `${this.who(party)} waited ${Math.round(toMs(this.now - waitsSince))} ms for an answer`;
+    const allowed = `instead of at most ${toMs(this.#answersWithin)} ms`;
+    this.#judge(connection.server, waitsSince, [party], `${waited}, ${allowed}, and got it ${this.when()}`);
+  }
+
+  #isLate(since: Micros): boolean {
+    return this.now - Math.max(since, this.#health.delayedUntil) > this.#answersWithin;
+  }
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { Coverage } from '../../../../scenarios/fuzz/coverage.ts';
+import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
+import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
+import { PROFILE, STORY_KINDS, type Profile } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { loadText } from '../../../../scenarios/loader.ts';
+import { OPERATION_KINDS } from '../../../../sim/plan/operations.ts';
+import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
+import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
+
+const plansOf = (changes: Partial<Profile>, count: number): readonly RunPlan[] =>
+  Array.from({ length: count }, (_, i) =>
+    planOf(drawDraft({ ...PROFILE.default, ...changes }, `s/${i}`), `s/${i}`),
+  );
+
+/** The events of runs that keep every promise. */
+function eventsOf(plans: readonly RunPlan[], coverage = new Coverage()): readonly TraceEvent[] {
+  const events: TraceEvent[] = [];
+  const sinks = [
+    coverage,
+    { onEvent: (_at: number, _party: number, event: TraceEvent) => void events.push(event) },
+  ];
+  expect(plans.map((plan) => runSimulation(plan, '1', { sinks }).verdict)).toEqual(plans.map(() => 'kept'));
+  return events;
+}
+
+describe.each(STORY_KINDS)('A %s story', (kind) => {
+  it('can be written to a scenario file that loads as the same plan', () => {
+    for (const plan of plansOf({ stories: { [kind]: 1 }, explorers: 50, load: 30 }, 6)) {
+      const loaded = loadText('drawn.yaml', writeScenario(plan));
+      if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+      const timeline = loaded.plan.timeline.map((entry) => ({ ...entry, source: 'fuzz' }));
+      expect({ ...loaded.plan, timeline }).toEqual(plan);
+    }
+  });
+
+  it('calls itself healthy only if it is calm', () => {
+    const healthy = plansOf({ stories: { [kind]: 1 } }, 10).filter((plan) => plan.healthy !== undefined);
+    expect(healthy).toHaveLength(kind === 'calm' ? 10 : 0);
+  });
+});
+
+describe('Drawn runs', () => {
+  it('of a calm story are judged', () => {
+    for (const plan of plansOf({ stories: { calm: 1 } }, 4)) {
+      const promise = runSimulation(plan, '1').promises.find(({ name }) => name === 'nothing-given-up');
+      expect([promise?.kept, (promise?.checked ?? 0) > 5]).toEqual([true, true]);
+    }
+  });
+
+  it('of a relay have many leaders, and lose txns that were not flushed', () => {
+    const coverage = new Coverage();
+    eventsOf(plansOf({ stories: { relay: 1 } }, 6), coverage);
+    expect(coverage.counts.get('leader established')).toBeGreaterThan(18);
+    expect(coverage.counts.get('unflushed txns lost')).toBeGreaterThan(0);
+  });
+
+  it('of a laggard bring a client to a server that is behind it', () => {
+    const events = eventsOf(plansOf({ stories: { laggard: 1 } }, 11));
+    expect(
+      events.some((event) => event.type === 'sessionRefused' && event.reason === 'behind the client'),
+    ).toBe(true);
+  });
+
+  it('with explorers have every operation that a fault can influence, containers and znodes with a ttl', () => {
+    const text = JSON.stringify(plansOf({ explorers: 100, reconfigs: 30 }, 60).map(({ clients }) => clients));
+    expect(OPERATION_KINDS.filter((kind) => !text.includes(`"op":"${kind}"`))).toEqual(['whoAmI']);
+    expect(text).toContain('"container":true');
+    expect(text).toContain('"ttlMs"');
+  });
+
+  it.each([
+    [undefined, 'DIFF'],
+    [{ committedLog: 2 }, 'SNAP'],
+  ])('with the constants %j send a follower that has missed five txns a %s', (constants, mode) => {
+    const loaded = loadText(
+      'away.yaml',
+      `name: away
+description: A follower misses five txns.
+ensemble: { servers: [zk1, zk2, zk3], snapshotSizeFactor: -1, ${constants ? `constants: ${JSON.stringify(constants)}` : ''} }
+clients: { alice: { servers: [zk3], does: [{ every: 100ms, from: 3s, times: 5, create: '/a-{n}' }] } }
+timeline: [{ at: 2900ms, crash: zk1, restartAfter: 1s }]
+duration: 6s`,
+    );
+    const events = eventsOf(loaded.ok ? [loaded.plan] : []);
+    expect(events.findLast((event) => event.type === 'syncDecision')).toMatchObject({ mode });
+  });
+});

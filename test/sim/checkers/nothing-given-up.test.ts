@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import { PING_XID } from '../../../protocol/client-packets.ts';
+import { Connections } from '../../../protocol/connections.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { LearnerHandler } from '../../../protocol/leader/learner-handler.ts';
+import { SyncLimitCheck } from '../../../protocol/leader/sync-limit-check.ts';
+import type { Packet } from '../../../protocol/packets.ts';
+import { LeaderSessionTracker } from '../../../protocol/server/leader-session-tracker.ts';
+import { Stages } from '../../../protocol/stages.ts';
+import { nextZxid } from '../../../protocol/zxid.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PromiseResult } from '../../../sim/run/result.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { changeReceived } from '../../support/planted/clients.ts';
+import { everyNth, replaceMethod, type Removal } from '../../support/planted/planted.ts';
+import { planOf } from '../../support/scenario-text.ts';
+
+const NAME = 'nothing-given-up';
+
+/** Delays of up to 700 ms are below all timeouts. */
+const story = (faults = '', { ensemble = '', healthy = 'healthy: { answersWithin: 100ms }' } = {}): RunPlan =>
+  planOf(`name: calm
+description: Alice writes and moves, and Bob is idle.
+${healthy}
+ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms, ${ensemble} }
+disks: { fsync: 2ms }
+clients:
+  alice:
+    session: 4s
+    does: [{ every: 300ms, from: 1500ms, until: 7s, create: '/a-{n}' }]
+  bob: { session: 3s, servers: [zk1] }
+timeline:
+  - { at: 2s, disconnect: [alice, all] }
+  ${faults}
+duration: 8s
+`);
+
+const promiseOf = (plan: RunPlan): PromiseResult | undefined =>
+  runSimulation(plan, '1', { slices: false }).promises.find(({ name }) => name === NAME);
+
+function evidenceWith(plant: () => Removal, plan = story()): string | undefined {
+  const remove = plant();
+  try {
+    return promiseOf(plan)?.evidence?.[0];
+  } finally {
+    remove();
+  }
+}
+
+const PLANTED = {
+  'idle leader steps down': () =>
+    replaceMethod(
+      LearnerHandler,
+      'isSynced',
+      (original) => (self, tick) => tick !== 25 && original(self, tick),
+    ),
+  'busy follower dropped': () => replaceMethod(SyncLimitCheck, 'updateAck', () => () => undefined),
+  'moved session refused': () => {
+    const owners = new Map<string, unknown>();
+    return replaceMethod(LeaderSessionTracker, 'checkSession', (original) => (self, id, owner) => {
+      if (!owners.has(id)) owners.set(id, owner);
+      return owners.get(id) === owner ? original(self, id, owner) : ErrorCode.SESSIONMOVED;
+    });
+  },
+  'client taken to be ahead': () =>
+    changeReceived((packet) =>
+      packet.type === 'connectRequest' && packet.lastZxidSeen > 0
+        ? { ...packet, lastZxidSeen: nextZxid(packet.lastZxidSeen) }
+        : packet,
+    ),
+  'ping not answered': () =>
+    replaceMethod(Connections, 'adopt', (original) => (self, connection, user) => {
+      const onPacket = (packet: Packet): void => {
+        if (packet.type !== 'request' || packet.xid !== PING_XID) user.onPacket(packet);
+      };
+      original(self, connection, { ...user, onPacket });
+    }),
+  'commit waits for the next one': () => {
+    const isForgotten = everyNth(7);
+    return replaceMethod(Stages, 'wake', (original) => (self, stage) => {
+      if (stage !== 'CommitProcessor' || !isForgotten()) original(self, stage);
+    });
+  },
+  'impatient leader': () =>
+    replaceMethod(
+      SyncLimitCheck,
+      'isWithinLimit',
+      (original) => (self, nowMs) => original(self, nowMs + 800),
+    ),
+} satisfies Record<string, () => Removal>;
+
+describe(NAME, () => {
+  it('is a promise of healthy runs only', () => {
+    expect(promiseOf(story('', { healthy: '' }))).toBeUndefined();
+  });
+
+  it.each<[keyof typeof PLANTED, RegExp]>([
+    ['idle leader steps down', /^server 3 \(zk3\) stopped serving at .*: not sufficient followers synced/],
+    ['busy follower dropped', /^server 3 \(zk3\) dropped server \d/],
+    ['moved session refused', /closed the connection of client alice/],
+    ['client taken to be ahead', /refused client alice/],
+    ['ping not answered', /^client bob gave up server 1/],
+    ['commit waits for the next one', /^client alice waited \d+ ms for an answer, instead of at most 100 ms/],
+  ])("is broken by the planted defect '%s'", (name, evidence) => {
+    expect(evidenceWith(PLANTED[name])).toMatch(evidence);
+  });
+
+  it('is broken if a delay below syncLimit costs a follower its leader', () => {
+    expect(evidenceWith(PLANTED['impatient leader'])).toBeUndefined();
+    const delayed = story('- { at: 4s, stallDisk: zk2, for: 700ms }');
+    expect(evidenceWith(PLANTED['impatient leader'], delayed)).toMatch(/dropped server 2/);
+  });
+
+  it('is judged again when the ensemble has recovered from a crash', () => {
+    const crashed = story('- { at: 1s, crash: leader, restartAfter: 100ms }');
+    expect(evidenceWith(PLANTED['idle leader steps down'], crashed)).toMatch(/stopped serving/);
+  });
+
+  it.each([
+    ['only a client is dropped', ''],
+    ['a follower crashes', '- { at: 4s, crash: zk1, restartAfter: 1s }'],
+    ['the leader crashes', '- { at: 4s, crash: leader, restartAfter: 1s }'],
+    ['both followers crash', '- { at: 4s, crash: followers, restartAfter: 2s }'],
+    ['the leader pauses below all timeouts', '- { at: 4s, pause: leader, for: 700ms }'],
+    ['the leader pauses for longer than syncLimit', '- { at: 4s, pause: leader, for: 2s }'],
+    ['short pauses add up', '- { every: 601ms, from: 3s, times: 4, pause: leader, for: 600ms }'],
+    ['the leader is cut off', '- { at: 4s, isolate: leader, for: 2s }'],
+  ])('is kept if %s', (_, faults) => {
+    const { kept, checked = 0 } = promiseOf(story(faults)) ?? {};
+    expect([kept, checked > 5]).toEqual([true, true]);
+  });
+
+  it('is kept if the leader steps down at the last zxid of its epoch', () => {
+    const result = runSimulation(story('', { ensemble: 'initialCounter: 4294967285' }), '1');
+    expect([result.verdict, result.leaders.length > 1]).toEqual(['kept', true]);
+  });
+});
