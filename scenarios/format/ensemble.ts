@@ -310,9 +310,12 @@ export function ensembleLines(config: EnsembleConfig, releases: readonly ServerR
   return block('ensemble', [
     ...(areNames ? [pair('servers', servers)] : block('servers', servers.map(item))),
     ...settings.map((name) => pair(fileKey(name), settingText(name, config))),
-    ...pairs({ constants: config.constants }),
+    ...pairs({ constants: config.constants && inOrder(config.constants) }),
   ]);
 }
+
+const inOrder = (constants: Constants): Constants =>
+  Object.fromEntries(Object.keys(CONSTANTS).map((name) => [name, constants[name as keyof Constants]]));
 
 function serverWords(
   server: ServerSpec,

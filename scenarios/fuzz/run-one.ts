@@ -3,7 +3,6 @@ import { assert } from '../../protocol/assert.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
-import { SituationWatch } from './search/situation-watch.ts';
 
 /** The outcome of one run of a campaign: plain data that a worker can send. */
 export interface FuzzOutcome {
@@ -24,11 +23,6 @@ export interface FuzzOutcome {
   }[];
   /** How often the run reached each named situation, without zeros. */
   readonly coverage: Readonly<Record<string, number>>;
-  /**
-   * Only if the search learns from it: numbered situations, each with the time at which the run first reached it:
-   * `[situation, atMs, …]`.
-   */
-  readonly situations?: readonly number[];
   readonly events: number;
   readonly virtualMs: number;
   readonly wallMs: number;
@@ -36,26 +30,10 @@ export interface FuzzOutcome {
   readonly error?: string;
 }
 
-/**
- * A search learns from this part of the story only. A run that continues from a later situation would have too
- * little time left.
- */
-const LEARNING_SHARE = 0.75;
-
-/** Makes one run of a campaign. Never throws. `learns`: the outcome has `situations`. The caller measures the time. */
-export function runOne(
-  index: number,
-  seed: string,
-  plan: RunPlan,
-  learns = false,
-): Omit<FuzzOutcome, 'wallMs'> {
+/** Makes one run of a campaign. Never throws. The caller measures the time. */
+export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOutcome, 'wallMs'> {
   const coverage = new Coverage();
-  const watch = learns ? new SituationWatch(plan.durationMs * LEARNING_SHARE) : undefined;
-  const simulation = new JudgedRun(plan, seed, {
-    sinks: watch === undefined ? [coverage] : [coverage, watch],
-  });
-  const situations = (): Pick<FuzzOutcome, 'situations'> =>
-    watch === undefined ? {} : { situations: [...watch.seen].flat() };
+  const simulation = new JudgedRun(plan, seed, { sinks: [coverage] });
   try {
     const result = simulation.runToEnd();
     assert(result !== undefined, 'the run did not end');
@@ -64,7 +42,7 @@ export function runOne(
       .map(({ name, evidence = [] }) => ({ promise: name, evidence }));
     const kind = broken.length > 0 ? 'broken' : 'kept';
     const { events, virtualMs } = result;
-    return { index, seed, kind, broken, coverage: reached(coverage), ...situations(), events, virtualMs };
+    return { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs };
   } catch (error) {
     const atMs = error instanceof SimulationFailure ? error.atMs : 0;
     const message = error instanceof Error ? error.message : String(error);

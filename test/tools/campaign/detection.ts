@@ -1,11 +1,10 @@
 /**
- * `npm run detection [-- ISSUE…]`: how many runs the fuzzer needs to find each known defect. The result is the
- * median over 20 base seeds, for each strategy.
+ * `npm run detection [-- ISSUE…]`: how many runs the fuzzer needs to find each known defect. One base seed after the
+ * other searches until it has found the defect.
  *
- * - `--cap 10000`: a base seed is given up after this many runs.
- * - `--strategy random`: only this strategy. Can be repeated.
- * - `--fresh`: measures these defects with these strategies again. Otherwise only missing results are measured.
- * - `--minutes 60`: no further base seed is begun after this time.
+ * - `--finds 10 --runs 600`: a defect is measured until it was found so often, or has had so many runs in all.
+ * - `--strategy priorities`: instead of `random`.
+ * - `--fresh`: measures these defects again. Otherwise the measurement goes on from the stored results.
  * - `--jobs 2`: the number of threads.
  *
  * Results are written to test/tools/detection/results.json after each base seed, and to the table in
@@ -14,77 +13,61 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+import { defined } from '../../../protocol/assert.ts';
+import { DEFAULT_STRATEGY, STRATEGIES } from '../../../scenarios/fuzz/search/strategies.ts';
 import { defectNames } from '../../../scenarios/library.ts';
+import { libraryPlan } from '../../support/library-plan.ts';
 import { detectionTables, inPage } from '../detection/detection-table.ts';
-import { DETECTION_TARGETS } from '../detection/detection-targets.ts';
+import { DETECTION_TARGETS, issueNamed } from '../detection/detection-targets.ts';
 import {
-  BASES,
-  isSettled,
-  knownUpTo,
+  foundIn,
+  RESULTS_FILE,
+  runsOf,
   withDetection,
   type Detection,
   type Results,
 } from '../detection/results.ts';
-import { STRATEGIES } from '../../../scenarios/fuzz/search/strategies.ts';
-import { libraryPlan } from '../../support/library-plan.ts';
 import { detect, type Task } from './detect.ts';
 
-const RESULTS = 'test/tools/detection/results.json';
 const PAGE = 'scenarios/fuzz/results.md';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    cap: { type: 'string', default: '10000' },
+    finds: { type: 'string', default: '10' },
+    runs: { type: 'string', default: '600' },
     jobs: { type: 'string', default: '2' },
-    minutes: { type: 'string', default: '60' },
-    strategy: { type: 'string', multiple: true, default: [...STRATEGIES] },
+    strategy: { type: 'string', default: DEFAULT_STRATEGY },
     fresh: { type: 'boolean', default: false },
   },
 });
-const cap = Number(values.cap);
-const untilMs = performance.now() + Number(values.minutes) * 60_000;
-const strategies = STRATEGIES.filter((name) => values.strategy.includes(name));
-/** `3911` is ZOOKEEPER-3911. */
-const named = positionals.map((name) => (/^\d+$/.test(name) ? `ZOOKEEPER-${name}` : name));
-const wanted = DETECTION_TARGETS.map(({ issue }) => issue).filter(
-  (issue) => named.length === 0 || named.includes(issue),
+const strategy = defined(
+  STRATEGIES.find((name) => name === values.strategy),
+  `the strategy ${values.strategy}`,
 );
+const wanted =
+  positionals.length > 0
+    ? positionals.map(issueNamed)
+    : DETECTION_TARGETS.filter(({ isNeverDrawn }) => !isNeverDrawn).map(({ issue }) => issue);
 
 const promises = new Map(
   defectNames()
     .map(libraryPlan)
     .flatMap(({ history }) => (history === undefined ? [] : [[history.issue, history.breaks]])),
 );
-const earlier = JSON.parse(readFileSync(RESULTS, 'utf8')) as Results;
-let results = values.fresh ? withoutWanted(earlier) : earlier;
+let results = JSON.parse(readFileSync(RESULTS_FILE, 'utf8')) as Results;
 
-function withoutWanted(all: Results): Results {
-  const isKept = (issue: string, strategy: string): boolean =>
-    !wanted.includes(issue) || !strategies.some((name) => name === strategy);
-  return Object.fromEntries(
-    Object.entries(all).map(([issue, byStrategy]) => [
-      issue,
-      Object.fromEntries(Object.entries(byStrategy).filter(([strategy]) => isKept(issue, strategy))),
-    ]),
-  );
-}
-
-/** One base seed after the other, so that about as much is known of each defect whenever the measurement is stopped. */
-function* tasks(): Generator<Task, undefined> {
-  for (let base = 1; base <= BASES; base++) {
-    for (const issue of wanted)
-      for (const strategy of strategies) {
-        const known = knownUpTo(cap, results[issue]?.[strategy] ?? {});
-        if (isSettled(known)) continue;
-        if (!(base in known)) yield { issue, promise: promises.get(issue) ?? '', strategy, base, cap };
-      }
-  }
+/** The next base seed, if the defect needs another one. */
+function nextTask(issue: string): Task | undefined {
+  const known = results[issue]?.[strategy] ?? {};
+  const cap = Number(values.runs) - runsOf(known);
+  if (cap <= 0 || foundIn(known) >= Number(values.finds)) return undefined;
+  return { issue, promise: promises.get(issue) ?? '', strategy, base: Object.keys(known).length + 1, cap };
 }
 
 function record(task: Task, detection: Detection): void {
   results = withDetection(results, task, detection);
-  writeFileSync(RESULTS, `${JSON.stringify(results, undefined, 2)}\n`);
+  writeFileSync(RESULTS_FILE, `${JSON.stringify(results, undefined, 2)}\n`);
   const runs = typeof detection === 'number' ? String(detection) : `not in ${detection.atLeast}`;
   const { issue, strategy, base } = task;
   process.stdout.write(
@@ -92,23 +75,23 @@ function record(task: Task, detection: Detection): void {
   );
 }
 
-async function work(left: Iterator<Task, undefined>): Promise<void> {
+async function work(left: string[]): Promise<void> {
   const thread = new Worker(new URL(import.meta.url));
   const answer = (task: Task): Promise<Detection> =>
     new Promise((resolve) => {
       thread.once('message', resolve);
       thread.postMessage(task);
     });
-  for (;;) {
-    const task = performance.now() < untilMs ? left.next().value : undefined;
-    if (task === undefined) break;
-    record(task, await answer(task));
+  for (let issue = left.shift(); issue !== undefined; issue = left.shift()) {
+    if (values.fresh) results = { ...results, [issue]: { ...results[issue], [strategy]: {} } };
+    for (let task = nextTask(issue); task !== undefined; task = nextTask(issue))
+      record(task, await answer(task));
   }
   await thread.terminate();
 }
 
 async function main(): Promise<void> {
-  const left = tasks();
+  const left = [...wanted];
   await Promise.all(Array.from({ length: Number(values.jobs) }, () => work(left)));
   writeFileSync(PAGE, inPage(readFileSync(PAGE, 'utf8'), detectionTables(results, promises)));
 }

@@ -15,7 +15,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { defectNames } from '../../../scenarios/library.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { PROFILE, PROFILES, type Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
-import { profileOf, DETECTION_TARGETS } from '../detection/detection-targets.ts';
+import { issueNamed, profileOf, DETECTION_TARGETS } from '../detection/detection-targets.ts';
 import { DEFAULT_STRATEGY, STRATEGIES } from '../../../scenarios/fuzz/search/strategies.ts';
 import { isPage, shrinkFailure, type ShrunkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -125,8 +125,7 @@ function shrink(issue: string, promise: string): void {
   if (!shrunk.isMinimal || !isPage(shrunk.plan)) process.exitCode = 1;
 }
 
-/** `3911` is ZOOKEEPER-3911. */
-const issues = positionals.map((name) => (/^\d+$/.test(name) ? `ZOOKEEPER-${name}` : name));
+const issues = positionals.map(issueNamed);
 
 printRow(COLUMNS.map(([title]) => title));
 for (const { history } of (issues.length > 0 ? issues : defectNames()).map(libraryPlan))

@@ -6,7 +6,8 @@ import {
 } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { STRATEGIES, type StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
 import { DETECTION_TARGETS, type DetectionTarget } from './detection-targets.ts';
-import { BASES, capOf, foundIn, medianOf, sizeOf, type Detections, type Results } from './results.ts';
+import { BASELINE } from '../bench/baseline.ts';
+import { foundIn, geometricMean, runsOf, runsPerFind, type Detections, type Results } from './results.ts';
 import { grouped } from '../../../sim/plan/text/numbers.ts';
 import { markdownTable, replaceMarked } from '../../support/markdown.ts';
 
@@ -21,10 +22,10 @@ export function detectionTables(results: Results, promises: ReadonlyMap<string, 
     Object.values(results).some((detections) => detections[strategy] !== undefined),
   );
   const detections = markdownTable([
-    ['defect', 'promise', 'profile', ...measured, 'published', 'target'],
+    ['defect', 'promise', 'profile', ...measured, BASELINE, 'published', 'target'],
     ...DETECTION_TARGETS.map((one) => row(one, measured, results, promises)),
   ]);
-  return `${budgets}\n\n${detections}`;
+  return `${budgets}\n\n${detections}\n\n${comparison(results)}`;
 }
 
 function budget(name: ProfileName): readonly string[] {
@@ -58,24 +59,35 @@ function row(
   promises: ReadonlyMap<string, string>,
 ): readonly string[] {
   const { issue, profile, but, published = '', target } = detectionTarget;
-  const medians = strategies.map((strategy) => cell(results[issue]?.[strategy] ?? {}));
+  const cells = [...strategies, 'released' as const].map((strategy) =>
+    cell(results[issue]?.[strategy] ?? {}),
+  );
   return [
     issue,
     promises.get(issue) ?? '?',
     but === undefined ? profile : `${profile}, ${but.text}`,
-    ...medians,
+    ...cells,
     published,
     target === undefined ? '' : grouped(target),
   ];
 }
 
-/** The median or a lower bound of it, and how many base seeds found the defect if not all did. */
+/** `48 (10 in 480)`: the runs for each find, and what that rests on. */
 function cell(detections: Detections): string {
-  const [found, size] = [foundIn(detections), sizeOf(detections)];
-  if (size === 0) return '';
-  const median = medianOf(detections);
-  const text = median === undefined ? `> ${grouped(capOf(detections))}` : grouped(median);
-  return found === BASES ? text : `${text} (${found} of ${size})`;
+  const [found, runs] = [foundIn(detections), runsOf(detections)];
+  if (runs === 0) return '';
+  return found === 0
+    ? `none in ${grouped(runs)}`
+    : `${grouped(Math.round(runs / found))} (${found} in ${grouped(runs)})`;
+}
+
+function comparison(results: Results): string {
+  const ratios = Object.values(results).flatMap(({ random, released }) =>
+    random && released && foundIn(random) > 0 && foundIn(released) > 0
+      ? [runsPerFind(released) / runsPerFind(random)]
+      : [],
+  );
+  return `For the ${ratios.length} defects that both found, a run of today finds ${geometricMean(ratios).toFixed(2)} times as much as one of ${BASELINE} (geometric mean).`;
 }
 
 /** Replaces the tables in scenarios/fuzz/results.md. */

@@ -8,7 +8,9 @@ export interface DetectionTarget {
   readonly but?: { readonly text: string; readonly change: Partial<Profile> };
   /** The best published results, and those of a random search: executions until the defect was found, unless stated. */
   readonly published?: string;
-  /** The median that we want to reach. */
+  /** It needs host names that come and go, which the fuzzer does not draw. */
+  readonly isNeverDrawn?: true;
+  /** The number of runs that we want to reach. */
   readonly target?: number;
 }
 
@@ -47,7 +49,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
     target: 60,
   },
   { issue: 'ZOOKEEPER-1496', profile: 'sessions', target: 30 },
-  { issue: 'ZOOKEEPER-1506', profile: 'elections' },
+  { issue: 'ZOOKEEPER-1506', profile: 'elections', isNeverDrawn: true },
   { issue: 'ZOOKEEPER-1653', profile: 'recovery', published: 'SAMC 11; random 3,756', target: 1000 },
   { issue: 'ZOOKEEPER-1667', profile: 'sessions', target: 30 },
   { issue: 'ZOOKEEPER-1675', profile: 'elections', published: 'open; Jepsen saw it' },
@@ -60,10 +62,10 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZOOKEEPER-2886', profile: 'sessions', target: 150 },
   { issue: 'ZOOKEEPER-3056', profile: 'recovery' },
   { issue: 'ZOOKEEPER-3253', profile: 'sessions', but: nearLastXid, target: 5 },
-  { issue: 'ZOOKEEPER-3320', profile: 'elections' },
+  { issue: 'ZOOKEEPER-3320', profile: 'elections', isNeverDrawn: true },
   { issue: 'ZOOKEEPER-3829', profile: 'elections' },
   { issue: 'ZOOKEEPER-3911', profile: 'recovery', published: 'MET 198 random traces (mean)', target: 198 },
-  { issue: 'ZOOKEEPER-3991', profile: 'elections' },
+  { issue: 'ZOOKEEPER-3991', profile: 'elections', isNeverDrawn: true },
   { issue: 'ZOOKEEPER-4306', profile: 'sessions' },
   { issue: 'ZOOKEEPER-4394', profile: 'recovery', published: 'Remix 14,264 states', target: 100 },
   { issue: 'ZOOKEEPER-4537', profile: 'default' },
@@ -78,7 +80,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZOOKEEPER-4646', profile: 'recovery' },
   { issue: 'ZOOKEEPER-4685', profile: 'recovery' },
   { issue: 'ZOOKEEPER-4712', profile: 'recovery', published: 'Remix 73,293 states', target: 300 },
-  { issue: 'ZOOKEEPER-4728', profile: 'elections' },
+  { issue: 'ZOOKEEPER-4728', profile: 'elections', isNeverDrawn: true },
   { issue: 'ZOOKEEPER-4799', profile: 'sessions' },
   { issue: 'ZOOKEEPER-4837', profile: 'recovery', published: 'open; T2C found it' },
   { issue: 'ZOOKEEPER-4925', profile: 'recovery' },
@@ -104,6 +106,9 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-20', profile: 'elections' },
   { issue: 'ZABSIM-24', profile: 'disk' },
 ];
+
+/** `3911` is ZOOKEEPER-3911. */
+export const issueNamed = (name: string): string => (/^\d+$/.test(name) ? `ZOOKEEPER-${name}` : name);
 
 export const profileOf = ({ profile, but }: DetectionTarget): Profile => ({
   ...PROFILE[profile],

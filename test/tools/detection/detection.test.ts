@@ -6,9 +6,8 @@ import { defectNames } from '../../../scenarios/library.ts';
 import { detect } from '../campaign/detect.ts';
 import { DETECTION_TARGETS } from './detection-targets.ts';
 import {
-  isSettled,
-  knownUpTo,
-  medianOf,
+  runsPerFind,
+  typicalOf,
   withDetection,
   type Detection,
   type Detections,
@@ -25,7 +24,6 @@ const promises = new Map(defectNames().map((issue) => [issue, promiseOf(issue)])
 const seeds = (detections: readonly Detection[]): Detections =>
   Object.fromEntries(detections.map((detection, i) => [i + 1, detection]));
 const never = { atLeast: 500 };
-const times = <T>(count: number, value: T): readonly T[] => Array.from({ length: count }, () => value);
 
 describe('what was measured of the fuzzer', () => {
   it('has every known defect', () => {
@@ -38,7 +36,7 @@ describe('what was measured of the fuzzer', () => {
 
   /**
    * Those that are found soon, so that this takes a moment. After a change of the protocol or of the fuzzer, measure
-   * what differs again: `npm run detection -- ISSUE… --fresh --strategy random --cap 500`.
+   * what differs again: `npm run detection -- ISSUE… --fresh`.
    */
   const cheap = Object.entries(RESULTS).flatMap(([issue, { random = {} }]) =>
     typeof random[1] === 'number' && random[1] <= 20 ? [[issue, random[1]] as const] : [],
@@ -54,34 +52,27 @@ describe('what was measured of the fuzzer', () => {
   });
 });
 
-describe('the median of detections', () => {
-  it.each<[string, readonly Detection[], number | undefined]>([
-    ['an odd number', [5, 1, 100], 5],
-    ['an even number: the mean of the middle two', [1, 4, 7, 100], 5.5],
-    ['some that found nothing', [3, 9, never], 9],
-    ['half that found nothing', [3, 9, never, never], undefined],
-    ['none', [], undefined],
-  ])('of %s', (_, detections, median) => {
-    expect(medianOf(seeds(detections))).toBe(median);
+describe('the runs for each find', () => {
+  it.each<[string, readonly Detection[], number]>([
+    ['base seeds that all found it', [5, 1, 12], 6],
+    ['one that was given up', [3, 9, never], 256],
+    ['none that found it', [never], Infinity],
+  ])('of %s', (_, detections, runs) => {
+    expect(runsPerFind(seeds(detections))).toBe(runs);
   });
 
-  it('is settled after twenty, or when more than ten found nothing', () => {
-    expect(isSettled(seeds(times(19, 5)))).toBe(false);
-    expect(isSettled(seeds(times(20, 5)))).toBe(true);
-    expect(isSettled(seeds(times(10, never)))).toBe(false);
-    expect(isSettled(seeds(times(11, never)))).toBe(true);
+  it('choose the typical base seed', () => {
+    expect(typicalOf(seeds([1, 30, 12, 5]))).toEqual({ base: 3, runs: 12 });
+    expect(typicalOf(seeds([never]))).toBeUndefined();
   });
+});
 
-  it('is measured again where more runs are wanted than a base seed was given', () => {
-    expect(knownUpTo(500, seeds([7, never]))).toEqual({ 1: 7, 2: never });
-    expect(knownUpTo(501, seeds([7, never]))).toEqual({ 1: 7 });
-  });
-
+describe('a detection', () => {
   it('is noted for each defect, strategy and base seed on its own', () => {
     const one = withDetection({}, { issue: 'A', strategy: 'random', base: 2 }, 7);
-    const two = withDetection(one, { issue: 'A', strategy: 'guided', base: 1 }, never);
+    const two = withDetection(one, { issue: 'A', strategy: 'priorities', base: 1 }, never);
     expect(withDetection(two, { issue: 'A', strategy: 'random', base: 1 }, 3)).toEqual({
-      A: { random: { 1: 3, 2: 7 }, guided: { 1: never } },
+      A: { random: { 1: 3, 2: 7 }, priorities: { 1: never } },
     });
   });
 });

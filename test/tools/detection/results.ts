@@ -1,16 +1,17 @@
 import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
 
+export const RESULTS_FILE = 'test/tools/detection/results.json';
+
 /** The number of runs until the defect was found. `atLeast`: it was not found in this many. */
 export type Detection = number | { readonly atLeast: number };
 
 /** By base seed, from 1. */
 export type Detections = Readonly<Record<number, Detection>>;
 
-/** By defect and strategy. */
-export type Results = Readonly<Record<string, Readonly<Partial<Record<StrategyName, Detections>>>>>;
-
-/** The number of base seeds in a complete measurement. */
-export const BASES = 20;
+/** By defect and strategy. `released` is the strategy `random` of the commit with which `npm run bench` compares. */
+export type Results = Readonly<
+  Record<string, Readonly<Partial<Record<StrategyName | 'released', Detections>>>>
+>;
 
 export function withDetection(
   results: Results,
@@ -25,35 +26,30 @@ export function withDetection(
   return { ...results, [issue]: { ...of, [strategy]: { ...of[strategy], [base]: detection } } };
 }
 
-/** Without base seeds that were given up after fewer runs than `cap`. */
-export const knownUpTo = (cap: number, detections: Detections): Detections =>
-  Object.fromEntries(
-    Object.entries(detections).filter(([, one]) => typeof one === 'number' || one.atLeast >= cap),
-  );
-
 /** The number of base seeds that found the defect. */
 export const foundIn = (detections: Detections): number =>
   Object.values(detections).filter((one) => typeof one === 'number').length;
 
-export const sizeOf = (detections: Detections): number => Object.keys(detections).length;
+/** Of all base seeds together. */
+export const runsOf = (detections: Detections): number =>
+  Object.values(detections).reduce<number>(
+    (sum, one) => sum + (typeof one === 'number' ? one : one.atLeast),
+    0,
+  );
 
-/** Whether no base seed is missing, or the missing ones cannot change that the median is unknown. */
-export const isSettled = (detections: Detections): boolean =>
-  sizeOf(detections) >= BASES || sizeOf(detections) - foundIn(detections) > BASES / 2;
+/** Runs are independent, so this is the expected number of runs until the defect is found. Infinity if it never was. */
+export const runsPerFind = (detections: Detections): number =>
+  foundIn(detections) === 0 ? Infinity : runsOf(detections) / foundIn(detections);
 
-/** Undefined if fewer than half of the base seeds found the defect. */
-export function medianOf(detections: Detections): number | undefined {
-  const sorted = Object.values(detections)
-    .map((one) => (typeof one === 'number' ? one : Infinity))
-    .sort((a, b) => a - b);
-  const [low = Infinity, high = Infinity] = [
-    sorted[Math.floor((sorted.length - 1) / 2)],
-    sorted[Math.floor(sorted.length / 2)],
-  ];
-  const median = (low + high) / 2;
-  return median === Infinity ? undefined : median;
+/** The base seed that was neither lucky nor unlucky, and its runs. Undefined if none found the defect. */
+export function typicalOf(
+  detections: Detections,
+): { readonly base: number; readonly runs: number } | undefined {
+  const mean = runsPerFind(detections);
+  return Object.entries(detections)
+    .flatMap(([base, runs]) => (typeof runs === 'number' ? [{ base: Number(base), runs }] : []))
+    .sort((a, b) => Math.abs(a.runs - mean) - Math.abs(b.runs - mean))[0];
 }
 
-/** The smallest number of runs after which a base seed was given up. Infinity if none was. */
-export const capOf = (detections: Detections): number =>
-  Math.min(...Object.values(detections).map((one) => (typeof one === 'number' ? Infinity : one.atLeast)));
+export const geometricMean = (values: readonly number[]): number =>
+  Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
