@@ -27,8 +27,9 @@ export function calm(dice: Dice, setting: Setting): Story {
     ...setting.clients,
     idler(dice, hosts),
     ...(dice.chance(0.4) ? [pusher(dice, hosts)] : []),
-  ].map(({ afterExpiry: _, ...client }) => ({
+  ].map((client) => ({
     ...client,
+    afterExpiry: undefined,
     sessionTimeoutMs: Math.max(client.sessionTimeoutMs, shortestMs),
   }));
   const times = (most: number): readonly number[] =>
