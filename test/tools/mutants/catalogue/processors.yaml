@@ -26,9 +26,9 @@
   mistake: Txns are acknowledged although their flush has failed.
   file: protocol/processors/sync-request-processor.ts
   from: |-
-    this.#onFlushFailed(),
+    this.#onFlushFailed()
   to: |-
-    this.#onFlushed(batch),
+    this.#onFlushed(batch)
 
 - name: closing-session-still-writes
   mistake: Writes of a session are accepted after its closeSession was prepared.
