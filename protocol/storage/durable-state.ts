@@ -1,5 +1,5 @@
-import type { Txn } from '../database/txn.ts';
 import type { ConfigurationFiles } from '../membership.ts';
+import type { Records } from './records.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface DurableState {
 
 export interface LogFile {
   /** In the order in which they were appended. */
-  readonly records: readonly Txn[];
+  readonly records: Records;
   /** The index of a record with a wrong checksum. */
   readonly badRecord?: number;
   /** The file ends with an incomplete record, or with an incomplete header if it has no records. */

@@ -81,7 +81,7 @@ const isRootQuota = ({ path }: SnapshotNode): boolean => path === ROOT_LIMITS;
 
 /** FileTxnIterator.init: the last file that begins before `zxid`, and all later ones. Older files are not opened. */
 export function filesFrom(logs: readonly LogFile[], zxid: Zxid): readonly LogFile[] {
-  const first = logs.findLastIndex((log) => (log.records[0]?.zxid ?? zxid) < zxid);
+  const first = logs.findLastIndex((log) => (log.records.at(0)?.zxid ?? zxid) < zxid);
   return logs.slice(Math.max(0, first));
 }
 

@@ -19,12 +19,16 @@ export function viewOfDisk(
   { acceptedEpoch, currentEpoch, snapshots, logs }: DurableState,
   flushedZxid?: Zxid,
 ): StorageView {
-  const log = logs.flatMap(({ records }) => records);
+  const files = logs.map(({ records }) => records.slice(0));
+  let log: readonly Txn[] | undefined;
   return {
     acceptedEpoch,
     currentEpoch,
     snapshots: snapshots.map(({ zxid }) => zxid),
-    log,
-    flushedZxid: flushedZxid ?? log.at(-1)?.zxid ?? NO_TXNS,
+    // PERF: most readers want something else, and long logs have to be unpacked.
+    get log() {
+      return (log ??= files.flatMap((records) => [...records]));
+    },
+    flushedZxid: flushedZxid ?? files.findLast(({ length }) => length > 0)?.at(-1)?.zxid ?? NO_TXNS,
   };
 }

@@ -6,10 +6,11 @@ import type { Txn } from '../database/txn.ts';
 import { NO_TXNS, type Zxid } from '../zxid.ts';
 import type { LogFile } from './durable-state.ts';
 import { filesFrom, hasBadRecord, hasRecords } from './history.ts';
+import { appended, type OwnRecords } from './records.ts';
 import { lengthOfLogFile, sizeOfTxn } from './sizes.ts';
 
 interface OwnLogFile extends LogFile {
-  readonly records: Txn[];
+  records: OwnRecords;
 }
 
 export class TxnLog {
@@ -21,7 +22,7 @@ export class TxnLog {
 
   /** @param preAllocSize EnsembleConfig.preAllocSize */
   constructor(files: readonly LogFile[], preAllocSize = 0) {
-    this.#files = files.map((file) => ({ ...file, records: [...file.records] }));
+    this.#files = files.map((file) => ({ ...file, records: file.records.slice(0) }));
     this.#preAllocSize = preAllocSize;
   }
 
@@ -52,7 +53,7 @@ export class TxnLog {
     this.#recordBytes += sizeOfTxn(txn);
     const newest = this.#files.at(-1);
     // No reader gets past an incomplete record (ZABSIM-9).
-    if (newest?.isTorn !== true) newest?.records.push(txn);
+    if (newest !== undefined && newest.isTorn !== true) newest.records = appended(newest.records, txn);
   }
 
   /** The next append starts a new file. */
@@ -87,7 +88,7 @@ export class TxnLog {
     const first = this.#files.findLastIndex((file) => firstOf(file) <= zxid);
     if (first <= 0) return undefined;
     this.#files = this.#files.slice(first);
-    return this.#files[0]?.records[0]?.zxid;
+    return this.#files[0]?.records.at(0)?.zxid;
   }
 
   clear(): void {
@@ -116,19 +117,19 @@ export class TxnLog {
     const length = later.reduce((total, file) => total + this.#lengthOf(file), 0);
     if (sizeLimit > 0 && length > sizeLimit) return [];
     const bad = files.findIndex(hasBadRecord);
-    if (bad < 0) return files.flatMap((file) => file.records);
+    if (bad < 0) return files.flatMap((file) => [...file.records]);
     const readable = files[bad]?.records.slice(0, files[bad].badRecord) ?? [];
-    return [...files.slice(0, bad).flatMap((file) => file.records), ...readable];
+    return [...files.slice(0, bad).flatMap((file) => [...file.records]), ...readable];
   }
 
   #lengthOf({ records, isCut }: LogFile): number {
-    const bytes = records.reduce((sum, txn) => sum + sizeOfTxn(txn), 0);
+    const bytes = records.map(sizeOfTxn).reduce((sum, size) => sum + size, 0);
     return lengthOfLogFile(bytes, isCut === true ? 0 : this.#preAllocSize);
   }
 }
 
 /** The zxid in the name of the file. */
-const firstOf = (file: LogFile): Zxid => file.records[0]?.zxid ?? (Infinity as Zxid);
+const firstOf = (file: LogFile): Zxid => file.records.at(0)?.zxid ?? (Infinity as Zxid);
 
 function tornAfter(file: OwnLogFile, zxid: Zxid): OwnLogFile {
   const records = file.records.filter((txn) => txn.zxid <= zxid);

@@ -1,5 +1,6 @@
 import type { Txn } from '../../protocol/database/txn.ts';
 import type { LogFile } from '../../protocol/storage/durable-state.ts';
+import { appended, type OwnRecords } from '../../protocol/storage/records.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 
@@ -7,10 +8,10 @@ import type { Loss } from '../plan/fault-plan.ts';
 interface LogOnDisk {
   /** Files are numbered in the order of their creation. */
   readonly index: number;
-  records: readonly Txn[];
+  records: OwnRecords;
   flushed: number;
   /** The durable record in which a bit was flipped. */
-  badRecord: Txn | undefined;
+  badRecord: Zxid | undefined;
   /** After the records there is a part of another one, left by a crash or a failed write. */
   isTorn: boolean;
   /** A truncation has cut the file after its last record. */
@@ -29,7 +30,7 @@ const TORN_SHARE = 0.25;
 /** A server's log files (FileTxnLog): what is written, and how much of it is durable. */
 export class LogFiles {
   #logs: LogOnDisk[] = [];
-  #open: { readonly file: LogOnDisk; readonly records: Txn[] } | undefined = undefined;
+  #open: LogOnDisk | undefined = undefined;
   #files = 0;
   /** The first write to a new file has failed, so the newest file is empty. */
   #hasEmptyFile = false;
@@ -42,7 +43,7 @@ export class LogFiles {
    */
   append(txn: Txn): void {
     this.#open ??= this.#create();
-    if (!this.#open.file.isTorn) this.#open.records.push(txn);
+    if (!this.#open.isTorn) this.#open.records = appended(this.#open.records, txn);
   }
 
   /** FileTxnLog.rollLog. */
@@ -76,7 +77,7 @@ export class LogFiles {
     }
     this.#hasEmptyFile = this.#logs.at(-1)?.records.length === 0;
     this.#logs = this.#logs.filter((log) => log.records.length > 0);
-    if (this.#open?.file.records.length === 0) this.#open = undefined;
+    if (this.#open?.records.length === 0) this.#open = undefined;
   }
 
   /** The numbers of the files, newest first. */
@@ -90,7 +91,7 @@ export class LogFiles {
 
   /** Deletes the files whose first txn is older than `zxid`. */
   deleteBefore(zxid: Zxid): void {
-    this.#logs = this.#logs.filter((log) => (log.records[0]?.zxid ?? zxid) >= zxid);
+    this.#logs = this.#logs.filter((log) => (log.records.at(0)?.zxid ?? zxid) >= zxid);
   }
 
   /** Removes everything after `zxid` from a file, and the file itself if it is then empty. */
@@ -111,7 +112,7 @@ export class LogFiles {
   /** The last durable txn. */
   get lastFlushed(): Zxid {
     const log = this.#logs.findLast((file) => file.flushed > 0);
-    return log?.records[log.flushed - 1]?.zxid ?? NO_TXNS;
+    return log?.records.at(log.flushed - 1)?.zxid ?? NO_TXNS;
   }
 
   /** The log as a restart would find it. */
@@ -120,7 +121,8 @@ export class LogFiles {
       .filter((log) => log.flushed > 0 || log.isTorn)
       .map((log) => {
         const records = log.records.slice(0, log.flushed);
-        const badRecord = log.badRecord === undefined ? -1 : records.indexOf(log.badRecord);
+        const badRecord =
+          log.badRecord === undefined ? -1 : records.map(({ zxid }) => zxid).indexOf(log.badRecord);
         return {
           records,
           ...(badRecord >= 0 && { badRecord }),
@@ -163,7 +165,7 @@ export class LogFiles {
     let left = nth;
     for (const log of this.#logs) {
       if (left < log.flushed) {
-        log.badRecord = log.records[left];
+        log.badRecord = log.records.at(left)?.zxid;
         return;
       }
       left -= log.flushed;
@@ -186,28 +188,27 @@ export class LogFiles {
     this.#hasEmptyFile = false;
     this.#logs = logs.map(({ records, badRecord, isTorn, isCut }) => ({
       index: this.#files++,
-      records,
+      records: records.slice(0),
       flushed: records.length,
-      badRecord: badRecord === undefined ? undefined : records[badRecord],
+      badRecord: badRecord === undefined ? undefined : records.at(badRecord)?.zxid,
       isTorn: isTorn ?? false,
       isCut: isCut ?? false,
     }));
   }
 
   /** In ZooKeeper, FileTxnIterator deletes an empty last file. Here it is deleted when the next file is created. */
-  #create(): { readonly file: LogOnDisk; readonly records: Txn[] } {
+  #create(): LogOnDisk {
     this.#hasEmptyFile = false;
-    const records: Txn[] = [];
     const file: LogOnDisk = {
       index: this.#files++,
-      records,
+      records: [],
       flushed: 0,
       badRecord: undefined,
       isTorn: false,
       isCut: false,
     };
     this.#logs = [...this.#logs.filter((log) => log.records.length > 0), file];
-    return { file, records };
+    return file;
   }
 }
 

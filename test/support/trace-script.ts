@@ -268,6 +268,6 @@ export function runTrace(name: string, text: string): string {
 
 function logText({ snapshots, logs }: DurableState): string {
   const snapshot = snapshots.at(-1);
-  const txns = logs.flatMap(({ records }) => records).map(txnText);
+  const txns = logs.flatMap(({ records }) => [...records]).map(txnText);
   return `snapshot=${snapshot === undefined ? 'none' : formatZxid(snapshot.zxid)} log=[${txns.join(', ')}]`;
 }

@@ -92,7 +92,7 @@ export const watchingSessions = (server: ServingServer): Multimap<string, Sessio
 export function dataDirSize({ server, config }: MonitoredServer): number {
   const { logs, snapshots } = server.disk.durableState();
   const sizes = logs.map(({ records, isCut }) => {
-    const bytes = records.reduce((sum, txn) => sum + sizeOfTxn(txn), 0);
+    const bytes = records.map(sizeOfTxn).reduce((sum, size) => sum + size, 0);
     return lengthOfLogFile(bytes, isCut === true ? 0 : config.preAllocSize);
   });
   return [...sizes, ...snapshots.map(sizeOfSnapshot)].reduce((sum, size) => sum + size, 0);

@@ -5,7 +5,7 @@
 import { readDataFolder } from './data-folder.ts';
 
 const { logs } = readDataFolder(process.argv[2] ?? '.');
-for (const { zxid, cxid, body } of logs.flatMap(({ records }) => records)) {
+for (const { zxid, cxid, body } of logs.flatMap(({ records }) => [...records])) {
   const text = JSON.stringify({ zxid, cxid, ...body }, (_, value: unknown) =>
     value instanceof Uint8Array ? Buffer.from(value).toString('hex') : value,
   );

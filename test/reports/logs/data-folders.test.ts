@@ -56,7 +56,7 @@ const rewrite = (path: string, change: (txn: Txn) => Txn | []): Plant =>
   edit(path, (bytes) => {
     const to = new JuteWriter();
     writeLogHeader(to);
-    for (const txn of readLogFile(bytes).records.flatMap(change)) writeLogRecord(to, txn);
+    for (const txn of [...readLogFile(bytes).records].flatMap(change)) writeLogRecord(to, txn);
     return to.written;
   });
 const LOG = `${ONE}/log.100000086`;
