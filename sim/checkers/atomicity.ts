@@ -8,7 +8,8 @@ import type { EventOf } from '../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from './checker.ts';
 import { isLaterXid, type Operation } from './client-record.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
-import { replyDiffers, txnDiffers, txnText } from './model/compare.ts';
+import { replyDiffers, txnDiffers, txnText, zxidAndText } from './model/compare.ts';
+import { settingsObjection } from './model/settings-rules.ts';
 import { WorkingTree } from './model/working-tree.ts';
 import { expectedOutcome, type Outcome } from './model/expected-outcome.ts';
 
@@ -17,11 +18,21 @@ import { expectedOutcome, type Outcome } from './model/expected-outcome.ts';
  * write whose answer was lost happened once or not at all.
  * Source: the documented guarantee "atomicity", and linearizable writes.
  * Reads: answers and committed txns.
- * Cost: one evaluation of each write on the reference tree.
+ * Cost: one evaluation of each write on the reference tree. It keeps a record for each session, and each request that
+ * was given up and never committed.
  * Allowed:
  * - The leader refuses any request of a session that it considers closing or moved.
  * - CONNECTIONLOSS, or SESSIONEXPIRED without a reply, says nothing about a request that was sent: it may be
  *   committed later, or never.
+ * Not looked at:
+ * - Whether the leader was right to refuse a request with SESSIONEXPIRED or SESSIONMOVED.
+ * - Whether the time in a txn is that of the leader's clock. It is only compared with ctime and mtime in the answers.
+ * - Whether it was time to delete a container or a node with a TTL, and whether that ever happens.
+ * - The members that a reconfig results in, and why one is refused.
+ * - The result of a write that was open while its client added an identity, and the txn of a write whose client crashed
+ *   before the answer.
+ * - Quotas whose counts depend on when the server started (see quota-rules.ts), and soft limits.
+ * - The hashes of passwords and the ranges of IP addresses, which the checkers compute with the servers' code.
  * Planted defects: 'wrong result code', 'multi applied in part', 'request done twice', 'quota not enforced'.
  */
 export class Atomicity extends PromiseChecker {
@@ -75,7 +86,7 @@ export class Atomicity extends PromiseChecker {
     if (typeof status === 'object') return this.#checkTxn(status, txn, this.#expected(status, txn));
     this.fail(
       { zxids: [txn.zxid], sessions: [txn.sessionId] },
-      `${formatZxid(txn.zxid)} (${txnText(txn.body)}) was committed ${this.when()} for request ${txn.cxid} of session ${txn.sessionId}`,
+      `${zxidAndText(txn)} was committed ${this.when()} for request ${txn.cxid} of session ${txn.sessionId}`,
       status === 'notSent'
         ? 'but the client had reported that this request was never sent'
         : 'but that request had already been committed, or answered without a commit',
@@ -84,6 +95,7 @@ export class Atomicity extends PromiseChecker {
 
   #onReply(operation: Operation, event: EventOf<'answered'>): void {
     const { zxid, sessionId, xid, err, body } = event;
+    if (this.context.log.isForgotten(zxid)) return this.#onForgottenTxn(operation, zxid);
     const txn = this.context.log.committed(zxid);
     const did = (): string =>
       `${this.context.operationText(operation)} was answered ${errorName(err)} ${this.when()} with zxid ${formatZxid(zxid)}`;
@@ -112,6 +124,8 @@ export class Atomicity extends PromiseChecker {
   #onNoReply(operation: Operation, { xid, sessionId, sent }: EventOf<'answered'>): void {
     if (xid <= 0) return;
     const zxid = this.#requests.lose(sessionId, xid, operation, sent);
+    if (zxid !== undefined && this.context.log.isForgotten(zxid))
+      return this.#onForgottenTxn(operation, zxid);
     const txn = zxid === undefined ? undefined : this.context.log.committed(zxid);
     if (txn === undefined) return;
     if (sent) this.#checkTxn(operation, txn, this.#expected(operation, txn));
@@ -121,6 +135,15 @@ export class Atomicity extends PromiseChecker {
         `${this.context.operationText(operation)} failed ${this.when()} without being sent`,
         `but it was committed as ${formatZxid(txn.zxid)}`,
       );
+  }
+
+  /** The horizon never passes what was the last committed txn when an open operation was invoked. */
+  #onForgottenTxn(operation: Operation, zxid: Zxid): void {
+    this.fail(
+      { ...scopeOf(operation, undefined), zxids: [zxid] },
+      `${this.context.operationText(operation)} ended ${this.when()}, and its txn is said to be ${formatZxid(zxid)}`,
+      `but that txn had been committed before the operation was invoked ${this.when(operation.invokedAt)}`,
+    );
   }
 
   /**
@@ -134,6 +157,13 @@ export class Atomicity extends PromiseChecker {
       `${text()} was invoked ${this.when(operation.invokedAt)} and committed as ${formatZxid(txn.zxid)}`,
       `but ${formatZxid(operation.ackedBefore)}, a later write, had been answered before it was invoked`,
     ]);
+    const objection = settingsObjection(operation.body, txn.body, this.context.plan.ensemble);
+    if (objection !== undefined)
+      this.fail(
+        scopeOf(operation, txn),
+        `${text()} was committed as ${zxidAndText(txn)}`,
+        `but ${objection}`,
+      );
     const difference = txnDiffers(txn.body, expected);
     this.expect(difference === undefined, () => [
       scopeOf(operation, txn),

@@ -1,4 +1,3 @@
-import { authenticate, union } from '../../protocol/auth/acl.ts';
 import type { KeeperState } from '../../protocol/client-events.ts';
 import { type AuthRequest, needsTxn, type RequestBody } from '../../protocol/client-packets.ts';
 import type { Id } from '../../protocol/database/txn.ts';
@@ -10,6 +9,7 @@ import { hostOf } from '../plan/client-plan.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
+import { withIdentity } from './model/acl-rules.ts';
 import { type EventHandlers, TraceReader } from './trace-reader.ts';
 
 /** An operation as its application sees it. */
@@ -107,6 +107,11 @@ export class ClientRecord extends TraceReader {
     return this.#owners.get(session);
   }
 
+  /** The operations of clients that crashed while they waited. `unanswered` begins with them. */
+  get abandoned(): readonly UnansweredOperation[] {
+    return this.#abandoned;
+  }
+
   /** The turn of the oldest operation that may still be answered. Infinity if there is none. */
   get oldestOpenTurn(): number {
     let oldest = Infinity;
@@ -130,7 +135,7 @@ export class ClientRecord extends TraceReader {
   }
 }
 
-interface UnansweredOperation {
+export interface UnansweredOperation {
   readonly operation: Operation;
   /** The last session of its client. Without one, the operation was never sent. */
   readonly session: SessionId | undefined;
@@ -179,14 +184,12 @@ export class ClientIdentities {
     this.#identities(client).pending++;
   }
 
-  onAnswered(client: Party, { scheme, auth }: AuthRequest, err: number): void {
+  onAnswered(client: Party, request: AuthRequest, err: number): void {
     const identities = this.#identities(client);
     // The requests of a session that has ended are answered after its end.
     identities.pending = Math.max(0, identities.pending - 1);
-    if (err !== ErrorCode.OK) return;
-    const { superDigest } = this.#plan.ensemble;
-    const added = authenticate(scheme, auth, { remoteHost: this.#hostOf(client), superDigest });
-    identities.ids = union(identities.ids, added ?? []);
+    if (err === ErrorCode.OK)
+      identities.ids = withIdentity(identities.ids, request, this.#plan.ensemble.superDigest);
   }
 
   /** The client has no session any more. */

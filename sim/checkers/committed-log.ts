@@ -1,6 +1,7 @@
 import type { Txn } from '../../protocol/database/txn.ts';
 import { counterOf, epochOf, makeZxid, nextZxid, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Party } from '../trace/party.ts';
+import { ForgottenHistory, Tail } from './forgetting.ts';
 import { TraceReader, type EventHandlers } from './trace-reader.ts';
 
 /** What a `proposed`, `committed` or `established` event did to the committed log. */
@@ -39,8 +40,9 @@ export class CommittedLog extends TraceReader {
   };
   /** The counter of an epoch's first txn. */
   readonly firstCounter: number;
-  readonly #txns: Txn[] = [];
-  readonly txns: readonly Txn[] = this.#txns;
+  readonly #txns = new Tail<Txn>();
+  /** Old ones may be forgotten (see Horizon). Their zxids and positions are still known. */
+  readonly txns: Pick<Tail<Txn>, 'first' | 'length' | 'get' | 'slice'> = this.#txns;
   /** During a `committed` or `established` event: the txns that it committed. */
   added: readonly Txn[] = [];
   /** Txns that were proposed and are not committed. */
@@ -73,10 +75,23 @@ export class CommittedLog extends TraceReader {
     this.firstCounter = initialCounter + 1;
   }
 
-  /** The committed txn with exactly this zxid. */
+  /** The committed txn with exactly this zxid. It must not be forgotten. */
   committed(zxid: Zxid): Txn | undefined {
-    const txn = this.txns[this.#indexOf(zxid)];
-    return txn?.zxid === zxid ? txn : undefined;
+    const txn = this.#txns.get(this.#indexOf(zxid));
+    if (txn?.zxid === zxid) return txn;
+    if (this.isForgotten(zxid)) throw new ForgottenHistory(zxid);
+    return undefined;
+  }
+
+  /** Whether a txn with exactly this zxid is committed, and forgotten. */
+  isForgotten(zxid: Zxid): boolean {
+    const index = this.#indexOf(zxid);
+    if (index < 0 || index >= this.#txns.first || counterOf(zxid) < this.firstCounter) return false;
+    return zxid <= (this.#ends.get(epochOf(zxid)) ?? this.last);
+  }
+
+  forgetBefore(zxid: Zxid): void {
+    this.#txns.forgetBefore(this.#indexOf(zxid));
   }
 
   /** The txn that was proposed with this zxid, committed or not. */
@@ -88,8 +103,7 @@ export class CommittedLog extends TraceReader {
   positionOf(zxid: Zxid): number | undefined {
     const last = this.#lastTxnOf(zxid);
     if (last === NO_TXNS) return 0;
-    const index = this.#indexOf(last);
-    return this.txns[index]?.zxid === last ? index + 1 : undefined;
+    return this.#isCommitted(last) ? this.#indexOf(last) + 1 : undefined;
   }
 
   /** Whether the history that ends in `shorter` is a prefix of the one that ends in `longer`. */
@@ -119,6 +133,10 @@ export class CommittedLog extends TraceReader {
     return last < NO_TXNS ? NO_TXNS : last;
   }
 
+  #isCommitted(zxid: Zxid): boolean {
+    return this.#txns.get(this.#indexOf(zxid))?.zxid === zxid || this.isForgotten(zxid);
+  }
+
   #set(change: LogChange): void {
     this.change = change;
     this.added = this.#txns.slice(this.#length);
@@ -127,13 +145,13 @@ export class CommittedLog extends TraceReader {
   }
 
   #propose(txn: Txn): LogChange {
-    if (this.proposed(txn.zxid) !== undefined) return 'zxidReused';
+    if (this.#isCommitted(txn.zxid) || this.#proposals.has(txn.zxid)) return 'zxidReused';
     this.#proposals.set(txn.zxid, txn);
     return 'unchanged';
   }
 
   #commit(zxid: Zxid): LogChange {
-    if (this.committed(zxid) !== undefined) return 'unchanged';
+    if (this.#isCommitted(zxid)) return 'unchanged';
     if (zxid !== nextZxid(this.last) && !this.#isFirstOfEpoch(zxid)) return 'outOfOrder';
     return this.#append(zxid) ? 'extended' : 'notProposed';
   }

@@ -2,8 +2,8 @@ import {
   hasFailed,
   type CloseSessionTxn,
   type AnyCreateTxn,
-  type SubTxn,
   type Txn,
+  type TxnBody,
 } from '../../protocol/database/txn.ts';
 import type { SessionId } from '../../protocol/ids.ts';
 import { formatZxid, type Zxid } from '../../protocol/zxid.ts';
@@ -45,9 +45,6 @@ export class CommittedSessions {
   apply(txn: Txn): string | undefined {
     if (hasFailed(txn.body)) return undefined;
     switch (txn.body.type) {
-      case 'setACL':
-      case 'reconfig':
-        return undefined;
       case 'createSession':
         return this.#createSession(txn.sessionId, txn.body.timeOut);
       case 'closeSession':
@@ -89,7 +86,7 @@ export class CommittedSessions {
     return contradiction;
   }
 
-  #change(txn: Txn, txns: readonly SubTxn[]): string | undefined {
+  #change(txn: Txn, txns: readonly TxnBody[]): string | undefined {
     // The leader does not check the session of an empty multi.
     if (txns.length === 0) return undefined;
     const session = this.open.get(txn.sessionId) ?? this.#localSession(txn.sessionId);

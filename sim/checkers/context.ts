@@ -1,5 +1,4 @@
 import { requestText } from '../trace/packet-kinds.ts';
-import { permits } from '../../protocol/auth/acl.ts';
 import { needsTxn } from '../../protocol/client-packets.ts';
 import type { Acl } from '../../protocol/database/txn.ts';
 import type { SessionId, Sid } from '../../protocol/ids.ts';
@@ -18,6 +17,7 @@ import { CommittedLog } from './committed-log.ts';
 import { Configurations } from './configurations.ts';
 import { DurablePositions } from './durable-positions.ts';
 import { Horizon } from './horizon.ts';
+import { permits } from './model/acl-rules.ts';
 import { ReferenceModel } from './model/reference-tree.ts';
 import { Applications } from './progress/applications.ts';
 import { Quorums } from './quorums.ts';
@@ -61,10 +61,11 @@ export class CheckerContext {
     this.model = new ReferenceModel(this.log);
     this.clients = new ClientRecord(this.plan);
     this.configurations = new Configurations(this.model.tree);
-    this.quotas = new QuotaDecisions(plan, this.model.tree);
+    this.quotas = new QuotaDecisions(plan, this.model.tree, this.log);
     this.codeView = codeView;
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });
     this.horizon = new Horizon(this);
+    for (const user of [this.log, this.model.tree, this.quotas]) this.horizon.add(user);
     this.readers = [
       this.horizon,
       this.quorums,
@@ -95,7 +96,8 @@ export class CheckerContext {
   hasTxn({ body }: Operation, { sessionId, xid, zxid, err }: EventOf<'answered'>): boolean {
     if (err === ErrorCode.NOTREADONLY) return false;
     if (body.op !== 'closeSession' || !this.plan.ensemble.localSessionsEnabled) return needsTxn(body);
-    const txn = this.log.committed(zxid);
+    // A forgotten txn is older than the operation.
+    const txn = this.log.isForgotten(zxid) ? undefined : this.log.committed(zxid);
     return txn?.sessionId === sessionId && txn.cxid === xid;
   }
 

@@ -1,4 +1,4 @@
-import { formatZxid, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
+import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { type Party, serverParty } from '../trace/party.ts';
 import type { ClientRecord } from './client-record.ts';
@@ -17,16 +17,10 @@ export interface HistoryUser {
   forgetBefore?(zxid: Zxid): void;
 }
 
-/** Thrown at whoever looks up what has been forgotten. CheckerSuite then counts that promise as undecided. */
-export class ForgottenHistory extends Error {
-  constructor(zxid: Zxid) {
-    super(`it needs the history at ${formatZxid(zxid)}, which the checkers had forgotten`);
-  }
-}
-
 /** In commits and answers: shorter runs forget nothing, so their evidence is complete. */
 const FIRST_MOVE = 10_000;
-const BETWEEN_MOVES = 500;
+/** So often that most of what is forgotten dies young, which costs the garbage collector least. */
+const BETWEEN_MOVES = 200;
 
 interface Sources {
   readonly plan: RunPlan;
@@ -42,6 +36,7 @@ interface Sources {
  * - the answer to an open operation, which shows at least what the slowest server had at the invocation
  * - whatever a checker names in `oldestNeeded`
  *
+ * A server that is down holds nothing back otherwise: checksums are enough to judge what it replays when it returns.
  * Nothing is forgotten if clients have code, whose promises look back from the end of the run, or once the log has
  * forked.
  */
@@ -68,7 +63,7 @@ export class Horizon extends TraceReader {
   readonly #users: HistoryUser[] = [];
   /** Where the tree of each serving server is. */
   readonly #serving = new Map<Party, Zxid>();
-  /** For servers that have a role and do not serve yet: the oldest tree that their leader can give them. */
+  /** For servers that have a role and do not serve yet: the oldest tree that their leader can have. */
   readonly #joining = new Map<Party, Zxid>();
   /** The oldest tree of any server, at earlier turns of the client record. Oldest first. */
   #marks: { readonly turn: number; readonly zxid: Zxid }[] = [];
@@ -86,6 +81,11 @@ export class Horizon extends TraceReader {
   /** Users forget in the opposite order, so each can still use those that were added before it. */
   add(user: HistoryUser): void {
     this.#users.unshift(user);
+  }
+
+  /** Whether the tree at this zxid is not known any more. */
+  hasForgotten(zxid: Zxid): boolean {
+    return zxid < this.zxid && this.zxid > NO_TXNS;
   }
 
   /** Whether the horizon moves after this number of commits and answers. */

@@ -1,12 +1,13 @@
 import { isRead } from '../../protocol/client-packets.ts';
 import { ErrorCode, errorName } from '../../protocol/errors.ts';
-import { formatZxid, NO_TXNS } from '../../protocol/zxid.ts';
+import { formatZxid, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import { type EventHandlers, PromiseChecker, type TraceScope } from './checker.ts';
 import { type CheckerContext, when } from './context.ts';
-import { checkOperations, type TimeContradiction } from './linearizability/check-operations.ts';
+import type { TimeContradiction } from './linearizability/check-operations.ts';
 import { type ClientOperation, ClientOperations, operationsOf } from './linearizability/client-operations.ts';
 import type { Limits, UnexplainedAnswer } from './linearizability/search.ts';
-import { CurrentTree } from './linearizability/trees.ts';
+import { SettledPast } from './linearizability/settled-past.ts';
+import { CurrentTree, type Tree } from './linearizability/trees.ts';
 import type { Outcome } from './model/expected-outcome.ts';
 import { isSyncGapKnown } from './synced-reads.ts';
 
@@ -19,29 +20,57 @@ const LIMITS: Limits = { steps: 100_000, configurations: 50_000 };
  * Source: the documented guarantee "linearizable writes"; Herlihy and Wing.
  * Reads: answers to clients, and their sessions and crashes. The committed log only suggests an order that is
  * checked afterwards, so a write that was answered and lost later shows as soon as any client asks for it.
- * Cost: one object per operation; at the end of the run one pass over all of them, and a search only if that does
- * not explain the answers.
+ * Cost: one object per operation until the horizon has passed it; one pass over all of them, and at the end of the run
+ * a search if that does not explain the answers. Once the pass has failed, all later operations are kept. If only
+ * another place for a forgotten operation without an answer could explain a later answer, the promise is undecided (see
+ * SettledPast).
  * Allowed:
  * - A write without an answer takes effect at any later time, or never. A refused one (its session was closing or
  *   had moved) never does.
  * - Reads of clients that do not sync show old data. So do synced reads if a server has ZOOKEEPER-1675 (see
  *   synced-reads.ts).
+ * Not looked at:
+ * - The zxids, times and aversion in a Stat; ACLs, quotas and reconfigurations. A refusal is taken as it is told
+ *   (atomicity checks it).
+ * - getACL, getAllChildrenNumber, getEphemerals and multiRead, even after a sync (session-reads, synced-reads).
+ * - When a session ends or a container is deleted: any time will do.
+ * - A lost write that no later answer depends on (nothing-committed-lost).
  * Planted defects: 'answer to another write', 'version used twice'.
  */
 export class LinearizableWrites extends PromiseChecker {
   readonly name = 'linearizable-writes';
   readonly handlers: EventHandlers = {
     answered: (client, event) => this.#operations.onAnswered(this.now, client, event),
+    established: () => this.#operations.onCommitted(),
+    committed: () => this.#operations.onCommitted(),
   };
   readonly #operations = new ClientOperations(
     this.context.clients,
+    this.context.log,
     this.context.clientsWith(({ reads }) => reads === 'synced' && !isSyncGapKnown(this.context.plan)),
   );
+  readonly #past = new SettledPast<ClientOperation>();
+  /** Until the zxid order fails. From then on, the search at the end of the run needs all operations. */
+  #isSettling = true;
+
+  constructor(context: CheckerContext) {
+    super(context);
+    context.horizon.add(this);
+  }
+
+  forgetBefore(zxid: Zxid): void {
+    if (!this.#isSettling) return;
+    this.#isSettling = this.#operations.settleUpTo(zxid, (operations) =>
+      this.#past.settle(operations, zxid),
+    );
+  }
 
   override finish(): void {
     const { context } = this;
-    const operations = this.#operations.finish(context.log);
-    const verdict = checkOperations(operations, LIMITS);
+    const { tree, answers } = this.#past;
+    const operations = this.#operations.finish(tree.owners);
+    const verdict = this.#past.check(operations, LIMITS);
+    this.checked += answers;
     switch (verdict.kind) {
       case 'linearizable':
         this.#passAnswered(operations);
@@ -51,7 +80,10 @@ export class LinearizableWrites extends PromiseChecker {
         break;
       case 'unexplained answer':
         this.#passAnswered(verdict.order);
-        this.fail(...unexplainedAnswer(context, verdict));
+        this.fail(...unexplainedAnswer(context, verdict, tree));
+        break;
+      case 'depends on the past':
+        this.undecided = `${nameOf(context, verdict.operation)} was answered ${answerText(verdict.operation)}, which only operations that the checker had forgotten could explain`;
         break;
       case 'unknown':
         this.undecided = `too many of ${verdict.operations} operations overlap: the search stopped after ${verdict.steps} steps`;
@@ -79,6 +111,7 @@ export const timeContradiction = (
 export function unexplainedAnswer(
   context: CheckerContext,
   { operation, order }: UnexplainedAnswer<ClientOperation>,
+  start: Tree,
 ): Evidence {
   const paths = pathsOf(operation);
   const previous = order.findLast((other) => pathsOf(other).some((path) => paths.includes(path)));
@@ -88,7 +121,7 @@ export function unexplainedAnswer(
     previous === undefined
       ? 'but no earlier operation explains that answer'
       : `but it must come after ${nameOf(context, previous)}, answered ${answerText(previous)}`,
-    `there the answer would be ${answerAfter(order, operation)}`,
+    `there the answer would be ${answerAfter(start, order, operation)}`,
   ];
 }
 
@@ -114,8 +147,12 @@ const pathsOf = ({ request }: ClientOperation): readonly string[] =>
   operationsOf(request).flatMap((op) => ('path' in op ? [op.path] : []));
 
 /** What the operation would be answered after the others. */
-function answerAfter(order: readonly ClientOperation[], { request, session }: ClientOperation): string {
-  const tree = new CurrentTree();
+function answerAfter(
+  start: Tree,
+  order: readonly ClientOperation[],
+  { request, session }: ClientOperation,
+): string {
+  const tree = new CurrentTree(start);
   for (const operation of order) tree.apply(operation);
   if (isRead(request)) {
     const node = tree.before(request.path);

@@ -12,6 +12,12 @@ import { setText } from './context.ts';
  * Cost: one comparison per voter and commit; a commit at the start of an epoch also walks through older epochs.
  * Allowed: a deposed leader still commits a txn when the last ACK arrives late. A quorum has the txn, so it is in
  * the new leader's history.
+ * Not looked at:
+ * - Whether the servers that a leader names have sent their ACKs. It counts that a quorum has the txn on disk.
+ * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
+ *   server says it has recovered.
+ * - Whether a txn that has its quorum is ever committed (liveness), and whether a COMMIT reaches every learner
+ *   (committed-logs-agree, servers-equal).
  * Planted defects: 'acknowledged before the flush', 'vote counted twice', 'proposal left out',
  * 'quorum of the old members'.
  */

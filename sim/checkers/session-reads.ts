@@ -17,10 +17,19 @@ import { readDiffers } from './model/compare-reads.ts';
  * Source: the documented guarantee "single system image" and FIFO client order. FinalRequestProcessor: the zxid in
  * a reply's header says which tree the reply shows.
  * Reads: answers to clients.
- * Cost: one binary search per read, and one more for each child in the answer.
+ * Cost: one binary search per read, and one more for each child in the answer. If a read shows a tree from behind the
+ * horizon, the promise is undecided. That takes a defect, or an observer that was away and answers before it has
+ * applied its DIFF.
  * Allowed: a read is older than what other clients have seen (synced reads: see synced-reads.ts); watch events do
  * not move a session forward; a read-only server shows txns that are never committed; /zookeeper/config shows newer
  * members than the zxid says.
+ * Not looked at:
+ * - Znodes that no client reads, and the order of children.
+ * - How old the tree of a read is, and the zxids in replies to pings.
+ * - Whether SESSIONEXPIRED was the right answer, and what a read-only server shows of txns that are not committed.
+ * - The Stat and the ACL of /zookeeper/config, and its data without reconfigEnabled. The checkers write the expected
+ *   data with the servers' code.
+ * - Whether the ACL permitted a read that was open while its client added an identity, and the answer to whoAmI.
  * Planted defects: 'read from a cache', 'client goes back in time', 'serves while it synchronizes',
  * 'quota that never frees'.
  */
@@ -34,7 +43,7 @@ export class SessionReads extends PromiseChecker {
       this.#isInOrder(client, operation, event);
       if (isRead(operation.body)) this.#onRead(operation, operation.body, event);
       else if (operation.body.op === 'reconfig' && event.err === ErrorCode.OK)
-        this.#judge(operation, event, this.#configurationDiffers(event));
+        this.#onReconfig(operation, event);
     },
   };
   readonly #sessions = new Map<Party, Session>();
@@ -60,7 +69,7 @@ export class SessionReads extends PromiseChecker {
     const { err } = event;
     if (err === ErrorCode.OK || err === ErrorCode.NONODE || err === ErrorCode.NOAUTH) {
       this.#showsItsTree(operation, request, event);
-    } else if (!isAllowedError(err, request))
+    } else if (!isAllowedError(err, request, this.context.plan.ensemble.readOnlyModeEnabled))
       this.fail(
         { operations: [operation], paths: pathsOf(request) },
         `${this.context.operationText(operation)} was answered ${errorName(err)} ${this.when()}`,
@@ -68,11 +77,22 @@ export class SessionReads extends PromiseChecker {
       );
   }
 
+  #onReconfig(operation: Operation, event: EventOf<'answered'>): void {
+    if (this.context.horizon.hasForgotten(event.zxid)) this.#cannotJudge(operation, event);
+    else this.#judge(operation, event, this.#configurationDiffers(event));
+  }
+
+  /** An old read alone does not break this promise. */
+  #cannotJudge(operation: Operation, { zxid }: EventOf<'answered'>): void {
+    this.undecided ??= `${this.context.operationText(operation)} was answered ${this.when()} with zxid ${formatZxid(zxid)}, whose tree the checkers had forgotten`;
+  }
+
   #showsItsTree(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
-    const { log, model, clients } = this.context;
+    const { log, model, clients, horizon } = this.context;
     const { zxid, err } = event;
     const isCommitted = log.positionOf(zxid) !== undefined;
     if (!isCommitted && clients.isReadOnly(operation.client)) return;
+    if (isCommitted && horizon.hasForgotten(zxid)) return this.#cannotJudge(operation, event);
     const showsConfiguration =
       request.op === 'getData' && request.path === CONFIG_NODE && err === ErrorCode.OK;
     const difference = !isCommitted
@@ -112,13 +132,13 @@ export class SessionReads extends PromiseChecker {
 }
 
 /**
- * The leader may consider the session closed, the path may be invalid, and the request may be impossible to decode. A
- * synced read fails with its sync, which a read-only server refuses.
+ * The leader may consider the session closed, and the request may be impossible to decode. Only exists looks at the
+ * characters of its path. A synced read fails with its sync, which a read-only server refuses.
  */
-const isAllowedError = (err: number, request: ReadRequest): boolean =>
+const isAllowedError = (err: number, request: ReadRequest, hasReadOnlyMode: boolean): boolean =>
   err === ErrorCode.SESSIONEXPIRED ||
-  err === ErrorCode.NOTREADONLY ||
-  err === ErrorCode.BADARGUMENTS ||
+  (err === ErrorCode.NOTREADONLY && hasReadOnlyMode) ||
+  (err === ErrorCode.BADARGUMENTS && request.op === 'exists' && request.path.includes('\0')) ||
   (err === ErrorCode.MARSHALLINGERROR && 'malformed' in request && request.malformed);
 
 const pathsOf = (request: RequestBody): readonly string[] => ('path' in request ? [request.path] : []);

@@ -9,17 +9,22 @@ import type { Party } from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import type { Operation } from './client-record.ts';
+import type { CheckerContext } from './context.ts';
 
 /**
  * Promise: a read after a sync shows every write that had been answered to any client when the sync was invoked.
  * Source: the documentation of sync, as most people understand it.
  * Reads: answers to clients.
- * Cost: one comparison per sync and per read after it, one map entry per write.
+ * Cost: one comparison per sync and per read after it, one map entry per write until the horizon has passed it.
  * Allowed:
  * - A session that never synced gets old data.
  * - A read does not show a write that was answered after the sync was invoked.
  * - With ZOOKEEPER-1675 a sync does not prove that the leader still leads. If a server has that behaviour, a
  *   missing write is reported as a known gap and the promise counts as kept, unless the plan says `gaps: broken`.
+ * Not looked at:
+ * - What a read shows. Only its zxid counts; session-reads compares the answer with the tree at that zxid.
+ * - Writes that were committed, but not answered yet, when the sync was invoked.
+ * - Whether a sync is answered at all (requests-answered), and the path in its answer.
  * Planted defects: 'sync not sent', 'sync not asked of the leader'.
  */
 export class SyncedReads extends PromiseChecker {
@@ -42,6 +47,19 @@ export class SyncedReads extends PromiseChecker {
   /** To which operation, and when, each write was answered that was the newest at that time. */
   readonly #answers = new Map<Zxid, { readonly client: Party; readonly op: number; readonly at: Micros }>();
   readonly #isGap = isSyncGapKnown(this.context.plan);
+
+  constructor(context: CheckerContext) {
+    super(context);
+    context.horizon.add(this);
+  }
+
+  /** The answers only add to the evidence. Those stay that a past sync or an open operation may have to show. */
+  forgetBefore(zxid: Zxid): void {
+    const old = [...this.#answers.keys()].filter((write) => write < zxid).slice(0, -1);
+    const needed = new Set(Array.from(this.#syncs.values(), ({ sync }) => sync.ackedBefore));
+    for (const { operation } of this.context.clients.unanswered()) needed.add(operation.ackedBefore);
+    for (const write of old) if (!needed.has(write)) this.#answers.delete(write);
+  }
 
   #onWrite({ client, op }: Operation, zxid: Zxid): void {
     if (zxid === this.context.clients.acked && !this.#answers.has(zxid))

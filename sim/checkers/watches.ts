@@ -1,5 +1,4 @@
 import { isRead, PING_XID, type EventType, type RequestBody } from '../../protocol/client-packets.ts';
-import { permits, Perms } from '../../protocol/auth/acl.ts';
 import type { Id } from '../../protocol/database/txn.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { formatZxid, NO_TXNS, previousZxid, type Zxid } from '../../protocol/zxid.ts';
@@ -9,6 +8,7 @@ import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { isSessionOver } from './client-record.ts';
 import type { CheckerContext } from './context.ts';
+import { permits, Perms } from './model/acl-rules.ts';
 import { CONFIG_NODE } from './model/argument-rules.ts';
 import { Change } from './model/node-history.ts';
 import {
@@ -46,7 +46,8 @@ export class Watches extends PromiseChecker {
   readonly name = 'watches';
   readonly handlers: EventHandlers = {
     answered: (client, event) => {
-      if (this.context.log.isForked) return;
+      this.#stopIfForgotten(client, event.zxid);
+      if (this.#hasStopped) return;
       const body = this.context.clients.answered?.body;
       if (event.zxid !== NO_TXNS || showsEmptyTree(event, body)) this.#onReply(client, event);
       if (event.err === ErrorCode.NOWATCHER && event.zxid > NO_TXNS) this.#hasNoWatch(client, body);
@@ -58,11 +59,13 @@ export class Watches extends PromiseChecker {
     },
     // An idle client gets no other replies.
     delivered: (client, { packet }) => {
-      if (packet.type === 'reply' && packet.xid === PING_XID && packet.zxid > NO_TXNS)
-        if (!this.context.log.isForked) this.#hasHadItsEvents(client, packet.zxid);
+      if (packet.type !== 'reply' || packet.xid !== PING_XID || packet.zxid <= NO_TXNS) return;
+      if (this.#hasWatches(client)) this.#stopIfForgotten(client, packet.zxid);
+      if (!this.#hasStopped) this.#hasHadItsEvents(client, packet.zxid);
     },
     watchEvent: (client, event) => {
-      if (!this.context.log.isForked) this.#onWatchEvent(client, event);
+      if (this.#hasWatches(client)) this.#stopIfForgotten(client, event.zxid);
+      if (!this.#hasStopped) this.#onWatchEvent(client, event);
     },
     keeperState: (client, { state }) => {
       this.#lastEvent.delete(client);
@@ -103,10 +106,25 @@ export class Watches extends PromiseChecker {
   }
 
   #oldestNeeded(): Zxid | undefined {
+    if (this.#hasStopped) return undefined;
     const needed = [...this.#lastReply]
-      .filter(([client]) => this.#table.hasWatches(client) || this.#persistent.hasWatches(client))
+      .filter(([client]) => this.#hasWatches(client))
       .map(([, zxid]) => zxid);
     return needed.length === 0 ? undefined : needed.reduce((a, b) => (b < a ? b : a));
+  }
+
+  #hasWatches(client: Party): boolean {
+    return this.#table.hasWatches(client) || this.#persistent.hasWatches(client);
+  }
+
+  get #hasStopped(): boolean {
+    return this.context.log.isForked || this.undecided !== undefined;
+  }
+
+  /** Which events have to follow so old a tree is unknown. For when that happens, see session-reads.ts. */
+  #stopIfForgotten(client: Party, zxid: Zxid): void {
+    if (zxid > NO_TXNS && !this.#hasStopped && this.context.horizon.hasForgotten(zxid))
+      this.undecided = `the watches of ${this.who(client)} depended on ${formatZxid(zxid)} ${this.when()}, which the checkers had forgotten`;
   }
 
   /** A real client need not get the events of what it misses, and may never come back. */
@@ -141,6 +159,7 @@ export class Watches extends PromiseChecker {
   /** A client must get the event of a change before any reply that can show the change. */
   #hasHadItsEvents(client: Party, zxid: Zxid): void {
     if (this.#table.hasWatches(client)) this.#noneOverdue(client, zxid);
+    if (this.#hasStopped) return;
     for (const missing of this.#persistent.onReply(client, zxid)) this.#onMissing(client, missing);
     this.#reconnecting.delete(client);
     if (zxid > NO_TXNS) this.#lastReply.set(client, zxid);
@@ -183,6 +202,8 @@ export class Watches extends PromiseChecker {
 
   /** The server removes a watch that triggers even if the client may not get the event. */
   #mayBeSilent(watch: Watch): boolean {
+    this.#stopIfForgotten(watch.client, watch.due);
+    if (this.#hasStopped) return true;
     if (this.#isForEveryone(watch.path, watch.due)) return false;
     watch.isRequired = false;
     return true;
@@ -276,6 +297,8 @@ export class Watches extends PromiseChecker {
     triggered: readonly Watch[],
   ): string | undefined {
     const { eventType, path, zxid } = event;
+    // A client with watches has stopped the checker.
+    if (this.context.horizon.hasForgotten(zxid)) return NO_WATCH;
     const changes = this.context.model.tree.historyOf(path)?.changesBy(zxid) ?? 0;
     const previous = this.#lastEvent.get(client) ?? NO_TXNS;
     this.#lastEvent.set(client, zxid);

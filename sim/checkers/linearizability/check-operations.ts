@@ -7,7 +7,7 @@ import { isEphemeral, isSequential, parentOf } from '../model/argument-rules.ts'
 import { isCreate } from '../model/expected-outcome.ts';
 import { operationsOf, type TreeOperation } from './client-operations.ts';
 import { type Limits, Search, type UnexplainedAnswer } from './search.ts';
-import { CurrentTree } from './trees.ts';
+import { CurrentTree, SettledTree, type Tree } from './trees.ts';
 
 /**
  * Two operations in the wrong order: `later` has the higher zxid although it had been answered before `earlier` was
@@ -22,7 +22,18 @@ export type OperationsVerdict<Operation> =
   | { readonly kind: 'linearizable' }
   | ({ readonly kind: 'zxids contradict time' } & TimeContradiction<Operation>)
   | UnexplainedAnswer<Operation>
-  | { readonly kind: 'unknown'; readonly operations: number; readonly steps: number };
+  | { readonly kind: 'unknown'; readonly operations: number; readonly steps: number }
+  /** Whether its answer is right depends on operations that are forgotten. */
+  | { readonly kind: 'depends on the past'; readonly operation: Operation };
+
+/** The tree before the first operation. */
+export interface Start {
+  readonly tree: Tree;
+  /** Whether the znodes of this name (see touchedNames) cannot have been otherwise. */
+  isCertain(name: string): boolean;
+}
+
+const EMPTY: Start = { tree: new SettledTree(), isCertain: () => true };
 
 /**
  * Decides whether operations are linearizable: by their zxid order if possible, otherwise by a search. The limits are
@@ -31,14 +42,16 @@ export type OperationsVerdict<Operation> =
 export function checkOperations<Operation extends TreeOperation>(
   operations: readonly Operation[],
   limits: Limits,
+  start = EMPTY,
 ): OperationsVerdict<Operation> {
   const order = inZxidOrder(operations);
-  if (findTimeContradiction(order) === undefined && explainsAnswers(order)) return { kind: 'linearizable' };
+  if (findTimeContradiction(order) === undefined && explainsAnswers(order, start.tree))
+    return { kind: 'linearizable' };
   const answered = order.filter((operation) => operation.answered !== Infinity);
   const contradiction = findTimeContradiction(answered);
   if (contradiction !== undefined) return { kind: 'zxids contradict time', ...contradiction };
   const unanswered = operations.filter((operation) => operation.answered === Infinity);
-  return searchParts(withPlaces(answered, unanswered), limits);
+  return searchParts(withPlaces(answered, unanswered), limits, start);
 }
 
 /**
@@ -60,17 +73,24 @@ export const withPlaces = <Operation extends TreeOperation>(
 function searchParts<Operation extends TreeOperation>(
   operations: readonly Operation[],
   limits: Limits,
+  start: Start,
 ): OperationsVerdict<Operation> {
-  const touched = touchedNames(operations);
+  const touched = touchedNames(operations, start.tree);
+  const isCertain = (operation: Operation): boolean =>
+    (touched.get(operation) ?? []).every((name) => start.isCertain(name));
+  let doubtful: Operation | undefined;
   let unknown: number | undefined;
   let steps = 0;
   for (const part of partition(operations, touched)) {
-    const search = new Search(part, touched, { ...limits, steps: limits.steps - steps });
+    const search = new Search(part, touched, { ...limits, steps: limits.steps - steps }, start.tree);
     const verdict = search.run();
     steps += search.steps;
-    if (verdict.kind === 'unexplained answer') return verdict;
     if (verdict.kind === 'unknown') unknown ??= part.length;
+    if (verdict.kind !== 'unexplained answer') continue;
+    if (part.every(isCertain)) return verdict;
+    doubtful ??= verdict.operation;
   }
+  if (doubtful !== undefined) return { kind: 'depends on the past', operation: doubtful };
   return unknown === undefined ? { kind: 'linearizable' } : { kind: 'unknown', operations: unknown, steps };
 }
 
@@ -109,8 +129,8 @@ export function findTimeContradiction<Operation extends TreeOperation>(
 }
 
 /** Whether every answer is right if the operations happen in this order. */
-export function explainsAnswers(order: readonly TreeOperation[]): boolean {
-  const tree = new CurrentTree();
+export function explainsAnswers(order: readonly TreeOperation[], start = EMPTY.tree): boolean {
+  const tree = new CurrentTree(start);
   return order.every((operation) => tree.apply(operation));
 }
 
@@ -122,7 +142,7 @@ type TouchedNames = ReadonlyMap<TreeOperation, readonly string[]>;
  * number share a name. Every create and delete below the root changes its Stat, but that only counts if some
  * operation depends on it.
  */
-export function touchedNames(operations: readonly TreeOperation[]): TouchedNames {
+export function touchedNames(operations: readonly TreeOperation[], start = EMPTY.tree): TouchedNames {
   const isRootShared = operations.some(dependsOnRoot);
   const withParent = (path: string): readonly string[] =>
     parentOf(path) === '/' && !isRootShared ? [nameOf(path)] : [nameOf(path), nameOf(parentOf(path))];
@@ -133,7 +153,8 @@ export function touchedNames(operations: readonly TreeOperation[]): TouchedNames
       if (isCreate(op) && isEphemeral(op))
         for (const name of withParent(op.path)) addTo(owned, session, name);
   const namesOf = ({ request, session }: TreeOperation): readonly string[] => {
-    if (request.op === 'closeSession') return [...(owned.get(session) ?? [])];
+    if (request.op === 'closeSession')
+      return [...(owned.get(session) ?? []), ...[...start.ownedBy(session)].flatMap(withParent)];
     return operationsOf(request).flatMap((op) => {
       if (!('path' in op)) return [];
       const changesParent = isCreate(op) || op.op === 'delete' || op.op === 'deleteContainer';

@@ -17,7 +17,7 @@ import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
-import type { ClientRecord, Operation } from '../client-record.ts';
+import type { ClientRecord, Operation, UnansweredOperation } from '../client-record.ts';
 import type { CommittedLog } from '../committed-log.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { CONFIG_NODE, isEphemeral } from '../model/argument-rules.ts';
@@ -71,14 +71,28 @@ export const operationsOf = (
  */
 export class ClientOperations {
   readonly #clients: Readonly<ClientRecord>;
+  readonly #log: Readonly<CommittedLog>;
   readonly #syncing: Pick<ReadonlySet<Party>, 'has'>;
-  readonly #answered: ClientOperation[] = [];
-  readonly #unanswered: ClientOperation[] = [];
+  #answered: Recorded[] = [];
+  #unanswered: Recorded[] = [];
+  /** The committed txns that are not settled. The log may forget them earlier. */
+  #txns: Txn[] = [];
+  /** How many of the client record's abandoned operations have been taken over. */
+  #abandoned = 0;
 
   /** `syncing`: clients that sync before each read. */
-  constructor(clients: Readonly<ClientRecord>, syncing: Pick<ReadonlySet<Party>, 'has'>) {
+  constructor(
+    clients: Readonly<ClientRecord>,
+    log: Readonly<CommittedLog>,
+    syncing: Pick<ReadonlySet<Party>, 'has'>,
+  ) {
     this.#clients = clients;
+    this.#log = log;
     this.#syncing = syncing;
+  }
+
+  onCommitted(): void {
+    for (const txn of this.#log.added) this.#txns.push(txn);
   }
 
   onAnswered(at: Micros, client: Party, event: EventOf<'answered'>): void {
@@ -86,8 +100,9 @@ export class ClientOperations {
     if (invocation === undefined || !event.sent || event.err === ErrorCode.NOTREADONLY) return;
     const { zxid, sessionId: session, xid, err, body } = event;
     const { body: request, turn: invoked } = invocation;
-    if (!isOnTree(request) || (isRead(request) && !this.#isSyncedRead(client, event))) return;
+    if (!needsTxn(request) && !(isOnTree(request) && this.#isSyncedRead(client, event))) return;
     if (zxid > NO_TXNS) {
+      if (request.op === 'closeSession' && isEndOfLocalSession(event, this.#log)) return;
       // PERF: without spread, because this happens for every write.
       const { turn: answered } = this.#clients;
       const answer = { err, body };
@@ -96,11 +111,38 @@ export class ClientOperations {
     } else this.#unanswered.push({ request, session, invocation, xid, invoked, zxid, ...UNANSWERED });
   }
 
-  /** All operations, answered operations first. */
-  finish(log: Readonly<CommittedLog>): readonly ClientOperation[] {
-    for (const { operation: invocation, session } of this.#clients.unanswered()) {
+  /** All operations that are not settled, answered operations first. `owners`: the sessions of settled ephemerals. */
+  finish(owners: Iterable<SessionId>): readonly ClientOperation[] {
+    this.#addUnanswered(this.#clients.unanswered());
+    const sessions = [...this.#answered, ...this.#unanswered]
+      .filter(isTreeOperation)
+      .filter(asksForEphemeral);
+    return this.#withLog(new Set([...owners, ...sessions.map(({ session }) => session)])).operations;
+  }
+
+  /**
+   * Offers the operations so far to `settle`. If it returns true, those up to this zxid are forgotten. No open
+   * operation may belong to them.
+   */
+  settleUpTo(zxid: Zxid, settle: (operations: readonly ClientOperation[]) => boolean): boolean {
+    this.#addUnanswered(this.#clients.abandoned);
+    const ends = this.#txns.filter((txn) => txn.zxid <= zxid && txn.body.type === 'closeSession');
+    const closed = new Set(ends.map(({ sessionId }) => sessionId));
+    const { operations, txnOf } = this.#withLog(closed);
+    if (!settle(operations)) return false;
+    this.#answered = this.#answered.filter((operation) => this.#placeOf(operation) > zxid);
+    this.#unanswered = this.#unanswered.filter(
+      (operation) => !closed.has(operation.session) && (txnOf.get(operation)?.zxid ?? Infinity) > zxid,
+    );
+    this.#txns = this.#txns.filter((txn) => txn.zxid > zxid);
+    return true;
+  }
+
+  /** `all` begins with the abandoned operations. */
+  #addUnanswered(all: readonly UnansweredOperation[]): void {
+    for (const { operation: invocation, session } of all.slice(this.#abandoned)) {
       const { turn: invoked, body: request } = invocation;
-      if (session !== undefined && isOnTree(request) && !isRead(request))
+      if (session !== undefined && needsTxn(request))
         this.#unanswered.push({
           request,
           session,
@@ -111,11 +153,34 @@ export class ClientOperations {
           ...UNANSWERED,
         });
     }
-    const unanswered = [...this.#unanswered, ...sessionEnds([...this.#answered, ...this.#unanswered])];
-    const answered = this.#answered
-      .filter((operation) => !isEndOfLocalSession(operation, log))
-      .map((operation) => withoutEpochStart(operation, log));
-    return answered.concat(withCommittedZxids(log, answered, unanswered), deletedContainers(log));
+    this.#abandoned = all.length;
+  }
+
+  /** Adds the ends of these sessions, the deletions of containers, and the zxids of unanswered operations. */
+  #withLog(sessions: ReadonlySet<SessionId>): {
+    readonly operations: readonly ClientOperation[];
+    readonly txnOf: ReadonlyMap<Recorded, Txn>;
+  } {
+    const unanswered = [...this.#unanswered, ...Array.from(sessions, endOf)];
+    const txnOf = txnsOf(unanswered, this.#answered, this.#txns);
+    const operations = [
+      ...this.#answered.map((operation) => withZxid(operation, this.#placeOf(operation))),
+      ...unanswered.map((operation) => {
+        const txn = txnOf.get(operation);
+        return txn === undefined || hasFailed(txn.body) ? operation : withZxid(operation, txn.zxid);
+      }),
+      ...deletedContainers(this.#txns),
+    ];
+    return { operations: operations.filter(isTreeOperation), txnOf };
+  }
+
+  /**
+   * A leader at (epoch, 0) has the same tree as a follower at the last txn before it, so their reads get the same
+   * zxid.
+   */
+  #placeOf({ zxid }: Recorded): Zxid {
+    const last = isEpochStart(zxid) ? this.#log.lastCommittedIn(zxid) : zxid;
+    return last > NO_TXNS ? last : zxid;
   }
 
   /** A read that failed with another error than NONODE, or got no answer, has not seen the tree. */
@@ -125,50 +190,50 @@ export class ClientOperations {
   }
 }
 
+/** Also writes that do not change the tree, so that their txns are not taken for those of others. */
+type Recorded = Omit<ClientOperation, 'request'> & { readonly request: RequestBody };
+
+const isTreeOperation = (operation: Recorded): operation is ClientOperation => isOnTree(operation.request);
+
+const withZxid = (operation: Recorded, zxid: Zxid): Recorded =>
+  zxid === operation.zxid ? operation : { ...operation, zxid };
+
 /**
- * Looks up the unanswered operations in the committed log, and adds the zxids of those that changed something. The
- * result need not be exact, because it only suggests an order that is checked afterwards.
+ * Looks up the unanswered operations among the committed txns. The result need not be exact, because it only suggests
+ * an order that is checked afterwards.
  */
-function withCommittedZxids(
-  log: Readonly<CommittedLog>,
-  answered: readonly ClientOperation[],
-  unanswered: readonly ClientOperation[],
-): readonly ClientOperation[] {
+function txnsOf(
+  unanswered: readonly Recorded[],
+  answered: readonly Recorded[],
+  committed: readonly Txn[],
+): ReadonlyMap<Recorded, Txn> {
+  const found = new Map<Recorded, Txn>();
+  if (unanswered.length === 0) return found;
   const explained = new Set(answered.flatMap(({ request, zxid }) => (isRead(request) ? [] : [zxid])));
   const others = new Map<SessionId, Txn[]>();
-  for (const txn of log.txns)
+  for (const txn of committed)
     if (!explained.has(txn.zxid)) getOrAdd(others, txn.sessionId, () => []).push(txn);
-  return unanswered.map((operation) => {
+  for (const operation of unanswered) {
     const txns = others.get(operation.session) ?? [];
     const index = txns.findIndex((txn) => mayBelongTo(txn, operation));
     const [txn] = index < 0 ? [] : txns.splice(index, 1);
-    return txn === undefined || hasFailed(txn.body) ? operation : { ...operation, zxid: txn.zxid };
-  });
+    if (txn !== undefined) found.set(operation, txn);
+  }
+  return found;
 }
 
 /** The xids of operations that a client was waiting for until the end are unknown, but their txns have their order. */
-const mayBelongTo = ({ cxid, body }: Txn, { invocation, xid }: ClientOperation): boolean =>
+const mayBelongTo = ({ cxid, body }: Txn, { invocation, xid }: Recorded): boolean =>
   invocation === undefined ? body.type === 'closeSession' : xid === 0 ? cxid > 0 : cxid === xid;
 
-/**
- * A leader at (epoch, 0) has the same tree as a follower at the last txn before it, so their reads get the same
- * zxid.
- */
-function withoutEpochStart(operation: ClientOperation, log: Readonly<CommittedLog>): ClientOperation {
-  if (!isEpochStart(operation.zxid)) return operation;
-  const zxid = log.lastCommittedIn(operation.zxid);
-  return zxid > NO_TXNS ? { ...operation, zxid } : operation;
-}
-
-/** It has no txn, and no ephemerals that it could delete. */
-const isEndOfLocalSession = (
-  { request, session, xid, zxid }: ClientOperation,
+/** It has no txn, and no ephemerals that it could delete. A forgotten txn is older than the operation. */
+function isEndOfLocalSession(
+  { sessionId, xid, zxid }: EventOf<'answered'>,
   log: Readonly<CommittedLog>,
-): boolean => {
-  if (request.op !== 'closeSession') return false;
-  const txn = log.committed(zxid);
-  return txn?.sessionId !== session || txn.cxid !== xid;
-};
+): boolean {
+  const txn = log.isForgotten(zxid) ? undefined : log.committed(zxid);
+  return txn?.sessionId !== sessionId || txn.cxid !== xid;
+}
 
 const UNANSWERED = { answered: Infinity, answer: undefined, answeredAt: undefined };
 
@@ -186,22 +251,23 @@ function isOnTree(body: RequestBody): body is TreeRequest {
  * The leader deletes containers and nodes with a TTL. No client knows when, so these operations come from the
  * log. They need not take effect.
  */
-const deletedContainers = (log: Readonly<CommittedLog>): readonly ClientOperation[] =>
-  log.txns.flatMap(({ body, zxid }) => {
+const deletedContainers = (txns: readonly Txn[]): readonly ClientOperation[] =>
+  txns.flatMap(({ body, zxid }) => {
     if (body.type !== 'deleteContainer') return [];
     const request = { op: body.type, path: body.path };
     return [{ request, session: NO_SESSION, invocation: undefined, xid: 0, invoked: 0, zxid, ...UNANSWERED }];
   });
 
-/**
- * One operation for each session that asked for ephemerals. The session may have ended long before the client
- * noticed, so it has no lower time limit.
- */
-function sessionEnds(operations: readonly ClientOperation[]): readonly ClientOperation[] {
-  const sessions = new Set<SessionId>();
-  for (const { request, session } of operations)
-    if (operationsOf(request).some((op) => isCreate(op) && isEphemeral(op))) sessions.add(session);
-  const request = { op: 'closeSession' } as const;
-  const end = { request, invocation: undefined, xid: 0, invoked: 0, zxid: NO_TXNS, ...UNANSWERED };
-  return [...sessions].map((session) => ({ ...end, session }));
-}
+export const asksForEphemeral = ({ request }: TreeOperation): boolean =>
+  operationsOf(request).some((op) => isCreate(op) && isEphemeral(op));
+
+/** A session may have ended long before its client noticed, so its end has no lower time limit. */
+const endOf = (session: SessionId): ClientOperation => ({
+  request: { op: 'closeSession' },
+  session,
+  invocation: undefined,
+  xid: 0,
+  invoked: 0,
+  zxid: NO_TXNS,
+  ...UNANSWERED,
+});

@@ -1,5 +1,5 @@
 import type { TreeOperation } from './client-operations.ts';
-import { InternedArrays, Trees } from './trees.ts';
+import { InternedArrays, SettledTree, type Tree, Trees } from './trees.ts';
 
 export interface Limits {
   /** The number of operations to try. */
@@ -55,7 +55,7 @@ export class Search<Operation extends TreeOperation> {
   readonly #earliest: readonly number[];
   readonly #touched: ReadonlyMap<TreeOperation, readonly string[]>;
   readonly #limits: Limits;
-  readonly #trees = new Trees();
+  readonly #trees: Trees;
   readonly #sets: InternedArrays;
   readonly #seen = new Set<string>();
   /** What is still to be explored. `isStuck`: the answered operation that comes next was tried in vain. */
@@ -67,7 +67,9 @@ export class Search<Operation extends TreeOperation> {
     operations: readonly Operation[],
     touched: ReadonlyMap<TreeOperation, readonly string[]>,
     limits: Limits,
+    start: Tree = new SettledTree(),
   ) {
+    this.#trees = new Trees(start);
     this.#answered = operations.filter(({ answered }) => answered !== Infinity);
     this.#unanswered = operations.filter(({ answered }) => answered === Infinity);
     this.#earliest = this.#unanswered.map(

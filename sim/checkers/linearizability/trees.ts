@@ -3,6 +3,7 @@ import type { SubTxn, TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { addTo, type Multimap } from '../../../protocol/multimap.ts';
+import { isSession } from '../model/argument-rules.ts';
 import { shownDiffers } from '../model/compare-reads.ts';
 import { replyDiffers } from '../model/compare.ts';
 import { type Changed, WorkingTree, type TreeBefore } from '../model/working-tree.ts';
@@ -43,7 +44,13 @@ export const outcomeOn = (
   sessionId: SessionId,
   answer: Answer | undefined,
 ): Outcome =>
-  expectedOutcome(request, errorsIn(answer), { working, sessionId, ephemerals: tree.ownedBy(sessionId) });
+  expectedOutcome(request, errorsIn(answer), {
+    working,
+    sessionId,
+    ephemerals: request.op === 'closeSession' ? tree.ownedBy(sessionId) : NO_PATHS,
+  });
+
+const NO_PATHS: readonly string[] = [];
 
 const OK: SubTxn = { type: 'error', err: ErrorCode.OK };
 
@@ -60,10 +67,10 @@ export const FIRST_NODES = [...SYSTEM_NODES].map(
   ([path, node]) => [path, { ...node, czxid: NO_LOG }] as const,
 );
 
-/** A tree that has only its current state. */
-export class CurrentTree implements Tree {
+/** The tree after the operations that are forgotten. At first it is that of an empty ensemble. */
+export class SettledTree implements Tree {
   readonly #nodes = new Map<string, NodeState>(FIRST_NODES);
-  readonly #owned: Multimap<SessionId, string> = new Map();
+  readonly #owned = new Map<SessionId, Set<string>>();
 
   before(path: string): NodeState | undefined {
     return this.#nodes.get(path);
@@ -71,6 +78,49 @@ export class CurrentTree implements Tree {
 
   ownedBy(session: SessionId): Iterable<string> {
     return this.#owned.get(session) ?? [];
+  }
+
+  /** The sessions that have ephemerals. */
+  get owners(): Iterable<SessionId> {
+    return this.#owned.keys();
+  }
+
+  /** Takes over the changes of a tree that began as this one. */
+  take({ changed }: CurrentTree): void {
+    for (const [path, state] of changed) {
+      this.#disown(path);
+      if (state === undefined) this.#nodes.delete(path);
+      else this.#nodes.set(path, state);
+      if (state !== undefined && isSession(state.ephemeralOwner))
+        addTo(this.#owned, state.ephemeralOwner, path);
+    }
+  }
+
+  #disown(path: string): void {
+    const owner = this.#nodes.get(path)?.ephemeralOwner ?? NO_SESSION;
+    const owned = this.#owned.get(owner);
+    owned?.delete(path);
+    if (owned?.size === 0) this.#owned.delete(owner);
+  }
+}
+
+/** A tree that has only its current state. It begins as another tree, and does not change that one. */
+export class CurrentTree implements Tree {
+  /** Undefined for a node that is deleted. */
+  readonly changed = new Map<string, NodeState | undefined>();
+  readonly #start: Tree;
+  readonly #owned: Multimap<SessionId, string> = new Map();
+
+  constructor(start: Tree) {
+    this.#start = start;
+  }
+
+  before(path: string): NodeState | undefined {
+    return this.changed.get(path) ?? (this.changed.has(path) ? undefined : this.#start.before(path));
+  }
+
+  ownedBy(session: SessionId): Iterable<string> {
+    return [...this.#start.ownedBy(session), ...(this.#owned.get(session) ?? [])];
   }
 
   /** What a write would do here. */
@@ -82,8 +132,7 @@ export class CurrentTree implements Tree {
   apply(operation: TreeOperation): boolean {
     const changes = changesBy(this, operation);
     for (const [path, { state }] of changes ?? []) {
-      if (state === undefined) this.#nodes.delete(path);
-      else this.#nodes.set(path, state);
+      this.changed.set(path, state);
       if (state !== undefined && state.ephemeralOwner !== NO_SESSION)
         addTo(this.#owned, state.ephemeralOwner, path);
     }
@@ -96,10 +145,11 @@ const MAX_PATHS = 2 ** 20;
 
 /**
  * Many trees at the same time, for the search. Paths and nodes get numbers as they appear. A tree is an interned array
- * with a node's number for each path, so equal trees have the same number.
+ * with a node's number for each path, so equal trees have the same number. 0 stands for the node of the first tree.
  */
 export class Trees {
-  readonly first: number;
+  readonly first = 0;
+  readonly #start: Tree;
   readonly #trees = new InternedArrays(MAX_PATHS);
   readonly #paths = new Numbering<string>();
   readonly #datas = new Numbering<unknown>();
@@ -108,15 +158,20 @@ export class Trees {
   /** For each session, all paths that have been its ephemerals in any tree. */
   readonly #owned: Multimap<SessionId, string> = new Map();
 
-  constructor() {
-    this.first = FIRST_NODES.reduce((tree, [path, node]) => this.#with(tree, path, node), 0);
+  constructor(start: Tree) {
+    this.#start = start;
   }
 
   /** The tree after the operation; undefined if it would be answered differently. */
   after(tree: number, operation: TreeOperation): number | undefined {
-    const before = (path: string): NodeState | undefined =>
-      this.#states[this.#trees.get(tree, this.#paths.of(path))];
-    const ownedBy = (session: SessionId): Iterable<string> => this.#owned.get(session) ?? [];
+    const before = (path: string): NodeState | undefined => {
+      const number = this.#trees.get(tree, this.#paths.of(path));
+      return number === 0 ? this.#start.before(path) : this.#states[number];
+    };
+    const ownedBy = (session: SessionId): Iterable<string> => [
+      ...this.#start.ownedBy(session),
+      ...(this.#owned.get(session) ?? []),
+    ];
     const changes = changesBy({ before, ownedBy }, operation);
     if (changes === undefined) return undefined;
     let after = tree;
@@ -125,13 +180,22 @@ export class Trees {
   }
 
   #with(tree: number, path: string, node: NodeState | undefined): number {
-    if (node === undefined) return this.#trees.with(tree, this.#paths.of(path), 0);
-    const { data, version, cversion, numChildren, ephemeralOwner } = node;
-    if (ephemeralOwner !== NO_SESSION) addTo(this.#owned, ephemeralOwner, path);
-    const key = [this.#datas.of(data), version, cversion, numChildren, ephemeralOwner].join(' ');
-    const number = this.#nodes.of(key);
-    this.#states[number] ??= node;
+    const number = this.#numberOf(node);
+    if (number === this.#numberOf(this.#start.before(path)))
+      return this.#trees.with(tree, this.#paths.of(path), 0);
+    if (node !== undefined && node.ephemeralOwner !== NO_SESSION)
+      addTo(this.#owned, node.ephemeralOwner, path);
     return this.#trees.with(tree, this.#paths.of(path), number);
+  }
+
+  #numberOf(node: NodeState | undefined): number {
+    if (node === undefined) return this.#nodes.of('deleted');
+    const { data, version, cversion, numChildren, ephemeralOwner } = node;
+    const number = this.#nodes.of(
+      [this.#datas.of(data), version, cversion, numChildren, ephemeralOwner].join(' '),
+    );
+    this.#states[number] ??= node;
+    return number;
   }
 }
 

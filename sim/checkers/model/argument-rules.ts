@@ -40,11 +40,13 @@ export const isEphemeral = ({ flags }: AnyCreateRequest): boolean => flags === 1
 export const isSequential = ({ flags }: AnyCreateRequest): boolean =>
   flags === 2 || flags === 3 || flags === 6;
 
+export const asksForTtl = ({ flags }: AnyCreateRequest): boolean => flags === 5 || flags === 6;
+
 const MAX_TTL = 2 ** 40 - 1;
 
 /** Only createTTL has a TTL, and only the flags 5 and 6 go with it. */
 export function hasValidTtl(op: AnyCreateRequest): boolean {
-  const needsTtl = op.flags === 5 || op.flags === 6;
+  const needsTtl = asksForTtl(op);
   return op.op === 'createTTL' ? needsTtl && op.ttl > 0 && op.ttl <= MAX_TTL : !needsTtl;
 }
 

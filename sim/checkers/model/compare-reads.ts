@@ -1,4 +1,3 @@
-import { Perms, withoutDigests } from '../../../protocol/auth/acl.ts';
 import type {
   GetEphemeralsRequest,
   MultiReadRequest,
@@ -10,6 +9,7 @@ import type { Acl } from '../../../protocol/database/txn.ts';
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
+import { Perms, withoutHashes } from './acl-rules.ts';
 import { CONFIG_NODE } from './argument-rules.ts';
 import { sameAcl, sameData, statDiffers } from './compare.ts';
 import type { NodeState } from './node-history.ts';
@@ -129,7 +129,7 @@ function aclDiffers(
   isAdmin: boolean | undefined,
 ): string | undefined {
   const isShown = isAdmin !== false && sameAcl(acl, node.acl);
-  const isRedacted = isAdmin !== true && sameAcl(acl, withoutDigests(node.acl));
+  const isRedacted = isAdmin !== true && sameAcl(acl, withoutHashes(node.acl));
   return isShown || isRedacted ? undefined : 'the ACL is different';
 }
 

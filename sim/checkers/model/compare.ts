@@ -1,8 +1,9 @@
 import type { MultiResult, ReplyBody } from '../../../protocol/client-packets.ts';
-import type { Acl, AnyCreateTxn, Data, TxnBody } from '../../../protocol/database/txn.ts';
+import type { Acl, AnyCreateTxn, Data, Txn, TxnBody } from '../../../protocol/database/txn.ts';
 import type { Stat } from '../../../protocol/database/stat.ts';
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { sessionId } from '../../../protocol/ids.ts';
+import { formatZxid } from '../../../protocol/zxid.ts';
 import { isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
 import type { MultiOutcome, OperationOutcome, Outcome } from './expected-outcome.ts';
 import { NO_LOG, type NodeState } from './node-history.ts';
@@ -200,6 +201,9 @@ export function txnText(txn: TxnBody): string {
   if (txn.type === 'error') return `error ${errorName(txn.err)}`;
   return 'path' in txn && txn.type !== 'reconfig' ? `${txn.type} ${txn.path}` : txn.type;
 }
+
+/** `0x100000002 (delete /a)`. */
+export const zxidAndText = (txn: Txn): string => `${formatZxid(txn.zxid)} (${txnText(txn.body)})`;
 
 const isCreateTxn = (txn: TxnBody): txn is AnyCreateTxn => 'parentCVersion' in txn;
 

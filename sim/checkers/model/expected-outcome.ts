@@ -1,4 +1,3 @@
-import { fixupAcl, Perms } from '../../../protocol/auth/acl.ts';
 import type {
   CheckVersionRequest,
   AnyCreateRequest,
@@ -14,6 +13,7 @@ import type { Acl, Id, TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { epochOf, makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
+import { Perms, storedAcl } from './acl-rules.ts';
 import {
   hasKnownFlags,
   hasParentPath,
@@ -266,7 +266,7 @@ function aclOf(
   told: number,
   { authInfo }: RequestContext,
 ): readonly Acl[] | undefined {
-  if (authInfo !== undefined) return fixupAcl(acl, authInfo);
+  if (authInfo !== undefined) return storedAcl(acl, authInfo);
   return told === ErrorCode.INVALIDACL ? undefined : acl;
 }
 

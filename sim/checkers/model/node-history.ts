@@ -1,6 +1,6 @@
 import type { StatPersisted } from '../../../protocol/database/stat.ts';
 import type { Acl, Data } from '../../../protocol/database/txn.ts';
-import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { NO_TXNS, previousZxid, type Zxid } from '../../../protocol/zxid.ts';
 
 /** A node at one moment. As in ZooKeeper's own storage, `cversion` counts only the creates of children. */
 export interface NodeState extends StatPersisted {
@@ -32,11 +32,11 @@ export const Change = {
 export const DATA_WATCH_CHANGES = Change.CREATED | Change.DELETED | Change.DATA;
 export const CHILD_WATCH_CHANGES = Change.DELETED | Change.CHILDREN;
 
-/** Every state that a path has had, with the zxid that caused it. Looking up the state at a zxid is a binary search. */
+/** The states that a path has had, with the zxid that caused each. Looking one up is a binary search. */
 export class NodeHistory {
-  readonly #zxids: Zxid[] = [];
-  readonly #states: (NodeState | undefined)[] = [];
-  readonly #changes: number[] = [];
+  #zxids: Zxid[] = [];
+  #states: (NodeState | undefined)[] = [];
+  #changes: number[] = [];
 
   /** A node has one state after a txn: a second record with the same zxid replaces the first. */
   record(zxid: Zxid, state: NodeState | undefined, changes: number): void {
@@ -68,7 +68,10 @@ export class NodeHistory {
     return this.#zxids[index] === zxid ? (this.#changes[index] ?? 0) : 0;
   }
 
-  /** The first txn after `after` and up to `until` that made one of these changes; NO_TXNS if there is none. */
+  /**
+   * The first txn after `after` and up to `until` that made one of these changes; NO_TXNS if there is none. If the
+   * first one is forgotten, the result may be a later one.
+   */
   firstChange(changes: number, after: Zxid, until: Zxid): Zxid {
     for (let index = this.#indexAfter(after); index < this.#zxids.length; index++) {
       const zxid = this.#zxids[index] ?? NO_TXNS;
@@ -76,6 +79,27 @@ export class NodeHistory {
       if (((this.#changes[index] ?? 0) & changes) !== 0) return zxid;
     }
     return NO_TXNS;
+  }
+
+  /** The last txn that changed the node. */
+  get lastZxid(): Zxid {
+    return this.#zxids.at(-1) ?? NO_TXNS;
+  }
+
+  /**
+   * Of the records before the txn `zxid`, keeps the last one, and the last one with each kind of change. So it stays
+   * known whether there has been such a change since any older zxid.
+   */
+  forgetBefore(zxid: Zxid): void {
+    const last = this.#indexAfter(previousZxid(zxid)) - 1;
+    if (last < 1) return;
+    const kept = new Set([last]);
+    for (const kind of Object.values(Change))
+      kept.add(this.#changes.findLastIndex((changes, index) => index <= last && (changes & kind) !== 0));
+    const isKept = (_: unknown, index: number): boolean => index > last || kept.has(index);
+    this.#zxids = this.#zxids.filter(isKept);
+    this.#states = this.#states.filter(isKept);
+    this.#changes = this.#changes.filter(isKept);
   }
 
   /**

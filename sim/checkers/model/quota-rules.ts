@@ -2,6 +2,7 @@ import type { Data } from '../../../protocol/database/txn.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import type { Party } from '../../trace/party.ts';
+import type { CommittedLog } from '../committed-log.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 import { parentOf } from './argument-rules.ts';
 import type { ReferenceTree } from './reference-tree.ts';
@@ -19,6 +20,10 @@ const QUOTAS = '/zookeeper/quota';
 const LIMITS = '/zookeeper_limits';
 const STATS = '/zookeeper_stats';
 
+/** That such a node has existed makes a difference for ever: see `quotaStats`. */
+export const isQuotaLimits = (path: string): boolean =>
+  path.startsWith(`${QUOTAS}/`) && path.endsWith(LIMITS);
+
 /** Servers change the data of these nodes without txns, so the committed log does not contain them. */
 export const isQuotaStats = (path: string): boolean => path.startsWith(`${QUOTAS}/`) && path.endsWith(STATS);
 
@@ -34,7 +39,7 @@ export function quotaStats(tree: ReferenceTree, path: string, zxid: Zxid): strin
   return usage === undefined ? undefined : `count=${usage.count},bytes=${usage.bytes}`;
 }
 
-/** It looks at every path that ever existed. */
+/** It looks at every path that the tree knows. */
 function usageOf(tree: ReferenceTree, quota: string, zxid: Zxid): Usage | undefined {
   const limits = tree.at(QUOTAS + quota + LIMITS, zxid);
   const stats = tree.at(QUOTAS + quota + STATS, zxid);
@@ -91,13 +96,15 @@ function hardLimit(data: Data, name: string): number {
 export class QuotaDecisions extends TraceReader {
   readonly handlers: EventHandlers;
   readonly #tree: ReferenceTree;
+  readonly #log: Readonly<CommittedLog>;
   readonly #applied = new Map<Party, Zxid>();
   /** For each proposed txn, the last one that its leader had applied. */
   readonly #appliedBefore = new Map<Zxid, Zxid>();
 
-  constructor({ ensemble }: RunPlan, tree: ReferenceTree) {
+  constructor({ ensemble }: RunPlan, tree: ReferenceTree, log: Readonly<CommittedLog>) {
     super();
     this.#tree = tree;
+    this.#log = log;
     this.handlers = ensemble.enforceQuota
       ? {
           serving: (party, { lastZxid }) => this.#applied.set(party, lastZxid),
@@ -106,6 +113,18 @@ export class QuotaDecisions extends TraceReader {
             this.#appliedBefore.set(txn.zxid, this.#applied.get(party) ?? NO_TXNS),
         }
       : {};
+  }
+
+  /** A txn that may still be committed is judged by the tree that its leader had. */
+  oldestNeeded(): Zxid | undefined {
+    let oldest: Zxid | undefined;
+    for (const [txn, applied] of this.#appliedBefore)
+      if (txn > this.#log.last && applied < (oldest ?? Infinity)) oldest = applied;
+    return oldest;
+  }
+
+  forgetBefore(zxid: Zxid): void {
+    for (const txn of this.#appliedBefore.keys()) if (txn < zxid) this.#appliedBefore.delete(txn);
   }
 
   /** Undefined if that depends on the server. */

@@ -13,9 +13,11 @@ import {
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { CommittedLog } from '../committed-log.ts';
+import { ForgottenHistory } from '../forgetting.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 import { CONFIG_NODE, isContainerOrTtl, ownerByTxn, parentOf } from './argument-rules.ts';
+import { isQuotaLimits } from './quota-rules.ts';
 import { WorkingTree } from './working-tree.ts';
 import { Change, NodeHistory, type NodeState } from './node-history.ts';
 
@@ -45,45 +47,71 @@ export const SYSTEM_NODES: ReadonlyMap<string, NodeState> = new Map([
 
 /**
  * The checkers' own data tree, much simpler than ZooKeeper's DataTree. It applies committed txns in order and
- * keeps every state, so it can tell what the tree looked like at any zxid. What servers count for quotas is not part of
- * it: see quota-rules.ts.
+ * keeps their states, so it can tell what the tree looked like at any zxid from the horizon on. What servers count for
+ * quotas is not part of it: see quota-rules.ts.
  */
 export class ReferenceTree {
   readonly #nodes = new Map<string, NodeHistory>();
+  /** The trees before this txn are forgotten, except for the last one. */
+  #horizon: Zxid = NO_TXNS;
+  /** The paths that have changed since the horizon. Short runs never need them. */
+  #changed: Set<string> | undefined;
 
   constructor() {
     for (const [path, node] of SYSTEM_NODES) this.record(path, NO_TXNS, node, 0);
   }
 
-  /** All paths that ever existed. */
+  /** All paths that have existed since the horizon, and all limits of quotas that ever existed. */
   get paths(): Iterable<string> {
     return this.#nodes.keys();
   }
 
   /** The node after the txn `zxid`. The root may also be called `''`. */
   at(path: string, zxid: Zxid): NodeState | undefined {
+    this.#mustKnow(zxid);
     return this.historyOf(path)?.at(zxid);
   }
 
   /** The node just before the txn `zxid`. */
   before(path: string, zxid: Zxid): NodeState | undefined {
+    this.#mustKnow(zxid);
     return this.historyOf(path)?.before(zxid);
   }
 
-  /** The paths of all nodes after the txn `zxid` that meet the condition. It looks at every path that ever existed. */
+  /** The paths of all nodes after the txn `zxid` that meet the condition. It looks at all `paths`. */
   pathsAt(zxid: Zxid, condition: (node: NodeState) => boolean): readonly string[] {
+    this.#mustKnow(zxid);
     return [...this.#nodes].flatMap(([path, history]) => {
       const node = history.at(zxid);
       return node !== undefined && condition(node) ? [path] : [];
     });
   }
 
+  /** Undefined if the path has not existed since the horizon. */
   historyOf(path: string): NodeHistory | undefined {
     return this.#nodes.get(path === '' ? '/' : path);
   }
 
   record(path: string, zxid: Zxid, state: NodeState | undefined, changes: number): void {
     getOrAdd(this.#nodes, path, newHistory).record(zxid, state, changes);
+    this.#changed?.add(path);
+  }
+
+  forgetBefore(zxid: Zxid): void {
+    this.#horizon = zxid;
+    const changed = new Set<string>();
+    for (const path of this.#changed ?? this.#nodes.keys()) {
+      const history = this.#nodes.get(path);
+      if (history === undefined) continue;
+      history.forgetBefore(zxid);
+      if (history.lastZxid >= zxid) changed.add(path);
+      else if (history.at(zxid) === undefined && !isQuotaLimits(path)) this.#nodes.delete(path);
+    }
+    this.#changed = changed;
+  }
+
+  #mustKnow(zxid: Zxid): void {
+    if (zxid < this.#horizon && this.#horizon > NO_TXNS) throw new ForgottenHistory(zxid);
   }
 
   /**

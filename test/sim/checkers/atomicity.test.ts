@@ -44,6 +44,13 @@ describe(NAME, () => {
     expect(trace.checker(NAME).checked).toBeGreaterThan(10);
   });
 
+  it('is broken when a write is refused with an error that the settings rule out', () => {
+    const { trace, bob } = setUp();
+    const err = ErrorCode.UNIMPLEMENTED;
+    trace.write(BOB, bob, createRequest('/b'), errorTxn(err), { err });
+    expect(trace.evidence(NAME)).toContain('the settings give no reason to refuse that request');
+  });
+
   it('is broken when a failed write is answered OK', () => {
     const { trace, bob } = setUp();
     const txn = errorTxn(ErrorCode.NODEEXISTS);

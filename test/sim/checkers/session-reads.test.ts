@@ -31,6 +31,15 @@ function setUp() {
 }
 
 describe(NAME, () => {
+  it.each([ErrorCode.BADARGUMENTS, ErrorCode.NOTREADONLY])(
+    'is broken when a read fails with %i for no reason',
+    (err) => {
+      const { trace, alice, two } = setUp();
+      trace.ask(ALICE, alice, getData, two.zxid, { err });
+      expect(trace.evidence(NAME)).toContain('nothing can make this read fail with that error');
+    },
+  );
+
   it('is kept when each read shows the tree at its zxid, even an old one', () => {
     const { trace, alice, one, two, before, after } = setUp();
     trace.ask(ALICE, alice, getData, makeZxid(1, 2), { err: ErrorCode.NONODE });

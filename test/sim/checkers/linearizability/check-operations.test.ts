@@ -125,7 +125,13 @@ describe('checkOperations', () => {
   });
 
   it('agrees with trying every place, unless the zxids already contradict the times', () => {
-    const counts = { linearizable: 0, 'zxids contradict time': 0, 'unexplained answer': 0, unknown: 0 };
+    const counts = {
+      linearizable: 0,
+      'zxids contradict time': 0,
+      'unexplained answer': 0,
+      unknown: 0,
+      'depends on the past': 0,
+    };
     for (let n = 0; n < HISTORIES; n++) {
       const history = withoutLog(randomHistory(String(n), optionsOf(n, 0.5)));
       const { kind } = checkOperations(history, LIMITS);
@@ -135,9 +141,9 @@ describe('checkOperations', () => {
       if (isInTime)
         expect(kind === 'linearizable').toBe(isLinearizable(answeredIn(history), unansweredIn(history)));
     }
-    const { unknown, ...others } = counts;
+    const { unknown, 'depends on the past': undecided, ...others } = counts;
     expect(Math.min(...Object.values(others))).toBeGreaterThan(HISTORIES / 20);
-    expect(unknown).toBe(0);
+    expect([unknown, undecided]).toEqual([0, 0]);
   });
 
   it('gives the verdict "unknown" or the right one when it has a limit', () => {
