@@ -60,9 +60,7 @@ export class LinearizableWrites extends PromiseChecker {
 
   forgetBefore(zxid: Zxid): void {
     if (!this.#isSettling) return;
-    this.#isSettling = this.#operations.settleUpTo(zxid, (operations) =>
-      this.#past.settle(operations, zxid),
-    );
+    this.#isSettling = this.#operations.settleUpTo(zxid, (operations) => this.#past.settle(operations, zxid));
   }
 
   override finish(): void {
