@@ -77,8 +77,8 @@ module.exports = {
     ),
     forbid(
       'zod-and-yaml-where-input-is-read',
-      'Only the loader reads scenario files, and only the control server reads requests.',
-      { pathNot: '^(scenarios|reports/serve|test)/' },
+      'Only the loader reads scenario files, only the control server reads requests, and one file what a queue sends.',
+      { pathNot: '^((scenarios|reports/serve|test)/|reports/cli/queue/messages\\.ts$)' },
       { path: 'node_modules/(zod|yaml)/' },
     ),
     forbid(

@@ -2,9 +2,10 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defined } from '../protocol/assert.ts';
 import { EXAMPLE_LOGS, exampleCommands, exampleFolder } from './support/examples.ts';
+import { HAS_SERVERS, startServer } from './support/queue-servers.ts';
 
 /**
  * Installs the packed package as its users do, and runs every example of the documentation there. This needs
@@ -232,6 +233,24 @@ describe.runIf(isEnabled)('the packed package', () => {
       `${pnpm} tsc --noEmit --strict --target es2022 --module nodenext my-cluster.test.ts`,
     );
     expect(await succeed(folder, `${pnpm} zabsim list`)).toContain('majority-lost');
+  });
+
+  it.runIf(HAS_SERVERS).each([
+    ['redis', 'ioredis'],
+    ['postgres', 'pg'],
+  ] as const)('says what a queue in %s needs, and uses it when that is installed', async (kind, driver) => {
+    const folder = await project('module', 'npm install --save-dev');
+    const server = await startServer(kind);
+    onTestFinished(() => server.remove());
+    const fuzz = `npx zabsim fuzz --runs 5 --queue ${server.url}`;
+    const refused = await shell(folder, fuzz);
+    const install = `npm install bullmq@6 ${driver}`;
+    expect(refused).toEqual({ status: 2, output: expect.stringContaining(install) as string });
+    await succeed(folder, install);
+    const worker = `node_modules/.bin/zabsim worker --jobs 1 --queue ${server.url}`;
+    const output = await succeed(folder, `${worker} & ${fuzz}; status=$?; kill $!; wait; exit $status`);
+    expect(output).toContain('Every promise was kept in all 5 runs');
+    expect(output).toContain('Stopped after 5 runs');
   });
 
   it('runs the first scenario in a clone after npm ci && npm start', async () => {

@@ -27,6 +27,9 @@ const CONFIG: [flags: string, description: string] = [
 const SITUATIONS = 'also list how often runs reached each situation';
 const JUNIT = 'also write a JUnit report';
 const PAGE = 'also write a page with the failures, for a browser';
+const JOBS = 'how many worker processes; one per core by default';
+const QUEUE =
+  'redis://… or postgres://…; by default that of ZABSIM_QUEUE, where others do not see a password';
 const JSON_OBJECT = 'print one JSON object and nothing else';
 
 const option = (
@@ -133,6 +136,13 @@ export function addCommands(
   addHuntOptions(program.command('hunt')).action(run(async () => (await import('./hunt/hunt.ts')).hunt));
 
   addFuzzOptions(program.command('fuzz')).action(run(async () => (await import('./fuzz/fuzz.ts')).fuzz));
+
+  program
+    .command('worker')
+    .description('make runs for the campaigns of `zabsim fuzz --queue`, until it is stopped')
+    .option('--queue [url]', QUEUE)
+    .option('--jobs <n>', JOBS, wholeNumber(1))
+    .action(run(async () => (await import('./queue/worker.ts')).work));
 
   program
     .command('merge')
@@ -299,9 +309,10 @@ const addFuzzOptions = (command: Command): Command =>
         'shard',
         'resume',
         'journal',
+        'queue',
       ]),
     )
-    .option('--jobs <n>', 'how many worker processes; one per core by default', wholeNumber(1))
+    .option('--jobs <n>', JOBS, wholeNumber(1))
     .addOption(
       option(
         '--shard [i/n]',
@@ -309,6 +320,8 @@ const addFuzzOptions = (command: Command): Command =>
         shard,
       ).preset('auto'),
     )
+    .option('--queue [url]', `let \`zabsim worker\` make the runs, on any number of machines: ${QUEUE}`)
+    .addOption(time('--queue-timeout <time>', 'give up if the queue brings no result for this time', '10m'))
     .option(
       '--profile <name>',
       'what is generated: the name of a profile, or a .yaml file; `default` by default',

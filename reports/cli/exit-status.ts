@@ -25,6 +25,9 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** A campaign has waited in vain for the workers of a queue. */
+export class QueueSilent extends UsageError {}
+
 /** Scenario or profile files that can't be read. */
 export class BadInput extends Error {
   override readonly name = 'BadInput';

@@ -29,7 +29,7 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
     .exitOverride()
     .configureOutput({
       writeOut: (text) => deps.stdout.write(text),
-      writeErr: (text) => deps.stderr.write(text),
+      writeErr: (text) => deps.stderr.write(withoutPasswords(text)),
     });
   addCommands(program, deps, (ended) => {
     status = ended;
@@ -41,6 +41,10 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
     return reportError(error, deps.stderr);
   }
 }
+
+/** Commander repeats a word that it does not know, such as `--queu=redis://:PASSWORD@HOST`. */
+const withoutPasswords = (text: string): string =>
+  text.replace(/:\/\/.*@/g, '://***@').replace(/([?&]password=)[^&'\n]*/g, '$1***');
 
 function reportError(error: unknown, stderr: CommandLineDeps['stderr']): ExitStatus {
   // Commander has already written its message. Its status is 0 after --help and --version.

@@ -27,15 +27,15 @@ interface Campaign {
   readonly earlier: EarlierCampaign | undefined;
   readonly retried: readonly RetriedFailure[];
   /** Called when a new failure has been shrunk and written. */
-  readonly onFailure?: (group: FailureGroup, saved: SavedFailure) => void;
+  readonly onFailure: ((group: FailureGroup, saved: SavedFailure) => void) | undefined;
 }
 
 /** What the workers of other machines need of a campaign. */
 export interface OpenRuns {
   readonly draws: Draws;
   readonly portions: Portions;
-  /** Has to be called once for each run. */
-  readonly onOutcome: (outcome: FuzzOutcome) => Promise<void>;
+  /** Has to get the outcome of each run once. */
+  readonly onOutcomes: (outcomes: readonly FuzzOutcome[]) => Promise<void>;
 }
 
 /** A portion for a worker on this machine takes about this long at most. */
@@ -149,13 +149,11 @@ export class CampaignRunner {
   }
 
   async #runElsewhere(elsewhere: (runs: OpenRuns) => Promise<void>): Promise<void> {
-    const onOutcome = async (outcome: FuzzOutcome): Promise<void> => {
-      if (this.#isStopped) return;
-      await this.#runEnded(outcome);
-      // Once for all outcomes that have arrived together.
-      setImmediate(this.#wake);
+    const onOutcomes = async (outcomes: readonly FuzzOutcome[]): Promise<void> => {
+      for (const outcome of outcomes) if (!this.#isStopped) await this.#runEnded(outcome);
+      this.#wake();
     };
-    await elsewhere({ draws: this.#draws, portions: this.#portions, onOutcome });
+    await elsewhere({ draws: this.#draws, portions: this.#portions, onOutcomes });
   }
 
   async #runEnded(outcome: FuzzOutcome): Promise<void> {

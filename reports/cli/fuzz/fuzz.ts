@@ -1,13 +1,17 @@
+import type { FailureGroup } from '../../../scenarios/fuzz/campaign-totals.ts';
 import { runsOfShard } from '../../../scenarios/fuzz/shard.ts';
 import type { FuzzReport, RetriedFailure } from '../../fuzz/fuzz-report.ts';
 import { counted, duration, grouped } from '../../../sim/plan/text/numbers.ts';
+import { printable } from '../../text/display-width.ts';
 import { fuzzCommand, replayCommand, reproduceCommand } from '../../text/reproduce.ts';
 import { checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps, Files } from '../deps.ts';
-import type { ExitStatus } from '../exit-status.ts';
-import { showProgress } from '../progress.ts';
+import { QueueSilent, type ExitStatus } from '../exit-status.ts';
+import { showProgress, type Progress } from '../progress.ts';
+import { queueAddress } from '../queue/address.ts';
+import type { CampaignQueue } from '../queue/campaign-queue.ts';
 import { CampaignRunner, isCutOff } from './campaign-runner.ts';
-import { readEarlier, Journal } from './journal.ts';
+import { readEarlier, Journal, type EarlierCampaign, type SavedFailure } from './journal.ts';
 import { checkPaths, openReports, publish } from './publish.ts';
 import { retryFailures } from './retry-failures.ts';
 import {
@@ -20,7 +24,7 @@ import {
   type FuzzOptions,
   type GivenOptions,
 } from './settings.ts';
-import type { FuzzWorker } from './worker-jobs.ts';
+import type { FuzzWorker, WorkerLimits } from './worker-jobs.ts';
 
 /** How often progress is written if standard error is not a terminal. */
 const PROGRESS_MS = 10_000;
@@ -28,7 +32,6 @@ const PROGRESS_MS = 10_000;
 /** `zabsim fuzz`: runs the failures of earlier campaigns again, then many new plans, and reports what was found. */
 export async function fuzz(deps: CommandLineDeps, given: GivenOptions): Promise<ExitStatus> {
   const options = withShard(deps, given);
-  const { only } = options;
   checkFiles(deps.files, options);
   const earlier = options.resume === true ? readEarlier(deps, journalPath(options)) : undefined;
   const settings =
@@ -37,10 +40,31 @@ export async function fuzz(deps: CommandLineDeps, given: GivenOptions): Promise<
       : resumedSettings(earlier.settings, await givenSettings(deps, options));
   if (settings.strategy === 'guided')
     deps.stderr.write('The strategy guided found no more than random, so it now chooses the same runs.\n');
+  const progress = showProgress(deps, PROGRESS_MS);
+  // Before a file is written, so that a wrong URL replaces no journal and no report.
+  const queue = await openQueue(deps, options, progress);
+  try {
+    return await runCampaign(deps, { options, settings, earlier, progress, queue });
+  } finally {
+    await queue?.close();
+  }
+}
+
+interface Prepared {
+  readonly options: FuzzOptions;
+  readonly settings: CampaignSettings;
+  readonly earlier: EarlierCampaign | undefined;
+  readonly progress: Progress;
+  /** Undefined if this machine makes the runs. */
+  readonly queue: CampaignQueue | undefined;
+}
+
+async function runCampaign(deps: CommandLineDeps, prepared: Prepared): Promise<ExitStatus> {
+  const { options, settings, earlier, progress, queue } = prepared;
+  const { only } = options;
   const reports = openReports(deps, options);
-  const limits = { timeoutMs: options.runTimeout, heapMb: options.runMemory };
   // First, because Ctrl-C ends the process at once until there are workers, and would leave a journal without a run.
-  const workers = await deps.startWorkers(only === undefined ? options.jobs : 1, limits);
+  const workers = await deps.startWorkers(only === undefined ? options.jobs : 1, limitsOf(options));
   try {
     // A single run must not replace the journal of a campaign.
     const journal =
@@ -50,20 +74,58 @@ export async function fuzz(deps: CommandLineDeps, given: GivenOptions): Promise<
     const retried =
       earlier?.retried ??
       (only === undefined ? await retryFirst(deps, options, settings, journal, workers) : []);
-    const runner = new CampaignRunner(deps, { settings, options, journal, earlier, retried });
-    const progress = showProgress(deps, PROGRESS_MS);
-    const isComplete = await isCompleted(deps, runner.run(workers), () =>
+    // The report of a campaign on many machines may be hours away.
+    const onFailure =
+      queue &&
+      (({ promise, seed }: FailureGroup, { file }: SavedFailure): void =>
+        note(deps, progress, `Run ${seed} breaks ${promise}: ${replayCommand(file)}`));
+    const runner = new CampaignRunner(deps, { settings, options, journal, earlier, retried, onFailure });
+    const work = runner.run(workers, queue && ((runs) => queue.makeRuns(runs)));
+    const ending = await isCompleted(deps, work, () =>
       progress.update(() => progressText(runner, settings)),
-    );
+    ).catch(ifSilent);
     progress.clear();
     await runner.stop();
-    const report = reportOf(runner, settings, { only, retried, interrupted: !isComplete });
-    return await publish(deps, report, options, reports, async () =>
+    const report = reportOf(runner, settings, { only, retried, interrupted: ending !== true });
+    const status = await publish(deps, report, options, reports, async () =>
       (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent),
     );
+    if (ending instanceof QueueSilent) throw ending;
+    return status;
   } finally {
     await Promise.all(workers.map((worker) => worker.close()));
   }
+}
+
+const limitsOf = ({ runTimeout, runMemory }: FuzzOptions): WorkerLimits => ({
+  timeoutMs: runTimeout,
+  heapMb: runMemory,
+});
+
+async function openQueue(
+  deps: CommandLineDeps,
+  options: FuzzOptions,
+  progress: Progress,
+): Promise<CampaignQueue | undefined> {
+  if (options.queue === undefined) return undefined;
+  const { CampaignQueue } = await import('../queue/campaign-queue.ts');
+  return CampaignQueue.open(queueAddress(options.queue, deps.env), {
+    limits: limitsOf(options),
+    timeoutMs: options.queueTimeout,
+    note: (line) => note(deps, progress, line),
+    nowMs: () => deps.nowMs(),
+  });
+}
+
+/** What has been found is reported before this error. */
+function ifSilent(error: unknown): QueueSilent {
+  if (error instanceof QueueSilent) return error;
+  throw error;
+}
+
+function note({ stderr }: CommandLineDeps, progress: Progress, line: string): void {
+  progress.clear();
+  stderr.write(`${printable(line)}\n`);
 }
 
 /** Before anything else, so that nothing is printed or started if a file of the user would be replaced. */

@@ -9,7 +9,7 @@ export interface PlannedRuns {
   readonly timeLeftMs: () => number;
 }
 
-const MAX_PORTION = 1000;
+export const MAX_PORTION = 1000;
 
 /**
  * A failure is shrunk when all runs before it have ended. So that it does not wait long, the portions of all workers
@@ -33,7 +33,6 @@ export class Portions {
   #ended = 0;
   #highestEnded = -1;
   #wallMs = 0;
-  #isGivenUp = false;
 
   constructor(planned: PlannedRuns, earlier: readonly FuzzOutcome[]) {
     this.#planned = planned;
@@ -44,6 +43,11 @@ export class Portions {
 
   get isTimeOver(): boolean {
     return this.#planned.timeLeftMs() <= 0;
+  }
+
+  /** False if the time is over, unless the run would fill a gap. */
+  isWanted(index: number): boolean {
+    return index < this.#highestEnded || !this.isTimeOver;
   }
 
   /** The next runs for one of `workers`, which take about `targetMs` at most. Empty if there are none now. */
@@ -74,13 +78,7 @@ export class Portions {
     this.#givenBack = [...this.#givenBack, ...open].sort((a, b) => a - b);
   }
 
-  /** No more runs will end, so nothing waits for them. */
-  giveUp(): void {
-    this.#isGivenUp = true;
-  }
-
   haveAllEndedBefore(index: number): boolean {
-    if (this.#isGivenUp) return true;
     return [this.#next, this.#givenBack[0], ...this.#dealt].every(
       (open) => open === undefined || open > index,
     );

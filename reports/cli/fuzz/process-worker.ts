@@ -20,7 +20,7 @@ import type {
  * The file that `npm run build` has bundled, which loads much sooner than its modules. If only the compiler has run
  * since then, the bundle is out of date. The package does not contain the compiler's file.
  */
-function builtEntry(): URL {
+export function builtEntry(): URL {
   const beside = (path: string): URL => new URL(path, import.meta.url);
   const writtenMs = (url: URL): number => statSync(url, { throwIfNoEntry: false })?.mtimeMs ?? -1;
   const bundle = beside('./worker-bundle.js');

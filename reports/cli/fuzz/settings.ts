@@ -34,6 +34,9 @@ export interface FuzzOptions extends PublishOptions {
   readonly shrinkTime: number;
   readonly runTimeout: number;
   readonly runMemory: number;
+  /** The URL. True if it is in ZABSIM_QUEUE. */
+  readonly queue?: string | true;
+  readonly queueTimeout: number;
 }
 
 /** The options as the user wrote them. */
