@@ -1,91 +1,93 @@
 /**
- * `npm run bench`: the speed of simulations on this machine, compared with a bare event kernel in the same process.
- * `--long` adds the cost per event from 10⁵ to 10⁷ events, which takes about a minute.
+ * `npm run bench`: the speed of today's code beside that of the baseline, in CPU time. Each figure comes from several
+ * new processes, because V8 optimizes each process differently.
  */
-import { bareKernel } from './bare-kernel.ts';
-import { defined } from '../../../protocol/assert.ts';
-import { Measured, type Rates } from './measure.ts';
-import { idlePlan, loadedPlan } from './plans.ts';
-import { swarmRates } from './swarm-rates.ts';
+import { execFileSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { Argument, Command, InvalidArgumentError } from 'commander';
+import type * as Workers from '../../../reports/cli/fuzz/process-worker.ts';
+import { BASELINE, builtBaseline, MissingCommit } from './baseline.ts';
+import { compare, figureText, type Pair } from './comparison.ts';
+import { Measured } from './measure.ts';
+import { cpuMs, type Figure, type MeasurementName, MEASUREMENTS } from './measurements.ts';
+import { loadedPlan } from './plans.ts';
 
-const HOUR_MS = 3_600_000;
-const WARM_UP = 500_000;
-const MEASURED = 1_000_000;
-/** The number of measurements, of which the median counts. */
-const STRETCHES = 3;
-const SWARM_RUNS = 400;
+const NAMES = Object.keys(MEASUREMENTS) as readonly MeasurementName[];
+const PROCESS = fileURLToPath(new URL('./measuring-process.js', import.meta.url));
+/** These run in the workers of a campaign, which have flags of their own. */
+const IN_WORKERS: readonly MeasurementName[] = ['runs', 'start'];
 
-const nowMs = (): number => performance.now();
-const count = (value: number): string => Math.round(value).toLocaleString('en-US');
-const row = (...cells: readonly string[]): string =>
-  cells.map((cell, i) => (i === 0 ? cell.padEnd(44) : cell.padStart(14))).join('');
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
-
-function typicalRates(servers: number, checkers: boolean): Rates {
-  const run = new Measured(loadedPlan(servers), nowMs, { checkers });
-  run.over(WARM_UP);
-  const stretches = Array.from({ length: STRETCHES }, () => run.over(MEASURED / 2));
-  const sorted = stretches.sort((a, b) => a.eventsPerSecond - b.eventsPerSecond);
-  return defined(sorted[Math.floor(STRETCHES / 2)], 'a measured stretch');
+interface Checkout {
+  readonly root: string;
+  readonly workerFlags: readonly string[];
 }
 
-function loaded(kernel: number): void {
-  print(row('', 'events/s', 'messages/s', 'writes/s', 'of the kernel'));
-  for (const servers of [3, 5]) {
-    for (const checkers of [true, false]) {
-      const { eventsPerSecond, messagesPerSecond, writesPerSecond } = typicalRates(servers, checkers);
-      const share = `1/${(kernel / eventsPerSecond).toFixed(1)}`;
-      const title = `${servers} servers under load, checkers ${checkers ? 'on' : 'off'}`;
-      print(row(title, count(eventsPerSecond), count(messagesPerSecond), count(writesPerSecond), share));
-    }
+const print = (cells: readonly string[]): void =>
+  void process.stdout.write(
+    `${cells.map((cell, i) => (i === 0 ? cell.padEnd(40) : cell.padStart(14))).join('')}\n`,
+  );
+
+async function checkoutAt(root: string): Promise<Checkout> {
+  const url = pathToFileURL(join(root, 'dist/reports/cli/fuzz/process-worker.js'));
+  const { supportedFlags } = (await import(url.href)) as typeof Workers;
+  return { root, workerFlags: supportedFlags() };
+}
+
+function measure(name: MeasurementName, { root, workerFlags }: Checkout): readonly Figure[] {
+  const words = [...(IN_WORKERS.includes(name) ? workerFlags : []), PROCESS, name, root];
+  return JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' })) as readonly Figure[];
+}
+
+async function printComparison(names: readonly MeasurementName[], processes: number): Promise<void> {
+  const [old, own] = [await checkoutAt(builtBaseline()), await checkoutAt(resolve())];
+  print([
+    `CPU time, Node ${process.versions.node}, median of ${processes}`,
+    BASELINE,
+    'today',
+    'times as fast',
+    'range',
+  ]);
+  for (const name of names) {
+    // They take turns in going first.
+    const pairs = Array.from({ length: processes }, (_, i): Pair =>
+      i % 2 === 0
+        ? { baseline: measure(name, old), today: measure(name, own) }
+        : { today: measure(name, own), baseline: measure(name, old) },
+    );
+    for (const row of compare(pairs)) print(row);
   }
 }
 
-function idle(): void {
-  new Measured(idlePlan(3), nowMs, { checkers: true }).virtualTime(HOUR_MS / 10);
-  const seconds = new Measured(idlePlan(3), nowMs, { checkers: true }).virtualTime(HOUR_MS);
-  print(
-    row(
-      '3 servers, an idle hour',
-      `${seconds.toFixed(2)} s`,
-      `${count(HOUR_MS / 1000 / seconds)} × real time`,
-    ),
-  );
-}
-
-function flat(): void {
-  print(row('cost per event, 3 servers under load', 'µs/event', 'writes/s', 'MB'));
-  const run = new Measured(loadedPlan(3), nowMs, { checkers: true });
+function printCostPerEvent(): void {
+  print(['today, 3 servers under load', 'µs/event', 'writes/s', 'MB']);
+  const run = new Measured(loadedPlan(3), cpuMs, { checkers: true });
   let done = 0;
   for (const until of [1e5, 1e6, 2e6, 4e6, 6e6, 8e6, 1e7]) {
     const { eventsPerSecond, writesPerSecond } = run.over(until - done);
     done = until;
-    const megabytes = process.memoryUsage().rss / 1e6;
-    print(
-      row(
-        `  up to ${count(until)} events`,
-        (1e6 / eventsPerSecond).toFixed(2),
-        count(writesPerSecond),
-        count(megabytes),
-      ),
-    );
+    const figures = [1e6 / eventsPerSecond, writesPerSecond, process.memoryUsage().rss / 1e6];
+    print([`  up to ${figureText(until)} events`, ...figures.map(figureText)]);
   }
 }
 
-function swarm(kernel: number): void {
-  const heapBytes = (): number => process.memoryUsage().heapUsed;
-  swarmRates(1, SWARM_RUNS / 2, nowMs, heapBytes);
-  const { runsPerSecond, eventsPerRun, heapMb } = swarmRates(1001, SWARM_RUNS, nowMs, heapBytes);
-  const share = `1/${(kernel / (runsPerSecond * eventsPerRun)).toFixed(1)}`;
-  print(row('', 'runs/s', 'events/run', 'most heap, MB', 'of the kernel'));
-  const figures = [runsPerSecond.toFixed(1), count(eventsPerRun), count(heapMb), share];
-  print(row('random scenarios: a minute with 5 servers', ...figures));
+function countOf(text: string): number {
+  if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('Give a number from 1 to 999.');
+  return Number(text);
 }
 
-bareKernel(MEASURED, nowMs);
-const kernel = bareKernel(5 * MEASURED, nowMs);
-print(row('bare event kernel', count(kernel)));
-loaded(kernel);
-idle();
-swarm(kernel);
-if (process.argv.includes('--long')) flat();
+const program = new Command('npm run bench --')
+  .addArgument(new Argument('[measurement...]', 'by default all').choices(NAMES))
+  .option('--processes <count>', 'new processes for each figure and each commit', countOf, 5)
+  .option('--long', 'adds the cost per event from 10⁵ to 10⁷ events, which takes minutes')
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const { processes, long } = program.opts<{ processes: number; long?: true }>();
+try {
+  await printComparison(program.args.length > 0 ? (program.args as MeasurementName[]) : NAMES, processes);
+} catch (error) {
+  if (!(error instanceof MissingCommit)) throw error;
+  process.stderr.write(`${error.message}\n`);
+  process.exitCode = 2;
+}
+if (long === true) printCostPerEvent();

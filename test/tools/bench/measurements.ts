@@ -1,0 +1,111 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as Drafts from '../../../scenarios/fuzz/generator/draft.ts';
+import type * as DrawnPlans from '../../../scenarios/fuzz/generator/plan.ts';
+import type * as Profiles from '../../../scenarios/fuzz/generator/profiles.ts';
+import type * as RunOne from '../../../scenarios/fuzz/run-one.ts';
+import type * as Kernel from './bare-kernel.ts';
+import type * as Measure from './measure.ts';
+import type * as Plans from './plans.ts';
+
+/** One number of one process. */
+export interface Figure {
+  readonly title: string;
+  readonly value: number;
+  /** Absent if the figure only describes what was measured. */
+  readonly better?: 'more' | 'less';
+}
+
+/**
+ * `root`: a built checkout, today's or the baseline. Everything is loaded from there, and the modules that are named
+ * here have the same interface in both.
+ */
+type Measurement = (root: string) => Promise<readonly Figure[]>;
+
+const HOUR_MS = 3_600_000;
+/** In events of an ensemble under load. */
+const WARM_UP = 100_000;
+const MEASURED = 100_000;
+const RUNS = 300;
+
+/** Of all threads of this process, so the compiler and the garbage collector count. */
+export function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+const load = <Module>(root: string, path: string): Promise<Module> =>
+  import(pathToFileURL(join(root, 'dist', path)).href) as Promise<Module>;
+
+const kernel: Measurement = async (root) => {
+  const { bareKernel } = await load<typeof Kernel>(root, 'test/tools/bench/bare-kernel.js');
+  bareKernel(1e6, cpuMs);
+  return [{ title: 'bare event queue, events/s', value: bareKernel(2e6, cpuMs), better: 'more' }];
+};
+
+const writes =
+  (servers: number, checkers: boolean): Measurement =>
+  async (root) => {
+    const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.js');
+    const { loadedPlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.js');
+    const run = new Measured(loadedPlan(servers), cpuMs, { checkers });
+    run.over(WARM_UP);
+    const title = `${servers} servers${checkers ? '' : ' without checkers'}, writes/s`;
+    return [{ title, value: run.over(MEASURED).writesPerSecond, better: 'more' }];
+  };
+
+const idle: Measurement = async (root) => {
+  const { Measured } = await load<typeof Measure>(root, 'test/tools/bench/measure.js');
+  const { idlePlan } = await load<typeof Plans>(root, 'test/tools/bench/plans.js');
+  const seconds = new Measured(idlePlan(3), cpuMs, { checkers: true }).virtualTime(HOUR_MS);
+  return [{ title: '3 servers, ms for an idle hour', value: seconds * 1000, better: 'less' }];
+};
+
+/** Each checkout draws its own runs, so their size is a figure too. */
+const runs: Measurement = async (root) => {
+  const { drawDraft } = await load<typeof Drafts>(root, 'scenarios/fuzz/generator/draft.js');
+  const { planOf } = await load<typeof DrawnPlans>(root, 'scenarios/fuzz/generator/plan.js');
+  const { PROFILE } = await load<typeof Profiles>(root, 'scenarios/fuzz/generator/profiles.js');
+  const { runOne } = await load<typeof RunOne>(root, 'scenarios/fuzz/run-one.js');
+  let events = 0;
+  const rateFrom = (first: number): Figure => {
+    const startMs = cpuMs();
+    for (let index = first; index < first + RUNS; index++) {
+      const seed = `bench/${index}`;
+      const outcome = runOne(index, seed, planOf(drawDraft(PROFILE.default, seed), seed));
+      if (outcome.error !== undefined) throw new Error(`the run ${seed} threw: ${outcome.error}`);
+      events += outcome.events;
+    }
+    const value = (RUNS * 1000) / (cpuMs() - startMs);
+    return { title: `random runs ${first} to ${first + RUNS - 1}, runs/s`, value, better: 'more' };
+  };
+  const rates = [rateFrom(1), rateFrom(RUNS + 1)];
+  return [...rates, { title: 'events in a random run', value: events / (2 * RUNS) }];
+};
+
+/** From the start of Node until the worker of a campaign sends its first message. */
+const start: Measurement = (root) =>
+  new Promise((resolve, reject) => {
+    const bundle = 'reports/cli/fuzz/worker-bundle.js';
+    process.send = () => {
+      resolve([{ title: 'start of a worker, ms', value: cpuMs(), better: 'less' }]);
+      return true;
+    };
+    load(root, existsSync(join(root, 'dist', bundle)) ? bundle : 'reports/cli/fuzz/worker-process.js').catch(
+      reject,
+    );
+  });
+
+/** Each needs a process of its own. */
+export const MEASUREMENTS = {
+  kernel,
+  writes: writes(3, true),
+  unchecked: writes(3, false),
+  five: writes(5, true),
+  idle,
+  runs,
+  start,
+} as const satisfies Readonly<Record<string, Measurement>>;
+
+export type MeasurementName = keyof typeof MEASUREMENTS;
