@@ -6,7 +6,7 @@ import { toMs, type Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { partyNames, type PartyNames } from '../trace/party-names.ts';
 import type { Party } from '../trace/party.ts';
-import type { EventOf, TraceEvent, TraceSink } from '../trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import type { ExpiredSession } from './result.ts';
 
 type Why = ExpiredSession['why'] | 'closed';
@@ -30,6 +30,11 @@ interface CloseSession {
   readonly why: Why;
   readonly ephemerals: readonly string[];
 }
+
+const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
+  ...(['proposed', 'committed', 'established', 'sessionAttached', 'sessionExpired'] as const),
+  ...(['keeperState', 'entered', 'left', 'crashed', 'settlingBegan'] as const),
+]);
 
 /**
  * Finds out which sessions expired during the story, whether or not their clients lived to hear of it. A session ends
@@ -62,6 +67,10 @@ export class ExpiredSessions implements TraceSink {
       const session = { client: this.#nameOf(client), sessionId: id, atMs, timeoutMs, why, sections };
       return [{ ...session, ephemerals: [], ...closed }];
     });
+  }
+
+  reads(type: TraceEventType): boolean {
+    return READ.has(type);
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

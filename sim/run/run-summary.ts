@@ -5,12 +5,20 @@ import type { RunPlan } from '../plan/plan.ts';
 import type { SimulatedServer } from '../process/simulated-server.ts';
 import { partyNames, type PartyNames } from '../trace/party-names.ts';
 import { clientIndex, isClient, partySid, type Party } from '../trace/party.ts';
-import type { EventOf, TraceEvent, TraceSink } from '../trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import { outcomeOfAnswer } from './expectations/answers.ts';
-import { ClientLoad } from './load/client-load.ts';
+import { ClientLoad, LOAD_EVENTS } from './load/client-load.ts';
 import type { FaultResult, RunResult, ServerResult } from './result.ts';
 
 type FaultEvent = EventOf<'fault' | 'faultEnded'>;
+
+const READ: ReadonlySet<TraceEventType> = new Set([
+  ...LOAD_EVENTS,
+  'answered',
+  'established',
+  'fault',
+  'faultEnded',
+] as const);
 
 /** Collects what the scenario's clients did and got, leaders and faults from the trace, for the result of the run. */
 export class RunSummary implements TraceSink {
@@ -27,6 +35,10 @@ export class RunSummary implements TraceSink {
     this.#clients = plan.clients.length;
     this.#nameOf = partyNames(plan);
     this.load = new ClientLoad(plan.clients);
+  }
+
+  reads(type: TraceEventType): boolean {
+    return READ.has(type);
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

@@ -5,6 +5,9 @@ import type { Peak, RunResult } from '../result.ts';
 import { KindLatency } from './latency.ts';
 import { ReplyTimes } from './reply-times.ts';
 
+/** The events that `ClientLoad` needs. */
+export const LOAD_EVENTS = ['invoked', 'answered', 'crashed', 'connected', 'connectFailed'] as const;
+
 /** What the clients of the scenario demanded, and how slow the servers were for them. */
 export class ClientLoad {
   readonly #names: readonly string[];
