@@ -1,11 +1,10 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { withOnlyDefects } from '../../responsible-defects.ts';
-import { runOne } from '../run-one.ts';
 import { shapeOf } from '../shape.ts';
+import { type FailureOf, shortRuns, wholeRuns } from './attempts.ts';
 import { FEW_SERVERS } from './fewer-servers.ts';
-import { shrinkPlan, type Shrunk } from './shrink.ts';
+import { shrinkPlan, type Shrunk, withoutExpectations } from './shrink.ts';
 
 /** A run that breaks a promise. */
 interface FailingRun {
@@ -38,43 +37,37 @@ const FEW_FAULTS = 12;
  */
 export function shrinkFailure(failing: FailingRun): ShrunkFailure {
   const { seed, promise } = failing;
-  const untilBroken: EvidenceOf = (plan) => {
-    try {
-      return new JudgedRun(plan, seed).runUntilBroken(promise)?.evidence;
-    } catch {
-      return undefined;
-    }
-  };
-  const toTheEnd: EvidenceOf = (plan) =>
-    runOne(0, seed, plan).broken.find((broken) => broken.promise === promise)?.evidence;
-  const shrunk = shrinkWith(untilBroken, failing);
-  // The user runs the result to its end, so it must not throw after it has broken the promise.
-  return toTheEnd(shrunk.plan) === undefined ? shrinkWith(toTheEnd, failing) : shrunk;
+  const run = { ...failing, plan: withoutExpectations(failing.plan) };
+  const shrunk = shrinkWith(shortRuns(seed, promise), run);
+  // The user runs the result to its end. It must not throw after it has broken the promise, nor settle after all.
+  const toTheEnd = wholeRuns(seed, promise);
+  const evidence = toTheEnd(shrunk.plan)?.evidence;
+  const isConfirmed =
+    evidence !== undefined && shapeOf(promise, evidence) === shapeOf(promise, shrunk.evidence);
+  return isConfirmed ? { ...shrunk, evidence } : shrinkWith(toTheEnd, run);
 }
 
-/** Undefined if the run does not break the promise, or if it throws. */
-type EvidenceOf = (plan: RunPlan) => readonly string[] | undefined;
-
 function shrinkWith(
-  evidenceOf: EvidenceOf,
+  failureOf: FailureOf,
   { plan, seed, promise, defects = [], hasTime }: FailingRun,
 ): ShrunkFailure {
   const shapeIn = (of: RunPlan): string | undefined => {
-    const evidence = evidenceOf(of);
-    return evidence && shapeOf(promise, evidence);
+    const failure = failureOf(of);
+    return failure && shapeOf(promise, failure.evidence);
   };
   const shape = defined(shapeIn(plan), `a run with seed ${seed} that breaks ${promise}`);
   const failsAlone = (of: RunPlan): boolean => shapeIn(withOnlyDefects(of, defects)) === shape;
   const mustFailAlone = defects.length > 0 && failsAlone(plan);
   const fails = (smaller: RunPlan): boolean =>
     shapeIn(smaller) === shape && (!mustFailAlone || failsAlone(smaller));
-  const alike = shrinkPlan({ plan, fails, hasTime });
+  const alike = shrinkPlan({ plan, fails, courseOf: failureOf, hasTime });
   const shrunk = isPage(alike.plan) ? alike : shrinkFurther(alike);
-  const evidence = defined(evidenceOf(shrunk.plan), 'the evidence of a failing run');
+  const { evidence } = defined(failureOf(shrunk.plan), 'the evidence of a failing run');
   return { ...shrunk, evidence, keepsShape: shapeOf(promise, evidence) === shape };
 
   function shrinkFurther({ plan, attempts, isMinimal }: Shrunk): Shrunk {
-    const other = shrinkPlan({ plan, fails: (smaller) => evidenceOf(smaller) !== undefined, hasTime });
+    const breaks = (smaller: RunPlan): boolean => failureOf(smaller) !== undefined;
+    const other = shrinkPlan({ plan, fails: breaks, courseOf: failureOf, hasTime });
     const all = attempts + other.attempts;
     return isPage(other.plan) ? { ...other, attempts: all } : { plan, attempts: all, isMinimal };
   }

@@ -2,6 +2,7 @@
  * Delta debugging of one list or one number. Source of the idea: Zeller and Hildebrandt, Simplifying and Isolating
  * Failure-Inducing Input, 2002.
  */
+import { defined } from '../../../protocol/assert.ts';
 
 /**
  * A part of `items` that still fails, in the same order. Leaves out halves first, then shorter and shorter pieces,
@@ -42,6 +43,30 @@ export function minimizeNumber(
     }
   }
   return fails;
+}
+
+/** 100, 150, 200, 300, 500, 700, 1000 …, ms. */
+const ROUND_TIMES = [100, 1_000, 10_000, 100_000].flatMap((unit) =>
+  [1, 1.5, 2, 3, 5, 7].map((factor) => factor * unit),
+);
+/** A time has to become shorter by a tenth. */
+const WORTH_A_RUN = 0.9;
+
+/**
+ * A shorter time that still fails: `least`, or the result of a bisection over round times. Nobody needs the last
+ * millisecond, and the search for it would take half of all attempts.
+ */
+export function minimizeTime(ms: number, least: number, stillFails: (shorter: number) => boolean): number {
+  if (ms <= least) return ms;
+  if (stillFails(least)) return least;
+  let [left, shortest] = [ROUND_TIMES.filter((round) => round > least && round < ms * WORTH_A_RUN), ms];
+  while (left.length > 0) {
+    const middle = Math.floor(left.length / 2);
+    const shorter = defined(left[middle], 'a time between the two');
+    if (stillFails(shorter)) [left, shortest] = [left.slice(0, middle), shorter];
+    else left = left.slice(middle + 1);
+  }
+  return shortest;
 }
 
 /** The roundest number near `ms` that still fails. */

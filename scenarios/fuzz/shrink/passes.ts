@@ -6,7 +6,7 @@ import { limits, majority, world } from './defaults.ts';
 import { withActivity, withClient, withClients, withEntry, withTimeline } from './edit-plan.ts';
 import { servers, threeServers, threeServersVaried } from './fewer-servers.ts';
 import { minimizeList } from './minimize.ts';
-import { duration, endings, repetitions, times, triggers, waits } from './times.ts';
+import { duration, endings, repetitions, times, triggers, unusedParts, waits } from './times.ts';
 import { sample } from '../../../sim/kernel/distributions.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import type { Distribution } from '../../../sim/plan/world-plan.ts';
@@ -14,11 +14,23 @@ import type { Distribution } from '../../../sim/plan/world-plan.ts';
 /** Runs a smaller plan. True if it still fails: then it replaces the current plan. */
 export type Attempt = (smaller: RunPlan) => boolean;
 
-/** One way to make a plan smaller. `plan` returns the current plan, which changes with every successful attempt. */
-export type Pass = (plan: () => RunPlan, attempt: Attempt) => void;
+/** What a failing run has shown. */
+export interface Course {
+  /** When the promise was broken. */
+  readonly brokenAtMs: number;
+  /** The texts of the faults that had struck by then. */
+  readonly struck: ReadonlySet<string>;
+}
 
-/** Servers, clients and faults first, as fewer of them make every later attempt faster. */
+/**
+ * One way to make a plan smaller. `plan` returns the current plan, which changes with every successful attempt, and
+ * `course` what its run has shown, if that is known.
+ */
+export type Pass = (plan: () => RunPlan, attempt: Attempt, course: () => Course | undefined) => void;
+
+/** First what needs no search. Then servers, clients and faults, as fewer of them make every later attempt faster. */
 export const PASSES: readonly Pass[] = [
+  unusedParts,
   threeServers,
   majority,
   servers,
@@ -38,6 +50,9 @@ export const PASSES: readonly Pass[] = [
   limits,
   clientSettings,
 ];
+
+/** These nearly always find a little more to gain. */
+export const TIME_PASSES: ReadonlySet<Pass> = new Set([unusedParts, duration, waits]);
 
 /**
  * These only make a plan easier to read. A round time can be longer than the shortest one, so they would undo the
@@ -70,9 +85,13 @@ const DRAWN_FROM: ReadonlyMap<Target['kind'], LearnerType> = new Map([
   ['anyObserver', 'OBSERVER'],
 ]);
 
+/** A client keeps one at least. Without any, it would go, and that is another pass. */
 function activities(plan: () => RunPlan, attempt: Attempt): void {
   for (const [index, client] of plan().clients.entries())
-    minimizeList(client.activities, (left) => attempt(withClient(plan(), index, { activities: left })));
+    minimizeList(
+      client.activities,
+      (left) => left.length > 0 && attempt(withClient(plan(), index, { activities: left })),
+    );
 }
 
 /** Fewer operations in each multi. */

@@ -1,10 +1,13 @@
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { FINAL_PASSES, PASSES, type Pass } from './passes.ts';
+import { withClients } from './edit-plan.ts';
+import { type Course, FINAL_PASSES, PASSES, type Pass, TIME_PASSES } from './passes.ts';
 
 interface ShrinkTask {
   readonly plan: RunPlan;
   /** Whether a smaller plan fails in the same way. */
   readonly fails: (plan: RunPlan) => boolean;
+  /** What the run of a plan that fails has shown. It saves attempts. */
+  readonly courseOf?: (plan: RunPlan) => Course | undefined;
   /** Called before every attempt: is there time for one more run? */
   readonly hasTime: () => boolean;
 }
@@ -17,14 +20,18 @@ export interface Shrunk {
   readonly isMinimal: boolean;
 }
 
+/** A story that has only become a little shorter is no reason to try all passes again. */
+const MUCH_SHORTER = 0.85;
+
 /**
  * Makes a failing plan as small as possible. The seed stays the same, and because draws depend on their own stream
- * only, what is left of a run mostly behaves as before. The result depends on the time only through `hasTime`.
+ * only, what is left of a run mostly behaves as before. The result depends on the time only through `hasTime`. Its
+ * story is not longer than that of the plan, and a client that has lost all its operations is gone.
  */
 export function shrinkPlan(task: ShrinkTask): Shrunk {
   const shrinking = new Shrinking(task);
-  while (shrinking.round(PASSES));
-  while (shrinking.round(FINAL_PASSES));
+  shrinking.untilNoneHelps(PASSES);
+  for (const pass of FINAL_PASSES) shrinking.apply(pass);
   const { plan, attempts, isMinimal } = shrinking;
   return { plan, attempts, isMinimal };
 }
@@ -34,41 +41,72 @@ class Shrinking implements Shrunk {
   attempts = 0;
   isMinimal = true;
   readonly #task: ShrinkTask;
-  /** Plans that did not fail. Each round tries much of what the previous one tried. */
-  readonly #passed = new Set<string>();
+  /** Each round tries much of what the previous one tried. */
+  readonly #tried = new Set<string>();
+  /** Clients that only hold a session from the beginning. They stay if the failure needs that. */
+  readonly #idle: ReadonlySet<string>;
 
   constructor(task: ShrinkTask) {
     this.#task = task;
-    // Expectations do not influence a run.
-    this.plan = { ...task.plan, expectations: [] };
+    this.plan = withoutExpectations(task.plan);
+    this.#tried.add(keyOf(this.plan));
+    this.#idle = new Set(
+      task.plan.clients.filter((one) => one.activities.length === 0).map(({ name }) => name),
+    );
   }
 
-  /** True if another round may make the plan still smaller. */
-  round(passes: readonly Pass[]): boolean {
+  /** Goes round until each pass has had its turn since the last progress. */
+  untilNoneHelps(passes: readonly Pass[]): void {
+    let left = passes.length;
+    while (left > 0 && this.isMinimal)
+      for (const pass of passes) if (left > 0) left = this.apply(pass) ? passes.length : left - 1;
+  }
+
+  /** Returns whether the pass has made progress. */
+  apply(pass: Pass): boolean {
     const before = this.plan;
-    for (const pass of passes)
-      pass(
-        () => this.plan,
-        (smaller) => this.#attempt(smaller),
-      );
-    return this.isMinimal && this.plan !== before;
+    pass(
+      () => this.plan,
+      (smaller) => this.#attempt(smaller),
+      () => this.#task.courseOf?.(this.plan),
+    );
+    return TIME_PASSES.has(pass)
+      ? this.plan.durationMs < before.durationMs * MUCH_SHORTER
+      : this.plan !== before;
   }
 
-  #attempt(smaller: RunPlan): boolean {
-    const text = JSON.stringify(smaller, withMaps);
-    if (this.#passed.has(text)) return false;
+  #attempt(changed: RunPlan): boolean {
+    if (!this.isMinimal || changed.durationMs > this.#task.plan.durationMs) return false;
+    const smaller = this.#withoutIdleClients(changed);
+    const key = keyOf(smaller);
+    if (this.#tried.has(key)) return false;
     if (!this.#task.hasTime()) {
       this.isMinimal = false;
       return false;
     }
     this.attempts++;
-    if (!this.#task.fails(smaller)) {
-      this.#passed.add(text);
-      return false;
-    }
+    this.#tried.add(key);
+    if (!this.#task.fails(smaller)) return false;
     this.plan = smaller;
     return true;
   }
+
+  #withoutIdleClients(plan: RunPlan): RunPlan {
+    const left = plan.clients.filter(({ name, activities }) => activities.length > 0 || this.#idle.has(name));
+    return left.length === plan.clients.length ? plan : withClients(plan, left);
+  }
 }
 
-const withMaps = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value);
+/** Expectations do not influence a run. */
+export const withoutExpectations = (plan: RunPlan): RunPlan => ({ ...plan, expectations: [] });
+
+/** Plans with the same key give the same run. */
+export const keyOf = (plan: RunPlan): string =>
+  JSON.stringify({ ...plan, ensemble: withLists(plan.ensemble) });
+
+/** JSON has no maps. */
+const withLists = ({ groups, weights, ...settings }: RunPlan['ensemble']): object => ({
+  ...settings,
+  groups: groups && [...groups],
+  weights: weights && [...weights],
+});

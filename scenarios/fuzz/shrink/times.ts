@@ -1,13 +1,28 @@
-import type { Activity, Repeat } from '../../../sim/plan/client-plan.ts';
+import type { Activity, ClientPlan, Repeat } from '../../../sim/plan/client-plan.ts';
 import type { Ending, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { withActivity, withClient, withClients, withEntry, withTimeline } from './edit-plan.ts';
-import { minimizeNumber, roundNumber } from './minimize.ts';
-import type { Attempt } from './passes.ts';
+import { minimizeNumber, minimizeTime, roundNumber } from './minimize.ts';
+import type { Attempt, Course } from './passes.ts';
+
+const SHORTEST_STORY_MS = 1_000;
+
+/** Needs no search: the story ends with the second of the failure, and has only the faults that struck. */
+export function unusedParts(plan: () => RunPlan, attempt: Attempt, course: () => Course | undefined): void {
+  const seen = course();
+  if (seen === undefined) return;
+  const { timeline, durationMs } = plan();
+  const struck = withTimeline(
+    plan(),
+    timeline.filter(({ text }) => seen.struck.has(text)),
+  );
+  const endMs = (Math.floor(seen.brokenAtMs / 1_000) + 1) * 1_000;
+  attempt(endMs < durationMs ? until(struck, endMs) : struck);
+}
 
 /** A shorter story. Activities and faults that would begin after its end are removed. */
 export function duration(plan: () => RunPlan, attempt: Attempt): void {
-  minimizeNumber(plan().durationMs, 1_000, (durationMs) => attempt(until(plan(), durationMs)));
+  minimizeTime(plan().durationMs, SHORTEST_STORY_MS, (durationMs) => attempt(until(plan(), durationMs)));
 }
 
 function until(plan: RunPlan, durationMs: number): RunPlan {
@@ -15,9 +30,10 @@ function until(plan: RunPlan, durationMs: number): RunPlan {
     .filter(({ startMs }) => startMs < durationMs)
     .map((client) => ({
       ...client,
-      activities: client.activities
-        .filter(({ startMs }) => startMs < durationMs)
-        .map((activity) => ({ ...activity, repeat: endingBy(activity.repeat, durationMs) })),
+      activities: begunBefore(client, durationMs).map((activity) => ({
+        ...activity,
+        repeat: endingBy(activity.repeat, durationMs),
+      })),
     }));
   const shorter = withClients({ ...plan, durationMs }, clients);
   const timeline = shorter.timeline
@@ -28,6 +44,12 @@ function until(plan: RunPlan, durationMs: number): RunPlan {
       ending: entry.ending?.kind === 'until' && entry.ending.atMs >= durationMs ? undefined : entry.ending,
     }));
   return withTimeline(shorter, timeline);
+}
+
+/** A failure may need the session of a client that has not begun to work. Its first activity then begins at once. */
+function begunBefore({ activities, startMs }: ClientPlan, ms: number): readonly Activity[] {
+  const begun = activities.filter((activity) => activity.startMs < ms);
+  return begun.length > 0 ? begun : activities.slice(0, 1).map((first) => ({ ...first, startMs }));
 }
 
 /** When it begins to wait. (`earliestTime` says when the fault can strike.) */
@@ -47,12 +69,15 @@ const beginsAt = (trigger: Trigger): number => {
 const endingBy = <Moment extends Repeat | Trigger>(moment: Moment, durationMs: number): Moment =>
   'untilMs' in moment ? { ...moment, untilMs: Math.min(moment.untilMs, durationMs) } : moment;
 
+const SHORT_WAIT_MS = 50;
+
 /** Shorter waits: everything after a wait happens earlier by the same time. */
 export function waits(plan: () => RunPlan, attempt: Attempt): void {
   for (let index = 0; index < momentsOf(plan()).length; index++) {
     const [base, moments] = [plan(), momentsOf(plan())];
     const [before = 0, after = 0] = [moments[index - 1], moments[index]];
-    minimizeNumber(after - before, 1, (wait) => {
+    if (after - before < SHORT_WAIT_MS) continue;
+    minimizeTime(after - before, 1, (wait) => {
       const byMs = after - before - wait;
       return attempt(moved(base, (ms) => (ms < after ? ms : ms - byMs)));
     });
@@ -155,7 +180,8 @@ export function triggers(plan: () => RunPlan, attempt: Attempt): void {
 /** Rounder times, which are easier to read. */
 export function times(plan: () => RunPlan, attempt: Attempt): void {
   const { durationMs } = plan();
-  roundNumber(durationMs, (ms) => ms >= durationMs && attempt({ ...plan(), durationMs: ms }));
+  const grainMs = durationMs < 3_000 ? 100 : 500;
+  attempt({ ...plan(), durationMs: Math.ceil(durationMs / grainMs) * grainMs });
   const isInStory = (ms: number): boolean => ms < plan().durationMs;
   for (const [index, { trigger, ending }] of plan().timeline.entries()) {
     const change = (by: Partial<TimelineEntry>): boolean => attempt(withEntry(plan(), index, by));

@@ -9,9 +9,13 @@ import { runOne } from '../../../../scenarios/fuzz/run-one.ts';
 import { shapeOf } from '../../../../scenarios/fuzz/shape.ts';
 import { shrinkFailure } from '../../../../scenarios/fuzz/shrink/failure.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { libraryPlan } from '../../../support/library-plan.ts';
 
 const evidenceOf = (plan: RunPlan, seed: string, promise: string): readonly string[] | undefined =>
   runOne(0, seed, plan).broken.find((broken) => broken.promise === promise)?.evidence;
+
+const idleClients = ({ clients }: RunPlan): string[] =>
+  clients.filter(({ activities }) => activities.length === 0).map(({ name }) => name);
 
 /** The first seed that finds the defect in an ensemble of more than three servers. */
 function found(issue: string, promise: string): { readonly plan: RunPlan; readonly seed: string } {
@@ -39,6 +43,8 @@ describe('A known defect that the fuzzer finds among more than three servers', (
       expect(shrunk.plan.ensemble.servers.length).toBeLessThanOrEqual(3);
       expect(shrunk.plan.timeline.length).toBeLessThanOrEqual(12);
       expect(shrunk.isMinimal).toBe(true);
+      expect(shrunk.plan.durationMs).toBeLessThanOrEqual(plan.durationMs);
+      expect(idleClients(plan)).toEqual(expect.arrayContaining(idleClients(shrunk.plan)));
       const shape = shapeOf(promise, defined(evidenceOf(plan, seed, promise), 'evidence'));
       expect(shapeOf(promise, shrunk.evidence)).toBe(shape);
       expect(shrunk.keepsShape).toBe(true);
@@ -49,4 +55,15 @@ describe('A known defect that the fuzzer finds among more than three servers', (
     },
     60_000,
   );
+});
+
+// Each whole run takes seconds.
+describe.runIf(process.env.ZABSIM_REGISTRY !== undefined)('A run whose election never ends', () => {
+  it('shrinks to one whose election does not end either, although the attempts are cut short', () => {
+    const plan = { ...libraryPlan('ZOOKEEPER-1419'), release: 'ZOOKEEPER-1419', settlingMs: 300_000 };
+    const shrunk = shrinkFailure({ plan, seed: '1', promise: 'liveness', hasTime: () => true });
+    expect(shrunk.plan.ensemble.servers).toHaveLength(3);
+    expect(shrunk.keepsShape).toBe(true);
+    expect(evidenceOf(shrunk.plan, '1', 'liveness')).toEqual(shrunk.evidence);
+  }, 120_000);
 });

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { minimizeList, minimizeNumber, roundNumber } from '../../../../scenarios/fuzz/shrink/minimize.ts';
+import {
+  minimizeList,
+  minimizeNumber,
+  minimizeTime,
+  roundNumber,
+} from '../../../../scenarios/fuzz/shrink/minimize.ts';
 
 describe('minimizeList', () => {
   it('finds the items that matter, in their order', () => {
@@ -52,4 +57,20 @@ describe('roundNumber', () => {
   ] as const)('%i may become', (ms, fails, rounder) => {
     expect(roundNumber(ms, fails)).toBe(rounder);
   });
+});
+
+describe('A time is shortened', () => {
+  it.each([
+    [9_193, 0, 1],
+    [9_193, 1_448, 1_500],
+    [9_193, 7_001, 9_193],
+    [600_000, 40, 100],
+  ])(
+    'from %i ms, if it has to be %i ms at least, to %i ms in six attempts at most',
+    (ms, needed, shortest) => {
+      const tried: number[] = [];
+      expect(minimizeTime(ms, 1, (shorter) => tried.push(shorter) > 0 && shorter >= needed)).toBe(shortest);
+      expect(tried.length).toBeLessThanOrEqual(6);
+    },
+  );
 });

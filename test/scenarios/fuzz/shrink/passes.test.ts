@@ -75,6 +75,11 @@ describe('A shrunk plan', () => {
     expect(left?.repeat).toMatchObject({ interval: { kind: 'constant', ms: 200 }, times: 2 });
   });
 
+  it('stays calm', () => {
+    const calm = { ...story([]), calm: true as const };
+    expect(shrunk(calm, () => true)).toHaveProperty('calm', true);
+  });
+
   it('has as much time to settle as its limits need', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const { plan } = drawSwarm(seed);

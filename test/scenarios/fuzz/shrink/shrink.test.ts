@@ -1,7 +1,8 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
+import { keyOf, shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 
@@ -45,6 +46,46 @@ describe('A failing plan is shrunk', () => {
     );
     expect(second?.plan).toEqual(first?.plan);
     expect(second?.attempts).toBe(first?.attempts);
+  });
+
+  it('without a longer story, a client that has lost all its operations, or a plan that is tried twice', () => {
+    fc.assert(
+      fc.property(fc.nat(), fc.array(fc.boolean(), { maxLength: 60, size: 'max' }), (seed, answers) => {
+        const { plan } = drawSwarm(String(seed));
+        const busy = plan.clients.filter(({ activities }) => activities.length > 0).map(({ name }) => name);
+        const tried: RunPlan[] = [];
+        const fails = (smaller: RunPlan): boolean => answers[tried.push(smaller) - 1] ?? false;
+        shrinkPlan({ plan, fails, hasTime: () => tried.length < 150 });
+        expect(tried.filter(({ durationMs }) => durationMs > plan.durationMs)).toEqual([]);
+        const clients = tried.flatMap((one) => one.clients).filter(({ name }) => busy.includes(name));
+        expect(clients.filter(({ activities }) => activities.length === 0)).toEqual([]);
+        expect(new Set(tried.map(keyOf)).size).toBe(tried.length);
+      }),
+      { numRuns: 5 },
+    );
+  });
+
+  it('to no more than the drawn story, even if a longer one would have a rounder length', () => {
+    const plan = { ...drawSwarm('1').plan, durationMs: 9_193 };
+    const fails = ({ durationMs }: RunPlan): boolean => durationMs >= plan.durationMs;
+    expect(shrinkPlan({ plan, fails, hasTime: always }).plan.durationMs).toBe(9_193);
+  });
+
+  it('to a client with an operation, even if the failure only needs its session', () => {
+    const { plan } = drawSwarm('1');
+    const { clients } = shrinkPlan({ plan, fails: (one) => one.clients.length > 0, hasTime: always }).plan;
+    expect(clients.map(({ activities }) => activities.length)).toEqual([1]);
+  });
+
+  it('in its first attempt to the faults that have struck, and to the second of the failure', () => {
+    const { plan } = drawSwarm('1');
+    const struck = new Set(plan.timeline.slice(0, 1).map(({ text }) => text));
+    const courseOf = () => ({ brokenAtMs: plan.durationMs - 2_000, struck });
+    let left = 1;
+    const { plan: cut } = shrinkPlan({ plan, fails: always, courseOf, hasTime: () => left-- > 0 });
+    expect(cut.durationMs).toBe(Math.floor(plan.durationMs / 1_000) * 1_000 - 1_000);
+    expect(cut.timeline.filter(({ text }) => !struck.has(text))).toEqual([]);
+    expect(plan.timeline.length).toBeGreaterThan(cut.timeline.length);
   });
 
   it('only as long as there is time, and only to plans that failed', () => {
