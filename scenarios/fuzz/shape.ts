@@ -1,3 +1,5 @@
+import { STALL } from '../../sim/checkers/stalls/stalls.ts';
+
 /** Replaces numbers, times, zxids, sessions, digests and paths. */
 const PLACEHOLDER = '#';
 
@@ -14,8 +16,11 @@ export function shapeOf(promise: string, evidence: readonly string[]): string {
 
 /** Names are replaced before numbers, because they may contain digits. */
 function shapeOfLine(line: string, servers: Map<string, string>): string {
+  // One defect can leave servers waiting at many different steps.
+  if (line.startsWith(STALL)) return '';
+  // Servers that try to lead again and again are in that state at the end or not, by chance.
   if (line.startsWith('the servers at the end:'))
-    return line.includes(' LEADING ') ? 'somebody led' : 'nobody led';
+    return line.includes(' LEADING in BROADCAST ') ? 'somebody led' : 'nobody led';
   return (
     withoutBrackets(line)
       .replace(/\bserver (\d+)/g, (_, sid: string) => `server ${letterOf(sid, servers)}`)

@@ -24,7 +24,7 @@ export interface Checker {
 /** Two facts that cannot both be true if the promise holds. */
 export interface Contradiction {
   readonly scope: TraceScope;
-  /** Two to four lines of text: first the two facts, then what helps to understand them. */
+  /** A few lines of text: first the two facts, then what helps to understand them. */
   readonly evidence: readonly string[];
 }
 

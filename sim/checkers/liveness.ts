@@ -7,24 +7,27 @@ import { serverParty, type Party } from '../trace/party.ts';
 import { PromiseChecker, type TraceScope, type EventHandlers } from './checker.ts';
 import { setText } from './context.ts';
 import type { Absence, FinalServer, FinalState } from './final-state.ts';
+import { Stalls } from './stalls/stalls.ts';
+import { allOf } from './trace-reader.ts';
 
 /**
  * Promise: when a quorum is up and connected for the stated time, there is a leader and writes complete.
  * Source: Zab paper, liveness; TLA+ Liveness of Zab and of fast leader election. "The stated time" is the settling
  * phase: all faults have ended, and a client of its own, the probe, must get an answer to a write.
  * Reads: the start of the settling phase, the probe's answers and the final states; the starts and ends of
- * processes, to verify excuses.
- * Cost: one comparison per answer, one map operation per vote.
+ * processes, to verify excuses; the packets between servers, to say what each of them waits for.
+ * Cost: one comparison per answer, two map lookups per packet between servers.
  * Allowed: only an excuse that the trace confirms. A server may be down if a crash for good took it, or if
  * ZooKeeper refused to start with the data that it found. If the other servers are not a quorum, the ensemble need
  * not serve.
  * Not looked at: anything before the settling phase; how soon within it the write completes; a leader that is lost
  * again after the probe's write.
- * Planted defects: 'quorum of all', 'election without end'.
+ * Planted defects: 'quorum of all', 'election without end', 'votes not sent'.
  */
 export class Liveness extends PromiseChecker {
   readonly name = 'liveness';
-  readonly handlers: EventHandlers = {
+  readonly #stalls = new Stalls(this.context);
+  readonly handlers: EventHandlers = allOf(this.#stalls.handlers, {
     answered: (party, event) => {
       if (party === this.context.probe && isWritten(event)) this.#writtenAt ??= this.now;
     },
@@ -46,7 +49,7 @@ export class Liveness extends PromiseChecker {
     exited: (party, { reason }) => {
       if (this.#startedWhileSettling.has(party)) this.#exits.set(party, reason);
     },
-  };
+  });
   #settlingBegan: Micros | undefined;
   /** When the probe's first write was answered. */
   #writtenAt: Micros | undefined;
@@ -78,6 +81,7 @@ export class Liveness extends PromiseChecker {
           ? 'the run gives no excuse for an ensemble that cannot serve'
           : `the run gives an excuse: ${excuse}`,
         `but ${setText(available)} can be up, which is ${isQuorum ? 'a' : 'not a'} quorum`,
+        ...(isQuorum ? this.#stalls.lines(servers) : []),
       );
     else if (!isQuorum) this.pass();
     if (isQuorum) this.#isLive(servers, available, lastedMs ?? this.context.plan.settlingMs);
@@ -113,6 +117,8 @@ export class Liveness extends PromiseChecker {
         : `there was no leader at the end of the run, although a write had been answered ${this.when(this.#writtenAt)}`,
       `but the faults had stopped ${this.when(this.#settlingBegan ?? 0)}, ${givenMs} ms earlier, and ${setText(available)} are a quorum`,
       `the servers at the end: ${servers.map((server) => this.#stateText(server)).join(', ')}`,
+      ...this.#stalls.lines(servers),
+      ...(hasLeader ? [this.#stalls.probeLine] : []),
     ]);
   }
 

@@ -3,7 +3,9 @@ import type { Micros } from '../kernel/time.ts';
 import { serverParty } from '../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { serversInTouch, type FinalServer, type FinalState } from './final-state.ts';
+import { Stalls } from './stalls/stalls.ts';
 import { Timeliness } from './timeliness.ts';
+import { allOf } from './trace-reader.ts';
 
 /**
  * Promise: once the faults have stopped, every server that can run serves the same tree within the stated time. A
@@ -11,7 +13,7 @@ import { Timeliness } from './timeliness.ts';
  * Source: the documented guarantee "timeliness", made exact.
  * Reads: the state of every server at the end of the run, the voters that it knows, and when the settling phase began
  * and ended; the packets between servers, their clocks and pauses.
- * Cost: three map lookups per packet between servers.
+ * Cost: five map lookups per packet between servers.
  * Allowed:
  * - If no server serves at all, this promise is not broken; the liveness checker decides then.
  * - A server may be down if it is lost for good or refuses to start. The liveness checker verifies that.
@@ -27,15 +29,15 @@ import { Timeliness } from './timeliness.ts';
 export class ServersEqual extends PromiseChecker {
   readonly name = 'servers-equal';
   readonly #timeliness = new Timeliness(this.context, this.expect);
-  readonly handlers: EventHandlers = {
-    ...this.#timeliness.handlers,
+  readonly #stalls = new Stalls(this.context);
+  readonly handlers: EventHandlers = allOf(this.#timeliness.handlers, this.#stalls.handlers, {
     settlingBegan: () => {
       this.#settlingBegan = this.now;
     },
     settlingReached: () => {
       this.#settledAt = this.now;
     },
-  };
+  });
   #settlingBegan: Micros | undefined;
   #settledAt: Micros | undefined;
 
@@ -47,16 +49,18 @@ export class ServersEqual extends PromiseChecker {
     const running = servers.filter(({ up }) => up);
     const inTouch = serversInTouch(running, ({ sid }) => quorums.votersKnownTo(serverParty(sid)));
     for (const server of servers)
-      if (server.absence === undefined && (!server.up || inTouch.has(server.sid))) this.#serves(server);
+      if (server.absence === undefined && (!server.up || inTouch.has(server.sid)))
+        this.#serves(server, servers);
     this.#isCommitted(first);
     for (const other of others) this.#isEqual(first, other);
   }
 
-  #serves(server: FinalServer): void {
+  #serves(server: FinalServer, servers: readonly FinalServer[]): void {
     this.expect(server.serving, () => [
       { until: Infinity, parties: [serverParty(server.sid)] },
       `${this.#name(server)} was ${server.up ? 'up but did not serve' : 'down'} at the end of the run`,
       `although other servers served, and ${this.#settlingText()}`,
+      ...this.#stalls.lines(servers.filter(({ serving }) => !serving)),
     ]);
   }
 
@@ -79,6 +83,7 @@ export class ServersEqual extends PromiseChecker {
       `${this.#treeText(first)} at the end of the run`,
       `but ${this.#treeText(other)}`,
       this.#settlingText(),
+      ...this.#stalls.lines([first, other]),
     ]);
   }
 

@@ -33,6 +33,7 @@ import {
  *   current state, and its zxid is −1. If a node with two kinds of watches was deleted, the event may come twice.
  * - An `exists` watch stays set if its node was created and deleted again during a disconnection.
  * - The watches of a real client need not survive a disconnection: its library is unknown, and kazoo drops them.
+ *   It may also set a watch again whose event it has not read, because the connection broke first.
  * - If not everyone may read a node, its changes need not cause events, because the client may have got the identity
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
@@ -255,7 +256,6 @@ export class Watches extends PromiseChecker {
       client,
       [...waiting, ...triggered].filter((watch) => watch !== cause),
     );
-    // A real program may set watches again that it had in another process.
     if (watches.length === 0) return this.#real.has(client) ? undefined : NO_WATCH;
     const text = watches.map(watchText).join(' and ');
     if (!watches.some((watch) => this.#hasChanged(watch))) return `nothing has triggered ${text}`;

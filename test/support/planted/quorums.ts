@@ -7,12 +7,14 @@ import { Membership } from '../../../protocol/membership.ts';
 import { QuorumMaj } from '../../../protocol/quorum.ts';
 import { Storage } from '../../../protocol/storage/storage.ts';
 import { DataDirectory } from '../../../sim/disk/data-directory.ts';
+import { withholding } from './packets.ts';
 import { all, everyNth, replaceGetter, replaceMethod, type PlantedDefect, type Removal } from './planted.ts';
 import {
   LEADER_ALONE,
   LEADER_CRASHES,
   MEMBERS_CHANGE,
   MINORITY_OF_FIVE,
+  NO_CLIENTS,
   ONE_IS_LOST,
   POWER_CUT_IN_EPOCH_TWO,
   QUIET,
@@ -90,6 +92,13 @@ export const QUORUM_DEFECTS: readonly PlantedDefect[] = [
         elected.add(self);
       });
     },
+  },
+  // A server sends its votes only to itself.
+  {
+    name: 'votes not sent',
+    breaks: 'liveness',
+    plan: NO_CLIENTS,
+    plant: () => withholding((packet) => packet.type === 'notification'),
   },
   // A leader takes each of its learners to be alive, and does not notice when one is gone.
   {

@@ -303,3 +303,6 @@ clients:
 
 /** The leader is cut off until the story ends. There are no clients. */
 export const LEADER_ALONE = story({ clients: '', timeline: ['at: 3s, partition: [[leader], [rest]]'] });
+
+/** Only the servers, with short limits, so that they try several times to form an ensemble while it settles. */
+export const NO_CLIENTS = story({ ensemble: `${THREE}, initLimit: 4, syncLimit: 4`, clients: '' });
