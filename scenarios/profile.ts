@@ -108,6 +108,7 @@ const profileSchema = z
     lastRestarts: percent.exactOptional(),
     priorities: percent.exactOptional(),
     reconfigs: percent.exactOptional(),
+    features: percent.exactOptional(),
     constants: percent.exactOptional(),
     explorers: percent.exactOptional(),
     load: percent.exactOptional(),

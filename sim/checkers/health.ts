@@ -74,7 +74,7 @@ export class Health {
   /** Whether this server, its leader and a quorum have served together since this time, and nothing has failed. */
   hasServedSince(server: Party, time: Micros): boolean {
     const leader = this.#leader;
-    if (leader === undefined || this.#isOver || this.#isLastZxid || this.#isDelayTooLong) return false;
+    if (leader === undefined || !this.#isForeseeable) return false;
     // A server that has accepted a later epoch makes the leader step down (ZABSIM-2).
     if (this.#highestAcceptedEpoch > leader.epoch) return false;
     const serves = (party: Party): boolean => {
@@ -86,6 +86,15 @@ export class Health {
       serves(leader.party) &&
       this.#context.quorums.isQuorum((sid) => serves(serverParty(sid)))
     );
+  }
+
+  /** Whether nothing but crashes and dropped clients has happened since this time, or has consequences still. */
+  isUndisturbedSince(time: Micros): boolean {
+    return this.#isForeseeable && this.delayedUntil < time;
+  }
+
+  get #isForeseeable(): boolean {
+    return !this.#isOver && !this.#isLastZxid && !this.#isDelayTooLong;
   }
 
   /** The last moment at which a fault delayed something. */

@@ -3,12 +3,16 @@ import { NO_SESSION, type SessionId } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { HealthyPlan } from '../plan/plan.ts';
-import { clientParty, serverParty, type Party } from '../trace/party.ts';
+import { clientIndex, clientParty, serverParty, type Party } from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import type { CheckerContext } from './context.ts';
 import { Health } from './health.ts';
 import { HEALTHY_PROMISE } from './promise-names.ts';
+import { Recoveries } from './recoveries.ts';
+
+/** ClientCnxn sleeps up to a second before each attempt to connect, 100 ms after it, and a second after each round. */
+const ATTEMPT: Micros = fromMs(1100);
 
 interface Client {
   /** Undefined while it has no connection, or one that it may lose. */
@@ -20,6 +24,8 @@ interface Client {
   open: number;
   /** Since its last answer, or since it had none to wait for. */
   waitsSince: Micros;
+  /** Since when it has tried servers that were down. */
+  searchesSince: Micros | undefined;
 }
 
 interface Connection {
@@ -31,7 +37,7 @@ interface Connection {
 
 /**
  * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
- * answers come in time.
+ * answers come in time. After a single crash or start, servers and clients are back in time.
  * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
  * `healthy` has this promise, because a slow network or too much load is a reason to give up.
  * Reads: the roles of servers, the connections and answers of clients, and faults.
@@ -39,8 +45,8 @@ interface Connection {
  * Allowed: the consequences of a crash, of a dropped client and of the last zxid of an epoch; a server refuses a client
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * excuses only late answers.
- * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; servers that do not serve
- * yet, or have served for less than `answersWithin`; clients with code of their own.
+ * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; the first election;
+ * servers that have served for less than `answersWithin`; clients with code of their own.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */
@@ -58,15 +64,18 @@ export class NothingGivenUp extends PromiseChecker {
     serving: (party, { epoch, lastZxid }) => {
       this.#health.onServing(party, epoch);
       this.#trees.set(party, lastZxid);
+      this.#onServing(party);
     },
+    recovered: (party) => this.#recoveries.onRecovered(party),
     applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
     stoppedServing: (party, { reason }) => this.#onStopped(party, `stopped serving`, reason),
     exited: (party, { reason }) => this.#onStopped(party, 'exited', reason),
     crashed: (party) => {
       this.#health.onGone(party);
+      this.#recoveries.onCrashed(party);
       this.#excuse(party);
       const client = this.#clients.get(party);
-      if (client !== undefined) client.open = 0;
+      if (client !== undefined) Object.assign(client, { open: 0, searchesSince: undefined });
     },
     learnerDropped: (party, { learner, reason }) => {
       const dropped = `${this.who(party)} dropped ${this.who(serverParty(learner))}`;
@@ -79,6 +88,7 @@ export class NothingGivenUp extends PromiseChecker {
       const what = connection.isAnswered ? 'closed the connection of' : 'refused';
       this.#onLost(party, `${this.who(from)} ${what} ${this.who(party)} ${this.when()}`);
     },
+    connectFailed: (party) => this.#onConnectFailed(party),
     keeperState: (party, event) => this.#onKeeperState(party, event),
     sessionExpired: (_party, event) => this.#onExpired(event),
     invoked: (party, { body }) => {
@@ -92,6 +102,7 @@ export class NothingGivenUp extends PromiseChecker {
     answered: (party) => this.#onAnswered(party),
   };
   readonly #health: Health;
+  readonly #recoveries: Recoveries;
   readonly #answersWithin: Micros;
   /** The last txn in the tree of each server. */
   readonly #trees = new Map<Party, Zxid>();
@@ -101,6 +112,7 @@ export class NothingGivenUp extends PromiseChecker {
     super(context);
     this.#health = new Health(context, healthy);
     this.#answersWithin = fromMs(healthy.answersWithinMs);
+    this.#recoveries = new Recoveries(context, this.#answersWithin);
     for (const [index, { code, external }] of context.plan.clients.entries())
       if (code === undefined && external === undefined)
         this.#clients.set(clientParty(index), {
@@ -109,12 +121,24 @@ export class NothingGivenUp extends PromiseChecker {
           isDoomed: false,
           open: 0,
           waitsSince: 0,
+          searchesSince: undefined,
         });
   }
 
   #onStopped(server: Party, what: string, reason: string): void {
     this.#judge(server, this.now, [], `${this.who(server)} ${what} ${this.when()}: ${reason}`);
     this.#health.onGone(server);
+    this.#recoveries.onStopped(server);
+  }
+
+  #onServing(server: Party): void {
+    const late = this.#recoveries.onServing(server);
+    if (late !== undefined && this.#health.isUndisturbedSince(late.at))
+      this.fail(
+        { from: late.at, parties: this.context.quorums.voters.map(serverParty) },
+        `${this.who(server)} began to serve only ${this.when()}`,
+        `but nothing had failed except that ${late.text}`,
+      );
   }
 
   /** A contradiction if the server has been healthy since before `from`. */
@@ -141,6 +165,7 @@ export class NothingGivenUp extends PromiseChecker {
     if (packet.type === 'connectRequest') {
       const client = this.#clients.get(from);
       if (client === undefined) return;
+      client.searchesSince = undefined;
       const isBehind = packet.lastZxidSeen > (this.#trees.get(party) ?? 0);
       client.connection = isBehind ? undefined : { server: party, since: this.now, isAnswered: false };
     } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
@@ -148,9 +173,27 @@ export class NothingGivenUp extends PromiseChecker {
     }
   }
 
+  /** The Java client tries its servers in turn. */
+  #onConnectFailed(party: Party): void {
+    const [client, plan] = [this.#clients.get(party), this.context.plan.clients[clientIndex(party)]];
+    if (client === undefined || plan === undefined || plan.library !== undefined) return;
+    client.searchesSince ??= this.now;
+    const from = this.now - (plan.servers.length + 1) * (ATTEMPT + this.#answersWithin);
+    if (client.searchesSince > from || !this.#health.isUndisturbedSince(from)) return;
+    for (const server of plan.servers.map(serverParty))
+      this.#judge(
+        server,
+        from,
+        [party],
+        `${this.who(party)} had not tried ${this.who(server)} ${this.when()}, after ${Math.round(toMs(this.now - client.searchesSince))} ms without a server`,
+      );
+  }
+
   #onKeeperState(party: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
     const client = this.#clients.get(party);
     const connection = client?.connection;
+    // A client whose session has expired begins again, with its servers in another order.
+    if (client !== undefined && state === 'Expired') client.searchesSince = undefined;
     if (client === undefined || connection === undefined) return;
     if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);
     // Whether a server was right to say that a session has expired is a matter of `sessions-and-ephemerals`.

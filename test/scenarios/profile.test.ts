@@ -61,13 +61,14 @@ describe('a profile file', () => {
         'world',
         'lastRestarts',
         'reconfigs',
+        'features',
         'constants',
         'explorers',
         'load',
         'stories',
       ].includes(key),
     );
-    expect(named).toHaveLength(19);
+    expect(named).toHaveLength(20);
     const profile = profileOf(named.map(([key, value]) => `${key}: ${value}`).join('\n'));
     const sorted = (one: Profile): unknown => ({ ...one, participants: new Set(one.participants) });
     expect(sorted(profile)).toEqual(sorted(PROFILE.default));

@@ -21,7 +21,7 @@ export function calm(dice: Dice, setting: Setting): Story {
   const { limits, healthy } = withRoom(setting);
   const durationMs = setting.durationMs + (dice.chance(0.6) ? IDLE_TICKS * limits.tickTime : 0);
   const hosts = { ...setting, limits, durationMs };
-  const trouble = dice.oneOf(['none', 'none', 'delays', 'crashes'] as const);
+  const trouble = dice.oneOf(['none', 'delays', 'crashes'] as const);
   const shortestMs = trouble === 'delays' ? limits.maxSessionTimeout : SESSION_ROOM * healthy.answersWithinMs;
   const clients = [
     ...setting.clients,
@@ -95,13 +95,17 @@ function idler(dice: Dice, hosts: Setting): ClientPlan {
   return { ...client, sessionTimeoutMs: hosts.limits.tickTime * dice.oneOf([1, 2, 3, 6, 20, 40]) };
 }
 
+const MOST_PUSHES = 200;
+
 /** It writes for longer than syncLimit. With a slow disk there is always a proposal without its ACK. */
 function pusher(dice: Dice, hosts: Setting): ClientPlan {
   const { syncLimit, tickTime } = hosts.limits;
-  const times = dice.int(40, 120);
+  const longestMs = (syncLimit + 2) * tickTime;
+  const overlapping = Math.ceil(longestMs / (boundsOf(hosts.world).fsyncMs / 4));
+  const times = overlapping <= MOST_PUSHES ? overlapping : dice.int(20, 60);
   const timing = {
     startMs: 1000,
-    everyMs: Math.ceil(((syncLimit + 2) * tickTime) / times),
+    everyMs: Math.ceil(longestMs / times),
     untilMs: hosts.durationMs,
   };
   return guest('pusher', hosts, [repeated(create('/pushed-', { sequential: true }), timing, times)]);
@@ -129,6 +133,7 @@ function drawDelay(dice: Dice): Fault {
   const target = drawServers(dice);
   return dice.oneOf<Fault>([
     { kind: 'pause', target },
+    { kind: 'pause', target: [{ kind: 'client', name: 'idler' }] },
     { kind: 'stallDisk', target },
     { kind: 'hold', between: [target, [{ kind: 'allServers' }]], oneWay: dice.chance(0.5) },
   ]);
@@ -136,5 +141,5 @@ function drawDelay(dice: Dice): Fault {
 
 const drawCrash = (dice: Dice, { tickTime }: Limits): Fault =>
   crashOf([{ kind: dice.oneOf(['leader', 'anyFollower', 'anyServer', 'minority'] as const) }], {
-    restartAfterMs: tickTime * dice.oneOf([0, 1, 3, 8]),
+    restartAfterMs: dice.oneOf([0, tickTime, 3 * tickTime, 8 * tickTime, 8000]),
   });

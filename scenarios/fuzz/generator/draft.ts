@@ -37,6 +37,8 @@ export interface RunDraft {
   readonly explorers: number | undefined;
   /** Undefined: no further client that writes much. */
   readonly load: number | undefined;
+  /** Undefined: no local sessions, quotas or read-only mode. */
+  readonly feature: number | undefined;
   readonly story: { readonly kind: StoryKind; readonly details: number };
 }
 
@@ -135,6 +137,7 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
     explorers: sometimes(profile.explorers),
     load: sometimes(profile.load),
     story: record({ kind: weighted(storiesOf(profile)), details }),
+    feature: sometimes(profile.features),
   });
 }
 

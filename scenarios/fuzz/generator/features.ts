@@ -3,19 +3,14 @@ import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/clie
 import { type Dice, diceOf } from '../dice.ts';
 import { create } from './clients.ts';
 import type { RunDraft } from './draft.ts';
+import { repeated } from './guests.ts';
 
-/**
- * Features of ZooKeeper that only few ensembles turn on. The dice are their own, so that all other runs stay as they
- * are.
- */
-const SHARE_OF_RUNS = 0.05;
-
+/** Features of ZooKeeper that only few ensembles turn on. */
 const FEATURES = ['localSessions', 'quotas', 'readOnlyMode'] as const;
 type Feature = (typeof FEATURES)[number];
 
-export function featureOf({ seed }: RunDraft): Feature | undefined {
-  const dice = diceOf('features', seed);
-  return dice.chance(SHARE_OF_RUNS) ? dice.oneOf(FEATURES) : undefined;
+export function featureOf({ feature }: RunDraft): Feature | undefined {
+  return feature === undefined ? undefined : diceOf('features', feature).oneOf(FEATURES);
 }
 
 export function settingsFor(feature: Feature | undefined, { seed }: RunDraft): Partial<EnsembleConfig> {
@@ -38,7 +33,15 @@ export function withFeature(
   if (feature === 'quotas') return withQuota(clients, draft);
   if (feature !== 'readOnlyMode') return clients;
   const dice = diceOf('read-only clients', draft.seed);
-  return clients.map((client) => (dice.chance(0.7) ? { ...client, canBeReadOnly: true } : client));
+  const timing = { startMs: 2000, everyMs: 1500, untilMs: draft.durationMs };
+  const asks = [{ op: 'sync', path: '/' } as const, create('/read-only')].map((operation) =>
+    repeated(operation, timing),
+  );
+  return clients.map((client) =>
+    dice.chance(0.7)
+      ? { ...client, canBeReadOnly: true, activities: [...client.activities, ...asks] }
+      : client,
+  );
 }
 
 /** The first client sets a quota for one of the znodes that all clients use, and looks at the usage. */
@@ -62,11 +65,13 @@ function quotaOperations(dice: Dice): readonly OperationPlan[] {
     ...create(path),
     data: { kind: 'text', text },
   });
-  const limits = `count=-1,bytes=-1=;byteHardLimit=${dice.int(20, 400)};countHardLimit=${dice.int(1, 12)}`;
+  const limits = `count=-1,bytes=-1=;byteHardLimit=${dice.ms(20, 400)};countHardLimit=${dice.int(1, 12)}`;
   return [
     withText(quota),
     withText(`${quota}/zookeeper_limits`, limits),
     withText(`${quota}/zookeeper_stats`),
     { op: 'getData', path: `${quota}/zookeeper_stats`, watch: false },
+    create(`${path}/q-`, { sequential: true }),
+    { op: 'setData', path, data: { kind: 'size', bytes: dice.int(1, 60) }, version: -1 },
   ];
 }

@@ -1,10 +1,11 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
+import type { Acl } from '../../../protocol/database/txn.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type Dice, diceOf, type Weights } from '../dice.ts';
 import { create, TEXT } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { Limits } from './limits.ts';
-import { ACLS, IDENTITY, RARE_OPERATIONS } from './rare-operations.ts';
+import { anyone, RARE_OPERATIONS } from './rare-operations.ts';
 
 /** Clients that some runs have in addition to the drawn ones. */
 
@@ -76,7 +77,12 @@ function drawExplorers(dice: Dice, hosts: Hosts): readonly ClientPlan[] {
       repeat: { kind: 'once' },
       operation,
     });
-    const identity = dice.chance(0.5) ? [{ ...once(0, IDENTITY), everySession: true }] : [];
+    const identity = dice
+      .some(CREDENTIALS, 0.4)
+      .map((credentials) => ({
+        ...once(0, { op: 'auth', scheme: 'digest', credentials }),
+        everySession: true,
+      }));
     const closeMs =
       GRID_MS * dice.int(Math.floor(durationMs / GRID_MS / 2), Math.ceil(durationMs / GRID_MS) - 1);
     const close = dice.chance(0.3) ? [once(closeMs, { op: 'close' })] : [];
@@ -108,13 +114,38 @@ const USUAL: Menu = [
   [1, () => ({ op: 'sync', path: '/' })],
 ];
 
+const ACCESS: Menu = [
+  [
+    6,
+    (dice, path) => ({
+      op: 'setACL',
+      path: dice.oneOf([path(), ...PARENTS]),
+      acl: drawAcl(dice),
+      version: drawVersion(dice),
+    }),
+  ],
+  [2, (dice) => ({ op: 'addWatch', path: dice.oneOf(['/', '/e']), recursive: true })],
+];
+
 /** A run has few of the rare operations, and has them often. They do little alone. */
 const drawMenu = (dice: Dice): Menu => [
   ...USUAL,
+  ...(dice.chance(0.4) ? ACCESS : []),
   ...dice
     .some(RARE_OPERATIONS, 0.35)
     .map((draw): Menu[number] => [3, (dice, path) => draw(dice, { top: PARENTS, below: [path()] })]),
 ];
+
+/** The same user with two passwords, and another user. */
+const CREDENTIALS = ['ann:secret', 'ann:guessed', 'ben:secret'];
+const ADMIN = 16;
+
+/** Any permissions. Mostly somebody may change them again. */
+function drawAcl(dice: Dice): readonly Acl[] {
+  const own = { perms: dice.oneOf([31, dice.int(1, 31)]), scheme: 'auth', id: '' };
+  const others = anyone(dice.int(0, 15) + (dice.chance(0.8) ? ADMIN : 0));
+  return dice.oneOf([[others], [own, others], [own, anyone(ADMIN)]]);
+}
 
 const drawVersion = (dice: Dice): number => dice.oneOf([-1, -1, -1, 0, 1, 2]);
 
@@ -142,7 +173,7 @@ function drawCreate(dice: Dice, path: string): OperationPlan {
     [2, { container: true }],
     [1, { ttlMs: dice.ms(100, 2000) }],
   ]);
-  return { ...create(path), ...mode, ...(dice.chance(0.1) && { acl: dice.oneOf(ACLS) }) };
+  return { ...create(path), ...mode, ...(dice.chance(0.1) && { acl: drawAcl(dice) }) };
 }
 
 /** Most drawn ones fail somewhere. Those that put a subtree there and take it away again succeed. */

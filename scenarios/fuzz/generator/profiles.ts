@@ -71,6 +71,8 @@ export interface Profile {
   readonly quorumLosses: number;
   /** Share of runs in which an operator changes the members of the ensemble. */
   readonly reconfigs: number;
+  /** Share of runs with local sessions, quotas or read-only mode. */
+  readonly features: number;
   /** Share of runs in which ZooKeeper's constants are small. */
   readonly constants: number;
   /** Share of runs with two further clients that use every operation. */
@@ -174,6 +176,7 @@ const DEFAULT: Profile = {
   priorities: 0,
   quorumLosses: 0,
   reconfigs: 3,
+  features: 12,
   constants: 40,
   explorers: 20,
   load: 3,

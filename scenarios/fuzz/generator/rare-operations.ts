@@ -18,10 +18,10 @@ interface Paths {
 
 const PATHS: Paths = { top: ['/a', '/b', '/c'], below: ['/a/x', '/a/y', '/b/z'] };
 
-export const IDENTITY: OperationPlan = { op: 'auth', scheme: 'digest', credentials: '{client}:secret' };
+const IDENTITY: OperationPlan = { op: 'auth', scheme: 'digest', credentials: '{client}:secret' };
 
-const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'anyone' });
-export const ACLS: readonly (readonly Acl[])[] = [
+export const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'anyone' });
+const ACLS: readonly (readonly Acl[])[] = [
   [anyone(31)],
   [anyone(1)],
   [{ perms: 31, scheme: 'auth', id: '' }],

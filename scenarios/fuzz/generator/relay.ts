@@ -25,6 +25,7 @@ const JOINING = moments(
   [1, 'delivered', { packet: 'UPTODATE' }],
   [2, 'serving'],
 );
+const OF_ALL: ReadonlySet<TraceEventType> = new Set(['epochWritten', 'serving']);
 /** Every new leader has these. */
 const LEADING = moments(
   [1, 'elected'],
@@ -66,9 +67,9 @@ export function relay(dice: Dice, drawn: Setting): Story {
   const all = servers.map(({ sid }) => sid);
   const partitions = dice.oneOf([0, 0.3, 0.7]);
   const faults: TimedFault[] = [];
-  let last: Leg = { up: all, next: 'writing' };
+  let last: Leg = { up: all, coming: [], hasElection: false };
   for (let leg = 0; leg < LEGS; leg++) {
-    const up = leg === LEGS - 1 || dice.chance(0.12) ? all : drawQuorum(dice, voters, all);
+    const up = leg === LEGS - 1 || dice.chance(0.12) ? all : drawQuorum(dice, last, voters, all);
     const change = (up.length < all.length && dice.chance(partitions) ? byPartition : byCrash)(
       dice,
       last,
@@ -87,14 +88,23 @@ export function relay(dice: Dice, drawn: Setting): Story {
   };
 }
 
-/** The servers that are up, and the most that happens among them. */
+/** The time between two changes. */
 interface Leg {
   readonly up: readonly Sid[];
-  readonly next: 'writing' | 'joining' | 'leading';
+  /** Those that were left out before. They are behind the others. */
+  readonly coming: readonly Sid[];
+  /** All servers have started anew. */
+  readonly hasElection: boolean;
 }
 
-function drawQuorum(dice: Dice, voters: readonly Sid[], all: readonly Sid[]): readonly Sid[] {
-  const quorum = dice.shuffled(voters).slice(0, Math.floor(voters.length / 2) + 1);
+/** Often it consists of those that have just come and those that were away, which know least of the history. */
+function drawQuorum(dice: Dice, last: Leg, voters: readonly Sid[], all: readonly Sid[]): readonly Sid[] {
+  const drawn = dice.shuffled(voters);
+  const stayers = dice.chance(0.5) ? without(last.up, last.coming) : [];
+  const quorum = [...without(drawn, stayers), ...drawn.filter((sid) => stayers.includes(sid))].slice(
+    0,
+    Math.floor(voters.length / 2) + 1,
+  );
   return all.filter((sid) => (voters.includes(sid) ? quorum.includes(sid) : dice.chance(0.5)));
 }
 
@@ -109,14 +119,14 @@ function byCrash(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Sid[])
   const isBlackout = dice.chance(0.6) || up.join() === last.up.join();
   const how = drawLoss(dice);
   const crash = crashOf(named(isBlackout ? all : without(all, up)), how);
-  const next = isBlackout ? 'leading' : nextOf(last, up);
+  const leg = { up, coming: without(up, last.up), hasElection: isBlackout };
   const restart = then(0, restartOf(up));
   if (!isBlackout && up.length === all.length)
-    return { up, next, faults: [when(drawMoment(dice, last), restartOf(up))] };
-  if (dice.chance(0.75)) return { up, next, faults: [when(drawMoment(dice, last), crash), restart] };
+    return { ...leg, faults: [when(drawMoment(dice, last), restartOf(up))] };
+  if (dice.chance(0.75)) return { ...leg, faults: [when(drawMoment(dice, last), crash), restart] };
   // The leader goes on alone for a moment, and logs a txn that nobody else has.
   const alone = when(after({ event: 'proposed' }, dice.int(1, 3), 0), crashOf([{ kind: 'followers' }], how));
-  return { up, next, faults: [alone, then(dice.ms(5, 300), crash), restart] };
+  return { ...leg, faults: [alone, then(dice.ms(5, 300), crash), restart] };
 }
 
 /** The servers that are left out are cut off until the next change. They keep what they have in memory. */
@@ -127,17 +137,19 @@ function byPartition(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Si
     then(0, { kind: 'disconnect', between: sides, told: dice.oneOf(['first', 'both'] as const) }),
     { ...then(0, { kind: 'partition', groups: sides, oneWay: false }), ending: { kind: 'untilNext' } },
   ];
-  return { up, next: nextOf(last, up), faults };
+  return { up, coming: without(up, last.up), hasElection: false, faults };
 }
 
 const without = (all: readonly Sid[], some: readonly Sid[]): readonly Sid[] =>
   all.filter((sid) => !some.includes(sid));
-const nextOf = (last: Leg, up: readonly Sid[]): Leg['next'] =>
-  without(up, last.up).length > 0 ? 'joining' : 'writing';
 const restartOf = (sids: readonly Sid[]): Fault => ({ kind: 'restart', target: named(sids) });
 const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
 
-const after = ({ event, fields = {} }: Moment, count: number, delayMs: number): Trigger => ({
+const after = (
+  { event, fields = {} }: Moment,
+  count: number,
+  delayMs: number,
+): Extract<Trigger, { kind: 'when' }> => ({
   kind: 'when',
   event,
   fields,
@@ -151,10 +163,14 @@ const after = ({ event, fields = {} }: Moment, count: number, delayMs: number): 
 const drawLoss = (dice: Dice): Partial<FaultOf<'crash'>> =>
   dice.chance(0.65) ? { power: 'lost', lose: dice.oneOf(['all', 'all', 'some', 'torn'] as const) } : {};
 
-function drawMoment(dice: Dice, { next, up }: Leg): Trigger {
-  if (next === 'writing' || up.length === 1 || dice.chance(0.4))
+function drawMoment(dice: Dice, { up, coming, hasElection }: Leg): Trigger {
+  const [on] = named(dice.shuffled(coming));
+  if (up.length === 1 || (on === undefined && !hasElection) || dice.chance(0.4))
     return after(dice.weighted(WRITING), dice.int(1, 4), drawDelay(dice));
-  return after(dice.weighted(next === 'leading' && dice.chance(0.3) ? LEADING : JOINING), 1, drawDelay(dice));
+  if (hasElection && dice.chance(0.25)) return after(dice.weighted(LEADING), 1, drawDelay(dice));
+  const moment = dice.weighted(JOINING);
+  // The server that comes may turn out to be the leader, which has only some of these moments.
+  return { ...after(moment, 1, drawDelay(dice)), ...(OF_ALL.has(moment.event) && { on }) };
 }
 
 const drawDelay = (dice: Dice): number => dice.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
