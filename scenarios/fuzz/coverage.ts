@@ -103,6 +103,10 @@ export class Coverage implements TraceSink {
     return this.#counts;
   }
 
+  reads(type: TraceEventType): boolean {
+    return type === 'fault' || BY_EVENT.has(type);
+  }
+
   onEvent(_at: Micros, _party: Party, event: TraceEvent): void {
     if (event.type === 'fault') {
       if (event.struck.length > 0 || event.kind === 'heal') this.#add(`fault: ${event.kind}`);

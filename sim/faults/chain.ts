@@ -11,10 +11,13 @@ export const asTimeline = (
   entries: readonly Omit<TimelineEntry, 'text'>[],
   nameOf: NameOf,
 ): readonly TimelineEntry[] =>
-  entries.map((entry, index) => ({
-    ...entry,
-    trigger: index === 0 ? unchained(entry.trigger) : entry.trigger,
-    text: faultText(entry.fault, entry.ending, nameOf),
+  // PERF: on Node 20, `{ ...entry, text }` gives each entry a shape of its own, which slows all its readers.
+  entries.map(({ trigger, fault, ending, source }, index) => ({
+    trigger: index === 0 ? unchained(trigger) : trigger,
+    fault,
+    ending,
+    source,
+    text: faultText(fault, ending, nameOf),
   }));
 
 function unchained(trigger: Trigger): Trigger {

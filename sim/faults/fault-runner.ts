@@ -48,13 +48,13 @@ export class FaultRunner {
     this.#context = context;
     this.#draws = context.random.key('faults');
     this.#handlers = {
+      heal: () => NO_TARGET,
       ...processFaults(context),
       ...networkFaults(context),
       ...diskFaults(context),
       ...dataFaults(context),
       ...clockFaults(context),
       ...clientFaults(context),
-      heal: () => NO_TARGET,
     };
   }
 

@@ -89,7 +89,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     clients,
     timeline: parts.flatMap((faults) =>
       asTimeline(
-        faults.map((fault) => ({ ...fault, source: 'fuzz' })),
+        faults.map((fault) => ({ source: 'fuzz', ...fault })),
         nameOf,
       ),
     ),

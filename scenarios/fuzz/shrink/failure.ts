@@ -1,6 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { withOnlyDefects } from '../../responsible-defects.ts';
+import { knownDefectsOf, withOnlyDefects } from '../../responsible-defects.ts';
 import { shapeOf } from '../shape.ts';
 import { type FailureOf, shortRuns, wholeRuns } from './attempts.ts';
 import { FEW_SERVERS } from './fewer-servers.ts';
@@ -57,7 +57,8 @@ function shrinkWith(
   };
   const shape = defined(shapeIn(plan), `a run with seed ${seed} that breaks ${promise}`);
   const failsAlone = (of: RunPlan): boolean => shapeIn(withOnlyDefects(of, defects)) === shape;
-  const mustFailAlone = defects.length > 0 && failsAlone(plan);
+  const hasOthers = knownDefectsOf(plan).some((defect) => !defects.includes(defect));
+  const mustFailAlone = defects.length > 0 && hasOthers && failsAlone(plan);
   const fails = (smaller: RunPlan): boolean =>
     shapeIn(smaller) === shape && (!mustFailAlone || failsAlone(smaller));
   const alike = shrinkPlan({ plan, fails, courseOf: failureOf, hasTime });
