@@ -35,9 +35,19 @@ export function builtEntry(): URL {
  */
 const GC_FLAGS = ['--single-threaded-gc', '--max-semi-space-size=32'];
 
+/**
+ * On Node 20 the optimizing compiler takes two fifths of the first 300 runs. If it inlines less, they are 1.2 times as
+ * fast, and later runs no slower. Node 24 has a quicker compiler in between, and gains nothing.
+ */
+const COMPILER_FLAGS = process.versions.node.startsWith('20.')
+  ? ['--max-inlined-bytecode-size-cumulative=100']
+  : [];
+
 /** The flags for workers that this Node accepts. They belong to V8, which may drop them. */
 export const supportedFlags = (): readonly string[] =>
-  GC_FLAGS.filter((flag) => spawnSync(process.execPath, [flag, '--version']).status === 0);
+  [...GC_FLAGS, ...COMPILER_FLAGS].filter(
+    (flag) => spawnSync(process.execPath, [flag, '--version']).status === 0,
+  );
 
 /** Does jobs in another process. It keeps the process from job to job, and replaces it only if it fails. */
 export class ProcessWorker implements FuzzWorker {
