@@ -5,6 +5,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { reasonOf, withoutMark } from '../../scenarios/files.ts';
 import { installedNodes } from './doctor/node-versions.ts';
 import type { CommandLineDeps, Files, Output, Pages, Scenarios } from './deps.ts';
@@ -40,6 +41,8 @@ export function nodeDeps(): CommandLineDeps {
     async startRun(plan, seed, options) {
       const { Simulation } = await import('../../sim/run/simulation.ts');
       const { BUILD_ID: build } = await import('../build-id.ts');
+      // V8 would let the heap grow to four times what is alive before it collects.
+      setFlagsFromString('--heap-growing-percent=20');
       const simulation = new Simulation(plan, seed, options);
       return {
         advance() {

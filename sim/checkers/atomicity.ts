@@ -3,12 +3,15 @@ import type { Txn } from '../../protocol/database/txn.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { SessionId } from '../../protocol/ids.ts';
 import { formatZxid, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
+import { allFaults } from '../plan/plan.ts';
 import type { Party } from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from './checker.ts';
 import { isLaterXid, type Operation } from './client-record.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
+import { ttlMsOf } from './model/argument-rules.ts';
 import { replyDiffers, txnDiffers, txnText, zxidAndText } from './model/compare.ts';
+import { Change } from './model/node-history.ts';
 import { settingsObjection } from './model/settings-rules.ts';
 import { WorkingTree } from './model/working-tree.ts';
 import { expectedOutcome, type Outcome } from './model/expected-outcome.ts';
@@ -27,7 +30,7 @@ import { expectedOutcome, type Outcome } from './model/expected-outcome.ts';
  * Not looked at:
  * - Whether the leader was right to refuse a request with SESSIONEXPIRED or SESSIONMOVED.
  * - Whether the time in a txn is that of the leader's clock. It is only compared with ctime and mtime in the answers.
- * - Whether it was time to delete a container or a node with a TTL, and whether that ever happens.
+ * - Whether an unused container or a node with a TTL is ever deleted, and whether it was time if its path was used before.
  * - The members that a reconfig results in, and why one is refused.
  * - The result of a write that was open while its client added an identity, and the txn of a write whose client crashed
  *   before the answer.
@@ -69,7 +72,9 @@ export class Atomicity extends PromiseChecker {
   #onCommitted(): void {
     const { log, model } = this.context;
     if (log.isForked) return;
-    for (const txn of log.added) if (txn.cxid !== 0) this.#onClientTxn(txn);
+    for (const txn of log.added)
+      if (txn.cxid !== 0) this.#onClientTxn(txn);
+      else if (txn.body.type === 'deleteContainer') this.#onDeletedByLeader(txn, txn.body.path);
     const { impossibleTxn } = model;
     if (impossibleTxn !== undefined)
       this.fail(
@@ -77,6 +82,34 @@ export class Atomicity extends PromiseChecker {
         `${formatZxid(impossibleTxn.zxid)} was committed ${this.when()}`,
         `but ${impossibleTxn.why}`,
       );
+  }
+
+  /**
+   * ContainerManager.getCandidates. A client may replace the znode or set its data after the leader has chosen it, and
+   * the leader deletes it all the same. So only the first znode of a path is judged, and a TTL only with the first data.
+   */
+  #onDeletedByLeader(txn: Txn, path: string): void {
+    const { model, plan } = this.context;
+    const node = model.tree.before(path, txn.zxid);
+    if (
+      node === undefined ||
+      model.tree.historyOf(path)?.firstChange(Change.DELETED, NO_TXNS, node.czxid) !== NO_TXNS
+    )
+      return;
+    const ttlMs = ttlMsOf(node.ephemeralOwner);
+    if (
+      ttlMs !== undefined &&
+      (node.version > 0 || allFaults(plan).some(({ fault }) => fault.kind === 'clock'))
+    )
+      return;
+    const ageMs = txn.time - node.mtime;
+    this.expect(ttlMs === undefined ? node.cversion > 0 : ageMs > ttlMs, () => [
+      { zxids: [node.czxid, txn.zxid], paths: [path] },
+      `the leader deleted ${path} as unused with ${formatZxid(txn.zxid)} ${this.when()}`,
+      ttlMs === undefined
+        ? 'but it has never had a child'
+        : `but it was ${ageMs} ms old, and its TTL is ${ttlMs} ms`,
+    ]);
   }
 
   /** A client's request was committed. That must be the first time. */

@@ -3,7 +3,7 @@ import { formatZxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import { type Party, serverParty } from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
-import { PromiseChecker, type EventHandlers } from './checker.ts';
+import { PromiseChecker, type EventHandlers, type Scope } from './checker.ts';
 import { setText } from './context.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 
@@ -17,7 +17,7 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
  * - Two leaders choose the same epoch; only one of them can then get it acknowledged by a quorum.
  * - A leader learns that it is established after its successor was (see CommittedLog).
  * - A fault changes an epoch file.
- * Not looked at: which of two servers with the same zxid wins; the rounds; the zxid that a server votes with; whether
+ * Not looked at: which of two servers with the same zxid wins; the zxid that a server votes with; whether
  * a quorum had voted for a server that tries to lead; the time that an election takes.
  * Planted defects: 'epoch used again', 'epoch goes back', 'quorum of half'.
  */
@@ -47,8 +47,15 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     },
     delivered: (party, { from, packet }) => {
       if (packet.type === 'LEADERINFO') this.#toldBy.set(party, from);
+      else if (packet.type === 'notification' && packet.state === 'LEADING')
+        getOrAdd(this.#heardLeading, party, () => new Set()).add(from);
     },
-    roundStarted: (party) => void this.#votes.delete(party),
+    started: (party) => {
+      this.#heardLeading.delete(party);
+      this.#rounds.delete(party);
+    },
+    roundStarted: (party, { round }) => this.#onRound(party, round),
+    elected: (party, event) => this.#onElected(party, event),
     voteChanged: (party, vote) => this.#onVote(party, vote),
     epochWritten: (party, { file, epoch }) => {
       if (file === 'acceptedEpoch' && epoch > (this.#accepted.get(party) ?? 0))
@@ -87,8 +94,43 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   /** By server: the leader that last told it of an epoch, and its votes in the present election. */
   readonly #toldBy = new Map<Party, Party>();
   readonly #votes = new Map<Party, { readonly own: Vote; last: Vote }>();
+  /** By running server: its election round, and the servers that have told it that they lead. */
+  readonly #rounds = new Map<Party, number>();
+  readonly #heardLeading = new Map<Party, Set<Party>>();
   /** By epoch: the servers that have raised their acceptedEpoch to it. */
   readonly #acceptances = new Map<number, Acceptance[]>();
+
+  /** The round tells the votes of this election from those that decided the last one. */
+  #onRound(party: Party, round: number): void {
+    this.#votes.delete(party);
+    const last = this.#rounds.get(party);
+    if (last === undefined) return;
+    this.expect(round > last, () => [
+      { parties: [party] },
+      `${this.who(party)} began an election in round ${round} ${this.when()}`,
+      `but its last election had ended in round ${last}, so the votes of that one count again`,
+    ]);
+  }
+
+  /** FastLeaderElection.totalOrderPredicate and checkLeader. */
+  #onElected(party: Party, { leader, round, path }: EventOf<'elected'>): void {
+    if (path === 'reconfig') return void this.#rounds.delete(party);
+    this.#rounds.set(party, round);
+    const chosen = serverParty(leader);
+    if (chosen === party) return;
+    const fact = (): readonly [Scope, string] => [
+      { parties: [party, chosen] },
+      `${this.who(party)} chose ${this.who(chosen)} as its leader ${this.when()}`,
+    ];
+    const { weights, reconfigEnabled } = this.context.plan.ensemble;
+    if (weights?.get(leader) === 0 && !reconfigEnabled)
+      this.fail(...fact(), 'but that server has the weight 0');
+    if (path === 'looking') return;
+    this.expect(this.#heardLeading.get(party)?.has(chosen) === true, () => [
+      ...fact(),
+      'but it joined on the word of followers alone: that server had never said that it leads',
+    ]);
+  }
 
   /** A leader whose followers have moved on to a later epoch can commit nothing. */
   #hasCurrentEpochs(party: Party, epoch: number, acks: readonly Sid[]): void {

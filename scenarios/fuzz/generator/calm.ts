@@ -92,7 +92,8 @@ function idler(dice: Dice, hosts: Setting): ClientPlan {
     { startMs: endMs, repeat: once, operation: { op: 'sync', path: '/' } },
     { startMs: endMs, repeat: once, operation: create('/last') },
   ]);
-  return { ...client, sessionTimeoutMs: hosts.limits.tickTime * dice.oneOf([1, 2, 3, 6, 20, 40]) };
+  const sessionTimeoutMs = hosts.limits.tickTime * dice.oneOf([1, 2, 3, 6, 20, 40, 40]);
+  return { ...client, sessionTimeoutMs, servers: dice.shuffled(client.servers).slice(0, 2) };
 }
 
 const MOST_PUSHES = 200;
@@ -141,5 +142,5 @@ function drawDelay(dice: Dice): Fault {
 
 const drawCrash = (dice: Dice, { tickTime }: Limits): Fault =>
   crashOf([{ kind: dice.oneOf(['leader', 'anyFollower', 'anyServer', 'minority'] as const) }], {
-    restartAfterMs: dice.oneOf([0, tickTime, 3 * tickTime, 8 * tickTime, 8000]),
+    restartAfterMs: dice.oneOf([0, tickTime, 8 * tickTime, 8000, 8000]),
   });

@@ -118,7 +118,7 @@ const DRAW_FAULT = {
   expire: (dice, context) => ({
     kind: 'expire',
     target: client(dice, context),
-    ...(dice.chance(0.1) && { password: 'wrong' }),
+    ...(dice.chance(0.2) && { password: 'wrong' }),
   }),
   heal: () => ({ kind: 'heal' }),
   /** Several machines lose power at once, with what they had not flushed, and soon have it back. */

@@ -3,7 +3,9 @@ import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/clie
 import { type Dice, diceOf } from '../dice.ts';
 import { create } from './clients.ts';
 import type { RunDraft } from './draft.ts';
-import { repeated } from './guests.ts';
+import type { TimedFault } from './fault-sequences.ts';
+import { guest, repeated, type Hosts } from './guests.ts';
+import { at, crashOf } from './story.ts';
 
 /** Features of ZooKeeper that only few ensembles turn on. */
 const FEATURES = ['localSessions', 'quotas', 'readOnlyMode'] as const;
@@ -28,36 +30,34 @@ export function settingsFor(feature: Feature | undefined, { seed }: RunDraft): P
 export function withFeature(
   clients: readonly ClientPlan[],
   feature: Feature | undefined,
-  draft: RunDraft,
+  { seed }: RunDraft,
+  hosts: Hosts,
 ): readonly ClientPlan[] {
-  if (feature === 'quotas') return withQuota(clients, draft);
+  const dice = diceOf('feature', seed);
+  const regularly = (operations: readonly OperationPlan[]): readonly Activity[] =>
+    operations.map((operation) =>
+      repeated(operation, { startMs: 600, everyMs: 900, untilMs: hosts.durationMs }, 12),
+    );
+  if (feature === 'quotas') return [...clients, guest('quentin', hosts, regularly(quotaOperations(dice)))];
   if (feature !== 'readOnlyMode') return clients;
-  const dice = diceOf('read-only clients', draft.seed);
-  const timing = { startMs: 2000, everyMs: 1500, untilMs: draft.durationMs };
-  const asks = [{ op: 'sync', path: '/' } as const, create('/read-only')].map((operation) =>
-    repeated(operation, timing),
+  const reader = guest(
+    'rita',
+    hosts,
+    regularly([{ op: 'sync', path: '/' }, { op: 'getChildren', path: '/', watch: false }, create('/rita')]),
   );
-  return clients.map((client) =>
-    dice.chance(0.7)
-      ? { ...client, canBeReadOnly: true, activities: [...client.activities, ...asks] }
-      : client,
+  return [...clients, reader].map((client) =>
+    client === reader || dice.chance(0.7) ? { ...client, canBeReadOnly: true } : client,
   );
 }
 
-/** The first client sets a quota for one of the znodes that all clients use, and looks at the usage. */
-function withQuota(
-  [first, ...others]: readonly ClientPlan[],
-  { seed, durationMs }: RunDraft,
-): readonly ClientPlan[] {
-  if (first === undefined) return [];
-  const activities = quotaOperations(diceOf('quota', seed)).map((operation, index): Activity => ({
-    startMs: Math.min(first.startMs + 500 + 100 * index, durationMs - 1),
-    repeat: { kind: 'every', interval: { kind: 'constant', ms: 700 }, untilMs: durationMs, times: 8 },
-    operation,
-  }));
-  return [{ ...first, activities: [...first.activities, ...activities] }, ...others];
+/** A server answers reads alone when it has had no leader for two seconds. */
+export function faultsFor(feature: Feature | undefined, { seed, story }: RunDraft): readonly TimedFault[] {
+  if (feature !== 'readOnlyMode' || story.kind !== 'mixed') return [];
+  const atMs = diceOf('no quorum', seed).int(800, 2000);
+  return [at(atMs, crashOf([{ kind: 'majority' }], { restartAfterMs: 5500 }))];
 }
 
+/** They set a quota for one of the znodes that all clients use, come near it, and look at the usage. */
 function quotaOperations(dice: Dice): readonly OperationPlan[] {
   const path = dice.oneOf(['/a', '/b', '/c']);
   const quota = `/zookeeper/quota${path}`;
@@ -65,8 +65,9 @@ function quotaOperations(dice: Dice): readonly OperationPlan[] {
     ...create(path),
     data: { kind: 'text', text },
   });
-  const limits = `count=-1,bytes=-1=;byteHardLimit=${dice.ms(20, 400)};countHardLimit=${dice.int(1, 12)}`;
+  const limits = `count=-1,bytes=-1=;byteHardLimit=${dice.ms(20, 400)};countHardLimit=${dice.int(1, 8)}`;
   return [
+    create(path),
     withText(quota),
     withText(`${quota}/zookeeper_limits`, limits),
     withText(`${quota}/zookeeper_stats`),

@@ -56,7 +56,7 @@ export const settingsForGuests = ({ explorers }: RunDraft): Partial<Limits> =>
 
 /** Few znodes, so that operations meet. Other clients do not use them, as an ACL may lock everybody out. */
 const PARENTS = ['/e', '/e/a'];
-const LEAVES = ['/e/a', '/e/b', '/e/a/x', '/e/a/y'];
+const LEAVES = ['/e/b', '/e/a/x'];
 const PATHS = [...PARENTS, ...LEAVES];
 /** Scripts begin at multiples of this, so that those of two clients are often under way together. */
 const GRID_MS = 250;
@@ -64,8 +64,14 @@ const GRID_MS = 250;
 /** Two clients that use every operation with every option. */
 function drawExplorers(dice: Dice, hosts: Hosts): readonly ClientPlan[] {
   const [menu, favourite] = [drawMenu(dice), dice.oneOf(LEAVES)];
-  const path = (): string => (dice.chance(0.6) ? favourite : dice.oneOf(PATHS));
-  const draw = (): OperationPlan => dice.weighted(menu)(dice, path);
+  const path = (): string =>
+    dice.weighted([
+      [5, favourite],
+      [2, `${favourite}/x`],
+      [3, dice.oneOf(PATHS)],
+    ]);
+  const draw = (): readonly OperationPlan[] =>
+    dice.chance(0.15) ? drawIdiom(dice, favourite) : [dice.weighted(menu)(dice, path)];
   return ['xavier', 'yvonne'].map((name) => {
     const { durationMs } = hosts;
     const parents = PARENTS.map((path) =>
@@ -77,12 +83,10 @@ function drawExplorers(dice: Dice, hosts: Hosts): readonly ClientPlan[] {
       repeat: { kind: 'once' },
       operation,
     });
-    const identity = dice
-      .some(CREDENTIALS, 0.4)
-      .map((credentials) => ({
-        ...once(0, { op: 'auth', scheme: 'digest', credentials }),
-        everySession: true,
-      }));
+    const identity = dice.some(CREDENTIALS, 0.4).map((credentials) => ({
+      ...once(0, { op: 'auth', scheme: 'digest', credentials }),
+      everySession: true,
+    }));
     const closeMs =
       GRID_MS * dice.int(Math.floor(durationMs / GRID_MS / 2), Math.ceil(durationMs / GRID_MS) - 1);
     const close = dice.chance(0.3) ? [once(closeMs, { op: 'close' })] : [];
@@ -92,10 +96,29 @@ function drawExplorers(dice: Dice, hosts: Hosts): readonly ClientPlan[] {
 }
 
 /** Requests that are sent together, again and again. The leader prepares each before the earlier ones are committed. */
-function drawScript(dice: Dice, draw: () => OperationPlan, untilMs: number): readonly Activity[] {
+function drawScript(dice: Dice, draw: () => readonly OperationPlan[], untilMs: number): readonly Activity[] {
   const timing = { startMs: GRID_MS * dice.int(2, 10), everyMs: GRID_MS * dice.int(1, 6), untilMs };
   const times = dice.int(2, 4);
-  return Array.from({ length: dice.int(2, 6) }, () => repeated(draw(), timing, times));
+  return Array.from({ length: dice.int(2, 5) }, draw)
+    .flat()
+    .map((operation) => repeated(operation, timing, times));
+}
+
+/** Operations that mean something only in this order, which chance seldom draws. */
+function drawIdiom(dice: Dice, path: string): readonly OperationPlan[] {
+  const child = `${path}/x`;
+  const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
+  const watch: OperationPlan = {
+    op: dice.oneOf(['getData', 'exists', 'getChildren'] as const),
+    path,
+    watch: true,
+  };
+  const op = dice.oneOf(['removeWatches', 'checkWatches'] as const);
+  return dice.oneOf<readonly OperationPlan[]>([
+    [remove(child), remove(path), drawCreate(dice, path), create(child)],
+    [remove(child), remove(path), drawCreate(dice, path)],
+    [create(path), watch, watch, { op, path, type: 'any', local: false }, remove(child), remove(path)],
+  ]);
 }
 
 type Menu = Weights<(dice: Dice, path: () => string) => OperationPlan>;

@@ -9,7 +9,7 @@ import { calm } from './calm.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './fault-sequences.ts';
-import { featureOf, settingsFor, withFeature } from './features.ts';
+import { faultsFor, featureOf, settingsFor, withFeature } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
 import { guestsOf, settingsForGuests } from './guests.ts';
 import { laggard } from './laggard.ts';
@@ -40,7 +40,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const { tickTime } = hosts.limits;
   const regulars = draft.clients.map((client, index) => clientOf(client, index, { ...hosts, tickTime }));
   const everybody = [
-    ...withOperator(withFeature(regulars, feature, draft), { servers, reconfigs, tickTime }, draft),
+    ...withOperator(withFeature(regulars, feature, draft, hosts), { servers, reconfigs, tickTime }, draft),
     ...guestsOf(draft, hosts),
   ];
   const story = STORIES[draft.story.kind](diceOf('story', draft.story.details), {
@@ -66,6 +66,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     story.faults,
     faultsOf(draft.actions, context),
     faultsAtReconfigs(draft, context),
+    faultsFor(feature, draft),
     quorumLoss(draft, servers, context.expendable),
     lastRestart(draft),
   ];

@@ -176,7 +176,7 @@ const DEFAULT: Profile = {
   priorities: 0,
   quorumLosses: 0,
   reconfigs: 3,
-  features: 12,
+  features: 5,
   constants: 40,
   explorers: 20,
   load: 3,
@@ -184,7 +184,13 @@ const DEFAULT: Profile = {
 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
-  default: DEFAULT,
+  // The profile that most people use has more of what other profiles have as their subject.
+  default: {
+    ...DEFAULT,
+    core: { ...DEFAULT.core, standstill: 3, handover: 1, powerCutDuringFlush: 2 },
+    reconfigs: 10,
+    features: 15,
+  },
   quick: {
     ...DEFAULT,
     duration: [3_000, 6_000],

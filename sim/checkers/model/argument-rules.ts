@@ -85,5 +85,11 @@ export const isSession = (owner: SessionId): boolean => owner !== NO_SESSION && 
 export const ownerForClients = (owner: SessionId): SessionId => (isSession(owner) ? owner : NO_SESSION);
 
 /** The leader deletes such a node when it has no children. */
+/** Undefined for other znodes. */
+export const ttlMsOf = (owner: SessionId): number | undefined =>
+  owner !== CONTAINER && isContainerOrTtl(owner)
+    ? Number.parseInt(owner.slice(WITH_TTL.length), 16)
+    : undefined;
+
 export const isContainerOrTtl = (owner: SessionId): boolean =>
   owner === CONTAINER || (owner.startsWith(WITH_TTL) && owner.length === CONTAINER.length);

@@ -25,6 +25,48 @@ describe(NAME, () => {
     expect(trace.broken).toEqual([]);
   });
 
+  const elected = {
+    type: 'elected',
+    leader: sid(3),
+    round: 2,
+    zxid: NO_TXNS,
+    peerEpoch: 0,
+    path: 'looking',
+  } as const;
+
+  it.each([
+    [3, []],
+    [2, [NAME]],
+  ])('judges an election in round %i after one in round 2: %j', (round, broken) => {
+    expect(new TraceBuilder().emit(1, elected).emit(1, { type: 'roundStarted', round }).broken).toEqual(
+      broken,
+    );
+  });
+
+  it.each([
+    ['LEADING', []],
+    ['LOOKING', [NAME]],
+  ] as const)('judges a server that joins a leader which has said %s: %j', (state, broken) => {
+    const packet = {
+      type: 'notification',
+      state,
+      leader: sid(3),
+      zxid: NO_TXNS,
+      peerEpoch: 0,
+      electionEpoch: 2,
+    } as const;
+    const trace = new TraceBuilder().emit(1, { type: 'delivered', from: 3, packet });
+    expect(trace.emit(1, { ...elected, path: 'outofelection' }).broken).toEqual(broken);
+  });
+
+  it.each([
+    [1, []],
+    [0, [NAME]],
+  ])('judges the election of a server with the weight %i: %j', (weight, broken) => {
+    const config = { groups: new Map([[1, [1, 2, 3].map(sid)]]), weights: new Map([[sid(3), weight]]) };
+    expect(new TraceBuilder({ config }).emit(1, elected).broken).toEqual(broken);
+  });
+
   it('is broken when two servers are established in one epoch', () => {
     const trace = new TraceBuilder().lead(1, 1).establish(2, 1, { acks: [2, 3] });
     expect(trace.broken).toContain(NAME);

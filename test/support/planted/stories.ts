@@ -240,6 +240,7 @@ clients:
       - { every: 200ms, from: 1s, until: 2s, create: /used }
       - { every: 200ms, from: 1s, until: 2s, create: /jobs, container: true }
       - { every: 200ms, from: 1s, until: 2s, create: /jobs/job }
+      - { every: 200ms, from: 1s, until: 2s, create: /new, container: true }
       - { at: 4s, delete: /jobs/job }
 `,
 });

@@ -133,6 +133,22 @@ export const TXN_DEFECTS: readonly PlantedDefect[] = [
         }
       }),
   },
+  // The leader deletes a container before its first child is created.
+  {
+    name: 'new container deleted',
+    breaks: 'atomicity',
+    plan: CONTAINERS,
+    plant: () =>
+      replaceMethod(LeaderZooKeeperServer, 'submitRequest', (original) => (self, request) => {
+        const { body, sessionId, cxid, connection, owner } = request;
+        if (body.op !== 'deleteContainer') original(self, request);
+        else
+          original(
+            self,
+            new Request({ sessionId, cxid, body: { ...body, path: '/new' }, connection, owner }),
+          );
+      }),
+  },
   // The leader does not compare requests with the limits.
   {
     name: 'quota not enforced',
