@@ -154,7 +154,7 @@ const refuse = (problems: readonly Problem[]): ProfileResult => ({
   problems: sortProblems(problems),
 });
 
-/** A file with one of these keys gets the clients and faults that it describes, and no others unless it asks for them. */
+/** A file with one of these keys gets no further clients and stories, unless it asks for them. */
 const OWN_STORY = ['duration', 'clients', 'requests', 'workloads', 'actions', 'core', 'faults'] as const;
 const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
 

@@ -292,10 +292,9 @@ export class ZooKeeperClient implements ClientProcess {
     this.#sendThread.established(response.timeOut, readOnly);
     this.#emitState(readOnly ? 'ConnectedReadOnly' : 'SyncConnected', 'session established');
     // Java adds each request to the front of the queue, so they are sent in reverse order.
-    if (this.#autoWatchReset && this.#library.setsWatchesAgain) {
+    if (this.#autoWatchReset && this.#library.setsWatchesAgain)
       for (const body of this.#watches.setWatchesRequests(this.#lastZxid, this.#setWatchesLength))
         this.#queues.addFirst(new QueuedRequest(NO_OPERATION, body));
-    }
     for (const request of this.#authInfo) this.#queues.addFirst(request);
   }
 

@@ -88,7 +88,7 @@ export class PrepRequestProcessor {
       case 'closeSession':
         return this.#prepareCloseSession(request.sessionId, zxid);
       case 'deleteContainer':
-        return prepareDeleteContainer(body, { changes: this.#changes, zxid });
+        return prepareDeleteContainer(body, { changes: this.#changes, zxid, release: this.#context.release });
       case 'check':
         return errorTxn(ErrorCode.UNIMPLEMENTED);
       case 'multi':

@@ -227,6 +227,11 @@ export const BEHAVIOURS = {
     does: 'Until a setACL is applied, the leader checks later requests against the ACL before it.',
     in: ALL,
   },
+  persistentNodesGoAsContainers: {
+    issue: 'ZABSIM-25',
+    does: 'The leader deletes a persistent znode that has just replaced an unused container or a znode with a TTL.',
+    in: [{ first: '3.5.3', last: NEWEST }],
+  },
   // ------------------------------------------------------------------------------------- reconfigurations
   ...RECONFIG_BEHAVIOURS,
   // ------------------------------------------------------------------------------------- storage and recovery

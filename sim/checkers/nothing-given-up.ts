@@ -11,7 +11,7 @@ import { Health } from './health.ts';
 import { HEALTHY_PROMISE } from './promise-names.ts';
 import { Recoveries } from './recoveries.ts';
 
-/** ClientCnxn sleeps up to a second before each attempt to connect, 100 ms after it, and a second after each round. */
+/** ClientCnxn sleeps up to a second before each attempt to connect, and 100 ms after it. */
 const ATTEMPT: Micros = fromMs(1100);
 
 interface Client {
@@ -218,7 +218,7 @@ export class NothingGivenUp extends PromiseChecker {
     const client = this.#clients.get(party);
     if (client?.connection === undefined) return;
     const { server, since, isAnswered } = client.connection;
-    this.#judge(server, isAnswered ? this.now : since, [party], fact);
+    if (!client.isDoomed) this.#judge(server, isAnswered ? this.now : since, [party], fact);
     this.#excuse(party);
   }
 

@@ -1,4 +1,10 @@
-import { isRead, PING_XID, type EventType, type RequestBody } from '../../protocol/client-packets.ts';
+import {
+  isRead,
+  PING_XID,
+  type EventType,
+  type ReplyBody,
+  type RequestBody,
+} from '../../protocol/client-packets.ts';
 import type { Id } from '../../protocol/database/txn.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { formatZxid, NO_TXNS, previousZxid, type Zxid } from '../../protocol/zxid.ts';
@@ -46,10 +52,11 @@ import {
 export class Watches extends PromiseChecker {
   readonly name = 'watches';
   readonly handlers: EventHandlers = {
-    answered: (client, event) => {
-      this.#stopIfForgotten(client, event.zxid);
+    answered: (client, told) => {
+      this.#stopIfForgotten(client, told.zxid);
       if (this.#hasStopped) return;
       const body = this.context.clients.answered?.body;
+      const event = this.#asServerAnswered(client, told, body);
       if (event.zxid !== NO_TXNS || showsEmptyTree(event, body)) this.#onReply(client, event);
       if (event.err === ErrorCode.NOWATCHER && event.zxid > NO_TXNS) this.#hasNoWatch(client, body);
       if (event.err !== ErrorCode.OK) return;
@@ -60,7 +67,9 @@ export class Watches extends PromiseChecker {
     },
     // An idle client gets no other replies.
     delivered: (client, { packet }) => {
-      if (packet.type !== 'reply' || packet.xid !== PING_XID || packet.zxid <= NO_TXNS) return;
+      if (packet.type !== 'reply') return;
+      if (this.context.plan.ensemble.readOnlyModeEnabled) this.#replies.set(client, packet);
+      if (packet.xid !== PING_XID || packet.zxid <= NO_TXNS) return;
       if (this.#hasWatches(client)) this.#stopIfForgotten(client, packet.zxid);
       if (!this.#hasStopped) this.#hasHadItsEvents(client, packet.zxid);
     },
@@ -100,10 +109,23 @@ export class Watches extends PromiseChecker {
   readonly #stillOnServer = new Map<Party, readonly Watch[]>();
   /** The zxid of the last reply to each client. Its next events are of later txns. */
   readonly #lastReply = new Map<Party, Zxid>();
+  /** With read-only mode: the last reply to each client. */
+  readonly #replies = new Map<Party, { readonly err: number; readonly body?: ReplyBody | undefined }>();
 
   constructor(context: CheckerContext) {
     super(context);
     context.horizon.add({ oldestNeeded: () => this.#oldestNeeded() });
+  }
+
+  /** A read-only server refuses the sync of a synced read, which then fails. It answers the read, and sets its watch. */
+  #asServerAnswered(
+    client: Party,
+    told: EventOf<'answered'>,
+    request: RequestBody | undefined,
+  ): EventOf<'answered'> {
+    if (told.err !== ErrorCode.NOTREADONLY || request === undefined || !isRead(request)) return told;
+    const reply = this.#replies.get(client);
+    return reply === undefined ? told : { ...told, err: reply.err, body: reply.body };
   }
 
   #oldestNeeded(): Zxid | undefined {

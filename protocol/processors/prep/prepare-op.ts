@@ -29,7 +29,7 @@ import type {
   SubTxn,
 } from '../../database/txn.ts';
 import { ErrorCode } from '../../errors.ts';
-import type { SessionId } from '../../ids.ts';
+import { NO_SESSION, type SessionId } from '../../ids.ts';
 import type { Release } from '../../release/release.ts';
 import type { Zxid } from '../../zxid.ts';
 import { ChangeRecord, type OutstandingChanges } from './outstanding-changes.ts';
@@ -126,13 +126,16 @@ function addCreate(context: OpContext, parent: ChangeRecord, txn: AnyCreateTxn):
 /** The leader deletes a container or a node whose TTL has passed. */
 export function prepareDeleteContainer(
   { path }: DeleteContainerRequest,
-  context: Pick<OpContext, 'changes' | 'zxid'>,
+  context: Pick<OpContext, 'changes' | 'zxid' | 'release'>,
 ): DeleteTxn | ErrorTxn {
   if (!hasPathShape(path) || isSpecialPath(path)) return errorTxn(ErrorCode.BADARGUMENTS);
   const node = context.changes.recordFor(path);
   if (node === undefined) return errorTxn(ErrorCode.NONODE);
   if (node.childCount > 0) return errorTxn(ErrorCode.NOTEMPTY);
   if (hasSession(node.ephemeralOwner)) return errorTxn(ErrorCode.BADVERSION);
+  // Differs: ZooKeeper also deletes a persistent node that has taken the path in the meantime (ZABSIM-25).
+  if (node.ephemeralOwner === NO_SESSION && !context.release.persistentNodesGoAsContainers)
+    return errorTxn(ErrorCode.BADVERSION);
   const parent = context.changes.recordFor(parentPath(path));
   if (parent === undefined) return errorTxn(ErrorCode.NONODE);
   addDelete(context, parent, path);

@@ -7,7 +7,7 @@ import type { TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
 import { at, crashOf, dropOf, then, type Setting, type Story } from './story.ts';
 
-/** A client needs up to a second to reach its next server. A lag has to last longer, without ending the lagger's role. */
+/** A client needs up to a second to reach its next server. A lag has to last longer, but not for syncLimit. */
 const LONGEST_LAG_MS = 2500;
 const ALL: readonly Target[] = [{ kind: 'allServers' }];
 const PATH = '/news';

@@ -1,4 +1,4 @@
-import { DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
+import { CONSTANTS, DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { settlingMsFor } from '../generator/limits.ts';
@@ -41,6 +41,19 @@ export function limits(plan: () => RunPlan, attempt: Attempt): void {
   }
   for (const property of propertiesOf<Partial<EnsembleConfig>>(plain, plain))
     attemptEnsemble(plan, attempt, property);
+}
+
+/** ZooKeeper's own constants: first all of them, then one after the other. */
+export function constants(plan: () => RunPlan, attempt: Attempt): void {
+  for (const gone of [Object.keys(CONSTANTS), ...Object.keys(CONSTANTS).map((name) => [name])]) {
+    const { constants = {}, ...ensemble } = plan().ensemble;
+    const left = Object.entries(constants).filter(([name]) => !gone.includes(name));
+    if (left.length < Object.keys(constants).length)
+      attempt({
+        ...plan(),
+        ensemble: { ...ensemble, ...(left.length > 0 && { constants: Object.fromEntries(left) }) },
+      });
+  }
 }
 
 /** Plain majorities instead of groups and weights. */

@@ -2,7 +2,7 @@ import type { LearnerType } from '../../../protocol/packets.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { limits, majority, world } from './defaults.ts';
+import { constants, limits, majority, world } from './defaults.ts';
 import { withActivity, withClient, withClients, withEntry, withTimeline } from './edit-plan.ts';
 import { servers, threeServers, threeServersVaried } from './fewer-servers.ts';
 import { minimizeList } from './minimize.ts';
@@ -48,6 +48,7 @@ export const PASSES: readonly Pass[] = [
   intervals,
   world,
   limits,
+  constants,
   clientSettings,
 ];
 

@@ -18,12 +18,13 @@ OPS = {
     "ping": 11,
     "multi": 14,
     "reconfig": 16,
+    "createContainer": 19,
     "closeSession": -11,
 }
 PING_XID = -2
 NOTIFICATION_XID = -1
 NO_PASSWORD = b"\0" * 16
-EPHEMERAL = 1
+EPHEMERAL, CONTAINER = 1, 4
 # ZooDefs.Perms
 READ, ALL = 1, 31
 
@@ -91,7 +92,7 @@ def write_acl(out, permissions):
 
 
 def write_request(out, op, arguments):
-    if op == "create":
+    if op in ("create", "createContainer"):
         out.string(arguments["path"]).buffer(arguments.get("data", b""))
         write_acl(out, ALL).int(arguments.get("flags", 0))
     elif op == "delete":

@@ -105,6 +105,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-19', profile: 'elections' },
   { issue: 'ZABSIM-20', profile: 'elections' },
   { issue: 'ZABSIM-24', profile: 'disk' },
+  { issue: 'ZABSIM-25', profile: 'default' },
 ];
 
 /** `3911` is ZOOKEEPER-3911. */

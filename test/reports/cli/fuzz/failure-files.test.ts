@@ -68,7 +68,7 @@ async function savedText(): Promise<string> {
 }
 
 /** As another build recorded it. */
-const older = (text: string): string => text.replace(`, build: ${BUILD_ID}`, '');
+const older = (text: string): string => text.replace(new RegExp(`, build: '?${BUILD_ID}'?`), '');
 
 /** The same scenario without the defect. */
 const repaired = (text: string): string => text.replace(`release: ${ISSUE}`, 'release: default');
