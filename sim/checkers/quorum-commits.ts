@@ -6,7 +6,7 @@ import { setText } from './context.ts';
 
 /**
  * Promise: a leader is established, and a txn committed, only when a quorum has the history on disk. Proposals and
- * commits come in order and without gaps.
+ * commits come in order and without gaps, and one reconfiguration after the other.
  * Source: Zab paper, broadcast phase and local primary order; TLA+ commitInconsistent.
  * Reads: what leaders report about proposals and commits, and what disks report (DurablePositions).
  * Cost: one comparison per voter and commit; a commit at the start of an epoch also walks through older epochs.
@@ -34,7 +34,7 @@ export class QuorumCommits extends PromiseChecker {
       this.#isAcknowledged(scope, party, did, acks, this.context.quorums.canLead(acks, party));
       this.#isDurable(scope, party, did, lastZxid);
     },
-    proposed: (party, { epoch, txn: { zxid } }) => {
+    proposed: (party, { epoch, txn: { zxid, body } }) => {
       const term = this.#terms.get(epoch);
       const isLeader = term?.leader === party && epochOf(zxid) === epoch;
       this.expect(isLeader && zxid === nextZxid(term.proposed), () => [
@@ -43,6 +43,7 @@ export class QuorumCommits extends PromiseChecker {
         `but ${isLeader ? `${formatZxid(nextZxid(term.proposed))} was next` : this.#leaderText(epoch)}`,
       ]);
       if (isLeader && zxid > term.proposed) term.proposed = zxid;
+      if (isLeader && body.type === 'reconfig') this.#onReconfig(term, zxid);
     },
     committed: (party, { zxid, acks }) => {
       this.#isNextCommit(party, zxid);
@@ -54,6 +55,17 @@ export class QuorumCommits extends PromiseChecker {
   };
   /** By epoch. */
   readonly #terms = new Map<number, Term>();
+
+  /** The quorums of two outstanding configurations need not overlap (ReconfigInProgress). */
+  #onReconfig(term: Term, zxid: Zxid): void {
+    const { leader, reconfig = term.committed } = term;
+    term.reconfig = zxid;
+    this.expect(reconfig <= term.committed, () => [
+      { zxids: [reconfig, zxid], parties: [leader] },
+      `${this.who(leader)} proposed the reconfiguration ${formatZxid(zxid)} ${this.when()}`,
+      `but the one before it, ${formatZxid(reconfig)}, was not committed yet`,
+    ]);
+  }
 
   #isNextCommit(party: Party, zxid: Zxid): void {
     const term = this.#terms.get(epochOf(zxid));
@@ -112,4 +124,6 @@ interface Term {
   readonly leader: Party;
   proposed: Zxid;
   committed: Zxid;
+  /** The last reconfiguration that it has proposed. */
+  reconfig?: Zxid;
 }

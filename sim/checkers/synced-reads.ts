@@ -30,9 +30,11 @@ import type { CheckerContext } from './context.ts';
 export class SyncedReads extends PromiseChecker {
   readonly name = 'synced-reads';
   readonly handlers: EventHandlers = {
-    answered: (_client, event) => {
+    answered: (client, event) => {
       const { clients, log } = this.context;
       const operation = clients.answered;
+      if (operation?.body.op === 'sync' && event.err === ErrorCode.OK && clients.isReadOnly(client))
+        this.#onSyncWithoutLeader(operation);
       if (operation === undefined || event.zxid <= NO_TXNS || log.isForked) return;
       if (needsTxn(operation.body)) {
         if (this.context.hasTxn(operation, event)) this.#onWrite(operation, event.zxid);
@@ -64,6 +66,15 @@ export class SyncedReads extends PromiseChecker {
   #onWrite({ client, op }: Operation, zxid: Zxid): void {
     if (zxid === this.context.clients.acked && !this.#answers.has(zxid))
       this.#answers.set(zxid, { client, op, at: this.now });
+  }
+
+  /** ReadOnlyRequestProcessor refuses a sync. */
+  #onSyncWithoutLeader(sync: Operation): void {
+    this.fail(
+      { from: sync.invokedAt, parties: [sync.client] },
+      `${this.context.operationText(sync)} succeeded ${this.when()}`,
+      'but its server was read-only, and had no leader to ask for newer writes',
+    );
   }
 
   #onSync(sync: Operation, event: EventOf<'answered'>): void {

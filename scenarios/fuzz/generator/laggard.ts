@@ -68,9 +68,17 @@ function drawLag(
   return [
     { ...at(atMs, lag), ending: { kind: 'for', ms } },
     ...moves,
+    ...(dice.chance(0.1) ? [then(dice.ms(1, 300), drawTakeover(dice))] : []),
     ...(dice.chance(0.15) ? [then(dice.ms(1, 300), election)] : []),
   ];
 }
+
+/** Another process asks for the session of the mover, to close it. */
+const drawTakeover = (dice: Dice): Fault => ({
+  kind: 'expire',
+  target: [{ kind: 'client', name: 'mover' }],
+  ...(dice.chance(0.5) && { password: 'wrong' }),
+});
 
 /** It knows two servers, so each lost connection moves it to the other one. */
 function drawMover(dice: Dice, hosts: Setting, servers: readonly Sid[]): ClientPlan {

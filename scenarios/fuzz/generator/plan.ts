@@ -6,6 +6,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { diceOf, type Dice } from '../dice.ts';
 import { calm } from './calm.ts';
+import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './fault-sequences.ts';
@@ -106,6 +107,7 @@ const STORIES: Readonly<Record<StoryKind, (dice: Dice, setting: Setting) => Stor
   calm,
   relay,
   laggard,
+  churn,
 };
 
 /** The draft without the parts that would spoil its story. */
@@ -127,7 +129,7 @@ export function fitted(draft: RunDraft): RunDraft {
     ...plain,
     groups: undefined,
     actions: actions.slice(0, few),
-    clients: clients.slice(0, story.kind === 'relay' ? 1 : 3),
+    clients: clients.slice(0, story.kind === 'laggard' ? 3 : 1),
   };
 }
 

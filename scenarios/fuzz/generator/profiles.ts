@@ -20,7 +20,7 @@ export type ActionKind = SingleFaultName | SequenceName;
 export const ACTION_KINDS = [...SINGLE_FAULTS, ...Object.keys(SEQUENCES)] as readonly ActionKind[];
 
 /** `mixed` has drawn actions only. Each of the others has a file of its name. */
-export const STORY_KINDS = ['mixed', 'calm', 'relay', 'laggard'] as const;
+export const STORY_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn'] as const;
 export type StoryKind = (typeof STORY_KINDS)[number];
 
 type KindWeights = Readonly<Partial<Record<ActionKind, number>>>;
@@ -180,7 +180,7 @@ const DEFAULT: Profile = {
   constants: 40,
   explorers: 20,
   load: 3,
-  stories: { mixed: 55, calm: 15, relay: 20, laggard: 10 },
+  stories: { mixed: 50, calm: 15, relay: 18, laggard: 9, churn: 8 },
 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
@@ -218,7 +218,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     snapCount: [100_000, 4, 4, 10],
     lastRestarts: 70,
     explorers: 10,
-    stories: { mixed: 90, relay: 10 },
+    stories: { mixed: 80, relay: 5, churn: 15 },
   },
   clocks: {
     ...DEFAULT,
@@ -321,7 +321,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     world: 80,
     lastRestarts: 70,
     explorers: 10,
-    stories: { mixed: 70, relay: 30 },
+    stories: { mixed: 60, relay: 33, churn: 7 },
   },
   /**
    * A little of everything, and more of it: large ensembles, long stories, many clients. `zabsim run --swarm` draws

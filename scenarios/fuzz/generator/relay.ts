@@ -1,20 +1,12 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import type { Fault, FaultOf, Target, Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { Fault, FaultOf, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
-import type { Dice, Weights } from '../dice.ts';
+import type { Dice } from '../dice.ts';
 import { create } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
-import { at, crashOf, then, type Setting, type Story } from './story.ts';
-
-/** A dangerous moment: a server has just written something durable, or has just acted as if it had. */
-interface Moment {
-  readonly event: TraceEventType;
-  readonly fields?: When['fields'];
-}
-
-const moments = (...list: readonly (readonly [number, TraceEventType, When['fields']?])[]): Weights<Moment> =>
-  list.map(([weight, event, fields]) => [weight, { event, ...(fields && { fields }) }]);
+import { after, drawDelay, moments } from './moments.ts';
+import { at, crashOf, then, when, type Setting, type Story } from './story.ts';
 
 /** Every server that joins has these. */
 const JOINING = moments(
@@ -143,22 +135,6 @@ function byPartition(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Si
 const without = (all: readonly Sid[], some: readonly Sid[]): readonly Sid[] =>
   all.filter((sid) => !some.includes(sid));
 const restartOf = (sids: readonly Sid[]): Fault => ({ kind: 'restart', target: named(sids) });
-const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
-
-const after = (
-  { event, fields = {} }: Moment,
-  count: number,
-  delayMs: number,
-): Extract<Trigger, { kind: 'when' }> => ({
-  kind: 'when',
-  event,
-  fields,
-  on: undefined,
-  count,
-  afterMs: 0,
-  afterPrevious: true,
-  delayMs,
-});
 
 const drawLoss = (dice: Dice): Partial<FaultOf<'crash'>> =>
   dice.chance(0.65) ? { power: 'lost', lose: dice.oneOf(['all', 'all', 'some', 'torn'] as const) } : {};
@@ -172,8 +148,6 @@ function drawMoment(dice: Dice, { up, coming, hasElection }: Leg): Trigger {
   // The server that comes may turn out to be the leader, which has only some of these moments.
   return { ...after(moment, 1, drawDelay(dice)), ...(OF_ALL.has(moment.event) && { on }) };
 }
-
-const drawDelay = (dice: Dice): number => dice.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
 
 /** The first fault has none to wait for. */
 const first = ({ fault }: TimedFault, dice: Dice): TimedFault => at(dice.int(300, 1500), fault);

@@ -1,5 +1,5 @@
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, FaultOf, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Fault, FaultOf, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { HealthyPlan } from '../../../sim/plan/plan.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import type { Hosts } from './guests.ts';
@@ -21,18 +21,12 @@ export interface Story {
   readonly healthy?: HealthyPlan;
 }
 
-export const at = (atMs: number, fault: Fault): TimedFault => ({
-  trigger: { kind: 'at', atMs },
-  fault,
-  ending: undefined,
-});
+export const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
+
+export const at = (atMs: number, fault: Fault): TimedFault => when({ kind: 'at', atMs }, fault);
 
 /** After the fault above it. */
-export const then = (delayMs: number, fault: Fault): TimedFault => ({
-  trigger: { kind: 'then', delayMs },
-  fault,
-  ending: undefined,
-});
+export const then = (delayMs: number, fault: Fault): TimedFault => when({ kind: 'then', delayMs }, fault);
 
 /** By default only the process dies, and stays down. */
 export const crashOf = (target: readonly Target[], how: Partial<FaultOf<'crash'>> = {}): Fault => ({

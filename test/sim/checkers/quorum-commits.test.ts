@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { configText } from '../../../protocol/config.ts';
 import { NO_SESSION, sid } from '../../../protocol/ids.ts';
 import { makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
 import { errorTxn, TraceBuilder } from '../../support/trace-builder.ts';
@@ -13,6 +14,22 @@ function proposed() {
 }
 
 describe(NAME, () => {
+  it.each([
+    [true, false],
+    [false, true],
+  ])(
+    'judges a second reconfiguration if the first is committed (%s): broken is %s',
+    (isCommitted, isBroken) => {
+      const trace = new TraceBuilder().lead(1, 1);
+      const data = new TextEncoder().encode(configText(trace.plan.ensemble));
+      const reconfig = { type: 'reconfig', path: '/zookeeper/config', data, version: -1 } as const;
+      const { zxid } = trace.propose(reconfig);
+      if (isCommitted) trace.flush(zxid).commit(zxid);
+      trace.propose(reconfig);
+      expect(trace.broken.includes(NAME)).toBe(isBroken);
+    },
+  );
+
   it('is kept when a quorum has every committed txn on disk', () => {
     const trace = new TraceBuilder().lead(1, 1);
     for (let i = 0; i < 5; i++) {

@@ -38,6 +38,15 @@ function setUp(reads: ClientPlan['reads'] = 'local', plan: Partial<RunPlan> = {}
 }
 
 describe(NAME, () => {
+  it.each([
+    [ErrorCode.NOTREADONLY, false],
+    [ErrorCode.OK, true],
+  ])('judges a sync that a read-only server answers with the error %i: broken is %s', (err, isBroken) => {
+    const { trace, alice, two, earlySync } = setUp();
+    trace.state(ALICE, 'ConnectedReadOnly', alice).answer(ALICE, earlySync, alice, two.zxid, { err });
+    expect(trace.broken.includes(NAME)).toBe(isBroken);
+  });
+
   it('is kept when a read after a sync shows all writes that were answered before the sync', () => {
     const { trace, alice, two, after } = setUp();
     trace.ask(ALICE, alice, sync, two.zxid).ask(ALICE, alice, getData, two.zxid, { body: after });

@@ -57,6 +57,11 @@ describe('Drawn runs', () => {
     expect(coverage.counts.get('unflushed txns lost')).toBeGreaterThan(0);
   });
 
+  it('of a churn leave holes in logs', () => {
+    const events = eventsOf(plansOf({ stories: { churn: 1 } }, 8));
+    expect(events.some((event) => event.type === 'recovered' && event.behindHole > 0)).toBe(true);
+  });
+
   it('of a laggard bring a client to a server that is behind it', () => {
     const events = eventsOf(plansOf({ stories: { laggard: 1 } }, 11));
     expect(

@@ -1,0 +1,32 @@
+import type { Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
+import type { Dice, Weights } from '../dice.ts';
+
+/** A dangerous moment: a server has just written something durable, or has just acted as if it had. */
+interface Moment {
+  readonly event: TraceEventType;
+  readonly fields?: When['fields'];
+}
+
+export const moments = (
+  ...list: readonly (readonly [number, TraceEventType, When['fields']?])[]
+): Weights<Moment> => list.map(([weight, event, fields]) => [weight, { event, ...(fields && { fields }) }]);
+
+/** The `count`-th such moment since the fault above has struck. */
+export const after = (
+  { event, fields = {} }: Moment,
+  count: number,
+  delayMs: number,
+): Extract<Trigger, { kind: 'when' }> => ({
+  kind: 'when',
+  event,
+  fields,
+  on: undefined,
+  count,
+  afterMs: 0,
+  afterPrevious: true,
+  delayMs,
+});
+
+/** At once, or within milliseconds. */
+export const drawDelay = (dice: Dice): number => dice.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);

@@ -1,0 +1,65 @@
+/**
+ * `npm run costs -- ISSUE…`: the CPU time until a known defect is found, explained and shrunk, today and at the commit
+ * with which `npm run bench` compares. Each figure comes from a new process with the flags of that commit's workers.
+ *
+ * Luck would decide between two single campaigns. So each commit gets the base seed of `npm run detection` that came
+ * closest to its mean number of runs.
+ */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { defined } from '../../../protocol/assert.ts';
+import type * as Workers from '../../../reports/cli/fuzz/process-worker.ts';
+import { libraryPlan } from '../../support/library-plan.ts';
+import { BASELINE, builtBaseline } from '../bench/baseline.ts';
+import { issueNamed } from '../detection/detection-targets.ts';
+import {
+  geometricMean,
+  RESULTS_FILE,
+  typicalOf,
+  type Detections,
+  type Results,
+} from '../detection/results.ts';
+import type { Cost, CostTask } from './costs-process.ts';
+
+const PROCESS = fileURLToPath(new URL('./costs-process.js', import.meta.url));
+
+const print = (cells: readonly string[]): void =>
+  void process.stdout.write(
+    `${cells.map((cell, i) => (i === 0 ? cell.padEnd(15) : cell.padStart(16))).join('')}\n`,
+  );
+
+async function costOf(root: string, issue: string, detections: Detections = {}): Promise<Cost | undefined> {
+  const typical = typicalOf(detections);
+  if (typical === undefined) return undefined;
+  const workers = pathToFileURL(join(root, 'dist/reports/cli/fuzz/process-worker.js'));
+  const { supportedFlags } = (await import(workers.href)) as typeof Workers;
+  const task: CostTask = {
+    root,
+    issue,
+    promise: defined(libraryPlan(issue).history, issue).breaks,
+    ...typical,
+  };
+  const words = [...supportedFlags(), PROCESS, JSON.stringify(task)];
+  return (
+    (JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' })) as Cost | null) ?? undefined
+  );
+}
+
+const cellsOf = (cost: Cost | undefined): readonly string[] =>
+  cost === undefined ? ['not found', ''] : [cost.found.toFixed(1), cost.all.toFixed(1)];
+
+const issues = process.argv.slice(2).map(issueNamed);
+if (issues.length === 0) throw new Error('name the defects, as in `npm run costs -- 3911 ZABSIM-10`');
+const results = JSON.parse(readFileSync(RESULTS_FILE, 'utf8')) as Results;
+const ratios: number[] = [];
+print(['CPU seconds', `${BASELINE}: found`, 'and shrunk', 'today: found', 'and shrunk', 'times as fast']);
+for (const issue of issues) {
+  const old = await costOf(builtBaseline(), issue, results[issue]?.released);
+  const own = await costOf(resolve(), issue, results[issue]?.random);
+  const ratio = old && own && old.all / own.all;
+  if (ratio !== undefined) ratios.push(ratio);
+  print([issue, ...cellsOf(old), ...cellsOf(own), ratio?.toFixed(2) ?? '']);
+}
+print(['geometric mean', '', '', '', '', geometricMean(ratios).toFixed(2)]);
