@@ -19,7 +19,8 @@ import { allOf } from './trace-reader.ts';
 /**
  * Promise: a session has the timeout that its client asked for, within the limits, and lives until it is closed, or
  * its client is silent for that time. Its ephemerals live exactly as long. What it asks for takes effect in order.
- * Nobody can use it without its password. Its application hears when it loses its connection.
+ * Nobody can use it without its password. Its application hears when it loses its connection. No server accepts a
+ * session that is closing, or a client that has seen more than the server has.
  * Source: the documented session guarantees; ZooKeeperServer.processConnectRequest; ClientCnxn.SendThread.
  * Reads: committed txns; what reaches servers and clients; expired sessions; the clocks, pauses and terms of
  * leaders; what clients are told.

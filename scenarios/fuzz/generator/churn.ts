@@ -1,4 +1,4 @@
-import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { Dice } from '../dice.ts';
 import { create, TEXT } from './clients.ts';
@@ -75,18 +75,12 @@ function drawRound(dice: Dice, victim: Target): readonly TimedFault[] {
 }
 
 /** The tree stays small, and a subtree is built anew all the time. A snapshot then shows parts of several. */
-function drawBursts(dice: Dice, { durationMs }: Setting): ReturnType<typeof repeated>[] {
+function drawBursts(dice: Dice, { durationMs }: Setting): readonly Activity[] {
   const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
-  const rebuild = [
-    remove('/t/x'),
-    remove('/t'),
-    create('/t'),
-    create('/t/x', { ephemeral: dice.chance(0.3) }),
-  ];
+  const rebuild = [remove('/t'), create('/t'), create('/t/x', { ephemeral: dice.chance(0.3) })];
   const set: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
-  const burst = dice.chance(0.7)
-    ? [...rebuild, set]
-    : [create('/t'), create('/t/x'), { op: 'multi', ops: rebuild } as const, set];
+  const asMulti = [create('/t'), { op: 'multi', ops: rebuild } as const];
+  const burst = [remove('/t/x'), set, ...(dice.chance(0.7) ? rebuild : asMulti)];
   const timing = { startMs: 500, everyMs: Math.floor(durationMs / dice.int(18, 30)), untilMs: durationMs };
   return burst.map((operation) => repeated(operation, timing));
 }

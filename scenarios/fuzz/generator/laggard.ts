@@ -68,7 +68,7 @@ function drawLag(
   return [
     { ...at(atMs, lag), ending: { kind: 'for', ms } },
     ...moves,
-    ...(dice.chance(0.1) ? [then(dice.ms(1, 300), drawTakeover(dice))] : []),
+    ...(dice.chance(0.15) ? [then(dice.ms(1, 300), drawTakeover(dice))] : []),
     ...(dice.chance(0.15) ? [then(dice.ms(1, 300), election)] : []),
   ];
 }

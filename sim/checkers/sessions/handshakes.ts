@@ -8,7 +8,11 @@ import { isClient, type Party } from '../../trace/party.ts';
 import { type EventHandlers, type Finding, Rule } from '../checker.ts';
 import { when } from '../context.ts';
 
-export type ConnectRequest = Extract<Packet, { type: 'connectRequest' }> & { readonly at: Micros };
+export type ConnectRequest = Extract<Packet, { type: 'connectRequest' }> & {
+  readonly at: Micros;
+  /** Why the server must not accept it. */
+  readonly obstacle?: string | undefined;
+};
 export type ConnectResponse = Extract<Packet, { type: 'connectResponse' }>;
 
 /** What the handshakes have shown of a session. */
@@ -20,6 +24,8 @@ export interface KnownSession {
   longest: number;
   /** Those who have got it or asked for it. */
   readonly users: Set<Party>;
+  /** The leader of this epoch has proposed its closeSession. */
+  closingInEpoch: number | undefined;
 }
 
 /** A client has one connection at a time, but a few requests on its earlier ones may still arrive. */
@@ -33,10 +39,23 @@ const MAX_REQUESTS = 8;
 export class Handshakes extends Rule {
   readonly handlers: EventHandlers = {
     delivered: (party, { from, packet }, at) => {
-      if (packet.type === 'connectRequest') this.#onRequest(party, from, { ...packet, at });
+      if (packet.type === 'connectRequest')
+        this.#onRequest(party, from, { at, obstacle: this.#obstacleTo(packet, party), ...packet });
       else if (packet.type === 'connectResponse') this.#onResponse(party, from, packet);
     },
+    serving: (party, { epoch, lastZxid }) => void this.#serving.set(party, { epoch, lastZxid }),
+    applied: (party, { txn }) => {
+      const server = this.#serving.get(party);
+      if (server !== undefined) server.lastZxid = txn.zxid;
+    },
+    stoppedServing: (party) => void this.#serving.delete(party),
+    started: (party) => void this.#serving.delete(party),
+    proposed: (_party, { epoch, txn }) => {
+      const session = txn.body.type === 'closeSession' ? this.#sessions.get(txn.sessionId) : undefined;
+      if (session !== undefined) session.closingInEpoch = epoch;
+    },
   };
+  readonly #serving = new Map<Party, { readonly epoch: number; lastZxid: Zxid }>();
   /** By client and server. */
   readonly #requests = new Map<Party, Map<Party, ConnectRequest[]>>();
   readonly #sessions = new Map<SessionId, KnownSession>();
@@ -61,6 +80,18 @@ export class Handshakes extends Rule {
       'but no server could grant its client that timeout',
     ]);
     widen(session, timeOut);
+  }
+
+  /** A server with local sessions may accept a session without asking the leader. */
+  #obstacleTo({ lastZxidSeen, sessionId }: Omit<ConnectRequest, 'at'>, party: Party): string | undefined {
+    const server = this.#serving.get(party);
+    if (server === undefined) return undefined;
+    if (lastZxidSeen > server.lastZxid)
+      return `the client had seen ${formatZxid(lastZxidSeen)}, and the server was at ${formatZxid(server.lastZxid)}`;
+    const isClosing = this.#sessions.get(sessionId)?.closingInEpoch === server.epoch;
+    return isClosing && !this.context.plan.ensemble.localSessionsEnabled
+      ? 'its leader had proposed to close that session'
+      : undefined;
   }
 
   #onRequest(server: Party, client: Party, request: ConnectRequest): void {
@@ -117,6 +148,8 @@ export class Handshakes extends Rule {
       return { asked: '', answer: `gave it session ${sessionId}` };
     if (!asksForNew(request) && answered.every((each) => each.passwd !== session.password))
       return { asked: ' with a wrong password', answer: 'accepted it' };
+    if (answered.every(({ obstacle }) => obstacle !== undefined))
+      return { asked: '', answer: `accepted it, although ${request.obstacle},` };
     if (!asksForNew(request) && passwd !== session.password)
       return { asked: '', answer: 'gave it another password than before' };
     if (readOnly === true && answered.every((each) => each.readOnly !== true))
@@ -150,6 +183,7 @@ export class Handshakes extends Rule {
       shortest: timeOut,
       longest: timeOut,
       users: new Set(),
+      closingInEpoch: undefined,
     }));
   }
 

@@ -3,7 +3,7 @@ import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, sessionId, type SessionId } from '../../../protocol/ids.ts';
-import { makeZxid } from '../../../protocol/zxid.ts';
+import { makeZxid, type Zxid } from '../../../protocol/zxid.ts';
 import { SESSION_HIJACKER } from '../../../sim/trace/party.ts';
 import { ALICE, BOB, createTxn, errorTxn, TraceBuilder } from '../../support/trace-builder.ts';
 
@@ -316,6 +316,20 @@ describe(`${NAME} with passwords`, () => {
   it('is kept when a server accepts the right password', () => {
     const trace = hijack('a1').emit(SESSION_HIJACKER, { type: 'delivered', from: 2, packet: ACCEPTED });
     expect(trace.broken).toEqual([]);
+  });
+
+  it.each<[string, (trace: TraceBuilder) => unknown, Zxid]>([
+    ['the client had seen 0x100000063', () => undefined, makeZxid(1, 99)],
+    [
+      'its leader had proposed to close',
+      (trace) => trace.propose({ type: 'closeSession', paths: [] }, { sessionId: ALICE_SESSION }),
+      makeZxid(1, 0),
+    ],
+  ])('is broken when a server accepts a client although %s', (why, before, lastZxidSeen) => {
+    const trace = setUp().emit(ALICE, { type: 'delivered', from: 1, packet: ACCEPTED });
+    before(trace);
+    trace.emit(2, { type: 'delivered', from: ALICE, packet: { ...connectRequest('a1'), lastZxidSeen } });
+    expect(trace.emit(ALICE, { type: 'delivered', from: 2, packet: ACCEPTED }).evidence(NAME)).toContain(why);
   });
 
   it('is kept when a server refuses a wrong password', () => {
