@@ -1,4 +1,11 @@
-import { ACTION_KINDS, PROFILE, PROFILES, STORY_KINDS, type Profile } from './fuzz/generator/profiles.ts';
+import {
+  ACTION_KINDS,
+  NO_ADDITIONS,
+  PROFILE,
+  PROFILES,
+  STORY_KINDS,
+  type Profile,
+} from './fuzz/generator/profiles.ts';
 import { MOST_TICKS } from './fuzz/generator/limits.ts';
 import { DISK, type FileReader } from './files.ts';
 import { sortProblems, toProblem, type Problem } from './yaml/problem.ts';
@@ -156,7 +163,6 @@ const refuse = (problems: readonly Problem[]): ProfileResult => ({
 
 /** A file with one of these keys gets no further clients and stories, unless it asks for them. */
 const OWN_STORY = ['duration', 'clients', 'requests', 'workloads', 'actions', 'core', 'faults'] as const;
-const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
 
 /** A file that names faults and no core draws the core from these faults. */
 function profileOf({ extends: base, ...changes }: WrittenProfile): Profile {

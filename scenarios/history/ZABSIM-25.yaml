@@ -26,4 +26,4 @@ timeline:
   - { at: 3500ms, stallDisk: followers, for: 4s }
 duration: 9s
 expect:
-  - { answers: ok, to: create, count: 3 }
+  - { answers: ok, to: create, times: 3 }

@@ -30,7 +30,8 @@ import { expectedOutcome, type Outcome } from './model/expected-outcome.ts';
  * Not looked at:
  * - Whether the leader was right to refuse a request with SESSIONEXPIRED or SESSIONMOVED.
  * - Whether the time in a txn is that of the leader's clock. It is only compared with ctime and mtime in the answers.
- * - Whether an unused container or a node with a TTL is ever deleted, and whether it was time if its path was used before.
+ * - Whether an unused container or a node with a TTL is ever deleted, and whether it was time if its path was
+ *   used before.
  * - The members that a reconfig results in, and why one is refused.
  * - The result of a write that was open while its client added an identity, and the txn of a write whose client crashed
  *   before the answer.
@@ -86,7 +87,8 @@ export class Atomicity extends PromiseChecker {
 
   /**
    * ContainerManager.getCandidates. A client may replace the znode or set its data after the leader has chosen it, and
-   * the leader deletes it all the same. So only the first znode of a path is judged, and a TTL only with the first data.
+   * the leader deletes it all the same. So only the first znode of a path is judged, and a TTL only with its first
+   * data.
    */
   #onDeletedByLeader(txn: Txn, path: string): void {
     const { model, plan } = this.context;

@@ -117,7 +117,7 @@ export class Watches extends PromiseChecker {
     context.horizon.add({ oldestNeeded: () => this.#oldestNeeded() });
   }
 
-  /** A read-only server refuses the sync of a synced read, which then fails. It answers the read, and sets its watch. */
+  /** A synced read fails if a read-only server refuses its sync. The read is answered, and its watch is set. */
   #asServerAnswered(
     client: Party,
     told: EventOf<'answered'>,

@@ -131,7 +131,6 @@ function writtenOut<T>(parts: readonly Part[], code: number | undefined): Hasher
   const statements = parts.map(({ name }, i) => `hash${i}(into, value[${JSON.stringify(name)}]);`);
   const source = `return (into, value) => { ${first} ${statements.join(' ')} };`;
   try {
-    // oxlint-disable-next-line typescript/no-implied-eval
     const make = new Function(...parts.map((_, i) => `hash${i}`), source);
     return (make as (...hashers: Hasher<never>[]) => Hasher<T>)(...parts.map(({ hash }) => hash));
   } catch (error) {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { FuzzReport } from '../../fuzz/fuzz-report.ts';
 import { nearestWord } from '../../../scenarios/yaml/nearest-word.ts';
-import { PROFILE, PROFILES, type Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import {
   DEFAULT_STRATEGY,
   STRATEGIES,
@@ -139,7 +139,9 @@ export async function readProfile(deps: CommandLineDeps, name: string): Promise<
  */
 export function currentProfile({ profile, profileContent }: CampaignSettings): Profile {
   const builtIn = PROFILES.find((known) => known === profile);
-  return builtIn === undefined ? { ...PROFILE.default, ...profileContent } : PROFILE[builtIn];
+  return builtIn === undefined
+    ? { ...PROFILE.default, ...NO_ADDITIONS, ...profileContent }
+    : PROFILE[builtIn];
 }
 
 function strategyNamed(name: string): StrategyName {

@@ -183,6 +183,9 @@ const DEFAULT: Profile = {
   stories: { mixed: 50, calm: 15, relay: 18, laggard: 9, churn: 8 },
 };
 
+/** Only the drawn clients and actions. */
+export const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
+
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
   // The profile that most people use has more of what other profiles have as their subject.
   default: {

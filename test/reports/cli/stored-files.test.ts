@@ -48,9 +48,8 @@ describe.each([
 
   it.each([
     ['finished.jsonl', 12, ['nothing-committed-lost']],
-    // Its failure had no file yet, so that run is made again. 3.4.13 acknowledges NEWLEADER too early, and refuses an
-    // operation that it does not know before it answers earlier ones.
-    ['interrupted.jsonl', 6, ['quorum-commits', 'requests-answered']],
+    // Its failure had no file yet, so that run is made again. 3.4.13 acknowledges NEWLEADER too early.
+    ['interrupted.jsonl', 6, ['quorum-commits']],
   ])('are campaigns that can be resumed: %s', (journal, runs, broken) => {
     const { status, stdout, stderr } = zabsim(
       'fuzz',

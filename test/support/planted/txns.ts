@@ -118,11 +118,11 @@ export const TXN_DEFECTS: readonly PlantedDefect[] = [
       });
     },
   },
-  // The leader deletes another znode instead of an empty container.
+  // The leader deletes another znode instead of an empty container. Only releases with ZABSIM-25 let it.
   {
     name: 'used znode deleted as a container',
     breaks: 'atomicity',
-    plan: CONTAINERS,
+    plan: { ...CONTAINERS, release: 'ZABSIM-25' },
     plant: () =>
       replaceMethod(LeaderZooKeeperServer, 'submitRequest', (original) => (self, request) => {
         const { body, sessionId, cxid, connection, owner } = request;
