@@ -141,8 +141,23 @@ export function loadProfile(path: string, files: FileReader = DISK): ProfileResu
   const written = validate(source, profileSchema);
   if (Array.isArray(written)) return refuse(written);
   const profile = profileOf(written);
+  if (isTooShort(profile)) return refuse([tooShort(source)]);
   return fits(profile) ? { ok: true, profile } : refuse([tooLong(profile, source)]);
 }
+
+/** Further clients and stories with a purpose need time to begin. */
+const SHORTEST_WITH_ADDITIONS_MS = 3000;
+
+const isTooShort = ({ duration, stories, explorers, load }: Profile): boolean =>
+  duration[0] < SHORTEST_WITH_ADDITIONS_MS &&
+  (explorers + load > 0 || Object.keys(stories).some((kind) => kind !== 'mixed'));
+
+const tooShort = (source: YamlSource): Problem =>
+  source.problem(
+    ['duration'],
+    'the story is too short for `explorers`, `load` and `stories` other than mixed',
+    `a duration of at least ${SHORTEST_WITH_ADDITIONS_MS / 1000}s`,
+  );
 
 const longestOf = ({ tickTime }: Profile): number => Math.max(...tickTime) * MOST_TICKS;
 

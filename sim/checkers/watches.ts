@@ -174,7 +174,8 @@ export class Watches extends PromiseChecker {
     this.#hasHadItsEvents(client, event.zxid);
     const kind = watchSetBy(body, event.err);
     if (kind === undefined || !('path' in body)) return;
-    const since = zxidShownBy(event);
+    // The Stat of /zookeeper/config has the version of the members, which a server without any txn knows too.
+    const since = body.path === CONFIG_NODE && event.zxid === NO_TXNS ? NO_TXNS : zxidShownBy(event);
     const last = since === NO_TXNS ? NO_TXNS : this.context.log.last;
     this.#table.set(client, body.path, kind, since, last);
   }

@@ -95,6 +95,19 @@ describe('a profile file', () => {
     expect(both).toMatchObject({ core: { crash: 2 }, faults: { clock: 1 } });
   });
 
+  it('has further clients and stories only if it asks for them, once it describes its own', () => {
+    expect(profileOf('clients: 2')).toMatchObject({ stories: { mixed: 1 }, explorers: 0, load: 0 });
+    expect(profileOf('{ clients: 2, stories: { calm: 1 } }').stories).toEqual({ calm: 1 });
+    expect(profileOf('participants: 5').stories).toEqual(PROFILE.default.stories);
+  });
+
+  it.each(['stories: { relay: 1 }', 'explorers: 5%', 'load: 5%'])('needs three seconds for %s', (key) => {
+    expect(load(`duration: 2s\n${key}`)).toMatchObject({
+      problems: [{ line: 1, expected: 'a duration of at least 3s' }],
+    });
+    expect(load(`duration: 3s\n${key}`).ok).toBe(true);
+  });
+
   it('takes one number where it is always the same', () => {
     const text = '{ participants: 5, observers: 0, kinds: 2, duration: 20s, requests: 10 }';
     expect(profileOf(text)).toMatchObject({

@@ -51,9 +51,12 @@ export function withFeature(
 }
 
 /** A server answers reads alone when it has had no leader for two seconds. */
-export function faultsFor(feature: Feature | undefined, { seed, story }: RunDraft): readonly TimedFault[] {
+export function faultsFor(
+  feature: Feature | undefined,
+  { seed, story, durationMs }: RunDraft,
+): readonly TimedFault[] {
   if (feature !== 'readOnlyMode' || story.kind !== 'mixed') return [];
-  const atMs = diceOf('no quorum', seed).int(800, 2000);
+  const atMs = Math.min(diceOf('no quorum', seed).int(800, 2000), durationMs - 1);
   return [at(atMs, crashOf([{ kind: 'majority' }], { restartAfterMs: 5500 }))];
 }
 

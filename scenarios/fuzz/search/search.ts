@@ -2,8 +2,6 @@ import { drawDraft, type RunDraft } from '../generator/draft.ts';
 import type { Profile } from '../generator/profiles.ts';
 import { seedOfRun, type StrategyName } from './strategies.ts';
 
-export { seedOfRun };
-
 /** One run of a campaign, before it is made. */
 export interface RunSpec {
   /** Its number in the campaign, from 0. */

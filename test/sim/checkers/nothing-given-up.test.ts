@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { PING_XID } from '../../../protocol/client-packets.ts';
+import { SendThread } from '../../../protocol/client/send-thread.ts';
 import { Connections } from '../../../protocol/connections.ts';
+import { FastLeaderElection } from '../../../protocol/election/fast-leader-election.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { LearnerHandler } from '../../../protocol/leader/learner-handler.ts';
 import { SyncLimitCheck } from '../../../protocol/leader/sync-limit-check.ts';
 import type { Packet } from '../../../protocol/packets.ts';
 import { LeaderSessionTracker } from '../../../protocol/server/leader-session-tracker.ts';
 import { Stages } from '../../../protocol/stages.ts';
+import { Timers } from '../../../protocol/timers.ts';
 import { nextZxid } from '../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PromiseResult } from '../../../sim/run/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { changeReceived } from '../../support/planted/clients.ts';
-import { everyNth, replaceMethod, type Removal } from '../../support/planted/planted.ts';
+import { all, everyNth, replaceMethod, type Removal } from '../../support/planted/planted.ts';
 import { planOf } from '../../support/scenario-text.ts';
 
 const NAME = 'nothing-given-up';
@@ -26,7 +29,7 @@ ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms, ${ensemble} }
 disks: { fsync: 2ms }
 clients:
   alice:
-    session: 4s
+    session: 10s
     does: [{ every: 300ms, from: 1500ms, until: 7s, create: '/a-{n}' }]
   bob: { session: 3s, servers: [zk1] }
 timeline:
@@ -109,6 +112,39 @@ describe(NAME, () => {
     expect(evidenceWith(PLANTED['impatient leader'])).toBeUndefined();
     const delayed = story('- { at: 4s, stallDisk: zk2, for: 700ms }');
     expect(evidenceWith(PLANTED['impatient leader'], delayed)).toMatch(/dropped server 2/);
+  });
+
+  it('is broken if an election after a single crash takes seconds', () => {
+    const slowly = (): Removal => {
+      let elections = 0;
+      return all(
+        replaceMethod(FastLeaderElection, 'lookForLeader', (original) => (self) => {
+          elections++;
+          original(self);
+        }),
+        replaceMethod(
+          Timers,
+          'set',
+          (original) => (self, name, ms, then) =>
+            original(self, name, name === 'election/poll' && elections > 3 && ms === 200 ? 1500 : ms, then),
+        ),
+      );
+    };
+    expect(evidenceWith(slowly)).toBeUndefined();
+    expect(evidenceWith(slowly, story('- { at: 2500ms, crash: leader }'))).toMatch(/began to serve only at/);
+  });
+
+  it('is broken if a client keeps trying a server that is down', () => {
+    const stubborn = (): Removal =>
+      replaceMethod(SendThread, 'connect', (original) => (self) => {
+        if (self.server !== '') self.updateServerList([self.server]);
+        original(self);
+      });
+    const crashes = ['zk1', 'zk2', 'zk3'].map((server) =>
+      story(`- { at: 1900ms, crash: ${server} }`, { ensemble: 'maxSessionTimeout: 10s' }),
+    );
+    const evidence = crashes.map((plan) => evidenceWith(stubborn, plan)).join();
+    expect(evidence).toMatch(/client alice had not tried server \d/);
   });
 
   it('is judged again when the ensemble has recovered from a crash', () => {

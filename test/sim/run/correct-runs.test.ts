@@ -11,6 +11,9 @@ const RUNS = [
   ['votes-are-repeated-late', '30-swarm/8720', 'settlingReached'],
   ['clock-stands-still', '25-clocks/3924', 'sessionExpired'],
   ['configuration-without-its-txn', '30a-quick/2460', 'watchEvent'],
+  ['expired-as-its-client-returns', 'cdefault/1015', 'sessionExpired'],
+  ['watch-of-a-refused-synced-read', 'cswarm/277', 'watchEvent'],
+  ['members-without-any-txn', 'a-default/3665', 'watchEvent'],
 ] as const;
 
 describe('a run keeps every promise', () => {
