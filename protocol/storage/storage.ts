@@ -116,9 +116,12 @@ export class Storage {
    * and the log has a hole before it. ZooKeeper sends the txns on both sides of the hole (ZOOKEEPER-2846).
    */
   proposalsFrom(zxid: Zxid, factor: number): readonly Txn[] {
-    if (factor < 0 || zxid < this.#endOfLastHole()) return [];
+    const endOfHole = this.#endOfLastHole();
+    if (factor < 0 || zxid < endOfHole) return [];
     const newest = this.#snapshots.at(-1);
-    return this.log.proposalsFrom(zxid, newest === undefined ? 0 : sizeOfSnapshot(newest) * factor);
+    const txns = this.log.proposalsFrom(zxid, newest === undefined ? 0 : sizeOfSnapshot(newest) * factor);
+    // A learner that is exactly at the end of the hole would be told to truncate its log to the beginning.
+    return txns.filter((txn) => txn.zxid > endOfHole);
   }
 
   #endOfLastHole(): Zxid {

@@ -14,6 +14,7 @@ const RUNS = [
   ['expired-as-its-client-returns', 'cdefault/1015', 'sessionExpired'],
   ['watch-of-a-refused-synced-read', 'cswarm/277', 'watchEvent'],
   ['members-without-any-txn', 'a-default/3665', 'watchEvent'],
+  ['learner-at-the-end-of-a-hole', 'a-recovery/1883', 'snapshotInstalled'],
 ] as const;
 
 describe('a run keeps every promise', () => {
