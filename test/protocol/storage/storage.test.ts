@@ -286,8 +286,8 @@ describe('log-based sync', () => {
   });
 
   it.each([
-    ['does not send txns from before the snapshot of a leader', DEFAULT_RELEASE, [0, 0, 4]],
-    ['sends them in releases with ZOOKEEPER-2846', releaseWithIssue('ZOOKEEPER-2846'), [4, 4, 4]],
+    ['does not send txns from before the snapshot of a leader', DEFAULT_RELEASE, [0, 0, 2, 2]],
+    ['sends them in releases with ZOOKEEPER-2846', releaseWithIssue('ZOOKEEPER-2846'), [4, 4, 4, 4]],
   ])('%s', (_, release, counts) => {
     const disk = {
       ...logged,
@@ -295,7 +295,7 @@ describe('log-based sync', () => {
       snapshots: [snapshotAt(0, 0), snapshotAt(1, 5)],
     };
     const storage = storageOf(disk, release);
-    expect([countFrom(storage, 2), countFrom(storage, 4), countFrom(storage, 6)]).toEqual(counts);
+    expect([2, 4, 5, 6].map((counter) => countFrom(storage, counter))).toEqual(counts);
   });
 
   it('sends txns from before a snapshot that the server took itself', () => {
