@@ -15,6 +15,8 @@ import { Recoveries } from './recoveries.ts';
 const ATTEMPT: Micros = fromMs(1100);
 
 interface Client {
+  /** The server to which it has a TCP connection. */
+  reached: Party | undefined;
   /** Undefined while it has no connection, or one that it may lose. */
   connection: Connection | undefined;
   sessionId: SessionId;
@@ -68,7 +70,7 @@ export class NothingGivenUp extends PromiseChecker {
     },
     recovered: (party) => this.#recoveries.onRecovered(party),
     applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
-    stoppedServing: (party, { reason }) => this.#onStopped(party, `stopped serving`, reason),
+    stoppedServing: (party, { reason }) => this.#onStopped(party, 'stopped serving', reason),
     exited: (party, { reason }) => this.#onStopped(party, 'exited', reason),
     crashed: (party) => {
       this.#health.onGone(party);
@@ -82,7 +84,9 @@ export class NothingGivenUp extends PromiseChecker {
       this.#judge(serverParty(learner), this.now, [party], `${dropped} ${this.when()}: ${reason}`);
     },
     delivered: (party, event) => this.#onDelivered(party, event),
+    connected: (party, { to }) => this.#setReached(party, to),
     disconnected: (party, { from }) => {
+      this.#setReached(party, undefined);
       const connection = this.#clients.get(party)?.connection;
       if (connection?.server !== from) return;
       const what = connection.isAnswered ? 'closed the connection of' : 'refused';
@@ -116,6 +120,7 @@ export class NothingGivenUp extends PromiseChecker {
     for (const [index, { code, external }] of context.plan.clients.entries())
       if (code === undefined && external === undefined)
         this.#clients.set(clientParty(index), {
+          reached: undefined,
           connection: undefined,
           sessionId: NO_SESSION,
           isDoomed: false,
@@ -154,9 +159,15 @@ export class NothingGivenUp extends PromiseChecker {
       );
   }
 
+  #setReached(party: Party, server: Party | undefined): void {
+    const client = this.#clients.get(party);
+    if (client !== undefined) client.reached = server;
+  }
+
   #excuse(party: Party): void {
     const client = this.#clients.get(party);
     if (client === undefined) return;
+    client.reached = undefined;
     if (client.connection?.isAnswered === false) client.isDoomed = true;
     client.connection = undefined;
   }
@@ -167,7 +178,11 @@ export class NothingGivenUp extends PromiseChecker {
       if (client === undefined) return;
       client.searchesSince = undefined;
       const isBehind = packet.lastZxidSeen > (this.#trees.get(party) ?? 0);
-      client.connection = isBehind ? undefined : { server: party, since: this.now, isAnswered: false };
+      // A server that was paused reads the requests of connections that have ended.
+      const isLeft = client.reached !== party;
+      client.isDoomed ||= isLeft;
+      client.connection =
+        isBehind || isLeft ? undefined : { server: party, since: this.now, isAnswered: false };
     } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
       this.#excuse(party);
     }
@@ -194,6 +209,7 @@ export class NothingGivenUp extends PromiseChecker {
     const connection = client?.connection;
     // A client whose session has expired begins again, with its servers in another order.
     if (client !== undefined && state === 'Expired') client.searchesSince = undefined;
+    if (state !== 'SyncConnected') this.#setReached(party, undefined);
     if (client === undefined || connection === undefined) return;
     if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);
     // Whether a server was right to say that a session has expired is a matter of `sessions-and-ephemerals`.

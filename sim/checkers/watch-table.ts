@@ -82,6 +82,8 @@ export class WatchTable {
     if (watches === undefined) return;
     const changes = this.#tree.historyOf(path)?.changesBy(zxid) ?? 0;
     for (const watch of watches) {
+      // A read-only server shows txns that are committed only later.
+      if (zxid <= watch.since) continue;
       watch.changes |= changes;
       if (watch.due === NO_TXNS && (changes & changesFor(watch.kind)) !== 0) this.#setDue(watch, zxid);
     }

@@ -15,6 +15,8 @@ const RUNS = [
   ['watch-of-a-refused-synced-read', 'cswarm/277', 'watchEvent'],
   ['members-without-any-txn', 'a-default/3665', 'watchEvent'],
   ['learner-at-the-end-of-a-hole', 'a-recovery/1883', 'snapshotInstalled'],
+  ['watch-on-an-uncommitted-txn', 'b-default/26', 'committed'],
+  ['request-of-an-ended-connection', 'b-quick/1244', 'resumed'],
 ] as const;
 
 describe('a run keeps every promise', () => {
