@@ -119,7 +119,9 @@ function expectedMulti({ ops }: MultiRequest, committed: TxnBody, context: Reque
   const told = errorIn(committed);
   if (isRefusal(told)) return failed(told);
   // Most releases cannot decode a multi with an unknown create flag. In the others only the operation fails.
-  const mayBeUndecodable = ops.some((op) => isCreate(op) && !hasKnownFlags(op));
+  // Old releases cannot decode one with a container or a TTL either.
+  const isNew = ({ op }: MultiOp): boolean => op === 'createContainer' || op === 'createTTL';
+  const mayBeUndecodable = ops.some((op) => isNew(op) || (isCreate(op) && !hasKnownFlags(op)));
   if (mayBeUndecodable && told === ErrorCode.MARSHALLINGERROR) return failed(told);
   const txns = committed.type === 'multi' ? committed.txns : [];
   const done: OperationOutcome[] = [];

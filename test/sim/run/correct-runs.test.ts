@@ -17,6 +17,7 @@ const RUNS = [
   ['learner-at-the-end-of-a-hole', 'a-recovery/1883', 'snapshotInstalled'],
   ['watch-on-an-uncommitted-txn', 'b-default/26', 'committed'],
   ['request-of-an-ended-connection', 'b-quick/1244', 'resumed'],
+  ['multi-that-the-release-cannot-read', '1', 'answered'],
 ] as const;
 
 describe('a run keeps every promise', () => {
