@@ -68,6 +68,8 @@ export class NothingGivenUp extends PromiseChecker {
       this.#trees.set(party, lastZxid);
       this.#onServing(party);
     },
+    voteChanged: (party, { leader }) => this.#recoveries.onVote(party, serverParty(leader)),
+    elected: (party, event) => this.#onElected(party, event),
     recovered: (party) => this.#recoveries.onRecovered(party),
     applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
     stoppedServing: (party, { reason }) => this.#onStopped(party, 'stopped serving', reason),
@@ -136,6 +138,18 @@ export class NothingGivenUp extends PromiseChecker {
     this.#recoveries.onStopped(server);
   }
 
+  /** Otherwise the candidate learns of the vote only when it asks again. */
+  #onElected(voter: Party, { leader, path }: EventOf<'elected'>): void {
+    const votedAt = path === 'looking' ? this.#recoveries.untoldVoteAt(voter) : undefined;
+    if (votedAt === undefined || !this.#health.isUndisturbedSince(votedAt)) return;
+    const candidate = serverParty(leader);
+    this.fail(
+      { from: votedAt, parties: [voter, candidate] },
+      `${this.who(voter)} voted for ${this.who(candidate)} ${this.when(votedAt)}, and left the election ${this.when()}`,
+      'but nothing delayed its packets, and it had not sent that server its vote',
+    );
+  }
+
   #onServing(server: Party): void {
     const late = this.#recoveries.onServing(server);
     if (late !== undefined && this.#health.isUndisturbedSince(late.at))
@@ -183,6 +197,8 @@ export class NothingGivenUp extends PromiseChecker {
       client.isDoomed ||= isLeft;
       client.connection =
         isBehind || isLeft ? undefined : { server: party, since: this.now, isAnswered: false };
+    } else if (packet.type === 'notification') {
+      this.#recoveries.onNotification(party, from, serverParty(packet.leader));
     } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
       this.#excuse(party);
     }

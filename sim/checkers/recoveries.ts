@@ -18,6 +18,8 @@ export class Recoveries {
   readonly #answersWithin: Micros;
   /** For each running server, whether it serves. */
   readonly #running = new Map<Party, boolean>();
+  /** By voter: its vote, and whether that has reached the candidate. */
+  readonly #votes = new Map<Party, { readonly at: Micros; isTold: boolean; readonly candidate: Party }>();
   #changedAt: Micros = 0;
   #cause: { readonly at: Micros; readonly text: string } | undefined;
 
@@ -42,6 +44,23 @@ export class Recoveries {
     if (this.#running.has(party)) this.#running.set(party, false);
     // It has stopped for another reason, such as the last zxid of an epoch.
     if (this.#context.now - this.#changedAt > this.#answersWithin) this.#cause = undefined;
+  }
+
+  onVote(voter: Party, candidate: Party): void {
+    this.#votes.set(voter, { at: this.#context.now, candidate, isTold: voter === candidate });
+  }
+
+  onNotification(receiver: Party, voter: Party, candidate: Party): void {
+    const vote = this.#votes.get(voter);
+    if (vote?.candidate === receiver && candidate === receiver) vote.isTold = true;
+  }
+
+  /** The time of the server's vote, if its candidate should have got it by now, and has not. */
+  untoldVoteAt(voter: Party): Micros | undefined {
+    const vote = this.#votes.get(voter);
+    if (vote === undefined || vote.isTold || this.#cause === undefined) return undefined;
+    const isOverdue = vote.at >= this.#cause.at && this.#context.now - vote.at > this.#answersWithin;
+    return isOverdue && this.#running.has(vote.candidate) ? vote.at : undefined;
   }
 
   /** Returns what the server has recovered from, if it is late. */

@@ -3,6 +3,7 @@ import { PING_XID } from '../../../protocol/client-packets.ts';
 import { SendThread } from '../../../protocol/client/send-thread.ts';
 import { Connections } from '../../../protocol/connections.ts';
 import { FastLeaderElection } from '../../../protocol/election/fast-leader-election.ts';
+import { QuorumCnxManager } from '../../../protocol/election/quorum-cnx-manager.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { LearnerHandler } from '../../../protocol/leader/learner-handler.ts';
 import { SyncLimitCheck } from '../../../protocol/leader/sync-limit-check.ts';
@@ -132,6 +133,24 @@ describe(NAME, () => {
     };
     expect(evidenceWith(slowly)).toBeUndefined();
     expect(evidenceWith(slowly, story('- { at: 2500ms, crash: leader }'))).toMatch(/began to serve only at/);
+  });
+
+  it('is broken if a server does not tell its candidate of its vote', () => {
+    const silent = (): Removal => {
+      let elections = 0;
+      return all(
+        replaceMethod(FastLeaderElection, 'lookForLeader', (original) => (self) => {
+          elections++;
+          original(self);
+        }),
+        replaceMethod(QuorumCnxManager, 'toSend', (original) => (self, to, vote) => {
+          if (elections <= 3 || vote.state !== 'LOOKING' || vote.leader !== to) original(self, to, vote);
+        }),
+      );
+    };
+    expect(evidenceWith(silent, story('- { at: 2500ms, crash: leader }'))).toMatch(
+      /^server \d \(zk\d\) voted for server/,
+    );
   });
 
   it('is broken if a client keeps trying a server that is down', () => {
