@@ -75,7 +75,7 @@ export class NothingGivenUp extends PromiseChecker {
     stoppedServing: (party, { reason }) => this.#onStopped(party, 'stopped serving', reason),
     exited: (party, { reason }) => this.#onStopped(party, 'exited', reason),
     crashed: (party) => {
-      this.#health.onGone(party);
+      this.#onGone(party);
       this.#recoveries.onCrashed(party);
       this.#excuse(party);
       const client = this.#clients.get(party);
@@ -134,8 +134,15 @@ export class NothingGivenUp extends PromiseChecker {
 
   #onStopped(server: Party, what: string, reason: string): void {
     this.#judge(server, this.now, [], `${this.who(server)} ${what} ${this.when()}: ${reason}`);
-    this.#health.onGone(server);
+    this.#onGone(server);
     this.#recoveries.onStopped(server);
+  }
+
+  /** A client that is paused may learn of it when the server serves again. */
+  #onGone(server: Party): void {
+    this.#health.onGone(server);
+    for (const [party, { connection }] of this.#clients)
+      if (connection?.server === server) this.#excuse(party);
   }
 
   /** Otherwise the candidate learns of the vote only when it asks again. */

@@ -179,6 +179,10 @@ describe(NAME, () => {
     ['the leader pauses below all timeouts', '- { at: 4s, pause: leader, for: 700ms }'],
     ['the leader pauses for longer than syncLimit', '- { at: 4s, pause: leader, for: 2s }'],
     ['short pauses add up', '- { every: 601ms, from: 3s, times: 4, pause: leader, for: 600ms }'],
+    [
+      'a paused client learns late that its server has restarted',
+      '- { at: 3s, pause: bob, for: 800ms }\n  - { at: 3s, crash: zk1, restartAfter: 0s }',
+    ],
     ['the leader is cut off', '- { at: 4s, isolate: leader, for: 2s }'],
   ])('is kept if %s', (_, faults) => {
     const { kept, checked = 0 } = promiseOf(story(faults)) ?? {};
