@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BUILD_ID } from '../../../../reports/build-id.ts';
 import type { FuzzReport } from '../../../../reports/fuzz/fuzz-report.ts';
-import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { NO_ADDITIONS, PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
 import { commandLine, ended, type Ended, type World } from '../../../support/command-line.ts';
 import { outcomeOf, scriptedWorker, type ScriptedWorker } from '../../../support/fuzz-world.ts';
@@ -168,7 +168,7 @@ describe('zabsim fuzz --resume', () => {
 
   it.each([
     ['disk', PROFILE.disk],
-    ['mine.yaml', { ...PROFILE.default, clients: 1 }],
+    ['mine.yaml', { ...PROFILE.default, ...NO_ADDITIONS, clients: 1 }],
   ])('has all keys of the profile %s, which an earlier build did not know', async (profile, expected) => {
     const drawn = new Set<unknown>();
     const world = earlierJournal({ profile, profileContent: { clients: 1 } }, [0]);

@@ -84,9 +84,11 @@ describe.runIf(HAS_SERVERS).each(['redis', 'postgres'] as const)(
       const holder = worker();
       expect(await queued('--runs 1 --seed 1 --profile quick').status).toBe(0);
       holder.signalChildren('SIGSTOP');
-      const campaign = queued(words);
       const queue = await inspect();
-      await until(async () => (await queue.getActiveCount()) === 1);
+      // An earlier test may have left a job that counts as active until its lock has expired.
+      const earlier = await jobsIn(queue);
+      const campaign = queued(words);
+      await until(async () => (await queue.getRanges(['active'], 0, -1)).some((id) => !earlier.includes(id)));
       return { campaign, holder };
     }
 
