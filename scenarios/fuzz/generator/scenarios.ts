@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { drafts } from './draft.ts';
 import { planOf } from './plan.ts';
-import { PROFILE, type ProfileName } from './profiles.ts';
+import { NO_ADDITIONS, PROFILE, type ProfileName } from './profiles.ts';
 
 /** A whole run: the simulation takes both. */
 export interface ScenarioRun {
@@ -13,10 +13,11 @@ export interface ScenarioRun {
 /**
  * Runs that stay inside the fault model (sim/README.md), so every broken promise is a defect. They shrink to fewer
  * faults and clients, to three servers, and to a quiet world with ZooKeeper's default limits. The seed never
- * shrinks, so that the rest of the run stays as it was.
+ * shrinks, so that the rest of the run stays as it was. All stories are `mixed`, because fast-check cannot shrink
+ * the others.
  */
 export const scenarios = (profile: ProfileName = 'default'): fc.Arbitrary<ScenarioRun> =>
-  drafts(PROFILE[profile]).map((draft) => {
+  drafts({ ...PROFILE[profile], ...NO_ADDITIONS }).map((draft) => {
     const seed = String(draft.seed);
     return described({ plan: planOf(draft, seed), seed });
   });

@@ -2,8 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { FAULT_KINDS } from '../../../../sim/plan/fault-kinds.ts';
-import { drafts } from '../../../../scenarios/fuzz/generator/draft.ts';
-import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE, PROFILES } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { scenarios } from '../../../../scenarios/fuzz/generator/scenarios.ts';
 import type { Fault, FaultKind, Target } from '../../../../sim/plan/fault-plan.ts';
@@ -14,11 +12,6 @@ import { loadText } from '../../../../scenarios/loader.ts';
 
 const plansOf = (profile: (typeof PROFILES)[number], count: number): readonly RunPlan[] =>
   fc.sample(scenarios(profile), { seed: 7, numRuns: count }).map(({ plan }) => plan);
-
-const mixedPlansOf = (profile: (typeof PROFILES)[number], count: number): readonly RunPlan[] =>
-  fc
-    .sample(drafts({ ...PROFILE[profile], stories: { mixed: 1 } }), { seed: 7, numRuns: count })
-    .map((draft) => planOf(draft, '7'));
 
 const ALL = PROFILES.flatMap((profile) => plansOf(profile, 150));
 const DEFAULT = plansOf('default', 600);
@@ -57,7 +50,7 @@ describe('Drawn runs', () => {
   });
 
   it('mostly have one server that many more faults strike than any other', () => {
-    const strikes = mixedPlansOf('default', 600).map(({ timeline }) =>
+    const strikes = DEFAULT.map(({ timeline }) =>
       timeline.flatMap(({ fault }) =>
         targetsOf(fault).flatMap((target) => (target.kind === 'server' ? [target.sid] : [])),
       ),
@@ -124,7 +117,7 @@ describe('Drawn runs', () => {
 
   it('restart all servers two seconds after all faults have ended, as often as their profile says', () => {
     const restarted = (profile: (typeof PROFILES)[number]): number =>
-      mixedPlansOf(profile, 150).filter(({ timeline, durationMs }) => {
+      plansOf(profile, 150).filter(({ timeline, durationMs }) => {
         const [heal, restart, crash] = timeline.slice(-3);
         const times = [heal, restart, crash].map(
           (entry) => entry?.trigger.kind === 'at' && entry.trigger.atMs,
