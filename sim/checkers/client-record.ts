@@ -3,7 +3,7 @@ import { type AuthRequest, needsTxn, type RequestBody } from '../../protocol/cli
 import type { Id } from '../../protocol/database/txn.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { SessionId } from '../../protocol/ids.ts';
-import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
+import { isEpochStart, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import { hostOf } from '../plan/client-plan.ts';
 import type { RunPlan } from '../plan/plan.ts';
@@ -43,7 +43,12 @@ export class ClientRecord extends TraceReader {
       this.answered = open?.get(op);
       open?.delete(op);
       const body = this.answered?.body;
-      if (body !== undefined && needsTxn(body) && err !== ErrorCode.NOTREADONLY && zxid > this.acked)
+      if (
+        body !== undefined &&
+        needsTxn(body) &&
+        err !== ErrorCode.NOTREADONLY &&
+        isNewerTxn(zxid, this.acked)
+      )
         this.acked = zxid;
       if (body?.op === 'auth') this.#identities.onAnswered(client, body, err);
     },
@@ -215,3 +220,6 @@ interface Identities {
   /** How many auth requests have no answer yet. */
   pending: number;
 }
+
+/** A new leader answers the close of a local session with (epoch, 0). That is no txn, and no follower gets there. */
+const isNewerTxn = (zxid: Zxid, than: Zxid): boolean => zxid > than && !isEpochStart(zxid);

@@ -59,7 +59,8 @@ export class Recoveries {
   untoldVoteAt(voter: Party): Micros | undefined {
     const vote = this.#votes.get(voter);
     if (vote === undefined || vote.isTold || this.#cause === undefined) return undefined;
-    const isOverdue = vote.at >= this.#cause.at && this.#context.now - vote.at > this.#answersWithin;
+    // An answer takes at least two trips, and a vote one.
+    const isOverdue = vote.at >= this.#cause.at && this.#context.now - vote.at > this.#answersWithin / 2;
     return isOverdue && this.#running.has(vote.candidate) ? vote.at : undefined;
   }
 
