@@ -38,6 +38,12 @@ function setUp(reads: ClientPlan['reads'] = 'local', plan: Partial<RunPlan> = {}
 }
 
 describe(NAME, () => {
+  it('is kept if a new leader has answered the close of a local session with the zxid that begins its epoch', () => {
+    const { trace, alice, bob, two } = setUp();
+    trace.ask(BOB, bob, { op: 'closeSession' }, makeZxid(2, 0));
+    expect(trace.ask(ALICE, alice, sync, two.zxid).broken).not.toContain(NAME);
+  });
+
   it.each([
     [ErrorCode.NOTREADONLY, false],
     [ErrorCode.OK, true],
