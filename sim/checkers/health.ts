@@ -88,7 +88,7 @@ export class Health {
     );
   }
 
-  /** Whether nothing but crashes and dropped clients has happened since this time, or has consequences still. */
+  /** Whether no fault has had an effect since this time, except for crashes and dropped clients. */
   isUndisturbedSince(time: Micros): boolean {
     return this.#isForeseeable && this.delayedUntil < time;
   }

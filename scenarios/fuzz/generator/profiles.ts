@@ -187,7 +187,7 @@ const DEFAULT: Profile = {
 export const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
-  // The profile that most people use has more of what other profiles have as their subject.
+  // Most people use only this profile, so it also has more of the faults that the others specialise in.
   default: {
     ...DEFAULT,
     core: { ...DEFAULT.core, standstill: 3, handover: 1, powerCutDuringFlush: 2 },
