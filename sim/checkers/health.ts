@@ -88,6 +88,10 @@ export class Health {
     );
   }
 
+  isLeader(server: Party): boolean {
+    return this.#leader?.party === server;
+  }
+
   /** Whether no fault has had an effect since this time, except for crashes and dropped clients. */
   isUndisturbedSince(time: Micros): boolean {
     return this.#isForeseeable && this.delayedUntil < time;

@@ -10,6 +10,7 @@ import type { CheckerContext } from './context.ts';
 import { Health } from './health.ts';
 import { HEALTHY_PROMISE } from './promise-names.ts';
 import { Recoveries } from './recoveries.ts';
+import { UnusedContainers } from './unused-containers.ts';
 
 /** ClientCnxn sleeps up to a second before each attempt to connect, and 100 ms after it. */
 const ATTEMPT: Micros = fromMs(1100);
@@ -39,7 +40,8 @@ interface Connection {
 
 /**
  * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
- * answers come in time. After a single crash or start, servers and clients are back in time.
+ * answers come in time. After a single crash or start, servers and clients are back in time. The leader deletes
+ * unused containers in time.
  * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
  * `healthy` has this promise, because a slow network or too much load is a reason to give up.
  * Reads: the roles of servers, the connections and answers of clients, and faults.
@@ -48,7 +50,7 @@ interface Connection {
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * excuses only late answers.
  * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; the first election;
- * servers that have served for less than `answersWithin`; clients with code of their own.
+ * servers that have served for less than `answersWithin`; clients with code of their own; znodes with a TTL.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */
@@ -69,7 +71,9 @@ export class NothingGivenUp extends PromiseChecker {
       this.#onServing(party);
     },
     voteChanged: (party, { leader }) => this.#recoveries.onVote(party, serverParty(leader)),
-    elected: (party, event) => this.#onElected(party, event),
+    elected: (party, { leader, path }) => {
+      if (path === 'looking') this.#hasToldInTime(party, serverParty(leader));
+    },
     recovered: (party) => this.#recoveries.onRecovered(party),
     applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
     stoppedServing: (party, { reason }) => this.#onStopped(party, 'stopped serving', reason),
@@ -109,6 +113,7 @@ export class NothingGivenUp extends PromiseChecker {
   };
   readonly #health: Health;
   readonly #recoveries: Recoveries;
+  readonly #containers: UnusedContainers;
   readonly #answersWithin: Micros;
   /** The last txn in the tree of each server. */
   readonly #trees = new Map<Party, Zxid>();
@@ -119,6 +124,7 @@ export class NothingGivenUp extends PromiseChecker {
     this.#health = new Health(context, healthy);
     this.#answersWithin = fromMs(healthy.answersWithinMs);
     this.#recoveries = new Recoveries(context, this.#answersWithin);
+    this.#containers = new UnusedContainers(context, this.#answersWithin);
     for (const [index, { code, external }] of context.plan.clients.entries())
       if (code === undefined && external === undefined)
         this.#clients.set(clientParty(index), {
@@ -146,15 +152,22 @@ export class NothingGivenUp extends PromiseChecker {
   }
 
   /** Otherwise the candidate learns of the vote only when it asks again. */
-  #onElected(voter: Party, { leader, path }: EventOf<'elected'>): void {
-    const votedAt = path === 'looking' ? this.#recoveries.untoldVoteAt(voter) : undefined;
+  #hasToldInTime(voter: Party, candidate: Party): void {
+    const votedAt = this.#recoveries.untoldVoteAt(voter, candidate);
     if (votedAt === undefined || !this.#health.isUndisturbedSince(votedAt)) return;
-    const candidate = serverParty(leader);
     this.fail(
       { from: votedAt, parties: [voter, candidate] },
-      `${this.who(voter)} voted for ${this.who(candidate)} ${this.when(votedAt)}, and left the election ${this.when()}`,
-      'but nothing delayed its packets, and it had not sent that server its vote',
+      `${this.who(voter)} voted for ${this.who(candidate)} ${this.when(votedAt)}`,
+      `but nothing delayed its packets, and that server still lacked the vote ${this.when()}`,
     );
+  }
+
+  #deletesContainers(leader: Party): void {
+    const overdue = this.#containers.overdue();
+    if (overdue === undefined || !this.#health.isUndisturbedSince(overdue.since)) return;
+    const { path, since } = overdue;
+    const unused = `the container ${path} was unused ${this.when(since)}`;
+    this.#judge(leader, since, [], `${unused}, and no check had deleted it ${this.when()}`);
   }
 
   #onServing(server: Party): void {
@@ -205,7 +218,10 @@ export class NothingGivenUp extends PromiseChecker {
       client.connection =
         isBehind || isLeft ? undefined : { server: party, since: this.now, isAnswered: false };
     } else if (packet.type === 'notification') {
+      if (serverParty(packet.leader) === party) this.#hasToldInTime(from, party);
       this.#recoveries.onNotification(party, from, serverParty(packet.leader));
+    } else if (packet.type === 'PING') {
+      if (this.#health.isLeader(party)) this.#deletesContainers(party);
     } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
       this.#excuse(party);
     }

@@ -1,17 +1,19 @@
 import type { Sid } from '../../protocol/ids.ts';
-import { epochOf, formatZxid, makeZxid, nextZxid, type Zxid } from '../../protocol/zxid.ts';
-import type { Party } from '../trace/party.ts';
+import { epochOf, formatZxid, makeZxid, nextZxid, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
+import { serverParty, type Party } from '../trace/party.ts';
 import { PromiseChecker, type Scope, type EventHandlers } from './checker.ts';
 import { setText } from './context.ts';
 
 /**
  * Promise: a leader is established, and a txn committed, only when a quorum has the history on disk. Proposals and
- * commits come in order and without gaps, and one reconfiguration after the other.
- * Source: Zab paper, broadcast phase and local primary order; TLA+ commitInconsistent.
+ * commits come in order and without gaps, and one reconfiguration after the other. A server acknowledges a
+ * reconfiguration only when it has the new members on disk.
+ * Source: Zab paper, broadcast phase and local primary order; TLA+ commitInconsistent;
+ * QuorumPeer.setLastSeenQuorumVerifier.
  * Reads: what leaders report about proposals and commits, and what disks report (DurablePositions).
  * Cost: one comparison per voter and commit; a commit at the start of an epoch also walks through older epochs.
  * Allowed: a deposed leader still commits a txn when the last ACK arrives late. A quorum has the txn, so it is in
- * the new leader's history.
+ * the new leader's history. A server only logs the error if its disk refuses the file with the members.
  * Not looked at:
  * - Whether the servers that a leader names have sent their ACKs. It counts that a quorum has the txn on disk.
  * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
@@ -51,8 +53,21 @@ export class QuorumCommits extends PromiseChecker {
       const scope = { zxids: [zxid] };
       this.#isAcknowledged(scope, party, did, acks, this.context.quorums.canCommit(zxid, acks, party));
       this.#isDurable(scope, party, did, zxid);
+      if (this.#terms.get(epochOf(zxid))?.reconfig === zxid) this.#haveNewMembers(party, zxid, acks);
     },
+    configurationWritten: (party, { current, next = current }) => {
+      if (next.version > (this.#newestMembers.get(party) ?? NO_TXNS))
+        this.#newestMembers.set(party, next.version);
+    },
+    fault: (_party, { kind, struck }) => {
+      if (kind === 'fullDisk' || kind === 'failWrites') for (const party of struck) this.#excused.add(party);
+    },
+    dataDamaged: (party) => void this.#excused.add(party),
   };
+  /** By server: the version of the newest configuration that it has written. */
+  readonly #newestMembers = new Map<Party, Zxid>();
+  /** Servers whose configuration files a fault may have refused or replaced. */
+  readonly #excused = new Set<Party>();
   /** By epoch. */
   readonly #terms = new Map<number, Term>();
 
@@ -65,6 +80,16 @@ export class QuorumCommits extends PromiseChecker {
       `${this.who(leader)} proposed the reconfiguration ${formatZxid(zxid)} ${this.when()}`,
       `but the one before it, ${formatZxid(reconfig)}, was not committed yet`,
     ]);
+  }
+
+  /** After a restart, they would otherwise elect a leader with a quorum of the old members alone. */
+  #haveNewMembers(leader: Party, zxid: Zxid, acks: readonly Sid[]): void {
+    for (const server of acks.map(serverParty))
+      this.expect(this.#excused.has(server) || (this.#newestMembers.get(server) ?? NO_TXNS) >= zxid, () => [
+        { zxids: [zxid], parties: [leader, server] },
+        `${this.who(leader)} committed the reconfiguration ${formatZxid(zxid)} ${this.when()}`,
+        `but ${this.who(server)} had acknowledged it without writing the new members to its disk`,
+      ]);
   }
 
   #isNextCommit(party: Party, zxid: Zxid): void {

@@ -55,10 +55,10 @@ export class Recoveries {
     if (vote?.candidate === receiver && candidate === receiver) vote.isTold = true;
   }
 
-  /** The time of the server's vote, if its candidate should have got it by now, and has not. */
-  untoldVoteAt(voter: Party): Micros | undefined {
+  /** The time of the server's vote, if this candidate should have got it by now, and has not. */
+  untoldVoteAt(voter: Party, candidate: Party): Micros | undefined {
     const vote = this.#votes.get(voter);
-    if (vote === undefined || vote.isTold || this.#cause === undefined) return undefined;
+    if (vote?.candidate !== candidate || vote.isTold || this.#cause === undefined) return undefined;
     // An answer takes at least two trips, and a vote one.
     const isOverdue = vote.at >= this.#cause.at && this.#context.now - vote.at > this.#answersWithin / 2;
     return isOverdue && this.#running.has(vote.candidate) ? vote.at : undefined;

@@ -12,6 +12,7 @@ import { LeaderSessionTracker } from '../../../protocol/server/leader-session-tr
 import { Stages } from '../../../protocol/stages.ts';
 import { Timers } from '../../../protocol/timers.ts';
 import { nextZxid } from '../../../protocol/zxid.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PromiseResult } from '../../../sim/run/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -22,7 +23,10 @@ import { planOf } from '../../support/scenario-text.ts';
 const NAME = 'nothing-given-up';
 
 /** Delays of up to 700 ms are below all timeouts. */
-const story = (faults = '', { ensemble = '', healthy = 'healthy: { answersWithin: 100ms }' } = {}): RunPlan =>
+const story = (
+  faults = '',
+  { ensemble = '', clients = '', healthy = 'healthy: { answersWithin: 100ms }' } = {},
+): RunPlan =>
   planOf(`name: calm
 description: Alice writes and moves, and Bob is idle.
 ${healthy}
@@ -33,6 +37,7 @@ clients:
     session: 10s
     does: [{ every: 300ms, from: 1500ms, until: 7s, create: '/a-{n}' }]
   bob: { session: 3s, servers: [zk1] }
+  ${clients}
 timeline:
   - { at: 2s, disconnect: [alice, all] }
   ${faults}
@@ -153,6 +158,44 @@ describe(NAME, () => {
     );
   });
 
+  it('is broken if a server tells its candidate of its vote only when it repeats it', () => {
+    const late = (): Removal => {
+      const ownVotes = new Map<unknown, number>();
+      let lost = 0;
+      return replaceMethod(QuorumCnxManager, 'toSend', (original) => (self, to, vote) => {
+        const isSecondElection = vote.state === 'LOOKING' && vote.electionEpoch === 2;
+        const isChanged = isSecondElection && getOrAdd(ownVotes, self, () => vote.leader) !== vote.leader;
+        if (!isChanged || lost++ >= 3) original(self, to, vote);
+      });
+    };
+    expect(evidenceWith(late, story('- { at: 2500ms, crash: leader }'))).toMatch(/voted for server 2/);
+  });
+
+  describe('with an unused container', () => {
+    const plan = story('', {
+      ensemble: 'containerCheckInterval: 500ms',
+      clients: `carol:
+    does:
+      - { at: 2s, create: /box, container: true }
+      - { at: 2s, create: /box/x }
+      - { at: 2s, delete: /box/x }`,
+    });
+    const checksOnce = (): Removal => {
+      let checks = 0;
+      return replaceMethod(Timers, 'set', (original) => (self, name, ms, then) => {
+        if (name !== 'containers/check' || checks++ === 0) original(self, name, ms, then);
+      });
+    };
+
+    it('is kept if the leader deletes it', () => {
+      expect(promiseOf(plan)?.kept).toBe(true);
+    });
+
+    it('is broken if the leader checks only once', () => {
+      expect(evidenceWith(checksOnce, plan)).toMatch(/^the container \/box was unused at /);
+    });
+  });
+
   it('is broken if a client keeps trying a server that is down', () => {
     const stubborn = (): Removal =>
       replaceMethod(SendThread, 'connect', (original) => (self) => {
@@ -181,7 +224,7 @@ describe(NAME, () => {
     ['short pauses add up', '- { every: 601ms, from: 3s, times: 4, pause: leader, for: 600ms }'],
     [
       'a paused client learns late that its server has restarted',
-      '- { at: 3s, pause: bob, for: 800ms }\n  - { at: 3s, crash: zk1, restartAfter: 0s }',
+      '- { at: 3s, pause: bob, for: 690ms }\n  - { at: 3s, crash: zk1, restartAfter: 0s }',
     ],
     ['the leader is cut off', '- { at: 4s, isolate: leader, for: 2s }'],
   ])('is kept if %s', (_, faults) => {

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { configText } from '../../../protocol/config.ts';
 import { NO_SESSION, sid } from '../../../protocol/ids.ts';
+import { initialConfiguration } from '../../../protocol/membership.ts';
 import { makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
+import { serverParty } from '../../../sim/trace/party.ts';
 import { errorTxn, TraceBuilder } from '../../support/trace-builder.ts';
 
 const NAME = 'quorum-commits';
@@ -13,6 +15,18 @@ function proposed() {
   return { trace, txn: trace.propose(TXN) };
 }
 
+/** All servers have logged a reconfiguration, and these have written its members. */
+function reconfiguring(writers: readonly number[]) {
+  const trace = new TraceBuilder().lead(1, 1);
+  const current = initialConfiguration(trace.plan.ensemble);
+  const data = new TextEncoder().encode(configText(trace.plan.ensemble));
+  const reconfig = { type: 'reconfig', path: '/zookeeper/config', data, version: -1 } as const;
+  const { zxid } = trace.propose(reconfig);
+  for (const server of writers)
+    trace.emit(server, { type: 'configurationWritten', current, next: { ...current, version: zxid } });
+  return { trace: trace.flush(zxid), reconfig, zxid };
+}
+
 describe(NAME, () => {
   it.each([
     [true, false],
@@ -20,15 +34,26 @@ describe(NAME, () => {
   ])(
     'judges a second reconfiguration if the first is committed (%s): broken is %s',
     (isCommitted, isBroken) => {
-      const trace = new TraceBuilder().lead(1, 1);
-      const data = new TextEncoder().encode(configText(trace.plan.ensemble));
-      const reconfig = { type: 'reconfig', path: '/zookeeper/config', data, version: -1 } as const;
-      const { zxid } = trace.propose(reconfig);
-      if (isCommitted) trace.flush(zxid).commit(zxid);
+      const { trace, reconfig, zxid } = reconfiguring([1, 2, 3]);
+      if (isCommitted) trace.commit(zxid);
       trace.propose(reconfig);
       expect(trace.broken.includes(NAME)).toBe(isBroken);
     },
   );
+
+  it('is broken when a server acknowledges a reconfiguration without the new members on its disk', () => {
+    const { trace, zxid } = reconfiguring([1, 3]);
+    expect(trace.commit(zxid, [1, 2]).evidence(NAME)).toMatch(
+      /but server 2 .* without writing the new members/,
+    );
+  });
+
+  it('is kept when a full disk has refused the file with the new members', () => {
+    const { trace, zxid } = reconfiguring([1, 3]);
+    const struck = [serverParty(sid(2))];
+    trace.emit(2, { type: 'fault', kind: 'fullDisk', text: 'fullDisk: zk2', cause: '', struck });
+    expect(trace.commit(zxid, [1, 2]).broken).not.toContain(NAME);
+  });
 
   it('is kept when a quorum has every committed txn on disk', () => {
     const trace = new TraceBuilder().lead(1, 1);
