@@ -26,6 +26,8 @@ export interface KnownSession {
   readonly users: Set<Party>;
   /** The leader of this epoch has proposed its closeSession. */
   closingInEpoch: number | undefined;
+  /** By server: how many requests for it have had no response. */
+  readonly unanswered: Map<Party, number>;
 }
 
 /** A client has one connection at a time, but a few requests on its earlier ones may still arrive. */
@@ -82,13 +84,17 @@ export class Handshakes extends Rule {
     widen(session, timeOut);
   }
 
-  /** A server with local sessions may accept a session without asking the leader. */
+  /**
+   * A server with local sessions may accept a session without asking the leader. A learner takes the leader's answer to
+   * an earlier request for that to the newest one, whoever has sent it (Learner.pendingRevalidations).
+   */
   #obstacleTo({ lastZxidSeen, sessionId }: Omit<ConnectRequest, 'at'>, party: Party): string | undefined {
     const server = this.#serving.get(party);
     if (server === undefined) return undefined;
     if (lastZxidSeen > server.lastZxid)
       return `the client had seen ${formatZxid(lastZxidSeen)}, and the server was at ${formatZxid(server.lastZxid)}`;
-    const isClosing = this.#sessions.get(sessionId)?.closingInEpoch === server.epoch;
+    const session = this.#sessions.get(sessionId);
+    const isClosing = session?.closingInEpoch === server.epoch && (session.unanswered.get(party) ?? 0) === 0;
     return isClosing && !this.context.plan.ensemble.localSessionsEnabled
       ? 'its leader had proposed to close that session'
       : undefined;
@@ -100,6 +106,7 @@ export class Handshakes extends Rule {
     const session = this.#sessions.get(request.sessionId);
     if (session === undefined) return;
     widen(session, this.#limited(request.timeOut));
+    countUnanswered(session, server, 1);
     session.users.add(client);
   }
 
@@ -114,6 +121,7 @@ export class Handshakes extends Rule {
     this.answered = naming.length > 0 ? naming : requests.filter(asksForNew);
     const session = this.#session(sessionId, timeOut);
     session.password ??= passwd;
+    countUnanswered(session, server, -1);
     session.users.add(client);
     const request = this.answered.at(-1) ?? (isClient(client) ? requests.at(-1) : undefined);
     if (request !== undefined) this.#suits(client, server, request, response, session);
@@ -184,6 +192,7 @@ export class Handshakes extends Rule {
       longest: timeOut,
       users: new Set(),
       closingInEpoch: undefined,
+      unanswered: new Map(),
     }));
   }
 
@@ -194,6 +203,11 @@ export class Handshakes extends Rule {
 }
 
 const asksForNew = ({ sessionId }: ConnectRequest): boolean => sessionId === NO_SESSION;
+
+/** The request that opens a session does not name it, so only its response is counted. */
+function countUnanswered({ unanswered }: KnownSession, server: Party, change: 1 | -1): void {
+  unanswered.set(server, Math.max(0, (unanswered.get(server) ?? 0) + change));
+}
 
 function widen(session: KnownSession, timeOut: number): void {
   session.shortest = Math.min(session.shortest, timeOut);

@@ -18,6 +18,7 @@ const RUNS = [
   ['watch-on-an-uncommitted-txn', 'b-default/26', 'committed'],
   ['request-of-an-ended-connection', 'b-quick/1244', 'resumed'],
   ['multi-that-the-release-cannot-read', '1', 'answered'],
+  ['revalidation-of-another-client', '28/1709', 'sessionMoved'],
 ] as const;
 
 describe('a run keeps every promise', () => {
