@@ -154,12 +154,14 @@ export class JudgedRun {
     { name, checked, contradictions: [first], undecided, knownGap }: Checker,
     excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
   ): PromiseResult {
-    if (first === undefined && undecided !== undefined)
-      return { name, kept: false, checked, unknown: undecided };
+    const voidedBy = this.model.voiderOf(name);
+    if (first === undefined && undecided !== undefined) {
+      const why = voidedBy === undefined ? { unknown: undecided } : { evidence: [undecided], voidedBy };
+      return { name, kept: false, checked, ...why };
+    }
     if (first === undefined)
       return { name, kept: true, checked, ...(knownGap !== undefined && { knownGap: knownGap.evidence }) };
     const { evidence, scope } = first;
-    const voidedBy = this.model.voiderOf(name);
     return {
       name,
       kept: false,

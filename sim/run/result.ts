@@ -137,8 +137,8 @@ export interface BrokenBy {
 }
 
 /**
- * Whether a promise was kept. `void`: it was broken after a fault that ZooKeeper does not promise to survive.
- * `unknown`: the checker reached a limit of its search.
+ * Whether a promise was kept. `void`: it was broken, or could not be decided, after a fault that ZooKeeper does not
+ * promise to survive. `unknown`: the checker reached a limit of its search.
  */
 export function outcomeOfPromise({
   kept,
