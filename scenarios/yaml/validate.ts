@@ -141,7 +141,8 @@ class IssueReader {
     const others = written.filter((key) => !unknown.includes(key));
     const variants = schemas.flatMap(variantsOf).filter((keys) => others.every((key) => keys.includes(key)));
     const keys = [...new Set(variants.flat())];
-    const known = variants.length > 1 ? namesOfVariants(schemas).map(({ name }) => name) : keys;
+    const names = variants.length > 1 ? namesOfVariants(schemas).map(({ name }) => name) : [];
+    const known = names.length > 0 ? names : keys;
     return unknown.map((key) => {
       const message = `unknown key \`${key}\``;
       const expected = known.length === 0 ? 'no key here' : oneOf(known);

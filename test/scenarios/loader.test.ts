@@ -149,6 +149,14 @@ describe('a scenario of the wrong shape', () => {
     expect(problems[0]?.suggestion).toBe(suggestion);
   });
 
+  it('is told the known keys of a mapping that several variants share', () => {
+    const [problem] = problemsOf(
+      'name: a\ndescription: A.\nduration: 1s\nensemble: { servers: [zk1], constants: { comittedLog: 5 } }',
+    );
+    expect(problem?.expected).toMatch(/^one of .*`committedLog`/);
+    expect(problem?.suggestion).toBe('committedLog');
+  });
+
   it('is refused with a list of everything that is wrong or missing', () => {
     const problems = problemsOf('name: Bad Name\nensemble: { servers: [] }\n');
     expect(problems.map((problem) => problem.message)).toEqual([
