@@ -29,6 +29,15 @@ describe('the version in the sources', () => {
   });
 });
 
+describe('a module', () => {
+  it('does not export `then`, with which Vitest would wait for it for ever', () => {
+    const thenable = FOLDERS.flatMap((folder) => filesBelow(folder, '.ts')).filter((file) =>
+      /^export (const|function) then\b/m.test(readFileSync(file, 'utf8')),
+    );
+    expect(thenable).toEqual([]);
+  });
+});
+
 describe('the example of a report', () => {
   it('names the fingerprint that the first scenario has today', () => {
     const { fingerprint } = runSimulation(libraryPlan('first'), '1');

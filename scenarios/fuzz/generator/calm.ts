@@ -1,11 +1,11 @@
 import { toleratedDelayMs } from '../../../sim/checkers/health.ts';
-import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
+import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { HealthyPlan } from '../../../sim/plan/plan.ts';
 import type { Dice } from '../dice.ts';
 import { create } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
-import { guest, repeated } from './guests.ts';
+import { CONTAINER_CHECK_MS, guest, repeated } from './guests.ts';
 import type { Limits } from './limits.ts';
 import { at, crashOf, dropOf, type Setting, type Story } from './story.ts';
 import type { DrawnWorld } from './world.ts';
@@ -18,7 +18,8 @@ const IDLE_TICKS = 23;
  * In some runs there are also delays below all timeouts, or processes crash and everybody is told.
  */
 export function calm(dice: Dice, setting: Setting): Story {
-  const { limits, healthy } = withRoom(setting);
+  const throttling = dice.chance(0.2) && { globalOutstandingLimit: dice.oneOf([1, 4, 15]) };
+  const { limits, healthy } = withRoom({ ...setting, limits: { ...setting.limits, ...throttling } });
   const durationMs = setting.durationMs + (dice.chance(0.6) ? IDLE_TICKS * limits.tickTime : 0);
   const hosts = { ...setting, limits, durationMs };
   const trouble = dice.oneOf(['none', 'delays', 'crashes'] as const);
@@ -27,6 +28,7 @@ export function calm(dice: Dice, setting: Setting): Story {
     ...setting.clients,
     idler(dice, hosts),
     ...(dice.chance(0.4) ? [pusher(dice, hosts)] : []),
+    ...(dice.chance(0.25) ? [tenant(dice, hosts)] : []),
   ].map((client) => ({
     ...client,
     afterExpiry: undefined,
@@ -63,6 +65,7 @@ function withRoom({ limits: drawn, world }: Setting): {
   const limits = {
     ...drawn,
     maxBatchSize,
+    containerCheckIntervalMs: CONTAINER_CHECK_MS,
     syncLimit: Math.max(drawn.syncLimit, 1 + Math.ceil((2 * answersWithinMs) / tickTime)),
     maxSessionTimeout: Math.max(drawn.maxSessionTimeout, SESSION_ROOM * answersWithinMs),
   };
@@ -94,6 +97,18 @@ function idler(dice: Dice, hosts: Setting): ClientPlan {
   ]);
   const sessionTimeoutMs = hosts.limits.tickTime * dice.oneOf([1, 2, 3, 6, 20, 40, 40]);
   return { ...client, sessionTimeoutMs, servers: dice.shuffled(client.servers).slice(0, 2) };
+}
+
+/** It leaves an unused container behind. */
+function tenant(dice: Dice, hosts: Setting): ClientPlan {
+  const startMs = dice.int(1000, 2500);
+  const operations: readonly OperationPlan[] = [
+    { ...create('/box'), container: true },
+    create('/box/x'),
+    { op: 'delete', path: '/box/x', version: -1 },
+  ];
+  const once = operations.map((operation) => ({ startMs, repeat: { kind: 'once' } as const, operation }));
+  return guest('tenant', hosts, once);
 }
 
 const MOST_PUSHES = 200;

@@ -1,11 +1,11 @@
 import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Ending, Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { Dice } from '../dice.ts';
 import { create, TEXT } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
 import { after, drawDelay, moments } from './moments.ts';
-import { at, crashOf, then, when, type Setting, type Story } from './story.ts';
+import { at, crashOf, later, when, type Setting, type Story } from './story.ts';
 
 /** A busy server has these all the time. */
 const DURABLE_STEPS = moments(
@@ -52,27 +52,50 @@ export function churn(dice: Dice, setting: Setting): Story {
       ...slow.map((fault) => at(500, fault)),
       at(1000, { kind: 'restart', target: [victim] }),
       ...rounds.flat(),
+      ...breaksOf(dice, victim),
     ],
   };
 }
 
-/** Mostly a power cut. Otherwise the server loses its role and keeps its memory, or has to lead with what it has. */
+/**
+ * Mostly a power cut. Otherwise the server loses its role and keeps its memory, fails to write once, or has to lead
+ * with what it has.
+ */
 function drawRound(dice: Dice, victim: Target): readonly TimedFault[] {
   const step = { ...after(dice.weighted(DURABLE_STEPS), dice.int(1, 5), drawDelay(dice)), on: victim };
   const lose = dice.oneOf(['some', 'some', 'some', 'all', 'torn', 'none'] as const);
   const cut = (target: Target): Fault => crashOf([target], { power: 'lost', lose, restartAfterMs: 0 });
-  const disconnect: Fault = {
-    kind: 'disconnect',
-    between: [[victim], [{ kind: 'allServers' }]],
-    told: 'both',
+  const disconnect = disconnectOf(victim);
+  const untilFailed: Ending = {
+    kind: 'untilEvent',
+    event: 'writeFailed',
+    fields: {},
+    on: victim,
+    count: 1,
+    afterMs: 0,
   };
   return dice.weighted<readonly TimedFault[]>([
     [6, [when(step, cut(victim))]],
     [1, [when(step, cut({ kind: 'allServers' }))]],
     [2, [when(step, disconnect)]],
-    [1, [when(step, disconnect), then(dice.ms(1, 300), cut({ kind: 'leader' }))]],
+    [1, [{ ...when(step, { kind: 'fullDisk', target: [victim] }), ending: untilFailed }]],
+    [1, [when(step, disconnect), later(dice.ms(1, 300), cut({ kind: 'leader' }))]],
   ]);
 }
+
+const disconnectOf = (victim: Target): Fault => ({
+  kind: 'disconnect',
+  between: [[victim], [{ kind: 'allServers' }]],
+  told: 'both',
+});
+
+/** A synchronization breaks off when the tree has changed and the disk has not. Only some runs have such a moment. */
+const breaksOf = (dice: Dice, victim: Target): readonly TimedFault[] =>
+  dice
+    .some(['snapshotInstalled', 'truncated'] as const, 0.6)
+    .map((event) =>
+      when({ ...after({ event }, 1, 0), on: victim, afterPrevious: false }, disconnectOf(victim)),
+    );
 
 /** The tree stays small, and a subtree is built anew all the time. A snapshot then shows parts of several. */
 function drawBursts(dice: Dice, { durationMs }: Setting): readonly Activity[] {

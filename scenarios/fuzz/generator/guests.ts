@@ -48,9 +48,12 @@ export const guestsOf = ({ explorers, load }: RunDraft, hosts: Hosts): readonly 
   ...(load === undefined ? [] : [drawLoader(diceOf('load', load), hosts)]),
 ];
 
+/** ZooKeeper's minute is longer than a story. */
+export const CONTAINER_CHECK_MS = 700;
+
 /** Explorers create containers and znodes with a `ttl`, which the leader should delete during the story. */
 export const settingsForGuests = ({ explorers }: RunDraft): Partial<Limits> =>
-  explorers === undefined ? {} : { extendedTypesEnabled: true, containerCheckIntervalMs: 700 };
+  explorers === undefined ? {} : { extendedTypesEnabled: true, containerCheckIntervalMs: CONTAINER_CHECK_MS };
 
 // ------------------------------------------------------------------------------------------------- explorers
 
@@ -114,10 +117,12 @@ function drawIdiom(dice: Dice, path: string): readonly OperationPlan[] {
     watch: true,
   };
   const op = dice.oneOf(['removeWatches', 'checkWatches'] as const);
+  const acl = [{ perms: dice.int(1, 31), scheme: 'auth', id: '' }, anyone(dice.int(0, 31))];
   return dice.oneOf<readonly OperationPlan[]>([
     [remove(child), remove(path), drawCreate(dice, path), create(child)],
     [remove(child), remove(path), drawCreate(dice, path)],
     [create(path), watch, watch, { op, path, type: 'any', local: false }, remove(child), remove(path)],
+    [remove(child), remove(path), { ...create(path), acl }, { op: 'getACL', path }, remove(path)],
   ]);
 }
 

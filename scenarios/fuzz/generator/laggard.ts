@@ -5,11 +5,13 @@ import type { Dice } from '../dice.ts';
 import { create, TEXT } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
-import { at, crashOf, dropOf, then, type Setting, type Story } from './story.ts';
+import { after, drawDelay } from './moments.ts';
+import { at, crashOf, dropOf, later, when, type Setting, type Story } from './story.ts';
 
 /** A client needs up to a second to reach its next server. A lag has to last longer, but not for syncLimit. */
 const LONGEST_LAG_MS = 2500;
 const ALL: readonly Target[] = [{ kind: 'allServers' }];
+const MOVER: Target = { kind: 'client', name: 'mover' };
 const PATH = '/news';
 
 /**
@@ -62,21 +64,23 @@ function drawLag(
     [1, { kind: 'pause', target: slow }],
   ]);
   const moves = Array.from({ length: dice.int(1, 3) }, () =>
-    then(dice.int(50, Math.floor(ms / 2)), dropOf(dice.chance(0.3) ? dice.oneOf(clients).name : 'mover')),
+    later(dice.int(50, Math.floor(ms / 2)), dropOf(dice.chance(0.3) ? dice.oneOf(clients).name : 'mover')),
   );
+  // It moves as soon as it is ahead, by one txn or a few.
+  const firstNews = { ...after({ event: 'answered' }, dice.int(1, 2), drawDelay(dice)), on: MOVER };
   const election = crashOf([{ kind: 'leader' }], { restartAfterMs: dice.ms(10, 2000) });
   return [
     { ...at(atMs, lag), ending: { kind: 'for', ms } },
-    ...moves,
-    ...(dice.chance(0.15) ? [then(dice.ms(1, 300), drawTakeover(dice))] : []),
-    ...(dice.chance(0.15) ? [then(dice.ms(1, 300), election)] : []),
+    ...(dice.chance(0.4) ? [when(firstNews, dropOf('mover'))] : moves),
+    ...(dice.chance(0.15) ? [later(dice.ms(1, 300), drawTakeover(dice))] : []),
+    ...(dice.chance(0.15) ? [later(dice.ms(1, 300), election)] : []),
   ];
 }
 
 /** Another process asks for the session of the mover, to close it. */
 const drawTakeover = (dice: Dice): Fault => ({
   kind: 'expire',
-  target: [{ kind: 'client', name: 'mover' }],
+  target: [MOVER],
   ...(dice.chance(0.5) && { password: 'wrong' }),
 });
 
@@ -84,7 +88,7 @@ const drawTakeover = (dice: Dice): Fault => ({
 function drawMover(dice: Dice, hosts: Setting, servers: readonly Sid[]): ClientPlan {
   const set: OperationPlan = { op: 'setData', path: PATH, data: TEXT, version: -1 };
   const others = dice.some<OperationPlan>(
-    [{ op: 'sync', path: PATH }, set, { op: 'multi', ops: [set] }],
+    [{ op: 'sync', path: PATH }, set, { op: 'multi', ops: [set] }, create('/lock', { ephemeral: true })],
     0.4,
   );
   const operations = [...others, { op: 'getData', path: PATH, watch: dice.chance(0.5) } as const];

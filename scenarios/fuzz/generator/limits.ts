@@ -99,7 +99,7 @@ export function constantsOf({ constants, load }: RunDraft): Pick<Limits, 'consta
   const small: Constants = {
     snapshotNodes: dice.oneOf([1, 2, 5]),
     ...(dice.chance(0.4) && { committedLog: dice.oneOf([1, 2, 5, 12]) }),
-    ...(dice.chance(0.5) && { senderPackets: dice.oneOf([2, 2, 5]) }),
+    ...(dice.chance(0.5) && { senderPackets: dice.oneOf([1, 1, 2, 5]) }),
     ...(dice.chance(0.5) && { setWatchesLength: dice.oneOf([1, 5]) }),
   };
   return { constants: small };

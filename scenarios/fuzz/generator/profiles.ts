@@ -251,7 +251,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
       'transactions',
       'reads',
     ],
-    core: { standstill: 5, handover: 3, dropClient: 1 },
+    core: { standstill: 5, handover: 4, dropClient: 1 },
     faults: {
       expire: 5,
       dropClient: 3,

@@ -6,7 +6,7 @@ import { create } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
 import { after, drawDelay, moments } from './moments.ts';
-import { at, crashOf, then, when, type Setting, type Story } from './story.ts';
+import { at, crashOf, later, when, type Setting, type Story } from './story.ts';
 
 /** Every server that joins has these. */
 const JOINING = moments(
@@ -112,13 +112,13 @@ function byCrash(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Sid[])
   const how = drawLoss(dice);
   const crash = crashOf(named(isBlackout ? all : without(all, up)), how);
   const leg = { up, coming: without(up, last.up), hasElection: isBlackout };
-  const restart = then(0, restartOf(up));
+  const restart = later(0, restartOf(up));
   if (!isBlackout && up.length === all.length)
     return { ...leg, faults: [when(drawMoment(dice, last), restartOf(up))] };
   if (dice.chance(0.75)) return { ...leg, faults: [when(drawMoment(dice, last), crash), restart] };
   // The leader goes on alone for a moment, and logs a txn that nobody else has.
   const alone = when(after({ event: 'proposed' }, dice.int(1, 3), 0), crashOf([{ kind: 'followers' }], how));
-  return { ...leg, faults: [alone, then(dice.ms(5, 300), crash), restart] };
+  return { ...leg, faults: [alone, later(dice.ms(5, 300), crash), restart] };
 }
 
 /** The servers that are left out are cut off until the next change. They keep what they have in memory. */
@@ -126,8 +126,8 @@ function byPartition(dice: Dice, last: Leg, up: readonly Sid[], all: readonly Si
   const sides = [named(up), named(without(all, up))] as const;
   const faults: readonly TimedFault[] = [
     when(drawMoment(dice, last), restartOf(up)),
-    then(0, { kind: 'disconnect', between: sides, told: dice.oneOf(['first', 'both'] as const) }),
-    { ...then(0, { kind: 'partition', groups: sides, oneWay: false }), ending: { kind: 'untilNext' } },
+    later(0, { kind: 'disconnect', between: sides, told: dice.oneOf(['first', 'both'] as const) }),
+    { ...later(0, { kind: 'partition', groups: sides, oneWay: false }), ending: { kind: 'untilNext' } },
   ];
   return { up, coming: without(up, last.up), hasElection: false, faults };
 }

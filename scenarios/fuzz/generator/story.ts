@@ -25,8 +25,8 @@ export const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, 
 
 export const at = (atMs: number, fault: Fault): TimedFault => when({ kind: 'at', atMs }, fault);
 
-/** After the fault above it. */
-export const then = (delayMs: number, fault: Fault): TimedFault => when({ kind: 'then', delayMs }, fault);
+/** After the fault above it. A module that exports `then` looks like a promise, and `await import` never returns. */
+export const later = (delayMs: number, fault: Fault): TimedFault => when({ kind: 'then', delayMs }, fault);
 
 /** By default only the process dies, and stays down. */
 export const crashOf = (target: readonly Target[], how: Partial<FaultOf<'crash'>> = {}): Fault => ({
