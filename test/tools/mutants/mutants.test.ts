@@ -27,7 +27,7 @@ describe('the catalogue', () => {
 
   it('has at least a hundred mutants, whose texts each occur once in their files', () => {
     expect(catalogue.length).toBeGreaterThanOrEqual(100);
-    for (const mutant of catalogue) {
+    for (const mutant of [...catalogue, ...readCatalogue('test/tools/mutants/further')]) {
       expect(() => locate(mutant, readFileSync(mutant.file, 'utf8'))).not.toThrow();
       expect(mutant.to).not.toBe(mutant.from);
     }
