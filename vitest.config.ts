@@ -1,7 +1,11 @@
 import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { supportedFlags } from './reports/cli/fuzz/process-worker.ts';
 
 const ROOT = import.meta.dirname;
+
+/** A worker holds the modules of all tests, so it starts with a large heap. */
+const HEAP_FLAGS = ['--min-semi-space-size=32', '--initial-old-space-size=1024'];
 
 /**
  * Vitest turns each use of an imported name into a call, which slows simulations down. `npm test` has just built the
@@ -28,7 +32,17 @@ export default defineConfig(({ mode }) => ({
     server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    pool: 'threads',
+    // Only a process can have flags of its own. With these, simulations take a third less time.
+    pool: 'forks',
+    execArgv: [...supportedFlags(HEAP_FLAGS)],
+    tags: [
+      {
+        name: 'slow',
+        description:
+          '`npm test` has five minutes, so it runs these only with ZABSIM_SLOW=1, as `.ci/run` does.',
+        skip: mode === 'built' && (process.env.ZABSIM_SLOW ?? '') === '',
+      },
+    ],
     // All files of a worker share their modules, which halves the time. No module of ours has state.
     isolate: false,
     // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { NEWEST } from '../../protocol/release/versions.ts';

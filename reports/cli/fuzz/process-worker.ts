@@ -44,8 +44,8 @@ const COMPILER_FLAGS = process.versions.node.startsWith('20.')
   : [];
 
 /** The flags for workers that this Node accepts. They belong to V8, which may drop them. */
-export const supportedFlags = (): readonly string[] =>
-  [...GC_FLAGS, ...COMPILER_FLAGS].filter(
+export const supportedFlags = (further: readonly string[] = []): readonly string[] =>
+  [...GC_FLAGS, ...COMPILER_FLAGS, ...further].filter(
     (flag) => spawnSync(process.execPath, [flag, '--version']).status === 0,
   );
 

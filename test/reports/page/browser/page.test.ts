@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityTests } from './accessibility.ts';
 import { exploringTests } from './exploring.ts';

@@ -9,7 +9,7 @@ import { PLANTED } from '../../../support/planted/index.ts';
 import { runPlanted, SEEDS } from '../../../support/planted/planted.ts';
 
 /** All runs take more than a minute, so only `.ci/run` makes them. */
-const isFull = process.env.ZABSIM_REGISTRY !== undefined;
+const isFull = (process.env.ZABSIM_SLOW ?? '') !== '';
 const some = <Item>(all: readonly Item[], count: number): readonly Item[] =>
   isFull ? all : all.slice(0, count);
 
@@ -20,13 +20,14 @@ const isBroken = ({ kept, unknown }: PromiseResult): boolean => !kept && unknown
 const MAY_BE_UNDECIDED = ['linearizable-writes', 'session-reads', 'watches'];
 
 /**
- * A run that breaks nothing has exactly the same results. In others, the same promises break at the same time, except
+ * A run that breaks nothing has the same results. In others, the same promises break at the same time, except
  * that some may be undecided while another one is broken.
  */
 function expectSameVerdicts(run: () => readonly PromiseResult[]): void {
   const remembering = run();
   const forgetting = forgettingEagerly(run);
-  if (!remembering.some(isBroken)) return expect(forgetting).toEqual(remembering);
+  if (!remembering.some(isBroken))
+    return expect(forgetting.map(comparable)).toEqual(remembering.map(comparable));
   const undecided = forgetting.flatMap(({ name, unknown }) =>
     unknown !== undefined && MAY_BE_UNDECIDED.includes(name) ? [name] : [],
   );
@@ -35,6 +36,10 @@ function expectSameVerdicts(run: () => readonly PromiseResult[]): void {
   expect(verdicts(forgetting)).toEqual(verdicts(remembering));
   expect(forgetting.some(isBroken)).toBe(true);
 }
+
+/** `atomicity` judges the leader's deletion only for the first znode of a path, and a forgotten path is new again. */
+const comparable = (promise: PromiseResult): PromiseResult =>
+  promise.name === 'atomicity' ? { ...promise, checked: 0 } : promise;
 
 /** Which of several unexplained answers the search finds first depends on where it begins. */
 const verdictOf = ({ name, kept, unknown, atMs, voidedBy }: PromiseResult) => ({
