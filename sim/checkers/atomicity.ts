@@ -87,23 +87,22 @@ export class Atomicity extends PromiseChecker {
 
   /**
    * ContainerManager.getCandidates. A client may replace the znode or set its data after the leader has chosen it, and
-   * the leader deletes it all the same. So only the first znode of a path is judged, and a TTL only with its first
-   * data.
+   * the leader deletes it all the same. So the time of the deletion is judged only for the first znode of a path,
+   * and for a TTL only with its first data. For the others, the reference tree has still checked that the znode is a
+   * container or has a TTL, and has no children.
    */
   #onDeletedByLeader(txn: Txn, path: string): void {
     const { model, plan } = this.context;
     const node = model.tree.before(path, txn.zxid);
-    if (
-      node === undefined ||
-      model.tree.historyOf(path)?.firstChange(Change.DELETED, NO_TXNS, node.czxid) !== NO_TXNS
-    )
-      return;
+    if (node === undefined) return;
+    if (model.tree.historyOf(path)?.firstChange(Change.DELETED, NO_TXNS, node.czxid) !== NO_TXNS)
+      return this.pass();
     const ttlMs = ttlMsOf(node.ephemeralOwner);
     if (
       ttlMs !== undefined &&
       (node.version > 0 || allFaults(plan).some(({ fault }) => fault.kind === 'clock'))
     )
-      return;
+      return this.pass();
     const ageMs = txn.time - node.mtime;
     this.expect(ttlMs === undefined ? node.cversion > 0 : ageMs > ttlMs, () => [
       { zxids: [node.czxid, txn.zxid], paths: [path] },

@@ -20,14 +20,13 @@ const isBroken = ({ kept, unknown }: PromiseResult): boolean => !kept && unknown
 const MAY_BE_UNDECIDED = ['linearizable-writes', 'session-reads', 'watches'];
 
 /**
- * A run that breaks nothing has the same results. In others, the same promises break at the same time, except
+ * A run that breaks nothing has exactly the same results. In others, the same promises break at the same time, except
  * that some may be undecided while another one is broken.
  */
 function expectSameVerdicts(run: () => readonly PromiseResult[]): void {
   const remembering = run();
   const forgetting = forgettingEagerly(run);
-  if (!remembering.some(isBroken))
-    return expect(forgetting.map(comparable)).toEqual(remembering.map(comparable));
+  if (!remembering.some(isBroken)) return expect(forgetting).toEqual(remembering);
   const undecided = forgetting.flatMap(({ name, unknown }) =>
     unknown !== undefined && MAY_BE_UNDECIDED.includes(name) ? [name] : [],
   );
@@ -36,10 +35,6 @@ function expectSameVerdicts(run: () => readonly PromiseResult[]): void {
   expect(verdicts(forgetting)).toEqual(verdicts(remembering));
   expect(forgetting.some(isBroken)).toBe(true);
 }
-
-/** `atomicity` judges the leader's deletion only for the first znode of a path, and a forgotten path is new again. */
-const comparable = (promise: PromiseResult): PromiseResult =>
-  promise.name === 'atomicity' ? { ...promise, checked: 0 } : promise;
 
 /** Which of several unexplained answers the search finds first depends on where it begins. */
 const verdictOf = ({ name, kept, unknown, atMs, voidedBy }: PromiseResult) => ({
