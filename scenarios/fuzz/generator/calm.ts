@@ -1,12 +1,12 @@
 import { toleratedDelayMs } from '../../../sim/checkers/health.ts';
-import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { HealthyPlan } from '../../../sim/plan/plan.ts';
 import type { Dice } from '../dice.ts';
-import { create } from './clients.ts';
+import { create, once, remove } from './clients.ts';
 import type { TimedFault } from './fault-sequences.ts';
 import { CONTAINER_CHECK_MS, guest, repeated } from './guests.ts';
-import type { Limits } from './limits.ts';
+import { drawOutstandingLimit, type Limits } from './limits.ts';
 import { at, crashOf, dropOf, type Setting, type Story } from './story.ts';
 import type { DrawnWorld } from './world.ts';
 
@@ -18,7 +18,7 @@ const IDLE_TICKS = 23;
  * In some runs there are also delays below all timeouts, or processes crash and everybody is told.
  */
 export function calm(dice: Dice, setting: Setting): Story {
-  const throttling = dice.chance(0.2) && { globalOutstandingLimit: dice.oneOf([1, 4, 15]) };
+  const throttling = dice.chance(0.2) && drawOutstandingLimit(dice);
   const { limits, healthy } = withRoom({ ...setting, limits: { ...setting.limits, ...throttling } });
   const durationMs = setting.durationMs + (dice.chance(0.6) ? IDLE_TICKS * limits.tickTime : 0);
   const hosts = { ...setting, limits, durationMs };
@@ -88,12 +88,11 @@ function boundsOf({
 
 /** It has an ephemeral znode, and asks for nothing more until the end. */
 function idler(dice: Dice, hosts: Setting): ClientPlan {
-  const once = { kind: 'once' } as const;
   const endMs = hosts.durationMs - 500;
   const client = guest('idler', hosts, [
-    { startMs: 1000, repeat: once, operation: create('/idler', { ephemeral: true }) },
-    { startMs: endMs, repeat: once, operation: { op: 'sync', path: '/' } },
-    { startMs: endMs, repeat: once, operation: create('/last') },
+    once(1000, create('/idler', { ephemeral: true })),
+    once(endMs, { op: 'sync', path: '/' }),
+    once(endMs, create('/last')),
   ]);
   const sessionTimeoutMs = hosts.limits.tickTime * dice.oneOf([1, 2, 3, 6, 20, 40, 40]);
   return { ...client, sessionTimeoutMs, servers: dice.shuffled(client.servers).slice(0, 2) };
@@ -102,13 +101,12 @@ function idler(dice: Dice, hosts: Setting): ClientPlan {
 /** It leaves an unused container behind. */
 function tenant(dice: Dice, hosts: Setting): ClientPlan {
   const startMs = dice.int(1000, 2500);
-  const operations: readonly OperationPlan[] = [
-    { ...create('/box'), container: true },
-    create('/box/x'),
-    { op: 'delete', path: '/box/x', version: -1 },
-  ];
-  const once = operations.map((operation) => ({ startMs, repeat: { kind: 'once' } as const, operation }));
-  return guest('tenant', hosts, once);
+  const operations = [{ ...create('/box'), container: true }, create('/box/x'), remove('/box/x')];
+  return guest(
+    'tenant',
+    hosts,
+    operations.map((operation) => once(startMs, operation)),
+  );
 }
 
 const MOST_PUSHES = 200;

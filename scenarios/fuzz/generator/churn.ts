@@ -1,8 +1,8 @@
 import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Ending, Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { Dice } from '../dice.ts';
-import { create, TEXT } from './clients.ts';
-import type { TimedFault } from './fault-sequences.ts';
+import { create, remove, TEXT } from './clients.ts';
+import { until, type TimedFault } from './fault-sequences.ts';
 import { guest, repeated } from './guests.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import { at, crashOf, later, when, type Setting, type Story } from './story.ts';
@@ -66,19 +66,11 @@ function drawRound(dice: Dice, victim: Target): readonly TimedFault[] {
   const lose = dice.oneOf(['some', 'some', 'some', 'all', 'torn', 'none'] as const);
   const cut = (target: Target): Fault => crashOf([target], { power: 'lost', lose, restartAfterMs: 0 });
   const disconnect = disconnectOf(victim);
-  const untilFailed: Ending = {
-    kind: 'untilEvent',
-    event: 'writeFailed',
-    fields: {},
-    on: victim,
-    count: 1,
-    afterMs: 0,
-  };
   return dice.weighted<readonly TimedFault[]>([
     [6, [when(step, cut(victim))]],
     [1, [when(step, cut({ kind: 'allServers' }))]],
     [2, [when(step, disconnect)]],
-    [1, [{ ...when(step, { kind: 'fullDisk', target: [victim] }), ending: untilFailed }]],
+    [1, [{ ...when(step, { kind: 'fullDisk', target: [victim] }), ending: until('writeFailed', victim) }]],
     [1, [when(step, disconnect), later(dice.ms(1, 300), cut({ kind: 'leader' }))]],
   ]);
 }
@@ -89,7 +81,7 @@ const disconnectOf = (victim: Target): Fault => ({
   told: 'both',
 });
 
-/** A synchronization breaks off when the tree has changed and the disk has not. Only some runs have such a moment. */
+/** The server loses its leader right after a SNAP or a TRUNC. Many runs have neither, so no other fault waits for it. */
 const breaksOf = (dice: Dice, victim: Target): readonly TimedFault[] =>
   dice
     .some(['snapshotInstalled', 'truncated'] as const, 0.6)
@@ -99,7 +91,6 @@ const breaksOf = (dice: Dice, victim: Target): readonly TimedFault[] =>
 
 /** The tree stays small, and a subtree is built anew all the time. A snapshot then shows parts of several. */
 function drawBursts(dice: Dice, { durationMs }: Setting): readonly Activity[] {
-  const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
   const rebuild = [remove('/t'), create('/t'), create('/t/x', { ephemeral: dice.chance(0.3) })];
   const set: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
   const asMulti = [create('/t'), { op: 'multi', ops: rebuild } as const];

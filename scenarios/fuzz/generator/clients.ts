@@ -43,7 +43,7 @@ const WORKLOADS = {
     { op: 'delete', path: '/c/item-000000000{n}', version: -1 },
   ],
   transactions: (dice) => [createAny(dice), multi(dice), multi(dice)],
-  watches: (dice) => [createAny(dice), get(dice, true), set(dice), remove(dice), exists(dice)],
+  watches: (dice) => [createAny(dice), get(dice, true), set(dice), removeAny(dice), exists(dice)],
   reads: (dice) => [get(dice, false), exists(dice), { op: 'sync', path: '/' }, set(dice)],
   watchers: (dice) => [
     get(dice, true),
@@ -90,15 +90,15 @@ export function clientOf(
     startMs,
     // Every client creates the znodes that all write to, as any of them may find no server at first.
     activities: [
-      ...(identity === undefined ? [] : [atStart(startMs, identity)]),
-      ...TOP.map((path) => atStart(startMs, create(path))),
+      ...(identity === undefined ? [] : [once(startMs, identity)]),
+      ...TOP.map((path) => once(startMs, create(path))),
       ...all.map((one) => ({ ...one, startMs: Math.min(one.startMs + lateMs, durationMs - 1) })),
     ],
     ...(firstXid !== undefined && { firstXid }),
   };
 }
 
-const atStart = (startMs: number, operation: OperationPlan): Activity => ({
+export const once = (startMs: number, operation: OperationPlan): Activity => ({
   startMs,
   repeat: { kind: 'once' },
   operation,
@@ -146,7 +146,8 @@ const setIfVersion = (dice: Dice): OperationPlan => ({
   data: TEXT,
   version: dice.int(0, 5),
 });
-const remove = (dice: Dice): OperationPlan => ({ op: 'delete', path: dice.oneOf(PATHS), version: -1 });
+export const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
+const removeAny = (dice: Dice): OperationPlan => remove(dice.oneOf(PATHS));
 const get = (dice: Dice, watch: boolean): OperationPlan => ({
   op: 'getData',
   path: dice.oneOf(PATHS),
@@ -162,6 +163,6 @@ function multi(dice: Dice): OperationPlan {
   const check: OperationPlan = { op: 'check', path: dice.oneOf(TOP), version: dice.oneOf([-1, -1, 0, 3]) };
   return {
     op: 'multi',
-    ops: [set(dice), check, dice.chance(0.5) ? create('/a/m-{client}-{n}') : remove(dice)],
+    ops: [set(dice), check, dice.chance(0.5) ? create('/a/m-{client}-{n}') : removeAny(dice)],
   };
 }

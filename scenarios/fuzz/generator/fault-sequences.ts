@@ -22,7 +22,7 @@ const ALL: readonly Target[] = [{ kind: 'allServers' }];
 
 const after = (delayMs: number): Trigger => ({ kind: 'then', delayMs });
 
-const until = (
+export const until = (
   event: TraceEventType,
   on?: Target,
   fields: Readonly<Record<string, string>> = {},

@@ -2,7 +2,7 @@ import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Acl } from '../../../protocol/database/txn.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type Dice, diceOf, type Weights } from '../dice.ts';
-import { create, TEXT } from './clients.ts';
+import { create, once, remove, TEXT } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { Limits } from './limits.ts';
 import { anyone, RARE_OPERATIONS } from './rare-operations.ts';
@@ -48,7 +48,7 @@ export const guestsOf = ({ explorers, load }: RunDraft, hosts: Hosts): readonly 
   ...(load === undefined ? [] : [drawLoader(diceOf('load', load), hosts)]),
 ];
 
-/** ZooKeeper's minute is longer than a story. */
+/** By default the leader looks for unused containers once a minute, and most stories are over by then. */
 export const CONTAINER_CHECK_MS = 700;
 
 /** Explorers create containers and znodes with a `ttl`, which the leader should delete during the story. */
@@ -81,11 +81,6 @@ function drawExplorers(dice: Dice, hosts: Hosts): readonly ClientPlan[] {
       repeated(create(path), { startMs: 500, everyMs: 1500, untilMs: durationMs }, 2),
     );
     const scripts = Array.from({ length: dice.int(2, 4) }, () => drawScript(dice, draw, durationMs));
-    const once = (startMs: number, operation: OperationPlan): Activity => ({
-      startMs,
-      repeat: { kind: 'once' },
-      operation,
-    });
     const identity = dice.some(CREDENTIALS, 0.4).map((credentials) => ({
       ...once(0, { op: 'auth', scheme: 'digest', credentials }),
       everySession: true,
@@ -110,7 +105,6 @@ function drawScript(dice: Dice, draw: () => readonly OperationPlan[], untilMs: n
 /** Operations that mean something only in this order, which chance seldom draws. */
 function drawIdiom(dice: Dice, path: string): readonly OperationPlan[] {
   const child = `${path}/x`;
-  const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
   const watch: OperationPlan = {
     op: dice.oneOf(['getData', 'exists', 'getChildren'] as const),
     path,
@@ -208,7 +202,6 @@ function drawCreate(dice: Dice, path: string): OperationPlan {
 function drawMulti(dice: Dice, path: () => string): OperationPlan {
   const part = (): OperationPlan =>
     dice.chance(0.2) ? { op: 'check', path: path(), version: drawVersion(dice) } : drawWrite(dice, path());
-  const remove = (path: string): OperationPlan => ({ op: 'delete', path, version: -1 });
   const [build, removal] = [['/e/b', '/e/b/x'].map((path) => create(path)), ['/e/b/x', '/e/b'].map(remove)];
   const ops = dice.weighted<() => readonly OperationPlan[]>([
     [6, () => Array.from({ length: dice.int(2, 4) }, part)],

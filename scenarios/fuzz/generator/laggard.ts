@@ -66,7 +66,7 @@ function drawLag(
   const moves = Array.from({ length: dice.int(1, 3) }, () =>
     later(dice.int(50, Math.floor(ms / 2)), dropOf(dice.chance(0.3) ? dice.oneOf(clients).name : 'mover')),
   );
-  // It moves as soon as it is ahead, by one txn or a few.
+  // After its first or second answer, the mover is at most a few txns ahead of the slow server.
   const firstNews = { ...after({ event: 'answered' }, dice.int(1, 2), drawDelay(dice)), on: MOVER };
   const election = crashOf([{ kind: 'leader' }], { restartAfterMs: dice.ms(10, 2000) });
   return [

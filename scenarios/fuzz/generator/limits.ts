@@ -89,8 +89,12 @@ function drawFlushing(dice: Dice): Partial<Limits> {
   return { flushDelay, maxWriteQueuePollTime: dice.oneOf([byDefault, byDefault, 0, flushDelay]) };
 }
 
-const drawThrottling = (dice: Dice): Partial<Limits> =>
-  dice.chance(RARE) ? { globalOutstandingLimit: dice.oneOf([1, 4, 15]) } : {};
+const drawThrottling = (dice: Dice): Partial<Limits> => (dice.chance(RARE) ? drawOutstandingLimit(dice) : {});
+
+/** So low that a few clients reach it. */
+export const drawOutstandingLimit = (dice: Dice): Partial<Limits> => ({
+  globalOutstandingLimit: dice.oneOf([1, 4, 15]),
+});
 
 /** A large tree that is read znode by znode would keep learners from joining in time. */
 export function constantsOf({ constants, load }: RunDraft): Pick<Limits, 'constants'> {

@@ -25,7 +25,7 @@ export const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, 
 
 export const at = (atMs: number, fault: Fault): TimedFault => when({ kind: 'at', atMs }, fault);
 
-/** After the fault above it. A module that exports `then` looks like a promise, and `await import` never returns. */
+/** After the fault above it. It is not called `then`, because `await import` would take this module for a promise. */
 export const later = (delayMs: number, fault: Fault): TimedFault => when({ kind: 'then', delayMs }, fault);
 
 /** By default only the process dies, and stays down. */
