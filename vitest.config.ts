@@ -32,7 +32,7 @@ export default defineConfig(({ mode }) => ({
     server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    // Only a process can have flags of its own. With these, simulations take a third less time.
+    // Threads cannot have V8 flags of their own, and the fuzzer's flags make simulations faster.
     pool: 'forks',
     execArgv: [...supportedFlags(HEAP_FLAGS)],
     tags: [

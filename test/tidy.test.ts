@@ -30,7 +30,7 @@ describe('the version in the sources', () => {
 });
 
 describe('a module', () => {
-  it('does not export `then`, with which Vitest would wait for it for ever', () => {
+  it('does not export `then`, because Vitest would hang while it imports the module', () => {
     const thenable = FOLDERS.flatMap((folder) => filesBelow(folder, '.ts')).filter((file) =>
       /^export (const|function) then\b/m.test(readFileSync(file, 'utf8')),
     );

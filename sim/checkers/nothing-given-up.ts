@@ -50,7 +50,8 @@ interface Connection {
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * excuses only late answers.
  * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; the first election;
- * servers that have served for less than `answersWithin`; clients with code of their own; znodes with a TTL.
+ * servers that have served for less than `answersWithin`; clients with code of their own; znodes with a TTL; the
+ * containers of a server that has no learners.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */
@@ -151,7 +152,7 @@ export class NothingGivenUp extends PromiseChecker {
       if (connection?.server === server) this.#excuse(party);
   }
 
-  /** Otherwise the candidate learns of the vote only when it asks again. */
+  /** A server must send its new vote at once. Otherwise the candidate waits until somebody repeats a vote. */
   #hasToldInTime(voter: Party, candidate: Party): void {
     const votedAt = this.#recoveries.untoldVoteAt(voter, candidate);
     if (votedAt === undefined || !this.#health.isUndisturbedSince(votedAt)) return;

@@ -13,7 +13,8 @@ import { setText } from './context.ts';
  * Reads: what leaders report about proposals and commits, and what disks report (DurablePositions).
  * Cost: one comparison per voter and commit; a commit at the start of an epoch also walks through older epochs.
  * Allowed: a deposed leader still commits a txn when the last ACK arrives late. A quorum has the txn, so it is in
- * the new leader's history. A server only logs the error if its disk refuses the file with the members.
+ * the new leader's history. A server with a full or failing disk acknowledges a reconfiguration although it could not
+ * write the new members.
  * Not looked at:
  * - Whether the servers that a leader names have sent their ACKs. It counts that a quorum has the txn on disk.
  * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
@@ -82,7 +83,7 @@ export class QuorumCommits extends PromiseChecker {
     ]);
   }
 
-  /** After a restart, they would otherwise elect a leader with a quorum of the old members alone. */
+  /** Servers that restart without the new members could elect a leader with a quorum of the old members alone. */
   #haveNewMembers(leader: Party, zxid: Zxid, acks: readonly Sid[]): void {
     for (const server of acks.map(serverParty))
       this.expect(this.#excused.has(server) || (this.#newestMembers.get(server) ?? NO_TXNS) >= zxid, () => [

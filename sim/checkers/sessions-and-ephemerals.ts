@@ -37,7 +37,8 @@ import { allOf } from './trace-reader.ts';
  * - A request from a client that has had another session before may still belong to that one.
  * Not looked at: an expiry that is up to two ticks and a second late; a local session that never expires, or whose
  * client is told so too early; a client that gives up its session too late; whether a server that says that it has too
- * many requests has them; maxClientCnxns; the expiry of idle connections; how ids and passwords are computed.
+ * many requests has them; maxClientCnxns; the expiry of idle connections; how ids and passwords are computed;
+ * whether a server accepts a closing session after it has left an earlier request for that session unanswered.
  * Planted defects: 'expiry a tick early', 'session never expires', 'ephemeral kept', 'password not checked',
  * 'ephemeral of a local session', 'timeout without a maximum', 'learner reports silent sessions',
  * 'learner reports no sessions'.

@@ -24,8 +24,8 @@ export class UnusedContainers {
   }
 
   /**
-   * A container that has been unused for two checks of the leader, and since when. It looks at the tree only that
-   * often.
+   * Looks at the tree if the leader has had time for two checks since the last look. Returns a container that was
+   * unused at both looks, with the time of the first.
    */
   overdue(): { readonly path: string; readonly since: Micros } | undefined {
     const { now, log, model, plan } = this.#context;

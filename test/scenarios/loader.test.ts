@@ -149,7 +149,7 @@ describe('a scenario of the wrong shape', () => {
     expect(problems[0]?.suggestion).toBe(suggestion);
   });
 
-  it('is told the known keys of a mapping that several variants share', () => {
+  it('is refused with the known keys if a key under `constants` is misspelled', () => {
     const [problem] = problemsOf(
       'name: a\ndescription: A.\nduration: 1s\nensemble: { servers: [zk1], constants: { comittedLog: 5 } }',
     );

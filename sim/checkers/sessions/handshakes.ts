@@ -85,8 +85,9 @@ export class Handshakes extends Rule {
   }
 
   /**
-   * A server with local sessions may accept a session without asking the leader. A learner takes the leader's answer to
-   * an earlier request for that to the newest one, whoever has sent it (Learner.pendingRevalidations).
+   * A server with local sessions may accept a session without asking the leader. A learner remembers only the newest
+   * request for each session (Learner.pendingRevalidations). So the leader's late answer to an older request may accept
+   * a newer one, even of another client.
    */
   #obstacleTo({ lastZxidSeen, sessionId }: Omit<ConnectRequest, 'at'>, party: Party): string | undefined {
     const server = this.#serving.get(party);
@@ -204,7 +205,7 @@ export class Handshakes extends Rule {
 
 const asksForNew = ({ sessionId }: ConnectRequest): boolean => sessionId === NO_SESSION;
 
-/** The request that opens a session does not name it, so only its response is counted. */
+/** The count stops at 0, because the request that opens a session has no id yet and was not counted. */
 function countUnanswered({ unanswered }: KnownSession, server: Party, change: 1 | -1): void {
   unanswered.set(server, Math.max(0, (unanswered.get(server) ?? 0) + change));
 }

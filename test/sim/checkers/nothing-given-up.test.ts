@@ -158,7 +158,7 @@ describe(NAME, () => {
     );
   });
 
-  it('is broken if a server tells its candidate of its vote only when it repeats it', () => {
+  it('is broken if a server sends its changed vote only after a timeout', () => {
     const late = (): Removal => {
       const ownVotes = new Map<unknown, number>();
       let lost = 0;

@@ -1,7 +1,7 @@
 name: revalidation-of-another-client
 description: >
-  A follower takes the leader's late answer for one client as that for another, who has begun to close the same
-  session in the meantime. ZooKeeper does the same.
+  A follower asks the leader whether a session is valid, and the answer is delayed. Meanwhile a second client begins to
+  close the session, and connects to this follower. The follower accepts it with the old answer, as in ZooKeeper.
 generated: true
 ensemble:
   servers:
