@@ -183,7 +183,7 @@ describe.runIf(isEnabled)('the packed package', () => {
       // This failure becomes likely at one moment. `why` says of others that they do so gradually.
       const found = await succeed(
         folder,
-        'npx zabsim fuzz --release ZOOKEEPER-4394 --profile recovery --seed 1 --only 1 || ls .zabsim/failures/*.yaml',
+        'npx zabsim fuzz --release ZOOKEEPER-4394 --profile recovery --seed 1 --only 10 || ls .zabsim/failures/*.yaml',
       );
       const failure = /^\.zabsim\/failures\/\S+\.yaml$/m.exec(found)?.[0] ?? '';
       writeFileSync(join(folder, 'found.yaml'), readFileSync(join(folder, failure)));
