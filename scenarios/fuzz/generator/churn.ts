@@ -81,7 +81,7 @@ const disconnectOf = (victim: Target): Fault => ({
   told: 'both',
 });
 
-/** The server loses its leader right after a SNAP or a TRUNC. Many runs have neither, so no other fault waits for it. */
+/** The server loses its leader right after a SNAP or a TRUNC. Many runs have neither, so nothing waits for this. */
 const breaksOf = (dice: Dice, victim: Target): readonly TimedFault[] =>
   dice
     .some(['snapshotInstalled', 'truncated'] as const, 0.6)
