@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { NEWEST } from '../../protocol/release/versions.ts';

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityTests } from './accessibility.ts';
 import { exploringTests } from './exploring.ts';
