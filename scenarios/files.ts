@@ -1,6 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { withoutMark } from './yaml/decode-text.ts';
+
+export { withoutMark };
 
 /** The only code of the scenario loader that uses the disk. */
 export type FileText =
@@ -36,9 +39,6 @@ export const DISK: FileReader = {
     }
   },
 };
-
-/** Editors on Windows may begin a file with a byte order mark, which is not part of the text. */
-export const withoutMark = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text);
 
 const REASONS = new Map([
   ['ENOENT', 'no such file'],
