@@ -83,10 +83,10 @@ module.exports = {
     ),
     forbid(
       'node-modules-at-the-edge',
-      "Node's own modules are for the scenario loader, the id of the build, the command line and the library entries.",
+      "Node's own modules are for the scenario loader, the id of the build, the writer of files, the command line and the library entries.",
       {
         pathNot:
-          '^(sim/gateway/|scenarios/files\\.ts$|scenarios/write-json-schema\\.ts$|reports/(cli|api|serve)/|reports/(build-id|hash-of-sources)\\.ts$|test/)',
+          '^(sim/gateway/|scenarios/files\\.ts$|scenarios/write-json-schema\\.ts$|reports/(cli|api|serve)/|reports/(build-id|hash-of-sources|whole-file)\\.ts$|test/)',
       },
       { dependencyTypes: ['core'] },
     ),
