@@ -49,7 +49,8 @@ export function clientFaults(
   if (lastMs <= 0) throw new RangeError(`the story has to be longer than the calm, ${timeText(calmMs)}`);
   const sessionMs = Math.max(...plan.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
   const longestMs = Math.min(3 * sessionMs, Math.floor((2 * lastMs) / 3));
-  const story = { clients, calmMs, longestMs, lastMs };
+  const latestMs = calmMs === 0 ? lastMs : lastMs - longestMs;
+  const story = { clients, calmMs, longestMs, latestMs };
   const names = plan.clients.map(({ name }) => name);
   const nameOf = scenarioNames(plan.ensemble.servers, names);
   return fc
@@ -60,9 +61,16 @@ export function clientFaults(
         maxLength: MAX_FAULTS,
         size: 'max',
       }),
+      // A new part belongs at the end, so that a seed of fast-check keeps drawing the parts before it.
+      lag: fc.oneof(
+        { withCrossShrink: true },
+        { weight: 5, arbitrary: fc.constant(undefined) },
+        { weight: 3, arbitrary: lagOf(plan, story) },
+      ),
     })
-    .map(({ seed, faults }) => {
-      const drawn = faults.map((fault) => ({ ...fault, source: 'fuzz' }));
+    .map(({ seed, faults, lag }) => {
+      const all = [...(lag?.isAlone === true ? [] : faults), ...(lag?.faults ?? [])];
+      const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
       return described({ plan: { ...plan, timeline }, seed: String(seed) });
     });
@@ -72,15 +80,13 @@ type TimedFault = Pick<TimelineEntry, 'trigger' | 'fault' | 'ending'>;
 
 interface Story {
   readonly clients: readonly string[];
-  /** Faults have ended by then. */
-  readonly lastMs: number;
+  /** Faults that strike at a drawn time strike before this one. */
+  readonly latestMs: number;
   readonly calmMs: number;
   readonly longestMs: number;
 }
 
 function timedFault(story: Story): fc.Arbitrary<TimedFault> {
-  const latestMs = story.calmMs === 0 ? story.lastMs : story.lastMs - story.longestMs;
-  const client = fc.constantFrom(...story.clients).map((name): Target => ({ kind: 'client', name }));
   const server = fc.constantFrom<Target>(
     { kind: 'leader' },
     { kind: 'anyServer' },
@@ -91,7 +97,7 @@ function timedFault(story: Story): fc.Arbitrary<TimedFault> {
     {
       weight: 3,
       arbitrary: fc.record({
-        target: client,
+        target: clientOf(story),
         kind: fc.constantFrom(...Object.values(CLIENT_FAULTS)),
       }),
     },
@@ -101,10 +107,9 @@ function timedFault(story: Story): fc.Arbitrary<TimedFault> {
     },
   );
   return fc
-    .record({ strike, trigger: triggerOf(client, latestMs), length: lengthOf(story) })
+    .record({ strike, trigger: triggerOf(story), length: lengthOf(story) })
     .map(({ strike: { target, kind }, trigger, length }) => {
-      // Nobody knows how long it takes until the event comes.
-      const ms = story.calmMs > 0 && trigger.kind === 'when' ? Math.min(length, SHORT_MS) : length;
+      const ms = beforeCalm(length, trigger, story);
       const fault = kind([target], ms);
       const ending: Ending | undefined = hasLength(fault) ? { kind: 'for', ms } : undefined;
       return { fault, trigger, ending };
@@ -114,11 +119,11 @@ function timedFault(story: Story): fc.Arbitrary<TimedFault> {
 export const hasLength = ({ kind }: Fault): boolean => kind === 'pause' || kind === 'isolate';
 
 /** At a drawn time, or at an event of a client that follows it. */
-function triggerOf(client: fc.Arbitrary<Target>, latestMs: number): fc.Arbitrary<Trigger> {
-  const time = fc.noBias(fc.nat({ max: latestMs - 1 }));
+function triggerOf(story: Story): fc.Arbitrary<Trigger> {
+  const time = timeOf(story);
   const when = fc.record({
     event: fc.constantFrom(...EVENTS),
-    on: client,
+    on: clientOf(story),
     count: fc.integer({ min: 1, max: 3 }),
     afterMs: time,
     delayMs: fc.constantFrom(0, 1, 2, 3, 5, 10),
@@ -132,3 +137,95 @@ function triggerOf(client: fc.Arbitrary<Target>, latestMs: number): fc.Arbitrary
 /** Half of them last for long, because a session has to expire before most recipes go wrong. */
 const lengthOf = ({ longestMs }: Story): fc.Arbitrary<number> =>
   fc.oneof(fc.integer({ min: 1, max: longestMs }), fc.integer({ min: 1, max: SHORT_MS }));
+
+/** Nobody knows how long it takes until an event comes, so a fault that waits for one is short if there is a calm. */
+const beforeCalm = (ms: number, trigger: Trigger, { calmMs }: Story): number =>
+  calmMs > 0 && trigger.kind === 'when' ? Math.min(ms, SHORT_MS) : ms;
+
+const timeOf = ({ latestMs }: Story): fc.Arbitrary<number> => fc.noBias(fc.nat({ max: latestMs - 1 }));
+
+const clientOf = ({ clients }: Story): fc.Arbitrary<Target> =>
+  fc.constantFrom(...clients).map((name): Target => ({ kind: 'client', name }));
+
+/** Servers fall behind, so a read without a `sync` may miss a write. */
+interface Lag {
+  readonly faults: readonly TimedFault[];
+  /** Whether the run has no other drawn faults. A lag shrinks to this. */
+  readonly isAlone: boolean;
+}
+
+/**
+ * The longest time that an fsync or a packet takes on a slow disk or link. What is under way when the fault ends is
+ * still slow, and counts against the deadlines of the code, so this has to be little.
+ */
+const MAX_DELAY_MS = 100;
+
+const FOLLOWERS: readonly Target[] = [{ kind: 'followers' }];
+
+/**
+ * No link is held: a follower that hears nothing of its leader keeps its clients connected while their sessions expire.
+ * Right code would then stay in a section for longer than the `overlap` that is enough for all other faults.
+ */
+function lagOf({ ensemble, clients }: RunPlan, story: Story): fc.Arbitrary<Lag> {
+  const maxDelayMs = Math.min(MAX_DELAY_MS, Math.ceil(ensemble.tickTime / 4));
+  const delay = fc
+    .noBias(fc.integer({ min: Math.ceil(maxDelayMs / 5), max: maxDelayMs }))
+    .map((ms) => ({ kind: 'constant', ms }) as const);
+  const slowness = fc.oneof<fc.Arbitrary<Fault>[]>(
+    delay.map((fsync) => ({ kind: 'slowDisk', target: ALL, fsync })),
+    delay.map((latency) => ({ kind: 'link', between: [FOLLOWERS, ALL], oneWay: false, latency })),
+    fc.constant({ kind: 'stallDisk', target: ALL }),
+  );
+  const halfSessionMs = Math.min(...clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs)) / 2;
+  return fc
+    .record({
+      isAlone: fc.oneof({ withCrossShrink: true }, fc.constant(true), {
+        weight: 9,
+        arbitrary: fc.constant(false),
+      }),
+      fault: slowness,
+      start: fc.oneof(
+        timeOf(story).map((atMs): LagStart => ({ trigger: { kind: 'at', atMs }, after: [] })),
+        { weight: 2, arbitrary: lostAnswer(story) },
+      ),
+      length: fc.noBias(fc.integer({ min: 1, max: story.longestMs })),
+    })
+    .map(({ isAlone, fault, start: { trigger, after }, length }) => {
+      const longestMs = fault.kind === 'stallDisk' ? Math.ceil(halfSessionMs) : Infinity;
+      const ms = beforeCalm(Math.min(length, longestMs), trigger, story);
+      return { isAlone, faults: [{ trigger, fault, ending: { kind: 'for', ms } }, ...after] };
+    });
+}
+
+interface LagStart {
+  readonly trigger: Trigger;
+  readonly after: readonly TimedFault[];
+}
+
+/** Any request, or a write. Recipes create most, and a create does the most harm if it is repeated. */
+const REQUESTS = [
+  { body: 'create' },
+  { body: 'create' },
+  { body: 'create' },
+  { body: 'setData' },
+  { body: 'delete' },
+  {},
+] as const;
+
+/** The lag begins with a request, and the client loses its connection before the answer can come. */
+const lostAnswer = (story: Story): fc.Arbitrary<LagStart> =>
+  fc
+    .record({
+      on: clientOf(story),
+      fields: fc.constantFrom(...REQUESTS),
+      count: fc.integer({ min: 1, max: 3 }),
+      // Some code writes only when it starts.
+      afterMs: fc.oneof(fc.constant(0), timeOf(story)),
+      delayMs: fc.constantFrom(1, 2, 5),
+    })
+    .map(({ delayMs, ...when }) => ({
+      trigger: { kind: 'when', event: 'invoked', delayMs: 0, afterPrevious: false, ...when },
+      after: [
+        { trigger: { kind: 'then', delayMs }, fault: CLIENT_FAULTS.disconnect([when.on]), ending: undefined },
+      ],
+    }));
