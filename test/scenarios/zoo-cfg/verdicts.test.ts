@@ -1,13 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseZooCfg } from '../../../scenarios/zoo-cfg/zoo-cfg.ts';
+import { HAS_SHARED, SHARED } from '../../tools/projects.ts';
 
 /**
  * What the real QuorumPeerConfig of ZooKeeper 3.8.0 makes of files and settings (`test/real/ReadZooCfg.java`), beside
  * what Zabsim makes of them.
  */
-const DATA = 'test/testdata/zoo-cfg';
-const readJson = (name: string): unknown => JSON.parse(readFileSync(`${DATA}/${name}`, 'utf8'));
+const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'));
+const PUBLIC = `${SHARED}/cases/zoo-cfg`;
 
 interface PublicFile {
   readonly file: string;
@@ -15,13 +16,14 @@ interface PublicFile {
   readonly zookeeper: object;
 }
 
-describe('a zoo.cfg from a public repository is read as ZooKeeper 3.8.0 does', () => {
-  const files = readJson('public.json') as readonly PublicFile[];
+describe.runIf(HAS_SHARED)('a zoo.cfg from a public repository is read as ZooKeeper 3.8.0 does', () => {
+  // Vitest runs this function even if it skips the tests.
+  const files = HAS_SHARED ? (readJson(`${PUBLIC}/expected.json`) as readonly PublicFile[]) : [];
   it.each(files.map(({ file, kind, zookeeper }) => [file, kind, zookeeper] as const))(
     '%s: %s',
     (file, _, zookeeper) => {
-      const dynamic = `${DATA}/public/${file}.dynamic`;
-      const text = readFileSync(`${DATA}/public/${file}`, 'utf8');
+      const dynamic = `${PUBLIC}/files/${file}.dynamic`;
+      const text = readFileSync(`${PUBLIC}/files/${file}`, 'utf8');
       const read = parseZooCfg(
         text,
         () =>
@@ -60,7 +62,7 @@ function changed({ with: added, without = '' }: Change): string {
 }
 
 describe('a zoo.cfg of three servers gets the verdict of ZooKeeper 3.8.0', () => {
-  const changes = readJson('verdicts.json') as readonly Change[];
+  const changes = readJson('test/testdata/zoo-cfg/verdicts.json') as readonly Change[];
   it.each(
     changes.map((change) => [change.with ?? 'nothing more', change.without ?? 'nothing', change] as const),
   )('with %j and without %s', (_, __, change) => {

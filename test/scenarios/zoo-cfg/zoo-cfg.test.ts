@@ -7,7 +7,7 @@ import { parseMyid, parseZooCfg } from '../../../scenarios/zoo-cfg/zoo-cfg.ts';
 import type { Problem } from '../../../scenarios/yaml/problem.ts';
 import { FILE, HEAD, memoryFiles, planOf } from '../../support/scenario-text.ts';
 
-const SAMPLE = `# the number of milliseconds of each tick
+const SAMPLE = `# one tick, in ms
 tickTime=2000
 initLimit=10
 syncLimit=5
@@ -438,5 +438,43 @@ describe('one zoo.cfg for each server', () => {
     expect(loaded.warnings?.map((warning) => `${warning.file}: ${warning.message}`).join()).toContain(
       `b.cfg: ${message}`,
     );
+  });
+});
+
+describe('a zoo.cfg that ZooKeeper accepts', () => {
+  const servers = (...sids: number[]): string =>
+    sids.map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');
+
+  it.each([
+    [
+      'six participants',
+      `${SAMPLE}${servers(1, 2, 3, 4, 5, 6)}`,
+      '6 participants tolerate 2 failures, as 5 do',
+    ],
+    [
+      'a placeholder as a host',
+      `${SAMPLE}${servers(1, 2)}server.3=$THIRD:2888:3888`,
+      '`$THIRD` will not resolve',
+    ],
+    [
+      'a group in which only an observer has weight',
+      `${SAMPLE}${servers(1, 2, 3)}server.4=zk4:2888:3888:observer\ngroup.1=1:2\ngroup.2=3:4\nweight.3=0\nweight.4=1`,
+      'no quorum is possible with these groups and weights',
+    ],
+  ])('causes a warning for %s', (_, text, words) => {
+    expect(problemsOf(text)).toEqual([]);
+    expect(warningsOf(text).map(({ message }) => message)).toContainEqual(expect.stringContaining(words));
+  });
+
+  it('may have comments in any script', () => {
+    expect(parseZooCfg(`# 三台服务器\n${THREE}# три сервера\n`)).toMatchObject({
+      config: configOf(THREE),
+      warnings: [],
+    });
+  });
+
+  it('causes no warning if it is the file of one server, and each line has a client port of its own', () => {
+    const lines = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;218${id}\n`);
+    expect(parseZooCfg(`${SAMPLE}${lines.join('')}`)).toMatchObject({ ok: true, warnings: [] });
   });
 });

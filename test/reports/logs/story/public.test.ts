@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { logsOf } from '../../../../reports/logs/read/logs.ts';
 import { incidentOf } from '../../../../reports/logs/story/story.ts';
-import { lengthOf, textsOf } from './truth.ts';
+import { HAS_SHARED, SHARED } from '../../../tools/projects.ts';
+import { lengthOf, textsIn } from './truth.ts';
 
 /**
  * The seconds of each outage, and the words of its cause or of a finding. The README of the logs has what people
@@ -26,9 +27,9 @@ const EXPECTED: readonly (readonly [string, number[], RegExp])[] = [
   ['too-many-znodes', [20], /took longer than initLimit/],
 ];
 
-describe('logs that people have posted', () => {
+describe.runIf(HAS_SHARED)('logs that people have posted', () => {
   it.each(EXPECTED)('%s has outages of %j seconds', (name, seconds, words) => {
-    const { outages, findings } = incidentOf(logsOf(textsOf(`public/${name}`)));
+    const { outages, findings } = incidentOf(logsOf(textsIn(`${SHARED}/incidents/public/${name}`)));
     expect(outages.map((outage) => Math.floor(lengthOf(outage) / 1000))).toEqual(seconds);
     expect([...outages.map(({ because }) => because), ...findings.map(({ text }) => text)].join(' ')).toMatch(
       words,

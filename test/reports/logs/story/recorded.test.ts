@@ -6,12 +6,12 @@ import { logsOf } from '../../../../reports/logs/read/logs.ts';
 import { incidentOf } from '../../../../reports/logs/story/story.ts';
 import { duration } from '../../../../sim/plan/text/numbers.ts';
 import { line, withTables } from '../../../support/readme-table.ts';
-import { lengthOf, namesIn, textsOf, truthOf, type Verdict, verdictOf } from './truth.ts';
+import { lengthOf, recordedNames, recordedTexts, truthOf, type Verdict, verdictOf } from './truth.ts';
 import { COMPLETE, INCOMPLETE, only, recordingOf } from './variants.ts';
 
 const PAGE = 'reports/logs/results.md';
-const UPDATE = 'npx vitest run --mode fresh test/reports/logs/story -u';
-const NAMES = namesIn('recorded');
+const UPDATE = 'npx vitest run test/reports/logs/story -u';
+const NAMES = recordedNames();
 const VARIANTS = Object.entries({ ...COMPLETE, ...INCOMPLETE });
 
 /** No line marks the beginning of these outages. The answer must say so, with these words. */
@@ -24,7 +24,7 @@ const WITHOUT_TRACE: Readonly<Record<string, string>> = {
 
 const LOGS = new Map<string, Logs>();
 function logsNamed(name: string): Logs {
-  const logs = LOGS.get(name) ?? logsOf(textsOf(`recorded/${name}`));
+  const logs = LOGS.get(name) ?? logsOf(recordedTexts(name));
   LOGS.set(name, logs);
   return logs;
 }
@@ -45,7 +45,7 @@ describe('a recorded incident', () => {
 
   it.each(Object.entries(COMPLETE))('is understood as: %s', (_, variant) => {
     const truth = truthOf('leader-paused');
-    const logs = logsOf(variant(recordingOf(textsOf('recorded/leader-paused')), truth));
+    const logs = logsOf(variant(recordingOf(recordedTexts('leader-paused')), truth));
     expect(verdictOf(incidentOf(logs), truth)).toMatchObject({ hasLength: true, hasCause: true });
   });
 
@@ -72,7 +72,7 @@ describe('a recorded incident', () => {
     ],
   ])('with only warnings ends with the election, if a client %s', (_, write) => {
     const isKept = ({ rest }: { rest: string }): boolean => !/ - INFO |Got zxid|NIOServerCnxn/.test(rest);
-    const texts = only(recordingOf(textsOf('recorded/leader-paused')), isKept);
+    const texts = only(recordingOf(recordedTexts('leader-paused')), isKept);
     const { outages } = incidentOf(logsOf({ ...texts, 'zk1.log': `${texts['zk1.log'] ?? ''}${write}` }));
     expect(outages.map((outage) => Math.floor(lengthOf(outage) / 1000))).toEqual([10]);
   });
@@ -104,16 +104,16 @@ describe('a recorded incident', () => {
   });
 });
 
-describe.runIf(process.env.MODE === 'fresh')('all recorded incidents in all variants', () => {
+describe('all recorded incidents in all variants', () => {
   const isRight = ({ hasLength, hasCause }: Verdict): boolean => hasLength && hasCause;
   const lengths = (spans: readonly Span[]): string => spans.map(lengthOf).map(duration).join(', ') || 'none';
   const table = (titles: string[], rows: string[][]): string[] =>
     [titles, titles.map(() => '-'), ...rows].map(line);
   const share = (all: readonly Verdict[]): number => all.filter(isRight).length / all.length;
 
-  it('have the results in results.md', { timeout: 300_000 }, async () => {
+  it('have the results in results.md', async () => {
     const results = NAMES.flatMap((name) => {
-      const [recording, truth] = [recordingOf(textsOf(`recorded/${name}`)), truthOf(name)];
+      const [recording, truth] = [recordingOf(recordedTexts(name)), truthOf(name)];
       return VARIANTS.map(([variant, write]) => ({
         name,
         variant,

@@ -1,57 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import type { Incident } from '../../../../reports/logs/incident.ts';
-import { logsOf } from '../../../../reports/logs/read/logs.ts';
-import { incidentOf } from '../../../../reports/logs/story/story.ts';
-import { parseZooCfg } from '../../../../scenarios/zoo-cfg/zoo-cfg.ts';
-import { stamp } from './variants.ts';
+import {
+  broken,
+  each,
+  elect,
+  EOF,
+  follow,
+  fsync,
+  type Line,
+  lost,
+  outagesIn,
+  release,
+  start,
+  TIMEOUT,
+  told,
+} from './made-up-logs.ts';
 
-type Line = readonly [seconds: number, sid: number, text: string];
-
-const ZERO = Date.UTC(2024, 4, 1);
 const DAY = 86_400;
 
-function told(lines: readonly Line[], zooCfg = ''): Incident {
-  const texts: Record<string, string> = {};
-  for (const [seconds, sid, text] of lines.toSorted((a, b) => a[0] - b[0]))
-    texts[`zk${sid}.log`] =
-      `${texts[`zk${sid}.log`] ?? ''}${stamp(ZERO + seconds * 1000)} [myid:${sid}] - INFO  [main:QuorumPeer@1] - ${text}\n`;
-  const parsed = parseZooCfg(zooCfg);
-  return incidentOf(logsOf(texts), parsed.ok ? parsed.config : undefined);
-}
-
-const outagesIn = (...input: Parameters<typeof told>): string[] =>
-  told(...input).outages.map(
-    ({ from, to, isCutOff, causes, servers }) =>
-      `${(from - ZERO) / 1000}..${(to - ZERO) / 1000}${isCutOff ? '+' : ''} ${causes.join()} ${servers.join()}`,
-  );
-
-const each = (sids: number[], at: number, ...texts: string[]): Line[] =>
-  sids.flatMap((sid) => texts.map((text): Line => [at, sid, text]));
-const start = (at: number, ...sids: number[]): Line[] => [
-  ...each(sids, at, 'Reading configuration from: zoo.cfg'),
-  ...each(sids, at + 1, 'LOOKING'),
-];
-const follow = (at: number, ...sids: number[]): Line[] => [
-  ...each(sids, at - 0.2, 'FOLLOWING'),
-  ...each(sids, at, 'Learner received UPTODATE message'),
-];
-const elect = (at: number, epoch: number, leader: number, ...followers: number[]): Line[] => [
-  [at - 0.2, leader, 'LEADING'],
-  [
-    at,
-    leader,
-    `Have quorum of supporters, sids: [[${[...followers, leader].join(', ')}]]; starting up and setting last processed zxid: 0x${epoch}00000000`,
-  ],
-  ...follow(at + 0.1, ...followers),
-];
-const lost = (exception: string): string =>
-  `Exception when following the leader\n${exception}\n\tat a.Learner.readPacket(L)\n\tat a.Follower.followLeader(F)`;
-const EOF = 'java.io.EOFException';
-const TIMEOUT = 'java.net.SocketTimeoutException: Read timed out';
-const broken = (sid: number): string => `Connection broken for id ${sid}, my id = \n${EOF}`;
-const fsync = (ms: number): string =>
-  `fsync-ing the write ahead log in SyncThread:1 took ${ms}ms which will adversely effect`;
-const release = (version: string): string => `Server environment:zookeeper.version=${version}-1, built on`;
 const alone = (at: number): Line[] => [
   [at, 1, 'Reading configuration from: zoo.cfg'],
   [at + 0.1, 1, 'Starting server'],

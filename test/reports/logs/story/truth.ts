@@ -16,23 +16,24 @@ export interface Truth {
   readonly noWriteOfAnyClient: readonly { from: string; to: string }[];
 }
 
-const DATA = 'test/testdata/logs';
+const RECORDED = 'test/testdata/logs/recorded';
 
-export const namesIn = (kind: 'recorded' | 'public'): string[] =>
-  readdirSync(`${DATA}/${kind}`).filter((name) => !name.endsWith('.md'));
+export const recordedNames = (): string[] => readdirSync(RECORDED).filter((name) => !name.endsWith('.md'));
 
-export function textsOf(folder: string): Texts {
-  const names = readdirSync(`${DATA}/${folder}`).filter((name) => name.includes('.log'));
+export function textsIn(folder: string): Texts {
+  const names = readdirSync(folder).filter((name) => name.includes('.log'));
   return Object.fromEntries(
     names.map((name) => {
-      const bytes = readFileSync(`${DATA}/${folder}/${name}`);
+      const bytes = readFileSync(`${folder}/${name}`);
       return [name.replace('.gz', ''), (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString()];
     }),
   );
 }
 
+export const recordedTexts = (name: string): Texts => textsIn(`${RECORDED}/${name}`);
+
 export const truthOf = (name: string): Truth =>
-  JSON.parse(readFileSync(`${DATA}/recorded/${name}/truth.json`, 'utf8')) as Truth;
+  JSON.parse(readFileSync(`${RECORDED}/${name}/truth.json`, 'utf8')) as Truth;
 
 const FAULTS: Readonly<Record<string, string>> = {
   kill: 'crash',
