@@ -1,6 +1,7 @@
 import { dirname, join, relative, resolve } from 'node:path';
-import { defineConfig, type Plugin } from 'vitest/config';
+import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
 import { supportedFlags } from './reports/cli/fuzz/process-worker.ts';
+import { OTHER_PROJECTS } from './test/tools/projects.ts';
 
 const ROOT = import.meta.dirname;
 
@@ -23,29 +24,45 @@ const builtSimulator: Plugin = {
   },
 };
 
-export default defineConfig(({ mode }) => ({
-  plugins: mode === 'built' ? [builtSimulator] : [],
-  test: {
-    include: ['test/**/*.test.ts'],
-    globalSetup: ['test/support/temporary-folder.ts'],
-    setupFiles: ['test/support/property-seed.ts'],
-    server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
-    // Threads cannot have V8 flags of their own, and the fuzzer's flags make simulations faster.
-    pool: 'forks',
-    execArgv: [...supportedFlags(HEAP_FLAGS)],
-    tags: [
-      {
-        name: 'slow',
-        description:
-          '`npm test` has five minutes, so it runs these only with ZABSIM_SLOW=1, as `.ci/run` does.',
-        skip: mode === 'built' && (process.env.ZABSIM_SLOW ?? '') === '',
-      },
-    ],
-    // All files of a worker share their modules, which halves the time. No module of ours has state.
-    isolate: false,
-    // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.
-    maxWorkers: '100%',
-  },
-}));
+/** Time limits only end what hangs. They are so long that no test reaches them on a busy machine. */
+const HANGS_MS = 20 * 60_000;
+
+/**
+ * No mode changes which tests run. `--mode built` loads the simulator from `dist`, and `--mode fresh` gives the
+ * property tests new values.
+ */
+export default defineConfig(({ mode }) => {
+  const project = (name: string, files: readonly string[], exclude: string[] = []): UserWorkspaceConfig => ({
+    plugins: mode === 'built' ? [builtSimulator] : [],
+    test: {
+      name,
+      include: [...files],
+      exclude,
+      provide: { isFresh: mode === 'fresh' },
+      setupFiles: ['test/support/property-seed.ts'],
+      server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
+      testTimeout: HANGS_MS,
+      hookTimeout: HANGS_MS,
+      expect: { poll: { timeout: HANGS_MS / 4 } },
+      // Threads cannot have V8 flags of their own, and the fuzzer's flags make simulations faster.
+      pool: 'forks',
+      execArgv: [...supportedFlags(HEAP_FLAGS)],
+      // All files of a worker share their modules, which halves the time. So a test must undo what it changes in one.
+      isolate: false,
+    },
+  });
+  const ofOthers = OTHER_PROJECTS.flatMap(({ files }) => files);
+  return {
+    test: {
+      projects: [
+        project('node', ['test/**/*.test.ts'], ofOthers),
+        ...OTHER_PROJECTS.map(({ name, files }) => project(name, files)),
+      ],
+      globalSetup: ['test/support/temporary-folder.ts'],
+      // By default a worker has ten seconds to end, which is too little on a busy machine.
+      teardownTimeout: 120_000,
+      // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.
+      maxWorkers: '100%',
+    },
+  };
+});

@@ -2,13 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { COMMANDS, documentedCommands } from './support/documented-commands.ts';
 import { codeBlocks, DOCUMENTS, exampleFolder } from './support/examples.ts';
 
 const MAIN = resolve('dist/reports/cli/main.js');
 const CONSOLE_BLOCK = /^```console\n\$ npx zabsim (.*)\n([^]*?)^```$/gm;
-
-/** Twenty seeds take minutes while the machine is busy. */
-const TIMEOUT_MS = 600_000;
 
 const blocksOf = (document: string): ReturnType<typeof codeBlocks> =>
   codeBlocks(readFileSync(document, 'utf8'));
@@ -22,7 +20,7 @@ describe('an example of output', () => {
     blocksOf(document).some(({ language }) => language === 'console'),
   );
 
-  it.each(withOutput)('in %s is what the command prints today', { timeout: TIMEOUT_MS }, async (document) => {
+  it.each(withOutput)('in %s is what the command prints today', async (document) => {
     const folder = exampleFolder();
     const text = readFileSync(document, 'utf8');
     const today = text.replace(CONSOLE_BLOCK, (block, command: string, before: string) => {
@@ -43,6 +41,12 @@ describe('an example of output', () => {
       ({ language, text }) => language !== 'console' && /^\$ /m.test(text),
     );
     expect(unread).toEqual([]);
+  });
+});
+
+describe('the documentation for users', () => {
+  it('has only commands whose output is tested, and the list of these has no others', () => {
+    expect(Object.keys(COMMANDS).toSorted()).toEqual(documentedCommands().toSorted());
   });
 });
 

@@ -1,9 +1,17 @@
 import fc from 'fast-check';
+import { inject } from 'vitest';
+
+declare module 'vitest' {
+  export interface ProvidedContext {
+    /** True in `npm run properties`. */
+    isFresh: boolean;
+  }
+}
 
 /**
- * `npm test` always tries properties with the same values. `npm run properties` (vitest's mode `fresh`) tries new ones
- * each time, and fast-check prints the seed and path that reproduce a failure.
+ * `npm test` always tries properties with the same values. `npm run properties` tries new ones each time, and
+ * fast-check prints the seed and path that reproduce a failure.
  */
 const SEED = 1;
 
-if (process.env.MODE !== 'fresh') fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: SEED });
+if (!inject('isFresh')) fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: SEED });

@@ -15,9 +15,6 @@ import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
 import { howToInstall, type Need } from './debian-packages.ts';
 
-/** Tests with real servers take minutes, so they run only if ZABSIM_SERVERS is set. `.ci/run` sets it. */
-export const HAS_SERVERS = (process.env.ZABSIM_SERVERS ?? '') !== '';
-
 /** A URL has to encode its slash. */
 export const PASSWORD = 'tell/nobody';
 

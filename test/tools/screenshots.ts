@@ -1,6 +1,5 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { defined } from '../../protocol/assert.ts';
 import { findBrowser } from '../reports/page/browser/find-browser.ts';
 import { PageDriver } from '../reports/page/browser/page-driver.ts';
 
@@ -30,7 +29,7 @@ const PICTURES: readonly Picture[] = [
 const SETTLED_MS = 3000;
 
 const driver = new PageDriver();
-await driver.start(defined(findBrowser(), 'an installed Chromium'));
+await driver.start(findBrowser());
 mkdirSync(FOLDER, { recursive: true });
 for (const { name, link, tab } of PICTURES) {
   await driver.open([], link);

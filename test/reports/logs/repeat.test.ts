@@ -160,19 +160,15 @@ describe('a repetition', () => {
     expect(text).toContain('Unknown, because the logs name no release');
   });
 
-  // It takes a run for each known defect, so only `npm run properties` has it.
-  it.runIf(process.env.MODE === 'fresh')(
-    'names the defect that puts data at risk, and a run of the saved file that shows it',
-    async () => {
-      const outages = [outage(2000, 4000, fault('crash', 2, 0, 3500), fault('crash', 3, 2000))];
-      const options = { save: 'a.yaml', whatIf: ['release=default'] };
-      const { text, files } = await repeat(incidentWith({ outages, release: '3.8.0' }), options);
-      expect(text).toMatch(/repeated .* 1 of 1\n +with release=default .* 0 of 1/);
-      expect(text).toMatch(/quorum-commits was broken by ZOOKEEPER-4646.*\n.*npx zabsim run a.yaml --seed 1/);
-      const loaded = loadText('a.yaml', files.get('a.yaml') ?? '');
-      expect(loaded.ok && runSimulation(loaded.plan, '1', { slices: false }).verdict).toBe('broken');
-    },
-  );
+  it('names the defect that puts data at risk, and a run of the saved file that shows it', async () => {
+    const outages = [outage(2000, 4000, fault('crash', 2, 0, 3500), fault('crash', 3, 2000))];
+    const options = { save: 'a.yaml', whatIf: ['release=default'] };
+    const { text, files } = await repeat(incidentWith({ outages, release: '3.8.0' }), options);
+    expect(text).toMatch(/repeated .* 1 of 1\n +with release=default .* 0 of 1/);
+    expect(text).toMatch(/quorum-commits was broken by ZOOKEEPER-4646.*\n.*npx zabsim run a.yaml --seed 1/);
+    const loaded = loadText('a.yaml', files.get('a.yaml') ?? '');
+    expect(loaded.ok && runSimulation(loaded.plan, '1', { slices: false }).verdict).toBe('broken');
+  });
 
   it('says that it differs if the faults do not explain the outage', async () => {
     const { text } = await repeat(incidentWith({ outages: [outage(0, 9000, fault('crash', 1, 0))] }));

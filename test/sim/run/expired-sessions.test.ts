@@ -135,7 +135,7 @@ describe('the expired sessions of a run', () => {
     expect(sessionsExpired).toBe(1);
   });
 
-  it('agree with the txns in the trace of random runs', { timeout: 120_000 }, () => {
+  it('agree with the txns in the trace of random runs', () => {
     const seeds = fc.integer({ min: 1, max: 1_000_000 }).map(String);
     const agrees = fc.property(seeds, (seed) => {
       const trace = new TraceRecorder();

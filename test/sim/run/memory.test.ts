@@ -54,7 +54,7 @@ describe('a long run', () => {
   });
 
   // It takes ten seconds. Packed logs and checksums take about 40 bytes, and an entry in a map about as much again.
-  it('keeps less than 70 bytes for each txn', { tags: 'slow' }, () => {
+  it('keeps less than 70 bytes for each txn', () => {
     const command = [
       '--expose-gc',
       '--no-flush-bytecode',

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, inject, it } from 'vitest';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
@@ -7,7 +7,7 @@ import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/p
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { differences, runWithProbes } from '../../support/service-probes.ts';
 
-const isFresh = process.env.MODE === 'fresh';
+const isFresh = inject('isFresh');
 const TOLERANCE_MS = 150;
 
 /** These make answers slow, which is no outage. */

@@ -10,7 +10,7 @@ export const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
 
 /** Waits for a state of other processes. */
 export const until = (isReached: () => boolean | Promise<boolean>): Promise<void> =>
-  expect.poll(isReached, { timeout: 200_000, interval: 50 }).toBe(true);
+  expect.poll(isReached, { interval: 50 }).toBe(true);
 
 export interface Started {
   readonly folder: string;
@@ -52,7 +52,7 @@ export function start(words: readonly string[], place: Place = {}): Started {
     signalChildren(signal: NodeJS.Signals) {
       for (const one of childrenOf(pid)) process.kill(one, signal);
     },
-    says: (text: string) => expect.poll(() => started.stderr, { timeout: 200_000 }).toContain(text),
+    says: (text: string) => expect.poll(() => started.stderr).toContain(text),
   };
   for (const stream of ['stdout', 'stderr'] as const)
     child[stream].setEncoding('utf8').on('data', (text: string) => (started[stream] += text));

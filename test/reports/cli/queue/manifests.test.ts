@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { VERSION } from '../../../../sim/run/version.ts';
 import { codeBlocks } from '../../../support/examples.ts';
-import { HAS_SERVERS } from '../../../support/queue-servers.ts';
 import { newFolder, start } from './commands.ts';
 import { containerOf, workloadOf } from './manifests.ts';
 
@@ -20,8 +19,8 @@ describe('a manifest for Kubernetes', () => {
   });
 });
 
-/** servers.test.ts runs the command of the workers. These start many processes too, so they run together with it. */
-describe.runIf(HAS_SERVERS)('the shards of a campaign', () => {
+/** servers.test.ts runs the command of the workers. */
+describe('the shards of a campaign', () => {
   async function merged(jobs: readonly Record<string, string>[], shard: readonly string[], merge: string) {
     const folder = newFolder();
     for (const env of jobs) expect(await start(shard, { folder, env }).status).toBe(0);

@@ -23,7 +23,8 @@ export class PageDriver {
       viewport: { width: 1440, height: 900 },
       colorScheme: 'light',
     });
-    this.#page.setDefaultTimeout(30_000);
+    // This only ends a test that hangs, and no busy machine reaches it.
+    this.#page.setDefaultTimeout(300_000);
     this.#page.on('pageerror', (error) => this.problems.push(error.stack ?? error.message));
     this.#page.on('request', (request) => {
       if (!/^(file|blob|data):/.test(request.url())) this.problems.push(`a request to ${request.url()}`);

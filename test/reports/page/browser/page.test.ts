@@ -6,17 +6,11 @@ import { logsTests } from './logs.ts';
 import { PageDriver } from './page-driver.ts';
 import { REQUESTS, runTests } from './runs.ts';
 
-const browser = findBrowser();
-if (browser === undefined)
-  console.warn(
-    'Skipped: the tests of the page, because there is no Chromium. `apt-get install chromium` gets one, or set ZABSIM_BROWSER to its path.',
-  );
-
 /** The tests are in one file, because each file would start a browser of its own. */
-describe.runIf(browser !== undefined)('the page', () => {
+describe('the page', () => {
   const driver = new PageDriver();
   beforeAll(async () => {
-    await driver.start(browser ?? '');
+    await driver.start(findBrowser());
     await driver.open(REQUESTS);
   });
   afterAll(() => driver.stop());

@@ -54,7 +54,7 @@ export function runTests(driver: PageDriver): void {
   it.each(RUNS)('gives the same run as Node: $label', async ({ label, seed, plan }) => {
     await driver.choose(label);
     await expect
-      .poll(fingerprint, { timeout: 20_000 })
+      .poll(fingerprint)
       .toBe(`Fingerprint ${runSimulation(plan, seed, { slices: false }).fingerprint}`);
   });
 

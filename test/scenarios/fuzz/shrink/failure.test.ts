@@ -35,35 +35,31 @@ describe('A known defect that the fuzzer finds among more than three servers', (
     ['ZOOKEEPER-790', 'committed-logs-agree'],
     ['ZOOKEEPER-4394', 'legal-packets'],
     ['ZOOKEEPER-4685', 'legal-packets'],
-  ])(
-    'shrinks to a page with the same promise, seed and shape: %s',
-    (issue, promise) => {
-      const { plan, seed } = found(issue, promise);
-      const shrunk = shrinkFailure({ plan, seed, promise, hasTime: () => true });
-      expect(shrunk.plan.ensemble.servers.length).toBeLessThanOrEqual(3);
-      expect(shrunk.plan.timeline.length).toBeLessThanOrEqual(12);
-      expect(shrunk.isMinimal).toBe(true);
-      expect(shrunk.plan.durationMs).toBeLessThanOrEqual(plan.durationMs);
-      expect(idleClients(plan)).toEqual(expect.arrayContaining(idleClients(shrunk.plan)));
-      const shape = shapeOf(promise, defined(evidenceOf(plan, seed, promise), 'evidence'));
-      expect(shapeOf(promise, shrunk.evidence)).toBe(shape);
-      expect(shrunk.keepsShape).toBe(true);
-      const text = writeScenario(shrunk.plan);
-      expect(text.split('\n').length).toBeLessThan(45);
-      const loaded = loadText('shrunk.yaml', text);
-      expect(loaded.ok && evidenceOf(loaded.plan, seed, promise)).toEqual(shrunk.evidence);
-    },
-    60_000,
-  );
+  ])('shrinks to a page with the same promise, seed and shape: %s', (issue, promise) => {
+    const { plan, seed } = found(issue, promise);
+    const shrunk = shrinkFailure({ plan, seed, promise, hasTime: () => true });
+    expect(shrunk.plan.ensemble.servers.length).toBeLessThanOrEqual(3);
+    expect(shrunk.plan.timeline.length).toBeLessThanOrEqual(12);
+    expect(shrunk.isMinimal).toBe(true);
+    expect(shrunk.plan.durationMs).toBeLessThanOrEqual(plan.durationMs);
+    expect(idleClients(plan)).toEqual(expect.arrayContaining(idleClients(shrunk.plan)));
+    const shape = shapeOf(promise, defined(evidenceOf(plan, seed, promise), 'evidence'));
+    expect(shapeOf(promise, shrunk.evidence)).toBe(shape);
+    expect(shrunk.keepsShape).toBe(true);
+    const text = writeScenario(shrunk.plan);
+    expect(text.split('\n').length).toBeLessThan(45);
+    const loaded = loadText('shrunk.yaml', text);
+    expect(loaded.ok && evidenceOf(loaded.plan, seed, promise)).toEqual(shrunk.evidence);
+  });
 });
 
 // Each whole run takes seconds.
-describe('A run whose election never ends', { tags: 'slow' }, () => {
+describe('A run whose election never ends', () => {
   it('shrinks to one whose election does not end either, although the attempts are cut short', () => {
     const plan = { ...libraryPlan('ZOOKEEPER-1419'), release: 'ZOOKEEPER-1419', settlingMs: 300_000 };
     const shrunk = shrinkFailure({ plan, seed: '1', promise: 'liveness', hasTime: () => true });
     expect(shrunk.plan.ensemble.servers).toHaveLength(3);
     expect(shrunk.keepsShape).toBe(true);
     expect(evidenceOf(shrunk.plan, '1', 'liveness')).toEqual(shrunk.evidence);
-  }, 120_000);
+  });
 });

@@ -77,7 +77,7 @@ describe("the checkers' README", () => {
   beforeAll(() => {
     planted = plantedRows();
     known = knownRows();
-  }, 120_000);
+  });
 
   it('is up to date (otherwise run: npm run defects)', async () => {
     const expected = await withTables(README, [
