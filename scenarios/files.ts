@@ -1,32 +1,37 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { constants } from 'node:buffer';
+import { closeSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { withoutMark } from './yaml/decode-text.ts';
+import { BEGINNING_BYTES, type DecodedText, decodeText, withoutMark } from './yaml/decode-text.ts';
+import { MOST_BYTES, tooLarge } from './yaml/text-file.ts';
 
 export { withoutMark };
 
-/** The only code of the scenario loader that uses the disk. */
+/** A text that does not come from a disk has no encoding and no byte order mark. */
 export type FileText =
+  | ({ readonly ok: true; readonly text: string } & Partial<DecodedText>)
   | {
-      readonly ok: true;
-      readonly text: string;
-      /** The file begins with a byte order mark, which is not in the text. */
-      readonly hasMark?: boolean;
-    }
-  | { readonly ok: false; readonly reason: string };
+      readonly ok: false;
+      readonly reason: string;
+      /** What would have been right, if the file exists. */
+      readonly expected?: string;
+    };
 
+/** The only code of the scenario loader that uses the disk. */
 export interface FileReader {
-  /** The content as UTF-8, or why the file cannot be read. */
-  read(path: string): FileText;
+  /**
+   * The text of a file, or why it cannot be read. A file that is too large for a scenario is not read to its end,
+   * unless `mayBeLarge` accepts its beginning.
+   */
+  read(path: string, mayBeLarge?: (beginning: string) => boolean): FileText;
   /** The names of the files in a folder; none if there is no such folder. */
   list(folder: string): readonly string[];
 }
 
 export const DISK: FileReader = {
-  read(path) {
+  read(path, mayBeLarge = () => false) {
     try {
-      const text = readFileSync(path, 'utf8');
-      return { ok: true, text: withoutMark(text), hasMark: text !== withoutMark(text) };
+      return PIPES.get(path) ?? readFile(path, mayBeLarge);
     } catch (error) {
       return { ok: false, reason: reasonOf(error) };
     }
@@ -39,6 +44,51 @@ export const DISK: FileReader = {
     }
   },
 };
+
+/** What pipes have delivered. The loader asks for a file more than once, but a pipe can be read only once. */
+const PIPES = new Map<string, FileText>();
+
+function readFile(path: string, mayBeLarge: (beginning: string) => boolean): FileText {
+  const file = openSync(path, 'r');
+  try {
+    const stats = fstatSync(file);
+    const text = readText(file, stats.isFile() ? stats.size : undefined, mayBeLarge);
+    if (!stats.isFile()) PIPES.set(path, text);
+    return text;
+  } finally {
+    closeSync(file);
+  }
+}
+
+function readText(
+  file: number,
+  size: number | undefined,
+  mayBeLarge: (beginning: string) => boolean,
+): FileText {
+  const beginning = piecesOf(file, BEGINNING_BYTES);
+  const isLarge = mayBeLarge(decodeText(Buffer.concat(beginning)).text);
+  const most = isLarge ? constants.MAX_STRING_LENGTH : MOST_BYTES;
+  const bytes = (size ?? 0) > most ? undefined : Buffer.concat([...beginning, ...piecesOf(file, most)]);
+  if (bytes !== undefined && bytes.length <= most) return { ok: true, ...decodeText(bytes) };
+  if (isLarge) return { ok: false, reason: 'the file is too large', expected: 'a tape of less than 512 MiB' };
+  const [reason, expected] = tooLarge(size);
+  return { ok: false, reason, expected };
+}
+
+const PIECE_BYTES = 65_536;
+
+/** Reads on until the file ends or `count` bytes are read. */
+function piecesOf(file: number, count: number): Buffer[] {
+  const pieces: Buffer[] = [];
+  const buffer = Buffer.allocUnsafe(PIECE_BYTES);
+  for (let left = count; left > 0;) {
+    const length = readSync(file, buffer, 0, Math.min(left, PIECE_BYTES), null);
+    if (length === 0) break;
+    pieces.push(Buffer.from(buffer.subarray(0, length)));
+    left -= length;
+  }
+  return pieces;
+}
 
 const REASONS = new Map([
   ['ENOENT', 'no such file'],

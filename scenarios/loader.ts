@@ -4,10 +4,11 @@ import type { RunPlan } from '../sim/plan/plan.ts';
 import { Place } from './format/place.ts';
 import { readScenario } from './format/scenario.ts';
 import { type OpenFile, readZooCfg, readZooCfgs } from './format/zoo-cfg-files.ts';
-import { besideFile, DISK, displayPath, type FileReader } from './files.ts';
+import { besideFile, DISK, displayPath, type FileReader, type FileText } from './files.ts';
 import { libraryNames, defectNames, namedPath } from './library.ts';
 import { replaceEnsemble } from './other-ensemble/replace-ensemble.ts';
 import { type Problem, sortProblems, toProblem } from './yaml/problem.ts';
+import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
 import { scenarioSchema } from './format/scenario.ts';
 import { loadTape } from './tape/tape-file.ts';
@@ -34,9 +35,27 @@ export type LoadResult =
 /** Loads a scenario of the library, a known defect, or a file. Never throws, whatever the files contain. */
 export function loadScenario(nameOrPath: string, files: FileReader = DISK): LoadResult {
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
-  const file = files.read(path);
-  if (!file.ok) return refuse([unreadable(nameOrPath, file.reason, files)]);
-  return loadText(path, file.text, files);
+  const file = files.read(path, isTape);
+  if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
+  const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
+  if (unsuitable !== undefined) return refuse([toProblem({ file: path, line: 1, column: 1 }, ...unsuitable)]);
+  const loaded = loadText(path, file.text, files);
+  if (file.encoding !== 'Windows-1252') return loaded;
+  return { ...loaded, warnings: [guessedEncoding(path, file.text), ...(loaded.warnings ?? [])] };
+}
+
+/** Other old encodings look the same, so the warning shows a word as it was read. */
+function guessedEncoding(file: string, text: string): Problem {
+  const offset = text.search(/[^\0-\x7f]/);
+  const above = text.slice(0, offset).split(/\r\n|\r|\n/);
+  const before = above.at(-1) ?? '';
+  const word =
+    (/\S*$/.exec(before.slice(-20))?.[0] ?? '') + (/^\S{0,20}/.exec(text.slice(offset))?.[0] ?? '');
+  return toProblem(
+    { file, line: above.length, column: before.length + 1 },
+    `the file is not in UTF-8 and was read as Windows-1252, which gives \`${word}\` here`,
+    'UTF-8, which editors offer when they save a file',
+  );
 }
 
 /** Loads a scenario with the ensemble of a zoo.cfg instead of its own: see `replaceEnsemble` for what this changes. */
@@ -65,9 +84,9 @@ export function loadZooCfg(
   launch: Launch = {},
   files: FileReader = DISK,
 ): LoadedZooCfg | undefined {
-  const paths = files.read(path).ok ? [path] : path.split(',');
+  const paths = !path.includes(',') || files.read(path).ok ? [path] : path.split(',');
   const areZooCfgs = paths.every((one) => {
-    const file = files.read(one);
+    const file = files.read(one, isTape);
     return file.ok && isZooCfg(one, file.text);
   });
   if (!areZooCfgs) return undefined;
@@ -80,8 +99,10 @@ const ZOO_CFG_NAME = /\.(cfg|conf|properties|dynamic)$/i;
 
 /** A scenario has its sections at the top level. A zoo.cfg has settings, whatever its name is. */
 function isZooCfg(path: string, text: string): boolean {
+  if (isTape(text)) return false;
   if (/^(name|description|ensemble|network|clients|timeline|duration|expect):/m.test(text)) return false;
-  const hasSettings = /^\s*(tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)\s*[=:]/im.test(text);
+  const hasSettings =
+    /^[^\S\r\n]*(tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)\s*[=:]/im.test(text);
   return hasSettings || ZOO_CFG_NAME.test(path);
 }
 
@@ -104,8 +125,10 @@ const refuse = (problems: readonly Problem[], warnings: readonly Problem[] = [])
   warnings: sortProblems(warnings),
 });
 
-function unreadable(nameOrPath: string, reason: string, files: FileReader): Problem {
+function unreadable(nameOrPath: string, file: FileText & { ok: false }, files: FileReader): Problem {
   const place = { file: nameOrPath, line: 1, column: 1 };
+  const { reason } = file;
+  if (file.expected !== undefined) return toProblem(place, reason, file.expected);
   if (ZOO_CFG_NAME.test(nameOrPath))
     return toProblem(place, `can't read the zoo.cfg: ${reason}`, 'the path of a zoo.cfg');
   const isPath = /[/\\.]/.test(nameOrPath);

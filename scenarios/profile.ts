@@ -134,7 +134,9 @@ export function loadProfile(path: string, files: FileReader = DISK): ProfileResu
   const file = files.read(path);
   if (!file.ok) {
     const message = `can't read the profile: ${file.reason}`;
-    return refuse([toProblem({ file: path, line: 1, column: 1 }, message, 'a profile file')]);
+    return refuse([
+      toProblem({ file: path, line: 1, column: 1 }, message, file.expected ?? 'a profile file'),
+    ]);
   }
   const source = YamlSource.parse(path, file.text);
   if (!(source instanceof YamlSource)) return refuse(source);

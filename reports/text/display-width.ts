@@ -1,11 +1,41 @@
 import stringWidth from 'string-width';
 
+const COLOUR = /\x1b\[[\d;]*m/g;
 const CONTROL = /[\x00-\x1f\x7f-\x9f]+/g;
 /** What a reader sees as one character may consist of several. */
-const CHARACTERS = new Intl.Segmenter('en');
+const SEGMENTER = new Intl.Segmenter('en');
+/** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */
+const PIECE_LENGTH = 256;
+
+function* charactersOf(text: string): Generator<string> {
+  for (let start = 0; start < text.length;) {
+    const piece = text.slice(start, start + PIECE_LENGTH);
+    const characters = Array.from(SEGMENTER.segment(piece), ({ segment }) => segment);
+    // The last character may go on in the next piece, and half of a surrogate pair may belong to the one before.
+    if (start + PIECE_LENGTH < text.length) characters.splice(Math.max(1, characters.length - 2));
+    for (const character of characters) start += character.length;
+    yield* characters;
+  }
+}
+
+/** Finding a width takes microseconds, and a long text repeats its words and characters. */
+function widthFinder(): (text: string) => number {
+  const widths = new Map<string, number>();
+  return (text) => {
+    const width = widths.get(text) ?? displayWidth(text);
+    widths.set(text, width);
+    return width;
+  };
+}
 
 /** How many columns of a terminal a text takes. Names and descriptions can be in any script. */
-export const displayWidth = (text: string): number => stringWidth(text);
+export function displayWidth(text: string): number {
+  if (text.length <= PIECE_LENGTH || /^[ -~]*$/.test(text)) return stringWidth(text);
+  const widthOf = widthFinder();
+  let width = 0;
+  for (const character of charactersOf(text.replace(COLOUR, ''))) width += widthOf(character);
+  return width;
+}
 
 /** Removes control characters, because a name from a scenario file must not control the terminal. */
 export const printable = (text: string): string => text.replace(CONTROL, ' ');
@@ -34,18 +64,21 @@ export function padStart(text: string, width: number): string {
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
+  let used = 0;
+  const widthOf = widthFinder();
   for (const word of printable(text)
     .trim()
     .split(/(?<!\d(?= s\b))\s+/)) {
-    const joined = line === '' ? word : `${line} ${word}`;
-    if (displayWidth(joined) <= width) {
-      line = joined;
+    const joined = line === '' ? widthOf(word) : used + 1 + widthOf(word);
+    if (joined <= width) {
+      [line, used] = [line === '' ? word : `${line} ${word}`, joined];
       continue;
     }
     if (line !== '') lines.push(line);
-    const pieces = cutWord(word, width);
-    lines.push(...pieces.slice(0, -1));
-    line = pieces.at(-1) ?? '';
+    const pieces = widthOf(word) <= width ? [word] : cutWord(word, width);
+    line = pieces.pop() ?? '';
+    used = widthOf(line);
+    for (const piece of pieces) lines.push(piece);
   }
   return [...lines, line];
 }
@@ -62,20 +95,23 @@ function cutWord(word: string, width: number): string[] {
   const pieces: string[] = [];
   // A wide character needs two columns, even if there are none.
   const columns = Math.max(2, width);
-  let rest = word;
-  while (displayWidth(rest) > columns) {
-    // Some characters are wider than two columns.
-    const piece = takeColumns(rest, columns) || (CHARACTERS.segment(rest).containing(0)?.segment ?? rest);
-    pieces.push(piece);
-    rest = rest.slice(piece.length);
+  const widthOf = widthFinder();
+  let [piece, used] = ['', 0];
+  for (const character of charactersOf(word)) {
+    if (piece !== '' && used + widthOf(character) > columns) {
+      pieces.push(piece);
+      [piece, used] = ['', 0];
+    }
+    piece += character;
+    used += widthOf(character);
   }
-  return [...pieces, rest];
+  return [...pieces, piece];
 }
 
 function takeColumns(text: string, width: number): string {
   let taken = '';
   let used = 0;
-  for (const { segment } of CHARACTERS.segment(text)) {
+  for (const segment of charactersOf(text)) {
     used += displayWidth(segment);
     if (used > width) break;
     taken += segment;

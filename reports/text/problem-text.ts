@@ -33,6 +33,12 @@ function problemText({ file, line, column, message, expected, suggestion }: Prob
     ...(suggestion === undefined ? [] : [`  did you mean ${suggestion}?`]),
   ]
     .flatMap((text) => text.split('\n'))
-    .map(printable)
+    .map((text) => printable(shortened(text)))
     .join('\n');
 }
+
+const LONGEST_LINE = 2000;
+
+/** A message may quote a value that is as long as the file. */
+const shortened = (text: string): string =>
+  text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE / 2)} … ${text.slice(-LONGEST_LINE / 4)}` : text;

@@ -150,6 +150,15 @@ function readLibrary(written: z.output<typeof library>): LibraryPlan {
   return { name: 'curator', release: written.curator };
 }
 
+const MOST_CLIENTS = 100_000;
+
+/** Says whether the counts of all clients together are within the limit. */
+export function checkClientCount(written: WrittenClients, place: Place): boolean {
+  const total = Object.values(written).reduce((sum, { count = 1 }) => sum + Number(count), 0);
+  if (total > MOST_CLIENTS) place.keyProblem(`there are ${total} clients`, `at most ${MOST_CLIENTS}`);
+  return total <= MOST_CLIENTS;
+}
+
 /** The clients that each name of the file stands for: one, or `count` of them. */
 export const clientGroups = (written: WrittenClients): ClientGroups =>
   new Map(
@@ -170,8 +179,8 @@ function checkName(name: string, groups: ClientGroups, names: Names, place: Plac
   } else if (names.sidOf(name) !== undefined) {
     place.keyProblem(`\`${name}\` is a server already`, 'another name');
   }
-  const others = [...groups].flatMap(([other, clients]) => (other === name ? [] : clients));
-  const twice = groups.get(name)?.find((client) => client !== name && others.includes(client));
+  // `a-1` can only come from the count of `a`, or be the name of a single client.
+  const twice = groups.get(name)?.find((client) => client !== name && groups.get(client)?.[0] === client);
   if (twice !== undefined)
     place.keyProblem(`one of them is \`${twice}\`, which is another client's name`, 'another name');
 }

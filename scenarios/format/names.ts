@@ -3,6 +3,7 @@ import { type Sid, sid as toSid } from '../../protocol/ids.ts';
 import { type NameOf, type Role, ROLE_WORDS, scenarioNames } from '../../sim/plan/text/names.ts';
 import type { Target } from '../../sim/plan/fault-plan.ts';
 import { nearestWord } from '../yaml/nearest-word.ts';
+import { MOST_MISTAKES } from '../yaml/problem.ts';
 import type { Place } from './place.ts';
 
 /** Roles by their words. A role is resolved when the fault strikes. */
@@ -70,6 +71,7 @@ export class Names {
   readonly clients: readonly string[];
   readonly nameOf: NameOf;
   readonly #clientGroups: ClientGroups;
+  readonly #clientSet: ReadonlySet<string>;
   readonly #sidByName = new Map<string, Sid>();
 
   constructor(servers: readonly ServerSpec[], clientGroups: ClientGroups) {
@@ -77,6 +79,7 @@ export class Names {
     this.servers = withShortHosts(servers);
     this.clients = [...clientGroups.values()].flat();
     this.#clientGroups = clientGroups;
+    this.#clientSet = new Set(this.clients);
     this.nameOf = scenarioNames(this.servers, this.clients);
     for (const { host, sid, quorumPort } of servers) {
       const isAlone = hosts.filter((other) => other === host).length === 1;
@@ -98,27 +101,27 @@ export class Names {
 
   readServer(word: Word, place: Place): Sid | undefined {
     const sid = this.sidOf(word);
-    if (sid === undefined) this.#reportUnknown('server', word, this.serverNames(), place);
+    if (sid === undefined) this.#reportUnknown('server', word, () => this.serverNames(), place);
     return sid;
   }
 
   readClient(word: string, place: Place): string | undefined {
-    if (this.clients.includes(word)) return word;
-    this.#reportUnknown('client', word, this.clients, place);
+    if (this.#clientSet.has(word)) return word;
+    this.#reportUnknown('client', word, () => this.clients, place);
     return undefined;
   }
 
   readTarget(word: Word, scope: Scope, place: Place): Target | undefined {
     const target = this.#targetOf(word);
-    const known = this.#wordsIn(scope);
+    const known = (): readonly string[] => this.#wordsIn(scope);
     if (target === undefined) {
       this.#reportUnknown(nounOf(scope), word, known, place);
     } else if (isOfClients(target) && !scope.clients) {
-      place.problem(`\`${word}\` is a client`, listOf(known));
+      place.problem(`\`${word}\` is a client`, listOf(known()));
     } else if (isOfServers(target) && !scope.servers) {
-      place.problem(`\`${word}\` is a server`, listOf(known));
+      place.problem(`\`${word}\` is a server`, listOf(known()));
     } else if (target.kind === 'rest' && !scope.rest) {
-      place.problem('`rest` has a meaning only among the groups of a partition', listOf(known));
+      place.problem('`rest` has a meaning only among the groups of a partition', listOf(known()));
     } else {
       return target;
     }
@@ -130,7 +133,7 @@ export class Names {
     const sid = this.sidOf(word);
     if (ROLES.has(name)) return ROLES.get(name);
     if (sid !== undefined) return { kind: 'server', sid };
-    return this.clients.includes(name) ? { kind: 'client', name } : undefined;
+    return this.#clientSet.has(name) ? { kind: 'client', name } : undefined;
   }
 
   #wordsIn(scope: Scope): readonly string[] {
@@ -147,7 +150,7 @@ export class Names {
     ];
   }
 
-  #reportUnknown(noun: string, word: Word, known: readonly string[], place: Place): void {
+  #reportUnknown(noun: string, word: Word, candidates: () => readonly string[], place: Place): void {
     const group = this.#clientGroups.get(String(word));
     if (group !== undefined) {
       const [first = '', last = first] = [group[0], group.at(-1)];
@@ -158,8 +161,12 @@ export class Names {
       );
       return;
     }
+    const message = `there is no ${noun} \`${word}\``;
+    // A file with a mistake in each entry must not cost a search among all clients for each.
+    if (place.problems.length >= MOST_MISTAKES) return place.problem(message, `a ${noun}`);
+    const known = candidates();
     const expected = known.length === 0 ? `a ${noun}, and there is none` : listOf(known);
-    place.problem(`there is no ${noun} \`${word}\``, expected, nearestWord(String(word), known));
+    place.problem(message, expected, nearestWord(String(word), known));
   }
 }
 

@@ -10,7 +10,15 @@ import { timeText } from '../../sim/plan/text/quantities.ts';
 import { parseTurn, turnText } from '../tape/tape-lines.ts';
 import { tapeText } from '../tape/tape-lines.ts';
 import { caption, captionLines, readCaptions } from './captions.ts';
-import { client, clientGroups, clientLines, clientName, library, readClients } from './clients.ts';
+import {
+  client,
+  checkClientCount,
+  clientGroups,
+  clientLines,
+  clientName,
+  library,
+  readClients,
+} from './clients.ts';
 import { readEnsemble, ensemble, ensembleLines } from './ensemble.ts';
 import { expectation, expectationLines, readExpectations } from './expectations.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
@@ -145,7 +153,7 @@ export function scenarioJsonSchema(): string {
 
 /**
  * Turns a scenario into the plan of its run, with every default filled in. Problems are reported at their places.
- * Undefined if there is no ensemble, without which names mean nothing.
+ * Undefined if the ensemble or the number of clients is wrong, because names then mean nothing.
  */
 export function readScenario(written: WrittenScenario, file: Place, open: OpenFile): RunPlan | undefined {
   const { name, description, duration: durationMs, clients = {} } = written;
@@ -154,7 +162,7 @@ export function readScenario(written: WrittenScenario, file: Place, open: OpenFi
   if (written.calm !== undefined && written.settling !== undefined)
     file.at('calm').keyProblem('`calm` is the old name of `settling`', 'one of them');
   const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(written.release));
-  if (first === undefined) return undefined;
+  if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const { ensemble, timeline } = readRestartFiles(written.timeline ?? [], first, file.at('timeline'), open);
   const names = new Names(ensemble.servers, clientGroups(clients));
   return {
@@ -188,11 +196,10 @@ function withCode(
   written: NonNullable<WrittenScenario['code']>,
   place: Place,
 ): readonly ClientPlan[] {
+  const names = new Set(clients.map(({ name }) => name));
+  const expected = listOf([...names]);
   for (const name of Object.keys(written))
-    if (!clients.some((client) => client.name === name))
-      place
-        .at(name)
-        .keyProblem(`there is no client \`${name}\``, listOf(clients.map((client) => client.name)));
+    if (!names.has(name)) place.at(name).keyProblem(`there is no client \`${name}\``, expected);
   return clients.map((client) => {
     const turns = written[client.name];
     if (turns === undefined) return client;

@@ -7,14 +7,14 @@ import { type Problem, toProblem } from '../yaml/problem.ts';
 import type { FileEnsemble } from './ensemble.ts';
 import { type Launch, parseMyid, parseZooCfg, type ZooCfgResult } from '../zoo-cfg/zoo-cfg.ts';
 import { namesOfHost } from './names.ts';
-import { whyNoText } from '../yaml/text-file.ts';
+import { type JavaFile, whyJavaCannotRead } from '../zoo-cfg/java-text.ts';
 import type { Place } from './place.ts';
 
 /** Reads a file that the scenario names. `path` is as the scenario has it, `file` as messages call it. */
 export type OpenFile = (
   path: string,
 ) =>
-  | { readonly ok: true; readonly file: string; readonly text: string; readonly hasMark?: boolean }
+  | ({ readonly ok: true; readonly file: string } & JavaFile)
   | { readonly ok: false; readonly file: string; readonly reason: string };
 
 /**
@@ -57,7 +57,7 @@ export function readZooCfg(
 ): ReadZooCfg | { readonly file: string; readonly reason: string } {
   const opened = open(path);
   if (!opened.ok) return opened;
-  const [unsuitable] = whyNoText(opened.text) ?? [];
+  const [unsuitable] = whyJavaCannotRead(opened) ?? [];
   const reason = /^ensemble:/m.test(opened.text) ? 'this is a scenario' : unsuitable;
   if (reason !== undefined) return { file: opened.file, reason };
   const openDynamicFile = (dynamicFile: string): ReturnType<OpenFile> => {
@@ -66,12 +66,15 @@ export function readZooCfg(
     return there.ok ? there : open(besideFile(path, dynamicFile.replace(/^.*[/\\]/, '')));
   };
   const text = withMark(opened);
-  return { config: undefined, problems: [], ...parseZooCfg(text, openDynamicFile, opened.file, launch) };
+  return {
+    config: undefined,
+    problems: [],
+    ...parseZooCfg(text, openDynamicFile, opened.file, launch, opened.encoding),
+  };
 }
 
 /** ZooKeeper takes a byte order mark for a part of the first line. */
-const withMark = ({ text, hasMark }: { readonly text: string; readonly hasMark?: boolean }): string =>
-  hasMark === true ? `\ufeff${text}` : text;
+const withMark = ({ text, hasMark }: JavaFile): string => (hasMark === true ? `\ufeff${text}` : text);
 
 /** One file describes all servers, or each server has its own: `zk1.cfg,zk2.cfg,zk3.cfg`. */
 export function readZooCfgs(
@@ -161,6 +164,11 @@ function checkMyid(
     return;
   }
   const { file } = opened;
+  const unsuitable = whyJavaCannotRead(opened);
+  if (unsuitable !== undefined) {
+    place.problems.push(toProblem({ file, line: 1, column: 1 }, ...unsuitable));
+    return;
+  }
   const result = parseMyid(
     withMark(opened),
     servers.map((server) => server.sid),

@@ -1,12 +1,16 @@
+const LONGEST_WORD = 300;
+
 /**
  * The word that was probably meant, for messages about an unknown key or name. Uses the Levenshtein distance and
  * ignores case. At most two letters may differ, one in words of up to three letters, and a third of the letters in
- * long words.
+ * long words. A word longer than any name or path gets no suggestion, because the effort grows with its square.
  */
 export function nearestWord(word: string, candidates: Iterable<string>): string | undefined {
+  if (word.length > LONGEST_WORD) return undefined;
   let best: string | undefined;
   let bestDistance = word.length <= 3 ? 2 : Math.max(2, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
+    if (Math.abs(word.length - candidate.length) >= bestDistance) continue;
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     if (distance >= bestDistance) continue;
     best = candidate;

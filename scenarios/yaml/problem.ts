@@ -13,6 +13,9 @@ export interface Problem {
   readonly suggestion?: string;
 }
 
+/** With more mistakes than this, a file is not examined to its end. */
+export const MOST_MISTAKES = 200;
+
 export function toProblem(
   at: { readonly file: string; readonly line: number; readonly column: number },
   message: string,

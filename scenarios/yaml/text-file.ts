@@ -3,13 +3,19 @@ export type Mistake = [message: string, expected: string];
 /** A megabyte of YAML takes seconds to parse. */
 const MOST_MIB = 1;
 
+const MIB = 1024 * 1024;
+/** The limit counts characters, and no encoding has more than four bytes for one. */
+export const MOST_BYTES = 4 * MOST_MIB * MIB;
+
+/** `size` is undefined for a pipe or a device. */
+export const tooLarge = (size: number | undefined): Mistake => [
+  `the file is too large: ${size === undefined ? `more than ${MOST_BYTES / MIB}` : Math.ceil(size / MIB)} MiB`,
+  `a file of at most ${MOST_MIB} MiB`,
+];
+
 /** Why a file is not worth parsing. Undefined if it may be a scenario or a zoo.cfg. */
 export function whyNoText(text: string): Mistake | undefined {
-  if (text.length > MOST_MIB * 1024 * 1024)
-    return [
-      `the file is too large: ${Math.ceil(text.length / 1024 / 1024)} MiB`,
-      `a file of at most ${MOST_MIB} MiB`,
-    ];
+  if (text.length > MOST_MIB * MIB) return tooLarge(text.length);
   if (isUtf16(text)) return ['the file is in UTF-16', 'UTF-8, which editors offer when they save a file'];
   if (/[\x00-\x08\x0e-\x1f]/.test(text)) return ['this is not a text file', 'text'];
   return undefined;

@@ -1,6 +1,6 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { nearestWord } from './nearest-word.ts';
-import type { Problem } from './problem.ts';
+import { MOST_MISTAKES, type Problem } from './problem.ts';
 import { suggestQuantity } from '../format/quantities.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
@@ -12,16 +12,49 @@ import type { Path, YamlSource } from './yaml-source.ts';
 export function validate<Written>(source: YamlSource, schema: z.ZodType<Written>): Written | Problem[] {
   const unsuitable = contentProblem(source, schema);
   if (unsuitable !== undefined) return [unsuitable];
-  const result = schema.safeParse(source.data, { reportInput: true, error: expectedOf });
-  if (result.success) return result.data;
-  return new IssueReader(source).read(result.error.issues, schema, []);
+  const mistakes = { left: MOST_MISTAKES };
+  const data = upToLastMistake(source.data, [schema], mistakes);
+  const result = schema.safeParse(data, { reportInput: true, error: expectedOf });
+  if (result.success && mistakes.left > 0) return result.data;
+  const problems = new IssueReader(source).read(result.error?.issues ?? [], schema, []);
+  if (mistakes.left > 0) return problems;
+  const message = `the file has ${MOST_MISTAKES} mistakes or more, and was not examined to its end`;
+  return [source.problem([], message, ''), ...problems];
+}
+
+/** A list keeps so many items, so that it does not become too short. */
+const ITEMS_KEPT = 10;
+
+/**
+ * Drops the items of lists and mappings that follow the last mistake worth reporting. Zod describes each wrong item
+ * for each variant of a union, which would take gigabytes for a long list.
+ */
+function upToLastMistake(value: unknown, schemas: readonly Schema[], mistakes: { left: number }): unknown {
+  if (schemas.some((schema) => z.validate(schema, value))) return value;
+  const { left } = mistakes;
+  const isList = Array.isArray(value);
+  const known = schemas
+    .flatMap((schema) => schemasAt(schema, []))
+    .flatMap(variantsOf)
+    .flat();
+  const kept: [string, unknown][] = [];
+  if (typeof value === 'object' && value !== null && schemas.length > 0)
+    for (const [key, item] of Object.entries(value)) {
+      if (mistakes.left <= 0 && kept.length >= ITEMS_KEPT && !known.includes(key)) continue;
+      const inner = schemas.flatMap((schema) => schemasAt(schema, [isList ? Number(key) : key]));
+      kept.push([key, upToLastMistake(item, inner, mistakes)]);
+    }
+  // The value itself is the mistake if none of its items has one.
+  if (mistakes.left === left) mistakes.left--;
+  if (kept.length === 0 || mistakes.left > 0) return value;
+  return isList ? kept.map(([, item]) => item) : Object.fromEntries(kept);
 }
 
 /** A problem with a file that has no keys at all. */
 function contentProblem(source: YamlSource, schema: z.ZodType): Problem | undefined {
   const { data } = source;
   if (typeof data === 'object' && data !== null && !Array.isArray(data)) return undefined;
-  if (typeof data === 'string' && /^\s*(tickTime|dataDir|clientPort|server\.\d+)\s*=/m.test(data))
+  if (typeof data === 'string' && /^[^\S\r\n]*(tickTime|dataDir|clientPort|server\.\d+)\s*=/m.test(data))
     return source.problem(
       [],
       'this is a zoo.cfg, not a scenario',

@@ -1,17 +1,18 @@
 import {
   type Document,
   type ErrorCode,
-  isAlias,
   isMap,
   isScalar,
   isSeq,
   LineCounter,
   type Node,
-  parseDocument,
+  type Pair,
   visit,
+  type YAMLMap,
 } from 'yaml';
+import { type MistakeAt, parseBounded, resolveAliases } from './bounded-document.ts';
 import { type Problem, toProblem } from './problem.ts';
-import { codeOf, INVISIBLE, type Mistake, TEMPLATE, whyNoText } from './text-file.ts';
+import { codeOf, INVISIBLE, type Mistake, whyNoText } from './text-file.ts';
 
 /** Leads to a value in the data of a file: keys of mappings and indices of lists. */
 export type Path = readonly PropertyKey[];
@@ -22,6 +23,7 @@ export class YamlSource {
   readonly data: unknown;
   readonly #document: Document;
   readonly #lines: LineCounter;
+  readonly #pairs = new Map<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
 
   private constructor(file: string, data: unknown, document: Document, lines: LineCounter) {
     this.file = file;
@@ -33,35 +35,19 @@ export class YamlSource {
   static parse(file: string, saved: string): YamlSource | Problem[] {
     // YAML allows a carriage return alone as a line end, but the parser does not.
     const text = saved.replace(/\r(?!\n)/g, '\n');
-    const start = { file, line: 1, column: 1 };
     const reason = whyNoText(text);
-    if (reason !== undefined) return [toProblem(start, ...reason)];
+    if (reason !== undefined) return [toProblem({ file, line: 1, column: 1 }, ...reason)];
     const lines = new LineCounter();
-    const options = { lineCounter: lines, prettyErrors: false, logLevel: 'error', merge: true } as const;
-    const document = parseDocument(text, options);
+    const refuse = (mistakes: readonly MistakeAt[]): Problem[] =>
+      mistakes.map(([offset, ...mistake]) => toProblem(placeOf(file, lines, offset), ...mistake));
+    const document = parseBounded(text, lines);
+    if (!('contents' in document)) return refuse([document]);
+    // One mistake can make the rest of the file unreadable, so only the first is reported.
+    const first = hiddenMistake(document, text) ?? syntaxMistake(document);
+    if (first !== undefined) return refuse([first]);
     keepSpelling(document);
-    const source = new YamlSource(file, undefined, document, lines);
-    const problemAt = (offset: number, message: string, expected: string): Problem =>
-      toProblem(source.#place(offset), message, expected);
-    const hidden = hiddenMistake(document, text);
-    if (hidden !== undefined) return [problemAt(...hidden)];
-    // One mistake can make the rest of the file unreadable, so only keys that are written twice are all reported.
-    const errors = document.errors.filter(({ code }, index) => index === 0 || code === 'DUPLICATE_KEY');
-    if (errors.length > 0)
-      return errors.map(({ code, message, pos }) =>
-        problemAt(
-          // Where the stack ends differs from run to run.
-          code === 'RESOURCE_EXHAUSTION' ? 0 : pos[0],
-          ...yamlMistake(code, message, text.slice(pos[0])),
-        ),
-      );
-    const alias = badAlias(document);
-    if (alias !== undefined) return [problemAt(alias.offset, alias.message, 'the name of a value above')];
-    try {
-      return new YamlSource(file, document.toJS(), document, lines);
-    } catch {
-      return [toProblem(start, 'the aliases (`*name`) repeat too much of the file', 'fewer aliases')];
-    }
+    const mistakes = resolveAliases(document, text);
+    return mistakes.length > 0 ? refuse(mistakes) : new YamlSource(file, document.toJS(), document, lines);
   }
 
   /** `file:line:column` of the value at `path`. */
@@ -82,12 +68,17 @@ export class YamlSource {
 
   /** The data at `path`, as written. */
   at(path: Path): unknown {
-    return this.#nodeAt(path)?.toJS(this.#document);
+    let value = this.data;
+    for (const step of path)
+      value =
+        typeof value === 'object' && value !== null && Object.hasOwn(value, step)
+          ? (value as Record<PropertyKey, unknown>)[step]
+          : undefined;
+    return value;
   }
 
-  #place(offset: number): { file: string; line: number; column: number } {
-    const { line, col } = linePos(this.#lines, offset);
-    return { file: this.file, line, column: col };
+  #place(offset: number): Place {
+    return placeOf(this.file, this.#lines, offset);
   }
 
   /** The offset of the value, or of the innermost existing value around it. */
@@ -101,36 +92,33 @@ export class YamlSource {
 
   #keyOffset(path: Path): number {
     const parent = this.#nodeAt(path.slice(0, -1));
-    const key = String(path.at(-1));
-    const pair = isMap(parent) ? parent.items.find((item) => textOf(item.key) === key) : undefined;
+    const pair = isMap(parent) ? this.#pairIn(parent, path.at(-1)) : undefined;
     const range = isNode(pair?.key) ? pair.key.range : undefined;
     return range ? range[0] : this.#valueOffset(path);
   }
 
   #nodeAt(path: Path): Node | undefined {
-    let node = this.#resolve(this.#document.contents);
+    let node: unknown = this.#document.contents;
     for (const step of path) {
-      if (isMap(node)) {
-        const pair = node.items.find((item) => textOf(item.key) === String(step));
-        node = this.#resolve(pair?.value);
-      } else if (isSeq(node) && typeof step === 'number') {
-        node = this.#resolve(node.items[step]);
-      } else {
-        return undefined;
-      }
+      if (isMap(node)) node = this.#pairIn(node, step)?.value;
+      else if (isSeq(node) && typeof step === 'number') node = node.items[step];
+      else return undefined;
     }
-    return node;
+    return isNode(node) ? node : undefined;
   }
 
-  #resolve(value: unknown): Node | undefined {
-    if (!isNode(value)) return undefined;
-    return isAlias(value) ? value.resolve(this.#document) : value;
+  #pairIn(map: YAMLMap, key: PropertyKey | undefined): Pair | undefined {
+    const pairs = this.#pairs.get(map) ?? new Map(map.items.map((pair) => [textOf(pair.key), pair]));
+    this.#pairs.set(map, pairs);
+    return pairs.get(String(key));
   }
 }
 
-function linePos(lines: LineCounter, offset: number): { line: number; col: number } {
+type Place = Pick<Problem, 'file' | 'line' | 'column'>;
+
+function placeOf(file: string, lines: LineCounter, offset: number): Place {
   const { line, col } = lines.linePos(offset);
-  return { line: Math.max(line, 1), col: Math.max(col, 1) };
+  return { file, line: Math.max(line, 1), column: Math.max(col, 1) };
 }
 
 const isNode = (value: unknown): value is Node =>
@@ -153,8 +141,8 @@ function keepSpelling(document: Document): void {
 const FALSE_BLANK = new RegExp(`^ *(?:- ?)?(?:[\\w.-]+:)?${INVISIBLE.source}`, 'm');
 
 /** Mistakes that the parser takes for another structure, so that other messages would not name the cause. */
-function hiddenMistake(document: Document, text: string): [offset: number, ...Mistake] | undefined {
-  const falseBlank = (from: number, to: number): ReturnType<typeof hiddenMistake> => {
+function hiddenMistake(document: Document, text: string): MistakeAt | undefined {
+  const falseBlank = (from: number, to: number): MistakeAt | undefined => {
     const match = FALSE_BLANK.exec(text.slice(from, to));
     if (match === null) return undefined;
     const offset = from + match.index + match[0].length - 1;
@@ -167,40 +155,23 @@ function hiddenMistake(document: Document, text: string): [offset: number, ...Mi
   if (text.startsWith('```'))
     return [0, 'the file begins with the fence of a Markdown block', 'only the lines between the fences'];
   if (document.errors.length > 0) return falseBlank(0, text.length);
-  let found: ReturnType<typeof hiddenMistake>;
+  let found: MistakeAt | undefined;
   visit(document, {
     Pair(_, { key }) {
-      if (!isNode(key) || !key.range) return undefined;
-      const [from, to] = key.range;
-      found = isMap(key) && text[from - 1] === '{' ? [from - 1, TEMPLATE, 'a value'] : falseBlank(from, to);
+      if (!isScalar(key) || !key.range) return undefined;
+      found = falseBlank(key.range[0], key.range[1]);
       return found === undefined ? undefined : visit.BREAK;
     },
   });
   return found;
 }
 
-/** The first `*name` without an `&name` before it, or inside the value that it stands for. */
-function badAlias(document: Document): { readonly offset: number; readonly message: string } | undefined {
-  let bad: ReturnType<typeof badAlias>;
-  visit(document, {
-    Alias(_key, alias, ancestors) {
-      const value = alias.resolve(document);
-      if (value !== undefined && !ancestors.includes(value)) return undefined;
-      const { source, range } = alias;
-      const message =
-        value === undefined ? `nothing is called \`&${source}\` above` : `\`*${source}\` contains itself`;
-      bad = { offset: range?.[0] ?? 0, message };
-      return visit.BREAK;
-    },
-  });
-  return bad;
-}
+const syntaxMistake = ({ errors: [error] }: Document): MistakeAt | undefined =>
+  error && [error.pos[0], ...yamlMistake(error.code, error.message)];
 
 /** The mistakes that people make most often. Others have the message of the YAML parser. */
-function yamlMistake(code: ErrorCode, message: string, rest: string): Mistake {
+function yamlMistake(code: ErrorCode, message: string): Mistake {
   switch (code) {
-    case 'DUPLICATE_KEY':
-      return [`\`${/^[^:\s]*/.exec(rest)?.[0] ?? ''}\` is written twice`, 'every name and key once'];
     case 'MULTIPLE_DOCS':
       return ['a second document begins here', 'one document per file, so no `---` in the middle'];
     case 'TAB_AS_INDENT':
@@ -209,8 +180,6 @@ function yamlMistake(code: ErrorCode, message: string, rest: string): Mistake {
       return ['there is no value here', 'a key, a colon, a blank and a value: `name: mine`'];
     case 'BLOCK_AS_IMPLICIT_KEY':
       return ['there is a second `: ` in this line', 'quotes around a text with a colon: "like: this"'];
-    case 'RESOURCE_EXHAUSTION':
-      return ['the brackets are nested too deeply', 'a few levels'];
     case 'BAD_INDENT':
     case 'MISSING_CHAR': {
       const closing = /end with (?:a )?(.)$|^Missing closing (.)/.exec(message)?.slice(1).find(Boolean);

@@ -1,6 +1,18 @@
-import { codeOf, INVISIBLE, TEMPLATE } from '../yaml/text-file.ts';
+import type { DecodedText } from '../yaml/decode-text.ts';
+import { codeOf, INVISIBLE, type Mistake, TEMPLATE, whyNoText } from '../yaml/text-file.ts';
 
 /** How Java reads and reports the values of a file. */
+
+/** The content of a file. A text that does not come from a disk has no encoding and no byte order mark. */
+export type JavaFile = Pick<DecodedText, 'text'> & Partial<DecodedText>;
+
+/** Why ZooKeeper finds nothing of use in a file. Java reads it byte by byte, whatever its encoding is. */
+export function whyJavaCannotRead({ text, encoding }: JavaFile): Mistake | undefined {
+  const [wide] = /UTF-(?:16|32)/.exec(encoding ?? '') ?? [];
+  return wide === undefined
+    ? whyNoText(text)
+    : [`the file is in ${wide}, which ZooKeeper does not read`, 'ASCII, or UTF-8 without a byte order mark'];
+}
 
 const BITS_OF_INT = 32;
 const BITS_OF_LONG = 64;
@@ -38,11 +50,11 @@ export function parsePort(text: string): number | undefined {
 }
 
 /** String.trim leaves other blanks than those of ASCII, such as the non-breaking ones. */
-export const javaTrim = (text: string): string => text.replace(/^[\0- ]+|[\0- ]+$/g, '');
+export const javaTrim = (text: string): string => text.replace(/^[\0- ]+|(?<![\0- ])[\0- ]+$/g, '');
 
 /** Java reads the bytes of a file as Latin-1, so `é` becomes `Ã©` in its messages. */
 export const asJavaReads = (text: string): string =>
-  [...new TextEncoder().encode(text)].map((byte) => String.fromCharCode(byte)).join('');
+  text.replace(/[^\0-\x7f]/gu, (char) => String.fromCharCode(...new TextEncoder().encode(char)));
 
 export const numberError = (text: string): string => `NumberFormatException: For input string: "${text}"`;
 
@@ -54,7 +66,7 @@ export function quotedKey(key: string): string {
 
 /** Why a value is not what it looks like, if it has one of the usual mistakes. */
 export function mistakeIn(value: string): string | undefined {
-  if (/\{\{|\}\}|\$\{?[A-Za-z_]|%[A-Za-z_]+%|<.+>|@[A-Za-z_]+@/.test(value)) return TEMPLATE;
+  if (/\{\{|\}\}|\$\{?[A-Za-z_]|%[A-Za-z_]+%|<[^<]+>|@[A-Za-z_]+@/.test(value)) return TEMPLATE;
   if (/[#!;]/.test(value)) return 'a comment needs a line of its own: here it is a part of the value';
   if (/["'`‘’“”„]/.test(value)) return 'the quotes are a part of the value';
   const [odd] = /[^\x20-\x7e]/u.exec(value) ?? [];

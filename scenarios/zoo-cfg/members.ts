@@ -1,5 +1,4 @@
-import { whyNoText } from '../yaml/text-file.ts';
-import { mistakeInPath, quotedKey } from './java-text.ts';
+import { type JavaFile, mistakeInPath, quotedKey, whyJavaCannotRead } from './java-text.ts';
 import { Complaints, FILE_START } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { parseServerLine, type ServerLine } from './server-line.ts';
@@ -9,8 +8,7 @@ import type { Settings } from './settings.ts';
 export type OpenDynamicFile = (
   path: string,
 ) =>
-  | { readonly ok: true; readonly file: string; readonly text: string; readonly hasMark?: boolean }
-  | { readonly ok: false; readonly reason: string };
+  ({ readonly ok: true; readonly file: string } & JavaFile) | { readonly ok: false; readonly reason: string };
 
 export const noFile: OpenDynamicFile = () => ({ ok: false, reason: 'no such file' });
 
@@ -44,8 +42,8 @@ export function readMembers(
     );
     return { properties: [], complaints };
   }
-  const own = new Complaints(opened.file);
-  const unsuitable = whyNoText(opened.text);
+  const own = new Complaints(opened.file, opened.encoding);
+  const unsuitable = whyJavaCannotRead(opened);
   if (unsuitable !== undefined) {
     own.refuse({ step: 'dynamicKeys', error: 'Unrecognised parameter: ' }, FILE_START, ...unsuitable);
     return { properties: [], complaints: own };

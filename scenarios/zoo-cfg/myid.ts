@@ -1,5 +1,4 @@
 import { type Sid, sid as toSid } from '../../protocol/ids.ts';
-import { isUtf16 } from '../yaml/text-file.ts';
 import { mistakeIn, parseJavaLong } from './java-text.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import { FILE_START } from './problem.ts';
@@ -23,7 +22,6 @@ export function parseMyid(text: string, sids: readonly Sid[], file = 'myid'): My
 }
 
 function notANumber(line: string): string {
-  if (isUtf16(line)) return 'the myid file is in UTF-16, which ZooKeeper does not read';
   if (line.startsWith('\ufeff'))
     return 'the myid file begins with a byte order mark, which ZooKeeper does not skip';
   if (line.trim() === '') return 'the first line of the myid file is empty';

@@ -1,3 +1,4 @@
+import type { DecodedText } from '../yaml/decode-text.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import { asJavaReads } from './java-text.ts';
 
@@ -42,15 +43,18 @@ export class Complaints {
   readonly warnings: Problem[] = [];
   readonly notes: Problem[] = [];
   readonly refusals: Refusal[] = [];
+  /** The file has one byte for each character, as Java assumes. */
+  readonly isLatin: boolean;
   readonly #file: string;
 
-  constructor(file: string) {
+  constructor(file: string, encoding?: DecodedText['encoding']) {
+    this.isLatin = encoding === 'Windows-1252';
     this.#file = file;
   }
 
-  /** ZooKeeper does not start with this file. */
+  /** ZooKeeper does not start with this file. Its message has the text of the file as Java has read it. */
   refuse(refusal: Refusal, place: Position, message: string, expected: string, suggestion?: string): void {
-    this.refusals.push(refusal);
+    this.refusals.push(this.isLatin ? refusal : { ...refusal, error: asJavaReads(refusal.error) });
     this.problem(place, message, expected, suggestion);
   }
 
@@ -71,10 +75,10 @@ export class Complaints {
   }
 }
 
-/** ZooKeeper stops at the first check that fails. Its message has the text of the file as Java has read it. */
+/** ZooKeeper stops at the first check that fails. */
 export function firstError(refusals: readonly Refusal[]): string | undefined {
   const ranked = refusals.toSorted(
     (a, b) => STEPS.indexOf(a.step) - STEPS.indexOf(b.step) || (a.nth ?? 0) - (b.nth ?? 0),
   );
-  return ranked[0] === undefined ? undefined : asJavaReads(ranked[0].error);
+  return ranked[0]?.error;
 }

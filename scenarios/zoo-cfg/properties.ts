@@ -1,5 +1,6 @@
 import { defined } from '../../protocol/assert.ts';
 import { inBuckets } from '../../protocol/processors/prep/hash-set-order.ts';
+import { asJavaReads } from './java-text.ts';
 import type { Complaints, Position } from './problem.ts';
 
 /**
@@ -16,32 +17,25 @@ export interface Property {
   /** Java goes through the entries in the order of their hash table, not of the file. */
   readonly nth: number;
   readonly keyAt: Position;
-  /** The place of each character of the value, and of its end. */
-  readonly valueAt: readonly Position[];
+  /** The place of each character of the value, and of its end. Only complaints need them. */
+  readonly valueAt: () => readonly Position[];
 }
 
 /** The place of the value's character `offset`, or of its end. */
-export const placeIn = (property: Property, offset: number): Position =>
-  property.valueAt[offset] ?? defined(property.valueAt.at(-1), 'the end of a value');
-
-interface Char {
-  readonly char: string;
-  readonly escaped: boolean;
-  readonly place: Position;
+export function placeIn(property: Property, offset: number): Position {
+  const places = property.valueAt();
+  return places[offset] ?? defined(places.at(-1), 'the end of a value');
 }
 
-const BLANKS = ' \t\f';
-const isBlank = (char: Char | undefined): boolean =>
-  char !== undefined && !char.escaped && BLANKS.includes(char.char);
+/** What one line of the file adds to an entry, and where that begins. */
+interface Part extends Position {
+  readonly text: string;
+}
 
 const BYTE_ORDER_MARK = '\ufeff';
 
 export function parseProperties(text: string, complaints: Complaints): Property[] {
-  const properties: Omit<Property, 'nth'>[] = [];
-  for (const line of logicalLines(text)) {
-    const chars = unescape(line, complaints);
-    if (chars.length > 0) properties.push(toProperty(chars, endOf(line)));
-  }
+  const properties = logicalLines(text).map((parts) => toProperty(parts, complaints));
   const [first] = properties;
   if (first?.key.startsWith(BYTE_ORDER_MARK) === true) {
     // A comment or an empty line then becomes a setting without a meaning.
@@ -67,36 +61,64 @@ function tableOrder(keys: readonly string[]): ReadonlyMap<string, number> {
 }
 
 /** Joins continuation lines and leaves out comments and blank lines. */
-function logicalLines(text: string): Char[][] {
-  const lines: Char[][] = [];
-  let open: Char[] | undefined;
+function logicalLines(text: string): Part[][] {
+  const lines: Part[][] = [];
+  let open: Part[] | undefined;
   for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
-    const chars = [...withPlaces(raw, index + 1)];
-    const first = chars.findIndex((char) => !isBlank(char));
-    const content = first < 0 ? [] : chars.slice(first);
-    if (open === undefined && (content.length === 0 || isComment(content))) continue;
-    const line: Char[] = open ?? [];
+    const content = raw.replace(/^[ \t\f]+/, '');
+    if (open === undefined && /^(?:[#!]|$)/.test(content)) continue;
+    const parts: Part[] = open ?? [];
     const goesOn = endsInOddBackslashes(content);
-    for (const char of goesOn ? content.slice(0, -1) : content) line.push(char);
-    if (open === undefined) lines.push(line);
-    open = goesOn ? line : undefined;
+    const own = goesOn ? content.slice(0, -1) : content;
+    if (own !== '') parts.push({ text: own, line: index + 1, column: raw.length - content.length + 1 });
+    if (open === undefined) lines.push(parts);
+    open = goesOn ? parts : undefined;
   }
-  return lines.filter((line) => line.length > 0);
+  return lines.filter((parts) => parts.length > 0);
 }
 
-function* withPlaces(raw: string, line: number): Generator<Char> {
-  for (let i = 0; i < raw.length; i++) {
-    yield { char: raw.charAt(i), escaped: false, place: { line, column: i + 1 } };
-  }
-}
-
-const isComment = (content: readonly Char[]): boolean => '#!'.includes(content[0]?.char ?? ' ');
-
-function endsInOddBackslashes(content: readonly Char[]): boolean {
+function endsInOddBackslashes(content: string): boolean {
   let backslashes = 0;
-  while (content.at(-1 - backslashes)?.char === '\\') backslashes++;
+  while (content.at(-1 - backslashes) === '\\') backslashes++;
   return backslashes % 2 === 1;
 }
+
+const KEY_AND_SEPARATOR = /^((?:[^\\=: \t\f]+|\\.)*)[ \t\f]*[=:]?[ \t\f]*/s;
+
+function toProperty(parts: readonly Part[], complaints: Complaints): Omit<Property, 'nth'> {
+  const written = parts.map(({ text }) => text).join('');
+  const [beginning = '', key = ''] = KEY_AND_SEPARATOR.exec(written) ?? [];
+  const value = written.slice(beginning.length);
+  const { line, column } = defined(parts[0], 'a line');
+  checkEscapes(written, parts, complaints);
+  if (!complaints.isLatin) checkLetters(value, { line, column }, complaints);
+  let places: readonly Position[] | undefined;
+  return {
+    key: unescape(key),
+    value: unescape(value),
+    keyAt: { line, column },
+    valueAt: () => (places ??= placesOfValue(value, placesOf(parts).slice(beginning.length))),
+  };
+}
+
+/** The place of each character as it is written, and of the end. */
+function placesOf(parts: readonly Part[]): Position[] {
+  return parts.flatMap(({ text, line, column }, index) => {
+    const length = text.length + (index === parts.length - 1 ? 1 : 0);
+    return Array.from({ length }, (_, offset) => ({ line, column: column + offset }));
+  });
+}
+
+/** An escape is one character of the value, at the place of its backslash. */
+function placesOfValue(value: string, written: readonly Position[]): Position[] {
+  const places: (Position | undefined)[] = [...written];
+  for (const { 0: escape, index } of value.matchAll(ESCAPE))
+    places.fill(undefined, index + 1, index + escape.length);
+  return places.filter((place) => place !== undefined);
+}
+
+const ESCAPE = /\\(?:u(.{0,4})|(.))/gs;
+const isHexadecimal = (digits: string): boolean => /^[0-9a-fA-F]{4}$/.test(digits);
 
 const ESCAPES = new Map([
   ['t', '\t'],
@@ -105,62 +127,33 @@ const ESCAPES = new Map([
   ['f', '\f'],
 ]);
 
-function unescape(line: readonly Char[], complaints: Complaints): Char[] {
-  const chars: Char[] = [];
-  for (let i = 0; i < line.length; i++) {
-    const at = defined(line[i], 'a character');
-    const next = line[i + 1];
-    if (at.char !== '\\' || next === undefined) {
-      chars.push(at);
-    } else if (next.char === 'u') {
-      chars.push({ char: unicode(line, i, complaints), escaped: true, place: at.place });
-      i += 5;
-    } else {
-      chars.push({ char: ESCAPES.get(next.char) ?? next.char, escaped: true, place: at.place });
-      i++;
-    }
-  }
-  return chars;
+const unescape = (text: string): string =>
+  text.replace(ESCAPE, (_, digits: string | undefined, char: string) => {
+    if (digits === undefined) return ESCAPES.get(char) ?? char;
+    return isHexadecimal(digits) ? String.fromCharCode(Number.parseInt(digits, 16)) : '';
+  });
+
+function checkEscapes(written: string, parts: readonly Part[], complaints: Complaints): void {
+  if (!written.includes('\\u')) return;
+  const places = placesOf(parts);
+  for (const { 1: digits, index } of written.matchAll(ESCAPE))
+    if (digits !== undefined && !isHexadecimal(digits))
+      complaints.refuse(
+        { step: 'load', error: 'Malformed \\uxxxx encoding.' },
+        defined(places[index], 'a backslash'),
+        `malformed escape \`\\u${digits}\``,
+        'four hexadecimal digits after `\\u`, or `\\\\` for a backslash',
+      );
 }
 
-function unicode(line: readonly Char[], from: number, complaints: Complaints): string {
-  const digits = line
-    .slice(from + 2, from + 6)
-    .map((char) => char.char)
-    .join('');
-  if (/^[0-9a-fA-F]{4}$/.test(digits)) return String.fromCharCode(Number.parseInt(digits, 16));
-  const { place } = defined(line[from], 'a backslash');
-  const refusal = { step: 'load', error: 'Malformed \\uxxxx encoding.' } as const;
-  complaints.refuse(
-    refusal,
+/** With `dataDir=/srv/müller` in UTF-8, ZooKeeper uses another folder than the editor shows. */
+function checkLetters(value: string, place: Position, complaints: Complaints): void {
+  const [letter] = /(?![A-Za-z])\p{L}/u.exec(value) ?? [];
+  if (letter === undefined) return;
+  const escape = letter.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  complaints.warning(
     place,
-    `malformed escape \`\\u${digits}\``,
-    'four hexadecimal digits after `\\u`, or `\\\\` for a backslash',
+    `ZooKeeper reads the file as ISO-8859-1, so it takes \`${letter}\` for \`${asJavaReads(letter)}\``,
+    `the escape \`${escape}\``,
   );
-  return '';
-}
-
-function toProperty(chars: readonly Char[], end: Position): Omit<Property, 'nth'> {
-  const keyEnd = chars.findIndex((char) => isBlank(char) || isSeparator(char));
-  const key = keyEnd < 0 ? chars : chars.slice(0, keyEnd);
-  let from = keyEnd < 0 ? chars.length : keyEnd;
-  while (isBlank(chars[from])) from++;
-  if (isSeparator(chars[from])) from++;
-  while (isBlank(chars[from])) from++;
-  const value = chars.slice(from);
-  return {
-    key: textOf(key),
-    value: textOf(value),
-    keyAt: (chars[0] ?? { place: end }).place,
-    valueAt: [...value.map((char) => char.place), end],
-  };
-}
-
-const isSeparator = (char: Char | undefined): boolean =>
-  char !== undefined && !char.escaped && (char.char === '=' || char.char === ':');
-const textOf = (chars: readonly Char[]): string => chars.map((char) => char.char).join('');
-
-function endOf(line: readonly Char[]): Position {
-  const { place } = defined(line.at(-1), 'a last character');
-  return { line: place.line, column: place.column + 1 };
 }

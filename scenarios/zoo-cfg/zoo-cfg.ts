@@ -1,6 +1,7 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { createVerifier } from '../../protocol/quorum.ts';
 import type { ServerSettings } from '../../protocol/settings.ts';
+import type { DecodedText } from '../yaml/decode-text.ts';
 import { type Problem, sortProblems, toProblem } from '../yaml/problem.ts';
 import { TEMPLATE } from '../yaml/text-file.ts';
 import { checkFlags, checkKeys, knownTo } from './check-keys.ts';
@@ -61,9 +62,10 @@ export function parseZooCfg(
   openDynamicFile: OpenDynamicFile = noFile,
   file = 'zoo.cfg',
   { version, jvmFlags = '', settings: given = {} }: Launch = {},
+  encoding?: DecodedText['encoding'],
 ): ZooCfgResult {
   const rules = rulesOf(version);
-  const complaints = new Complaints(file);
+  const complaints = new Complaints(file, encoding);
   const properties = knownTo(rules, parseProperties(text, complaints), complaints);
   const own = properties.filter(({ key }) => !key.startsWith('server.'));
   const settings = new Settings(own, complaints, rules, systemProperties(jvmFlags));

@@ -49,7 +49,7 @@ const FILES: readonly Case[] = [
     with_('network: { latency: &l { bimodal: { fast: *l, slow: 1ms, slowShare: 1% } } }'),
     '`*l` contains itself',
   ],
-  ['thousands of brackets', '['.repeat(10_000), 'the brackets are nested too deeply'],
+  ['thousands of brackets', '['.repeat(10_000), 'nested too deeply'],
   ['a missing colon', edited('name: mine', 'name mine'), 'there is no value here'],
   ['a colon in a text', edited('A story', 'Note: a story'), 'there is a second `: ` in this line'],
   ['a missing bracket', edited('zk3]', 'zk3'), 'a closing `]` is missing'],
