@@ -75,6 +75,12 @@ export const openWhole = (path: string): OutputFile =>
     return target === undefined ? inPlace(fs.openSync(path, 'w')) : new Draft(target, old);
   });
 
+/** Throws CannotWrite if `openWhole` would. A pipe is not opened, because its reader would take the close for the end. */
+export function checkWritable(path: string): void {
+  if (writing(path, () => fs.statSync(path, { throwIfNoEntry: false }))?.isFIFO() !== true)
+    openWhole(path).discard();
+}
+
 /** Opens a file to add to its end. Creates it and its folder if necessary. */
 export const openAtEnd = (path: string): OutputFile =>
   guarded(path, () => {

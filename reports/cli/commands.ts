@@ -3,8 +3,10 @@ import type { CommandLineDeps } from './deps.ts';
 import type { ExitStatus } from './exit-status.ts';
 import {
   DEFAULT_CONTROL_PORT,
+  DEFAULT_FAILURES,
   DEFAULT_HOST,
   duration,
+  jobs,
   pageFile,
   REPORT_FORMATS,
   reportFile,
@@ -141,7 +143,7 @@ export function addCommands(
     .command('worker')
     .description('make runs for the campaigns of `zabsim fuzz --queue`, until it is stopped')
     .option('--queue [url]', QUEUE)
-    .option('--jobs <n>', JOBS, wholeNumber(1))
+    .option('--jobs <n>', JOBS, jobs)
     .action(run(async () => (await import('./queue/worker.ts')).work));
 
   program
@@ -224,6 +226,7 @@ const addRunOptions = (command: Command): Command =>
       `also write a report to a file (${REPORT_FORMATS.join(', ')}); can be repeated; ShiViz draws the messages`,
       reportFile,
     )
+    .option('--junit <file>', JUNIT)
     .option('--release <version>', RELEASE)
     .option(...CONFIG)
     .option('--verbose', 'list every promise, expectation and server, not only those that need attention')
@@ -312,7 +315,7 @@ const addFuzzOptions = (command: Command): Command =>
         'queue',
       ]),
     )
-    .option('--jobs <n>', JOBS, wholeNumber(1))
+    .option('--jobs <n>', JOBS, jobs)
     .addOption(
       option(
         '--shard [i/n]',
@@ -335,7 +338,7 @@ const addFuzzOptions = (command: Command): Command =>
     .option(
       '--failures <folder>',
       'where failure files are written; those of the same release are run again first',
-      '.zabsim/failures',
+      DEFAULT_FAILURES,
     )
     .option('--journal <file>', 'where progress is recorded for --resume; by default .zabsim/campaign.jsonl')
     .option('--resume', 'continue the campaign in the journal; with --runs, up to more runs than before')

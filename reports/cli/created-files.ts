@@ -1,5 +1,6 @@
-import { reasonOf } from '../../scenarios/files.ts';
-import type { Files, OutputFile } from './deps.ts';
+import { join } from 'node:path';
+import { CannotWrite, type OutputFile, writing } from '../whole-file.ts';
+import type { Files } from './deps.ts';
 import { UsageError } from './exit-status.ts';
 import type { ReportFile } from './option-values.ts';
 
@@ -31,7 +32,7 @@ const BEGINNINGS: Readonly<
 
 /** Throws UsageError if there is a file that is not replaced. */
 export function checkReplaceable(files: Files, { path, kind }: CreatedFile): void {
-  const beginning = attempt(path, () => files.beginningOf(path));
+  const beginning = writing(path, () => files.beginningOf(path));
   const { otherwise, begins } = BEGINNINGS[kind];
   if (beginning !== '' && begins?.test(beginning) !== true)
     throw new UsageError(
@@ -39,51 +40,61 @@ export function checkReplaceable(files: Files, { path, kind }: CreatedFile): voi
     );
 }
 
-/** Must be called before any report is created, so that none is emptied if another one is refused. */
-export function checkReports(files: Files, reports: readonly ReportFile[] = []): void {
-  const paths = reports.map(({ file }) => file);
-  const twice = paths.find((path, index) => paths.indexOf(path) < index);
-  if (twice !== undefined) throw new UsageError(`--report: ${twice} is given for two reports`);
-  for (const { format, file } of reports) checkReplaceable(files, { path: file, kind: format });
+/** Throws UsageError if two of the paths lead to the same file. */
+export function checkDistinct(files: Files, created: readonly CreatedFile[]): void {
+  const seen = new Map<string, CreatedFile>();
+  for (const one of created) {
+    const place = files.placeOf(one.path);
+    const other = seen.get(place);
+    if (other !== undefined) throw new UsageError(givenTwice(other, one));
+    seen.set(place, one);
+  }
 }
 
-/** Creates or replaces a file. Throws UsageError if the file system refuses that, or refuses a write later. */
+const OPTIONS: Partial<Record<CreatedFile['kind'], string>> = { journal: '--journal', scenario: '--save' };
+
+function givenTwice(first: CreatedFile, second: CreatedFile): string {
+  const [one, other] = [first, second].map(({ kind }) => OPTIONS[kind] ?? '--report');
+  const spelling = first.path === second.path ? '' : ` (${second.path} is the same file)`;
+  return one === other
+    ? `--report: ${first.path} is given for two reports${spelling}`
+    : `${first.path} is given for ${one} and for ${other}${spelling}`;
+}
+
+/** Opens a file that takes the place of an older one when it is closed. Throws at once if the path cannot be written. */
 export function createFile(files: Files, created: CreatedFile): OutputFile {
   checkReplaceable(files, created);
-  const { path } = created;
-  const file = attempt(path, () => files.open(path, 'replace'));
-  let isLost = false;
-  return {
-    write(text) {
-      // After an error, a command still ends its reports. Their last lines alone would be of no use.
-      if (isLost) return;
-      try {
-        file.write(text);
-      } catch (error) {
-        isLost = true;
-        throw cannotWrite(path, error);
-      }
-    },
-    close: () => file.close(),
-  };
+  return files.open(created.path, 'replace');
+}
+
+/** Creates the folder of `--failures`, and throws UsageError if no file can be written in it. */
+export function checkFolder(files: Files, folder: string): void {
+  try {
+    files.open(join(folder, 'failure.yaml'), 'replace').discard();
+  } catch (error) {
+    if (!(error instanceof CannotWrite)) throw error;
+    const { message } = new CannotWrite(`to ${folder}`, error.cause);
+    throw new UsageError(`${message}; give another folder with --failures`);
+  }
 }
 
 /** Throws UsageError if there is a file with another text. */
 export function saveScenario(files: Files, path: string, text: string): void {
   // A device has no beginning, and reading it may never end.
-  if (attempt(path, () => files.beginningOf(path)) !== '' && files.read(path) === text) return;
-  const file = createFile(files, { path, kind: 'scenario' });
-  file.write(text);
-  file.close();
+  if (writing(path, () => files.beginningOf(path)) !== '' && files.read(path) === text) return;
+  checkReplaceable(files, { path, kind: 'scenario' });
+  files.write(path, text);
 }
 
-export function attempt<Result>(path: string, access: () => Result): Result {
-  try {
-    return access();
-  } catch (error) {
-    throw cannotWrite(path, error);
+/** Takes all steps, so that one output that fails does not cost the others. Then throws the first error. */
+export function despiteErrors(steps: readonly (() => void)[]): void {
+  const errors: unknown[] = [];
+  for (const step of steps) {
+    try {
+      step();
+    } catch (error) {
+      errors.push(error);
+    }
   }
+  if (errors.length > 0) throw errors[0];
 }
-
-const cannotWrite = (path: string, error: unknown): UsageError =>
-  new UsageError(`cannot write ${path}: ${reasonOf(error)}`);

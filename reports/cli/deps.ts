@@ -5,6 +5,7 @@ import type { Profile } from '../../scenarios/fuzz/generator/profiles.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/run/result.ts';
 import type { SimulationOptions } from '../../sim/run/simulation.ts';
+import type { OutputFile } from '../whole-file.ts';
 import type { NodeVersions } from './doctor/node-versions.ts';
 import type { FuzzWorker, WorkerLimits } from './fuzz/worker-jobs.ts';
 
@@ -53,30 +54,26 @@ export interface RunningSimulation {
   advance(): RunResult | undefined;
 }
 
-/** Text files. All methods except `list` and `read` throw if the file system refuses. */
+/** Text files. `list` and `read` never throw. The methods that write throw CannotWrite. */
 export interface Files {
   /** The names in a folder, sorted. Empty if there is no such folder. */
   list(folder: string): readonly string[];
-  /** Undefined if there is no such file. */
+  /** Undefined if the file cannot be read. */
   read(path: string): string | undefined;
+  /** A file of any length, in pieces. Undefined if there is none. Throws UsageError if it cannot be read. */
+  pieces(path: string): Iterable<string> | undefined;
   /** In bytes; 0 if there is no such file. */
   sizeOf(path: string): number;
   /** How a file begins. Empty if there is none, or if it is a pipe or a device. */
   beginningOf(path: string): string;
-  /** Creates the folder as well. */
+  /** The same text for all paths that lead to the same file. */
+  placeOf(path: string): string;
+  /** Writes the whole text, or leaves the file as it was. Creates the folder as well. */
   write(path: string, text: string): void;
   /** Creates the folder as well, and replaces the file that may be there. */
   move(from: string, to: string): void;
-  /**
-   * Opens a file for writing, anew or after its present end. Creates the folder as well. Each write reaches
-   * the file at once.
-   */
+  /** Opens a file for writing, anew or after its present end. Creates the folder as well. */
   open(path: string, mode: 'replace' | 'append'): OutputFile;
-}
-
-export interface OutputFile {
-  write(text: string): void;
-  close(): void;
 }
 
 /** Runs as pages for a browser. */

@@ -1,38 +1,38 @@
 import { randomInt } from 'node:crypto';
-import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
-import { renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import { existsSync, fstatSync, mkdtempSync, readFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { reasonOf, withoutMark } from '../../scenarios/files.ts';
+import { CannotWrite, writeAll, writeWhole, writing } from '../whole-file.ts';
 import { installedNodes } from './doctor/node-versions.ts';
-import type { CommandLineDeps, Files, Output, Pages, Scenarios } from './deps.ts';
+import type { CommandLineDeps, Output, Pages, Scenarios } from './deps.ts';
 import { UsageError, ExitStatus } from './exit-status.ts';
+import { nodeFiles } from './node-files.ts';
+import { Interrupt } from './signals.ts';
 
 const DRAWN_SEEDS = 2 ** 47;
 /** A slice takes about a tenth of a second, after which Ctrl-C is noticed. */
 const EVENTS_PER_SLICE = 5_000;
 
-/** The dependencies of the command line in a real process. */
-export function nodeDeps(): CommandLineDeps {
-  const interrupt = new Interrupt();
+/** The dependencies of the command line in a real process. `signals` are those that interrupt a command. */
+export function nodeDeps(signals: readonly NodeJS.Signals[] = []): CommandLineDeps {
+  const interrupt = new Interrupt(signals);
   return {
     env: process.env,
     stdout: output(process.stdout, (error) => {
       interrupt.happened();
-      // In `zabsim run … | head -1`, head has closed the pipe because it has seen enough.
-      if (isClosedPipe(error)) return;
-      process.stderr.write(`error: cannot write to standard output: ${reasonOf(error)}\n`);
-      process.once('exit', () => {
-        process.exitCode = ExitStatus.USAGE;
-      });
+      if (hasNoReader(process.stdout, error)) return;
+      process.stderr.write(`error: ${new CannotWrite('to standard output', error).message}\n`);
+      endAsUnwritten();
     }),
-    // There is nowhere to report this error.
-    stderr: output(process.stderr, () => undefined),
+    // With --json, traces go here. Only the status can tell that they are cut off.
+    stderr: output(process.stderr, (error) => {
+      if (!hasNoReader(process.stderr, error)) endAsUnwritten();
+    }),
     nowMs: () => performance.now(),
-    files: FILES,
+    files: nodeFiles(() => interrupt.listen()),
     pages: PAGES,
     nodeVersions: installedNodes(process.env.PATH),
     scenarios,
@@ -68,21 +68,6 @@ export function nodeDeps(): CommandLineDeps {
   };
 }
 
-/** Ctrl-C. Until a command asks for it, there are no results to print, and the signal ends the process at once. */
-class Interrupt {
-  hasHappened = false;
-  #isListening = false;
-
-  listen(): void {
-    if (!this.#isListening) process.on('SIGINT', () => this.happened());
-    this.#isListening = true;
-  }
-
-  happened(): void {
-    this.hasHappened = true;
-  }
-}
-
 async function scenarios(): Promise<Scenarios> {
   const [{ loadScenario, loadScenarioOn, loadZooCfg }, { loadProfile }, { listLibrary, defectNames }, swarm] =
     await Promise.all([
@@ -107,78 +92,57 @@ async function scenarios(): Promise<Scenarios> {
   };
 }
 
-const isClosedPipe = (error: unknown): boolean =>
-  error instanceof Error && 'code' in error && error.code === 'EPIPE';
+type StandardStream = NodeJS.WriteStream & { readonly fd: number };
+
+/** In `zabsim run … | head -1`, head has closed the pipe because it has seen enough. A closed terminal is the same. */
+const hasNoReader = (stream: StandardStream, error: unknown): boolean =>
+  stream.isTTY || (error instanceof Error && 'code' in error && error.code === 'EPIPE');
+
+function endAsUnwritten(): void {
+  process.once('exit', () => {
+    process.exitCode = ExitStatus.USAGE;
+  });
+}
 
 /** `onError` gets the first error. What is written after it is lost. */
-function output(stream: NodeJS.WriteStream, onError: (error: unknown) => void): Output {
-  stream.once('error', onError).on('error', () => undefined);
+function output(stream: StandardStream, onError: (error: unknown) => void): Output {
+  let hasFailed = false;
+  const fail = (error: unknown): void => {
+    if (!hasFailed) onError(error);
+    hasFailed = true;
+  };
+  stream.on('error', fail);
+  // For a file, Node's stream does not notice if only a part of a text was written.
+  const isFile = fstatSync(stream.fd).isFile();
   return {
     isTty: stream.isTTY,
     columns: stream.isTTY ? stream.columns : undefined,
-    write: (text) => void stream.write(text),
+    write(text) {
+      if (hasFailed) return;
+      try {
+        if (isFile) writeAll(stream.fd, text);
+        else stream.write(text);
+      } catch (error) {
+        fail(error);
+      }
+    },
   };
 }
-
-/** So many bytes tell what a file is. */
-const BEGINNING = 200;
-
-const FILES: Files = {
-  list(folder) {
-    try {
-      return readdirSync(folder).sort();
-    } catch {
-      return [];
-    }
-  },
-  read(path) {
-    try {
-      return withoutMark(readFileSync(path, 'utf8'));
-    } catch {
-      return undefined;
-    }
-  },
-  sizeOf: (path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0,
-  beginningOf(path) {
-    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return '';
-    const descriptor = openSync(path, 'r');
-    const bytes = Buffer.alloc(BEGINNING);
-    try {
-      return withoutMark(bytes.toString('utf8', 0, readSync(descriptor, bytes)));
-    } finally {
-      closeSync(descriptor);
-    }
-  },
-  write(path, text) {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
-  },
-  move(from, to) {
-    mkdirSync(dirname(to), { recursive: true });
-    renameSync(from, to);
-  },
-  open(path, mode) {
-    mkdirSync(dirname(path), { recursive: true });
-    const descriptor = openSync(path, mode === 'replace' ? 'w' : 'a');
-    return {
-      write: (text) => void writeSync(descriptor, text),
-      close: () => closeSync(descriptor),
-    };
-  },
-};
 
 /** The build writes it into dist/, and this module into dist/reports/cli/. */
 const PAGE = fileURLToPath(new URL('../../page.html', import.meta.url));
 
 const PAGES: Pages = {
   built() {
-    const page = FILES.read(PAGE);
-    if (page === undefined) throw new UsageError('the page has not been built; run `npm run build` first');
-    return page;
+    if (!existsSync(PAGE)) throw new UsageError('the page has not been built; run `npm run build` first');
+    return readFileSync(PAGE, 'utf8');
   },
   writeTemporary(name, text) {
-    const path = join(mkdtempSync(join(tmpdir(), 'zabsim-')), name);
-    writeFileSync(path, text);
+    const path = join(
+      writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-'))),
+      name,
+    );
+    writeWhole(path, text);
     return path;
   },
   async open(path) {

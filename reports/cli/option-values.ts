@@ -12,6 +12,7 @@ import { parseSeedRange, type Seeds } from './sources.ts';
 
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_CONTROL_PORT = 2180;
+export const DEFAULT_FAILURES = '.zabsim/failures';
 
 export const wholeNumber =
   (least: number) =>
@@ -20,6 +21,15 @@ export const wholeNumber =
     if (!(value >= least)) throw new InvalidArgumentError(`Expected a whole number, at least ${least}.`);
     return value;
   };
+
+/** Each worker is a process with a heap of its own, and more of them than cores make a campaign slower. */
+const MOST_JOBS = 1024;
+
+export function jobs(text: string): number {
+  if (Number(text) > MOST_JOBS)
+    throw new InvalidArgumentError(`Expected at most ${MOST_JOBS}; one worker per core is the quickest.`);
+  return wholeNumber(1)(text);
+}
 
 /** Any text is a seed, except for the empty one, which a script gives by mistake: `--seed "$SEED"`. */
 export function seed(text: string): string {

@@ -1,6 +1,8 @@
 import { Command, CommanderError } from 'commander';
 import { VERSION } from '../../sim/run/version.ts';
+import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
+import { CannotWrite } from '../whole-file.ts';
 import { addCommands } from './commands.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { BadInput, internalErrorText, UsageError, ExitStatus } from './exit-status.ts';
@@ -12,7 +14,7 @@ Exit status:
   2    wrong usage, or input or output that can't be read or written
   3    a replay did not reproduce what was recorded
   70   an assertion of Zabsim's own failed
-  130  interrupted; what was found so far is printed first`;
+  130  interrupted (Ctrl-C, SIGTERM, SIGHUP); what was found so far is printed first`;
 
 /** Runs the command that `words` ask for, and returns the exit status. */
 export async function runCommandLine(deps: CommandLineDeps, words: readonly string[]): Promise<ExitStatus> {
@@ -51,6 +53,10 @@ function reportError(error: unknown, stderr: CommandLineDeps['stderr']): ExitSta
   if (error instanceof CommanderError) return error.exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE;
   if (error instanceof UsageError) {
     stderr.write(`error: ${error.message}\n`);
+    return ExitStatus.USAGE;
+  }
+  if (error instanceof CannotWrite) {
+    stderr.write(`error: ${printable(error.message)}\n`);
     return ExitStatus.USAGE;
   }
   if (error instanceof BadInput) {

@@ -3,7 +3,8 @@ import type { RunRecord } from '../run-record.ts';
 import { repeatCommand } from '../text/reproduce.ts';
 import { compareWithFailure, compareWithTape } from './comparison.ts';
 import type { CommandLineDeps } from './deps.ts';
-import { UsageError, type ExitStatus } from './exit-status.ts';
+import { UsageError, ExitStatus } from './exit-status.ts';
+import { CUT_SHORT, isCutShort } from './fuzz/failure-files.ts';
 import { runScenarios, type RunOptions } from './run.ts';
 import { givenSeed } from './sources.ts';
 
@@ -19,6 +20,8 @@ export async function replayScenario(
   const { loadScenario } = await deps.scenarios();
   const loaded = loadScenario(scenario, options.config);
   const recorded = loaded.ok ? loaded.plan.recorded : undefined;
+  const isCut = isCutShort(deps.files, scenario);
+  if (isCut) deps.stderr.write(`warning: ${scenario} is not whole: ${CUT_SHORT}\n`);
   if (loaded.ok && needsProgram(loaded.plan))
     throw new UsageError(
       `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand(scenario, ['COMMAND'])}`,
@@ -38,6 +41,10 @@ export async function replayScenario(
     recorded.promise === undefined
       ? compareWithTape(replay)
       : await compareWithFailure(deps, replay, recorded.promise);
+  if (isCut && comparison.status !== ExitStatus.FAILED)
+    throw new UsageError(
+      `${scenario} is cut off, so this run cannot be compared with the recorded one; run the command that found it again`,
+    );
   const output = options.json === true ? deps.stderr : deps.stdout;
   const { test } = recorded;
   const code =

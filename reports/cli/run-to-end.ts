@@ -3,6 +3,7 @@ import { toMs } from '../../sim/kernel/time.ts';
 import type { RunResult } from '../../sim/run/result.ts';
 import type { SimulationOptions } from '../../sim/run/simulation.ts';
 import { reproduceCommand } from '../text/reproduce.ts';
+import { CannotWrite } from '../whole-file.ts';
 import type { RunHost, RunningSimulation } from './deps.ts';
 import { InternalError, UsageError } from './exit-status.ts';
 
@@ -42,8 +43,8 @@ export async function runToEnd(host: RunHost, ...runs: readonly Run[]): Promise<
 }
 
 /** A trace is written during the run, and its file can be on a full disk. */
-function usageErrorIn(error: unknown): UsageError | undefined {
-  if (error instanceof UsageError) return error;
+function usageErrorIn(error: unknown): Error | undefined {
+  if (error instanceof UsageError || error instanceof CannotWrite) return error;
   return error instanceof Error ? usageErrorIn(error.cause) : undefined;
 }
 

@@ -7,9 +7,9 @@ import type { Reporter, Write } from '../reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../run-record.ts';
 import { counted, duration, grouped } from '../../sim/plan/text/numbers.ts';
 import { TimelineRecorder } from '../text/timeline-recorder.ts';
-import { checkReports, saveScenario } from './created-files.ts';
+import { checkDistinct, createFile, type CreatedFile, despiteErrors, saveScenario } from './created-files.ts';
 import { DefectFinder } from './defect-finder.ts';
-import type { CommandLineDeps } from './deps.ts';
+import type { CommandLineDeps, Files } from './deps.ts';
 import { UsageError, ExitStatus } from './exit-status.ts';
 import {
   loadSources,
@@ -19,12 +19,16 @@ import {
   type SeedOptions,
   type Seeds,
 } from './sources.ts';
-import { openOutputs, type OutputOptions } from './outputs.ts';
+import type { ReportFile } from './option-values.ts';
+import { openOutputs, type OpenReport, type OutputOptions } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
 import { runToEnd, type Run } from './run-to-end.ts';
 import { openTraces, traceFilter, type TraceOptions, type Traces } from './traces.ts';
 
 export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, TraceOptions {
+  readonly report?: readonly ReportFile[];
+  /** The same as `--report junit=FILE`. */
+  readonly junit?: string;
   /** The file that the drawn plan of a swarm run is written to. */
   readonly save?: string;
   /** The znode whose life story is told. */
@@ -44,7 +48,7 @@ export async function runScenarios(
   checkOptions(names, options);
   const sources = await loadSources(deps, names, options);
   const seedsOf = seedsFor(sources, options, deps);
-  checkReports(deps.files, options.report);
+  const reports = openReports(deps.files, options);
   for (const source of sources)
     if (options.save !== undefined) await savePlan(deps, source, seedsOf(source).at(0), options.save);
   const progress = showProgress(deps);
@@ -54,8 +58,8 @@ export async function runScenarios(
   };
   if (options.traceOnly !== undefined)
     for (const source of sources) traceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
-  const traces = openTraces(deps, options, write);
-  const outputs = openOutputs(deps, options, write);
+  const traces = openTraces(deps, options, reports, write);
+  const outputs = openOutputs(deps, options, reports, write);
   let status: ExitStatus = ExitStatus.PASSED;
   try {
     for (const source of sources) {
@@ -70,9 +74,19 @@ export async function runScenarios(
     return status;
   } finally {
     progress.clear();
-    outputs.end();
-    traces.end();
+    despiteErrors([() => outputs.end(), () => traces.end()]);
   }
+}
+
+/** Before the runs, so that a path that can't be written is reported at once and not after them. */
+function openReports(files: Files, { report = [], junit, save }: RunOptions): readonly OpenReport[] {
+  const reports = junit === undefined ? report : [...report, { format: 'junit' as const, file: junit }];
+  const created = reports.map(({ format, file }): CreatedFile => ({ kind: format, path: file }));
+  checkDistinct(files, save === undefined ? created : [...created, { kind: 'scenario', path: save }]);
+  return reports.map(({ format, file }) => ({
+    format,
+    file: createFile(files, { kind: format, path: file }),
+  }));
 }
 
 function checkOptions(names: readonly string[], { swarm = false, save, seeds, config }: RunOptions): void {

@@ -9,6 +9,7 @@ import { replayCommand } from '../text/reproduce.ts';
 import { startControl } from '../serve/control-server.ts';
 import { RecordedEnsemble } from '../serve/recorded-ensemble.ts';
 import { type Tape, temporaryTape } from '../serve/tape.ts';
+import type { OutputFile } from '../whole-file.ts';
 import { createFile } from './created-files.ts';
 import type { CommandLineDeps, Files } from './deps.ts';
 import { BadInput, UsageError, ExitStatus } from './exit-status.ts';
@@ -41,9 +42,10 @@ export async function serve(
   const plan = await planToServe(deps, scenario, options);
   const adminPorts = adminPort === undefined ? [] : portsFrom(adminPort, plan.ensemble.servers.length);
   const optionOf = (taken: number): string => (adminPorts.includes(taken) ? '--admin-port' : '--client-port');
+  const file = path === undefined ? undefined : tapeAt(deps.files, path);
   const recorded = await orUsageError(optionOf, async () => {
     const fourLetterWords = await wordsAllowedBy(deps, options);
-    const tape = path === undefined ? temporaryTape() : tapeAt(deps.files, path);
+    const tape = file ?? temporaryTape();
     const seed = givenSeed(options, deps) ?? '1';
     return RecordedEnsemble.start({ plan, seed, host, port, speed, tape, fourLetterWords, adminPorts });
   });
@@ -54,8 +56,30 @@ export async function serve(
     recorded.stop();
     throw error;
   });
-  // From the first line on, Ctrl-C completes the tape.
-  await deps.isInterrupted();
+  try {
+    file?.publish();
+    // From the first line on, Ctrl-C completes the tape.
+    await deps.isInterrupted();
+    announce(deps, recorded, control, options);
+    while (!(await deps.isInterrupted(LOOK_MS))) recorded.throwIfFailed();
+  } finally {
+    control.close();
+    // A simulation that has failed cannot end its story.
+    recorded.ensemble.throwIfFailed();
+    recorded.stop();
+  }
+  recorded.throwIfFailed();
+  if (path !== undefined)
+    deps.stderr.write(`${replayCommand(path)}  # the same run, with every promise checked\n`);
+  return ExitStatus.PASSED;
+}
+
+function announce(
+  deps: CommandLineDeps,
+  recorded: RecordedEnsemble,
+  control: Awaited<ReturnType<typeof startControl>>,
+  { host, speed }: ServeOptions,
+): void {
   deps.stdout.write(`${recorded.ensemble.connectString}\n`);
   deps.stderr.write(`control: ${control.url}\n`);
   if (control.token !== undefined) deps.stderr.write(`token: ${control.token}\n`);
@@ -67,12 +91,6 @@ export async function serve(
   if (admins.length > 0)
     deps.stderr.write(`admin: ${admins.map((opened) => `http://${host}:${opened}/commands`).join(' ')}\n`);
   deps.stderr.write('serving until you press Ctrl-C\n');
-  while (!(await deps.isInterrupted(LOOK_MS))) recorded.ensemble.throwIfFailed();
-  control.close();
-  recorded.stop();
-  if (path !== undefined)
-    deps.stderr.write(`${replayCommand(path)}  # the same run, with every promise checked\n`);
-  return ExitStatus.PASSED;
 }
 
 /**
@@ -90,9 +108,19 @@ export async function wordsAllowedBy(
   return read?.fourLetterWords ?? ['*'];
 }
 
-function tapeAt(files: Files, path: string): Tape {
+/** It replaces an older tape only when it is published, so that a port that is in use destroys nothing. */
+function tapeAt(files: Files, path: string): Tape & Pick<OutputFile, 'publish'> {
   const file = createFile(files, { path, kind: 'tape' });
-  return { ...file, read: () => files.read(path) ?? '' };
+  let isPublished = false;
+  return {
+    write: (text) => file.write(text),
+    read: () => files.read(path) ?? '',
+    publish() {
+      file.publish();
+      isPublished = true;
+    },
+    close: () => (isPublished ? file.close() : file.discard()),
+  };
 }
 
 /** `optionOf`: the option that names a port. */

@@ -1,8 +1,8 @@
 import { annotations, jobSummary, type JobReport } from '../formats/github.ts';
 import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../text/colours.ts';
 import type { TableStyle } from '../text/table.ts';
+import { CannotWrite } from '../whole-file.ts';
 import type { CommandLineDeps, Terminal } from './deps.ts';
-import { messageOf } from './exit-status.ts';
 
 /** The width of text for a terminal that does not tell its own. */
 const DEFAULT_COLUMNS = 100;
@@ -37,6 +37,8 @@ export function writeForGithub(
     file.write(jobSummary(report));
     file.close();
   } catch (error) {
-    stderr.write(`cannot write the job summary: ${messageOf(error)}\n`);
+    // A container may have the variables of the job without its files, and the user has not asked for a summary.
+    if (!(error instanceof CannotWrite && error.isForbidden)) throw error;
+    stderr.write(`warning: the job gets no summary: ${error.message}\n`);
   }
 }

@@ -5,10 +5,10 @@ import { SHIVIZ_HEADER, SHIVIZ_KINDS, SHIVIZ_LIMIT, shivizLog } from '../trace/s
 import { type TraceFilter, TraceReader, type TraceWriter } from '../trace/trace-entry.ts';
 import { parseTraceFilter, UnknownTraceWord } from '../trace/trace-filter.ts';
 import { traceJson, traceText } from '../trace/trace-formats.ts';
-import { createFile } from './created-files.ts';
+import { despiteErrors } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { UsageError } from './exit-status.ts';
-import type { ReportFile } from './option-values.ts';
+import type { OpenReport } from './outputs.ts';
 import type { Run } from './run-to-end.ts';
 
 export interface TraceOptions {
@@ -16,7 +16,6 @@ export interface TraceOptions {
   readonly 'trace=json'?: boolean;
   readonly traceOnly?: string;
   readonly json?: boolean;
-  readonly report?: readonly ReportFile[];
 }
 
 /** Throws UsageError if the filter has a word that this scenario does not know. */
@@ -36,11 +35,14 @@ export interface Traces {
 }
 
 /** Writes traces on the terminal, and into files for ShiViz. */
-export function openTraces(deps: CommandLineDeps, options: TraceOptions, write: Write): Traces {
-  const { trace = false, 'trace=json': asJson = false, traceOnly, json = false, report = [] } = options;
-  const files = report.flatMap(({ format, file }) =>
-    format === 'shiviz' ? [createFile(deps.files, { kind: format, path: file })] : [],
-  );
+export function openTraces(
+  deps: CommandLineDeps,
+  options: TraceOptions,
+  reports: readonly OpenReport[],
+  write: Write,
+): Traces {
+  const { trace = false, 'trace=json': asJson = false, traceOnly, json = false } = options;
+  const files = reports.flatMap(({ format, file }) => (format === 'shiviz' ? [file] : []));
   for (const file of files) file.write(`${SHIVIZ_HEADER.join('\n')}\n`);
   // A filter without --trace would have no effect otherwise.
   const isPrinted = trace || asJson || (traceOnly !== undefined && files.length === 0);
@@ -62,8 +64,6 @@ export function openTraces(deps: CommandLineDeps, options: TraceOptions, write: 
         writers.set((asJson ? traceJson : traceText)(plan, writeTrace), traceFilter(traceOnly ?? '', plan));
       return writers.size === 0 ? undefined : new TraceReader(writers);
     },
-    end() {
-      for (const file of files) file.close();
-    },
+    end: () => despiteErrors(files.map((file) => () => file.close())),
   };
 }

@@ -1,6 +1,7 @@
 import { checkStoryLines, UNWRAPPED } from '../text/story-text.ts';
 import { causeLines } from '../history/broken-by-text.ts';
 import type { ExpectationResult, PromiseResult, RunResult } from '../../sim/run/result.ts';
+import type { Reporter, Write } from '../reporter.ts';
 import { reproduceCommand, viewCommand } from '../text/reproduce.ts';
 import { LIVENESS } from '../text/verdict-text.ts';
 
@@ -78,14 +79,36 @@ export type Problem =
   | { readonly kind: 'failure' | 'error'; readonly message: string; readonly text: string }
   | { readonly kind: 'skipped'; readonly message?: string | undefined };
 
-export const junitXml = (suites: readonly Suite[]): string =>
-  [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    '<testsuites name="zabsim">',
-    ...suites.flatMap(suiteLines),
-    '</testsuites>',
-    '',
-  ].join('\n');
+const HEAD = '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="zabsim">\n';
+const TAIL = '</testsuites>\n';
+
+const suiteXml = (suite: Suite): string => `${suiteLines(suite).join('\n')}\n`;
+
+export const junitXml = (suites: readonly Suite[]): string => HEAD + suites.map(suiteXml).join('') + TAIL;
+
+const NO_RUN = 'the command was stopped before a run had ended, so nothing is proven';
+
+/** CI servers show a report without tests as a success. */
+const WITHOUT_RUNS: Suite = {
+  name: 'zabsim run',
+  seconds: 0,
+  cases: [
+    {
+      className: 'zabsim.run',
+      name: 'a run has ended',
+      problem: { kind: 'error', message: NO_RUN, text: NO_RUN },
+    },
+  ],
+};
+
+/** Writes each run as it ends, so that the memory does not grow with the number of seeds. */
+export function junitReporter(write: Write): Reporter {
+  let runs = 0;
+  return {
+    onRun: ({ result }) => write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(result))),
+    end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),
+  };
+}
 
 function suiteLines({ name, seconds, properties, cases }: Suite): readonly string[] {
   const count = (kind: string): number => cases.filter(({ problem }) => problem?.kind === kind).length;

@@ -4,9 +4,10 @@ import { duration, grouped } from '../../sim/plan/text/numbers.ts';
 import { findingLines, type JobReport } from '../formats/github.ts';
 import type { Suite, TestCase } from '../formats/junit.ts';
 import type { TextStyle } from '../text/colours.ts';
-import { BROKEN, KEPT } from '../text/verdict-text.ts';
+import { BROKEN, KEPT, UNKNOWN } from '../text/verdict-text.ts';
 import {
   amountText,
+  buildsText,
   findingsOf,
   reachedText,
   rememberedText,
@@ -21,12 +22,16 @@ export function fuzzText(report: FuzzReport, given: TextStyle): string {
   const style = usable(given);
   const { columns: width, palette, verbose = false } = style;
   const findings = findingsOf(report, width - INDENT.length);
-  const [mark, colour] = findings.length === 0 ? [KEPT, palette.good] : [BROKEN, palette.bad];
+  const withoutFindings =
+    report.runs === 0 ? ([UNKNOWN, palette.warning] as const) : ([KEPT, palette.good] as const);
+  const [mark, colour] = findings.length === 0 ? withoutFindings : [BROKEN, palette.bad];
+  const builds = buildsText(report);
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
     verbose ? coverageLines(report, style) : [],
     ...findings.map((finding) => findingText(finding, style)),
     rememberedText(report).flatMap((remembered) => rememberedLines(remembered, style)),
+    builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     [...wrap(cost, width), ...wrap(`${mark} ${verdictText(report)}`, width).map(colour)],
   ];
   return `${parts
@@ -89,9 +94,32 @@ export function fuzzSuite(report: FuzzReport): Suite {
   return {
     name: `zabsim fuzz (seed ${report.seed}, ${report.runs} runs)`,
     seconds: report.seconds,
-    cases: cases.length > 0 ? cases : [{ className: 'zabsim.fuzz', name: 'every promise kept' }],
+    ...(report.builds !== undefined && { properties: { builds: report.builds.join(' ') } }),
+    cases: [...(cases.length > 0 ? cases : [caseWithoutFindings(report)]), ...unfinishedCases(report)],
   };
 }
+
+function caseWithoutFindings(report: FuzzReport): TestCase {
+  const passed = { className: 'zabsim.fuzz', name: 'every promise kept' };
+  if (report.runs > 0) return passed;
+  const message = `${amountText(report)}. ${verdictText(report)}`;
+  // A campaign with fewer runs than shards leaves some of them without work, which is no error.
+  return {
+    ...passed,
+    problem: report.interrupted ? { kind: 'error', message, text: message } : { kind: 'skipped', message },
+  };
+}
+
+const unfinishedCases = (report: FuzzReport): readonly TestCase[] =>
+  report.interrupted && report.runs > 0
+    ? [
+        {
+          className: 'zabsim.fuzz',
+          name: 'the rest of the campaign',
+          problem: { kind: 'skipped', message: amountText(report) },
+        },
+      ]
+    : [];
 
 /** A campaign in the summary of a GitHub job. */
 export const fuzzJob = (report: FuzzReport): JobReport => ({
@@ -99,6 +127,7 @@ export const fuzzJob = (report: FuzzReport): JobReport => ({
   text: [
     `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
     ...rememberedText(report).map(({ text }) => `${text}.`),
+    ...[buildsText(report) ?? []].flat(),
   ],
   findings: findingsOf(report),
 });

@@ -5,6 +5,7 @@ import type { BrokenBy } from '../../sim/run/result.ts';
 import type { Finding } from '../formats/github.ts';
 import { causeLines } from '../history/broken-by-text.ts';
 import { counted, grouped, listed } from '../../sim/plan/text/numbers.ts';
+import { wrap } from '../text/display-width.ts';
 import { replayCommand, reproduceCommand, viewCommand, viewFileCommand } from '../text/reproduce.ts';
 
 /** The object that `zabsim fuzz --json` prints. Fields may be added, never renamed. */
@@ -12,6 +13,8 @@ export interface FuzzReport {
   readonly version: string;
   /** Of Zabsim. Missing in older reports, and if the shards of the campaign had several. */
   readonly build?: string;
+  /** Only if the shards of the campaign had several. A report without a build counts as `older`. */
+  readonly builds?: readonly string[];
   readonly seed: string;
   readonly profile: string;
   readonly strategy: StrategyName;
@@ -33,11 +36,29 @@ export interface FuzzReport {
   readonly virtualMs: number;
   /** How often runs reached each named situation, including those that none reached. */
   readonly coverage: Readonly<Record<string, number>>;
-  readonly failures: readonly (FailureGroup & Saved & { readonly brokenBy?: BrokenBy })[];
+  readonly failures: readonly (FailureGroup & Saved & Explanation)[];
   /** Runs without a verdict, because of a defect of Zabsim. */
   readonly troubles: readonly (RunError & Saved)[];
   /** Failure files of earlier campaigns, which were run again first. */
   readonly remembered: readonly RetriedFailure[];
+}
+
+/** Which known defects are responsible for a failure. Empty if the release has none. */
+export interface Explanation {
+  readonly brokenBy?: BrokenBy | undefined;
+  /** Why the search for them has no result. */
+  readonly unexplained?: string | undefined;
+}
+
+/** `width`: where the text is wrapped. */
+export function explanationLines(
+  promise: string,
+  { brokenBy, unexplained }: Explanation,
+  release: string | undefined,
+  width = Infinity,
+): readonly string[] {
+  if (unexplained === undefined) return causeLines([promise], brokenBy, release, width);
+  return wrap(`It is unknown whether ${promise} was broken by known defects: ${unexplained}.`, width);
 }
 
 interface Saved {
@@ -48,15 +69,14 @@ interface Saved {
 
 /** A failure file that was run again. */
 export type RetriedFailure = { readonly file: string } & (
-  | {
+  | (Explanation & {
       readonly state: 'failing';
       readonly promise: string;
       readonly evidence: readonly string[];
       readonly shape: string;
-      readonly brokenBy?: BrokenBy | undefined;
       /** The seed that shows it, if it is not the recorded one. */
       readonly seed?: string;
-    }
+    })
   /** It no longer breaks its promise, and was moved to another folder. `otherSeeds`: how many were tried. */
   | {
       readonly state: 'fixed';
@@ -86,15 +106,13 @@ export interface FuzzFinding extends Finding {
 /** `width`: where the text about responsible defects is wrapped. */
 export function findingsOf(report: FuzzReport, width?: number): readonly FuzzFinding[] {
   const { failures, troubles, remembered, runs, release } = report;
-  const causeOf = (promise: string, brokenBy: BrokenBy | undefined): readonly string[] =>
-    causeLines([promise], brokenBy, release, width);
   return [
     ...failures.map((failure): FuzzFinding => ({
       kind: 'failure',
       subject: failure.promise,
       summary: `${counted(failure.runs, 'run')} of ${grouped(runs)}, first ${failure.seed}`,
       evidence: failure.evidence,
-      cause: causeOf(failure.promise, failure.brokenBy),
+      cause: explanationLines(failure.promise, failure, release, width),
       reproduce: failure.reproduce,
       ...(failure.file !== undefined && { view: viewFileCommand(failure.file) }),
     })),
@@ -114,8 +132,8 @@ export function findingsOf(report: FuzzReport, width?: number): readonly FuzzFin
         return [{ kind: 'error', subject: file, summary: errorText(one), evidence: [], reproduce }];
       // If the campaign has found it again, it is among the failures.
       if (failures.some((failure) => failure.file === file)) return [];
-      const { promise: subject, evidence, brokenBy } = one;
-      const cause = causeOf(subject, brokenBy);
+      const { promise: subject, evidence } = one;
+      const cause = explanationLines(subject, one, release, width);
       const view = run === undefined ? viewFileCommand(file) : viewCommand(run);
       const summary = `still not fixed${seed === undefined ? '' : `: kept with the recorded seed, but broken with the seed ${seed}`}`;
       return [{ kind: 'failure', subject, summary, evidence, cause, reproduce, view }];
@@ -167,6 +185,11 @@ export function amountText({ runs, seed, shard, asked, interrupted }: FuzzReport
   const stopped = interrupted ? `${planned}, then stopped` : '';
   return `${counted(runs, 'run')}${stopped} from the seed ${seed}${part}`;
 }
+
+/** Undefined unless shards of several builds were merged. */
+export const buildsText = ({ builds }: FuzzReport): string | undefined =>
+  builds &&
+  `The shards were run by different builds of Zabsim (${listed(builds)}), which make different runs from the same seed. No single build repeats this campaign.`;
 
 /** `58 of 63 situations` */
 export function reachedText({ coverage }: FuzzReport): string {

@@ -55,9 +55,9 @@ export class RecordedEnsemble {
     const areTold = port === 0 && servers.some(({ clientAddress }) => clientAddress !== undefined);
     const ports = areTold ? await freePorts(host, servers.length) : portsFrom(port, servers.length);
     const plan = withRealPorts(servedPlan(options.plan, Date.now()), host, ports);
-    tape.write(tapeHeadText({ version: VERSION, build: BUILD_ID, seed, scenario: writeScenario(plan) }));
     const writer = new TapeWriter(tape);
     try {
+      tape.write(tapeHeadText({ version: VERSION, build: BUILD_ID, seed, scenario: writeScenario(plan) }));
       const ensemble = await ServedEnsemble.start({ ...options, plan, ports, onInput: writer.add });
       return new RecordedEnsemble(ensemble, writer);
     } catch (error) {
@@ -97,6 +97,12 @@ export class RecordedEnsemble {
       if (result !== undefined) return result.promises;
       await setImmediate();
     }
+  }
+
+  /** Throws if the simulation has failed, or if the tape could not be written. */
+  throwIfFailed(): void {
+    this.ensemble.throwIfFailed();
+    this.#tape.throwIfFailed();
   }
 
   stop(): void {

@@ -1,8 +1,9 @@
-import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tapeEntryText } from '../../scenarios/tape/tape-lines.ts';
 import type { TapeEntry } from '../../sim/external/tape.ts';
+import { writeAll, writing } from '../whole-file.ts';
 
 /** The file to which a run is recorded. It can be read at any time. */
 export interface Tape {
@@ -18,6 +19,7 @@ export interface Tape {
 export class TapeWriter {
   readonly #tape: Tape;
   readonly #entries: TapeEntry[] = [];
+  #failure: { readonly error: unknown } | undefined;
 
   constructor(tape: Tape) {
     this.#tape = tape;
@@ -27,31 +29,53 @@ export class TapeWriter {
     if (this.#entries.push(entry) === 1) setImmediate(() => this.#flush());
   };
 
+  /** Throws if the tape is not whole. */
   read(): string {
     this.#flush();
+    this.throwIfFailed();
     return this.#tape.read();
   }
 
+  /** Closes the tape, also if it is not whole. `throwIfFailed` then says so. */
   end(text: string): void {
     this.#flush();
-    this.#tape.write(text);
-    this.#tape.close();
+    this.#write(text);
+    try {
+      this.#tape.close();
+    } catch (error) {
+      this.#failure ??= { error };
+    }
+  }
+
+  /** Entries are written where nobody could catch an error, so the first one is kept for this method. */
+  throwIfFailed(): void {
+    if (this.#failure !== undefined) throw this.#failure.error;
   }
 
   #flush(): void {
-    if (this.#entries.length > 0) this.#tape.write(this.#entries.splice(0).map(tapeEntryText).join(''));
+    if (this.#entries.length > 0) this.#write(this.#entries.splice(0).map(tapeEntryText).join(''));
+  }
+
+  /** Nothing follows a write that has failed, because a tape with a gap would tell another story. */
+  #write(text: string): void {
+    try {
+      if (this.#failure === undefined) this.#tape.write(text);
+    } catch (error) {
+      this.#failure = { error };
+    }
   }
 }
 
 /** It has no name, so nothing is left of it when the process ends, however that happens. */
 export function temporaryTape(): Tape {
-  const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
-  const descriptor = openSync(join(folder, 'served.tape'), 'w+');
+  const name = `the temporary tape in ${tmpdir()}`;
+  const folder = writing(name, () => mkdtempSync(join(tmpdir(), 'zabsim-')));
+  const descriptor = writing(name, () => openSync(join(folder, 'served.tape'), 'w+'));
   // Windows keeps the file as long as it is open.
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 0 });
   if (process.platform !== 'win32') remove();
   return {
-    write: (text) => void writeSync(descriptor, text),
+    write: (text) => writing(name, () => writeAll(descriptor, text)),
     read: () => readFromStart(descriptor),
     close() {
       closeSync(descriptor);

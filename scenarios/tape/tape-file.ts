@@ -79,7 +79,13 @@ function* withTape(
     durationMs: toMs(end),
     recorded: { seed: head.seed, version: head.version, build: head.build, fingerprint },
   };
-  return { ...loaded, plan };
+  if (fingerprint !== undefined) return { ...loaded, plan };
+  const warning = toProblem(
+    { file: path, line: lines.length + 1, column: 1 },
+    'the tape has no end, because the recording was killed or its disk was full; the run ends after the last whole line',
+    '',
+  );
+  return { ...loaded, plan, warnings: [...loaded.warnings, warning] };
 }
 
 const damaged = (file: string, line: number): LoadResult => ({

@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { defined } from '../../protocol/assert.ts';
 import type {
@@ -9,6 +10,7 @@ import type {
 import type { FuzzWorker } from '../../reports/cli/fuzz/worker-jobs.ts';
 import type { NodeVersions } from '../../reports/cli/doctor/node-versions.ts';
 import { runCommandLine } from '../../reports/cli/program.ts';
+import { CannotWrite } from '../../reports/whole-file.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/run/result.ts';
 import type { SimulationOptions } from '../../sim/run/simulation.ts';
@@ -172,28 +174,46 @@ function memoryFolder(
   files: Map<string, string>,
   { unwritable = [], full = [] }: World,
 ): CommandLineDeps['files'] {
-  const write = (path: string, text: string): void => {
-    if (unwritable.includes(path)) throw systemError('EACCES');
-    if (text !== '' && full.includes(path)) throw systemError('ENOSPC');
-    files.set(path, text);
+  const open: CommandLineDeps['files']['open'] = (path, mode) => {
+    if (unwritable.includes(path)) throw new CannotWrite(path, systemError('EACCES'));
+    let text = mode === 'append' ? (files.get(path) ?? '') : '';
+    let state: 'draft' | 'published' | 'ended' = mode === 'append' ? 'published' : 'draft';
+    const publish = (next: typeof state): void => {
+      if (state === 'ended') return;
+      files.set(path, text);
+      state = next;
+    };
+    return {
+      write(more) {
+        if (state !== 'ended' && full.includes(path)) {
+          state = 'ended';
+          throw new CannotWrite(path, systemError('ENOSPC'));
+        }
+        text += more;
+        if (state === 'published') publish(state);
+      },
+      publish: () => publish('published'),
+      close: () => publish('ended'),
+      discard: () => void (state = 'ended'),
+    };
   };
   return {
     list: (folder) => namesIn(folder, [...files.keys()]),
     read: (path) => files.get(path),
+    pieces: (path) => (files.has(path) ? (files.get(path)?.match(/[^]{1,1000}/g) ?? []) : undefined),
     sizeOf: (path) => files.get(path)?.length ?? 0,
     beginningOf: (path) => files.get(path)?.slice(0, 200) ?? '',
-    write,
+    placeOf: normalize,
+    write(path, text) {
+      const file = open(path, 'replace');
+      file.write(text);
+      file.close();
+    },
     move(from, to) {
       files.set(to, files.get(from) ?? '');
       files.delete(from);
     },
-    open(path, mode) {
-      write(path, mode === 'append' ? (files.get(path) ?? '') : '');
-      return {
-        write: (text) => write(path, `${files.get(path) ?? ''}${text}`),
-        close: () => undefined,
-      };
-    },
+    open,
   };
 }
 

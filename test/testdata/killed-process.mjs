@@ -5,8 +5,8 @@ import { syncBuiltinESMExports } from 'node:module';
 const { writeSync } = fs;
 let runs = 0;
 
-fs.writeSync = (descriptor, text) => {
-  const written = writeSync(descriptor, text);
+fs.writeSync = (descriptor, text, ...rest) => {
+  const written = writeSync(descriptor, text, ...rest);
   if (String(text).includes('"kind":"run"') && ++runs === Number(process.env.KILLED_AFTER))
     process.kill(process.pid, 'SIGKILL');
   return written;

@@ -4,16 +4,20 @@ import {
   groupKey,
   runErrorOf,
   type FailureGroup,
+  type RunError,
 } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
 import { indexesOf, runsOfShard } from '../../../scenarios/fuzz/shard.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { RetriedFailure } from '../../fuzz/fuzz-report.ts';
+import type { Explanation, RetriedFailure } from '../../fuzz/fuzz-report.ts';
+import { printable } from '../../text/display-width.ts';
 import { fuzzCommand } from '../../text/reproduce.ts';
+import { CannotWrite } from '../../whole-file.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { messageOf } from '../exit-status.ts';
-import { saveFailure, saveRunError } from './failure-files.ts';
-import { savedFailure, type EarlierCampaign, type Journal, type SavedFailure } from './journal.ts';
+import type { EarlierCampaign } from './earlier-campaign.ts';
+import { isCutShort, saveFailure, saveRunError } from './failure-files.ts';
+import { savedFailure, type Journal, type SavedFailure } from './journal.ts';
 import { Portions, type PlannedRuns } from './portions.ts';
 import { drawsOf, type CampaignSettings, type FuzzOptions } from './settings.ts';
 import type { Draws, ExplainedFailure, FuzzWorker } from './worker-jobs.ts';
@@ -43,7 +47,9 @@ const PORTION_MS = 500;
 
 /** Makes the runs of a campaign, shrinks every new failure, and writes it to a file. */
 export class CampaignRunner {
-  readonly totals = new CampaignTotals();
+  readonly totals: CampaignTotals;
+  /** Why the first file that is missing could not be written. */
+  error: CannotWrite | undefined;
   readonly #deps: CommandLineDeps;
   readonly #campaign: Campaign;
   readonly #draws: Draws;
@@ -63,15 +69,15 @@ export class CampaignRunner {
     const { settings, earlier, retried } = campaign;
     this.#draws = drawsOf(settings);
     this.#startedMs = deps.nowMs() - (earlier?.spentMs ?? 0);
-    const outcomes = [...(earlier?.outcomes.values() ?? [])];
-    for (const outcome of outcomes) this.totals.add(outcome);
-    this.#portions = new Portions(this.#plannedRuns(), outcomes);
-    this.#savedFailures = new Map([
+    this.totals = earlier?.totals ?? new CampaignTotals();
+    this.#portions = new Portions(this.#plannedRuns(), earlier?.ended);
+    const saved = [
       ...retried.flatMap((one) =>
-        one.state === 'failing' ? [[groupKey(one), savedFailure(one.file, one.brokenBy)] as const] : [],
+        one.state === 'failing' ? [[groupKey(one), savedFailure(one.file, one)] as const] : [],
       ),
       ...(earlier?.saved ?? []),
-    ]);
+    ];
+    this.#savedFailures = new Map(saved.filter(([, { file }]) => !isCutShort(deps.files, file)));
     this.#handledGroups = new Set(this.#savedFailures.keys());
   }
 
@@ -94,8 +100,7 @@ export class CampaignRunner {
    * shrink.
    */
   async run(workers: readonly FuzzWorker[], elsewhere?: (runs: OpenRuns) => Promise<void>): Promise<void> {
-    for (const outcome of this.#campaign.earlier?.outcomes.values() ?? [])
-      if (runErrorOf(outcome) !== undefined) await this.#saveRunError(outcome);
+    for (const error of this.totals.errors) await this.#saveRunError(error);
     // The one whose job has ended last comes first: its process is warm, whereas another may not have started yet.
     const idle = [...workers];
     let jobs = 0;
@@ -160,7 +165,8 @@ export class CampaignRunner {
     this.#campaign.journal?.runEnded(outcome, this.elapsedMs);
     this.totals.add(outcome);
     this.#portions.ended(outcome);
-    await this.#saveRunError(outcome);
+    const error = runErrorOf(outcome);
+    if (error !== undefined) await this.#saveRunError(error);
   }
 
   /** Undefined if there is no new failure, or if a run that has not ended may be the first one to find it. */
@@ -180,30 +186,28 @@ export class CampaignRunner {
     const saved = await this.#saveFailure(group, shrunk);
     if (saved === undefined) return;
     // A failure that was not shrunk is shrunk when the campaign is resumed.
-    if (shrunk !== undefined) journal?.failureSaved(group, saved, this.elapsedMs);
+    if (isShrunk(shrunk)) journal?.failureSaved(group, saved, this.elapsedMs);
     onFailure?.(group, saved);
   }
 
   async #saveFailure(
     group: FailureGroup,
-    shrunk: ExplainedFailure | undefined,
+    shrunk: ExplainedFailure | Explanation | undefined,
   ): Promise<SavedFailure | undefined> {
     const { settings, options } = this.#campaign;
     const { seed, promise, index } = group;
     const foundBy = fuzzCommand({ ...settings, index });
     const file = await this.#save(seed, async () => {
-      const failure = shrunk ?? notShrunk(await this.#planOf(index));
+      const failure = isShrunk(shrunk) ? shrunk : { ...shrunk, ...notShrunk(await this.#planOf(index)) };
       return saveFailure(this.#deps, options.failures, { ...failure, seed, promise, foundBy });
     });
     if (file === undefined) return undefined;
-    const saved = savedFailure(file, shrunk?.brokenBy);
+    const saved = savedFailure(file, shrunk);
     this.#savedFailures.set(groupKey(group), saved);
     return saved;
   }
 
-  async #saveRunError(outcome: FuzzOutcome): Promise<void> {
-    const error = runErrorOf(outcome);
-    if (error === undefined) return;
+  async #saveRunError(error: RunError): Promise<void> {
     const folder = join(dirname(this.#campaign.options.failures), 'troubles');
     const file = await this.#save(error.seed, async () =>
       saveRunError(this.#deps, folder, error, await this.#planOf(error.index)),
@@ -216,7 +220,8 @@ export class CampaignRunner {
     try {
       return await write();
     } catch (error) {
-      this.#deps.stderr.write(`cannot save the run ${seed}: ${messageOf(error)}\n`);
+      if (error instanceof CannotWrite) this.error ??= error;
+      this.#deps.stderr.write(`${printable(`cannot save the run ${seed}: ${messageOf(error)}`)}\n`);
       return undefined;
     }
   }
@@ -237,6 +242,9 @@ export class CampaignRunner {
       : { indexes: indexesOf(settings, Infinity), count: Infinity, timeLeftMs };
   }
 }
+
+const isShrunk = (failure: Explanation | undefined): failure is ExplainedFailure =>
+  failure !== undefined && 'plan' in failure;
 
 const notShrunk = (drawn: RunPlan) =>
   ({ plan: drawn, drawn, attempts: 0, isMinimal: false, keepsShape: true }) as const;

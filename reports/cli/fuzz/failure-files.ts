@@ -1,18 +1,18 @@
-import { causeLines } from '../../history/broken-by-text.ts';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { assert, defined } from '../../../protocol/assert.ts';
 import type { RunError } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { isBroken, type BrokenBy } from '../../../sim/run/result.ts';
+import { isBroken } from '../../../sim/run/result.ts';
 import { counted } from '../../../sim/plan/text/numbers.ts';
+import { type Explanation, explanationLines } from '../../fuzz/fuzz-report.ts';
 import { replayCommand, reproduceCommand, viewFileCommand } from '../../text/reproduce.ts';
-import type { CommandLineDeps } from '../deps.ts';
+import type { CommandLineDeps, Files } from '../deps.ts';
 import { runToEnd } from '../run-to-end.ts';
 import type { RecordedResult } from './worker-jobs.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
-export interface Failure {
+export interface Failure extends Explanation {
   readonly plan: RunPlan;
   readonly seed: string;
   readonly promise: string;
@@ -24,7 +24,6 @@ export interface Failure {
   readonly isMinimal: boolean;
   /** False if the evidence looks different from that of the drawn plan. */
   readonly keepsShape: boolean;
-  readonly brokenBy?: BrokenBy | undefined;
   /** Of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The command that found it. */
@@ -36,7 +35,7 @@ export interface Failure {
  * always gets the same name, and another failure is never overwritten.
  */
 export async function saveFailure(deps: CommandLineDeps, folder: string, failure: Failure): Promise<string> {
-  const { seed, promise, brokenBy } = failure;
+  const { seed, promise } = failure;
   const { promises, version, build, fingerprint } = failure.result ?? (await resultOf(deps, failure));
   const broken = promises.find((each) => each.name === promise && isBroken(each));
   assert(broken !== undefined, `the failure that is saved does not break ${promise} with seed ${seed}`);
@@ -50,7 +49,7 @@ export async function saveFailure(deps: CommandLineDeps, folder: string, failure
   return writePlan(deps, folder, plan, (path) => [
     `A run that breaks a promise of ZooKeeper: ${promise}`,
     ...evidence.map((line) => `  ${line}`),
-    ...causeLines([promise], brokenBy, plan.release),
+    ...explanationLines(promise, failure, plan.release),
     '',
     `Found by: ${failure.foundBy}`,
     `The seed ${JSON.stringify(seed)} drew ${sizeText(failure.drawn)}.`,
@@ -127,16 +126,37 @@ async function writePlan(
   plan: RunPlan,
   header: (path: string) => readonly string[],
 ): Promise<string> {
-  const hash = createHash('sha256')
-    .update(await deps.writeScenario(plan, ''))
-    .digest('hex');
+  const body = await deps.writeScenario(plan, '');
+  const hash = createHash('sha256').update(body).digest('hex');
   const paths = HASH_LENGTHS.map((length) => join(folder, `${hash.slice(0, length)}-${plan.name}.yaml`));
   // A file of the same plan contains its whole hash.
-  const isFree = (path: string): boolean => deps.files.read(path)?.includes(hash) ?? true;
+  const isFree = (path: string): boolean => {
+    const text = deps.files.read(path);
+    return text === undefined || text.includes(hash) || isBeginningOf(body, text);
+  };
   const path = defined(paths.find(isFree) ?? paths.at(-1), 'a path');
-  // The file of the same failure is kept: the user may have edited it.
-  if (deps.files.read(path) !== undefined) return path;
+  const old = deps.files.read(path);
+  // The file of the same failure is kept, because the user may have edited it, unless it is only cut off.
+  if (old !== undefined && !isBeginningOf(body, old)) return path;
   const comment = [...header(path), `Hash of what follows: ${hash}`].join('\n');
   deps.files.write(path, await deps.writeScenario(plan, comment));
   return path;
 }
+
+/** Whether a file has nothing after its header but a part of this body. */
+function isBeginningOf(body: string, text: string): boolean {
+  const rest = text.replaceAll('\r\n', '\n').replace(/^(?:#.*(?:\n|$))*/, '');
+  return rest.length < body.length && body.startsWith(rest);
+}
+
+/**
+ * Whether a failure file has lost its end, as it happened to earlier builds on a full disk. What is left may still be
+ * a valid scenario, but another one. In each file that Zabsim writes, `settling` follows the faults.
+ */
+export function isCutShort(files: Files, path: string): boolean {
+  const text = files.beginningOf(path).startsWith('# ') ? (files.read(path) ?? '') : '';
+  const isWritten = /^(?:# Hash of what follows: |recorded: .*\s+generated: true)/m.test(text);
+  return isWritten && !/^(?:settling:.*(?:[\r\n]|s$)|expect:)/m.test(text);
+}
+
+export const CUT_SHORT = 'it is cut off before its last line, `settling`, perhaps by a full disk';

@@ -4,14 +4,17 @@ import type { FuzzReport, RetriedFailure } from '../../fuzz/fuzz-report.ts';
 import { counted, duration, grouped } from '../../../sim/plan/text/numbers.ts';
 import { printable } from '../../text/display-width.ts';
 import { fuzzCommand, replayCommand, reproduceCommand } from '../../text/reproduce.ts';
-import { checkReplaceable } from '../created-files.ts';
+import { CannotWrite } from '../../whole-file.ts';
+import { checkFolder, checkReplaceable } from '../created-files.ts';
 import type { CommandLineDeps, Files } from '../deps.ts';
 import { QueueSilent, type ExitStatus } from '../exit-status.ts';
+import { DEFAULT_FAILURES } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { queueAddress } from '../queue/address.ts';
 import type { CampaignQueue } from '../queue/campaign-queue.ts';
 import { CampaignRunner, isCutOff } from './campaign-runner.ts';
-import { readEarlier, Journal, type EarlierCampaign, type SavedFailure } from './journal.ts';
+import { readEarlier, type EarlierCampaign } from './earlier-campaign.ts';
+import { Journal, type SavedFailure, withoutJournalText } from './journal.ts';
 import { checkPaths, openReports, publish } from './publish.ts';
 import { retryFailures } from './retry-failures.ts';
 import {
@@ -63,14 +66,14 @@ async function runCampaign(deps: CommandLineDeps, prepared: Prepared): Promise<E
   const { options, settings, earlier, progress, queue } = prepared;
   const { only } = options;
   const reports = openReports(deps, options);
+  checkFailuresFolder(deps.files, options);
   // First, because Ctrl-C ends the process at once until there are workers, and would leave a journal without a run.
   const workers = await deps.startWorkers(only === undefined ? options.jobs : 1, limitsOf(options));
   try {
     // A single run must not replace the journal of a campaign.
-    const journal =
-      only === undefined
-        ? new Journal(deps, journalPath(options), settings, earlier !== undefined)
-        : undefined;
+    const journal = only === undefined ? openJournal(deps, options) : undefined;
+    if (earlier === undefined) journal?.started(settings);
+    else journal?.resumed(settings, earlier.isTorn);
     const retried =
       earlier?.retried ??
       (only === undefined ? await retryFirst(deps, options, settings, journal, workers) : []);
@@ -90,11 +93,34 @@ async function runCampaign(deps: CommandLineDeps, prepared: Prepared): Promise<E
     const status = await publish(deps, report, options, reports, async () =>
       (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent),
     );
+    journal?.close();
     if (ending instanceof QueueSilent) throw ending;
+    // The campaign went on without these files, and may have said so hours ago.
+    const unwritten = runner.error ?? journal?.error;
+    if (unwritten !== undefined) throw unwritten;
     return status;
   } finally {
     await Promise.all(workers.map((worker) => worker.close()));
   }
+}
+
+/** Undefined if the folder is read-only and the user has not asked for a journal. */
+function openJournal({ files, stderr }: CommandLineDeps, options: FuzzOptions): Journal | undefined {
+  try {
+    return new Journal(
+      files.open(journalPath(options), options.resume === true ? 'append' : 'replace'),
+      stderr,
+    );
+  } catch (error) {
+    if (!(error instanceof CannotWrite && error.isForbidden) || options.journal !== undefined) throw error;
+    stderr.write(withoutJournalText(error));
+    return undefined;
+  }
+}
+
+/** A folder with files may be read-only on purpose, and a campaign that finds nothing does not need the default one. */
+function checkFailuresFolder(files: Files, { failures }: FuzzOptions): void {
+  if (failures !== DEFAULT_FAILURES && files.list(failures).length === 0) checkFolder(files, failures);
 }
 
 const limitsOf = ({ runTimeout, runMemory }: FuzzOptions): WorkerLimits => ({
@@ -131,7 +157,7 @@ function note({ stderr }: CommandLineDeps, progress: Progress, line: string): vo
 /** Before anything else, so that nothing is printed or started if a file of the user would be replaced. */
 function checkFiles(files: Files, options: FuzzOptions): void {
   const { resume = false, only } = options;
-  checkPaths(files, options);
+  checkPaths(files, options, only === undefined ? journalPath(options) : undefined);
   if (!resume && only === undefined) checkReplaceable(files, { path: journalPath(options), kind: 'journal' });
 }
 

@@ -1,15 +1,11 @@
-import type { RetriedFailure } from '../../fuzz/fuzz-report.ts';
-import { isUtf16 } from '../../../scenarios/yaml/text-file.ts';
-import { groupKey, runErrorOf, type FailureGroup } from '../../../scenarios/fuzz/campaign-totals.ts';
+import type { FailureGroup } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
-import { shapeOf } from '../../../scenarios/fuzz/shape.ts';
-import type { BrokenBy } from '../../../sim/run/result.ts';
-import type { CommandLineDeps, OutputFile } from '../deps.ts';
-import { messageOf, UsageError } from '../exit-status.ts';
-import { currentProfile, type CampaignSettings } from './settings.ts';
-import { VERSION } from '../../../sim/run/version.ts';
-import { BUILD_ID } from '../../build-id.ts';
-import { buildText, campaignCommand, type CampaignWords } from '../../text/reproduce.ts';
+import type { Explanation, RetriedFailure } from '../../fuzz/fuzz-report.ts';
+import { printable } from '../../text/display-width.ts';
+import { CannotWrite, type OutputFile } from '../../whole-file.ts';
+import type { Output } from '../deps.ts';
+import * as shape from './json-shape.ts';
+import type { CampaignSettings } from './settings.ts';
 
 /** A line of the journal. `ms` is how long the campaign had been running. */
 type Entry =
@@ -22,41 +18,41 @@ type Entry =
       Pick<FailureGroup, 'promise' | 'shape'>);
 
 /** What a campaign has found out about a failure. */
-export interface SavedFailure {
+export interface SavedFailure extends Explanation {
   readonly file: string;
-  readonly brokenBy?: BrokenBy;
 }
 
+export const savedFailure = (file: string, { brokenBy, unexplained }: Explanation = {}): SavedFailure => ({
+  file,
+  ...(brokenBy !== undefined && { brokenBy }),
+  ...(unexplained !== undefined && { unexplained }),
+});
+
 /**
- * Records what a campaign finds as soon as it is found, so that the campaign can be resumed after it was
- * killed. If the file can't be written, the campaign goes on without a journal.
+ * Records what a campaign finds as soon as it is found, so that the campaign can be resumed after it was killed. If the
+ * disk fills up, the journal ends with its last whole line, and the campaign goes on without it.
  */
 export class Journal {
-  readonly #stderr: CommandLineDeps['stderr'];
-  #file: OutputFile | undefined;
+  /** Why the journal has ended before the campaign. */
+  error: CannotWrite | undefined;
+  readonly #file: OutputFile;
+  readonly #stderr: Output;
 
-  constructor(
-    { files, stderr }: Pick<CommandLineDeps, 'files' | 'stderr'>,
-    path: string,
-    settings: CampaignSettings,
-    isResumed: boolean,
-  ) {
+  constructor(file: OutputFile, stderr: Output) {
+    this.#file = file;
     this.#stderr = stderr;
-    this.#attempt(() => {
-      if (isResumed) {
-        // The last line is incomplete if the process was killed while it wrote it.
-        const isComplete = files.read(path)?.endsWith('\n') === true;
-        this.#file = files.open(path, 'append');
-        if (!isComplete) this.#file.write('\n');
-        const { length, version, build } = settings;
-        this.#append({ kind: 'resumed', length, version, ...(build !== undefined && { build }) });
-      } else {
-        // A new file takes the place of the old one, so that a campaign that still writes to the old one does no harm.
-        files.write(`${path}.new`, lineOf({ kind: 'started', settings }));
-        files.move(`${path}.new`, path);
-        this.#file = files.open(path, 'append');
-      }
-    });
+  }
+
+  /** The new file takes the place of the old one, so that a campaign that still writes to the old one does no harm. */
+  started(settings: CampaignSettings): void {
+    this.#append({ kind: 'started', settings });
+    this.#attempt(() => this.#file.publish());
+  }
+
+  /** `isTorn`: the last line of the file has no end. */
+  resumed({ length, version, build }: CampaignSettings, isTorn: boolean): void {
+    if (isTorn) this.#attempt(() => this.#file.write('\n'));
+    this.#append({ kind: 'resumed', length, version, ...(build !== undefined && { build }) });
   }
 
   retried(failures: readonly RetriedFailure[]): void {
@@ -67,146 +63,80 @@ export class Journal {
     this.#append({ kind: 'run', ms: Math.round(ms), outcome });
   }
 
-  failureSaved(
-    { promise, shape }: Pick<FailureGroup, 'promise' | 'shape'>,
-    saved: SavedFailure,
-    ms: number,
-  ): void {
-    this.#append({ kind: 'saved', ms: Math.round(ms), promise, shape, ...saved });
+  failureSaved(group: Pick<FailureGroup, 'promise' | 'shape'>, saved: SavedFailure, ms: number): void {
+    this.#append({ kind: 'saved', ms: Math.round(ms), promise: group.promise, shape: group.shape, ...saved });
+  }
+
+  close(): void {
+    this.#attempt(() => this.#file.close());
   }
 
   #append(entry: Entry): void {
-    this.#attempt(() => this.#file?.write(lineOf(entry)));
+    this.#attempt(() => this.#file.write(`${JSON.stringify(entry)}\n`));
   }
 
   #attempt(write: () => void): void {
+    if (this.error !== undefined) return;
     try {
       write();
     } catch (error) {
-      this.#file = undefined;
-      this.#stderr.write(
-        `cannot write the journal, so --resume will not know what follows: ${messageOf(error)}\n`,
-      );
+      if (!(error instanceof CannotWrite)) throw error;
+      this.error = error;
+      this.#stderr.write(withoutJournalText(error));
     }
   }
 }
 
-const lineOf = (entry: Entry): string => `${JSON.stringify(entry)}\n`;
+export const withoutJournalText = ({ message }: CannotWrite): string =>
+  `cannot write the journal, so --resume will not know what follows: ${printable(message)}\n`;
 
-/** What a journal says about a campaign. */
-export interface EarlierCampaign {
-  readonly settings: CampaignSettings;
-  /** Undefined if the campaign was killed before all of them had been run again. */
-  readonly retried: readonly RetriedFailure[] | undefined;
-  /** By the number of the run. */
-  readonly outcomes: ReadonlyMap<number, FuzzOutcome>;
-  /** By group. */
-  readonly saved: ReadonlyMap<string, SavedFailure>;
-  readonly spentMs: number;
-}
+const { isCount, isNumber, isText, listOf, objectWith, optional } = shape;
 
-/** Undefined if the text is not a journal. */
-export function readJournal(text: string): EarlierCampaign | undefined {
-  const [first, ...entries] = text.split('\n').flatMap(entryOf);
-  if (first?.kind !== 'started') return undefined;
-  let { settings } = first;
-  let retried: EarlierCampaign['retried'];
-  let spentMs = 0;
-  let outcomes = new Map<number, FuzzOutcome>();
-  const saved = new Map<string, SavedFailure>();
-  for (const entry of entries) {
-    if (entry.kind === 'resumed') {
-      const { length, version = settings.version, build } = entry;
-      if (build !== settings.build) outcomes = outcomesForOthers(outcomes, saved);
-      settings = { ...settings, length, version, build };
-    }
-    if (entry.kind === 'retried') retried = entry.failures;
-    if (entry.kind === 'run') outcomes.set(entry.outcome.index, entry.outcome);
-    if (entry.kind === 'saved') saved.set(groupKey(entry), savedFailure(entry.file, entry.brokenBy));
-    if ('ms' in entry) spentMs = entry.ms;
-  }
-  return { settings, retried, outcomes, saved, spentMs };
-}
+const SHAPES = new Map<unknown, (entry: unknown) => boolean>(
+  Object.entries({
+    started: objectWith({
+      settings: objectWith({
+        version: isText,
+        seed: isText,
+        profile: isText,
+        profileContent: shape.isObject,
+        strategy: isText,
+        release: optional(isText),
+        shard: optional(shape.isShard),
+        length: shape.isLength,
+      }),
+    }),
+    resumed: objectWith({ length: shape.isLength }),
+    retried: objectWith({ failures: listOf(shape.isRetriedFailure) }),
+    run: objectWith({
+      ms: isNumber,
+      outcome: objectWith({
+        index: isCount,
+        seed: isText,
+        kind: isText,
+        broken: listOf(shape.isBrokenPromise),
+        coverage: shape.isCoverage,
+        events: isNumber,
+        virtualMs: isNumber,
+        wallMs: isNumber,
+      }),
+    }),
+    saved: objectWith({
+      ms: isNumber,
+      promise: isText,
+      shape: isText,
+      file: isText,
+      brokenBy: shape.isBrokenBy,
+    }),
+  }),
+);
 
-/**
- * What another build can use. The same seed may give it another plan, so it could neither shrink nor repeat a failure
- * that has no file yet. It makes such runs again.
- */
-export const outcomesForOthers = (
-  outcomes: EarlierCampaign['outcomes'],
-  saved: EarlierCampaign['saved'],
-): Map<number, FuzzOutcome> =>
-  new Map(
-    [...outcomes].filter(
-      ([, outcome]) =>
-        runErrorOf(outcome) === undefined &&
-        outcome.broken.every(({ promise, evidence }) =>
-          saved.has(groupKey({ promise, shape: shapeOf(promise, evidence) })),
-        ),
-    ),
-  );
-
-export const savedFailure = (file: string, brokenBy: BrokenBy | undefined): SavedFailure => ({
-  file,
-  ...(brokenBy !== undefined && { brokenBy }),
-});
-
-/** A line that can't be read was being written when the process was killed. It is left out. */
-function entryOf(line: string): readonly Entry[] {
+/** Undefined if the line is cut off or damaged. */
+export function entryIn(line: string): Entry | undefined {
+  if (!line.includes('}')) return undefined;
   try {
     const entry: unknown = JSON.parse(line);
-    return typeof entry === 'object' && entry !== null && 'kind' in entry ? [entry as Entry] : [];
-  } catch {
-    return [];
-  }
-}
-
-/** The campaign that `--resume` continues, as far as this build can use it. */
-export function readEarlier(
-  { files, stderr }: Pick<CommandLineDeps, 'files' | 'stderr'>,
-  path: string,
-): EarlierCampaign {
-  const text = files.read(path);
-  if (text === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
-  const earlier = readJournal(text);
-  if (earlier === undefined) throw new UsageError(`--resume: ${whyUnreadable(path, text)}`);
-  const settings = { ...earlier.settings, profileContent: currentProfile(earlier.settings) };
-  if (settings.build === BUILD_ID) return { ...earlier, settings };
-  const outcomes = outcomesForOthers(earlier.outcomes, earlier.saved);
-  const kept =
-    outcomes.size === earlier.outcomes.size
-      ? 'Its runs are kept'
-      : `${outcomes.size} of its ${earlier.outcomes.size} runs are kept; the others have no verdict or no failure file, and are made again`;
-  stderr.write(`${path} was written by ${buildText(settings)}. ${kept}.\n`);
-  return { ...earlier, outcomes, settings: { ...settings, version: VERSION, build: BUILD_ID } };
-}
-
-/** The first line of journals before version 1 of the format. */
-interface Begun {
-  readonly kind: 'begun';
-  readonly begun: Omit<CampaignWords, 'length'> & {
-    readonly version: string;
-    readonly asked: CampaignWords['length'];
-  };
-}
-
-function whyUnreadable(path: string, text: string): string {
-  if (isUtf16(text)) return `${path} is in UTF-16: save it in UTF-8`;
-  const begun = begunIn(text);
-  if (begun === undefined) return `${path} is not the journal of a campaign`;
-  const journal = `${path.replace(/\.jsonl$/, '')}-again.jsonl`;
-  return [
-    `${path} was written by ${buildText(begun)}, whose campaigns this one cannot continue. The file stays as it is.`,
-    'To start the same campaign again, with another journal:',
-    campaignCommand({ ...begun, length: begun.asked }, journal),
-  ].join('\n');
-}
-
-function begunIn(text: string): Begun['begun'] | undefined {
-  const [line = ''] = text.split('\n', 1);
-  if (!line.startsWith('{"kind":"begun",')) return undefined;
-  try {
-    return (JSON.parse(line) as Begun).begun;
+    return shape.isObject(entry) && SHAPES.get(entry.kind)?.(entry) === true ? (entry as Entry) : undefined;
   } catch {
     return undefined;
   }

@@ -1,13 +1,14 @@
 import { dirname, join } from 'node:path';
-import { isUtf16 } from '../../../scenarios/yaml/text-file.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { groupKey, mergeGroups } from '../../../scenarios/fuzz/campaign-totals.ts';
 import { roundOf, WHOLE } from '../../../scenarios/fuzz/shard.ts';
-import type { FuzzReport } from '../../fuzz/fuzz-report.ts';
+import { buildsText, type FuzzReport } from '../../fuzz/fuzz-report.ts';
 import { listed } from '../../../sim/plan/text/numbers.ts';
+import { printable } from '../../text/display-width.ts';
 import type { CommandLineDeps, Files } from '../deps.ts';
 import { UsageError, type ExitStatus } from '../exit-status.ts';
 import { campaignPage } from './campaign-page.ts';
+import * as shape from './json-shape.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
 import { readProfile } from './settings.ts';
 
@@ -27,6 +28,9 @@ export function mergeReports(
   checkComplete(shards);
   checkSameTurns(shards);
   const report = mergedReport(shards);
+  const builds = buildsText(report);
+  // The text report says it itself.
+  if (builds !== undefined && options.json === true) deps.stderr.write(`warning: ${printable(builds)}\n`);
   return publish(deps, report, options, openReports(deps, options), async () => {
     const profile = await readProfile(deps, report.profile);
     return campaignPage(deps, report, profile, (file) => pathOfFailure(deps.files, shards, file));
@@ -40,34 +44,55 @@ function pathOfFailure(files: Files, shards: readonly ShardFile[], file: string)
 }
 
 function readReport({ files }: CommandLineDeps, path: string): FuzzReport {
-  const text = files.read(path);
-  if (text === undefined) throw new UsageError(`there is no file ${path}`);
-  if (isUtf16(text)) throw new UsageError(`${path} is in UTF-16: save it in UTF-8`);
+  const text = textOf(files, path).trim();
+  const again = 'its shard was killed, or its disk was full; `--resume` continues the shard';
+  if (text === '') throw new UsageError(`${path} is empty: ${again}`);
   try {
     const report: unknown = JSON.parse(text);
-    if (isReport(report)) return report;
+    if (isReport(report)) return report as FuzzReport;
   } catch {
-    // Not JSON.
+    if (text.startsWith('{"version":') && !text.endsWith(']}'))
+      throw new UsageError(`${path} is cut off: ${again}`);
   }
   throw new UsageError(`${path} is not the output of \`zabsim fuzz --json\``);
 }
 
-const LISTS = ['failures', 'troubles', 'remembered'] as const;
-const NUMBERS = ['runs', 'seconds', 'events', 'virtualMs'] as const;
+/** A report has a few KiB, and about one more for each failure. */
+const MOST_MIB = 32;
+
+function textOf(files: Files, path: string): string {
+  const pieces = files.pieces(path);
+  if (pieces === undefined) throw new UsageError(`there is no file ${path}`);
+  let text = '';
+  for (const piece of pieces) {
+    text += piece;
+    if (text.length > MOST_MIB * 2 ** 20)
+      throw new UsageError(
+        `${path} has more than ${MOST_MIB} MiB, so it is not the output of \`zabsim fuzz --json\``,
+      );
+  }
+  return text;
+}
+
+const { isCount, isNumber, isText, listOf, objectWith, optional } = shape;
+const isRun = objectWith({ index: isCount, seed: isText, reproduce: isText, file: optional(isText) });
 
 /** Checks the fields that merging needs. */
-function isReport(value: unknown): value is FuzzReport {
-  if (typeof value !== 'object' || value === null) return false;
-  const report = value as Partial<Record<string, unknown>>;
-  const isObject = (field: unknown): boolean => typeof field === 'object' && field !== null;
-  return (
-    typeof report.seed === 'string' &&
-    isObject(report.asked) &&
-    isObject(report.coverage) &&
-    LISTS.every((name) => Array.isArray(report[name])) &&
-    NUMBERS.every((name) => typeof report[name] === 'number')
-  );
-}
+const isReport = objectWith({
+  seed: isText,
+  build: optional(isText),
+  builds: optional(listOf(isText)),
+  asked: shape.isLength,
+  shard: optional(shape.isShard),
+  coverage: shape.isCoverage,
+  runs: isCount,
+  seconds: isNumber,
+  events: isNumber,
+  virtualMs: isNumber,
+  failures: listOf((failure) => isRun(failure) && shape.isBrokenPromise(failure)),
+  troubles: listOf(isRun),
+  remembered: listOf(shape.isRetriedFailure),
+});
 
 /** What must be the same in all shards of a campaign. */
 const SAME = ['seed', 'asked', 'profile', 'strategy', 'release', 'version', 'only'] as const;
@@ -96,9 +121,12 @@ function checkComplete(shards: readonly ShardFile[]): void {
     seen.set(shard.part, path);
   }
   const missing = Array.from({ length: of }, (_, index) => index + 1).filter((part) => !seen.has(part));
-  if (missing.length > 0)
-    throw new UsageError(`missing: shard ${listed(missing.map((part) => `${part}/${of}`))}`);
+  const named = missing.slice(0, MOST_NAMED).map((part) => `${part}/${of}`);
+  const more = missing.length > MOST_NAMED ? [`${missing.length - MOST_NAMED} more`] : [];
+  if (missing.length > 0) throw new UsageError(`missing: shard ${listed([...named, ...more])}`);
 }
+
+const MOST_NAMED = 20;
 
 function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
   const other = others.find(({ report }) => roundOf(report) !== roundOf(first?.report ?? report));
@@ -112,6 +140,7 @@ function mergedReport(shards: readonly ShardFile[]): FuzzReport {
   const reports = shards.map(({ report }) => report);
   const { version, seed, profile, strategy, release, asked, only } = defined(reports[0], 'a report');
   const build = reports[0]?.build;
+  const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
   const sum = (of: (report: FuzzReport) => number): number =>
     reports.reduce((total, report) => total + of(report), 0);
   const runs = sum((report) => report.runs);
@@ -119,7 +148,7 @@ function mergedReport(shards: readonly ShardFile[]): FuzzReport {
   const seconds = Math.max(...reports.map((report) => report.seconds));
   return {
     version,
-    ...(build !== undefined && reports.every((report) => report.build === build) && { build }),
+    ...(builds.length > 1 ? { builds } : build !== undefined && { build }),
     seed,
     profile,
     strategy,

@@ -9,6 +9,37 @@ export interface PlannedRuns {
   readonly timeLeftMs: () => number;
 }
 
+/** The runs that ended before a campaign was resumed. Each takes one bit. */
+export class EndedRuns {
+  count = 0;
+  highest = -1;
+  wallMs = 0;
+  readonly #pages = new Map<number, Uint8Array>();
+
+  add({ index, wallMs }: Pick<FuzzOutcome, 'index' | 'wallMs'>): void {
+    const [number, byte, bit] = addressOf(index);
+    const page = this.#pages.get(number) ?? new Uint8Array(PAGE_BYTES);
+    page[byte] = (page[byte] ?? 0) | bit;
+    this.#pages.set(number, page);
+    this.count++;
+    this.highest = Math.max(this.highest, index);
+    this.wallMs += wallMs;
+  }
+
+  has(index: number): boolean {
+    const [number, byte, bit] = addressOf(index);
+    return ((this.#pages.get(number)?.[byte] ?? 0) & bit) !== 0;
+  }
+}
+
+const PAGE_BYTES = 1024;
+
+const addressOf = (index: number): readonly [page: number, byte: number, bit: number] => [
+  Math.floor(index / (8 * PAGE_BYTES)),
+  Math.floor(index / 8) % PAGE_BYTES,
+  1 << (index % 8),
+];
+
 export const MAX_PORTION = 1000;
 
 /**
@@ -28,16 +59,17 @@ export class Portions {
   /** In ascending order. */
   #givenBack: readonly number[] = [];
   readonly #dealt = new Set<number>();
-  /** Runs that ended before the campaign was resumed, and that `#next` has not passed. */
-  readonly #earlier: Set<number>;
-  #ended = 0;
-  #highestEnded = -1;
-  #wallMs = 0;
+  readonly #earlier: EndedRuns;
+  #ended: number;
+  #highestEnded: number;
+  #wallMs: number;
 
-  constructor(planned: PlannedRuns, earlier: readonly FuzzOutcome[]) {
+  constructor(planned: PlannedRuns, earlier = new EndedRuns()) {
     this.#planned = planned;
-    this.#earlier = new Set(earlier.map(({ index }) => index));
-    for (const outcome of earlier) this.ended(outcome);
+    this.#earlier = earlier;
+    this.#ended = earlier.count;
+    this.#highestEnded = earlier.highest;
+    this.#wallMs = earlier.wallMs;
     this.#advance();
   }
 
@@ -98,6 +130,6 @@ export class Portions {
 
   #advance(): void {
     do this.#next = this.#planned.indexes.next().value;
-    while (this.#next !== undefined && this.#earlier.delete(this.#next));
+    while (this.#next !== undefined && this.#earlier.has(this.#next));
   }
 }

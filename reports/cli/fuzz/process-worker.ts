@@ -5,6 +5,7 @@ import type { RunError } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/search/strategies.ts';
 import type { BrokenBy } from '../../../sim/run/result.ts';
+import type { Explanation } from '../../fuzz/fuzz-report.ts';
 import type {
   ExplainedFailure,
   ExplainJob,
@@ -83,20 +84,23 @@ export class ProcessWorker implements FuzzWorker {
     const outcome = outcomeOf(await this.#answer(job, this.#limits.timeoutMs), 0, seed, startedMs);
     const failure = outcome.broken.find(({ promise }) => promise === plan.recorded?.promise);
     if (failure === undefined) return outcome;
-    const brokenBy = await this.#explain({ plan, seed }, failure.promise);
+    const explanation = await this.#explain({ plan, seed }, failure.promise);
     return {
       ...outcome,
-      broken: outcome.broken.map((one) => (one === failure ? { ...one, brokenBy } : one)),
+      broken: outcome.broken.map((one) => (one === failure ? { ...one, ...explanation } : one)),
     };
   }
 
-  async shrink(job: ShrinkJob): Promise<ExplainedFailure | undefined> {
+  async shrink(job: ShrinkJob): Promise<ExplainedFailure | Explanation> {
     const { draws, index, promise, timeMs } = job;
-    const brokenBy = await this.#explain({ draws, index }, promise);
-    const task = { ...job, defects: brokenBy?.defects ?? [] };
+    const explanation = await this.#explain({ draws, index }, promise);
+    const task = { ...job, defects: explanation.brokenBy?.defects ?? [] };
     // The last of the smaller runs may begin just before the time is over.
-    const answer = await this.#answer<ExplainedFailure>(task, timeMs + 2 * this.#limits.timeoutMs);
-    return 'result' in answer ? { ...answer.result, brokenBy } : undefined;
+    const answer = await this.#answer<ExplainedFailure>(
+      task,
+      Math.min(timeMs + 2 * this.#limits.timeoutMs, LONGEST_TIMER_MS),
+    );
+    return 'result' in answer ? { ...answer.result, ...explanation } : explanation;
   }
 
   async close(): Promise<void> {
@@ -104,11 +108,12 @@ export class ProcessWorker implements FuzzWorker {
     await this.#process?.end();
   }
 
-  /** Undefined if the release has no known defects, or if the runs take too long. */
-  async #explain(run: ExplainJob['run'], promise: string): Promise<BrokenBy | undefined> {
+  /** Empty if the release has no known defects. */
+  async #explain(run: ExplainJob['run'], promise: string): Promise<Explanation> {
     const job = { kind: 'explain', run, promise } as const;
     const answer = await this.#answer<BrokenBy | undefined>(job, this.#limits.timeoutMs);
-    return 'result' in answer ? answer.result : undefined;
+    if ('error' in answer) return { unexplained: whyUnexplained(answer) };
+    return answer.result === undefined ? {} : { brokenBy: answer.result };
   }
 
   /** The first answer to a job, or without a job the next answer to the last one. */
@@ -122,6 +127,15 @@ export class ProcessWorker implements FuzzWorker {
     this.#process = undefined;
     return answer;
   }
+}
+
+/** Node runs a longer timer at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
+function whyUnexplained({ kind, error }: ProcessError): string {
+  if (kind === 'hung') return `the search ran out of time (${error}); give a longer --run-timeout`;
+  if (kind === 'outOfMemory') return 'the search ran out of memory; give a larger --run-memory';
+  return `the search failed (${error})`;
 }
 
 function outcomeOf(answer: Answer<FuzzOutcome>, index: number, seed: string, startedMs: number): FuzzOutcome {

@@ -1,7 +1,14 @@
 import { fuzzJob, fuzzSuite, fuzzText } from '../../fuzz/fuzz-formats.ts';
 import { findingsOf, type FuzzReport } from '../../fuzz/fuzz-report.ts';
-import { checkReports, createFile } from '../created-files.ts';
-import type { CommandLineDeps, Files, OutputFile } from '../deps.ts';
+import type { OutputFile } from '../../whole-file.ts';
+import {
+  checkDistinct,
+  checkReplaceable,
+  createFile,
+  type CreatedFile,
+  despiteErrors,
+} from '../created-files.ts';
+import type { CommandLineDeps, Files } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
 
@@ -20,12 +27,15 @@ export interface ReportFiles {
   readonly page?: OutputFile;
 }
 
-/** Throws UsageError if a report would replace a file of the user. */
-export const checkPaths = (files: Files, { junit, report }: PublishOptions): void =>
-  checkReports(files, [
-    ...(junit === undefined ? [] : [{ format: 'junit' as const, file: junit }]),
-    ...(report === undefined ? [] : [{ format: 'html' as const, file: report }]),
-  ]);
+/** Throws UsageError if a report would replace a file of the user, another report or the journal. */
+export function checkPaths(files: Files, { junit, report }: PublishOptions, journal?: string): void {
+  const reports: readonly CreatedFile[] = [
+    ...(junit === undefined ? [] : [{ kind: 'junit' as const, path: junit }]),
+    ...(report === undefined ? [] : [{ kind: 'html' as const, path: report }]),
+  ];
+  checkDistinct(files, journal === undefined ? reports : [...reports, { kind: 'journal', path: journal }]);
+  for (const one of reports) checkReplaceable(files, one);
+}
 
 /**
  * Must be called before the campaign, so that a path that can't be written is reported before the runs and
@@ -51,12 +61,19 @@ export async function publish(
   { junit, page }: ReportFiles,
   pageText: () => Promise<string>,
 ): Promise<ExitStatus> {
-  page?.write(await pageText());
-  page?.close();
-  deps.stdout.write(json ? `${JSON.stringify(report)}\n` : fuzzText(report, { ...textStyle(deps), verbose }));
-  junit?.write((await import('../../formats/junit.ts')).junitXml([fuzzSuite(report)]));
-  junit?.close();
-  writeForGithub(deps, fuzzJob(report));
+  const html = page && (await pageText());
+  const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report)]);
+  const text = json ? `${JSON.stringify(report)}\n` : fuzzText(report, { ...textStyle(deps), verbose });
+  const complete = (file: OutputFile | undefined, content = ''): void => {
+    file?.write(content);
+    file?.close();
+  };
+  despiteErrors([
+    () => deps.stdout.write(text),
+    () => complete(junit, xml),
+    () => complete(page, html),
+    () => writeForGithub(deps, fuzzJob(report)),
+  ]);
   if (report.interrupted) return ExitStatus.INTERRUPTED;
   // A defect of Zabsim comes first, because it may hide failures.
   const findings = findingsOf(report);

@@ -8,6 +8,7 @@ import { BUILD_ID } from '../../build-id.ts';
 import { replayCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { OTHER_SEEDS, repeatsCode } from '../other-seeds.ts';
+import { CUT_SHORT, isCutShort } from './failure-files.ts';
 
 /** Runs a plan where it can do no harm. Undefined if the user interrupts. */
 export type RunPlanned = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
@@ -47,7 +48,11 @@ async function retry(
   const file = join(folder, name);
   const { loadScenario } = await deps.scenarios();
   const loaded = loadScenario(file);
-  if (!loaded.ok) return { file, state: 'unusable', why: loaded.problems[0]?.message ?? 'it cannot be read' };
+  const cutShort = isCutShort(deps.files, file)
+    ? ({ file, state: 'unusable', why: CUT_SHORT } as const)
+    : undefined;
+  if (!loaded.ok)
+    return cutShort ?? { file, state: 'unusable', why: loaded.problems[0]?.message ?? 'it cannot be read' };
   const { plan } = loaded;
   const { recorded } = plan;
   if (recorded?.promise === undefined)
@@ -63,6 +68,8 @@ async function retry(
     const failed = failureIn(outcome, file, promise);
     if (failed !== undefined) return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }
+  // What is missing may be what broke the promise.
+  if (cutShort !== undefined) return cutShort;
   // Nothing has been repaired since then.
   if (isSameBuild) return { file, state: 'unusable', why: changedText(file, promise) };
   if (repeatsCode(plan))

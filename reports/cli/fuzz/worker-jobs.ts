@@ -5,7 +5,8 @@ import { drawRunSpec, type RunSpec } from '../../../scenarios/fuzz/search/search
 import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
 import type { ShrunkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { BrokenBy, RunResult } from '../../../sim/run/result.ts';
+import type { RunResult } from '../../../sim/run/result.ts';
+import type { Explanation } from '../../fuzz/fuzz-report.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type Job = RunJob | ReplayJob | ExplainJob | ShrinkJob;
@@ -60,9 +61,7 @@ export interface ReplayJob extends PlannedRun {
 /** What a failure file records of its run. */
 export type RecordedResult = Pick<RunResult, 'promises' | 'version' | 'build' | 'fingerprint'>;
 
-export interface ExplainedFailure extends ShrunkFailure {
-  /** The known defects that are responsible. Undefined if the release has none. */
-  readonly brokenBy?: BrokenBy | undefined;
+export interface ExplainedFailure extends ShrunkFailure, Explanation {
   /** The plan before it was shrunk. */
   readonly drawn: RunPlan;
   /** Of the shrunk plan. The worker has it at hand, whereas the campaign would have to load the simulator. */
@@ -84,8 +83,8 @@ export interface FuzzWorker {
   run(job: RunJob): AsyncIterable<FuzzOutcome>;
   /** If the run still breaks its promise, the outcome also names the responsible defects. */
   replay(job: ReplayJob): Promise<FuzzOutcome>;
-  /** Undefined if one of the smaller runs hung or used too much memory. */
-  shrink(job: ShrinkJob): Promise<ExplainedFailure | undefined>;
+  /** At most an explanation if one of the smaller runs hung or used too much memory. */
+  shrink(job: ShrinkJob): Promise<ExplainedFailure | Explanation | undefined>;
   /** For good. A job that is under way ends without a verdict. */
   close(): Promise<void>;
 }

@@ -9,6 +9,7 @@ import { shrinkFailure } from '../../../scenarios/fuzz/shrink/failure.ts';
 import { responsibleFor } from '../../../scenarios/responsible-defects.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../build-id.ts';
+import { STOP_SIGNALS } from '../signals.ts';
 import { drawnRun, type ExplainedFailure, type Job, type PlannedRun, type ShrinkJob } from './worker-jobs.ts';
 
 async function work(job: Job): Promise<void> {
@@ -64,7 +65,7 @@ async function answer(result: unknown): Promise<void> {
 }
 
 // The parent process decides what happens after an interrupt, and this one ends with its parent.
-process.on('SIGINT', () => undefined);
+for (const signal of STOP_SIGNALS) process.on(signal, () => undefined);
 process.on('disconnect', () => process.exit());
 // An error that is thrown ends the process, and the parent reads it from standard error.
 process.on('message', (job: Job) => void work(job));

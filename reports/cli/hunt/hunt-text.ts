@@ -20,7 +20,8 @@ export interface HuntReport {
   readonly failure?: ReportedFailure;
 }
 
-export interface ReportedFailure {
+/** The files are missing if they could not be written. */
+export interface ReportedFailure extends Partial<Saved> {
   readonly promise: string;
   readonly evidence: readonly string[];
   readonly events: readonly string[];
@@ -29,6 +30,9 @@ export interface ReportedFailure {
   readonly shrunk: boolean;
   readonly tried: number;
   readonly failed: number;
+}
+
+export interface Saved {
   readonly file: string;
   readonly tape: string;
   readonly log: string;
@@ -89,7 +93,7 @@ function passedLines(
 }
 
 function failureLines(failure: ReportedFailure, { palette, columns }: TextStyle): readonly string[] {
-  const { promise, faults, evidence, events, output, failed, tried } = failure;
+  const { promise, faults, evidence, events, output, failed, tried, log, tape, reproduce } = failure;
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0
       ? []
@@ -102,9 +106,9 @@ function failureLines(failure: ReportedFailure, { palette, columns }: TextStyle)
     ...evidence.flatMap((line) => indented(line, columns)),
     ...section(failure.shrunk || faults.length === 1 ? 'faults:' : 'faults (fewer may do):', faults),
     ...section('the last faults, sessions, writes and statements:', events),
-    ...section(`the end of the program's output (${failure.log}):`, output),
+    ...section(`the end of the program's output${log === undefined ? '' : ` (${log})`}:`, output),
     '',
-    `${failure.reproduce}  # the same faults again`,
-    `${viewFileCommand(failure.tape)}  # exactly this round, without the program`,
+    ...(reproduce === undefined ? [] : [`${reproduce}  # the same faults again`]),
+    ...(tape === undefined ? [] : [`${viewFileCommand(tape)}  # exactly this round, without the program`]),
   ];
 }

@@ -1,6 +1,4 @@
-import { accessSync, constants, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { reasonOf } from '../../../scenarios/files.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { timelineLines } from '../../../scenarios/format/timeline.ts';
 import { TRIES } from '../../../scenarios/fuzz/hunt/fewer-faults.ts';
@@ -10,12 +8,13 @@ import { VERSION } from '../../../sim/run/version.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { BUILD_ID } from '../../build-id.ts';
 import { repeatCommand, replayCommand } from '../../text/reproduce.ts';
+import { checkFolder } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus, UsageError } from '../exit-status.ts';
 import { textStyle } from '../terminal-output.ts';
 import { type EnsembleOptions, planToServe, wordsAllowedBy } from '../serve.ts';
 import { givenSeed } from '../sources.ts';
-import { type HuntReport, huntText, lastLines, type ReportedFailure } from './hunt-text.ts';
+import { type HuntReport, huntText, lastLines, type ReportedFailure, type Saved } from './hunt-text.ts';
 import { lastEvents } from './last-events.ts';
 import { type Finding, Search } from './search.ts';
 
@@ -52,7 +51,7 @@ export async function hunt(
   const { recorded, ...plan } = await planFor(deps, options);
   const seed = options.seed ?? recorded?.seed ?? givenSeed(options, deps) ?? deps.drawSeed();
   // Before the search, so that no finding is lost.
-  writeIn(options.failures, () => accessSync(options.failures, constants.W_OK));
+  checkFolder(deps.files, options.failures);
   const given = { command, plan, seed, fourLetterWords: await wordsAllowedBy(deps, options) };
   const search = new Search(deps, given, options.roundTimeout ?? (recorded && plan.durationMs));
   if (repeat === undefined) {
@@ -69,13 +68,17 @@ export async function hunt(
     seconds: Math.round(deps.nowMs() - startedMs) / 1000,
     faultsStruck: search.rounds.reduce((sum, { struck }) => sum + struck, 0),
     checked: [...new Set(search.rounds.flatMap(({ checked }) => checked))],
-    ...(finding !== undefined && {
-      failure: reported(search, finding, save(deps, options.failures, finding)),
-    }),
   };
-  deps.stdout.write(
-    options.json === true ? `${JSON.stringify(report)}\n` : huntText(report, textStyle(deps)),
-  );
+  let saved: Saved | undefined;
+  try {
+    saved = finding && save(deps, options.failures, finding);
+  } finally {
+    // What was found is printed even if its files cannot be written.
+    const whole = { ...report, ...(finding && { failure: { ...reported(search, finding), ...saved } }) };
+    deps.stdout.write(
+      options.json === true ? `${JSON.stringify(whole)}\n` : huntText(whole, textStyle(deps)),
+    );
+  }
   return STATUS[report.verdict];
 }
 
@@ -88,8 +91,6 @@ async function planFor(deps: CommandLineDeps, options: HuntOptions): Promise<Run
     `--repeat needs the .yaml file; a tape runs without the program: ${replayCommand(repeat)}`,
   );
 }
-
-type Saved = Pick<ReportedFailure, 'file' | 'tape' | 'log'>;
 
 /** The names have the fingerprint of the round, so no file of another round is replaced. */
 function save({ files }: CommandLineDeps, folder: string, { round, failure: { promise } }: Finding): Saved {
@@ -104,27 +105,23 @@ function save({ files }: CommandLineDeps, folder: string, { round, failure: { pr
   // A scenario has no fault after its end.
   const times = plan.timeline.map(({ trigger }) => (trigger.kind === 'at' ? trigger.atMs + 1 : 0));
   const durationMs = Math.max(round.timeoutMs, ...times);
-  writeIn(folder, () => {
-    files.write(saved.file, writeScenario({ ...plan, durationMs, recorded }, HEADER));
-    files.write(saved.tape, round.tape);
-    files.write(saved.log, round.output);
+  const contents = [
+    [saved.tape, round.tape],
+    [saved.log, round.output],
+    [saved.file, writeScenario({ ...plan, durationMs, recorded }, HEADER)],
+  ] as const;
+  // The files belong together, so none appears before all are written.
+  const written = contents.map(([name, text]) => {
+    const file = files.open(name, 'replace');
+    file.write(text);
+    return file;
   });
-  return saved;
+  for (const file of written) file.close();
+  return { ...saved, reproduce: repeatCommand(saved.file, round.command) };
 }
 
-function writeIn(folder: string, write: () => void): void {
-  try {
-    mkdirSync(folder, { recursive: true });
-    write();
-  } catch (error) {
-    throw new UsageError(
-      `cannot write to ${folder}: ${reasonOf(error)}; give another folder with --failures`,
-    );
-  }
-}
-
-function reported({ rounds, isShrunk }: Search, { round, failure }: Finding, saved: Saved): ReportedFailure {
-  const { plan, replay, seed, command } = round;
+function reported({ rounds, isShrunk }: Search, { round, failure }: Finding): ReportedFailure {
+  const { plan, replay, seed } = round;
   const { promise, evidence, atMs } = failure;
   const alike = rounds.filter(({ faults }) => JSON.stringify(faults) === JSON.stringify(plan.timeline));
   const nameOf = scenarioNames(
@@ -140,7 +137,5 @@ function reported({ rounds, isShrunk }: Search, { round, failure }: Finding, sav
     shrunk: isShrunk,
     tried: alike.length,
     failed: alike.filter(({ broken }) => broken.includes(promise)).length,
-    ...saved,
-    reproduce: repeatCommand(saved.file, command),
   };
 }

@@ -15,7 +15,8 @@ import type { TextStyle } from '../../text/colours.ts';
 import { printable, textOf, wrap } from '../../text/display-width.ts';
 import { usable } from '../../text/layout.ts';
 import { timelineLines } from '../../text/timeline-text.ts';
-import { checkReplaceable, createFile } from '../created-files.ts';
+import { checkWritable } from '../../whole-file.ts';
+import { checkDistinct, checkReplaceable, createFile } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { BadInput, ExitStatus, UsageError } from '../exit-status.ts';
 import { textStyle } from '../terminal-output.ts';
@@ -152,9 +153,12 @@ function checkOptions({ files }: CommandLineDeps, { release, report, save, whatI
   if (release !== undefined && !/^3\.\d{1,2}\.\d{1,2}$/.test(release))
     throw new UsageError('--release: expected the version that the servers ran, such as 3.8.4');
   for (const change of whatIf) changeIn(change);
+  if (save !== undefined) checkWritable(save);
   if (report === undefined) return;
-  if (report === save) throw new UsageError(`${report} is given for --report and for --save`);
-  checkReplaceable(files, { kind: 'html', path: report });
+  const page = { kind: 'html', path: report } as const;
+  if (save !== undefined) checkDistinct(files, [page, { kind: 'scenario', path: save }]);
+  checkReplaceable(files, page);
+  checkWritable(report);
 }
 
 /** That of `--config` must be right. Of those beside the logs, the first one that is right counts. */
@@ -220,11 +224,14 @@ async function copyNeutral(
   sources: Sources,
   folder: string,
   { columns }: TextStyle,
-): Promise<Part> {
+): Promise<Part | undefined> {
   const progress = showProgress(deps, UNWATCHED_MS);
-  const neutral = await writeNeutral(sources, folder, (share) =>
-    progress.update(() => `writing neutral logs: ${Math.floor(share * 100)} %`),
-  ).finally(() => progress.clear());
+  const onProgress = (share: number): void =>
+    progress.update(() => `writing neutral logs: ${Math.floor(share * 100)} %`);
+  const neutral = await writeNeutral(sources, folder, onProgress, () => deps.isInterrupted()).finally(() =>
+    progress.clear(),
+  );
+  if (neutral.length === 0 && (await deps.isInterrupted())) return undefined;
   const text = `Wrote ${counted(neutral.length, 'neutral file')} to ${folder}. Look through the copies before you publish them.`;
   return { lines: wrap(text, columns), json: { neutral } };
 }

@@ -1,24 +1,26 @@
 /** `zabsim logs --neutral DIR`: copies of the logs that can be attached to an issue. */
-import { closeSync, existsSync, mkdirSync, openSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, rmSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { dateInName, FileReader } from '../../logs/read/file-reader.ts';
 import { LineSplitter } from '../../logs/read/lines.ts';
 import { letters, Neutralizer } from '../../logs/read/neutral.ts';
 import { Streams } from '../../logs/read/stream.ts';
 import { nameOf, numberInName } from '../../logs/read/writers.ts';
-import { attempt } from '../created-files.ts';
+import { openWhole, writing } from '../../whole-file.ts';
 import { UsageError } from '../exit-status.ts';
 import { readText } from './file-text.ts';
 import { isFile, modifiedAt, nameOfSource, type Sources, totalSize } from './sources.ts';
 
 /**
  * Copies the logs of servers and the zoo.cfg files, and returns the new paths. Other files are left out, because nobody
- * knows what they reveal. Throws UsageError before it writes anything if one of the paths exists.
+ * knows what they reveal. Throws UsageError before it writes anything if one of the paths exists. Empty if the user
+ * interrupts. It leaves all copies or none, because a part of the logs would tell a wrong story.
  */
 export async function writeNeutral(
   sources: Sources,
   folder: string,
   onProgress?: (share: number) => void,
+  isInterrupted: () => Promise<boolean> = () => Promise.resolve(false),
 ): Promise<string[]> {
   const pipe = sources.logs.find((path) => path === '-' || (existsSync(path) && !isFile(path)));
   if (pipe !== undefined)
@@ -27,10 +29,16 @@ export async function writeNeutral(
     );
   const total = 2 * totalSize([...sources.logs, ...sources.configs]);
   let bytes = 0;
-  const copier = new Copier((count) => onProgress?.((bytes += count) / total));
+  let isStopped = false;
+  const onBytes = (count: number): void => {
+    onProgress?.((bytes += count) / total);
+    void isInterrupted().then((is) => (isStopped ||= is));
+  };
+  const copier = new Copier(onBytes, () => !isStopped);
   const logs: string[] = [];
   for (const path of sources.logs) if (await copier.learn(path)) logs.push(path);
   for (const path of sources.configs) await copier.learn(path);
+  if (await isInterrupted()) return [];
   const configNames = sources.configs.map(
     (path, index) => [path, index === 0 ? 'zoo.cfg' : `zoo_${letters(index + 1)}.cfg`] as const,
   );
@@ -38,12 +46,21 @@ export async function writeNeutral(
     from,
     to: join(folder, name),
   }));
-  const taken = copies.find(({ to }) => existsSync(to));
+  const taken = copies.find(({ to }) => writing(to, () => lstatSync(to, { throwIfNoEntry: false })));
   if (taken !== undefined)
     throw new UsageError(`--neutral: ${taken.to} exists and is not replaced; give the name of a new folder`);
-  attempt(folder, () => mkdirSync(folder, { recursive: true }));
-  for (const { from, to } of copies) await copier.copy(from, to);
-  return copies.map(({ to }) => to);
+  const made: string[] = [];
+  try {
+    for (const { from, to } of copies) {
+      if (!(await copier.copy(from, to))) return [];
+      made.push(to);
+      // Lines without a date get theirs from the time of the file.
+      writing(to, () => utimesSync(to, new Date(), new Date(modifiedAt(from))));
+    }
+    return made;
+  } finally {
+    if (made.length < copies.length) for (const path of made) rmSync(path, { force: true });
+  }
 }
 
 /** The names keep what the reader takes from them: which files belong together, the server's number, and the date. */
@@ -69,8 +86,10 @@ function neutralNames(paths: readonly string[]): [path: string, name: string][] 
 class Copier {
   readonly #neutralizer = new Neutralizer();
   readonly #onBytes: (count: number) => void;
+  readonly #goesOn: () => boolean;
 
-  constructor(onBytes: (count: number) => void) {
+  constructor(onBytes: (count: number) => void, goesOn: () => boolean) {
+    this.#goesOn = goesOn;
     this.#onBytes = onBytes;
   }
 
@@ -81,7 +100,7 @@ class Copier {
     await readText(path, this.#onBytes, (text) => {
       const isText = file.write(text);
       if (isText) lines.write(text);
-      return isText;
+      return isText && this.#goesOn();
     });
     lines.end();
     file.end();
@@ -89,27 +108,29 @@ class Copier {
     return file.streams.some(({ isOfServer }) => isOfServer);
   }
 
-  async copy(from: string, to: string): Promise<void> {
-    const output = attempt(to, () => openSync(to, 'wx'));
+  /** False if the user interrupts. */
+  async copy(from: string, to: string): Promise<boolean> {
+    const output = openWhole(to);
     const isConfig = basename(to).endsWith('.cfg');
     const pending: string[] = [];
     const lines = new LineSplitter((line) => {
       // Comments may say anything.
       if (!isConfig || !/^\s*[#!]/.test(line)) pending.push(this.#neutralizer.neutral(line), '\n');
     });
-    const flush = (): void => attempt(to, () => writeFileSync(output, pending.splice(0).join('')));
+    const flush = (): void => output.write(pending.splice(0).join(''));
     try {
       await readText(from, this.#onBytes, (text) => {
         lines.write(text);
         flush();
-        return true;
+        return this.#goesOn();
       });
+      if (!this.#goesOn()) return false;
       lines.end();
       flush();
+      output.close();
+      return true;
     } finally {
-      closeSync(output);
+      output.discard();
     }
-    // Lines without a date get theirs from the time of the file.
-    attempt(to, () => utimesSync(to, new Date(), new Date(modifiedAt(from))));
   }
 }

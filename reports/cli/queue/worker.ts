@@ -6,6 +6,7 @@ import { BUILD_ID } from '../../build-id.ts';
 import { buildText } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
+import { STOP_SIGNALS } from '../signals.ts';
 import { queueAddress } from './address.ts';
 import { portionIn, resultOf } from './messages.ts';
 import { Processes } from './processes.ts';
@@ -26,12 +27,12 @@ export async function work(deps: CommandLineDeps, options: WorkerOptions): Promi
   await (await server.firstQueue()).close();
   const worker = new QueueWorker(deps, server, jobs);
   let status: ExitStatus = ExitStatus.INTERRUPTED;
-  process.on('SIGINT', () => worker.stop());
-  // Kubernetes and systemd end a service with this signal.
-  process.on('SIGTERM', () => {
-    status = ExitStatus.PASSED;
-    worker.stop();
-  });
+  for (const signal of STOP_SIGNALS)
+    process.on(signal, () => {
+      // Kubernetes and systemd end a service with this signal.
+      if (signal === 'SIGTERM') status = ExitStatus.PASSED;
+      worker.stop();
+    });
   const build = buildText({ version: VERSION, build: BUILD_ID });
   deps.stderr.write(`${build}, takes portions from ${server.shown}, ${jobs} at a time.\n`);
   await worker.run();

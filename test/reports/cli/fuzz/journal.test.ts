@@ -1,5 +1,9 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Journal, readJournal } from '../../../../reports/cli/fuzz/journal.ts';
+import { BUILD_ID } from '../../../../reports/build-id.ts';
+import { UsageError } from '../../../../reports/cli/exit-status.ts';
+import { readEarlier } from '../../../../reports/cli/fuzz/earlier-campaign.ts';
+import { Journal } from '../../../../reports/cli/fuzz/journal.ts';
 import type { CampaignSettings } from '../../../../reports/cli/fuzz/settings.ts';
 import { groupKey } from '../../../../scenarios/fuzz/campaign-totals.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
@@ -8,6 +12,7 @@ import { outcomeOf } from '../../../support/fuzz-world.ts';
 
 const SETTINGS: CampaignSettings = {
   version: '0.1.0',
+  build: BUILD_ID,
   seed: '7',
   profile: 'default',
   profileContent: PROFILE.default,
@@ -27,6 +32,17 @@ const BROKEN = outcomeOf(1, {
 
 const PATH = '.zabsim/campaign.jsonl';
 
+/** What `--resume` takes from a text, with the numbers of the runs that have ended. */
+function readJournal(text: string) {
+  const { ended, totals, ...earlier } = readEarlier(
+    dependenciesOf({ disk: new Map([[PATH, text]]) }).deps,
+    PATH,
+  );
+  const { runs, events, coverage, failures } = totals;
+  const indexes = [0, 1, 2, 3].filter((index) => ended.has(index));
+  return { ...earlier, indexes, runs, events, truncs: coverage.TRUNC, failures };
+}
+
 /** The text of the journal at PATH after `write`. */
 function textAfter(
   settings: CampaignSettings,
@@ -34,7 +50,13 @@ function textAfter(
   write: (journal: Journal) => void,
 ) {
   const { deps, files } = dependenciesOf({ disk: new Map(before === undefined ? [] : [[PATH, before]]) });
-  write(new Journal(deps, PATH, settings, before !== undefined));
+  const journal = new Journal(
+    deps.files.open(PATH, before === undefined ? 'replace' : 'append'),
+    deps.stderr,
+  );
+  if (before === undefined) journal.started(settings);
+  else journal.resumed(settings, readJournal(before).isTorn);
+  write(journal);
   return files.get(PATH) ?? '';
 }
 
@@ -52,10 +74,12 @@ describe('a journal', () => {
     expect(readJournal(TEXT)).toEqual({
       settings: SETTINGS,
       retried: [UNUSABLE],
-      outcomes: new Map([
-        [2, KEPT],
-        [1, BROKEN],
-      ]),
+      indexes: [1, 2],
+      runs: 2,
+      events: 200,
+      truncs: 3,
+      failures: [expect.objectContaining({ promise: GROUP.promise, index: 1, evidence: ['lost 0x7'] })],
+      isTorn: false,
       saved: new Map([[groupKey(GROUP), SAVED]]),
       spentMs: 300,
     });
@@ -71,22 +95,62 @@ describe('a journal', () => {
       const last = lines.at(-1) ?? '';
       // The last line is complete if only its line break is missing.
       const complete = TEXT.split('\n').includes(last) ? lines : lines.slice(0, -1);
-      expect(readJournal(TEXT.slice(0, end))).toEqual(readJournal(`${complete.join('\n')}\n`));
+      expect(readJournal(TEXT.slice(0, end))).toEqual({
+        ...readJournal(`${complete.join('\n')}\n`),
+        isTorn: last !== '',
+      });
     }
   });
 
   it('can be continued where it was cut off, for more runs than before', () => {
     const text = textAfter({ ...SETTINGS, length: { runs: 800 } }, TEXT.slice(0, -10), () => undefined);
     const earlier = readJournal(text);
-    expect(earlier?.settings.length).toEqual({ runs: 800 });
-    expect([...(earlier?.outcomes.keys() ?? [])]).toEqual([2, 1]);
-    expect(earlier?.saved.size).toBe(0);
+    expect(earlier.settings.length).toEqual({ runs: 800 });
+    expect(earlier.indexes).toEqual([1, 2]);
+    expect(earlier.saved.size).toBe(0);
   });
 
-  it.each(['', 'a story', '{"kind":"run"}\n', FIRST_LINE.slice(0, 40), '[]\n', '7\n'])(
-    'cannot be read from %j',
-    (text) => {
-      expect(readJournal(text)).toBeUndefined();
-    },
-  );
+  it.each(['\r\n', '\r'])('may have the line end %j', (end) => {
+    expect(readJournal(TEXT.replaceAll('\n', end))).toEqual(readJournal(TEXT));
+  });
+
+  it('counts a run once, even if two campaigns have recorded it', () => {
+    expect(readJournal(TEXT + TEXT.slice(FIRST_LINE.length))).toEqual(readJournal(TEXT));
+  });
+
+  it.each(['', 'a story', '{"kind":"run"}\n', '[]\n', '7\n'])('cannot be read from %j', (text) => {
+    expect(() => readJournal(text)).toThrow('is not the journal of a campaign');
+  });
+
+  it('says so if its first line is cut off', () => {
+    expect(() => readJournal(FIRST_LINE.slice(0, 40))).toThrow(`the first line of ${PATH} is cut off`);
+  });
+
+  it('is read or refused, whatever takes the place of one of its values', () => {
+    const lines = TEXT.trimEnd().split('\n');
+    const keys = [
+      'settings',
+      'length',
+      'shard',
+      'failures',
+      'outcome',
+      'broken',
+      'evidence',
+      'coverage',
+      'index',
+    ];
+    fc.assert(
+      fc.property(fc.constantFrom(...keys), fc.jsonValue({ maxDepth: 2 }), (key, other) => {
+        const changed = lines.map((line) =>
+          JSON.stringify(JSON.parse(line), (name, value: unknown) => (name === key ? other : value)),
+        );
+        try {
+          return readJournal(changed.join('\n')).runs <= 2;
+        } catch (error) {
+          return error instanceof UsageError;
+        }
+      }),
+      { numRuns: 300 },
+    );
+  });
 });

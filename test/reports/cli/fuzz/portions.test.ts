@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Portions } from '../../../../reports/cli/fuzz/portions.ts';
+import { EndedRuns, Portions } from '../../../../reports/cli/fuzz/portions.ts';
 import { indexesOf } from '../../../../scenarios/fuzz/shard.ts';
 import { outcomeOf } from '../../../support/fuzz-world.ts';
 
@@ -11,11 +11,11 @@ const portionsOf = (
   count: number,
   earlier: readonly number[],
   timeLeftMs = (): number => Infinity,
-): Portions =>
-  new Portions(
-    { indexes: indexesOf({}, count), count, timeLeftMs },
-    earlier.map((index) => outcomeOf(index)),
-  );
+): Portions => {
+  const ended = new EndedRuns();
+  for (const index of earlier) ended.add(outcomeOf(index));
+  return new Portions({ indexes: indexesOf({}, count), count, timeLeftMs }, ended);
+};
 
 /** Three workers end their portions in any order and at any run. Returns the runs that have ended. */
 function work(portions: Portions, earlier: readonly number[], draws: Iterator<number, undefined>): number[] {

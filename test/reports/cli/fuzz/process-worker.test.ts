@@ -82,9 +82,11 @@ describe('a worker', () => {
     }
   });
 
-  it('returns nothing if shrinking does not end', async () => {
+  it('says so if the search for the responsible defects runs out of time, and gives no plan if shrinking does', async () => {
     limits.timeoutMs = 500;
     const job = { kind: 'shrink', draws, index: 1, promise: 'x', timeMs: 1 } as const;
-    expect(await worker.shrink(job)).toBeUndefined();
+    expect(await worker.shrink(job)).toEqual({
+      unexplained: 'the search ran out of time (stopped after 0.5 s); give a longer --run-timeout',
+    });
   });
 });

@@ -229,9 +229,22 @@ describe('the journal of a campaign', () => {
     expect(fresh.files.get(JOURNAL)).toContain('"seed":"8"');
   });
 
-  it('may be impossible to write, and then the campaign goes on without it', async () => {
-    const run = await fuzz(['--runs', '4', '--seed', '7'], {}, { unwritable: [JOURNAL] });
-    expect(reportIn(run).runs).toBe(4);
+  it('is left out with a warning in a read-only folder, unless the user has named it', async () => {
+    const world = { unwritable: [JOURNAL] };
+    const run = await fuzz(['--runs', '3', '--seed', '7'], {}, world);
+    expect([reportIn(run).runs, run.status]).toEqual([3, 0]);
     expect(run.stderr.match(/cannot write the journal/g)).toHaveLength(1);
+    const named = await fuzz(['--runs', '3', '--seed', '7', '--journal', JOURNAL], {}, world);
+    expect(named).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: `error: cannot write ${JOURNAL}: permission denied\n`,
+    });
+  });
+
+  it('does not stop the campaign on a full disk, but makes its status 2', async () => {
+    const run = await fuzz(['--runs', '4', '--seed', '7'], {}, { full: [JOURNAL] });
+    expect([reportIn(run).runs, run.status]).toEqual([4, 2]);
+    expect(run.stderr).toContain(`error: cannot write ${JOURNAL}: no space left on the device`);
   });
 });

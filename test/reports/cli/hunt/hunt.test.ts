@@ -30,10 +30,10 @@ async function zabsim(
 }
 
 describe('zabsim hunt around a program that mishandles a lost answer', () => {
-  let failure: ReportedFailure;
+  let failure: Required<ReportedFailure>;
   beforeAll(async () => {
     const { stdout, stderr } = await zabsim(...HUNT, '--json', '--rounds', '1', '--', ...PROGRAM);
-    failure = defined((JSON.parse(stdout) as HuntReport).failure, stderr);
+    failure = defined((JSON.parse(stdout) as HuntReport).failure, stderr) as typeof failure;
   }, 120_000);
 
   it('shrinks the faults to the one that is needed', () => {
