@@ -7,7 +7,15 @@ import { clockTime, type Micros } from '../kernel/time.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { probeParty, withProbe } from '../plan/probe-plan.ts';
-import { clientParty, isClient, isServer, serverParty, type Party, processOf } from '../trace/party.ts';
+import {
+  clientIndex,
+  clientParty,
+  isClient,
+  isServer,
+  serverParty,
+  type Party,
+  processOf,
+} from '../trace/party.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import { partyNames, type PartyNames } from '../trace/party-names.ts';
 import type { CodeView } from '../workload/client-code.ts';
@@ -108,9 +116,19 @@ export class CheckerContext {
     return { has: (party) => clients.has(processOf(party)) };
   }
 
+  /** Whether the library of a client is not simulated: it is a real program, or code that brings its own library. */
+  isExternal(party: Party): boolean {
+    return isClient(party) && this.plan.clients[clientIndex(processOf(party))]?.external === true;
+  }
+
+  /** Tells of a server whether it has the whole history up to this zxid on disk. */
+  hasOnDisk(zxid: Zxid): (sid: Sid) => boolean {
+    return (sid) => this.log.isPrefix(zxid, this.disks.of(serverParty(sid)));
+  }
+
   /** Whether a quorum has the whole history up to this zxid on disk. */
   isDurable(zxid: Zxid): boolean {
-    const has = (sid: Sid): boolean => this.log.isPrefix(zxid, this.disks.of(serverParty(sid)));
+    const has = this.hasOnDisk(zxid);
     return this.quorums.isQuorum(has) && this.quorums.isEnoughForNext(zxid, has);
   }
 

@@ -49,9 +49,9 @@ interface Connection {
  * Allowed: the consequences of a crash, of a dropped client and of the last zxid of an epoch; a server refuses a client
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * excuses only late answers.
- * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; the first election;
- * servers that have served for less than `answersWithin`; clients with code of their own; znodes with a TTL; the
- * containers of a server that has no learners.
+ * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; the first election, and
+ * how long one takes that splits; servers that have served for less than `answersWithin`; clients with code of their
+ * own; znodes with a TTL; the containers of a server that has no learners.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */
@@ -71,9 +71,11 @@ export class NothingGivenUp extends PromiseChecker {
       this.#trees.set(party, lastZxid);
       this.#onServing(party);
     },
-    voteChanged: (party, { leader }) => this.#recoveries.onVote(party, serverParty(leader)),
+    voteChanged: (party, { leader, round }) => this.#recoveries.onVote(party, serverParty(leader), round),
     elected: (party, { leader, path }) => {
-      if (path === 'looking') this.#hasToldInTime(party, serverParty(leader));
+      if (path !== 'looking') return;
+      this.#hasToldInTime(party, serverParty(leader));
+      this.#recoveries.onElected(party, serverParty(leader));
     },
     recovered: (party) => this.#recoveries.onRecovered(party),
     applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),

@@ -14,7 +14,8 @@ import { setText } from './context.ts';
  * Cost: one comparison per voter and commit; a commit at the start of an epoch also walks through older epochs.
  * Allowed: a deposed leader still commits a txn when the last ACK arrives late. A quorum has the txn, so it is in
  * the new leader's history. A server with a full or failing disk acknowledges a reconfiguration although it could not
- * write the new members.
+ * write the new members (ZooKeeper only logs that error). If it leads after a restart, it does not know them, and needs
+ * only a quorum of the old members for a history that has the reconfiguration.
  * Not looked at:
  * - Whether the servers that a leader names have sent their ACKs. It counts that a quorum has the txn on disk.
  * - What the records on a disk contain: a disk reports only its last zxid. After a start, that is the zxid that the
@@ -35,7 +36,8 @@ export class QuorumCommits extends PromiseChecker {
         `was established in epoch ${epoch} with a history up to ${formatZxid(lastZxid)}`;
       const scope = { zxids: [lastZxid], epochs: [epoch] };
       this.#isAcknowledged(scope, party, did, acks, this.context.quorums.canLead(acks, party));
-      this.#isDurable(scope, party, did, lastZxid);
+      const holders = this.context.quorums.votersKnownTo(party).filter(this.context.hasOnDisk(lastZxid));
+      this.#isDurable(scope, party, did, lastZxid, this.context.quorums.canLead(holders, party));
     },
     proposed: (party, { epoch, txn: { zxid, body } }) => {
       const term = this.#terms.get(epoch);
@@ -129,9 +131,9 @@ export class QuorumCommits extends PromiseChecker {
     ]);
   }
 
-  /** Enough servers must really have the history on disk. */
-  #isDurable(scope: Scope, party: Party, did: () => string, zxid: Zxid): void {
-    this.expect(this.context.isDurable(zxid), () => [
+  /** A quorum of the newest members must really have the history on disk, and so must the quorums of the leader. */
+  #isDurable(scope: Scope, party: Party, did: () => string, zxid: Zxid, isEnough = true): void {
+    this.expect(isEnough && this.context.isDurable(zxid), () => [
       scope,
       `${this.who(party)} ${did()} ${this.when()}`,
       `but no quorum had ${formatZxid(zxid)} on disk; the durable histories ended at ${this.context.durablePositionsText()}`,

@@ -30,8 +30,10 @@ export class Quorums extends TraceReader {
     reconfigured: (party, { version, voters }) =>
       this.#apply(party, this.#proposed.get(version) ?? electorate(version, voters, this.#config)),
     started: (party) => void this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#first),
-    // Without reconfigurations, each server has its own zoo.cfg, and that of the leader decides.
-    established: (party) => {
+    established: (party, { epoch }) => {
+      // The new leader completes the reconfiguration that is in progress, or does not know of it. Either way it ends.
+      for (const older of this.#next.keys()) if (older < epoch) this.#next.delete(older);
+      // Without reconfigurations, each server has its own zoo.cfg, and that of the leader decides.
       if (this.#onDisk.size === 0) this.#newest = this.#electorateAt.get(party) ?? this.#first;
     },
   };

@@ -1,6 +1,7 @@
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import { isServer, serverParty, type Party } from '../trace/party.ts';
 import type { CheckerContext } from './context.ts';
+import { ROUNDING } from './process-clocks.ts';
 
 /** FastLeaderElection.finalizeWait. */
 const FINALIZE_WAIT_MS = 200;
@@ -9,17 +10,32 @@ const REPEATS = 1 + 2 + 4;
 /** An election and a synchronization have about as many trips and flushes as this many answers. */
 const ANSWERS = 3;
 
+interface Vote {
+  readonly at: Micros;
+  readonly candidate: Party;
+  readonly round: number;
+  /** Whether the vote has reached the candidate. */
+  isTold: boolean;
+}
+
 /**
  * Knows how long servers may take to serve after a single crash or start in an ensemble that was at rest. If a second
- * one comes during the election, a server may follow the wrong leader until initLimit, so no time is known then.
+ * one comes during the election, or the election splits, a server may wait for the wrong leader until initLimit. No
+ * time is known then.
+ *
+ * An election splits if a better vote arrives just as finalizeWait ends: some servers elect the old candidate, and
+ * others leave it. A server repeats its vote only after a timeout (FastLeaderElection.lookForLeader).
  */
 export class Recoveries {
   readonly #context: CheckerContext;
   readonly #answersWithin: Micros;
   /** For each running server, whether it serves. */
   readonly #running = new Map<Party, boolean>();
-  /** By voter: its vote, and whether that has reached the candidate. */
-  readonly #votes = new Map<Party, { readonly at: Micros; isTold: boolean; readonly candidate: Party }>();
+  /** By voter. */
+  readonly #votes = new Map<Party, Vote>();
+  /** Since the cause: the candidates that a server has elected after finalizeWait, and those that a voter has left. */
+  readonly #elected = new Set<Party>();
+  readonly #left = new Set<Party>();
   #changedAt: Micros = 0;
   #cause: { readonly at: Micros; readonly text: string } | undefined;
 
@@ -46,8 +62,15 @@ export class Recoveries {
     if (this.#context.now - this.#changedAt > this.#answersWithin) this.#cause = undefined;
   }
 
-  onVote(voter: Party, candidate: Party): void {
-    this.#votes.set(voter, { at: this.#context.now, candidate, isTold: voter === candidate });
+  onVote(voter: Party, candidate: Party, round: number): void {
+    const last = this.#votes.get(voter);
+    if (last?.round === round && last.candidate !== candidate) this.#left.add(last.candidate);
+    this.#votes.set(voter, { at: this.#context.now, candidate, round, isTold: voter === candidate });
+  }
+
+  onElected(voter: Party, candidate: Party): void {
+    const waited = this.#context.now - (this.#votes.get(voter)?.at ?? Infinity);
+    if (waited >= fromMs(FINALIZE_WAIT_MS) - ROUNDING) this.#elected.add(candidate);
   }
 
   onNotification(receiver: Party, voter: Party, candidate: Party): void {
@@ -70,7 +93,7 @@ export class Recoveries {
     this.#running.set(party, true);
     if (this.#isAtRest) this.#cause = undefined;
     const allowed = this.#allowedFor(party);
-    if (cause === undefined || this.#context.now - cause.at <= allowed) return undefined;
+    if (cause === undefined || this.#hasSplit || this.#context.now - cause.at <= allowed) return undefined;
     return {
       at: cause.at,
       text: `${cause.text} ${Math.round(toMs(this.#context.now - cause.at))} ms before, and ${toMs(allowed)} ms are enough`,
@@ -93,6 +116,12 @@ export class Recoveries {
     const isAlone = this.#isAtRest && now - this.#changedAt > this.#answersWithin;
     this.#cause = isAlone ? { at: now, text } : undefined;
     this.#changedAt = now;
+    this.#elected.clear();
+    this.#left.clear();
+  }
+
+  get #hasSplit(): boolean {
+    return [...this.#elected].some((candidate) => this.#left.has(candidate));
   }
 
   get #isAtRest(): boolean {

@@ -63,7 +63,7 @@ export class RequestsAnswered extends PromiseChecker {
       if (!isSessionOver(state)) return;
       this.#closing.delete(client);
       this.#sessionEnds.set(client, { at: this.now, turn: this.context.clients.turn, sessionId, state });
-      if (!this.#external.has(client)) this.#ignored.add(client);
+      if (!this.context.isExternal(client)) this.#ignored.add(client);
     },
     crashed: (party) => {
       if (isClient(party)) this.#onCrashed(party);
@@ -90,8 +90,6 @@ export class RequestsAnswered extends PromiseChecker {
   readonly #moved = new Map<Party, { readonly at: Micros; readonly operation: Operation }>();
   /** When the last session of a client ended, also as the turn of the client history. */
   readonly #sessionEnds = new Map<Party, SessionEnd>();
-  /** The xids of these clients go on in their next session. */
-  readonly #external = this.context.clientsWith(({ external }) => external === true);
   /** The library of these clients sends a sync of its own before each read. */
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');
   /** These may have other handles, and may continue a session with one of them. */
@@ -181,7 +179,8 @@ export class RequestsAnswered extends PromiseChecker {
   #saysWhetherSessionEnded(operation: Operation, { err, sessionId }: EventOf<'answered'>): void {
     const { client } = operation;
     if (err !== ErrorCode.CONNECTIONLOSS && err !== ErrorCode.SESSIONEXPIRED) return;
-    if (sessionId === NO_SESSION || this.#withCode.has(client) || this.#external.has(client)) return;
+    // The xids of these clients go on in their next session.
+    if (sessionId === NO_SESSION || this.#withCode.has(client) || this.context.isExternal(client)) return;
     const end = this.#sessionEnds.get(client);
     const hasEnded = end?.sessionId === sessionId;
     const isFromServer = this.#syncing.has(client) || this.#refusedAt.get(client) === this.now;

@@ -22,7 +22,8 @@ import { readDiffers } from './model/compare-reads.ts';
  * applied its DIFF.
  * Allowed: a read is older than what other clients have seen (synced reads: see synced-reads.ts); watch events do
  * not move a session forward; a read-only server shows txns that are never committed; /zookeeper/config shows newer
- * members than the zxid says.
+ * members than the zxid says. If a library that is not simulated tells a new server too old a zxid and goes back in
+ * time, the report names the library, and the promise counts as kept.
  * Not looked at:
  * - Znodes that no client reads, and the order of children.
  * - How old the tree of a read is, and the zxids in replies to pings.
@@ -45,6 +46,18 @@ export class SessionReads extends PromiseChecker {
       else if (operation.body.op === 'reconfig' && event.err === ErrorCode.OK)
         this.#onReconfig(operation, event);
     },
+    ...(this.context.plan.clients.some(({ external }) => external === true) && {
+      delivered: (_server, { from, packet }) => {
+        const session = this.#sessions.get(from);
+        if (
+          packet.type === 'connectRequest' &&
+          packet.sessionId === session?.id &&
+          this.context.isExternal(from)
+        )
+          session.claimed =
+            packet.lastZxidSeen < (session.claimed ?? session.zxid) ? packet.lastZxidSeen : session.claimed;
+      },
+    }),
   };
   readonly #sessions = new Map<Party, Session>();
   /** Some server has ZOOKEEPER-2590. */
@@ -54,15 +67,30 @@ export class SessionReads extends PromiseChecker {
   #isInOrder(client: Party, operation: Operation, event: EventOf<'answered'>): void {
     const { zxid, sessionId } = event;
     const session = this.#session(client, sessionId);
+    if (session.claimed !== undefined && session.claimed <= zxid && zxid < session.zxid)
+      this.#blameLibrary(operation, session, session.claimed, zxid);
     const lowest = this.context.hasTxn(operation, event) ? session.zxid + 1 : session.zxid;
     this.expect(operation.op > session.op && zxid >= lowest, () => [
       { from: session.at, sessions: [sessionId], operations: [operation], parties: [client] },
       `${this.context.operationText(operation)} was answered ${this.when()} with zxid ${formatZxid(zxid)}`,
       `but operation ${session.op} of the same session had been answered with ${formatZxid(session.zxid)} ${this.when(session.at)}`,
     ]);
+    session.claimed = undefined;
     session.op = operation.op;
     session.zxid = zxid;
     session.at = this.now;
+  }
+
+  /** A server knows only from the connect request what the session has seen (ZooKeeperServer.processConnectRequest). */
+  #blameLibrary(operation: Operation, session: Session, claimed: Zxid, zxid: Zxid): void {
+    this.knownGap ??= {
+      scope: { from: session.at, until: this.now, parties: [operation.client] },
+      evidence: [
+        `${this.context.operationText(operation)} was answered ${this.when()} with zxid ${formatZxid(zxid)}, after an answer with ${formatZxid(session.zxid)}`,
+        `because its client library had told the new server that it had seen only ${formatZxid(claimed)}`,
+      ],
+    };
+    session.zxid = zxid;
   }
 
   #onRead(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
@@ -149,4 +177,6 @@ interface Session {
   op: number;
   zxid: Zxid;
   at: Micros;
+  /** The lastZxidSeen with which a library has connected since that answer, if it is older than the answer. */
+  claimed?: Zxid | undefined;
 }

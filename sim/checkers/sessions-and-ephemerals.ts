@@ -34,7 +34,6 @@ import { allOf } from './trace-reader.ts';
  * - A read-only server tells this to a client whose local session has become a global one, if it lost its leader before
  *   it knew that (ReadOnlyZooKeeperServer.validateSession).
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
- * - A request from a client that has had another session before may still belong to that one.
  * Not looked at: an expiry that is up to two ticks and a second late; a local session that never expires, or whose
  * client is told so too early; a client that gives up its session too late; whether a server that says that it has too
  * many requests has them; maxClientCnxns; the expiry of idle connections; how ids and passwords are computed;
@@ -173,7 +172,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
   /** A read-only server does not know which sessions have ended. */
   #isNotRevived(client: Party, server: Party, { sessionId, readOnly }: ConnectResponse): void {
     const closed = this.#closedAt.get(client);
-    const [request] = this.#handshakes.answered;
+    const request = this.#handshakes.answered;
     if (closed?.session !== sessionId || request?.sessionId !== sessionId || readOnly === true) return;
     const isExcused = this.#expiries.hadDeposedLeader(request.at) || this.context.log.isForked;
     this.expect(request.at <= closed.at || isExcused, () => [

@@ -41,6 +41,14 @@ export class SyncedReads extends PromiseChecker {
       } else if (isRead(operation.body)) this.#onRead(operation, event);
       else if (operation.body.op === 'sync' && event.err === ErrorCode.OK) this.#onSync(operation, event);
     },
+    // A library that is not simulated may hide from its next server what it has seen. See session-reads.ts.
+    ...(this.context.plan.clients.some(({ external }) => external === true) && {
+      delivered: (_server, { from, packet }) => {
+        const synced = this.#syncs.get(from)?.sync.ackedBefore ?? NO_TXNS;
+        if (packet.type === 'connectRequest' && packet.lastZxidSeen < synced && this.context.isExternal(from))
+          this.#syncs.delete(from);
+      },
+    }),
   };
   /** Clients whose library sends a sync before each read. */
   readonly #syncing = this.context.clientsWith(({ reads }) => reads === 'synced');

@@ -1,8 +1,15 @@
-import type { AddWatchRequest, EventType, WatchesRequest } from '../../protocol/client-packets.ts';
+import type {
+  AddWatchRequest,
+  EventType,
+  RequestBody,
+  WatchesRequest,
+} from '../../protocol/client-packets.ts';
 import { hasFailed, type TxnBody } from '../../protocol/database/txn.ts';
+import { ErrorCode } from '../../protocol/errors.ts';
 import { addTo, type Multimap, removeFrom } from '../../protocol/multimap.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Party } from '../trace/party.ts';
+import type { EventOf } from '../trace/trace-events.ts';
 import type { CommittedLog } from './committed-log.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { parentOf } from './model/argument-rules.ts';
@@ -30,7 +37,7 @@ export interface Watch {
 }
 
 /** The kinds of watches that each event removes (ZKWatchManager.materialize). */
-const REMOVED_BY: Readonly<Record<EventType, readonly WatchKind[]>> = {
+export const REMOVED_BY: Readonly<Record<EventType, readonly WatchKind[]>> = {
   NodeCreated: ['data', 'exists'],
   NodeDataChanged: ['data', 'exists'],
   NodeDeleted: ['data', 'exists', 'child'],
@@ -45,6 +52,33 @@ const KINDS_OF_TYPE: Readonly<Record<number, readonly WatchKind[]>> = {
 };
 
 const changesFor = (kind: WatchKind): number => (kind === 'child' ? CHILD_WATCH_CHANGES : DATA_WATCH_CHANGES);
+
+/** The change that causes each event. */
+export const CHANGE_OF: Readonly<Record<EventType, number>> = {
+  NodeCreated: Change.CREATED,
+  NodeDeleted: Change.DELETED,
+  NodeDataChanged: Change.DATA,
+  NodeChildrenChanged: Change.CHILDREN,
+};
+
+/** The kind of watch that an answered read sets. Only exists sets one on a missing node. */
+export function watchSetBy(body: RequestBody, err: number): WatchKind | undefined {
+  if (!('watch' in body) || !body.watch) return undefined;
+  if (err === ErrorCode.NONODE) return body.op === 'exists' ? 'exists' : undefined;
+  if (err !== ErrorCode.OK) return undefined;
+  return body.op === 'exists' || body.op === 'getData' ? 'data' : 'child';
+}
+
+/**
+ * The zxid of the state that a reply shows. With ZOOKEEPER-1412 the header does not say it; then the reply shows at
+ * least the last change in its Stat. Without a Stat nothing is known (NO_TXNS), and only later changes count.
+ */
+export function zxidShownBy({ zxid, body }: EventOf<'answered'>): Zxid {
+  if (zxid > NO_TXNS) return zxid;
+  const stat = body?.stat;
+  if (stat === undefined) return NO_TXNS;
+  return stat.pzxid > stat.mzxid ? stat.pzxid : stat.mzxid;
+}
 
 /** All watches of all clients. Each triggers once. */
 export class WatchTable {
@@ -143,6 +177,14 @@ export class WatchTable {
     for (const watch of this.#byClient.get(client) ?? []) watch.isRequired = false;
   }
 
+  /** A setWatches has named the watch. If the client has it, the first change after `since` must trigger it. */
+  require(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
+    for (const watch of this.#find(client, path, [kind])) {
+      watch.isRequired = true;
+      if (since > watch.since) this.postpone(watch, since, last);
+    }
+  }
+
   removeAll(client: Party): void {
     for (const watch of [...(this.#byClient.get(client) ?? [])]) this.remove(watch);
   }
@@ -217,7 +259,7 @@ export class PersistentWatches {
     this.#log = log;
   }
 
-  add(client: Party, { path, mode }: AddWatchRequest, zxid: Zxid): void {
+  add(client: Party, { path, mode }: Pick<AddWatchRequest, 'path' | 'mode'>, zxid: Zxid): void {
     const watches = getOrAdd(this.#clients, client, () => new ClientWatches());
     watches.paths[mode === 0 ? 'persistent' : 'recursive'].set(path, true);
     if (zxid > NO_TXNS) watches.seen = zxid;
@@ -241,6 +283,11 @@ export class PersistentWatches {
   hasType(client: Party, { path, type }: WatchesRequest): boolean {
     const paths = this.#clients.get(client)?.paths;
     return (MODES_OF_TYPE[type] ?? []).some((mode) => paths?.[mode].get(path) === true);
+  }
+
+  /** Whether the client may have a watch that its library passes this event to. */
+  covers(client: Party, event: WatchEvent): boolean {
+    return this.#clients.get(client)?.expects(event) !== undefined;
   }
 
   /** Whether the client certainly has a watch for this event of a change. */

@@ -1,11 +1,12 @@
 import {
   isRead,
+  isSetWatches,
   PING_XID,
-  type EventType,
+  SET_WATCHES_XID,
   type ReplyBody,
   type RequestBody,
+  type ServerPacket,
 } from '../../protocol/client-packets.ts';
-import type { Id } from '../../protocol/database/txn.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { formatZxid, NO_TXNS, previousZxid, type Zxid } from '../../protocol/zxid.ts';
 import { setsWatchesAgain } from '../plan/client-plan.ts';
@@ -14,16 +15,25 @@ import type { EventOf } from '../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from './checker.ts';
 import { isSessionOver } from './client-record.ts';
 import type { CheckerContext } from './context.ts';
-import { permits, Perms } from './model/acl-rules.ts';
 import { CONFIG_NODE } from './model/argument-rules.ts';
 import { Change } from './model/node-history.ts';
 import {
+  CHANGES_SINCE,
+  EVENTS_OF_SET_WATCHES,
+  RestoredWatches,
+  type SetWatches,
+  watchesIn,
+} from './restored-watches.ts';
+import { WatchPermissions } from './watch-permissions.ts';
+import {
+  CHANGE_OF,
   eventsOf,
   PersistentWatches,
   type Watch,
   type WatchEvent,
-  type WatchKind,
+  watchSetBy,
   WatchTable,
+  zxidShownBy,
 } from './watch-table.ts';
 
 /**
@@ -32,18 +42,20 @@ import {
  * connected. A client gets no event of a change if it may not read the node.
  * Source: the documented watch guarantees; DataTree (which change triggers which watch) and its setWatches (which
  * events a client gets after it has reconnected).
- * Reads: answers, replies to pings, watch events and connection states of clients, and committed txns.
+ * Reads: answers, replies to pings, setWatches, watch events and connection states of clients, and committed txns.
  * Cost: while any watch is set, one lookup per changed path; one look at the client's overdue watches per reply.
  * Allowed:
  * - Several changes during a disconnection cause one event. setWatches derives its type from the watch and the
- *   current state, and its zxid is −1. If a node with two kinds of watches was deleted, the event may come twice.
+ *   current state, and its zxid is −1.
+ * - Each entry of a setWatches may cause one event, even if another event has ended that watch in the client.
  * - An `exists` watch stays set if its node was created and deleted again during a disconnection.
- * - The watches of a real client need not survive a disconnection: its library is unknown, and kazoo drops them.
- *   It may also set a watch again whose event it has not read, because the connection broke first.
+ * - A client library that is not simulated decides which watches survive a disconnection. The servers owe it only
+ *   what its setWatches asks for. If it asks twice, the report names the library, and the promise counts as kept.
  * - If not everyone may read a node, its changes need not cause events, because the client may have got the identity
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
- * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost.
+ * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost,
+ *   and need not change with a txn whose reconfiguration a new leader has forgotten.
  * Not looked at: how many of an application's watches one event notifies; whether checkWatches or removeWatches
  * succeed without a watch; the order of the events of one txn; watches that stay on a server after their connection.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
@@ -65,13 +77,11 @@ export class Watches extends PromiseChecker {
       this.#table.removeType(client, body);
       this.#persistent.removeType(client, body);
     },
-    // An idle client gets no other replies.
-    delivered: (client, { packet }) => {
-      if (packet.type !== 'reply') return;
-      if (this.context.plan.ensemble.readOnlyModeEnabled) this.#replies.set(client, packet);
-      if (packet.xid !== PING_XID || packet.zxid <= NO_TXNS) return;
-      if (this.#hasWatches(client)) this.#stopIfForgotten(client, packet.zxid);
-      if (!this.#hasStopped) this.#hasHadItsEvents(client, packet.zxid);
+    delivered: (party, { from, connection, packet }) => {
+      if (packet.type === 'reply') this.#onReplyPacket(party, packet);
+      else if (packet.type === 'connectResponse') this.#restored.onConnected(party, connection);
+      else if (packet.type === 'request' && isSetWatches(packet.body))
+        this.#restored.onRequest(from, connection, packet.body);
     },
     watchEvent: (client, event) => {
       if (this.#hasWatches(client)) this.#stopIfForgotten(client, event.zxid);
@@ -79,13 +89,12 @@ export class Watches extends PromiseChecker {
     },
     keeperState: (client, { state }) => {
       this.#lastEvent.delete(client);
-      this.#stillOnServer.delete(client);
       if (isSessionOver(state) || (state === 'Disconnected' && this.#withoutReset.has(client)))
         this.#removeAll(client);
       else if (state === 'Disconnected') {
         this.#reconnecting.add(client);
         this.#persistent.onDisconnected(client);
-        if (this.#real.has(client)) this.#excuse(client);
+        if (this.context.isExternal(client)) this.#excuse(client);
       } else if (!this.#lastReply.has(client)) this.#lastReply.set(client, this.context.horizon.zxid);
     },
     // A client's watches are only in its memory.
@@ -98,15 +107,18 @@ export class Watches extends PromiseChecker {
   };
   readonly #table = new WatchTable(this.context.model.tree);
   readonly #persistent = new PersistentWatches(this.context.log);
+  readonly #restored = new RestoredWatches();
+  readonly #permissions = new WatchPermissions(this.context);
   /** Clients that lost their connection and have had no reply since: they are setting their watches again. */
   readonly #reconnecting = new Set<Party>();
   /** Clients that do not set their watches again after a reconnection. */
   readonly #withoutReset = this.context.clientsWith((client) => !setsWatchesAgain(client));
-  readonly #real = this.context.clientsWith(({ external, code }) => external === true && code === undefined);
+  /** Only a run with code forgets nothing, so that restored watches can be judged however old they are. */
+  readonly #withOwnLibrary = this.context.clientsWith(
+    ({ external, code }) => external === true && code !== undefined,
+  );
   /** The zxid of the last event on each client's connection. */
   readonly #lastEvent = new Map<Party, Zxid>();
-  /** The watches that an event from setWatches has removed at the client, and that the server has yet to look at. */
-  readonly #stillOnServer = new Map<Party, readonly Watch[]>();
   /** The zxid of the last reply to each client. Its next events are of later txns. */
   readonly #lastReply = new Map<Party, Zxid>();
   /** With read-only mode: the last reply to each client. */
@@ -150,10 +162,21 @@ export class Watches extends PromiseChecker {
       this.undecided = `the watches of ${this.who(client)} depended on ${formatZxid(zxid)} ${this.when()}, which the checkers had forgotten`;
   }
 
-  /** A real client need not get the events of what it misses, and may never come back. */
+  /** The library may drop its watches, as kazoo does, and the client may never come back. */
   #excuse(client: Party): void {
     for (const watches of [this.#table, this.#persistent]) watches.excuse(client);
     this.#lastReply.delete(client);
+  }
+
+  /** The reply to a setWatches of a library that is not simulated: the watches that it has named count again. */
+  #onRestored(client: Party, request: SetWatches, zxid: Zxid): void {
+    for (const { kind, path } of watchesIn(request))
+      this.#table.require(client, path, kind, request.relativeZxid, this.context.log.last);
+    this.#reconnecting.add(client);
+    this.#hasHadItsEvents(client, zxid);
+    if (request.op === 'setWatches') return;
+    for (const [mode, paths] of [request.persistentWatches, request.persistentRecursiveWatches].entries())
+      for (const path of paths) this.#persistent.add(client, { path, mode }, zxid);
   }
 
   #removeAll(client: Party): void {
@@ -166,6 +189,19 @@ export class Watches extends PromiseChecker {
     if (this.#table.isEmpty) return;
     for (const { zxid, body } of this.context.log.added)
       for (const { path } of eventsOf(body, zxid)) this.#table.onChange(path, zxid);
+  }
+
+  /** The application does not hear of the replies to pings and to setWatches. An idle client gets no others. */
+  #onReplyPacket(client: Party, reply: Extract<ServerPacket, { type: 'reply' }>): void {
+    const { xid, zxid, err } = reply;
+    if (this.context.plan.ensemble.readOnlyModeEnabled) this.#replies.set(client, reply);
+    const restored = xid === SET_WATCHES_XID ? this.#restored.onReply(client) : undefined;
+    const isOfOwnLibrary = restored !== undefined && err === ErrorCode.OK && this.#withOwnLibrary.has(client);
+    if (zxid <= NO_TXNS || (xid !== PING_XID && !isOfOwnLibrary)) return;
+    if (this.#hasWatches(client)) this.#stopIfForgotten(client, zxid);
+    if (this.#hasStopped) return;
+    if (isOfOwnLibrary) this.#onRestored(client, restored, zxid);
+    else this.#hasHadItsEvents(client, zxid);
   }
 
   #onReply(client: Party, event: EventOf<'answered'>): void {
@@ -216,7 +252,7 @@ export class Watches extends PromiseChecker {
 
   /** A persistent watch has not triggered. */
   #onMissing(client: Party, { eventType, path, zxid }: WatchEvent): void {
-    if (!this.#isForEveryone(path, zxid)) return;
+    if (!this.#permissions.isForEveryone(path, zxid)) return;
     this.fail(
       { zxids: [zxid], paths: [path], parties: [client] },
       `${this.who(client)} got a reply ${this.when()} that can show ${formatZxid(zxid)}`,
@@ -228,7 +264,8 @@ export class Watches extends PromiseChecker {
   #mayBeSilent(watch: Watch): boolean {
     this.#stopIfForgotten(watch.client, watch.due);
     if (this.#hasStopped) return true;
-    if (this.#isForEveryone(watch.path, watch.due)) return false;
+    const isVisible = !this.context.configurations.wasForgotten(watch.due) || watch.path !== CONFIG_NODE;
+    if (isVisible && this.#permissions.isForEveryone(watch.path, watch.due)) return false;
     watch.isRequired = false;
     return true;
   }
@@ -251,9 +288,10 @@ export class Watches extends PromiseChecker {
   #onWatchEvent(client: Party, event: EventOf<'watchEvent'>): void {
     const { eventType, path, zxid } = event;
     const triggered = this.#table.trigger(client, path, eventType);
+    if (this.#isOfEarlierWatch(client, event, triggered)) return this.pass();
     const objection =
       (zxid < NO_TXNS
-        ? this.#setWatchesObjection(client, event, triggered)
+        ? this.#setWatchesObjection(event, triggered)
         : this.#changeObjection(client, event, triggered)) ??
       this.#libraryObjection(client, event, triggered);
     this.expectNone(objection, () => [
@@ -266,27 +304,43 @@ export class Watches extends PromiseChecker {
    * An event from setWatches: something must have changed since the watch was set, and the event must suit the
    * watch.
    */
-  #setWatchesObjection(
-    client: Party,
-    { eventType, path }: EventOf<'watchEvent'>,
-    triggered: readonly Watch[],
-  ): string | undefined {
-    // setWatches looks at each kind of watch on its own, so a node with two kinds causes a second event.
-    const waiting = this.#stillOnServer.get(client) ?? [];
-    const watches = [...triggered, ...waiting.filter((watch) => watch.path === path)];
-    const cause = watches.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
-    this.#stillOnServer.set(
-      client,
-      [...waiting, ...triggered].filter((watch) => watch !== cause),
-    );
-    if (watches.length === 0) return this.#real.has(client) ? undefined : NO_WATCH;
-    const text = watches.map(watchText).join(' and ');
-    if (!watches.some((watch) => this.#hasChanged(watch))) return `nothing has triggered ${text}`;
+  #setWatchesObjection({ eventType, path }: WatchEvent, triggered: readonly Watch[]): string | undefined {
+    if (triggered.length === 0) return NO_WATCH;
+    const text = triggered.map(watchText).join(' and ');
+    if (!triggered.some((watch) => this.#hasChanged(watch))) return `nothing has triggered ${text}`;
+    const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return `setWatches never causes that event for ${text}`;
     const isUnknown = path === CONFIG_NODE || cause.since === NO_TXNS;
-    if (isUnknown || watches.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
+    if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return `no such change has happened to ${text}`;
+  }
+
+  /**
+   * A server may send an event for a watch that has ended in the client. ZooKeeper's own client passes that event only
+   * to persistent watches. What another library does with it is not ZooKeeper's matter.
+   */
+  #mayLackWatch(client: Party, event: EventOf<'watchEvent'>): boolean {
+    return event.watches === 0 || this.#persistent.covers(client, event) || this.context.isExternal(client);
+  }
+
+  /** Whether the event answers an entry of a setWatches that is older than all watches that the client has there. */
+  #isOfEarlierWatch(client: Party, event: EventOf<'watchEvent'>, ended: readonly Watch[]): boolean {
+    const { eventType, path } = event;
+    const entry = this.#restored.takeEntry(client, event);
+    if (entry === undefined || !this.#mayLackWatch(client, event)) return false;
+    if (ended.some(({ since }) => since <= entry.request.relativeZxid)) return false;
+    // The server still has the newer watches, which the event has ended in the client.
+    for (const { kind } of ended) this.#restored.register(client, kind, path);
+    if (entry.isRepeated)
+      this.knownGap ??= {
+        scope: { until: this.now, paths: [path], parties: [client] },
+        evidence: [
+          `${this.who(client)} got ${eventType} for ${path} a second time ${this.when()}`,
+          'because its client library had repeated setWatches on one connection, and a server answers each request',
+        ],
+      };
+    return true;
   }
 
   /** The client library passes an event on only to the watches that it has registered. */
@@ -325,87 +379,23 @@ export class Watches extends PromiseChecker {
     const changes = this.context.model.tree.historyOf(path)?.changesBy(zxid) ?? 0;
     const previous = this.#lastEvent.get(client) ?? NO_TXNS;
     this.#lastEvent.set(client, zxid);
-    const isPersistent = this.#persistent.onEvent(client, event);
+    const isRestored = this.#restored.takeRegistered(client, event) && this.#mayLackWatch(client, event);
+    const isExplained = this.#persistent.onEvent(client, event) || isRestored;
     if ((changes & CHANGE_OF[eventType]) === 0) return `${formatZxid(zxid)} did not make that change`;
-    if (this.#isDenied(client, path, zxid)) return 'it may not read that node';
-    if (!isPersistent && triggered.length === 0) return NO_WATCH;
-    if (!isPersistent && triggered.every(({ since }) => since >= zxid))
+    if (this.#permissions.isDenied(client, path, zxid)) return 'it may not read that node';
+    if (!isExplained && triggered.length === 0) return NO_WATCH;
+    if (!isExplained && triggered.every(({ since }) => since >= zxid))
       return `that change is older than ${triggered.map(watchText).join(' and ')}`;
     if (zxid < previous) return `it had already got an event of ${formatZxid(previous)} on this connection`;
     return undefined;
   }
-
-  // ---------------------------------------------------------------------------------------- who may read a node
-
-  /** Everyone may read the node, before and after the change. */
-  #isForEveryone(path: string, zxid: Zxid): boolean {
-    return this.#permissions(path, zxid, []).every(Boolean);
-  }
-
-  /** The client may not read the node. During a multi, the node may have had another ACL for a moment. */
-  #isDenied(client: Party, path: string, zxid: Zxid): boolean {
-    const { log, clients } = this.context;
-    const identities = clients.identitiesOf(client);
-    if (identities === undefined || log.committed(zxid)?.body.type === 'multi') return false;
-    return !this.#permissions(path, zxid, identities).some(Boolean);
-  }
-
-  /** Whether the identities permit to read the node before the change, and after it. */
-  #permissions(path: string, zxid: Zxid, identities: readonly Id[]): readonly boolean[] {
-    const { plan, model } = this.context;
-    if (plan.ensemble.skipACL) return [true];
-    return [model.tree.before(path, zxid), model.tree.at(path, zxid)].flatMap((node) =>
-      node === undefined ? [] : [permits(node.acl, Perms.READ, identities)],
-    );
-  }
-}
-
-/** The kind of watch that an answered read sets. Only exists sets one on a missing node. */
-function watchSetBy(body: RequestBody, err: number): WatchKind | undefined {
-  if (!('watch' in body) || !body.watch) return undefined;
-  if (err === ErrorCode.NONODE) return body.op === 'exists' ? 'exists' : undefined;
-  if (err !== ErrorCode.OK) return undefined;
-  return body.op === 'exists' || body.op === 'getData' ? 'data' : 'child';
-}
-
-/**
- * The zxid of the state that a reply shows. With ZOOKEEPER-1412 the header does not say it; then the reply shows at
- * least the last change in its Stat. Without a Stat nothing is known (NO_TXNS), and only later changes count.
- */
-function zxidShownBy({ zxid, body }: EventOf<'answered'>): Zxid {
-  if (zxid > NO_TXNS) return zxid;
-  const stat = body?.stat;
-  if (stat === undefined) return NO_TXNS;
-  return stat.pzxid > stat.mzxid ? stat.pzxid : stat.mzxid;
 }
 
 /** With local sessions, a client can read before there is any txn. */
 const showsEmptyTree = ({ err }: EventOf<'answered'>, body: RequestBody | undefined): boolean =>
   body !== undefined && isRead(body) && (err === ErrorCode.OK || err === ErrorCode.NONODE);
 
-/** The events that setWatches can cause for each kind of watch. */
-const EVENTS_OF_SET_WATCHES: Readonly<Record<WatchKind, readonly EventType[]>> = {
-  data: ['NodeDataChanged', 'NodeDeleted'],
-  exists: ['NodeCreated'],
-  child: ['NodeChildrenChanged', 'NodeDeleted'],
-};
-
-/** What must have happened to a node for setWatches to cause this event. It may have been deleted and created again. */
-const CHANGES_SINCE: Readonly<Record<EventType, number>> = {
-  NodeCreated: Change.CREATED,
-  NodeDeleted: Change.DELETED,
-  NodeDataChanged: Change.DATA | Change.CREATED,
-  NodeChildrenChanged: Change.CHILDREN | Change.CREATED,
-};
-
 const NO_WATCH = 'it has no watch there, or has already had its one event';
-
-const CHANGE_OF: Readonly<Record<EventType, number>> = {
-  NodeCreated: Change.CREATED,
-  NodeDeleted: Change.DELETED,
-  NodeDataChanged: Change.DATA,
-  NodeChildrenChanged: Change.CHILDREN,
-};
 
 /** `its data watch since 0x100000002`. */
 const watchText = ({ kind, since }: Watch): string => `its ${kind} watch since ${formatZxid(since)}`;

@@ -36,6 +36,7 @@ export class Network {
   readonly #world: LinkWorld;
   readonly #ports = new Ports();
   readonly #messages: MessageReporter;
+  #connections = 0;
   readonly #transport: Transport;
   readonly #machines = new Map<Party, Machine>();
   /** All that belong to a process; see `seatParty`. */
@@ -145,8 +146,9 @@ export class Network {
     assert(!machine.sockets.has(connection), () => `connection ${connection} exists already`);
     const target = this.#ports.ownerOf(address);
     assert(target !== machine, () => `${address} connects to itself`);
-    const dialling = new Socket(machine, channel, address, 'connecting');
-    const accepting = new Socket(target, channel, address, 'listening');
+    const number = ++this.#connections;
+    const dialling = new Socket(number, machine, channel, address, 'connecting');
+    const accepting = new Socket(number, target, channel, address, 'listening');
     dialling.join(accepting, this.#segmentQueue(dialling, accepting));
     accepting.join(dialling, this.#segmentQueue(accepting, dialling));
     dialling.register(connection);

@@ -18,6 +18,8 @@ export type SocketState = 'listening' | 'halfOpen' | 'connecting' | 'open' | 'cl
 
 /** One end of a connection. */
 export class Socket {
+  /** The number of its connection in the run. Both ends have the same, and a later connection has a higher one. */
+  readonly number: number;
   readonly machine: Machine;
   readonly channel: Channel;
   /** The address that the connection was opened to. */
@@ -39,7 +41,14 @@ export class Socket {
   #peer: Socket | undefined = undefined;
   #outgoing: SegmentQueue | undefined = undefined;
 
-  constructor(machine: Machine, channel: Channel, address: string, state: 'connecting' | 'listening') {
+  constructor(
+    number: number,
+    machine: Machine,
+    channel: Channel,
+    address: string,
+    state: 'connecting' | 'listening',
+  ) {
+    this.number = number;
     this.machine = machine;
     this.channel = channel;
     this.address = address;

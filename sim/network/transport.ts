@@ -309,7 +309,12 @@ export class Transport {
     socket.peer.outgoing.unread--;
     this.#onRead(socket);
     this.#messages.report('delivered', message);
-    this.#record(socket, { type: 'delivered', from: partyOf(socket.peer), packet });
+    this.#record(socket, {
+      type: 'delivered',
+      from: partyOf(socket.peer),
+      connection: socket.number,
+      packet,
+    });
     socket.machine.endpoint.onPacket?.(socket.id, packet);
   }
 

@@ -71,6 +71,9 @@ export const ifTrue: FieldType<boolean | undefined> = {
   },
 };
 
+/** A field that follows from earlier events. It adds nothing to a fingerprint. */
+export const derived: FieldType<unknown> = { hash: () => undefined };
+
 /** The version identifies a configuration. */
 export const config: FieldType<Configuration | undefined> = {
   hash: (into, value) => {

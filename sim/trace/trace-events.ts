@@ -14,7 +14,13 @@ import type { Party } from './party.ts';
  */
 export type WorldEvent =
   /** A process received a packet. The event's party is the receiver. */
-  | { readonly type: 'delivered'; readonly from: Party; readonly packet: Packet }
+  | {
+      readonly type: 'delivered';
+      readonly from: Party;
+      /** The number of the TCP connection in the run. Both ends have the same, and a later connection a higher one. */
+      readonly connection: number;
+      readonly packet: Packet;
+    }
   | { readonly type: 'connected'; readonly to: Party }
   | {
       readonly type: 'connectFailed';

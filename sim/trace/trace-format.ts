@@ -35,7 +35,7 @@ export function formatParty(party: Party): string {
 const ZXID_FIELDS = /zxid$|CommittedLog$/i;
 const PARTY_FIELDS = /^(?:from|to|struck)$/;
 /** Fields that are too long for a line or say nothing. */
-const HIDDEN = new Set(['type', 'acl', 'authInfo', 'passwd', 'digest']);
+const HIDDEN = new Set(['type', 'acl', 'authInfo', 'passwd', 'digest', 'connection']);
 
 const formatFields = (value: object, nameOf: PartyNames): string =>
   Object.entries(value)

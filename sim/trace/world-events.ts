@@ -5,7 +5,19 @@ import { FAULT_KINDS } from '../plan/fault-kinds.ts';
 import { counted, grouped } from '../plan/text/numbers.ts';
 import { timeText } from '../plan/text/quantities.ts';
 import { errorOfAnswer, outcomeOfAnswer } from '../run/expectations/answers.ts';
-import { config, flag, list, number, optional, party, reply, request, text, words } from './field-types.ts';
+import {
+  config,
+  derived,
+  flag,
+  list,
+  number,
+  optional,
+  party,
+  reply,
+  request,
+  text,
+  words,
+} from './field-types.ts';
 import { packet, packetText, requestText } from './packet-kinds.ts';
 import type { PartyNames } from './party-names.ts';
 import type { CodeEvent, EventOf, WorldEvent } from './trace-events.ts';
@@ -92,7 +104,7 @@ function clockText({
 export const WORLD_EVENTS: Definitions<WorldEvent> = {
   // ------------------------------------------------------------------------------------------------ network
   delivered: {
-    fields: { from: party, packet },
+    fields: { from: party, connection: derived, packet },
     // The kind of its packet counts.
     kind: 'connections',
     mattersTo: 'nothing',

@@ -283,7 +283,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
     server: 'zk1:2181',
     reason: 'connected',
   },
-  delivered: { type: 'delivered', from: 2, packet: samplePackets.notification },
+  delivered: { type: 'delivered', from: 2, connection: 1, packet: samplePackets.notification },
   connected: { type: 'connected', to: 2 },
   connectFailed: { type: 'connectFailed', address: 'zk1:2888', reason: 'refused' },
   disconnected: { type: 'disconnected', from: 2, reset: true },

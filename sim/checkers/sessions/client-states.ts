@@ -71,11 +71,10 @@ export class ClientStates extends Rule {
     client.response = response;
     client.patience = this.#patience(party, response.timeOut);
     const { session, seen } = client;
-    const { answered } = this.#handshakes;
-    const request = answered.at(-1);
+    const request = this.#handshakes.answered;
     if (session === undefined || request === undefined || this.#ownHandles.has(party)) return;
     const isSame = request.sessionId === session;
-    this.expect(isSame && answered.some(({ lastZxidSeen }) => lastZxidSeen >= seen), () => [
+    this.expect(isSame && request.lastZxidSeen >= seen, () => [
       { from: request.at, sessions: [session], parties: [party] },
       `${this.who(party)} ${isSame ? `told ${this.who(server)} that it had seen ${formatZxid(request.lastZxidSeen)}` : `asked ${this.who(server)} for another session`} ${when(request.at)}`,
       isSame

@@ -5,10 +5,10 @@ import type { Packet } from '../../../protocol/packets.ts';
 import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { clockTime, fromMs, toMs, type Micros } from '../../kernel/time.ts';
-import { isClient, isServer, type Party } from '../../trace/party.ts';
+import { isServer, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, type Expect, Rule } from '../checker.ts';
-import { isConnected, isSessionOver } from '../client-record.ts';
+import { isConnected } from '../client-record.ts';
 import type { CommittedSessions } from '../committed-sessions.ts';
 import { type CheckerContext, when } from '../context.ts';
 import { MAX_DELAY, type ProcessClocks, ROUNDING } from '../process-clocks.ts';
@@ -46,8 +46,11 @@ interface Knowledge {
  */
 export class Expiries extends Rule {
   readonly handlers: EventHandlers = {
-    delivered: (party, { from, packet }) => {
-      if (isServer(party)) this.#onPacket(party, from, packet);
+    delivered: (party, event) => {
+      const { connection, packet } = event;
+      if (isServer(party)) this.#onPacket(party, event);
+      else if (packet.type === 'connectResponse' && packet.timeOut > 0)
+        this.#onAccepted(connection, packet.sessionId);
     },
     established: (party, { epoch }) => {
       this.#leaders.set(party, this.#newTracker(party, epoch));
@@ -76,10 +79,6 @@ export class Expiries extends Rule {
     },
     keeperState: (client, { state, sessionId }) => {
       if (isConnected(state)) this.#sessionOf.set(client, sessionId);
-      else if (isSessionOver(state)) this.#hadSession.add(client);
-    },
-    started: (party) => {
-      if (isClient(party)) this.#hadSession.add(party);
     },
     serving: (party, { epoch }) => {
       if (this.#hasLocalSessions && !this.#leaders.has(party))
@@ -98,8 +97,9 @@ export class Expiries extends Rule {
   readonly #learners = new Map<Party, ExpectedSessionTracker>();
   readonly #reports = new Map<Party, LearnerReports>();
   readonly #sessionOf = new Map<Party, SessionId>();
-  /** Clients whose last session or process has ended. Its requests may still arrive. */
-  readonly #hadSession = new Set<Party>();
+  /** A request belongs to the session of its connection, even if its client has another session by now. */
+  readonly #sessionOn = new Map<number, SessionId>();
+  readonly #connectionsOf: Multimap<SessionId, number> = new Map();
   /** The servers that do not read from the connection of a session. */
   readonly #throttled: Multimap<SessionId, Party> = new Map();
   readonly #tick = fromMs(this.context.plan.ensemble.tickTime);
@@ -127,6 +127,8 @@ export class Expiries extends Rule {
     for (const tracker of [...this.#leaders.values(), ...this.#learners.values()]) tracker.forget(session);
     for (const reports of this.#reports.values()) reports.forget(session);
     this.#throttled.delete(session);
+    for (const connection of this.#connectionsOf.get(session) ?? []) this.#sessionOn.delete(connection);
+    this.#connectionsOf.delete(session);
   }
 
   /** The session that the client had when it was last connected. */
@@ -147,12 +149,18 @@ export class Expiries extends Rule {
 
   // ---------------------------------------------------------------------------------------- signs of life
 
-  #onPacket(server: Party, from: Party, packet: Packet): void {
+  #onAccepted(connection: number, session: SessionId): void {
+    if (this.#hasEnded(session)) return;
+    this.#sessionOn.set(connection, session);
+    addTo(this.#connectionsOf, session, connection);
+  }
+
+  #onPacket(server: Party, { from, connection, packet }: EventOf<'delivered'>): void {
     const { now } = this.context;
     switch (packet.type) {
       case 'request':
         // Auth packets do not reach the session tracker.
-        if (packet.body.op !== 'auth') this.#onRequest(server, from, packet);
+        if (packet.body.op !== 'auth') this.#onRequest(server, connection, packet);
         return;
       case 'UPTODATE':
         return this.#reportsOf(server).onUpToDate(from);
@@ -174,32 +182,28 @@ export class Expiries extends Rule {
     }
   }
 
-  #onRequest(server: Party, client: Party, packet: Extract<ClientPacket, { type: 'request' }>): void {
+  #onRequest(server: Party, connection: number, packet: Extract<ClientPacket, { type: 'request' }>): void {
     const { now, plan } = this.context;
-    const session = this.#sessionOf.get(client);
+    const session = this.#sessionOn.get(connection);
+    if (session === undefined) return;
     const isCertain =
-      session !== undefined &&
-      !this.#hadSession.has(client) &&
       this.#throttled.get(session)?.has(server) !== true &&
       OLDEST_OPERATIONS.has(packet.body.op) &&
       frameLength(packet) <= plan.ensemble.juteMaxBuffer;
     if (isCertain) this.#trackerOf(server)?.touch(session, now);
-    else if (session !== undefined) this.#mayTouch(server, session);
-    if (this.#leaders.has(server)) return;
-    const isReported = isCertain && this.#known.sessions.open.has(session);
-    this.#reportsOf(server).onRequest(client, now, isReported ? session : undefined);
+    else this.#mayTouch(server, session);
+    if (this.#leaders.has(server) || !this.#known.sessions.open.has(session)) return;
+    if (isCertain) this.#reportsOf(server).touch(session, now);
+    else this.#reportsOf(server).mayTouch(session, now);
   }
 
   #onPing(server: Party, from: Party, { touched }: Extract<Packet, { type: 'PING' }>): void {
     const { now } = this.context;
     const tracker = this.#leaders.get(server);
     if (tracker === undefined) return this.#reportsOf(server).onPing(from, now);
-    for (const session of this.#reportsOf(from).onAnswer(server, touched, this.#usersOf))
+    for (const session of this.#reportsOf(from).onAnswer(server, touched))
       if (!this.#hasEnded(session)) tracker.touch(session, now);
   }
-
-  readonly #usersOf = (session: SessionId): Iterable<Party> =>
-    this.#known.handshakes.of(session)?.users ?? [];
 
   #mayTouch(server: Party, session: SessionId): void {
     if (!this.#hasEnded(session)) this.#trackerOf(server)?.mayTouch(session, this.context.now);

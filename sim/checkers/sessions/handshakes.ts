@@ -30,20 +30,17 @@ export interface KnownSession {
   readonly unanswered: Map<Party, number>;
 }
 
-/** A client has one connection at a time, but a few requests on its earlier ones may still arrive. */
-const MAX_REQUESTS = 8;
-
-/**
- * Compares each connect response with its request (ZooKeeperServer.processConnectRequest). The trace does not name
- * connections, so a response is right if it suits any request that the server has got from this client since its last
- * response.
- */
+/** Compares each connect response with the request on its connection (ZooKeeperServer.processConnectRequest). */
 export class Handshakes extends Rule {
   readonly handlers: EventHandlers = {
-    delivered: (party, { from, packet }, at) => {
+    delivered: (party, { from, connection, packet }, at) => {
       if (packet.type === 'connectRequest')
-        this.#onRequest(party, from, { at, obstacle: this.#obstacleTo(packet, party), ...packet });
-      else if (packet.type === 'connectResponse') this.#onResponse(party, from, packet);
+        this.#onRequest(party, from, connection, {
+          at,
+          obstacle: this.#obstacleTo(packet, party),
+          ...packet,
+        });
+      else if (packet.type === 'connectResponse') this.#onResponse(party, from, connection, packet);
     },
     serving: (party, { epoch, lastZxid }) => void this.#serving.set(party, { epoch, lastZxid }),
     applied: (party, { txn }) => {
@@ -58,11 +55,11 @@ export class Handshakes extends Rule {
     },
   };
   readonly #serving = new Map<Party, { readonly epoch: number; lastZxid: Zxid }>();
-  /** By client and server. */
-  readonly #requests = new Map<Party, Map<Party, ConnectRequest[]>>();
+  /** The requests without a response, by client and connection. */
+  readonly #requests = new Map<Party, Map<number, ConnectRequest>>();
   readonly #sessions = new Map<SessionId, KnownSession>();
-  /** During the delivery of a connect response that accepts a session: the requests that it may answer. */
-  answered: readonly ConnectRequest[] = [];
+  /** During the delivery of a connect response that accepts a session: the request that it answers. */
+  answered: ConnectRequest | undefined;
 
   of(id: SessionId): Readonly<KnownSession> | undefined {
     return this.#sessions.get(id);
@@ -101,9 +98,11 @@ export class Handshakes extends Rule {
       : undefined;
   }
 
-  #onRequest(server: Party, client: Party, request: ConnectRequest): void {
-    const requests = this.#requestsOf(client, server);
-    if (requests.push(request) > MAX_REQUESTS) requests.shift();
+  #onRequest(server: Party, client: Party, connection: number, request: ConnectRequest): void {
+    const requests = getOrAdd(this.#requests, client, () => new Map<number, ConnectRequest>());
+    // A client reads only from its newest connection. An outsider has many connections at once.
+    if (isClient(client)) for (const older of requests.keys()) if (older < connection) requests.delete(older);
+    requests.set(connection, request);
     const session = this.#sessions.get(request.sessionId);
     if (session === undefined) return;
     widen(session, this.#limited(request.timeOut));
@@ -111,20 +110,16 @@ export class Handshakes extends Rule {
     session.users.add(client);
   }
 
-  #onResponse(client: Party, server: Party, response: ConnectResponse): void {
-    const waiting = this.#requestsOf(client, server);
-    // Outsiders have many connections at once.
-    const requests = isClient(client) ? waiting.splice(0) : waiting;
-    this.answered = [];
+  #onResponse(client: Party, server: Party, connection: number, response: ConnectResponse): void {
+    const request = this.#requests.get(client)?.get(connection);
+    this.#requests.get(client)?.delete(connection);
+    this.answered = response.timeOut > 0 ? request : undefined;
     if (response.timeOut <= 0) return;
     const { sessionId, passwd, timeOut } = response;
-    const naming = requests.filter((request) => request.sessionId === sessionId);
-    this.answered = naming.length > 0 ? naming : requests.filter(asksForNew);
     const session = this.#session(sessionId, timeOut);
     session.password ??= passwd;
     countUnanswered(session, server, -1);
     session.users.add(client);
-    const request = this.answered.at(-1) ?? (isClient(client) ? requests.at(-1) : undefined);
     if (request !== undefined) this.#suits(client, server, request, response, session);
     widen(session, timeOut);
   }
@@ -152,19 +147,18 @@ export class Handshakes extends Rule {
     request: ConnectRequest,
     session: KnownSession,
   ): { readonly asked: string; readonly answer: string } | undefined {
-    const { answered } = this;
-    if (answered.length === 0 || sessionId === NO_SESSION)
+    if (sessionId === NO_SESSION || (!asksForNew(request) && sessionId !== request.sessionId))
       return { asked: '', answer: `gave it session ${sessionId}` };
-    if (!asksForNew(request) && answered.every((each) => each.passwd !== session.password))
+    if (!asksForNew(request) && request.passwd !== session.password)
       return { asked: ' with a wrong password', answer: 'accepted it' };
-    if (answered.every(({ obstacle }) => obstacle !== undefined))
+    if (request.obstacle !== undefined)
       return { asked: '', answer: `accepted it, although ${request.obstacle},` };
     if (!asksForNew(request) && passwd !== session.password)
       return { asked: '', answer: 'gave it another password than before' };
-    if (readOnly === true && answered.every((each) => each.readOnly !== true))
+    if (readOnly === true && request.readOnly !== true)
       return { asked: ' at a read-write server', answer: 'accepted it in read-only mode' };
     const asked = ` with a timeout of ${request.timeOut} ms`;
-    if (answered.every((each) => this.#limited(each.timeOut) !== timeOut))
+    if (this.#limited(request.timeOut) !== timeOut)
       return { asked, answer: `granted ${timeOut} ms instead of ${this.#limited(request.timeOut)} ms` };
     if (!this.#isGranted(session, timeOut))
       return {
@@ -195,11 +189,6 @@ export class Handshakes extends Rule {
       closingInEpoch: undefined,
       unanswered: new Map(),
     }));
-  }
-
-  #requestsOf(client: Party, server: Party): ConnectRequest[] {
-    const byServer = getOrAdd(this.#requests, client, () => new Map<Party, ConnectRequest[]>());
-    return getOrAdd(byServer, server, () => []);
   }
 }
 

@@ -20,8 +20,7 @@ export class LearnerReports {
   #current: Interval = { from: -Infinity, touched: undefined };
   /** The intervals whose answers have not reached the leader. */
   readonly #unanswered = new Queue<Interval>();
-  /** When the learner last heard from each client, and last had another reason to touch each session. */
-  readonly #clients = new Map<Party, Micros>();
+  /** When the learner last had a reason to touch each session. */
   readonly #sessions = new Map<SessionId, Micros>();
 
   onUpToDate(leader: Party): void {
@@ -41,13 +40,13 @@ export class LearnerReports {
     this.#current = { from: at, touched: undefined };
   }
 
-  /** `touched`: the session that the learner certainly touches for this request, if that is known. */
-  onRequest(client: Party, at: Micros, touched: SessionId | undefined): void {
-    this.#clients.set(client, at);
-    if (touched !== undefined) (this.#current.touched ??= new Set()).add(touched);
+  /** The learner certainly touches the session, and has to report it. */
+  touch(session: SessionId, at: Micros): void {
+    this.mayTouch(session, at);
+    (this.#current.touched ??= new Set()).add(session);
   }
 
-  /** The learner may touch the session without a request. */
+  /** The learner may touch the session. */
   mayTouch(session: SessionId, at: Micros): void {
     this.#sessions.set(session, at);
   }
@@ -60,30 +59,19 @@ export class LearnerReports {
    * An answer has reached the leader. Returns the sessions that it shows to be alive: those that the learner has
    * heard from, whether or not it says so, and no others.
    */
-  onAnswer(
-    leader: Party,
-    reported: readonly TouchedSession[],
-    usersOf: (session: SessionId) => Iterable<Party>,
-  ): Iterable<SessionId> {
+  onAnswer(leader: Party, reported: readonly TouchedSession[]): Iterable<SessionId> {
     const interval = leader === this.#leader ? this.#unanswered.shift() : undefined;
     if (reported.length === 0) return interval?.touched ?? NO_SESSIONS;
     const alive = interval?.touched ?? new Set<SessionId>();
     for (const { sessionId } of reported)
-      if (!alive.has(sessionId) && this.#mayHaveHeard(sessionId, interval?.from ?? -Infinity, usersOf))
+      if (!alive.has(sessionId) && this.#mayHaveHeard(sessionId, interval?.from ?? -Infinity))
         alive.add(sessionId);
     return alive;
   }
 
-  /** The trace does not say which of its sessions the request of a client belongs to. */
-  #mayHaveHeard(
-    session: SessionId,
-    since: Micros,
-    usersOf: (session: SessionId) => Iterable<Party>,
-  ): boolean {
-    const touchedAt = this.#sessions.get(session);
+  #mayHaveHeard(session: SessionId, since: Micros): boolean {
     // The server that creates a session touches it before anybody else knows its id.
-    if (touchedAt === undefined || touchedAt >= since) return true;
-    return [...usersOf(session)].some((client) => (this.#clients.get(client) ?? -Infinity) >= since);
+    return (this.#sessions.get(session) ?? since) >= since;
   }
 }
 

@@ -55,7 +55,7 @@ describe(NAME, () => {
       peerEpoch: 0,
       electionEpoch: 2,
     } as const;
-    const trace = new TraceBuilder().emit(1, { type: 'delivered', from: 3, packet });
+    const trace = new TraceBuilder().emit(1, { type: 'delivered', from: 3, connection: 1, packet });
     expect(trace.emit(1, { ...elected, path: 'outofelection' }).broken).toEqual(broken);
   });
 
@@ -119,7 +119,12 @@ describe(`${NAME} believes the epoch files`, () => {
   const ACKS = [1, 2].map(sid);
   const accepted = { type: 'epochWritten', file: 'acceptedEpoch', epoch: 2 } as const;
   const leaderInfo = (from: number) =>
-    ({ type: 'delivered', from, packet: { type: 'LEADERINFO', zxid: makeZxid(2, 0) } }) as const;
+    ({
+      type: 'delivered',
+      from,
+      connection: 1,
+      packet: { type: 'LEADERINFO', zxid: makeZxid(2, 0) },
+    }) as const;
   /** Server 1 has chosen epoch 2. */
   const chosen = (): TraceBuilder =>
     new TraceBuilder()

@@ -34,7 +34,12 @@ class Connection {
 
   /** A request reaches the server. */
   request(xid: number, body: RequestBody = SYNC): this {
-    this.trace.emit(SERVER, { type: 'delivered', from: ALICE, packet: { type: 'request', xid, body } });
+    this.trace.emit(SERVER, {
+      type: 'delivered',
+      from: ALICE,
+      connection: 1,
+      packet: { type: 'request', xid, body },
+    });
     return this;
   }
 
@@ -45,7 +50,7 @@ class Connection {
   /** A reply reaches Alice's client library. */
   reply(xid: number): this {
     const packet = { type: 'reply', xid, zxid: ZXID, err: 0 } as const;
-    this.trace.emit(ALICE, { type: 'delivered', from: SERVER, packet });
+    this.trace.emit(ALICE, { type: 'delivered', from: SERVER, connection: 1, packet });
     return this;
   }
 

@@ -13,8 +13,8 @@ const getChildren = { op: 'getChildren', path: '/', watch: false } as const;
  * Bob creates /a with the data `one` and then sets them to `two`. `before` and `after` are the answers to a
  * getData. Alice only reads.
  */
-function setUp() {
-  const trace = new TraceBuilder().lead(1, 1);
+function setUp(external = false) {
+  const trace = new TraceBuilder({ clients: [external ? { external } : {}, {}] }).lead(1, 1);
   const alice = trace.session(ALICE, 1);
   const bob = trace.session(BOB, 2);
   const node = { path: '/a', data: bytes('one'), acl: OPEN_ACL_UNSAFE };
@@ -51,6 +51,30 @@ describe(NAME, () => {
     expect(trace.broken).toEqual([]);
     expect(trace.checker(NAME).checked).toBeGreaterThan(8);
   });
+
+  it.each([
+    ['is kept, and names the library,', 'too old a zxid', 'one', false],
+    ['is broken', 'its last zxid', 'two', true],
+  ] as const)(
+    '%s when a client goes back in time whose library has told the server %s',
+    (_, _told, seen, isBroken) => {
+      const { trace, alice, before, after, ...txns } = setUp(true);
+      trace.ask(ALICE, alice, getData, txns.two.zxid, { body: after });
+      const packet = {
+        type: 'connectRequest',
+        lastZxidSeen: txns[seen].zxid,
+        timeOut: 10_000,
+        sessionId: alice,
+        passwd: '',
+      } as const;
+      trace.emit(2, { type: 'delivered', from: ALICE, connection: 2, packet });
+      trace.ask(ALICE, alice, getData, txns.one.zxid, { body: before });
+      expect(trace.broken.includes(NAME)).toBe(isBroken);
+      expect(
+        trace.checker(NAME).knownGap?.evidence.join().includes('its client library had told') ?? false,
+      ).toBe(!isBroken);
+    },
+  );
 
   it('is kept when a new leader that has proposed nothing answers with zxid (e, 0)', () => {
     const { trace, alice, after } = setUp();

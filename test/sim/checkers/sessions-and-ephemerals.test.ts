@@ -16,11 +16,24 @@ const BOB_SESSION = sessionId('0x2');
  * s.
  */
 function setUp(config: Partial<EnsembleConfig> = {}): TraceBuilder {
-  const trace = new TraceBuilder({ config }).lead(1, 1);
-  trace.session(ALICE, 1);
+  // The library of Alice is not simulated, so she need not ping or notice silence.
+  const trace = new TraceBuilder({ config, clients: [{ external: true }, {}] }).lead(1, 1);
+  connectAlice(trace, 1);
   trace.session(BOB, 2);
   commit(trace, ALICE_SESSION, createTxn('/e1', 1, true), 1);
   return commit(trace, ALICE_SESSION, createTxn('/e2', 2, true), 2);
+}
+
+/** Alice gets the session with this number, on the connection with the same number. */
+function connectAlice(trace: TraceBuilder, connection: number): SessionId {
+  const packet = {
+    type: 'connectResponse',
+    timeOut: 10_000,
+    sessionId: sessionId(`0x${connection}`),
+    passwd: 'a1',
+  } as const;
+  trace.emit(ALICE, { type: 'delivered', from: 1, connection, packet });
+  return trace.session(ALICE, connection);
 }
 
 function commit(trace: TraceBuilder, session: SessionId, body: TxnBody, xid: number): TraceBuilder {
@@ -35,6 +48,7 @@ const expired = (session: SessionId) =>
 const aliceAsks = {
   type: 'delivered',
   from: ALICE,
+  connection: 1,
   packet: { type: 'request', xid: 9, body: { op: 'ping' } },
 } as const;
 const stopped = { type: 'stoppedServing', reason: '' } as const;
@@ -130,12 +144,22 @@ describe(`${NAME} on the leader`, () => {
     ['a PING from a learner', 2, { type: 'PING', zxid: makeZxid(1, 0), touched }],
     ['a REVALIDATE', 2, { type: 'REVALIDATE', sessionId: ALICE_SESSION, timeOut: 10_000 }],
   ] as const)('is broken when a session expires too soon after %s', (_, from, packet) => {
-    const trace = setUp().wait(6000).emit(1, { type: 'delivered', from, packet });
+    const trace = setUp().wait(6000).emit(1, { type: 'delivered', from, connection: 1, packet });
     trace.wait(5000).emit(1, expired(ALICE_SESSION));
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toMatch(
       /^server 1 .* expired session 0x1 \(of alice\) \(timeout 10000 ms\) at .*\nbut the session's last sign of life, .* was at 6\.\d{3} s/,
     );
+  });
+
+  it.each([
+    ['is kept', 'its own connection', 1, []],
+    ['is broken', 'the connection of her next session', 3, [NAME]],
+  ])('%s when a session that Alice has left lives on after a request on %s', (_, _on, connection, broken) => {
+    const trace = setUp().state(ALICE, 'Closed', ALICE_SESSION);
+    connectAlice(trace, 3);
+    trace.wait(8000).emit(1, { ...aliceAsks, connection });
+    expect(trace.wait(11_000).emit(1, expired(ALICE_SESSION)).broken).toEqual(broken);
   });
 
   it('is kept when a session expires right after a request has arrived', () => {
@@ -156,7 +180,7 @@ describe(`${NAME} on the leader`, () => {
     const trace = setUp().wait(6000).emit(2, aliceAsks);
     const body = { op: 'closeSession' } as const;
     const packet = { type: 'REQUEST', sessionId: ALICE_SESSION, cxid: 3, body, authInfo: [] } as const;
-    trace.emit(1, { type: 'delivered', from: 2, packet });
+    trace.emit(1, { type: 'delivered', from: 2, connection: 1, packet });
     expect(trace.wait(5000).emit(1, expired(ALICE_SESSION)).broken).toEqual([]);
   });
 
@@ -242,16 +266,19 @@ describe(`${NAME} on a leader whose clock is wrong`, () => {
 
 describe(`${NAME} on clients`, () => {
   const reply = { type: 'reply', xid: 1, zxid: makeZxid(1, 1), err: 0 } as const;
-  const bobHears = { type: 'delivered', from: 1, packet: reply } as const;
+  const bobHears = { type: 'delivered', from: 1, connection: 1, packet: reply } as const;
 
   it('is kept when a session expires although a request arrives from the restarted client', () => {
-    const trace = setUp().start(ALICE).wait(6000).emit(1, aliceAsks);
+    const trace = setUp()
+      .start(ALICE)
+      .wait(6000)
+      .emit(1, { ...aliceAsks, connection: 2 });
     expect(trace.wait(5000).emit(1, expired(ALICE_SESSION)).broken).toEqual([]);
   });
 
   it('is kept when a session expires although a request arrives from the last session of its client', () => {
     const trace = setUp().state(ALICE, 'Closed', ALICE_SESSION);
-    const next = trace.session(ALICE, 3);
+    const next = connectAlice(trace, 3);
     trace.wait(6000).emit(1, aliceAsks);
     expect(trace.wait(5000).emit(1, expired(next)).broken).toEqual([]);
   });
@@ -310,11 +337,16 @@ describe(`${NAME} with passwords`, () => {
   /** Server 1 has told Alice her password, a1. Then a hijacker asks server 2 for her session. */
   const hijack = (passwd: string): TraceBuilder =>
     setUp()
-      .emit(ALICE, { type: 'delivered', from: 1, packet: ACCEPTED })
-      .emit(2, { type: 'delivered', from: SESSION_HIJACKER, packet: connectRequest(passwd) });
+      .emit(ALICE, { type: 'delivered', from: 1, connection: 1, packet: ACCEPTED })
+      .emit(2, { type: 'delivered', from: SESSION_HIJACKER, connection: 1, packet: connectRequest(passwd) });
 
   it('is kept when a server accepts the right password', () => {
-    const trace = hijack('a1').emit(SESSION_HIJACKER, { type: 'delivered', from: 2, packet: ACCEPTED });
+    const trace = hijack('a1').emit(SESSION_HIJACKER, {
+      type: 'delivered',
+      from: 2,
+      connection: 1,
+      packet: ACCEPTED,
+    });
     expect(trace.broken).toEqual([]);
   });
 
@@ -326,31 +358,48 @@ describe(`${NAME} with passwords`, () => {
       makeZxid(1, 0),
     ],
   ])('is broken when a server accepts a client although %s', (why, before, lastZxidSeen) => {
-    const trace = setUp().emit(ALICE, { type: 'delivered', from: 1, packet: ACCEPTED });
+    const trace = setUp().emit(ALICE, { type: 'delivered', from: 1, connection: 1, packet: ACCEPTED });
     before(trace);
-    trace.emit(2, { type: 'delivered', from: ALICE, packet: { ...connectRequest('a1'), lastZxidSeen } });
-    expect(trace.emit(ALICE, { type: 'delivered', from: 2, packet: ACCEPTED }).evidence(NAME)).toContain(why);
+    trace.emit(2, {
+      type: 'delivered',
+      from: ALICE,
+      connection: 1,
+      packet: { ...connectRequest('a1'), lastZxidSeen },
+    });
+    expect(
+      trace.emit(ALICE, { type: 'delivered', from: 2, connection: 1, packet: ACCEPTED }).evidence(NAME),
+    ).toContain(why);
   });
 
   it('is kept when a server refuses a wrong password', () => {
-    const trace = hijack('b2').emit(SESSION_HIJACKER, { type: 'delivered', from: 2, packet: REFUSED });
+    const trace = hijack('b2').emit(SESSION_HIJACKER, {
+      type: 'delivered',
+      from: 2,
+      connection: 1,
+      packet: REFUSED,
+    });
     expect(trace.broken).toEqual([]);
   });
 
   it('is broken when a server accepts a wrong password', () => {
-    const trace = hijack('b2').emit(SESSION_HIJACKER, { type: 'delivered', from: 2, packet: ACCEPTED });
+    const trace = hijack('b2').emit(SESSION_HIJACKER, {
+      type: 'delivered',
+      from: 2,
+      connection: 1,
+      packet: ACCEPTED,
+    });
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toContain(
       'asked server 2 (server2) for session 0x1 (of alice) with a wrong password',
     );
   });
 
-  it("compares a server's answer with the last password that the same client sent to that server", () => {
+  it("compares a server's answer with the password that was sent on the same connection", () => {
     const trace = hijack('b2')
-      .emit(2, { type: 'delivered', from: ALICE, packet: connectRequest('a1') })
-      .emit(ALICE, { type: 'delivered', from: 2, packet: ACCEPTED })
-      .emit(2, { type: 'delivered', from: SESSION_HIJACKER, packet: connectRequest('a1') })
-      .emit(SESSION_HIJACKER, { type: 'delivered', from: 2, packet: ACCEPTED });
+      .emit(2, { type: 'delivered', from: SESSION_HIJACKER, connection: 2, packet: connectRequest('a1') })
+      .emit(SESSION_HIJACKER, { type: 'delivered', from: 2, connection: 2, packet: ACCEPTED });
     expect(trace.broken).toEqual([]);
+    trace.emit(SESSION_HIJACKER, { type: 'delivered', from: 2, connection: 1, packet: ACCEPTED });
+    expect(trace.evidence(NAME)).toContain('with a wrong password');
   });
 });

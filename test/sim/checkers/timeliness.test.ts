@@ -7,7 +7,8 @@ import { setDataTxn, TraceBuilder } from '../../support/trace-builder.ts';
 const NAME = 'servers-equal';
 const [LEADER, FOLLOWER] = [1, 2];
 const PING: Packet = { type: 'PING', zxid: NO_TXNS, touched: [] };
-const from = (party: number, packet: Packet) => ({ type: 'delivered', from: party, packet }) as const;
+const from = (party: number, packet: Packet) =>
+  ({ type: 'delivered', from: party, connection: 1, packet }) as const;
 
 /** A leader and its follower serve. syncLimit is 10 s, initLimit 20 s, and a tick 2 s. */
 function serving(): TraceBuilder {

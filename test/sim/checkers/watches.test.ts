@@ -5,12 +5,15 @@ import {
   PING_XID,
   type ReplyBody,
   type RequestBody,
+  SET_WATCHES_XID,
+  type SetWatchesRequest,
   type WatchableRead,
 } from '../../../protocol/client-packets.ts';
-import { OPEN_ACL_UNSAFE, type TxnBody } from '../../../protocol/database/txn.ts';
+import { type Acl, OPEN_ACL_UNSAFE, type TxnBody } from '../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { sessionId } from '../../../protocol/ids.ts';
 import { makeZxid, type Zxid } from '../../../protocol/zxid.ts';
+import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import { ALICE, createTxn, setDataTxn, statOf, TraceBuilder } from '../../support/trace-builder.ts';
 
 const NAME = 'watches';
@@ -29,7 +32,7 @@ class Alice {
   readonly #trace: TraceBuilder;
   #xid = 100;
 
-  constructor(plan: { autoWatchReset?: boolean } = {}) {
+  constructor(plan: Partial<ClientPlan> = {}) {
     this.#trace = new TraceBuilder({ clients: [plan] }).lead(1, 1);
     this.#trace.session(ALICE, 1);
     this.commit(createTxn('/a', 1));
@@ -51,11 +54,31 @@ class Alice {
     return this.ask({ op: 'sync', path: '/' }, zxid);
   }
 
-  pingReply(zxid: Zxid): this {
+  /** A server reads a setWatches of hers. */
+  restore(relativeZxid: Zxid, lists: Partial<SetWatchesRequest>): this {
+    const body = {
+      op: 'setWatches',
+      relativeZxid,
+      dataWatches: [],
+      existWatches: [],
+      childWatches: [],
+      ...lists,
+    } as const;
+    const packet = { type: 'request', xid: SET_WATCHES_XID, body } as const;
+    this.#trace.emit(1, { type: 'delivered', from: ALICE, connection: 1, packet });
+    return this;
+  }
+
+  restored(zxid: Zxid): this {
+    return this.pingReply(zxid, SET_WATCHES_XID);
+  }
+
+  pingReply(zxid: Zxid, xid = PING_XID): this {
     this.#trace.emit(ALICE, {
       type: 'delivered',
       from: 1,
-      packet: { type: 'reply', xid: PING_XID, zxid, err: 0 },
+      connection: 1,
+      packet: { type: 'reply', xid, zxid, err: 0 },
     });
     return this;
   }
@@ -92,6 +115,10 @@ class Alice {
 
   get evidence(): string {
     return this.#trace.evidence(NAME);
+  }
+
+  get note(): string | undefined {
+    return this.#trace.checker(NAME).knownGap?.evidence.join('\n');
   }
 
   get checked(): number {
@@ -241,9 +268,24 @@ describe(`${NAME} across a reconnection`, () => {
 
   it('is kept when a deleted node with two kinds of watches causes two events', () => {
     const alice = watchData().watch('getChildren', '/a', z(2)).reconnect().commit(deleteA);
-    alice.event('NodeDeleted', '/a', UNKNOWN).event('NodeDeleted', '/a', UNKNOWN);
+    alice.restore(z(2), { dataWatches: ['/a'], childWatches: ['/a'] });
+    alice.event('NodeDeleted', '/a', UNKNOWN).event('NodeDeleted', '/a', UNKNOWN, 0);
     expect(alice.reply(z(3)).isBroken).toBe(false);
+    expect(alice.event('NodeDeleted', '/a', UNKNOWN, 0).evidence).toContain('it has no watch there');
   });
+
+  it.each([
+    ['is kept', 'keeps the event from the application', 0, false],
+    ['is broken', 'passes the event on', 1, true],
+  ])(
+    '%s when a restored watch triggers that has ended in the client, which %s',
+    (_, _does, watches, isBroken) => {
+      const alice = watchData().reconnect().commit(deleteA);
+      alice.restore(z(2), { dataWatches: ['/a'], existWatches: ['/a'] }).event('NodeDeleted', '/a', UNKNOWN);
+      alice.restored(z(3)).commit(createTxn('/a', 2)).event('NodeCreated', '/a', z(4), watches);
+      expect(alice.isBroken).toBe(isBroken);
+    },
+  );
 
   it('is broken when a change causes no event', () => {
     expect(watchData().reconnect().commit(setDataTxn('/a', 1)).reply(z(3)).isBroken).toBe(true);
@@ -312,6 +354,47 @@ describe(`${NAME} across a reconnection`, () => {
     const alice = watchData().commit(setDataTxn('/a', 1)).event('NodeDataChanged', '/a', z(3));
     alice.reconnect().watch('getData', '/a', z(2)).event('NodeDataChanged', '/a', z(3));
     expect(alice.reply(z(3)).isBroken).toBe(false);
+  });
+});
+
+describe(`${NAME} of code with a client library of its own`, () => {
+  const onA = { dataWatches: ['/a'] };
+  const missesChange = (): Alice =>
+    new Alice({ external: true, code: [] })
+      .watch('getData', '/a', z(2))
+      .reconnect()
+      .commit(setDataTxn('/a', 1));
+
+  it('is kept, and names the library, when each of its repeated setWatches causes an event', () => {
+    const alice = missesChange().restore(z(2), onA).restore(z(2), onA);
+    alice.event('NodeDataChanged', '/a', UNKNOWN).restored(z(3)).event('NodeDataChanged', '/a', UNKNOWN, 0);
+    expect(alice.restored(z(3)).isBroken).toBe(false);
+    expect(alice.note).toContain('its client library had repeated setWatches');
+  });
+
+  it('is kept when a late setWatches causes an event although the watch has been set anew', () => {
+    const alice = missesChange().restore(z(2), onA).event('NodeDataChanged', '/a', UNKNOWN).restored(z(3));
+    alice
+      .watch('getData', '/a', z(3))
+      .restore(z(2), onA)
+      .event('NodeDataChanged', '/a', UNKNOWN)
+      .restored(z(3));
+    expect(alice.commit(setDataTxn('/a', 2)).event('NodeDataChanged', '/a', z(4), 0).evidence).toBe('');
+  });
+
+  it('is kept when the library sends a request before its setWatches, or no setWatches at all', () => {
+    expect(missesChange().reply(z(3)).isBroken).toBe(false);
+  });
+
+  it('is broken when the server answers the setWatches without the event', () => {
+    expect(missesChange().reply(z(3)).restore(z(2), onA).restored(z(3)).evidence).toContain(
+      'but no event for /a',
+    );
+  });
+
+  it('is broken when one setWatches causes two events', () => {
+    const alice = missesChange().restore(z(2), onA).event('NodeDataChanged', '/a', UNKNOWN);
+    expect(alice.event('NodeDataChanged', '/a', UNKNOWN, 0).evidence).toContain('it has no watch there');
   });
 });
 
@@ -446,6 +529,26 @@ describe(`${NAME} on a node that not everyone may read`, () => {
   it('is broken when a change causes an event', () => {
     const alice = hidden().event('NodeDataChanged', '/a', z(4));
     expect(alice.evidence).toContain('but it may not read that node');
+  });
+
+  describe('that exists only during a multi', () => {
+    const passes = (acl: readonly Acl[]): Alice =>
+      watchMissingB().commit({
+        type: 'multi',
+        txns: [
+          { ...createTxn('/b', 2), acl },
+          { type: 'delete', path: '/b' },
+        ],
+      });
+
+    it('needs no event, unlike one that everyone may read', () => {
+      expect(passes(forBob).reply(z(3)).evidence).toBe('');
+      expect(passes(OPEN_ACL_UNSAFE).reply(z(3)).evidence).toContain('but no event for /b');
+    });
+
+    it('is broken when it causes an event', () => {
+      expect(passes(forBob).event('NodeCreated', '/b', z(3)).evidence).toContain('it may not read that node');
+    });
   });
 });
 

@@ -181,7 +181,11 @@ describe('a connection', () => {
     expect(world.recorder.records).toEqual([
       { at: 2000, party: 1, event: { type: 'connected', to: 2 } },
       { at: 3000, party: 2, event: { type: 'connected', to: 1 } },
-      { at: 11_000, party: 2, event: { type: 'delivered', from: 1, packet: { type: 'COMMIT', zxid: 5 } } },
+      {
+        at: 11_000,
+        party: 2,
+        event: { type: 'delivered', from: 1, connection: 1, packet: { type: 'COMMIT', zxid: 5 } },
+      },
       { at: 11_000, party: 2, event: { type: 'disconnected', from: 1, reset: false } },
       { at: 12_000, party: 2, event: { type: 'connectFailed', address: 'host1:1', reason: 'refused' } },
     ]);

@@ -19,6 +19,12 @@ const RUNS = [
   ['request-of-an-ended-connection', 'b-quick/1244', 'resumed'],
   ['multi-that-the-release-cannot-read', '1', 'answered'],
   ['revalidation-of-another-client', '28/1709', 'sessionMoved'],
+  ['unreadable-during-a-multi', '18494/157', 'watchEvent'],
+  ['restored-watch-outlives-the-client-watch', 't4-sessions/5301', 'watchEvent'],
+  ['reconfiguration-that-its-leader-forgot', 't4-disk/3551', 'established'],
+  ['election-splits', 'power/4806', 'elected'],
+  ['restart-while-the-clock-stands-still', 'x1-1-clocks/98', 'clockChanged'],
+  ['members-read-after-a-forgotten-reconfiguration', 't4-disk/3551', 'answered'],
 ] as const;
 
 describe('a run keeps every promise', () => {
@@ -29,5 +35,16 @@ describe('a run keeps every promise', () => {
     const { promises } = runSimulation(plan, seed, { sinks: [sink] });
     expect(promises.filter(({ kept }) => !kept)).toEqual([]);
     expect(events).toContain(event);
+  });
+});
+
+describe('a run that leaves the fault model only when a server starts', () => {
+  it('voids the promise instead of breaking it', () => {
+    const plan = libraryPlan('test/testdata/correct-runs/damage-that-shows-at-the-start.yaml');
+    const { promises, verdict } = runSimulation(plan, 't4-disk/3801');
+    expect(promises.filter(({ kept }) => !kept).map(({ name, voidedBy }) => [name, voidedBy])).toEqual([
+      ['nothing-committed-lost', 'flipBit: zk5, in: snapshot at 3.705 s'],
+    ]);
+    expect(verdict).toBe('kept');
   });
 });

@@ -52,7 +52,8 @@ function* listVariations(list: readonly unknown[]): Generator {
 /** Leaves `type` and `op` alone, because they determine which fields there are. */
 function* objectVariations(object: object): Generator {
   for (const [name, value] of Object.entries(object)) {
-    if (name === 'type' || name === 'op') continue;
+    // The number of a connection follows from earlier events.
+    if (name === 'type' || name === 'op' || name === 'connection') continue;
     if (isOptional(object, name)) yield without(object, name);
     if (name === 'malformed') continue;
     for (const other of variations(value)) yield { ...object, [name]: other };
@@ -72,7 +73,7 @@ const everyEvent: (readonly [string, TraceEvent])[] = [
   ...Object.entries(sampleEvents),
   ...Object.values(samplePackets).map((packet): [string, TraceEvent] => [
     `delivered ${packet.type}`,
-    { type: 'delivered', from: 1, packet },
+    { type: 'delivered', from: 1, connection: 1, packet },
   ]),
   ...txnBodies.map((body): [string, TraceEvent] => [
     `proposed ${body.type}`,

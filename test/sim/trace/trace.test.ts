@@ -67,7 +67,10 @@ describe('the first difference of two traces', () => {
   });
 
   it('is the first event that differs in time, party or content', () => {
-    const other = run.with(1, record(2, { type: 'delivered', from: 2, packet: samplePackets.ACK }));
+    const other = run.with(
+      1,
+      record(2, { type: 'delivered', from: 2, connection: 1, packet: samplePackets.ACK }),
+    );
     expect(firstDifference(run, other)).toEqual({ index: 1, first: run[1], second: other[1] });
     expect(firstDifference(run, run.with(0, record(9, started(1))))?.index).toBe(0);
   });
@@ -88,8 +91,8 @@ describe('a formatted trace event', () => {
   it('shows nested packets, txns and requests by type, data by size, and parties by name', () => {
     const lines = [
       formatTraceEvent(1, -3, sampleEvents.invoked),
-      formatTraceEvent(1, 1, { type: 'delivered', from: -2, packet: samplePackets.PING }),
-      formatTraceEvent(1, 1, { type: 'delivered', from: 3, packet: samplePackets.SNAP }),
+      formatTraceEvent(1, 1, { type: 'delivered', from: -2, connection: 1, packet: samplePackets.PING }),
+      formatTraceEvent(1, 1, { type: 'delivered', from: 3, connection: 1, packet: samplePackets.SNAP }),
       formatTraceEvent(1, 1, sampleEvents.fault),
       formatTraceEvent(1, 1, { type: 'ignored', what: '', reason: 'nobody asked' }),
       formatTraceEvent(1, 1, {

@@ -21,14 +21,14 @@ class Alice {
     this.deliver(LEADER, FOLLOWER, { type: 'UPTODATE' });
   }
 
-  deliver(from: number, to: number, packet: Packet): this {
-    this.trace.emit(to, { type: 'delivered', from, packet });
+  deliver(from: number, to: number, packet: Packet, connection = 2): this {
+    this.trace.emit(to, { type: 'delivered', from, connection, packet });
     return this;
   }
 
-  asks(fields: Fields<'connectRequest'> = {}): this {
+  asks(fields: Fields<'connectRequest'> = {}, connection?: number): this {
     const request = { lastZxidSeen: NO_TXNS, timeOut: 10_000, sessionId: NO_SESSION, passwd: NO_PASSWORD };
-    return this.deliver(ALICE, FOLLOWER, { type: 'connectRequest', ...request, ...fields });
+    return this.deliver(ALICE, FOLLOWER, { type: 'connectRequest', ...request, ...fields }, connection);
   }
 
   asksAgain(fields: Fields<'connectRequest'> = {}): this {
@@ -105,8 +105,9 @@ describe('a connect response', () => {
       expect(granting(wrong)).toContain(`granted ${wrong} ms instead of ${limited} ms`);
   });
 
-  it('may answer either request if one from an earlier connection has arrived late', () => {
-    expect(new Alice().asks().asks({ timeOut: 5000 }).gets().evidence).toBe('');
+  it('answers the request on its own connection, even if one from an earlier connection has arrived late', () => {
+    expect(new Alice().asks().asks({ timeOut: 5000 }, 1).gets().evidence).toBe('');
+    expect(new Alice().asks({ timeOut: 5000 }).asks({}, 1).gets().evidence).toContain('granted 10000 ms');
   });
 
   it.each<[string, () => Alice, string]>([

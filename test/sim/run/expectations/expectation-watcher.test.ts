@@ -63,7 +63,7 @@ describe('an expectation about events', () => {
     acks: [sid(1), sid(3)],
   });
   const events: Record[] = [
-    [1, 3, { type: 'delivered', from: 1, packet: { type: 'ACK', zxid: makeZxid(1, 1) } }],
+    [1, 3, { type: 'delivered', from: 1, connection: 1, packet: { type: 'ACK', zxid: makeZxid(1, 1) } }],
     [2, 3, committed(1)],
     [3, 3, committed(2)],
     [4, 1, { type: 'crashed', lost: 0, durableZxid: NO_TXNS }],
