@@ -1,13 +1,14 @@
 import type { Checker } from '../checkers/checker.ts';
 import { configurationIn, initialConfiguration, type Configuration } from '../../protocol/membership.ts';
 import { createVerifier } from '../../protocol/quorum.ts';
+import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import { serverParty, type Party } from '../trace/party.ts';
 import { partyNames, type PartyNames } from '../trace/party-names.ts';
 import { definitionOf } from '../plan/fault-kinds.ts';
 import { allFaults, type RunPlan } from '../plan/plan.ts';
 import type { OutsideFault } from '../run/result.ts';
 import { clockTime, fromMs, toMs, type Micros } from '../kernel/time.ts';
-import type { TraceEvent, TraceSink, WorldEvent } from '../trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceSink, WorldEvent } from '../trace/trace-events.ts';
 
 type Damage = Extract<WorldEvent, { type: 'dataDamaged' }>;
 
@@ -15,6 +16,8 @@ type Damage = Extract<WorldEvent, { type: 'dataDamaged' }>;
 interface Owed {
   readonly zxid: number;
   readonly epoch: number;
+  /** The fault that made the data unreadable. */
+  readonly fault: string;
 }
 
 /**
@@ -38,6 +41,9 @@ interface Owed {
  * - The log is lost, and the snapshot was taken while txns were being applied: it is complete only with the log.
  * - A snapshot that came from the leader is lost: an older snapshot and the log after the lost one lack the txns in
  *   between.
+ *
+ * Data that is unreadable when the fault strikes may be readable at the next start, because a snapshot that was only in
+ * the page cache hides the damaged file. The damage is then judged by what the server has recovered.
  */
 export class FaultModel implements TraceSink {
   readonly outside: OutsideFault[] = [];
@@ -47,6 +53,10 @@ export class FaultModel implements TraceSink {
   readonly #nameOf: PartyNames;
   /** For servers whose data is unreadable. Data that replaces it is compared with this. */
   readonly #owed = new Map<Party, Owed>();
+  /** By server: the newest snapshot that was written with an fsync, as one from a leader is. */
+  readonly #installed = new Map<Party, Zxid>();
+  /** By server: the promises that were unbroken when it started with unreadable data. */
+  readonly #unbrokenAtStart = new Map<Party, readonly string[]>();
   #fault: { readonly text: string; readonly at: Micros } | undefined;
 
   /** Whether this plan has faults that the model must judge. */
@@ -70,6 +80,11 @@ export class FaultModel implements TraceSink {
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'dataDamaged') this.#onDamage(at, party, event);
     else if (event.type === 'fault') this.#fault = { text: event.text, at };
+    else if (event.type === 'snapshotWritten' && event.durable) this.#installed.set(party, event.zxid);
+    else if (event.type === 'started' && this.#owed.has(party))
+      this.#unbrokenAtStart.set(party, this.#unbroken);
+    else if (event.type === 'logTruncated') this.#onTruncated(party, event.zxid);
+    else if (event.type === 'recovered') this.#onRecovered(at, party, event);
     else if (event.type === 'proposed' && event.txn.body.type === 'reconfig')
       this.#addVoters(configurationIn(event.txn.body));
   }
@@ -79,20 +94,36 @@ export class FaultModel implements TraceSink {
   }
 
   #onDamage(at: Micros, party: Party, damage: Damage): void {
-    const owed = owedAfter(damage, this.#owed.get(party));
+    const owed = owedAfter(damage, this.#owed.get(party), this.#nameFault(at, party, damage));
     if (damage.refuses) {
       this.#owed.set(party, owed);
       return;
     }
     this.#owed.delete(party);
+    this.#unbrokenAtStart.delete(party);
     const isShort = damage.lastZxid < owed.zxid || damage.epoch < owed.epoch;
     const isCounted = this.#voters.has(party) || damage.what === 'loseLog';
-    if ((isShort && isCounted) || damage.hasHole) this.#leave(at, this.#nameFault(at, party, damage));
+    if ((isShort && isCounted) || damage.hasHole)
+      this.outside.push({ fault: owed.fault, atMs: toMs(at), promises: this.#unbroken });
   }
 
-  #leave(at: Micros, fault: string): void {
-    const unbroken = this.#checkers.filter(({ contradictions }) => contradictions.length === 0);
-    this.outside.push({ fault, atMs: toMs(at), promises: unbroken.map(({ name }) => name) });
+  /** A server does not owe what its leader has told it to remove. */
+  #onTruncated(party: Party, zxid: Zxid): void {
+    const owed = this.#owed.get(party);
+    if (owed !== undefined && zxid < owed.zxid) this.#owed.set(party, { ...owed, zxid });
+  }
+
+  #onRecovered(at: Micros, party: Party, { lastZxid, snapshotZxid }: EventOf<'recovered'>): void {
+    const [owed, promises] = [this.#owed.get(party), this.#unbrokenAtStart.get(party)];
+    if (owed === undefined || promises === undefined) return;
+    this.#owed.delete(party);
+    this.#unbrokenAtStart.delete(party);
+    const hasHole = snapshotZxid < (this.#installed.get(party) ?? NO_TXNS);
+    if (lastZxid < owed.zxid || hasHole) this.outside.push({ fault: owed.fault, atMs: toMs(at), promises });
+  }
+
+  get #unbroken(): readonly string[] {
+    return this.#checkers.filter(({ contradictions }) => contradictions.length === 0).map(({ name }) => name);
   }
 
   /** The text of the timeline, with the server that it meant. */
@@ -103,7 +134,8 @@ export class FaultModel implements TraceSink {
   }
 }
 
-const owedAfter = (damage: Damage, owed: Owed | undefined): Owed => ({
+const owedAfter = (damage: Damage, owed: Owed | undefined, fault: string): Owed => ({
+  fault,
   zxid: Math.max(damage.before, owed?.zxid ?? 0),
   epoch: Math.max(damage.beforeEpoch, owed?.epoch ?? 0),
 });

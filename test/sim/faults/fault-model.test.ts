@@ -9,6 +9,7 @@ import { fromMs } from '../../../sim/kernel/time.ts';
 import type { WorldEvent } from '../../../sim/trace/trace-events.ts';
 import { at, crash, LEADER, serverTarget } from '../../support/faults.ts';
 import { ensembleOf, runPlan, serverSpecs } from '../../support/plans.ts';
+import { sampleEvents } from '../../support/samples.ts';
 import { txnAt } from '../../support/server-bench.ts';
 
 const OBSERVER = 4;
@@ -165,6 +166,30 @@ describe('the fault model includes', () => {
     expect(FaultModel.concerns(runPlan(PLAN.ensemble, { timeline: [at(1, crash([LEADER]))] }))).toBe(false);
     const wipe = { kind: 'wipe', target: [serverTarget(3)], restartAfterMs: undefined } as const;
     expect(FaultModel.concerns(runPlan(PLAN.ensemble, { timeline: [at(1, wipe)] }))).toBe(true);
+  });
+});
+
+describe('a server that starts although its data was unreadable', () => {
+  const started = (lastZxid: Zxid, snapshotZxid: Zxid): World => {
+    const world = new World();
+    world.model.onEvent(0, 3, { ...sampleEvents.snapshotWritten, zxid: makeZxid(1, 5), durable: true });
+    world.damage(1, 3, whole, 'refuses', 'flipBit: server3', 'flipBit');
+    world.model.onEvent(fromMs(2000), 3, { type: 'started', incarnation: 2 });
+    world.logs.contradictions.push({ scope: { until: 0 }, evidence: ['It has replayed a wrong history.'] });
+    world.model.onEvent(fromMs(2000), 3, { ...sampleEvents.recovered, lastZxid, snapshotZxid });
+    return world;
+  };
+
+  it.each([
+    ['a shorter history', makeZxid(1, 7), makeZxid(1, 5)],
+    ["a snapshot from before its leader's", FULL, makeZxid(1, 2)],
+  ])('is outside of the fault model with %s', (_, lastZxid, snapshotZxid) => {
+    const { model } = started(lastZxid, snapshotZxid);
+    expect(model.voiderOf('committed-logs-agree')).toBe('flipBit: server3 at 2.000 s');
+  });
+
+  it('is inside with its whole history', () => {
+    expect(started(FULL, makeZxid(1, 5)).model.outside).toEqual([]);
   });
 });
 
