@@ -70,6 +70,14 @@ export class Clock {
     this.#rebase(now);
   }
 
+  /**
+   * A process starts. A monotonic clock that stands still moves on by 1 ms, because no process starts in no time.
+   * ZooKeeper relies on that: it makes session ids from this clock (SessionTrackerImpl.initializeNextSessionId).
+   */
+  onRestart(): void {
+    if (this.rates.elapsed === 0) this.#elapsed += fromMs(1);
+  }
+
   #rebase(now: Micros): void {
     this.#elapsed = this.elapsed(now);
     this.#wall = this.wall(now);

@@ -179,6 +179,7 @@ export class SimulatedServer extends SimulatedProcess {
     const { network } = this.context;
     network.up(this);
     if (this.#incarnation === 1) this.recordInitialClock();
+    else this.clock.onRestart();
     const { random } = this.#init;
     const { config } = this;
     this.record({ type: 'started', incarnation: this.#incarnation });
