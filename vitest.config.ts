@@ -59,8 +59,7 @@ export default defineConfig(({ mode }) => {
         ...OTHER_PROJECTS.map(({ name, files }) => project(name, files)),
       ],
       globalSetup: ['test/support/temporary-folder.ts'],
-      // By default a worker has ten seconds to end, which is too little on a busy machine.
-      teardownTimeout: 120_000,
+      teardownTimeout: HANGS_MS / 4,
       // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.
       maxWorkers: '100%',
     },

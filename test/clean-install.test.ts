@@ -4,8 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { defined } from '../protocol/assert.ts';
+import { BUILD_ID } from '../reports/build-id.ts';
+import { runSimulation } from '../sim/run/simulation.ts';
 import { COMMANDS, documentedCommands } from './support/documented-commands.ts';
 import { exampleFolder } from './support/examples.ts';
+import { libraryPlan } from './support/library-plan.ts';
 import { startServer } from './support/queue-servers.ts';
 
 const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
@@ -51,6 +54,14 @@ async function succeed(folder: string, command: string): Promise<string> {
   return output;
 }
 
+/** A stored scenario as a failure file of this build, which needs today's fingerprint. */
+function failureFile(): string {
+  const [file, seed, promise] = ['test/testdata/deleted-log.yaml', '1/10', 'nothing-committed-lost'];
+  const { version, fingerprint } = runSimulation(libraryPlan(file), seed, { slices: false });
+  const recorded = { seed, promise, version, build: BUILD_ID, fingerprint };
+  return `${readFileSync(file, 'utf8')}recorded: ${JSON.stringify(recorded)}\n`;
+}
+
 /** Installs the packed package as its users do, and runs every example of the documentation there. */
 describe('the packed package', () => {
   let tarball = '';
@@ -77,13 +88,7 @@ describe('the packed package', () => {
         'commonjs',
         `npm install --save-dev vitest@${devDependencies.vitest} ${TYPESCRIPT} ${NODE_TYPES}`,
       );
-      // This failure becomes likely at one moment. `why` says of others that they do so gradually.
-      const found = await succeed(
-        folder,
-        'npx zabsim fuzz --release ZOOKEEPER-4394 --profile recovery --seed 1 --only 10 || ls .zabsim/failures/*.yaml',
-      );
-      const failure = /^\.zabsim\/failures\/\S+\.yaml$/m.exec(found)?.[0] ?? '';
-      writeFileSync(join(folder, 'found.yaml'), readFileSync(join(folder, failure)));
+      writeFileSync(join(folder, 'found.yaml'), failureFile());
     });
 
     it.each(documentedCommands())('does what the documentation says of %s', async (command) => {

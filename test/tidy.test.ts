@@ -3,10 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { ElectionPacket, QuorumPacketType } from '../protocol/packets.ts';
-import { runSimulation } from '../sim/run/simulation.ts';
 import { VERSION } from '../sim/run/version.ts';
 import { DOCUMENTS } from './support/examples.ts';
-import { libraryPlan } from './support/library-plan.ts';
 
 /** Rules of this repository that no other tool checks. */
 const SOURCES = ['protocol', 'sim', 'scenarios', 'reports'];
@@ -35,15 +33,6 @@ describe('a module', () => {
       /^export (const|function) then\b/m.test(readFileSync(file, 'utf8')),
     );
     expect(thenable).toEqual([]);
-  });
-});
-
-describe('the example of a report', () => {
-  it('names the fingerprint that the first scenario has today', () => {
-    const { fingerprint } = runSimulation(libraryPlan('first'), '1');
-    expect(readFileSync('reports/README.md', 'utf8')).toContain(
-      `npx zabsim run first --seed 1  # fingerprint ${fingerprint}`,
-    );
   });
 });
 

@@ -9,6 +9,7 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/run/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { libraryPlan } from '../support/library-plan.ts';
+import { promisesOf } from '../support/planted/planted.ts';
 import { line, withTables } from '../support/readme-table.ts';
 
 const ISSUES = defectNames();
@@ -78,7 +79,8 @@ describe('the library of known defects', () => {
 
   it.each(ISSUES)('breaks the promise that its scenario names with the defect of %s', (issue) => {
     const plan = libraryPlan(issue);
-    for (const { seed, promises } of runsOf({ ...plan, release: issue })) {
+    for (const seed of SEEDS) {
+      const promises = promisesOf({ ...plan, release: issue }, seed);
       const named = promises.find(({ name }) => name === plan.history?.breaks);
       expect({ seed, kept: named?.kept, voidedBy: named?.voidedBy, unknown: named?.unknown }).toEqual({
         seed,

@@ -1,12 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** The tests and the programs that they start have one folder for temporary files, which is deleted at the end. */
-export function setup(): () => void {
+export function setup(): () => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-tests-'));
   process.env.TMPDIR = folder;
-  return () => {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  };
+  // Vitest ends its workers at the same time. If this blocked it for long, it would report that they did not end.
+  return () => rm(folder, { recursive: true, force: true, maxRetries: 3 });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { fromMs } from '../../../sim/kernel/time.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -10,16 +11,17 @@ import { TraceRecorder, recordsOf } from '../../support/trace-records.ts';
 
 const SERVERS = serverSpecs(3);
 const TICK_MS = 200;
-const STORY_MS = 4000;
+/** The story goes on for so long after the earliest time of the crash, so clients write while the server recovers. */
+const RECOVERY_MS = 1500;
 
 /** Creates a znode every 20 ms during the whole story. */
-const writer = (name: string): ClientPlan =>
+const writer = (name: string, untilMs: number): ClientPlan =>
   clientPlan(name, SERVERS, {
     sessionTimeoutMs: 2000,
     activities: [
       {
         startMs: 0,
-        repeat: { kind: 'every', interval: constant(20), untilMs: STORY_MS, times: 1000 },
+        repeat: { kind: 'every', interval: constant(20), untilMs, times: 1000 },
         operation: {
           op: 'create',
           path: '/{client}-{n}',
@@ -34,17 +36,29 @@ const writer = (name: string): ClientPlan =>
 interface Story {
   readonly result: RunResult;
   readonly crashes: number;
+  /** The crashed server serves again before the clients stop. */
+  readonly isBackInTime: boolean;
 }
 
 function storyOf(entry: TimelineEntry, seed: string): Story {
   const recorder = new TraceRecorder();
+  const durationMs = ('afterMs' in entry.trigger ? (entry.trigger.afterMs ?? 0) : 0) + RECOVERY_MS;
   const plan: RunPlan = runPlan(ensembleOf(SERVERS, { tickTime: TICK_MS, snapCount: 40 }), {
-    clients: [writer('alice'), writer('bob')],
+    clients: [writer('alice', durationMs), writer('bob', durationMs)],
     timeline: [entry],
-    durationMs: STORY_MS,
+    durationMs,
   });
   const result = runSimulation(plan, seed, { sinks: [recorder] });
-  return { result, crashes: recordsOf(recorder.records, 'crashed').length };
+  const crashes = recordsOf(recorder.records, 'crashed');
+  const isAfterCrash = ({ at }: { at: number }): boolean => at > (crashes[0]?.at ?? Infinity);
+  const servesAgain = recordsOf(recorder.records, 'serving').find(
+    (one) => isAfterCrash(one) && one.party === crashes[0]?.party,
+  );
+  return {
+    result,
+    crashes: crashes.length,
+    isBackInTime: (servesAgain?.at ?? Infinity) < fromMs(durationMs),
+  };
 }
 
 /** The server crashes after this many more effects or disk writes. */
@@ -53,8 +67,8 @@ const dying = (unit: 'Effects' | 'Writes', count: number) =>
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1);
 
-function expectRecovery({ result, crashes }: Story): void {
-  expect(crashes).toBe(1);
+function expectRecovery({ result, crashes, isBackInTime }: Story): void {
+  expect({ crashes, isBackInTime }).toEqual({ crashes: 1, isBackInTime: true });
   expect(result.promises.filter(({ kept }) => !kept)).toEqual([]);
   expect(result.servers.map(({ zabState }) => zabState)).toEqual(['BROADCAST', 'BROADCAST', 'BROADCAST']);
 }

@@ -2,10 +2,11 @@
  * Planted defects prove that the checkers notice a broken promise. They are errors that no release of ZooKeeper is
  * known to have. Each replaces a method for the time of one run, so the code under test needs no flags for them.
  */
+import { defined } from '../../../protocol/assert.ts';
 import type { PromiseName } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import type { PromiseResult } from '../../../sim/run/result.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
 
 export interface PlantedDefect {
   /** Also the name of its row in the table of sim/checkers/README.md. */
@@ -22,11 +23,15 @@ export type Removal = () => void;
 /** Every defect is noticed with both: the table is made with the first, and the second shows that this was not luck. */
 export const SEEDS = { table: '1', other: '2' } as const;
 
+/** The verdicts of a run. This saves the time for its fingerprint, and for all else that reports show. */
+export const promisesOf = (plan: RunPlan, seed: string): readonly PromiseResult[] =>
+  defined(new JudgedRun(plan, seed).runToEnd(), 'the end of a run without code').promises;
+
 /** Runs the defect's plan with the defect. Runs are synchronous, so no other run has it. */
 export function runPlanted(defect: PlantedDefect, seed: string): readonly PromiseResult[] {
   const remove = defect.plant();
   try {
-    return runSimulation(defect.plan, seed, { slices: false }).promises;
+    return promisesOf(defect.plan, seed);
   } finally {
     remove();
   }

@@ -14,8 +14,8 @@ export interface DetectionTarget {
   readonly target?: number;
 }
 
-const nearLastZxid = { text: 'zxids near their last', change: { lastZxids: 100, drawnLimits: 100 } } as const;
-const nearLastXid = { text: 'xids near their last', change: { lastXids: 100 } } as const;
+const nearLastZxid = { text: 'zxids near their last', change: { lastZxids: 100, limits: 100 } satisfies Partial<Profile> };
+const nearLastXid = { text: 'xids near their last', change: { lastXids: 100 } satisfies Partial<Profile> };
 
 /**
  * Each defect has the profile for the component in which its issue was filed. No profile was made for one defect.

@@ -35,16 +35,17 @@ describe('what was measured of the fuzzer', () => {
   });
 
   /**
-   * Those that are found soon, so that this takes a moment. After a change of the protocol or of the fuzzer, measure
-   * what differs again: `npm run detection -- ISSUE… --fresh`.
+   * Only defects that are found soon, so that this takes a moment. Any change of a draw gives other runs, so the test
+   * allows ten times the measured mean, which chance alone hardly ever exceeds. If it fails, the fuzzer has become
+   * worse, or the defect has to be measured again: `npm run detection -- ISSUE… --fresh`.
    */
-  const cheap = Object.entries(RESULTS).flatMap(([issue, { random = {} }]) =>
-    typeof random[1] === 'number' && random[1] <= 20 ? [[issue, random[1]] as const] : [],
-  );
+  const cheap = Object.entries(RESULTS)
+    .map(([issue, { random = {} }]) => [issue, Math.ceil(10 * runsPerFind(random))] as const)
+    .filter(([, cap]) => cap <= 100);
 
-  it.each(cheap)('is what the fuzzer does today: %s', (issue, runs) => {
-    const task = { issue, promise: promiseOf(issue), strategy: 'random', base: 1, cap: 100 } as const;
-    expect(detect(task)).toBe(runs);
+  it.each(cheap)('holds today: the fuzzer finds %s within %i runs', (issue, cap) => {
+    const task = { issue, promise: promiseOf(issue), strategy: 'random', base: 1, cap } as const;
+    expect(detect(task)).not.toEqual({ atLeast: cap });
   });
 
   it('has several defects that are found soon', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { PROMISES } from '../../../../sim/checkers/promise-names.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { PLANTED } from '../../../support/planted/index.ts';
-import { brokenOnes, runPlanted, SEEDS } from '../../../support/planted/planted.ts';
+import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/planted/planted.ts';
 import { CLIENTS_MOVE_AND_CLOSE } from '../../../support/planted/stories.ts';
 
 const PLANS = [...new Set(PLANTED.map(({ plan }) => plan))];
@@ -15,7 +15,7 @@ describe('the planted defect', () => {
 
 describe('without planted defects', () => {
   it.each(Object.values(SEEDS))('the same runs keep every promise (seed %s)', (seed) => {
-    const broken = PLANS.map((plan) => brokenOnes(runSimulation(plan, seed).promises));
+    const broken = PLANS.map((plan) => brokenOnes(promisesOf(plan, seed)));
     expect(broken.flat()).toEqual([]);
   });
 });

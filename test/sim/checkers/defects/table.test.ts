@@ -1,12 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { loadScenario } from '../../../../scenarios/loader.ts';
+import { describe, expect, it } from 'vitest';
+import { defined } from '../../../../protocol/assert.ts';
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { PROMISES } from '../../../../sim/checkers/promise-names.ts';
-import { runSimulation } from '../../../../sim/run/simulation.ts';
+import type { PromiseResult } from '../../../../sim/run/result.ts';
+import { libraryPlan } from '../../../support/library-plan.ts';
 import { PLANTED } from '../../../support/planted/index.ts';
-import { brokenOnes, runPlanted, SEEDS } from '../../../support/planted/planted.ts';
+import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/planted/planted.ts';
 import { line, withTables } from '../../../support/readme-table.ts';
+import { expectSameVerdicts } from './same-verdicts.ts';
 
 /**
  * The two tables in the checkers' README: the promises, and which defect breaks which promise. `npm run defects`
@@ -15,31 +18,16 @@ import { line, withTables } from '../../../support/readme-table.ts';
 const README = 'sim/checkers/README.md';
 const KNOWN_DEFECTS = 'scenarios/history';
 
+/** A defect and its run. */
 interface Row {
   readonly name: string;
-  readonly broken: ReadonlySet<string>;
+  readonly run: () => readonly PromiseResult[];
 }
 
-const plantedRows = (): readonly Row[] =>
-  PLANTED.map((defect) => ({
-    name: defect.name,
-    broken: new Set(brokenOnes(runPlanted(defect, SEEDS.table))),
-  }));
-
-const knownRows = (): readonly Row[] =>
-  readdirSync(KNOWN_DEFECTS)
-    .filter((file) => file.endsWith('.yaml'))
-    .sort(byIssue)
-    .map((file) => knownRow(join(KNOWN_DEFECTS, file)));
-
 function knownRow(file: string): Row {
-  const loaded = loadScenario(file);
-  if (!loaded.ok) throw new Error(`${file}: ${JSON.stringify(loaded.problems)}`);
-  const { plan } = loaded;
-  if (plan.history === undefined) throw new Error(`${file} does not say which defect it shows`);
-  const { issue, title } = plan.history;
-  const { promises } = runSimulation({ ...plan, release: issue }, SEEDS.table, { slices: false });
-  return { name: `${issue}: ${title}`, broken: new Set(brokenOnes(promises)) };
+  const plan = libraryPlan(join(KNOWN_DEFECTS, file));
+  const { issue, title } = defined(plan.history, `the defect that ${file} shows`);
+  return { name: `${issue}: ${title}`, run: () => promisesOf({ ...plan, release: issue }, SEEDS.table) };
 }
 
 /** By project, then by number. */
@@ -62,46 +50,53 @@ const promiseTable = (): readonly string[] => [
   ...PROMISES.map((name, index) => line([String(index + 1), `[${name}](${name}.ts)`, sentenceOf(name)])),
 ];
 
-const defectTable = (rows: readonly Row[]): readonly string[] => [
-  line(['defect', ...PROMISES.map((_, index) => String(index + 1))]),
-  line(['---', ...PROMISES.map(() => ':-:')]),
-  ...rows.map(({ name, broken }) =>
-    line([name, ...PROMISES.map((promise) => (broken.has(promise) ? '●' : ''))]),
-  ),
+const PLANTED_ROWS = PLANTED.map((defect) => ({ ...defect, run: () => runPlanted(defect, SEEDS.table) }));
+const ROWS: readonly Row[] = [
+  ...PLANTED_ROWS,
+  ...readdirSync(KNOWN_DEFECTS)
+    .filter((file) => file.endsWith('.yaml'))
+    .sort(byIssue)
+    .map(knownRow),
 ];
 
-describe("the checkers' README", () => {
-  let planted: readonly Row[] = [];
-  let known: readonly Row[] = [];
+/** The tests share the run of each defect. */
+const verdicts = new Map<Row, readonly PromiseResult[]>();
+const verdictsOf = (row: Row): readonly PromiseResult[] => getOrAdd(verdicts, row, row.run);
+const breaks = (row: Row, promise: string): boolean => brokenOnes(verdictsOf(row)).includes(promise);
 
-  beforeAll(() => {
-    planted = plantedRows();
-    known = knownRows();
+const defectTable = (): readonly string[] => [
+  line(['defect', ...PROMISES.map((_, index) => String(index + 1))]),
+  line(['---', ...PROMISES.map(() => ':-:')]),
+  ...ROWS.map((row) => line([row.name, ...PROMISES.map((promise) => (breaks(row, promise) ? '●' : ''))])),
+];
+
+describe('checkers that forget as early as they can have the same verdicts', () => {
+  it.each(ROWS)('with the defect $name', (row) => {
+    expectSameVerdicts(verdictsOf(row), row.run);
   });
+});
 
+describe("the checkers' README", () => {
   it('is up to date (otherwise run: npm run defects)', async () => {
     const expected = await withTables(README, [
       { name: 'promises', update: 'npm run defects', rows: promiseTable() },
-      { name: 'defects', update: 'npm run defects', rows: defectTable([...planted, ...known]) },
+      { name: 'defects', update: 'npm run defects', rows: defectTable() },
     ]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
   });
 
   it('shows that each planted defect breaks the promise that it is meant to break', () => {
-    const missing = PLANTED.filter(({ breaks }, index) => planted[index]?.broken.has(breaks) !== true);
-    expect(missing.map(({ name, breaks }) => `${name}: ${breaks}`)).toEqual([]);
+    const missing = PLANTED_ROWS.filter((row) => !breaks(row, row.breaks));
+    expect(missing.map((row) => `${row.name}: ${row.breaks}`)).toEqual([]);
   });
 
   it('has no defect that breaks nothing', () => {
-    const unnoticed = [...planted, ...known].filter(({ broken }) => broken.size === 0);
+    const unnoticed = ROWS.filter((row) => brokenOnes(verdictsOf(row)).length === 0);
     expect(unnoticed.map(({ name }) => name)).toEqual([]);
   });
 
   it('has no promise that no defect breaks', () => {
-    const unbroken = PROMISES.filter(
-      (promise) => ![...planted, ...known].some(({ broken }) => broken.has(promise)),
-    );
-    expect(unbroken).toEqual([]);
+    expect(PROMISES.filter((promise) => !ROWS.some((row) => breaks(row, promise)))).toEqual([]);
   });
 });
 
@@ -109,7 +104,7 @@ describe('the comment at the top of a checker', () => {
   it.each(PROMISES)('names planted defects that break %s, and no others', (promise) => {
     const [, list = ''] = /Planted defects: ((?:'[^']+'[,.\s*]+)+)/.exec(checkerSource(promise)) ?? [];
     const named = [...list.matchAll(/'([^']+)'/g)].map(([, name]) => name);
-    const breaking = PLANTED.filter(({ breaks }) => breaks === promise).map(({ name }) => name);
+    const breaking = PLANTED.filter((defect) => defect.breaks === promise).map(({ name }) => name);
     expect(named.length).toBeGreaterThan(0);
     expect(breaking).toEqual(expect.arrayContaining(named));
   });
