@@ -1,47 +1,90 @@
-/** Measures the table of reports/recipes.md: `npm run recipes -- [RUNS OF THE RIGHT CODE] [PATTERN OF NAMES]`. */
-import { explain, type RunResult } from '../../reports/api/index.ts';
-import { brokenIn, play, type Recipe, runsOf, type Version } from '../reports/api/recipes/recipe.ts';
+/**
+ * Measures reports/recipes.md: `npm run recipes -- [RUNS] [PATTERN OF NAMES] [--seed N] [--right] [--store]`.
+ *
+ * Each wrong recipe has to be found, and each right recipe and service has to keep every promise in RUNS runs.
+ * `--right` leaves the wrong recipes out. `--store` saves the run that finds each one, for `npm test`.
+ */
+import { writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import type { ScenarioRun } from '../../reports/api/fast-check.ts';
+import { explain, type RunResult, simulate } from '../../reports/api/index.ts';
+import {
+  brokenIn,
+  FINDING_RUNS,
+  play,
+  type Recipe,
+  runsOf,
+  storedRuns,
+  storedText,
+} from '../reports/api/recipes/recipe.ts';
 import { RECIPES } from '../reports/api/recipes/recipes.ts';
+import { SERVICES } from '../reports/api/recipes/services.ts';
 
-const WRONG_RUNS = 200;
+const WRONG_RUNS = 500;
 
-async function firstFailure(
-  recipe: Recipe,
-  version: Version,
-  runs: number,
-): Promise<{ run: number; result: RunResult } | undefined> {
-  for (const [index, run] of runsOf(recipe, runs).entries()) {
-    const result = await play(recipe, version, run);
-    if (result.verdict !== 'kept') return { run: index + 1, result };
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seed: { type: 'string', default: '1' }, right: { type: 'boolean' }, store: { type: 'boolean' } },
+});
+const [count = '200', pattern = ''] = positionals;
+const isChosen = (name: string): boolean => new RegExp(pattern).test(name);
+const recipes = RECIPES.filter(({ name }) => isChosen(name));
+const services = Object.entries(SERVICES).filter(([name]) => isChosen(name));
+if (![count, values.seed].every((text) => /^\d{1,9}$/.test(text)) || recipes.length + services.length === 0)
+  throw new Error('expected a number of runs, the name of a recipe and a seed, such as: 500 kazoo --seed 7');
+
+/** Each program has runs of its own, whichever others are chosen. */
+const NAMES = [...RECIPES.map(({ name }) => name), ...Object.keys(SERVICES)];
+const seedOf = (name: string): number => (Number(values.seed) * 101 + NAMES.indexOf(name)) | 0;
+
+const stored = storedRuns();
+let [rightRuns, accused] = [0, 0];
+
+function print(name: string, text: string, isFailure = false): void {
+  if (isFailure) process.exitCode = 1;
+  process.stdout.write(`${name.padEnd(42)} ${text}\n`);
+}
+
+async function findWrong(recipe: Recipe): Promise<void> {
+  const { name, clients, breaks, culprit } = recipe;
+  for (const [index, run] of runsOf(clients('right'), WRONG_RUNS, seedOf(name)).entries()) {
+    const result = await play(recipe, 'wrong', run);
+    if (!brokenIn(result).includes(breaks) || !culprit.test(explain(result, { test: name }))) continue;
+    stored.set(name, run);
+    print(name, `wrong: run ${index + 1} breaks ${breaks}, and the evidence names the culprit`);
+    return;
   }
-  return undefined;
+  print(name, `wrong: NOT FOUND in ${WRONG_RUNS} runs`, true);
 }
 
-function fail(text: string): string {
-  process.exitCode = 1;
-  return text;
+async function tryRight(
+  name: string,
+  runs: readonly ScenarioRun[],
+  play: (run: ScenarioRun) => Promise<RunResult>,
+): Promise<void> {
+  const failures: RunResult[] = [];
+  for (const run of runs) {
+    const result = await play(run);
+    if (result.verdict !== 'kept') failures.push(result);
+  }
+  rightRuns += runs.length;
+  accused += failures.length;
+  const [first] = failures;
+  const broken = [...new Set(failures.flatMap(brokenIn))].join(', ');
+  if (first === undefined) print(name, `right: kept in ${runs.length} runs`);
+  else print(name, `right: ${failures.length} RUNS BREAK ${broken}\n${explain(first, { test: name })}`, true);
 }
 
-async function wrongText(recipe: Recipe): Promise<string> {
-  const found = await firstFailure(recipe, 'wrong', WRONG_RUNS);
-  if (found === undefined) return fail(`NOT FOUND in ${WRONG_RUNS} runs`);
-  const evidence = explain(found.result, { test: recipe.name });
-  const text = `run ${found.run} breaks ${brokenIn(found.result).join(', ')}`;
-  return recipe.culprit.test(evidence) ? text : fail(`${text}, but the CULPRIT IS MISSING\n${evidence}\n`);
-}
-
-async function rightText(recipe: Recipe, runs: number): Promise<string> {
-  const found = await firstFailure(recipe, 'right', runs);
-  return found === undefined
-    ? `kept in ${runs} runs`
-    : fail(`ACCUSED in run ${found.run}\n${explain(found.result)}`);
-}
-
-const [runs = '500', pattern = ''] = process.argv.slice(2);
-const chosen = RECIPES.filter(({ name }) => new RegExp(pattern).test(name));
-if (!/^\d+$/.test(runs) || chosen.length === 0)
-  throw new Error('expected a number of runs and the name of a recipe, such as: 500 kazoo');
-for (const recipe of chosen) {
-  const [wrong, right] = [await wrongText(recipe), await rightText(recipe, Number(runs))];
-  process.stdout.write(`${recipe.name.padEnd(24)} wrong: ${wrong.padEnd(46)} right: ${right}\n`);
+if (values.right !== true) for (const recipe of recipes) await findWrong(recipe);
+if (values.store === true) writeFileSync(FINDING_RUNS, storedText(stored));
+if (Number(count) > 0) {
+  for (const recipe of recipes) {
+    const runs = runsOf(recipe.clients('right'), Number(count), seedOf(recipe.name));
+    await tryRight(recipe.name, runs, (run) => play(recipe, 'right', run));
+  }
+  for (const [name, clients] of services) {
+    const runs = runsOf(clients, Number(count), seedOf(name));
+    await tryRight(name, runs, ({ plan, seed }) => simulate(plan, { seed, clients }));
+  }
+  print('all right code', `${rightRuns - accused} of ${rightRuns} runs keep every promise`);
 }

@@ -5,17 +5,23 @@ import type { Awaited } from '../../../sim/workload/client-code.ts';
 import { currentCall, noteCall, placeOf } from './code-places.ts';
 
 type Settle = (value: unknown) => void;
-type Executor = (resolve: Settle, reject: Settle) => void;
+export type Executor = (resolve: Settle, reject: Settle) => void;
 
 /** A `new Promise` of the code, or of Zabsim for the code. */
 interface Made {
   readonly call: Error;
   readonly turn: number;
   readonly since: Micros;
-  /** Undefined if it has asked for an operation or has set a timer. */
-  executor: Executor | undefined;
-  /** It has set a timer, and has done nothing else. */
-  isSleep?: boolean;
+  /** How many listeners the process had added before. */
+  readonly listenersBefore: number;
+  /** Its own executor has sent a request, so the answer may settle it. */
+  isRequest: boolean;
+  /** The path of a watch that was set after it, in the same turn. The watcher may settle it. */
+  watched: string | undefined;
+  /** An executor around that request, and not later code, has set the watch. */
+  hasOwnWatch: boolean;
+  /** The call, after it and in the same turn, that has begun something outside of the simulation. */
+  outside: Error | undefined;
 }
 
 interface Timer {
@@ -33,21 +39,26 @@ interface Standing {
   readonly isStuck: boolean;
 }
 
-/** What the code in one process awaits, and at which line. Stacks are only read for evidence and at the end. */
+/**
+ * What the code in one process awaits, and at which line. It follows what the code does (promises, requests, timers and
+ * listeners), and never looks at its text. Stacks are only read for evidence and at the end.
+ */
 export class Awaits {
   /** Signs of a forgotten `await`, by line. */
   readonly suspicions = new Map<Error, string>();
   /** The promises without a result, oldest first. */
   readonly #made: Made[] = [];
+  /** The promises whose executors run now, the innermost last. */
+  readonly #executing: Made[] = [];
   readonly #timers = new Map<number, Timer>();
   #rest: Rest = 'works';
   #turn = 0;
   #now: Micros = 0;
-  #actions = 0;
-  /** In this turn a promise has got its result, or a timer has ended. */
-  #isResumed = false;
+  #listeners = 0;
+  #hasListened = false;
   #lastRequest: { readonly call: Error; readonly turn: number; readonly op: string } | undefined;
-  #watched: string | undefined;
+  #lastWatched: string | undefined;
+  #lastOutside: { readonly call: Error; readonly turn: number } | undefined;
 
   get turn(): number {
     return this.#turn;
@@ -60,13 +71,11 @@ export class Awaits {
 
   beginTurn(now: Micros): void {
     this.#turn++;
-    this.#isResumed = false;
     this.#now = now;
   }
 
   /** `call`: the line that a request belongs to, if it is not the current one. */
   onAction(action: CodeAction, call?: Error): void {
-    this.#actions++;
     if (action.do === 'submit') this.#onRequest(action, call);
     else if (action.do === 'cancelTimer') this.onTimerEnded(action.timer);
     else if (action.do === 'setTimer')
@@ -83,8 +92,27 @@ export class Awaits {
   }
 
   onTimerEnded(timer: number): void {
-    this.#isResumed = true;
     this.#timers.delete(timer);
+  }
+
+  /** The code has added a listener to an emitter, which may settle one of its promises. */
+  onListener(): void {
+    this.#listeners++;
+  }
+
+  /** The code has begun something that has no virtual time, such as reading a file. */
+  onOutside(): void {
+    const call = currentCall();
+    this.#lastOutside = { call, turn: this.#turn };
+    for (const made of this.#madeIn(this.#turn)) made.outside ??= call;
+  }
+
+  /** A watch has fired. The code goes on waiting for it only if no listener can be what it waits for. */
+  onWatchEvent(): void {
+    const mayAwaitEvent = this.#listeners > 0 && this.#made.some(({ hasOwnWatch }) => !hasOwnWatch);
+    for (const made of this.#newest)
+      if (mayAwaitEvent || !made.hasOwnWatch || made.listenersBefore < this.#listeners)
+        made.watched = undefined;
   }
 
   #onRequest({ body }: Extract<CodeAction, { do: 'submit' }>, call?: Error): void {
@@ -92,45 +120,63 @@ export class Awaits {
     if (String(path).includes('[object Promise]'))
       throw new TypeError(`the path ${String(path)} is made of a promise. Is an \`await\` missing?`);
     this.#lastRequest = { call: noteCall(body, call), turn: this.#turn, op: body.op };
-    if ('watch' in body && body.watch) this.#watched = body.path;
-    else if (!`${String(path)}/`.startsWith(`${this.#watched}/`)) this.#watched = undefined;
+    const innermost = this.#executing.at(-1);
+    if (innermost !== undefined) innermost.isRequest = true;
+    if (!('watch' in body) || !body.watch) return;
+    this.#lastWatched = body.path;
+    for (const made of this.#madeIn(this.#turn)) made.watched = body.path;
+    for (const made of this.#executing) made.hasOwnWatch = true;
   }
 
   /** An executor that does the same, and tells when its promise gets a result. */
   follow(executor: Executor): Executor {
     return (resolve, reject) => {
-      const made: Made = { call: currentCall(), turn: this.#turn, since: this.#now, executor };
-      this.#made.push(made);
+      const made = this.#newMade();
       let isOpen = true;
       const settling =
         (settle: Settle): Settle =>
         (value) => {
-          if (isOpen) this.#made.splice(this.#made.lastIndexOf(made), 1);
-          this.#isResumed ||= isOpen;
+          if (isOpen) this.#onSettled(made);
           isOpen = false;
           settle(value);
         };
-      const [before, timers] = [this.#actions, this.#timers.size];
+      this.#made.push(made);
+      this.#executing.push(made);
       try {
         executor(settling(resolve), settling(reject));
       } catch (error) {
         settling(reject)(error);
       }
-      if (this.#actions > before) made.executor = undefined;
-      made.isSleep = this.#actions === before + 1 && this.#timers.size > timers;
+      this.#executing.pop();
     };
+  }
+
+  #newMade(): Made {
+    return {
+      call: currentCall(),
+      turn: this.#turn,
+      since: this.#now,
+      listenersBefore: this.#listeners,
+      isRequest: false,
+      watched: undefined,
+      hasOwnWatch: false,
+      outside: undefined,
+    };
+  }
+
+  #onSettled(made: Made): void {
+    this.#made.splice(this.#made.lastIndexOf(made), 1);
+    if (made.isRequest || made.turn === this.#turn) return;
+    // The promises that were made with it may have lost a race, and then nothing awaits them any more.
+    for (const other of this.#newest) if (other.turn < this.#turn) other.watched = undefined;
   }
 
   /** What the code has done in this turn, with the events that tell the checkers how it rests. */
   endTurn(actions: readonly CodeAction[], standing: Standing): readonly CodeAction[] {
-    const before = actions.length > 0 && this.#isCallback ? this.#change('listens') : [];
-    return [...before, ...actions, ...this.#change(this.#restOf(standing))];
-  }
-
-  /** Only a callback has run, while the function sleeps. So it has listened, although a timer runs. */
-  get #isCallback(): boolean {
-    if (this.#isResumed || this.#lastRequest === undefined) return false;
-    return this.#made.every((made) => made.turn === this.#turn || made.isSleep === true || isPassive(made));
+    // The checkers need to know whether the code has listeners, whatever it awaits beside them.
+    const listens = this.#listeners > 0 && !this.#hasListened ? this.#change('listens') : [];
+    this.#hasListened = this.#listeners > 0;
+    return [...actions, ...listens, ...this.#change(this.#restOf(standing))];
   }
 
   #change(rest: Rest): readonly CodeAction[] {
@@ -141,20 +187,43 @@ export class Awaits {
 
   #restOf({ isWaiting, isUnfinished, isStuck }: Standing): Rest {
     if (isWaiting) return 'works';
-    if (!isUnfinished || this.#newest.every(isPassive)) return 'listens';
+    const awaitsWatch = this.#newest.some(
+      ({ watched, outside }) =>
+        watched !== undefined && watched === this.#lastWatched && outside === undefined,
+    );
+    if (!isUnfinished || !awaitsWatch) return 'listens';
     return isStuck ? 'stuck' : 'awaits';
   }
 
-  /** For code that nothing can wake: it has done its work and stays, or relies on a watch that it does not have. */
-  get explainsStandstill(): boolean {
-    if (this.#rest === 'stuck') return this.#watched !== undefined;
-    return this.#lastRequest !== undefined && this.#newest.some(isEndless);
+  /**
+   * For code that nothing in the simulation can wake. Code that has used ZooKeeper and then awaits a promise of its own
+   * stays on purpose, or relies on a watch. All other code waits for something outside.
+   */
+  get waitsOutside(): boolean {
+    const newest = this.#newest;
+    if (this.#lastRequest === undefined || newest.length === 0) return true;
+    return newest.some(({ outside }) => outside !== undefined);
   }
 
-  /** Those of the last turn that has left any. Older ones are mostly the losers of a race. */
+  /** The pending promises of the latest turn that has left one. Older ones are mostly the losers of a race. */
   get #newest(): readonly Made[] {
-    const last = this.#made.at(-1)?.turn;
-    return this.#made.slice(this.#made.findLastIndex(({ turn }) => turn !== last) + 1);
+    return this.#madeIn(this.#made.at(-1)?.turn);
+  }
+
+  #madeIn(turn: number | undefined): readonly Made[] {
+    return this.#made.slice(this.#made.findLastIndex((made) => made.turn !== turn) + 1);
+  }
+
+  /** The line at which the code has begun what it waits for now. */
+  get waitingPlace(): string | undefined {
+    const outside = this.#lastOutside?.turn === this.#turn ? this.#lastOutside.call : undefined;
+    const call = [...this.#timers.values()].at(-1)?.call ?? this.lastCall;
+    return (outside && placeOf(outside)) ?? (call && placeOf(call)) ?? this.#placeOfLastRequest;
+  }
+
+  get #placeOfLastRequest(): string | undefined {
+    const last = this.#lastRequest;
+    return last?.turn === this.#turn ? placeOf(last.call) : undefined;
   }
 
   get awaited(): Awaited {
@@ -191,40 +260,4 @@ const MANY = 100;
 function missingAt(call: Error): string {
   const place = placeOf(call);
   return `is an \`await\` missing${place === undefined ? '' : ` at ${place}`}?`;
-}
-
-/** `new Promise(() => {})`. */
-const isEndless = ({ executor }: Made): boolean => executor?.length === 0;
-
-/** `new Promise((resolve) => zk.once('close', resolve))`. */
-const isListener = ({ executor }: Made): boolean =>
-  /\.(?:on|once|addListener|addEventListener)\(/.test(String(executor));
-
-const isPassive = (made: Made): boolean => isEndless(made) || isListener(made);
-
-/**
- * Replaces `Promise` by one that makes the same promises, and tells the process whose turn it is. Returns what undoes
- * that. The hooks of Node would not show the executor, and make every `await` slow.
- */
-export function followPromises(current: () => Awaits | undefined): () => void {
-  const real = Promise;
-  // With the proxy as `this`, they would wrap each promise in another one.
-  const statics = new Map<PropertyKey, unknown>(
-    (['resolve', 'reject', 'all', 'allSettled', 'any', 'race'] as const).map((name) => [
-      name,
-      real[name].bind(real),
-    ]),
-  );
-  const proxy: PromiseConstructor = new Proxy(real, {
-    construct: (_real, [executor]: unknown[], target) => {
-      const followed = typeof executor === 'function' ? current()?.follow(executor as Executor) : undefined;
-      return Reflect.construct(real, [followed ?? executor], target === proxy ? real : target) as object;
-    },
-    get: (_real, name, receiver): unknown =>
-      (receiver === proxy ? statics.get(name) : undefined) ?? Reflect.get(real, name, receiver),
-  });
-  globalThis.Promise = proxy;
-  return () => {
-    globalThis.Promise = real;
-  };
 }

@@ -1,4 +1,3 @@
-import { createHook } from 'node:async_hooks';
 import { fileURLToPath } from 'node:url';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
@@ -15,50 +14,21 @@ const OWN = ['protocol', 'sim', 'scenarios', 'reports', 'dist'].map((folder) => 
 /** How many calls a stack may have. Ten are not enough to get out of a library. */
 const DEPTH = 50;
 
-/**
- * Finds the line at which the code of a client waits. It remembers where each promise was made until it is resolved.
- * That makes a run many times slower, so it is only done when a run that has failed is repeated.
- */
-export class CodePlaces {
-  readonly #client: () => string | undefined;
-  /** Where promises without a result were made, by client and oldest first. */
-  readonly #waiting = new Map<number, { readonly client: string; readonly at: Error }>();
-  readonly #hook = createHook({
-    init: (id, type) => {
-      const client = this.#client();
-      if (type === 'PROMISE' && client !== undefined) this.#waiting.set(id, { client, at: new Error() });
-    },
-    promiseResolve: (id) => void this.#waiting.delete(id),
-  });
-  readonly #depth = Error.stackTraceLimit;
-
-  /** `client`: whose code runs now. */
-  constructor(client: () => string | undefined) {
-    this.#client = client;
-  }
-
-  watch(): void {
-    Error.stackTraceLimit = DEPTH;
-    this.#hook.enable();
-  }
-
-  end(): void {
-    this.#hook.disable();
-    Error.stackTraceLimit = this.#depth;
-  }
-
-  /** `/project/lock.ts:31:15`. Of functions that wait for each other, the innermost waits for something else. */
-  waitingPlace(client: string): string | undefined {
-    const stacks = [...this.#waiting.values()]
-      .filter((promise) => promise.client === client)
-      .map(({ at }) => placesOf(at));
-    const deepest = Math.max(...stacks.map((places) => places.length));
-    return stacks.findLast((places) => places.length === deepest)?.[0];
-  }
+/** Gives the errors of the code stacks that reach its own lines. Returns what undoes that. */
+export function deepenStacks(): () => void {
+  const depth = Error.stackTraceLimit;
+  Error.stackTraceLimit = Math.max(depth, DEPTH);
+  return () => {
+    Error.stackTraceLimit = depth;
+  };
 }
 
 /** The innermost call in the user's own code. */
-export const placeOf = (error: Error): string | undefined => placesOf(error)[0];
+export const placeOf = (error: Error): string | undefined =>
+  placesOf(error).find((place) => !place.includes('/node_modules/'));
+
+/** The same, or the innermost call in a library if the user's own code is not on the stack. */
+export const placeOrLibraryOf = (error: Error): string | undefined => placeOf(error) ?? placesOf(error)[0];
 
 /** The line in the user's own code that runs now. */
 export const currentPlace = (): string | undefined => placeOf(currentCall());
@@ -109,12 +79,10 @@ function byPlace(calls: ReadonlyMap<number, Error>): OperationPlaces[string] {
   return Object.fromEntries(operations);
 }
 
-/** All calls in the user's own code, the innermost first. */
+/** All calls outside of Node and Zabsim, the innermost first. */
 const placesOf = ({ stack = '' }: Error): readonly string[] =>
   stack.split('\n').flatMap((line) => {
     const [, place] = /(?:\(|\bat (?:async )?)((?:file:\/\/)?\/[^()]+:\d+:\d+)\)?$/.exec(line) ?? [];
     const path = place?.replace(/^file:\/\//, '');
-    const isForeign =
-      path === undefined || path.includes('/node_modules/') || OWN.some((own) => path.startsWith(own));
-    return isForeign ? [] : [path];
+    return path === undefined || OWN.some((own) => path.startsWith(own)) ? [] : [path];
   });

@@ -6,6 +6,7 @@ import { MOST_SEATS } from '../../../sim/trace/party.ts';
 import type { CodeEvent } from '../../../sim/trace/trace-events.ts';
 import type { HandleNews, SocketNews, StatusOf } from '../../../sim/workload/client-code.ts';
 import { Awaits } from './awaits.ts';
+import { currentCall } from './code-places.ts';
 
 interface Pending {
   readonly answered: (err: number, body: ReplyBody) => void;
@@ -24,8 +25,6 @@ interface CodeProcessInit {
   readonly servers: readonly string[];
   readonly firstOperation: number;
   readonly statusOf: StatusOf;
-  /** Errors say which call they belong to. That takes time. */
-  readonly keepsPlaces: boolean;
   readonly onAbort: (error: Error) => void;
 }
 
@@ -59,8 +58,8 @@ export class CodeProcess {
   #caller: Error | undefined = undefined;
   /** Whether the code may run now. */
   hasTurn = false;
-  /** The code has run although nothing in the simulation had woken it. */
-  hasRunAlone = false;
+  /** The first call that the code has made although nothing in the simulation had woken it. */
+  callOutOfTurn: Error | undefined = undefined;
   /** The process has crashed. Whatever is left of its code is never woken again. */
   isDead = false;
   /** The path of a `mkdirp` on a closed client. Unlike other methods, it does not tell its caller. */
@@ -113,7 +112,7 @@ export class CodeProcess {
 
   do(action: CodeAction): void {
     if (this.isDead) return;
-    this.hasRunAlone ||= !this.hasTurn;
+    if (!this.hasTurn) this.callOutOfTurn ??= currentCall();
     this.awaits.onAction(action, this.#caller);
     this.#actions.push(action);
   }
@@ -122,9 +121,9 @@ export class CodeProcess {
     this.do({ do: 'emit', event });
   }
 
-  /** The stack of this moment, in a run that finds places. */
-  call(): Error | undefined {
-    return this.#init.keepsPlaces ? new Error() : undefined;
+  /** The stack of this moment, for an error that comes later. */
+  call(): Error {
+    return currentCall();
   }
 
   /** What `run` submits belongs to the line of an earlier call. */
@@ -161,6 +160,7 @@ export class CodeProcess {
 
   onHandleNews(news: HandleNews): void {
     if (news.type === 'keeperState' && isSessionOver(news.state)) this.#seats--;
+    if (news.type === 'watchEvent') this.awaits.onWatchEvent();
     this.handles.get(news.handle)?.onNews(news);
   }
 

@@ -9,8 +9,15 @@ import type { RunResult, PromiseResult } from '../../../sim/run/result.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import { partyNames } from '../../../sim/trace/party-names.ts';
 import type { CodeView } from '../../../sim/workload/client-code.ts';
-import { followPromises } from './awaits.ts';
-import { CodePlaces, currentPlace, OperationCalls, placeOf, placeOfRequest } from './code-places.ts';
+import {
+  currentPlace,
+  deepenStacks,
+  OperationCalls,
+  placeOf,
+  placeOrLibraryOf,
+  placeOfRequest,
+} from './code-places.ts';
+import { followCode } from './follow-code.ts';
 import { type ClientFunction, FunctionCode } from './function-code.ts';
 import { type OwnChecks, Reports } from './reports.ts';
 import { VirtualNode } from './virtual-node.ts';
@@ -64,6 +71,9 @@ export class ClientCodeError extends Error {
 /** Real clients have no other way to wake each other than ZooKeeper. */
 const ALONE = "has waited for another client's code, which no message of the simulation can explain";
 
+const SHARED_STATE =
+  'All clients and all runs share the variables of modules, so your code or a library may have kept a client, a promise or a callback of another client or of an earlier run. Create these inside the function of the client, or load the library anew for each client';
+
 /** Code that has more turns in one virtual second waits for nothing that takes time. */
 const MOST_TURNS = 20_000;
 
@@ -88,8 +98,6 @@ export class CodeRun {
   readonly #codes: ReadonlyMap<string, FunctionCode>;
   readonly #reports: Reports;
   readonly #node: VirtualNode;
-  /** Only in a run that is repeated to find out where code waits or fails. */
-  readonly #places: CodePlaces | undefined;
   readonly #calls = new OperationCalls();
   readonly #seed: string;
   readonly #busyLimitMs: number;
@@ -97,12 +105,11 @@ export class CodeRun {
   #failure: { readonly place: string | undefined } | undefined = undefined;
   #isOver = false;
   #steps = 0;
-  #restorePromise: (() => void) | undefined;
+  #undo: readonly (() => void)[] = [];
 
-  constructor({ plan, seed, clients, checks, busyLimitMs }: CodeRunInit, findsPlaces = false) {
+  constructor({ plan, seed, clients, checks, busyLimitMs }: CodeRunInit) {
     this.#seed = seed;
     this.#busyLimitMs = busyLimitMs;
-    this.#places = findsPlaces ? new CodePlaces(() => this.#current?.client) : undefined;
     const random = new Random(seed);
     this.#codes = new Map(
       Object.entries(clients).map(([name, run]) => [
@@ -110,7 +117,6 @@ export class CodeRun {
         new FunctionCode(name, run, {
           random: random.stream(`code/${name}`),
           servers: serversOf(plan, name),
-          keepsPlaces: findsPlaces,
         }),
       ]),
     );
@@ -127,7 +133,7 @@ export class CodeRun {
     });
   }
 
-  /** The line at which the first code failed. Only known in a run that finds places. */
+  /** The line at which the first code failed. */
   get failedAt(): string | undefined {
     return this.#failure?.place;
   }
@@ -152,8 +158,7 @@ export class CodeRun {
 
   #begin(resolve: (result: RunResult) => void, reject: (error: Error) => void): void {
     this.#node.install();
-    this.#restorePromise = followPromises(() => this.#current?.process.awaits);
-    this.#places?.watch();
+    this.#undo = [followCode(() => this.#current?.process.awaits), deepenStacks()];
     watchTurns(this.#busyLimitMs, () => this.#onBusy(reject));
     this.#continue((end) => {
       this.#end();
@@ -166,8 +171,7 @@ export class CodeRun {
     turnEnds();
     this.#isOver = true;
     for (const code of this.#codes.values()) code.process.isDead = true;
-    this.#places?.end();
-    this.#restorePromise?.();
+    for (const undo of this.#undo) undo();
     this.#node.uninstall();
   }
 
@@ -217,14 +221,10 @@ export class CodeRun {
       isStuck: code.isStuck,
     });
     if (code.process.isDead && code.error instanceof TypeError) awaits.suspectFailure();
-    if (code.hasFailed) this.#failure ??= { place: this.#placeOfFailure(code) };
-    const alone = [...this.#codes.values()].find(({ process }) => process.hasRunAlone);
-    const problem = alone === undefined ? this.#problemOf(code) : { what: ALONE };
-    if (problem !== undefined) {
-      const { client } = alone ?? code;
-      const place = alone === undefined ? this.#places?.waitingPlace(client) : undefined;
-      return onEnd({ error: new ClientCodeError({ client, atMs: this.#nowMs, place, ...problem }) });
-    }
+    if (code.hasFailed) this.#failure ??= { place: placeOfFailure(code) };
+    const problem = this.#callOutOfTurn() ?? this.#problemOf(code);
+    if (problem !== undefined)
+      return onEnd({ error: new ClientCodeError({ ...problem, atMs: this.#nowMs }) });
     try {
       const judged = this.#reports.judged(code.client, this.#nowMs, actions);
       turnEnds();
@@ -235,19 +235,25 @@ export class CodeRun {
     this.#continue(onEnd);
   }
 
-  #placeOfFailure({ client, error }: FunctionCode): string | undefined {
-    return error instanceof Error ? placeOf(error) : this.#places?.waitingPlace(client);
+  #callOutOfTurn(): Omit<CodeProblem, 'atMs'> | undefined {
+    for (const { client, process } of this.#codes.values())
+      if (process.callOutOfTurn !== undefined)
+        return { client, place: placeOrLibraryOf(process.callOutOfTurn), what: ALONE, advice: SHARED_STATE };
+    return undefined;
   }
 
-  #problemOf(code: FunctionCode): Pick<CodeProblem, 'what' | 'advice'> | undefined {
-    if (code.isStuck && !code.process.awaits.explainsStandstill)
+  #problemOf(code: FunctionCode): Omit<CodeProblem, 'atMs'> | undefined {
+    const { client, process } = code;
+    if (code.isStuck && process.awaits.waitsOutside)
       return {
+        client,
+        place: process.awaits.waitingPlace,
         what: `has waited since ${this.#now} for something outside of the simulation`,
-        advice: 'Files, sockets and other processes have no virtual time: read what you need before the run',
+        advice: `Files, sockets and other processes have no virtual time: read what you need before the run. ${SHARED_STATE}`,
       };
-    if (code.turnsSince(Math.floor(this.#nowMs / 1000)) > MOST_TURNS)
-      return { what: `repeats something that takes no time, again and again until ${this.#now}` };
-    return undefined;
+    if (code.turnsSince(Math.floor(this.#nowMs / 1000)) <= MOST_TURNS) return undefined;
+    const what = `repeats something that takes no time, again and again until ${this.#now}`;
+    return { client, place: process.awaits.waitingPlace, what };
   }
 
   #whenAllHasRun(run: () => void): void {
@@ -270,6 +276,9 @@ export class CodeRun {
     return clockTime(fromMs(this.#nowMs));
   }
 }
+
+const placeOfFailure = ({ error, process }: FunctionCode): string | undefined =>
+  error instanceof Error ? placeOf(error) : process.awaits.waitingPlace;
 
 const viewOf = (codes: ReadonlyMap<string, FunctionCode>): CodeView => ({
   awaitedBy: (client) => codes.get(client)?.process.awaits.awaited,
@@ -299,26 +308,17 @@ interface Finished {
   readonly recordedPlan: RunPlan;
 }
 
-/** Makes a run with the code of clients. If the code fails, a second run finds the line. */
+/** Makes a run with the code of clients. The code runs once, also if it fails: tests may count what it does. */
 export async function runCode(init: CodeRunInit): Promise<Finished> {
   const run = new CodeRun(init);
-  try {
-    const result = await run.run();
-    return { result: await withPlaces(result, init), recordedPlan: run.recordedPlan(result) };
-  } catch (error) {
-    if (error instanceof ClientCodeError && error.place === undefined) await new CodeRun(init, true).run();
-    throw error;
-  }
+  const result = await run.run();
+  return { result: withPlace(result, run.failedAt), recordedPlan: run.recordedPlan(result) };
 }
 
 /** Adds the line to the evidence of code that has ended. */
-async function withPlaces(result: RunResult, init: CodeRunInit): Promise<RunResult> {
+function withPlace(result: RunResult, failedAt: string | undefined): RunResult {
   const survives = result.promises.find(({ name }) => name === 'code-survives');
-  if (survives === undefined || survives.kept) return result;
-  const repeated = new CodeRun(init, true);
-  await repeated.run();
-  const { failedAt } = repeated;
-  if (failedAt === undefined) return result;
+  if (survives === undefined || survives.kept || failedAt === undefined) return result;
   const located: PromiseResult = {
     ...survives,
     evidence: (survives.evidence ?? []).toSpliced(2, 0, `at ${failedAt}`),

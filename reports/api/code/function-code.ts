@@ -31,7 +31,6 @@ export class FunctionCode implements ClientCode, OwnProcess {
   /** What it has thrown. */
   error: unknown = undefined;
   readonly #run: ClientFunction;
-  readonly #keepsPlaces: boolean;
   #process: CodeProcess;
   #events = new EventEmitter();
   #state: 'unborn' | 'running' | 'ended' = 'unborn';
@@ -45,14 +44,12 @@ export class FunctionCode implements ClientCode, OwnProcess {
     init: {
       readonly random: RandomStream;
       readonly servers: ReadonlyMap<string, Sid>;
-      readonly keepsPlaces: boolean;
     },
   ) {
     this.client = client;
     this.random = init.random;
     this.servers = init.servers;
     this.hasOwnLibrary = hasOwnLibrary(run);
-    this.#keepsPlaces = init.keepsPlaces;
     this.#run = run;
     this.#process = this.#newProcess(1, () => undefined);
   }
@@ -166,7 +163,6 @@ export class FunctionCode implements ClientCode, OwnProcess {
       servers: [...this.servers.keys()],
       firstOperation,
       statusOf,
-      keepsPlaces: this.#keepsPlaces,
       onAbort: (error) => this.#fail(error),
     });
   }

@@ -247,6 +247,7 @@ export function dnsMethods(codeNow: () => FunctionCode | undefined): readonly (r
     new Promise((resolve) => {
       const found = { address: name, family: 4 };
       if (codeNow()?.hasOwnLibrary === true) resolve(options?.all === true ? [found] : found);
+      else codeNow()?.process.awaits.onOutside();
     });
   const lookup = (name: string, ...rest: readonly unknown[]): void => {
     const done = rest.at(-1) as (error: null, address: string | Address[], family?: number) => void;
@@ -256,6 +257,16 @@ export function dnsMethods(codeNow: () => FunctionCode | undefined): readonly (r
     });
   };
   Object.defineProperty(lookup, promisify.custom, { value: find });
+  const silent = (): Promise<never> => {
+    codeNow()?.process.awaits.onOutside();
+    return Promise.race([]);
+  };
+  const silentMethods = (of: object): Methods =>
+    Object.fromEntries(
+      Object.getOwnPropertyNames(of)
+        .filter((name) => /^(?:lookup|resolve|reverse)/.test(name))
+        .map((name) => [name, silent]),
+    );
   return [
     [dns, { ...silentMethods(dns), lookup }],
     [dns.promises, { ...silentMethods(dns.promises), lookup: find }],
@@ -263,10 +274,3 @@ export function dnsMethods(codeNow: () => FunctionCode | undefined): readonly (r
     [dns.promises.Resolver.prototype, silentMethods(dns.promises.Resolver.prototype)],
   ];
 }
-
-const silentMethods = (of: object): Methods =>
-  Object.fromEntries(
-    Object.getOwnPropertyNames(of)
-      .filter((name) => /^(?:lookup|resolve|reverse)/.test(name))
-      .map((name) => [name, () => Promise.race([])]),
-  );

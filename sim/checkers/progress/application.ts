@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
-import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf, Rest } from '../../trace/trace-events.ts';
 import { isEphemeral, isSequential, parentOf } from '../model/argument-rules.ts';
@@ -31,15 +31,12 @@ export interface SpentWatch {
   readonly zxid: Zxid;
 }
 
-/** What an application does later than this after a watch event has another cause. */
-const REACTION: Micros = fromMs(10);
-
 /** What an application has done with one path. */
 class PathUse {
-  /** It has seen the znode, or has asked for its data. */
-  isKnown = false;
-  /** When a callback reacted to the last watch event here, if one did. */
-  reactedAt: Micros | undefined;
+  /** It has set a watch here again after an earlier one had fired. */
+  isFollowed = false;
+  /** It has tried to create a child of this znode, or the znode itself as an ephemeral. */
+  hasCreated = false;
   readZxid: Zxid = NO_TXNS;
   readErr: number | undefined;
   /** The last committed txn when it last tried to delete the znode. */
@@ -62,13 +59,23 @@ export class Application {
   connectedAt: Micros = Infinity;
   rest: Rest = 'works';
   restSince: Micros;
+  /** It has had listeners or callbacks beside what its function awaits, as a service has. */
+  hasListened = false;
   /** The sessions that are alive, as far as it knows. */
   readonly sessions = new Set<SessionId>();
   readonly sections: string[] = [];
   leftAt: Micros = -1;
   /** The last committed txn when it last entered a section. */
   enteredZxid: Zxid = NO_TXNS;
+  /** The last committed txn when it last made a report or used a token. */
+  spokeZxid: Zxid = NO_TXNS;
   wroteAt: Micros = -1;
+  /** The answer to its last write. */
+  writeErr: number = ErrorCode.OK;
+  /** It has asked for two ephemerals at once, so it has several tasks, which do not wait for each other. */
+  hasTasks = false;
+  /** The path of the last watch that it has asked for. */
+  watched: string | undefined;
   activeAt: Micros = -1;
   last: Answer | undefined;
   /** Oldest first. */
@@ -83,8 +90,8 @@ export class Application {
   /** `mayWait`. */
   readonly allowed = new Set<string>();
   readonly #uses = new Map<string, PathUse>();
-  /** The path of the last watch event. */
-  #wokenBy: { readonly path: string; readonly at: Micros } | undefined;
+  /** The operations that create an ephemeral and have no answer yet. */
+  readonly #claiming = new Set<number>();
 
   constructor(party: Party, startedAt: Micros) {
     this.party = party;
@@ -107,33 +114,50 @@ export class Application {
     );
   }
 
+  /** The watches that can still fire. A sequential znode that has gone does not come again. */
+  get liveWatches(): readonly Watch[] {
+    return [...this.watches.values()].filter(({ path, err }) => err === ErrorCode.OK || !isQueued(path));
+  }
+
+  /** The watch that its function awaits, if no timer, request or other watch can wake it. */
+  get awaitedWatch(): Watch | undefined {
+    if (this.rest !== 'awaits' || this.liveWatches.some(({ path }) => path !== this.watched))
+      return undefined;
+    return [...this.watches.values()].findLast(({ path }) => path === this.watched);
+  }
+
+  /** Whether it has been in no section since then. */
+  isOutsideSince(time: Micros): boolean {
+    return this.sections.length === 0 && this.leftAt < time;
+  }
+
+  /** Whether it is in a section, or has reported anything since this txn. A holder or a leader does one of these. */
+  isAtWorkSince(zxid: Zxid): boolean {
+    return this.sections.length > 0 || this.spokeZxid >= zxid;
+  }
+
   /** The claim that its last request was about: what it takes for its lock if it enters a section now. */
   get currentClaim(): string | undefined {
     const path = this.last?.path;
     return path === undefined ? undefined : [path, parentOf(path)].find((one) => this.claims.has(one));
   }
 
-  onInvoked(body: RequestBody, committed: Zxid): void {
+  onInvoked({ op, body }: EventOf<'invoked'>, committed: Zxid): void {
     if (!('path' in body)) return;
-    if (body.path === this.#wokenBy?.path && !needsTxn(body)) this.onReaction();
+    if ('watch' in body && body.watch) this.watched = body.path;
     if (body.op === 'delete') this.use(body.path).releasedZxid = committed;
-    if ('flags' in body && isEphemeral(body))
-      this.claims.add(isSequential(body) ? parentOf(body.path) : body.path);
+    if (!('flags' in body)) return;
+    this.use(parentOf(body.path)).hasCreated = true;
+    if (!isEphemeral(body)) return;
+    this.use(body.path).hasCreated = true;
+    this.claims.add(isSequential(body) ? parentOf(body.path) : body.path);
+    this.hasTasks ||= this.#claiming.size > 0;
+    this.#claiming.add(op);
   }
 
-  onReaction(): void {
-    const woken = this.#wokenBy;
-    if (woken === undefined || this.activeAt - woken.at > REACTION) return;
-    if (this.rest === 'listens' || this.returnedAt !== undefined) this.use(woken.path).reactedAt = woken.at;
-  }
-
-  /** Whether a callback keeps track of the znode. A function that returns after an event has got what it wanted. */
-  follows(path: string): boolean {
-    const { reactedAt } = this.use(path);
-    return reactedAt !== undefined && (this.returnedAt ?? -1) < reactedAt;
-  }
-
-  onAnswered(body: RequestBody, { err, zxid, sessionId }: EventOf<'answered'>, at: Micros): void {
+  onAnswered(body: RequestBody, { op, err, zxid, sessionId }: EventOf<'answered'>, at: Micros): void {
+    this.#claiming.delete(op);
+    if (needsTxn(body)) this.writeErr = err;
     const isWritten = err === ErrorCode.OK && needsTxn(body);
     if (isWritten) {
       this.wroteAt = at;
@@ -174,7 +198,6 @@ export class Application {
     use.readErr = err;
     this.#attempt(answer);
     use.readZxid = zxid;
-    use.isKnown ||= err === ErrorCode.OK || body.op === 'getData';
     if (watches) use.attempts = undefined;
     if (watches && (err === ErrorCode.OK || body.op === 'exists'))
       this.#watch({ ...answer, kind: body.op === 'exists' || body.op === 'getData' ? 'node' : 'children' });
@@ -182,14 +205,14 @@ export class Application {
 
   #watch(watch: Watch): void {
     const key = `${watch.kind} ${watch.path}`;
+    const by = this.spent.get(key)?.by;
+    this.use(watch.path).isFollowed ||= by !== undefined && by !== 'Expired';
     this.spent.delete(key);
     this.watches.delete(key);
     this.watches.set(key, watch);
   }
 
   onWatchEvent({ eventType: by, path }: EventOf<'watchEvent'>, at: Micros, zxid: Zxid): void {
-    this.#wokenBy = { path, at };
-    this.use(path).reactedAt = undefined;
     if (by !== 'NodeChildrenChanged') this.#spend(`node ${path}`, { by, at, zxid });
     if (by === 'NodeChildrenChanged' || by === 'NodeDeleted')
       this.#spend(`children ${path}`, { by, at, zxid });
@@ -211,6 +234,9 @@ export class Application {
     this.spent.set(key, { watch, ...end });
   }
 }
+
+/** Whether the path ends with the number of a sequential znode. */
+export const isQueued = (path: string): boolean => /\d{10}$/.test(path);
 
 export const isWithin = (path: string, top: string): boolean =>
   path === top || path.startsWith(top.endsWith('/') ? top : `${top}/`);

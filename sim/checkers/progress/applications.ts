@@ -23,7 +23,7 @@ export class Applications extends TraceReader {
       const application = this.#all.get(party);
       if (application !== undefined) application.isDown = true;
     },
-    invoked: this.#on((one, { body }) => one.onInvoked(body, this.#committed)),
+    invoked: this.#on((one, event) => one.onInvoked(event, this.#committed)),
     answered: this.#on((one, event, at) => {
       const body = this.#sources.clients.answered?.body;
       if (event.err === ErrorCode.CONNECTIONLOSS) one.losses.push(this.#committed);
@@ -45,11 +45,13 @@ export class Applications extends TraceReader {
       one.sections.splice(one.sections.indexOf(section), 1);
       one.leftAt = at;
     }),
-    reported: this.#on((one) => one.onReaction()),
+    reported: this.#on((one) => void (one.spokeZxid = this.#committed)),
+    tokenUsed: this.#on((one) => void (one.spokeZxid = this.#committed)),
     waitAllowed: this.#on((one, { path }) => void one.allowed.add(path)),
     rested: this.#on((one, { rest }, at) => {
       one.rest = rest;
       one.restSince = at;
+      one.hasListened ||= rest === 'listens';
     }),
     codeEnded: this.#on((one, { error }, at) => {
       one.returnedAt = at;

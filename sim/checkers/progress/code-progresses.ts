@@ -6,20 +6,21 @@ import { clientIndex } from '../../trace/party.ts';
 import type { EventHandlers } from '../checker.ts';
 import { parentOf } from '../model/argument-rules.ts';
 import { CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from '../model/node-history.ts';
-import { type Application, isWithin, type SpentWatch, type Watch } from './application.ts';
+import { type Application, isQueued, type SpentWatch, type Watch } from './application.ts';
+import { BlockedLocks } from './blocked-locks.ts';
 import { Calm } from './calm.ts';
-import { ForgottenZnodes, type Hang, isOutside, isQueued } from './forgotten-znodes.ts';
-import { CodeChecker, waitingClients } from './waits.ts';
+import { CodeChecker, type Hang, waitingClients } from './waits.ts';
 
 /** A client is judged by this last part of the story, if it had no faults. */
 const PATIENCE: Micros = fromMs(5000);
 
 /**
- * Promise: after the faults have ended, no client waits for something that will not come.
+ * Promise: no client is in a wait that provably never ends. Such a client waits for itself, for others who wait for it,
+ * for a change that has already happened, or on a watch that has ended.
  * Source: what recipes are for. reports/checks.md states the rule.
  * Reads: the applications and the tree at the end of the story; faults, and which servers serve.
  * Cost: a few map operations per request, and a look at all znodes at the end.
- * Allowed: every wait for which the run shows no such cause, and what `mayWait` names.
+ * Allowed: every other wait, however long, and what `mayWait` names.
  * Planted defects: test/reports/api/code/progress.test.ts.
  */
 export class CodeProgresses extends CodeChecker {
@@ -34,14 +35,16 @@ export class CodeProgresses extends CodeChecker {
     settlingBegan: () => {
       this.waiting = waitingClients(this.context);
       const from = this.now - PATIENCE;
-      const forgotten = new ForgottenZnodes(this.context, from);
-      for (const one of this.context.applications.running)
-        if (this.#awaitsLostWatch(one, from)) this.#judge(one, this.#withoutWatch(one));
-        else if (this.#wasInTouch(one, from))
+      const { running } = this.context.applications;
+      const inTouch = new Set(running.filter((one) => this.#wasInTouch(one, from)));
+      const locks = new BlockedLocks(this.context, [...inTouch], from);
+      for (const one of running)
+        if (this.#awaitsLostSession(one, from)) this.#judge(one, this.#withoutWatch(one));
+        else if (inTouch.has(one))
           this.#judge(one, [
-            ...forgotten.of(one),
-            ...this.#neverCreated(one, from),
-            ...this.#deaf(one, from),
+            ...locks.of(one),
+            ...this.#pastDeletion(one, from),
+            ...this.#endedWatches(one, from),
           ]);
     },
   };
@@ -49,10 +52,13 @@ export class CodeProgresses extends CodeChecker {
   waiting: readonly WaitingClient[] = [];
 
   /** Its watch has expired with its session. A new handle would have tried every server within a session timeout. */
-  #awaitsLostWatch({ party, rest, sessions, spent, last, activeAt }: Application, from: Micros): boolean {
+  #awaitsLostSession(
+    { party, rest, sessions, spent, watched, activeAt }: Application,
+    from: Micros,
+  ): boolean {
     const timeout = fromMs(this.context.plan.clients[clientIndex(party)]?.sessionTimeoutMs ?? 0);
     const isIdle = Math.max(activeAt, this.#calm.since(party)) <= Math.min(from, this.now - timeout);
-    const isLost = [...spent.values()].some(({ by, watch }) => by === 'Expired' && watch.path === last?.path);
+    const isLost = [...spent.values()].some(({ by, watch }) => by === 'Expired' && watch.path === watched);
     return rest === 'awaits' && sessions.size === 0 && isIdle && isLost;
   }
 
@@ -84,33 +90,28 @@ export class CodeProgresses extends CodeChecker {
   }
 
   /** For code that nothing can wake. */
-  #withoutWatch({ last, spent }: Application): readonly Hang[] {
-    if (last === undefined) return [];
-    const { path } = last;
+  #withoutWatch({ watched: path, spent, activeAt }: Application): readonly Hang[] {
+    if (path === undefined) return [];
     const used = [...spent.values()].findLast(({ watch }) => watch.path === path);
     return [
       {
         path,
-        since: (used?.watch ?? last).at,
+        since: used?.watch.at ?? activeAt,
         what: `waits ${this.when()} with no watch, request or timer that could wake it`,
         but: used === undefined ? `its read of ${path} has left no watch` : spentText(used),
       },
     ];
   }
 
-  #neverCreated(one: Application, from: Micros): readonly Hang[] {
-    const watch = one.currentWatch;
-    if (watch?.err !== ErrorCode.NONODE || one.rest !== 'awaits' || one.restSince > from) return [];
+  /** The client awaits the end of a lock's znode that had gone before it set its watch. */
+  #pastDeletion(one: Application, from: Micros): readonly Hang[] {
+    const watch = one.awaitedWatch;
+    if (watch?.err !== ErrorCode.NONODE || one.activeAt > from) return [];
     const { path, at: since } = watch;
-    const { log, applications } = this.context;
-    const hasChanged = this.#firstChange(watch, watch.zxid, log.last) !== NO_TXNS;
-    if (hasChanged || !isOutside(one, since)) return [];
+    const isLock = one.use(path).refused !== undefined || (isQueued(path) && one.claims.has(parentOf(path)));
+    if (!isLock || !one.isOutsideSince(since)) return [];
     const what = `has awaited its watch on ${path} since ${clockTime(since)}`;
-    const { refused, isKnown } = one.use(path);
-    if (refused !== undefined || (isQueued(path) && one.claims.has(parentOf(path))))
-      return [{ path, since, what, but: 'that znode had been deleted before the watch was set' }];
-    if (isKnown || applications.all.some((other) => other !== one && mayStillWrite(other, from))) return [];
-    return [{ path, since, what, but: "that znode does not exist, and no client's code writes any more" }];
+    return [{ path, since, what, but: 'that znode had been deleted before the watch was set' }];
   }
 
   #isOwedAnswer(one: Application, from: Micros): boolean {
@@ -123,14 +124,14 @@ export class CodeProgresses extends CodeChecker {
       );
   }
 
-  /** It misses changes, because it has not set a watch again. */
-  #deaf(one: Application, from: Micros): readonly Hang[] {
-    if (one.sessions.size === 0) return [];
+  /** The client has no watch, request or timer left, and misses the changes of a znode that it relies on. */
+  #endedWatches(one: Application, from: Micros): readonly Hang[] {
+    if (one.rest === 'works' || one.sessions.size === 0 || one.liveWatches.length > 0) return [];
     const { applications } = this.context;
     const until = applications.committedAt(from);
     return [...one.spent.values()].flatMap((spent) => {
       const { path, at: since } = spent.watch;
-      if (spent.at > from || !dependsOn(one, spent, from)) return [];
+      if (spent.at > from || !reliesOn(one, spent)) return [];
       const { readZxid } = one.use(path);
       const known = readZxid > spent.zxid ? readZxid : spent.zxid;
       const missed = this.#firstChange(spent.watch, known, until);
@@ -141,22 +142,15 @@ export class CodeProgresses extends CodeChecker {
   }
 }
 
-/** It is down, has written lately, or sleeps for long. */
-const mayStillWrite = ({ isDown, wroteAt, rest, activeAt }: Application, from: Micros): boolean =>
-  isDown || wroteAt > from || (rest === 'works' && activeAt < from);
-
-/** Whether the application still relies on this watch. Who waits for a creation or a deletion needs it only once. */
-function dependsOn(one: Application, { watch: { path }, by }: SpentWatch, from: Micros): boolean {
-  if (by === 'NodeCreated' || by === 'NodeDeleted') return false;
-  const isAwaited = one.rest === 'awaits' && isWithin(one.last?.path ?? '', path) && isOutside(one, from);
-  // Who has a znode there may have watched only until it was its turn.
-  const isFollowed = one.follows(path) && !one.claims.has(path);
-  if (!isAwaited && !isFollowed) return false;
-  return ![...one.watches.values()].some(
-    (other) =>
-      (other.kind === 'persistent' && isWithin(path, other.path)) ||
-      (!isFollowed && other.path === one.last?.path),
-  );
+/**
+ * Whether the function of the client awaits the watch, or its callback has kept setting the watch until a session
+ * ended. A callback that stops by itself has got what it wanted. A client with a znode there may have left the watch
+ * behind when it got the lock or passed the barrier.
+ */
+function reliesOn(one: Application, { watch: { path }, by }: SpentWatch): boolean {
+  if (one.rest === 'awaits' && one.watched === path) return true;
+  const { isFollowed, hasCreated } = one.use(path);
+  return by === 'Expired' && isFollowed && !hasCreated;
 }
 
 function spentText({ watch, by, at }: SpentWatch, place?: string): string {

@@ -20,6 +20,16 @@ export const POLLS = 3;
 /** Evidence is read by people. The result has all clients. */
 const MOST_LINES = 8;
 
+/** Why a client does not get on. */
+export interface Hang {
+  readonly path: string;
+  /** When the cause came about. */
+  readonly since: Micros;
+  /** The two facts of the evidence. The first follows the name of the client. */
+  readonly what: string;
+  readonly but: string;
+}
+
 /** A checker of code. Its evidence ends with what each client awaits at that moment. */
 export abstract class CodeChecker extends PromiseChecker {
   protected override fail(scope: Scope, ...evidence: readonly string[]): void {

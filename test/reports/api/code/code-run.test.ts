@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { pbkdf2 } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
@@ -219,6 +220,31 @@ describe('code that does not go on', () => {
     expect(error).toMatch(/code-run\.test\.ts:\d+:\d+\. /);
   });
 
+  it('stops the run if a promise of its own waits for work outside, after it has used ZooKeeper', async () => {
+    const alice: ClientFunction = async (zk) => {
+      await zk.exists('/', false);
+      await new Promise((resolve) => {
+        pbkdf2('secret', 'salt', 1, 8, 'sha256', resolve);
+      });
+    };
+    expect(await errorOf(simulate(PLAN, { clients: { alice } }))).toMatch(
+      /outside of the simulation, at .*code-run\.test\.ts/,
+    );
+  });
+
+  it.each<[string, ClientFunction]>([
+    ['throws', (zk) => zk.get('/missing')],
+    ['waits for a file', readsFile],
+  ])('runs only once if it %s', async (_what, code) => {
+    let calls = 0;
+    const alice: ClientFunction = (zk, context) => {
+      calls++;
+      return code(zk, context);
+    };
+    await errorOf(simulate(planWith(), { clients: { alice } }));
+    expect(calls).toBe(1);
+  });
+
   it('stops the run if it repeats something that takes no time', async () => {
     const restless: ClientFunction = async (_zk, { sleep }) => {
       for (;;) await sleep(0);
@@ -243,7 +269,9 @@ describe('code that does not go on', () => {
       wake();
     };
     const error = await errorOf(simulate(PLAN, { clients: { alice, bob } }));
-    expect(error).toContain("the code of alice has waited for another client's code");
+    expect(error).toMatch(
+      /^the code of alice has waited for another client's code.* at .*code-run\.test\.ts:.* of an earlier run/,
+    );
   });
 
   it('breaks a promise if it throws, or waits for a watch of a session that has ended', async () => {

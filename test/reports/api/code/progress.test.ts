@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type ClientFunction, constants, simulate } from '../../../../reports/api/index.ts';
+import { type ClientFunction, constants, simulate, type ZooKeeper } from '../../../../reports/api/index.ts';
 import { originOf } from '../../../../reports/api/simulate.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { planOf } from '../../../support/scenario-text.ts';
@@ -55,9 +55,117 @@ const untilVersion3: ClientFunction = (zk) =>
     );
   });
 
+/** Waits for the lock by a watch, and takes every refusal to mean that another client has it. */
+async function lock(zk: ZooKeeper, path: string): Promise<void> {
+  while ((await zk.create(path, '', constants.ZOO_EPHEMERAL).catch(ignore)) === undefined)
+    await changeOf(zk, path);
+}
+
+const childrenChange = (zk: ZooKeeper, path: string): Promise<unknown> =>
+  new Promise((resolve) => {
+    zk.w_get_children(path, resolve).catch(resolve);
+  });
+
+/** A lock whose waiters all watch the children. It takes another place if an answer is lost. */
+async function herdLock(zk: ZooKeeper, queue: string): Promise<void> {
+  let mine: string | undefined;
+  while (mine === undefined)
+    mine = await zk.create(`${queue}/n-`, '', constants.ZOO_EPHEMERAL_SEQUENTIAL).catch(ignore);
+  while (`${queue}/${(await zk.get_children(queue, false)).sort()[0]}` !== mine)
+    await childrenChange(zk, queue);
+}
+
+/** Takes a second lock while it works under the first one. It listens to its session, as a service does. */
+const nested =
+  (first: string, second: string, take = lock): ClientFunction =>
+  async (zk, { sleep, enter }) => {
+    zk.on('close', ignore);
+    if (take === herdLock) await zk.create(first, '', 0);
+    await take(zk, first);
+    enter(first);
+    await sleep('1s');
+    await take(zk, second);
+  };
+
+const awaitsEnd =
+  (own: string, other: string, wait = changeOf): ClientFunction =>
+  async (zk, { sleep }) => {
+    await zk.create(own, '', constants.ZOO_EPHEMERAL);
+    await sleep('1s');
+    await wait(zk, other);
+  };
+
+/** The promise is made first, and the watch is set outside of its executor. */
+async function deferredChangeOf(zk: ZooKeeper, path: string): Promise<void> {
+  let wake = (): void => undefined;
+  const woken = new Promise<void>((resolve) => {
+    wake = resolve;
+  });
+  await zk.w_exists(path, wake);
+  await woken;
+}
+
+/** After apache/kafka #5101: a repeated write meets its own first attempt, so the winner thinks that it has lost. */
+const controller: ClientFunction = async (zk, { report }) => {
+  const raiseEpoch = (): Promise<unknown> =>
+    zk.set('/epoch', 'next', 0).catch((error: unknown) => String(error).includes('-4 ') && raiseEpoch());
+  await zk.create('/epoch', '', 0).catch(ignore);
+  const isFirst = await zk.create('/controller', '', constants.ZOO_EPHEMERAL).catch(ignore);
+  if (isFirst !== undefined && (await raiseEpoch()) !== false) report('leads');
+  else await changeOf(zk, '/controller');
+};
+
+const LOST_SET =
+  '{ when: { event: invoked, on: alice, with: { body: setData } }, hold: [zk1, alice], oneWay: true, for: 2s }, { at: 1900ms, disconnect: [alice, zk1] }';
+
+const listening =
+  (code: ClientFunction): ClientFunction =>
+  (zk, context) =>
+    code(zk.on('close', ignore), context);
+
 describe('code-progresses', () => {
   it.each<[string, Clients, string, string?]>([
-    ['awaits a znode that nobody creates', { alice: never }, 'that znode does not exist'],
+    [
+      'has won, and thinks that it has lost',
+      { alice: controller, bob: later(controller) },
+      'client alice waits for its own znode /controller',
+      LOST_SET,
+    ],
+    ['does so as a service', { alice: listening(controller) }, 'its own znode /controller', LOST_SET],
+    ['only awaits the end of its own znode', { alice: awaitsEnd('/a', '/a') }, 'its own znode /a'],
+    ['takes its lock twice', { alice: nested('/a', '/a') }, 'its own znode /a'],
+    [
+      'wants the lock of a client that wants its lock',
+      { alice: nested('/a', '/b'), bob: nested('/b', '/a') },
+      'client alice waits for /b of bob\nbut bob waits for /a of alice',
+    ],
+    [
+      'is one of three in a cycle',
+      { alice: nested('/a', '/b'), bob: nested('/b', '/c'), carol: nested('/c', '/a') },
+      'but bob waits for /c of carol, who waits for /a of alice',
+    ],
+    [
+      'is in a cycle of watches on children',
+      { alice: nested('/a', '/b', herdLock), bob: nested('/b', '/a', herdLock) },
+      'but bob waits for /a/n-0000000000 of alice',
+    ],
+    [
+      'awaits the end of a client that awaits its end',
+      { alice: awaitsEnd('/a', '/b'), bob: awaitsEnd('/b', '/a', deferredChangeOf) },
+      'but bob waits for /a of alice',
+    ],
+    [
+      'watches the children behind its own znode',
+      {
+        alice: async (zk, { sleep }) => {
+          await zk.create('/a', '', 0);
+          await sleep('2s');
+          await herdLock(zk, '/a');
+        },
+      },
+      'its own znode /a/n-0000000000',
+      LOST_ANSWER,
+    ],
     [
       'queues behind its own znode',
       { alice: candidate },
@@ -80,27 +188,11 @@ describe('code-progresses', () => {
             await sleep('1s');
           }
         },
+        bob: pollingLock,
       },
       'its delete has failed',
       '{ at: 3500ms, disconnect: [alice, zk1] }',
     ],
-    [
-      'does not watch again in its callback',
-      { alice: listener(false), bob: author },
-      'watch on /config (LINE) fired',
-    ],
-    [
-      'does not watch again, while its function sleeps',
-      {
-        alice: async (zk, context) => {
-          await listener(false)(zk, context);
-          for (;;) await context.sleep('1s');
-        },
-        bob: author,
-      },
-      'has missed a change of /config',
-    ],
-    ['polls alone for a lock that it has', { alice: pollingLock }, 'behind its own znode /lock', LOST_ANSWER],
     [
       'only notes that its session has ended',
       { alice: (zk) => changeOf(zk.on('close', ignore), '/') },
@@ -125,25 +217,35 @@ describe('code-progresses', () => {
       'deleted before the watch was set',
     ],
     [
-      'ignores that its release has failed',
+      'watches a lock that has been released',
       {
-        alice: async (zk) => {
-          await zk.create('/lock', '', constants.ZOO_EPHEMERAL);
-          await zk.delete_('/lock', 7).catch(ignore);
+        alice: async (zk, { sleep }) => {
+          await sleep('1s');
+          await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => sleep('2s'));
+          await changeOf(zk, '/lock');
         },
-        bob: pollingLock,
+        bob: async (zk, { sleep }) => {
+          await lock(zk, '/lock');
+          await sleep('2s');
+          await zk.delete_('/lock', -1);
+        },
       },
-      'client bob waits behind its znode /lock',
+      'deleted before the watch was set',
+    ],
+    [
+      'awaits a watch that a failed read has not set',
+      { alice: (zk) => new Promise((resolve) => void zk.w_get('/missing', resolve).catch(ignore)) },
+      'its read of /missing has left no watch',
     ],
     [
       'may wait only at another path',
       {
         alice: (zk, context) => {
-          context.mayWait('/nev');
-          return never(zk, context);
+          context.mayWait('/own');
+          return awaitsEnd('/owned', '/owned')(zk, context);
         },
       },
-      "mayWait('/never')",
+      "mayWait('/owned')",
     ],
   ])('is broken by a client that %s, also in the replay', async (_what, clients, evidence, faults) => {
     const result = await run(clients, faults);
@@ -157,6 +259,58 @@ describe('code-progresses', () => {
   });
 
   it.each<[string, Clients, string?]>([
+    ['a wait for a znode that nobody creates', { alice: never }],
+    ['a callback that wants the first change only', { alice: listener(false), bob: author }],
+    [
+      'a leader that says so, and watches its own znode',
+      {
+        alice: async (zk, { report }) => {
+          await lock(zk, '/leader');
+          report('leads');
+          await changeOf(zk, '/leader');
+        },
+        bob: later((zk) => lock(zk, '/leader')),
+      },
+    ],
+    [
+      'a worker that awaits a message in its own znode',
+      {
+        alice: awaitsEnd(
+          '/a',
+          '/a',
+          (zk, path) => new Promise((resolve) => void zk.w_get(path, () => resolve())),
+        ),
+      },
+    ],
+    [
+      'a cycle that a timer will end',
+      {
+        alice: nested('/a', '/b'),
+        bob: nested('/b', '/a', (zk, path) =>
+          Promise.race([lock(zk, path), new Promise<void>((resolve) => void setTimeout(resolve, 60_000))]),
+        ),
+      },
+    ],
+    [
+      'a member of a group that awaits others',
+      {
+        alice: async (zk) => {
+          await zk.create('/m-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
+          await childrenChange(zk, '/');
+        },
+      },
+    ],
+    [
+      'a watcher of one change that then awaits an event',
+      {
+        alice: async (zk, context) => {
+          const closed = new Promise((resolve) => void zk.once('close', resolve));
+          await context.sleep('1s');
+          await Promise.race([closed, untilVersion3(zk, context)]);
+        },
+        bob: author,
+      },
+    ],
     ['a standby behind a living leader', { alice: candidate, bob: later(candidate) }],
     [
       'two candidates in one process',
@@ -253,20 +407,45 @@ describe('code-progresses', () => {
       },
       LOST_ANSWER,
     ],
-    ['a wait for a client that is still at work', { alice: never, bob: (_zk, { sleep }) => sleep('1m') }],
-    ['a story that ends just after a fault', { alice: never }, '{ at: 11s, pause: zk1, for: 100ms }'],
-    ['a story that ends during a fault', { alice: never }, '{ at: 3s, pause: alice }'],
+    [
+      'a story that ends just after a fault',
+      { alice: awaitsEnd('/a', '/a') },
+      '{ at: 11s, pause: zk1, for: 100ms }',
+    ],
+    ['a story that ends during a fault', { alice: awaitsEnd('/a', '/a') }, '{ at: 3s, pause: bob }'],
     [
       'a wait that is intended',
       {
         alice: (zk, context) => {
-          context.mayWait('/never');
-          return never(zk, context);
+          context.mayWait('/a');
+          return awaitsEnd('/a', '/a')(zk, context);
         },
       },
     ],
   ])('is kept by %s', async (_what, clients, faults) => {
     expect(evidenceOf(await run(clients, faults))).toBe('');
+  });
+
+  it.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
+    ['has no parameter', () => new Promise(() => undefined)],
+    ['has a parameter', () => new Promise((_resolve) => undefined)],
+    ['is bound', () => new Promise(((_resolve: unknown) => undefined).bind(null))],
+    [
+      'calls a helper that listens',
+      (zk) => new Promise((resolve) => void Reflect.apply(Reflect.get(zk, 'once'), zk, ['close', resolve])),
+    ],
+  ])('is kept by a watcher of one change that stays with a promise whose executor %s', async (_how, rest) => {
+    const alice: ClientFunction = async (zk, context) => {
+      await listener(false)(zk, context);
+      await rest(zk);
+    };
+    expect(evidenceOf(await run({ alice, bob: author }))).toBe('');
+  });
+
+  it('is broken whatever the text of the executor says', async () => {
+    const wait = (zk: ZooKeeper, path: string): Promise<void> =>
+      new Promise((...settlers) => void zk.w_exists(path, () => path !== 'zk.once(' && settlers[0]()));
+    expect(brokenIn(await run({ alice: awaitsEnd('/a', '/a', wait) }))).toEqual(['code-progresses']);
   });
 
   it('has the evidence that the manual shows', async () => {

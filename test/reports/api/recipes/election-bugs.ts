@@ -29,6 +29,7 @@ const candidate =
 
 const reconnected: Recipe = {
   name: 'CURATOR-696',
+  breaks: 'mutual-exclusion',
   clients: twice((version) => candidate({ checksOwner: version === 'right', watchesItself: false })),
   culprit: /→ the expiry of (\w+)'s session deleted \/leader\/.*, but \1 stayed in `leader`/,
 };
@@ -44,6 +45,7 @@ const operator: ClientFunction = async (given, { sleep }) => {
 
 const deposed: Recipe = {
   name: 'deposed leader',
+  breaks: 'mutual-exclusion',
   clients: (version) => {
     const code = candidate({ checksOwner: true, watchesItself: version === 'right' });
     return { alice: code, bob: code, carol: operator };
@@ -99,12 +101,14 @@ const latch =
 
 const racingReset: Recipe = {
   name: 'CURATOR-653',
+  breaks: 'mutual-exclusion',
   clients: twice((version) => latch(version === 'wrong' ? 'keeps the lead' : undefined)),
   culprit: /→ (\w+) deleted \/latch\/.*, but \1 (stayed in|still entered) `leader`/,
 };
 
 const endlessReset: Recipe = {
   name: 'CURATOR-645',
+  breaks: 'no storm',
   clients: twice((version) => latch(version === 'wrong' ? 'resets when it is next' : undefined)),
   checks: {
     'no storm': (reports) =>
@@ -128,6 +132,7 @@ const takingTurns: ClientFunction = (first, { sleep, enter, leave }) =>
 
 const vanishedLeader: Recipe = {
   name: 'CURATOR-358',
+  breaks: 'code-survives',
   clients: (version) => ({
     alice: takingTurns,
     bob: (first, { sleep }) =>
@@ -161,6 +166,7 @@ function startLatch(zk: ZooKeeper, tidiesLate: boolean): () => Promise<unknown> 
 
 const closedEarly: Recipe = {
   name: 'CURATOR-18',
+  breaks: 'code-progresses',
   clients: (version) => ({
     alice: takingTurns,
     bob: (first, { sleep }) =>

@@ -38,6 +38,7 @@ async function work(zk: ZooKeeper, { enter, leave, sleep }: ClientContext, time 
 
 export const pausedHolder: Recipe = {
   name: 'paused holder',
+  breaks: 'rising-tokens',
   clients: (version) => {
     // The state of a resource outside of ZooKeeper, such as a storage service.
     let highest = -1;
@@ -59,6 +60,7 @@ const LOST_CREATE = /→ \w+ created \/lock.*nobody has deleted it: the answer w
 
 const repeatedCreate: Recipe = {
   name: 'CURATOR-45',
+  breaks: 'code-progresses',
   clients: twice((version) =>
     inRounds(async (zk, { sleep }) => {
       const { path } = await acquire(zk, '/lock', version === 'wrong' ? takePlaceAgain : takePlaceOnce);
@@ -71,6 +73,7 @@ const repeatedCreate: Recipe = {
 
 const failedAttempt = (name: string, deadline?: string): Recipe => ({
   name,
+  breaks: deadline === undefined ? 'code-progresses' : 'deadlines-met',
   clients: twice((version) =>
     inRounds(async (zk, context) => {
       if (deadline !== undefined) context.within(deadline, 'work');
@@ -88,6 +91,7 @@ const failedAttempt = (name: string, deadline?: string): Recipe => ({
 
 const timedOut: Recipe = {
   name: 'zk-ruby #49',
+  breaks: 'code-progresses',
   clients: twice((version) =>
     inRounds(async (zk, context) => {
       const mine = await takePlaceOnce(zk, '/lock');
@@ -104,6 +108,7 @@ const timedOut: Recipe = {
 
 const cleanedParent: Recipe = {
   name: 'kazoo #563',
+  breaks: 'code-survives',
   clients: twice((version) =>
     inRounds(async (zk, { sleep }) => {
       await ensure(zk, '/lock/a');
@@ -121,6 +126,7 @@ const cleanedParent: Recipe = {
 
 const oneZnode: Recipe = {
   name: 'lock of one znode',
+  breaks: 'code-progresses',
   clients: twice(
     (version) => (first, context) =>
       withSessions(first, async (zk) => {
@@ -146,6 +152,7 @@ const oneZnode: Recipe = {
 
 const failedRelease: Recipe = {
   name: 'Curator 6584f51f',
+  breaks: 'code-progresses',
   clients: twice((version) =>
     inRounds(async (zk, context) => {
       const { path } = await acquire(zk, '/lock');
@@ -159,6 +166,7 @@ const failedRelease: Recipe = {
 /** A semaphore with one lease. */
 const orphanedLease: Recipe = {
   name: 'Curator 8dc0283e',
+  breaks: 'code-progresses',
   clients: twice((version) =>
     inRounds(async (zk, context) => {
       const mine = await takePlaceOnce(zk, '/lock');
@@ -179,6 +187,7 @@ const byName: Blocker = (places, mine) => places.toSorted().findLast((name) => n
 
 const sortedByName: Recipe = {
   name: 'ZOOKEEPER-2931',
+  breaks: 'mutual-exclusion',
   clients: twice((version) =>
     inRounds(async (zk, context) => {
       const mine = await takePlaceOnce(zk, '/lock', `x-${zk.client_id}-`);
@@ -209,6 +218,7 @@ const lastWriter =
 
 const laterWriter: Recipe = {
   name: 'kazoo #650',
+  breaks: 'deadlines-met',
   clients: (version) => ({
     alice: sharing('read-', lastWriter(version)),
     bob: sharing('write-', predecessor),

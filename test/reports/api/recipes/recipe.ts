@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { parse, stringify } from 'yaml';
 import { faultsAround, fc, type ScenarioRun } from '../../../../reports/api/fast-check.ts';
 import {
   type ClientFunction,
@@ -6,10 +8,12 @@ import {
   type RunResult,
   simulate,
 } from '../../../../reports/api/index.ts';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { isBroken } from '../../../../sim/run/result.ts';
+import { planOf } from '../../../support/scenario-text.ts';
 
 export type Version = 'wrong' | 'right';
-type Clients = Readonly<Record<string, ClientFunction>>;
+export type Clients = Readonly<Record<string, ClientFunction>>;
 
 /** A recipe, once as it went wrong, and once right. */
 export interface Recipe {
@@ -18,6 +22,8 @@ export interface Recipe {
   /** Called for each run, because the clients may share something that has to be new each time. */
   readonly clients: (version: Version) => Clients;
   readonly checks?: OwnChecks;
+  /** The promise or check that the wrong code breaks. */
+  readonly breaks: string;
   /** The decisive operation, as `explain` has to name it. */
   readonly culprit: RegExp;
 }
@@ -33,8 +39,33 @@ export const UNNOTICED = { overlap: '3s' };
 export const STORY = { ...planAt('test/reports/api/recipes/ensemble.yaml'), durationMs: 20_000 };
 
 /** A greater `count` only adds runs at the end. */
-export const runsOf = ({ clients }: Recipe, count: number, seed = 1): readonly ScenarioRun[] =>
-  fc.sample(faultsAround(STORY, clients('right'), { calm: '10s' }), { seed, numRuns: count });
+export const runsOf = (clients: Clients, count: number, seed: number): readonly ScenarioRun[] =>
+  fc.sample(faultsAround(STORY, clients, { calm: '10s' }), { seed, numRuns: count });
+
+export const FINDING_RUNS = 'test/reports/api/recipes/finding-runs.yaml';
+
+type StoredRuns = Record<string, { readonly seed: string; readonly timeline: unknown }>;
+
+/** For each recipe, a run in which its wrong code fails. */
+export function storedRuns(): Map<string, ScenarioRun> {
+  const story = parse(writeScenario(STORY)) as object;
+  return new Map(
+    Object.entries(parse(readFileSync(FINDING_RUNS, 'utf8')) as StoredRuns).map(
+      ([name, { seed, timeline }]) => [name, { seed, plan: planOf(stringify({ ...story, timeline })) }],
+    ),
+  );
+}
+
+export function storedText(runs: ReadonlyMap<string, ScenarioRun>): string {
+  const entries = [...runs].map(([name, { seed, plan }]) => {
+    const { timeline } = parse(writeScenario(plan)) as StoredRuns[string];
+    const faults = (timeline as readonly unknown[]).map(
+      (fault) => `    - ${stringify(fault, { collectionStyle: 'flow', lineWidth: 0 })}`,
+    );
+    return `${stringify(name).trim()}:\n  seed: '${seed}'\n  timeline:\n${faults.join('')}`;
+  });
+  return `# The faults that find each wrong recipe. \`npm run recipes -- 0 --store\` writes this file.\n${entries.join('')}`;
+}
 
 export const play = (
   { clients, checks }: Recipe,

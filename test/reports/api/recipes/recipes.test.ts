@@ -3,34 +3,32 @@ import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { faultsAround, fc } from '../../../../reports/api/fast-check.ts';
-import { explain } from '../../../../reports/api/index.ts';
+import { explain, simulate } from '../../../../reports/api/index.ts';
 import '../../../../reports/api/vitest.ts';
 import { pausedHolder } from './lock-bugs.ts';
-import { brokenIn, play, runsOf, STORY } from './recipe.ts';
+import { brokenIn, play, STORY, storedRuns } from './recipe.ts';
 import { RECIPES } from './recipes.ts';
+import { SERVICES } from './services.ts';
 
-const ROWS = [
-  ...readFileSync('reports/recipes.md', 'utf8').matchAll(/^\| (.+?) +\|.*\| +(\d+) \| `(.+)` +\|$/gm),
-].map(([, name, run, breaks]) => ({ name, run: Number(run), breaks }));
+const RUNS = storedRuns();
 
-it('the manual lists every recipe', () => {
-  expect(ROWS.map(({ name }) => name)).toEqual(RECIPES.map(({ name }) => name));
+it('the manual lists every recipe with the check that finds it', () => {
+  const rows = readFileSync('reports/recipes.md', 'utf8').split('\n');
+  for (const { name, breaks } of RECIPES)
+    expect(rows.find((row) => row.startsWith(`| ${name} `))).toContain(`| \`${breaks}\` `);
 });
 
-it.each(ROWS)(
-  '$name: only the wrong code fails run $run, and the evidence names the culprit',
-  async (row) => {
-    const recipe = defined(
-      RECIPES.find(({ name }) => name === row.name),
-      'the recipe',
-    );
-    const run = defined(runsOf(recipe, row.run).at(-1), 'the run');
-    const wrong = await play(recipe, 'wrong', run);
-    expect(brokenIn(wrong), '`npm run recipes -- 0` finds the runs anew').toContain(row.breaks);
-    expect(explain(wrong, { folder: tmpdir() })).toMatch(recipe.culprit);
-    expect(await play(recipe, 'right', run)).toKeepEveryPromise();
-  },
-);
+it.each(RECIPES)('$name: only the wrong code fails, and the evidence names the culprit', async (recipe) => {
+  const run = defined(RUNS.get(recipe.name), 'a run that finds the recipe');
+  const wrong = await play(recipe, 'wrong', run);
+  expect(brokenIn(wrong), '`npm run recipes -- 0 --store` finds the runs anew').toContain(recipe.breaks);
+  expect(explain(wrong, { folder: tmpdir() })).toMatch(recipe.culprit);
+  expect(await play(recipe, 'right', run)).toKeepEveryPromise();
+});
+
+it.each(Object.entries(SERVICES))('%s: no promise is broken', async (_name, clients) => {
+  expect(await simulate({ ...STORY, durationMs: 12_000 }, { clients })).toKeepEveryPromise();
+});
 
 it('the faults around wrong code shrink to two at most', async () => {
   const runs = faultsAround({ ...STORY, durationMs: 8000 }, pausedHolder.clients('wrong'));

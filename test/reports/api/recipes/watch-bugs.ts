@@ -88,6 +88,7 @@ const reader =
 
 const configuration = (name: string, alice: ClientFunction, flaw: ReaderFlaw, culprit: RegExp): Recipe => ({
   name,
+  breaks: 'up to date',
   clients: (version) => ({ alice, bob: reader(version === 'wrong' ? flaw : undefined) }),
   checks: UP_TO_DATE,
   culprit,
@@ -95,6 +96,7 @@ const configuration = (name: string, alice: ClientFunction, flaw: ReaderFlaw, cu
 
 const registry: Recipe = {
   name: 'Dubbo #5125',
+  breaks: 'deadlines-met',
   clients: (version) => ({
     alice: (first, { sleep, within, report }) =>
       withSessions(first, async (zk) => {
@@ -125,6 +127,7 @@ const producer: ClientFunction = (first, { sleep }) =>
 
 const queue: Recipe = {
   name: 'CURATOR-623',
+  breaks: 'code-progresses',
   clients: (version) => ({
     alice: producer,
     bob: (first) =>
@@ -168,6 +171,7 @@ const member =
 
 const barrier: Recipe = {
   name: 'Curator #1290',
+  breaks: 'all have arrived',
   clients: (version) => ({ alice: member(version, '0s'), bob: member(version, '6s') }),
   checks: {
     'all have arrived': (reports) =>
