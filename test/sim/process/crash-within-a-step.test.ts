@@ -42,7 +42,7 @@ interface Story {
 
 function storyOf(entry: TimelineEntry, seed: string): Story {
   const recorder = new TraceRecorder();
-  const durationMs = ('afterMs' in entry.trigger ? (entry.trigger.afterMs ?? 0) : 0) + RECOVERY_MS;
+  const durationMs = ('afterMs' in entry.trigger ? entry.trigger.afterMs : 0) + RECOVERY_MS;
   const plan: RunPlan = runPlan(ensembleOf(SERVERS, { tickTime: TICK_MS, snapCount: 40 }), {
     clients: [writer('alice', durationMs), writer('bob', durationMs)],
     timeline: [entry],
