@@ -7,6 +7,7 @@ import type { Reporter, Write } from '../reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../run-record.ts';
 import { counted, duration, grouped } from '../../sim/plan/text/numbers.ts';
 import { TimelineRecorder } from '../text/timeline-recorder.ts';
+import { CannotWrite } from '../whole-file.ts';
 import { checkDistinct, createFile, type CreatedFile, despiteErrors, saveScenario } from './created-files.ts';
 import { DefectFinder } from './defect-finder.ts';
 import type { CommandLineDeps, Files } from './deps.ts';
@@ -72,6 +73,10 @@ export async function runScenarios(
       if (ended === ExitStatus.FAILED) status = ended;
     }
     return status;
+  } catch (error) {
+    // The other reports would look whole, although runs are missing.
+    if (error instanceof CannotWrite) for (const { file } of reports) file.discard();
+    throw error;
   } finally {
     progress.clear();
     despiteErrors([() => outputs.end(), () => traces.end()]);

@@ -55,7 +55,7 @@ export function readEarlier(
 }
 
 /** No line of a journal comes near this length. */
-const LONGEST_LINE = 2 ** 24;
+const LONGEST_LINE = 2 ** 22;
 
 /** The last line is empty if the text ends with a line break. A line that is too long comes in several parts. */
 function* linesOf(pieces: Iterable<string>): Generator<string, undefined> {

@@ -151,12 +151,14 @@ function isBeginningOf(body: string, text: string): boolean {
 
 /**
  * Whether a failure file has lost its end, as it happened to earlier builds on a full disk. What is left may still be
- * a valid scenario, but another one. In each file that Zabsim writes, `settling` follows the faults.
+ * a valid scenario, but another one. In each file that Zabsim writes, `settling` follows the faults, and only what the
+ * code of a test did follows that.
  */
 export function isCutShort(files: Files, path: string): boolean {
   const text = files.beginningOf(path).startsWith('# ') ? (files.read(path) ?? '') : '';
   const isWritten = /^(?:# Hash of what follows: |recorded: .*\s+generated: true)/m.test(text);
+  if (/^code:/m.test(text)) return isWritten && !/[\r\n]$/.test(text);
   return isWritten && !/^(?:settling:.*(?:[\r\n]|s$)|expect:)/m.test(text);
 }
 
-export const CUT_SHORT = 'it is cut off before its last line, `settling`, perhaps by a full disk';
+export const CUT_SHORT = 'its end is cut off, perhaps by a full disk';

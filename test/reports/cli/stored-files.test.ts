@@ -1,69 +1,166 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
 import type { FuzzReport } from '../../../reports/fuzz/fuzz-report.ts';
+import { filesIn, realCommandLine } from '../../support/real-command-line.ts';
 
 const STORED = 'test/testdata/version-1';
-const MAIN = resolve('dist/reports/cli/main.js');
+
+const zabsim = (...words: string[]) => realCommandLine(words);
+
+/** Copies the stored files as an editor or a shell would save them, and returns where each one is. */
+function copies(save: (text: string) => string | Buffer): (name: string) => string {
+  const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
+  for (const [name, text] of filesIn(STORED)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), save(text));
+  }
+  return (name) => join(folder, name);
+}
+
+const resume = (journal: string, ...words: string[]) =>
+  zabsim('fuzz', '--resume', '--journal', journal, '--failures', `${journal}-failures`, '--json', ...words);
+
+const withWindowsEnds = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
 
 /** Runs may change between builds, so what is compared here is what the files say, and not the fingerprints. */
 describe.each([
   ['as they were written', (text: string) => text],
-  ['with CRLF and a byte order mark', (text: string) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
+  ['with CRLF and a byte order mark', withWindowsEnds],
 ])('files in version 1 of their formats, %s,', (_how, save) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
+  const at = copies(save);
 
-  beforeAll(() => {
-    expect(existsSync(MAIN), 'run "npm run build" first').toBe(true);
-    for (const name of readdirSync(STORED))
-      writeFileSync(join(folder, name), save(readFileSync(join(STORED, name), 'utf8')));
-  });
-
-  const zabsim = (...words: string[]) =>
-    spawnSync(process.execPath, [MAIN, ...words], { encoding: 'utf8', cwd: folder });
-
-  it('are scenarios without a mistake', () => {
-    const { status, stderr } = zabsim('check', 'scenario.yaml', 'failure.yaml', 'failure-of-code.yaml');
+  it('are scenarios without a mistake', async () => {
+    const scenarios = [...filesIn(STORED).keys()].filter((name) => name.endsWith('.yaml'));
+    const { status, stderr } = await zabsim('check', ...scenarios.map(at));
     expect(stderr).not.toContain('error');
     expect(status).toBe(0);
   });
 
   it.each([
-    ['failure.yaml', 'atomicity'],
-    ['failure-of-code.yaml', 'mutual-exclusion'],
-  ])('are failures that can be replayed: %s', (file, promise) => {
-    const { status, stdout } = zabsim('replay', file);
+    ['failure.yaml', 'atomicity', 'an older build'],
+    ['failure-of-code.yaml', 'mutual-exclusion', 'an older build'],
+    ['457be05/failure-of-code.yaml', 'mutual-exclusion', 'an older build'],
+    ['9105d272/failure.yaml', 'legal-packets', 'build'],
+    ['9105d272/failure-of-code.yaml', 'mutual-exclusion', 'build'],
+  ])('are failures that can be replayed: %s', async (file, promise, build) => {
+    const { status, stdout, stderr } = await zabsim('replay', at(file));
     expect(stdout).toContain(`not fixed: ${promise} is still broken`);
-    expect(stdout).toContain('recorded by Zabsim 0.1.0, an older build');
+    expect(stdout).toContain(`recorded by Zabsim 0.1.0, ${build}`);
+    expect(stderr).not.toContain('cut off');
     expect(status).toBe(1);
   });
 
-  it('are tapes that can be replayed', () => {
-    const { status, stdout } = zabsim('replay', 'served.tape', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'kept', faults: [{ kind: 'crash' }] });
-    expect(status).toBe(0);
+  // This failure depends on the timing of its build, so other builds need not break its promise.
+  it('are failures that run with their recorded seed and release: 457be05/failure.yaml', async () => {
+    const { stdout, stderr } = await zabsim('run', at('457be05/failure.yaml'), '--json');
+    const servers = [{ name: 'zk1' }, { name: 'zk2' }];
+    expect(JSON.parse(stdout)).toMatchObject({ seed: '3/2', release: '3.4.13', servers });
+    expect(stderr).toBe('');
   });
 
   it.each([
-    ['finished.jsonl', 12, ['nothing-committed-lost']],
+    ['served.tape', 'crash', 'kept', 0],
+    ['457be05/served.tape', 'crash', 'kept', 0],
+    ['9105d272/served.tape', 'crash', 'kept', 0],
+    ['9105d272/hunt.tape', 'disconnect', 'broken', 1],
+  ])('are tapes that can be replayed: %s', async (tape, kind, verdict, expected) => {
+    const { status, stdout } = await zabsim('replay', at(tape), '--json');
+    expect(JSON.parse(stdout)).toMatchObject({ verdict, faults: [{ kind }] });
+    expect(status).toBe(expected);
+  });
+
+  it.each([
+    ['finished.jsonl', '3', 12, ['nothing-committed-lost'], 'an older build.'],
     // Its failure had no file yet, so that run is made again. 3.4.13 acknowledges NEWLEADER too early.
-    ['interrupted.jsonl', 6, ['quorum-commits']],
-  ])('are campaigns that can be resumed: %s', (journal, runs, broken) => {
-    const { status, stdout, stderr } = zabsim(
-      'fuzz',
-      '--resume',
-      '--journal',
-      journal,
-      '--shrink-time',
-      '1s',
-      '--json',
-    );
-    expect(stderr).toContain(`${journal} was written by Zabsim 0.1.0, an older build.`);
+    ['interrupted.jsonl', '3', 6, ['quorum-commits'], 'an older build.'],
+    ['457be05/campaign.jsonl', '3', 12, ['nothing-committed-lost'], 'an older build.'],
+    ['9105d272/campaign.jsonl', '6', 6, ['legal-packets'], 'build'],
+  ])('are campaigns that can be resumed: %s', async (journal, seed, runs, broken, build) => {
+    const { status, stdout, stderr } = await resume(at(journal), '--shrink-time', '1ms');
+    expect(stderr).toContain(`${journal} was written by Zabsim 0.1.0, ${build}`);
     const report = JSON.parse(stdout) as FuzzReport;
-    expect(report).toMatchObject({ seed: '3', runs, interrupted: false, troubles: [] });
+    expect(report).toMatchObject({ seed, runs, interrupted: false, troubles: [] });
     expect(report.failures.map(({ promise }) => promise)).toEqual(broken);
-    expect(status).toBe(broken.length === 0 ? 0 : 1);
+    expect(status).toBe(1);
+  });
+});
+
+it('the faults that `zabsim hunt` of 9105d272 has stored make its program fail again', async () => {
+  const words = [
+    '--failures',
+    mkdtempSync(join(tmpdir(), 'zabsim-')),
+    '--repeat',
+    `${STORED}/9105d272/hunt.yaml`,
+  ];
+  const { status, stdout } = await zabsim(
+    'hunt',
+    ...words,
+    '--',
+    process.execPath,
+    'test/testdata/hunted-program.mjs',
+  );
+  expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
+  expect(status).toBe(1);
+});
+
+describe("stored files in UTF-16, as PowerShell's > saves them,", () => {
+  const at = copies((text) => Buffer.from(withWindowsEnds(text), 'utf16le'));
+
+  it.each(['457be05/report.json', '9105d272/report.json'])(
+    'are reports that can be merged: %s',
+    async (name) => {
+      const { status, stdout } = await zabsim('merge', at(name), '--json');
+      const { runs, failures } = JSON.parse(readFileSync(join(STORED, name), 'utf8')) as FuzzReport;
+      expect(JSON.parse(stdout)).toMatchObject({ runs, failures });
+      expect(status).toBe(1);
+    },
+  );
+
+  it.each(['9105d272/hunt.tape', '9105d272/failure-of-code.yaml'])('can be replayed: %s', async (name) => {
+    const { status, stdout } = await zabsim('replay', at(name));
+    expect([status, stdout]).toEqual([1, expect.stringContaining('mutual-exclusion')]);
+  });
+
+  it('are journals that are refused with the cause, and stay as they are', async () => {
+    const before = readFileSync(at('finished.jsonl'));
+    const { status, stderr } = await resume(at('finished.jsonl'));
+    expect([status, stderr]).toEqual([2, expect.stringContaining('is in UTF-16')]);
+    expect(readFileSync(at('finished.jsonl'))).toEqual(before);
+  });
+});
+
+it('a journal and a report in Windows-1252 keep their seed', async () => {
+  const at = copies((text) => Buffer.from(text.replace('"seed":"6"', '"seed":"Müller"'), 'latin1'));
+  const resumed = await resume(at('9105d272/campaign.jsonl'));
+  const merged = await zabsim('merge', at('9105d272/report.json'), '--json');
+  for (const { stdout } of [resumed, merged]) expect(JSON.parse(stdout)).toMatchObject({ seed: 'Müller' });
+});
+
+describe('a file that a release has left cut off', () => {
+  const cutBefore = (part: string) => copies((text) => text.slice(0, text.lastIndexOf(part)));
+
+  it.each([
+    ['9105d272/failure.yaml', 'settling'],
+    ['457be05/failure.yaml', 'tickTime'],
+    ['9105d272/failure-of-code.yaml', '"do"'],
+  ])('is not taken for a whole failure file: %s without %s', async (name, part) => {
+    const { status, stderr } = await zabsim('replay', cutBefore(part)(name));
+    expect(stderr).toContain('its end is cut off');
+    expect([1, 2]).toContain(status);
+  });
+
+  it('is not taken for a whole tape', async () => {
+    const { stderr } = await zabsim('run', cutBefore('"end"')('9105d272/served.tape'));
+    expect(stderr).toContain('warning: the tape has no end');
+  });
+
+  it.each([
+    ['"coverage"', 'is cut off'],
+    ['{"version"', 'is empty'],
+  ])('is not merged: without %s it %s', async (part, says) => {
+    const { status, stderr } = await zabsim('merge', cutBefore(part)('9105d272/report.json'));
+    expect([status, stderr]).toEqual([2, expect.stringContaining(`report.json ${says}`)]);
   });
 });

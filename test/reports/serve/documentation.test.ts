@@ -1,12 +1,11 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { Served } from '../../conformance/served.ts';
 import { temporaryFolder } from '../../conformance/temporary.ts';
 import { exampleCommands } from '../../support/examples.ts';
+import { realCommandLine } from '../../support/real-command-line.ts';
 
-const MAIN = 'dist/reports/cli/main.js';
 const COMMANDS = exampleCommands('reports/serve.md');
 
 /** What stands behind `npx zabsim COMMAND`, without ports: the tests use free ones. */
@@ -17,26 +16,34 @@ const argumentsOf = (command: string): readonly string[] =>
   });
 const wordsOf = (args: string): readonly string[] => args.split(' ').filter((word) => word !== '');
 
-const zabsim = (...words: readonly string[]): ReturnType<typeof spawnSync> =>
-  spawnSync(process.execPath, [MAIN, ...words], { encoding: 'utf8' });
+const zabsim = (...words: readonly string[]) => realCommandLine(words);
+
+/** Ctrl-C comes as soon as the servers are up. */
+const serveBriefly = (words: readonly string[]) =>
+  realCommandLine(['serve', '--client-port', '0', '--control-port', '0', ...words], () => ({
+    isInterrupted: () => Promise.resolve(true),
+  }));
 
 describe('what the documentation says of zabsim serve', () => {
   const tape = join(temporaryFolder(), 'found.tape');
   const inFolder = (args: string): readonly string[] => wordsOf(args.replace('found.tape', tape));
 
   it.each(argumentsOf('serve'))('it starts servers: zabsim serve %s', async (args) => {
-    const served = await Served.start(...inFolder(args));
-    expect(served.ports).toHaveLength(args.includes('--servers 5') ? 5 : 3);
-    await served.stop();
+    const { status, stdout } = await serveBriefly(inFolder(args));
+    expect(stdout.match(/:\d+/g)).toHaveLength(args.includes('--servers 5') ? 5 : 3);
+    expect(status).toBe(0);
   });
 
   it.each([
     ['replay', [], /fingerprint [0-9a-f]{16}$/m],
     ['view', ['--no-open'], /\.html$/m],
-  ])('its tape can be used: zabsim %s', (command, options, prints) => {
+  ])('its tape can be used: zabsim %s', async (command, options, prints) => {
+    // `view` may write into the home folder.
+    vi.stubEnv('HOME', temporaryFolder());
+    onTestFinished(() => void vi.unstubAllEnvs());
     const [args = ''] = argumentsOf(command);
-    const { status, stdout, stderr } = zabsim(command, ...inFolder(args), ...options);
-    expect(status, String(stderr)).toBe(0);
+    const { status, stdout, stderr } = await zabsim(command, ...inFolder(args), ...options);
+    expect(status, stderr).toBe(0);
     expect(stdout).toMatch(prints);
   });
 
@@ -47,11 +54,11 @@ describe('what the documentation says of zabsim serve', () => {
     });
     afterAll(() => served?.stop());
 
-    it.each(argumentsOf('control'))('it obeys: zabsim control %s', (args) => {
+    it.each(argumentsOf('control'))('it obeys: zabsim control %s', async (args) => {
       const { port } = new URL(defined(served, 'the ensemble').controlUrl);
-      const { status, stdout, stderr } = zabsim('control', ...wordsOf(args), '--control-port', port);
+      const { status, stdout, stderr } = await zabsim('control', ...wordsOf(args), '--control-port', port);
       expect([status, stderr]).toEqual([0, '']);
-      expect(JSON.parse(String(stdout))).toBeTypeOf('object');
+      expect(JSON.parse(stdout)).toBeTypeOf('object');
     });
   });
 });

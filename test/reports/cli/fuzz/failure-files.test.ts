@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadText } from '../../../../scenarios/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -9,7 +10,7 @@ import type { CommandLineDeps } from '../../../../reports/cli/deps.ts';
 import { runOne } from '../../../../scenarios/fuzz/run-one.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../../sim/run/result.ts';
-import { Simulation } from '../../../../sim/run/simulation.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { dependenciesOf } from '../../../support/command-line.ts';
 import { outcomeOf } from '../../../support/fuzz-world.ts';
 import { libraryPlan } from '../../../support/library-plan.ts';
@@ -30,20 +31,24 @@ const failure: Failure = {
   foundBy: 'npx zabsim fuzz --runs 100 --seed 7',
 };
 
+const results = new Map<string, RunResult>();
+
+/** A run depends on nothing but its plan and its seed, so each one is made once for all tests of this file. */
+function resultOf(plan: RunPlan, seed: string): RunResult {
+  const key = writeScenario({ ...plan, recorded: undefined }, seed);
+  const result = results.get(key) ?? runSimulation(plan, seed, { slices: false });
+  results.set(key, result);
+  return result;
+}
+
 /**
  * Files in memory, but the real simulator and the real loader. `alter` changes the results, like another
  * build would.
  */
 function realWorld(alter: (result: RunResult) => RunResult = (result) => result) {
   const { deps, written, files } = dependenciesOf({
-    simulate: (plan, seed, sinks) => {
-      const simulation = new Simulation(plan, seed, { sinks, slices: false });
-      return {
-        advance: () => {
-          const result = simulation.advance(Infinity);
-          return result && alter({ ...result, build: BUILD_ID });
-        },
-      };
+    simulate: (plan, seed) => {
+      return { advance: () => alter({ ...resultOf(plan, seed), build: BUILD_ID }) };
     },
   });
   const loadScenario = (path: string) => loadText(path, files.get(path) ?? '', memoryFiles({}));
@@ -62,9 +67,11 @@ async function replay(text: string, alter?: (result: RunResult) => RunResult, ..
   return { status, ...written };
 }
 
-async function savedText(): Promise<string> {
+let saved: Promise<string> | undefined;
+
+function savedText(): Promise<string> {
   const { deps, files } = realWorld();
-  return files.get(await saveFailure(deps, FOLDER, failure)) ?? '';
+  return (saved ??= saveFailure(deps, FOLDER, failure).then((path) => files.get(path) ?? ''));
 }
 
 /** As another build recorded it. */
@@ -101,6 +108,25 @@ describe('a saved failure', () => {
     const longer = await saveFailure(deps, FOLDER, failure);
     expect(longer).toMatch(/\/[0-9a-f]{16}-liveness\.yaml$/);
     expect(files.get(first)).toBe('another failure');
+  });
+
+  it('replaces what a full disk has left of it, but not what the user has made of it', async () => {
+    const { deps, files } = realWorld();
+    const path = await saveFailure(deps, FOLDER, failure);
+    const whole = files.get(path) ?? '';
+    const savedOver = async (text: string): Promise<unknown> => {
+      files.set(path, text);
+      await saveFailure(deps, FOLDER, failure);
+      return [...files.values()];
+    };
+    await fc.assert(
+      fc.asyncProperty(fc.nat(whole.length), async (end) => {
+        expect(await savedOver(whole.slice(0, end))).toEqual([whole]);
+      }),
+      { numRuns: 50 },
+    );
+    const edited = whole.replace('duration: 3s', 'duration: 4s');
+    expect(await savedOver(edited)).toEqual([edited]);
   });
 
   it('must break its promise', async () => {
@@ -199,6 +225,15 @@ describe('the failures of earlier campaigns', () => {
       { file: `${FOLDER}/b.yaml`, state: 'fixed' },
     ]);
     expect(files.get(`${FOLDER}/a.yaml`)).toBe(text);
+  });
+
+  it('are never called fixed if they are cut off', async () => {
+    const { deps, files } = realWorld();
+    files.set(`${FOLDER}/a.yaml`, older(await savedText()).replace(/settling: .*/s, ''));
+    const keepsAll: RunPlanned = (_plan, seed) => Promise.resolve(outcomeOf(0, { seed }));
+    expect(await retryFailures(deps, FOLDER, ISSUE, keepsAll)).toMatchObject([
+      { state: 'unusable', why: expect.stringContaining('cut off') as string },
+    ]);
   });
 
   it('may be missing', async () => {

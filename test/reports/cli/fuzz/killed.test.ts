@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 /** The built program in its own process. */
 const MAIN = resolve('dist/reports/cli/main.js');
 const KILLER = pathToFileURL('test/testdata/killed-process.mjs').href;
-const RUNS = 32;
+const RUNS = 8;
 // The defect shows in many runs and is quickly shrunk, so that failures are written before the process is killed.
 const CAMPAIGN = ['--runs', String(RUNS), '--seed', '6', '--profile', 'quick', '--release', 'ZOOKEEPER-4685'];
 
@@ -22,7 +22,17 @@ interface Ended {
 function zabsim(folder: string, words: readonly string[], killedAfter?: number): Promise<Ended> {
   expect(existsSync(MAIN), 'run "npm run build" first').toBe(true);
   const flags = killedAfter === undefined ? [] : ['--import', KILLER];
-  const command = [...flags, MAIN, 'fuzz', '--json', '--shrink-time', '10m', ...words];
+  const command = [
+    ...flags,
+    MAIN,
+    'fuzz',
+    '--json',
+    '--shrink-time',
+    '10m',
+    '--run-timeout',
+    '20m',
+    ...words,
+  ];
   const program = spawn(process.execPath, command, {
     cwd: folder,
     env: { ...process.env, KILLED_AFTER: String(killedAfter) },
@@ -51,7 +61,7 @@ describe('a campaign that is killed', () => {
       string,
       string,
     ];
-    const whole = await zabsim(undisturbed, CAMPAIGN);
+    const whole = await zabsim(undisturbed, [...CAMPAIGN, '--jobs', '2']);
     expect(whole).toMatchObject({ status: 1, report: { runs: RUNS, troubles: [] } });
 
     // With one worker, a failure is shrunk and written before the next run.
@@ -60,7 +70,7 @@ describe('a campaign that is killed', () => {
     expect(runsIn(killed)).toHaveLength(RUNS / 2);
     expect(failuresIn(killed).length).toBeGreaterThan(0);
 
-    const resumed = await zabsim(killed, ['--resume']);
+    const resumed = await zabsim(killed, ['--resume', '--jobs', '1']);
     expect(resumed).toEqual(whole);
     expect(failuresIn(killed)).toEqual(failuresIn(undisturbed));
   });

@@ -4,37 +4,23 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
-import type { Output } from '../../../../reports/cli/deps.ts';
 import type { HuntReport, ReportedFailure } from '../../../../reports/cli/hunt/hunt-text.ts';
-import { nodeDeps } from '../../../../reports/cli/node-deps.ts';
-import { runCommandLine } from '../../../../reports/cli/program.ts';
 import { listen } from '../../../../sim/gateway/listen.ts';
 import { temporaryFolder } from '../../../conformance/temporary.ts';
+import { realCommandLine } from '../../../support/real-command-line.ts';
 
 const NODE = process.execPath;
 const PROGRAM = [NODE, 'test/testdata/hunted-program.mjs'];
 const HUNT = ['hunt', '--failures', temporaryFolder(), '--seed', '1'];
-const DEPS = nodeDeps();
 
-async function zabsim(
-  ...words: readonly string[]
-): Promise<{ status: number; stdout: string; stderr: string }> {
-  const written = { stdout: '', stderr: '' };
-  const output = (name: keyof typeof written): Output => ({
-    isTty: false,
-    columns: undefined,
-    write: (text) => void (written[name] += text),
-  });
-  const status = await runCommandLine({ ...DEPS, stdout: output('stdout'), stderr: output('stderr') }, words);
-  return { status, ...written };
-}
+const zabsim = (...words: readonly string[]) => realCommandLine(words);
 
 describe('zabsim hunt around a program that mishandles a lost answer', () => {
   let failure: Required<ReportedFailure>;
   beforeAll(async () => {
     const { stdout, stderr } = await zabsim(...HUNT, '--json', '--rounds', '1', '--', ...PROGRAM);
     failure = defined((JSON.parse(stdout) as HuntReport).failure, stderr) as typeof failure;
-  }, 120_000);
+  });
 
   it('shrinks the faults to the one that is needed', () => {
     expect(failure).toMatchObject({
@@ -99,6 +85,7 @@ describe('zabsim hunt', () => {
 
   it.each([
     ['SIGINT', 130],
+    ['SIGTERM', 130],
     ['SIGKILL', null],
   ] as const)(
     'leaves no grandchild behind after %s, even one that ignores SIGTERM',

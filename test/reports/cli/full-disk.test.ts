@@ -1,0 +1,143 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { extname, join, resolve } from 'node:path';
+import fc from 'fast-check';
+import { afterEach, describe, expect, inject, it, vi } from 'vitest';
+import { startEnsemble } from '../../../reports/api/start-ensemble.ts';
+import type { CommandLineDeps } from '../../../reports/cli/deps.ts';
+import { scriptedWorker } from '../../support/fuzz-world.ts';
+import { filesIn, type Printed, realCommandLine } from '../../support/real-command-line.ts';
+
+const MAIN = resolve('dist/reports/cli/main.js');
+const FOLDER = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'out');
+const STORY = join(FOLDER, '../story.yaml');
+writeFileSync(STORY, 'name: mine\ndescription: A story.\nensemble: { servers: [a, b, c] }\nduration: 1s\n');
+
+const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
+
+/** Meanwhile the kernel lets no file of this process grow beyond so many bytes, like a disk that is full there. */
+async function withRoomFor<Result>(bytes: number, work: () => Promise<Result>): Promise<Result> {
+  const limit = (soft: number | string) =>
+    execFileSync('prlimit', [`--pid=${process.pid}`, `--fsize=${soft}:`]);
+  limit(bytes);
+  return work().finally(() => limit('unlimited'));
+}
+
+type Change = (deps: CommandLineDeps, printed: Printed) => Partial<CommandLineDeps>;
+
+/** Real workers take a second to start, and write no file. In this script, each run hangs and so gets a file. */
+const hangingRuns: Change = () => {
+  const outcomes = new Map([0, 1].map((index) => [index, { kind: 'hung' as const }]));
+  return { startWorkers: () => Promise.resolve([scriptedWorker({ outcomes })]) };
+};
+
+/** A user of `zabsim serve` who gives thirty orders, and then presses Ctrl-C. */
+const thirtyOrders: Change = (deps, printed) => {
+  let orders = 0;
+  return {
+    async isInterrupted() {
+      const url = /^control: (.*)$/m.exec(printed.stderr)?.[1];
+      if (url !== undefined && orders++ < 30) await (await fetch(`${url}/heal`, { method: 'POST' })).text();
+      return (await deps.isInterrupted()) || orders > 30;
+    },
+  };
+};
+
+const asItIs: Change = () => ({});
+
+/** The scenario is saved before its runs, which would only take time here. */
+const withoutRuns: Change = () => ({ isInterrupted: () => Promise.resolve(true) });
+
+const REPORTS = '--junit @/r.xml --report html=@/r.html';
+const LOGS = 'logs test/testdata/logs/recorded/all-killed-3.5.10';
+
+/** `@` is the folder of the files. */
+const COMMANDS: readonly (readonly [name: string, words: string, change: Change])[] = [
+  ['run', `run ${STORY} --seeds 1..2 ${REPORTS} --report text=@/r.txt --report json=@/r.json`, asItIs],
+  ['a trace', `run ${STORY} --seed 1 --report shiviz=@/r.log`, asItIs],
+  ['run --save', 'run --swarm --seed 7 --save @/s.yaml', withoutRuns],
+  ['view', `view ${STORY} --no-open`, asItIs],
+  [
+    'fuzz',
+    `fuzz --seed 7 --runs 4 --profile quick --journal @/j.jsonl --failures @/f ${REPORTS}`,
+    hangingRuns,
+  ],
+  ['merge', `merge test/testdata/version-1/9105d272/report.json ${REPORTS}`, asItIs],
+  ['serve', 'serve --servers 1 --client-port 0 --control-port 0 --tape @/s.tape', thirtyOrders],
+  [
+    'hunt',
+    `hunt --seed 1 --failures @ -- sh -c ${process.execPath}\ttest/testdata/hunted-program.mjs;false`,
+    asItIs,
+  ],
+  ['logs', `${LOGS} --report html=@/r.html --neutral @/n`, asItIs],
+  ['logs --save', `${LOGS} --save @/s.yaml`, withoutRuns],
+];
+
+/** Times, ports, session ids and hashes differ between two runs of a command. So do all bytes that a client sends. */
+const steady = (text: string): string =>
+  text.replace(/"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
+
+const GROWING = ['.jsonl', '.tape'];
+
+async function outcomeOf(words: string, change: Change, bytes: number | undefined) {
+  rmSync(FOLDER, { recursive: true, force: true });
+  mkdirSync(FOLDER);
+  vi.stubEnv('HOME', FOLDER).stubEnv('TMPDIR', FOLDER);
+  const run = () => realCommandLine(words.replaceAll('@', FOLDER).split(' '), change);
+  const { status, stderr } = await (bytes === undefined ? run() : withRoomFor(bytes, run));
+  const files = [...filesIn(FOLDER)];
+  const sizes = files.map(([, text]) => Buffer.byteLength(text));
+  return { status, stderr, sizes, files: new Map(files.map(([name, text]) => [steady(name), steady(text)])) };
+}
+
+afterEach(() => vi.unstubAllEnvs());
+
+describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
+  it.each(COMMANDS)(
+    'every file of %s is whole or absent, and the status tells',
+    async (_name, words, change) => {
+      const whole = await outcomeOf(words, change, undefined);
+      expect(whole.status, whole.stderr).not.toBe(2);
+      // The length of a file varies a little, so the byte lies safely inside one of them.
+      const inside = fc.constantFrom(...whole.sizes).chain((size) => fc.nat(Math.floor(size * 0.95)));
+      const isHonest = fc.asyncProperty(fc.noBias(inside), async (bytes) => {
+        const { status, stderr, files } = await outcomeOf(words, change, bytes);
+        for (const [name, text] of files) {
+          const all = whole.files.get(name) ?? `no file ${name}`;
+          // A file that grows ends with a whole line.
+          const end = GROWING.includes(extname(name)) ? all.indexOf('\n', text.length - 1) + 1 : all.length;
+          expect(text === all.slice(0, end), name).toBe(true);
+        }
+        expect(stderr).toMatch(/^error: cannot write .*: no space left on the device.*\n$(?![^])/m);
+        expect(status).toBe(2);
+      });
+      await fc.assert(isHonest, { numRuns: inject('isFresh') ? 40 : 2, endOnFailure: true });
+    },
+  );
+
+  it('an older report survives, and the other reports are written', async () => {
+    const words = ['run', STORY, '--junit', `${FOLDER}-a.xml`, '--report', `html=${FOLDER}-a.html`, '--seed'];
+    await realCommandLine([...words, '1']);
+    const page = readFileSync(`${FOLDER}-a.html`, 'utf8');
+    const { status, stdout } = await withRoomFor(100_000, () => realCommandLine([...words, '2']));
+    expect([status, stdout]).toEqual([2, expect.stringContaining('--seed 2')]);
+    expect(readFileSync(`${FOLDER}-a.html`, 'utf8') === page).toBe(true);
+    expect(readFileSync(`${FOLDER}-a.xml`, 'utf8')).toMatch(/\(seed 2\).*<\/testsuites>\n$/s);
+  });
+
+  it('`startEnsemble` goes on, but does not judge a recording with a gap', async () => {
+    const ensemble = await startEnsemble({ servers: 1 });
+    const judged = withRoomFor(10, () => ensemble.heal().then(() => ensemble.promises()));
+    await expect(judged).rejects.toThrow(/^cannot write the temporary tape in .*: no space left/);
+    await expect(ensemble.promises()).rejects.toThrow('no space left');
+    await ensemble.stop();
+  });
+});
+
+it('standard output that is cut short in its last write ends the command with status 2', () => {
+  const shell = ['-c', 'ulimit -f 1; exec "$@" > "$0"', `${FOLDER}.txt`, process.execPath, MAIN, '--help'];
+  const { status, stderr } = spawnSync('sh', shell, { encoding: 'utf8' });
+  expect(stderr).toMatch(/^error: cannot write to standard output: no space left on the device.*\n$/);
+  expect(status).toBe(2);
+});

@@ -1,0 +1,169 @@
+import { spawnSync } from 'node:child_process';
+import {
+  appendFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, inject, it } from 'vitest';
+import { BUILD_ID } from '../../../reports/build-id.ts';
+import type { FuzzWorker } from '../../../reports/cli/fuzz/worker-jobs.ts';
+import type { FuzzReport } from '../../../reports/fuzz/fuzz-report.ts';
+import { listen } from '../../../sim/gateway/listen.ts';
+import { commandLine, ended, type World } from '../../support/command-line.ts';
+import { outcomeOf, scriptedWorker } from '../../support/fuzz-world.ts';
+import { realCommandLine } from '../../support/real-command-line.ts';
+
+const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
+const zabsim = (line: string, world: World = {}) =>
+  commandLine(line.split(' '), { worker: () => scriptedWorker({}), ...world });
+
+describe('a JUnit report', () => {
+  it('is written by `zabsim run --junit` as by `--report junit=`', async () => {
+    const short = await zabsim('run first --seed 1 --junit j.xml');
+    expect(short.files.get('j.xml')).toContain('<testsuite name="first (seed 1)"');
+    expect(short).toEqual(await zabsim('run first --seed 1 --report junit=j.xml'));
+  });
+
+  it.each(['run first', 'fuzz'])(
+    'has an error if `%s` is stopped before a run has ended',
+    async (command) => {
+      const worker = () => scriptedWorker({ turns: () => Infinity });
+      const { files, stdout } = await zabsim(`${command} --seed 1 --junit j.xml`, {
+        worker,
+        interruptAfter: 1,
+      });
+      expect(files.get('j.xml')).toMatch(/tests="1" failures="0" errors="1".*othing is proven/s);
+      expect(stdout).not.toContain('✔');
+    },
+  );
+
+  it('skips its test if a shard has no run to make', async () => {
+    const { status, files, stdout } = await zabsim('fuzz --seed 1 --runs 2 --shard 3/3 --junit j.xml');
+    expect(files.get('j.xml')).toContain('tests="1" failures="0" errors="0" skipped="1"');
+    expect([status, stdout]).toEqual([0, expect.stringContaining('? Nothing is proven.')]);
+  });
+
+  it('says that a campaign was stopped', async () => {
+    const worker = () => scriptedWorker({ turns: (index) => (index < 3 ? 0 : Infinity) });
+    const { files } = await zabsim('fuzz --seed 1 --runs 9 --jobs 1 --junit j.xml', {
+      worker,
+      interruptAfter: 20,
+    });
+    expect(files.get('j.xml')).toContain('<skipped message="3 runs of 9, then stopped');
+  });
+});
+
+describe('a command is refused before its first run', () => {
+  it.each([
+    ['run first --report junit=@/a.x --report json=@/./a.x', 'a.x is given for two reports'],
+    ['run first --junit @/a.x --report json=@/link', 'a.x is the same file'],
+    ['run --swarm --save @/a.x --report text=@/link', 'is given for --report and for --save'],
+    ['fuzz --journal @/a.x --junit @/link', 'is given for --report and for --journal'],
+    ['run first --junit @/a.x --report text=@/file/b', 'a part of the path is not a folder'],
+    ['fuzz --journal @/a.x --failures @/file/b', 'give another folder with --failures'],
+    ['logs @/missing.log --save @/file/b', 'a part of the path is not a folder'],
+    ['fuzz --resume --journal @', 'it is a folder'],
+    ['fuzz --runs 1 --jobs 999999999', 'Expected at most 1024'],
+    ['worker --jobs 1025', 'Expected at most 1024'],
+  ])('%s: %s', async (line, says) => {
+    const folder = newFolder();
+    writeFileSync(join(folder, 'file'), '');
+    symlinkSync('a.x', join(folder, 'link'));
+    const { status, stdout, stderr } = await realCommandLine(line.replaceAll('@', folder).split(' '));
+    expect({ status, stdout, stderr }).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining(says) as string,
+    });
+    expect(readdirSync(folder).sort()).toEqual(['file', 'link']);
+  });
+});
+
+it('`zabsim serve` keeps an older tape if its port is in use', async () => {
+  const [folder, other] = [newFolder(), createServer()];
+  const port = String(await listen(other, '127.0.0.1', 0));
+  writeFileSync(join(folder, 'a.tape'), '{"zabsimTape":1}');
+  const words = ['--client-port', '0', '--control-port', port, '--tape', join(folder, 'a.tape')];
+  const { status } = await realCommandLine(['serve', ...words]);
+  other.close();
+  expect([status, readdirSync(folder)]).toEqual([2, ['a.tape']]);
+  expect(readFileSync(join(folder, 'a.tape'), 'utf8')).toBe('{"zabsimTape":1}');
+});
+
+it('`zabsim merge` says so if its shards come from different builds', async () => {
+  const shard = async (part: number) =>
+    (await zabsim(`fuzz --seed 1 --runs 4 --shard ${part}/2 --json`)).stdout;
+  const disk = new Map([
+    ['1.json', await shard(1)],
+    ['2.json', (await shard(2)).replace(BUILD_ID, 'deadbeef')],
+  ]);
+  const says = `different builds of Zabsim (${BUILD_ID} and deadbeef)`;
+  expect((await zabsim('merge 1.json 2.json', { disk })).stdout).toContain(says);
+  const { stdout, stderr } = await zabsim('merge 1.json 2.json --json', { disk });
+  expect(stderr).toContain(says);
+  expect(JSON.parse(stdout)).toMatchObject({ builds: [BUILD_ID, 'deadbeef'], runs: 4 });
+});
+
+describe('the failure of a campaign', () => {
+  const lost = { promise: 'atomicity', evidence: ['a write is lost'] };
+  const script = { outcomes: new Map([[0, { kind: 'broken' as const, broken: [lost] }]]) };
+  const promises = [{ name: lost.promise, kept: false, checked: 1 }];
+  const worker = (): FuzzWorker => ({
+    ...scriptedWorker(script),
+    shrink: () => Promise.resolve({ unexplained: 'the search ran out of time' }),
+  });
+  const world: World = { worker, simulate: (_plan, seed, sinks) => ended(sinks, seed, { promises }) };
+  const FUZZ = 'fuzz --seed 7 --only 0';
+
+  it('says everywhere that the search for its defects ran out of time', async () => {
+    const { stdout, files } = await zabsim(`${FUZZ} --junit j.xml`, world);
+    const says = 'It is unknown whether atomicity was broken by known defects: the search ran out of time.';
+    expect([stdout, ...files.values()]).toEqual(Array(3).fill(expect.stringContaining(says)));
+  });
+
+  it('is reported with status 2 and without a file if the disk is full', async () => {
+    const full = [...(await zabsim(FUZZ, world)).files.keys()];
+    const { status, stdout, files } = await zabsim(`${FUZZ} --json`, { ...world, full });
+    const [failure] = (JSON.parse(stdout) as FuzzReport).failures;
+    expect([status, files.size, failure?.file]).toEqual([2, 0, undefined]);
+    expect(failure?.reproduce).toContain('--only 0');
+  });
+});
+
+it('--resume reads a journal that is larger than its heap', async () => {
+  const RUNS = 10_000;
+  const journal = join(newFolder(), 'big.jsonl');
+  const { files } = await zabsim(`fuzz --seed 7 --runs ${RUNS} --journal j`, {
+    interruptAfter: 1,
+    worker: () => scriptedWorker({ turns: () => Infinity }),
+  });
+  const lineOf = (index: number): string =>
+    `${JSON.stringify({ kind: 'run', ms: 1, outcome: outcomeOf(index, { coverage: { TRUNC: 1, ['x'.repeat(4000)]: 1 } }) })}\n`;
+  writeFileSync(journal, files.get('j') ?? '');
+  // A hole takes no room on the disk. It reads as zeros, like blocks that a power cut has lost. The larger one
+  // makes the journal longer than a string can be.
+  truncateSync(journal, inject('isFresh') ? 2 ** 29 : 2 ** 23);
+  appendFileSync(journal, `\n${Array.from({ length: RUNS }, (_, index) => lineOf(index)).join('')}`);
+  const words = [
+    'dist/reports/cli/main.js',
+    'fuzz',
+    '--resume',
+    '--json',
+    '--journal',
+    journal,
+    '--failures',
+    `${journal}-failures`,
+  ];
+  const { status, stdout } = spawnSync(process.execPath, ['--max-old-space-size=32', ...words], {
+    encoding: 'utf8',
+  });
+  expect(JSON.parse(stdout)).toMatchObject({ runs: RUNS, coverage: { TRUNC: RUNS }, interrupted: false });
+  expect(status).toBe(0);
+});

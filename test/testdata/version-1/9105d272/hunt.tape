@@ -1,0 +1,10 @@
+{"zabsimTape":1,"version":"0.1.0","build":"8cc9a567","seed":"1","scenario":"name: hunt\ndescription: Faults around a real program.\ngenerated: true\nensemble:\n  servers: [zk1, zk2, zk3]\n  snapCount: 10000\n  purgeInterval: 10s\nnetwork:\n  latency: 100us\n  offset: 0s\ndisks:\n  fsync: 0s\nclocks:\n  zk1: { offset: 31034257649ms }\n  zk2: { offset: 31034257649ms }\n  zk3: { offset: 31034257649ms }\nprocesses:\n  boot: 0s\n  stage: 0s\nclients:\n  client:\n    count: 1000\n    address: 127.0.0.1\n    external: true\ntimeline:\n  - { when: { event: invoked, with: { body: create }, on: client-1 }, after: 150us, disconnect: [client-1, all] }\nduration: 87600h\nsettling: 2m\n"}
+[201501,"connect",1,3,"AAAAAAAAAAAAAAAAAAB1MAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAAAAAAA="]
+[219955,"send",1,"AAAAAAAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[241752,"connect",2,2,"AAAAAAAAAAAAAAAAAAB1MAMADh/QhgAAAAAAEJg3c/tFbbZwNlB1HZbzbUw="]
+[255691,"send",2,"AAAAAQAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[453645,"say","alice",{"type":"entered","section":"lock","overlapMs":0}]
+[520092,"say","bob",{"type":"entered","section":"lock","overlapMs":0}]
+[858515,"close",2]
+[860860,"advanced"]
+[860861,"end","1d1a57916ba76186"]
