@@ -5,6 +5,7 @@ import type { RunPlan } from '../sim/plan/plan.ts';
 import { JudgedRun } from '../sim/run/judged-run.ts';
 import { isBroken, type BrokenBy, type PromiseResult } from '../sim/run/result.ts';
 import { shapeOf } from './fuzz/shape.ts';
+import { canBreak, onlyDelays } from './possible-causes.ts';
 
 /** What a search needs: it yields a plan, and gets the result of a run of this plan with the same seed. */
 export type Reruns<Found> = Generator<RunPlan, Found, Rerun>;
@@ -32,7 +33,7 @@ export function knownDefectsOf(plan: RunPlan): readonly string[] {
 
 /**
  * Finds out which known defects are responsible for the broken promises of a run: runs the same seed without all of
- * them, and then without each one. Returns the promises with `brokenBy`.
+ * them, and then without each one that can cause such a failure. Returns the promises with `brokenBy`.
  *
  * `suspects`: only these defects are examined. It takes fewer runs, but a promise that they do not explain gets no
  * `brokenBy`.
@@ -94,37 +95,47 @@ class Search {
     this.#defects = defects;
   }
 
-  *responsibleFor(promise: PromiseResult): Reruns<BrokenBy> {
-    const all = this.#defects;
-    if ((yield* this.#brokenWithout(all, promise)) !== undefined) return { defects: [] };
+  /** Undefined if only defects that cannot break this promise make a difference. */
+  *responsibleFor(promise: PromiseResult): Reruns<BrokenBy | undefined> {
+    if ((yield* this.#brokenWithout(this.#defects, promise)) !== undefined) return { defects: [] };
+    const possible = this.#defects.filter((defect) => canBreak(defect, promise.name));
+    // A delay is rarely long enough to break a promise, so it is blamed only if nothing else explains the failure.
+    for (const suspects of [possible.filter((defect) => !onlyDelays(defect)), possible])
+      if (suspects.length > 0 && (yield* this.#brokenWithout(suspects, promise)) === undefined)
+        return yield* this.#responsibleAmong(suspects, promise);
+    return undefined;
+  }
+
+  /** The run keeps the promise without all of the suspects. The other defects stay, and so does their timing. */
+  *#responsibleAmong(suspects: readonly string[], promise: PromiseResult): Reruns<BrokenBy> {
     const needed: string[] = [];
-    for (const defect of all)
+    for (const defect of suspects)
       if ((yield* this.#brokenWithout([defect], promise)) === undefined) needed.push(defect);
-    if (needed.length === 0) return { defects: yield* this.#smallestRepair(promise), how: 'each' };
+    if (needed.length === 0) return { defects: yield* this.#smallestRepair(suspects, promise), how: 'each' };
     if (needed.length === 1) return { defects: needed };
-    const [sufficient, ...others] = yield* this.#sufficient(needed, promise);
-    if (sufficient !== undefined && others.length === 0) return { defects: [sufficient] };
-    return { defects: needed, how: 'together' };
+    const sufficient: string[] = [];
+    for (const defect of needed)
+      if (yield* this.#breaksAlone(defect, suspects, promise)) sufficient.push(defect);
+    return sufficient.length === 1 ? { defects: sufficient } : { defects: needed, how: 'together' };
   }
 
   /**
-   * Of several defects that a failure needs, most have only changed when something happened. The one that also breaks
-   * the promise alone, with the same evidence, is the cause.
+   * Of several defects that a failure needs, some have only changed when something happened. The one that also breaks
+   * the promise without the other suspects, or without all other defects, with the same evidence, is the cause.
    */
-  *#sufficient(needed: readonly string[], promise: PromiseResult): Reruns<readonly string[]> {
-    const sufficient: string[] = [];
-    for (const defect of needed) {
-      const others = this.#defects.filter((other) => other !== defect);
+  *#breaksAlone(defect: string, suspects: readonly string[], promise: PromiseResult): Reruns<boolean> {
+    for (const group of [suspects, this.#defects]) {
+      const others = group.filter((other) => other !== defect);
       const broken = yield* this.#brokenWithout(others, promise);
-      if (broken !== undefined && shapeOfPromise(broken) === shapeOfPromise(promise)) sufficient.push(defect);
+      if (broken !== undefined && shapeOfPromise(broken) === shapeOfPromise(promise)) return true;
     }
-    return sufficient;
+    return false;
   }
 
   /** Several defects break the promise, each without the others. Returns those that must all be repaired to keep it. */
-  *#smallestRepair(promise: PromiseResult): Reruns<readonly string[]> {
-    let repaired = this.#defects;
-    for (const defect of this.#defects) {
+  *#smallestRepair(suspects: readonly string[], promise: PromiseResult): Reruns<readonly string[]> {
+    let repaired = suspects;
+    for (const defect of suspects) {
       const fewer = repaired.filter((other) => other !== defect);
       if ((yield* this.#brokenWithout(fewer, promise)) === undefined) repaired = fewer;
     }
