@@ -2,8 +2,11 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-/** They turn a file, a name or a seed into a plan, and a plan into a run with its verdict. */
-const FOLDERS = ['protocol', 'sim', 'scenarios'];
+/**
+ * They turn a file, a name or a seed into a plan, and a plan into a run with its verdict. The library belongs to them,
+ * because it schedules the code of users, and supplies its client, its timers and its random numbers.
+ */
+export const HASHED_FOLDERS = ['protocol', 'sim', 'scenarios', 'reports/api'];
 
 /** Code, and the files of library scenarios. */
 const SOURCES = /(?:\.ts|\.yaml|\.cfg|[/\\]myid)$/;
@@ -11,7 +14,7 @@ const SOURCES = /(?:\.ts|\.yaml|\.cfg|[/\\]myid)$/;
 /** Eight hex digits that change with everything that determines runs. `root`: the folder of package.json. */
 export function hashOfSources(root: string): string {
   const hash = createHash('sha256');
-  for (const path of FOLDERS.flatMap((folder) => sourcesIn(root, folder)).sort())
+  for (const path of HASHED_FOLDERS.flatMap((folder) => sourcesIn(root, folder)).sort())
     // Git on Windows may have changed the line ends.
     hash.update(`${path}\n${readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')}\n`);
   const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Package;

@@ -1,3 +1,4 @@
+import { median, quantile } from '../../sim/kernel/quantile.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../sim/run/result.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, wrap } from './display-width.ts';
@@ -146,10 +147,10 @@ export class SeedsSummary {
 
 /** `median 0.5 s, 95 % of the seeds 0.7 s at most, worst 1.2 s (seed 7).` */
 function spreadText(figures: readonly Figure[], text: (ms: number) => string): string {
-  const sorted = figures.toSorted((a, b) => a.ms - b.ms);
-  const at = (share: number): string => text(sorted[Math.ceil(share * sorted.length) - 1]?.ms ?? 0);
-  const seed = printable(sorted.at(-1)?.seed ?? '');
-  return `median ${at(0.5)}, 95 % of the seeds ${at(0.95)} at most, worst ${at(1)} (seed ${seed}).`;
+  const values = figures.map(({ ms }) => ms);
+  const worst = quantile(values, 1);
+  const seed = printable(figures.findLast(({ ms }) => ms === worst)?.seed ?? '');
+  return `median ${text(median(values))}, 95 % of the seeds ${text(quantile(values, 0.95))} at most, worst ${text(worst)} (seed ${seed}).`;
 }
 
 function failuresText(seeds: readonly string[], what: string): string[] {

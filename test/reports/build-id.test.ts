@@ -4,13 +4,12 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { BUILD_ID } from '../../reports/build-id.ts';
-import { hashOfSources } from '../../reports/hash-of-sources.ts';
+import { HASHED_FOLDERS, hashOfSources } from '../../reports/hash-of-sources.ts';
 
 /** The sources, with a change. */
 function hashAfter(path: string, change: (text: string) => string): string {
   const root = mkdtempSync(join(tmpdir(), 'zabsim-'));
-  for (const part of ['package.json', 'protocol', 'sim', 'scenarios'])
-    cpSync(part, join(root, part), { recursive: true });
+  for (const part of ['package.json', ...HASHED_FOLDERS]) cpSync(part, join(root, part), { recursive: true });
   const file = join(root, path);
   writeFileSync(file, change(readFileSync(file, 'utf8')));
   return hashOfSources(root);
@@ -20,6 +19,8 @@ describe('the id of the build', () => {
   it.each([
     ['protocol/election/vote.ts', '// changed\n'],
     ['sim/kernel/random.ts', '// changed\n'],
+    ['reports/api/code/virtual-node.ts', '// changed\n'],
+    ['reports/api/simulate.ts', '// changed\n'],
     ['scenarios/first.yaml', '# changed\n'],
   ])('changes with %s', (path, line) => {
     expect(hashAfter(path, (text) => text + line)).not.toBe(BUILD_ID);

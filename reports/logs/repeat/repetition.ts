@@ -1,4 +1,5 @@
 /** What the runs of a repetition show. `--json` prints it, so fields may be added but not renamed. */
+import { median, quantile } from '../../../sim/kernel/quantile.ts';
 import type { PromiseName } from '../../../sim/checkers/promise-names.ts';
 import { type BrokenBy, isBroken, type RunResult } from '../../../sim/run/result.ts';
 import { type Episode, isCutOff, loggedMsOf } from './episode.ts';
@@ -89,10 +90,11 @@ const outageMsOf = ({ outages }: RunResult): number =>
     .filter(({ ensemble }) => ensemble)
     .reduce((sum, { fromMs, ms }) => sum + Math.max(0, fromMs + ms - Math.max(fromMs, BEGINNING_MS)), 0);
 
-function spreadOf(values: readonly number[]): Spread {
-  const sorted = values.toSorted((a, b) => a - b);
-  return { median: sorted[sorted.length >> 1] ?? 0, least: sorted[0] ?? 0, most: sorted.at(-1) ?? 0 };
-}
+const spreadOf = (values: readonly number[]): Spread => ({
+  median: median(values),
+  least: quantile(values, 0),
+  most: quantile(values, 1),
+});
 
 /** Whether the logged length is in the range of the runs, give or take 10 % or a second for slower machines. */
 export function matchesLogs(episode: Episode, { seconds }: Outcome): boolean {
