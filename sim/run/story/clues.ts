@@ -2,6 +2,7 @@
  * Looks for the ways in which recipes usually go wrong. A clue says only what has happened; Zabsim does not know what
  * the code was meant to do.
  */
+import { isRead } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { when } from '../../checkers/context.ts';
 import { parentOf } from '../../checkers/model/argument-rules.ts';
@@ -26,6 +27,8 @@ import {
 import { weakClue } from './weak-clues.ts';
 
 const MOST_CLUES = 3;
+/** Older ones have hardly led to the failure. */
+const MOST_LOST_WRITES = 5;
 
 /** The most telling first. */
 export function cluesIn(scene: Scene): readonly Clue[] {
@@ -43,8 +46,33 @@ export function cluesIn(scene: Scene): readonly Clue[] {
     strong.length > 0
       ? strong
       : [...scene.suspects, ...scene.others].flatMap((party) => weakClue(scene, party) ?? []);
-  return clues.slice(0, MOST_CLUES);
+  const early = [...scene.suspects, ...scene.others].flatMap((party) => earlyRead(scene, party) ?? []);
+  return [...clues.slice(0, 1), ...early, ...clues.slice(1)].slice(0, MOST_CLUES);
 }
+
+/** After a lost answer, a client looked for its write on a server that did not have it yet. */
+function earlyRead({ facts, nameOf }: Scene, party: Party): Clue | undefined {
+  const own = facts.filter((fact) => fact.party === party);
+  const reads = own.filter(isOutcome).filter((fact) => isRead(fact.call.body) && zxidOf(fact) > 0);
+  const lost = own.filter(isChange).filter(({ call }) => isAnswerLost(call));
+  for (const write of lost.slice(-MOST_LOST_WRITES).reverse()) {
+    const lostAt = write.call?.endedAt ?? Infinity;
+    const read = reads.findLast(
+      (one) => one.call.invokedAt >= lostAt && zxidOf(one) < write.zxid && wouldShow(one, write),
+    );
+    if (read !== undefined)
+      return {
+        text: `${nameOf(party)}'s ${outcomeName(read)} ${moment(read)} came too early to show that ${deed(write, nameOf)}. After a lost answer, only a \`sync\` makes a read wait for that write`,
+        facts: [read, write],
+      };
+  }
+  return undefined;
+}
+
+/** Whether a read shows the change, once its server has it. */
+const wouldShow = ({ call, paths }: Outcome, { path, verb }: Change): boolean =>
+  paths.includes(path) ||
+  (verb !== 'changed' && call.body.op.startsWith('getChildren') && paths.includes(parentOf(path)));
 
 /** A client is in a section or uses a token, but the ephemeral znode that it had created before is gone. */
 function lostZnode(scene: Scene, party: Party): Clue | undefined {
