@@ -1,17 +1,31 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
-import type fc from 'fast-check';
+import fc from 'fast-check';
 import { clientFaults } from '../../scenarios/fuzz/generator/client-faults.ts';
-import type { ScenarioRun } from '../../scenarios/fuzz/generator/scenarios.ts';
+import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
+import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
+import {
+  described,
+  type ScenarioRun,
+  scenarios as wholeRuns,
+} from '../../scenarios/fuzz/generator/scenarios.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from './code/code-plan.ts';
 import { msOf, type Time } from './code/context.ts';
 import type { ClientFunction } from './code/function-code.ts';
+import { markedAsDrawn, REPEAT, shrinking } from './matchers/property.ts';
 import { planAt } from './simulate.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
 export { default as fc } from 'fast-check';
-export { scenarios, type ScenarioRun } from '../../scenarios/fuzz/generator/scenarios.ts';
+export type { ScenarioRun } from '../../scenarios/fuzz/generator/scenarios.ts';
 export { PROFILES, type ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
+
+/**
+ * Draws whole runs: ensembles, clients and faults. They stay inside the fault model, so every broken promise is a
+ * defect. They shrink to fewer faults and clients, to three servers, and to a quiet world.
+ */
+export const scenarios = (profile?: ProfileName): fc.Arbitrary<ScenarioRun> =>
+  drawnRuns(wholeRuns(profile), ({ name }) => name === DRAWN_NAME);
 
 /**
  * Draws faults around code of your own, and shrinks them: the scenario with its timeline, further faults, and another
@@ -24,5 +38,51 @@ export function faultsAround(
   { calm = 0 }: { readonly calm?: Time | undefined } = {},
 ): fc.Arbitrary<ScenarioRun> {
   const plan = typeof scenario === 'string' ? planAt(scenario) : scenario;
-  return clientFaults(withCode(plan, clients, {}), Object.keys(clients), msOf(calm));
+  const names = Object.keys(clients);
+  return drawnRuns(
+    clientFaults(withCode(plan, clients, {}), names, msOf(calm)),
+    (saved) =>
+      saved.name === plan.name && names.every((name) => saved.clients.some((one) => one.name === name)),
+  );
+}
+
+/**
+ * The same runs, unless ZABSIM_REPEAT names a failure file. Then every run is the one in that file. `isOwn` tells the
+ * files of this property from those of others, because some runners can only start a whole file of tests.
+ */
+function drawnRuns(
+  runs: fc.Arbitrary<ScenarioRun>,
+  isOwn: (saved: RunPlan) => boolean,
+): fc.Arbitrary<ScenarioRun> {
+  const { [REPEAT]: file = '', ZABSIM_SEED = '1' } = process.env;
+  const saved = file === '' ? undefined : planAt(file);
+  const chosen =
+    saved !== undefined && isOwn(saved)
+      ? fc.constant({ plan: saved, seed: saved.recorded?.seed ?? ZABSIM_SEED })
+      : runs;
+  return new ShrinkingInTime(chosen.map(({ plan, seed }) => described({ plan: markedAsDrawn(plan), seed })));
+}
+
+/** Stops shrinking before the test runs into its time limit, because the runner would then show no failure. */
+class ShrinkingInTime<T> extends fc.Arbitrary<T> {
+  readonly #values: fc.Arbitrary<T>;
+
+  constructor(values: fc.Arbitrary<T>) {
+    super();
+    this.#values = values;
+  }
+
+  generate(random: fc.Random, bias: number | undefined): fc.Value<T> {
+    shrinking.endsAtMs = Infinity;
+    return this.#values.generate(random, bias);
+  }
+
+  canShrinkWithoutContext(value: unknown): value is T {
+    return this.#values.canShrinkWithoutContext(value);
+  }
+
+  shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
+    const { endsAtMs } = shrinking;
+    return this.#values.shrink(value, context).takeWhile(() => Date.now() < endsAtMs);
+  }
 }

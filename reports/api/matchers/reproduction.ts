@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { mkdirSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import {
   nodeCommand,
   reproduceCommand,
@@ -11,7 +11,9 @@ import {
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/run/result.ts';
+import { CannotWrite, writeWhole, writing } from '../../whole-file.ts';
 import { originOf } from '../simulate.ts';
+import { isDrawn, noteTimeLimit, REPEAT, type VitestTask } from './property.ts';
 
 const FAILURES = '.zabsim/failures';
 
@@ -19,6 +21,7 @@ const FAILURES = '.zabsim/failures';
 export interface TestPlace {
   readonly testPath?: string | undefined;
   readonly currentTestName?: string | undefined;
+  readonly task?: VitestTask | undefined;
   /** The parent of the folder `.zabsim`. By default the current folder. */
   readonly folder?: string;
 }
@@ -37,16 +40,20 @@ export function runningTest(): TestPlace {
  * broken promise, if any.
  */
 export function reproduction(result: RunResult, place: TestPlace, promise?: string): string {
+  noteTimeLimit(place.task);
   const origin = originOf(result);
   const { seed, scenario, config } = result;
   if (origin === undefined) return `  again  ${reproduceCommand(result)}`;
   if (origin.isFile && !origin.hasCode)
     return `  again  ${reproduceCommand({ scenario, config, seed, release: origin.release })}`;
   // The file repeats what the code of the test did. Only the test itself can run the code again.
-  const test = origin.hasCode ? commandOf(place) : undefined;
+  const file = { scenario: pathOf(result, place, promise), seed };
+  const command = origin.hasCode ? commandOf(place) : undefined;
+  // Without a broken promise, the file records no seed.
+  const variables = { [REPEAT]: file.scenario, ...(promise === undefined && { ZABSIM_SEED: seed }) };
+  const test = command !== undefined && isDrawn(origin.plan) ? withVariables(variables, command) : command;
   try {
-    const file = { scenario: save(origin.plan, result, { place, promise, test }), seed };
-    // Without a broken promise, the file records no seed.
+    save(origin.plan, result, { path: file.scenario, place, promise, test });
     const view = promise === undefined ? viewCommand(file) : viewFileCommand(file.scenario);
     return [
       `  saved  ${file.scenario}`,
@@ -55,10 +62,19 @@ export function reproduction(result: RunResult, place: TestPlace, promise?: stri
     ].join('\n');
   } catch (error) {
     // A folder that cannot be written must not hide the evidence.
-    const { syscall, message } = error as NodeJS.ErrnoException;
-    if (syscall === undefined) throw error;
-    return `  the run with the seed ${seed} was not saved: ${message}`;
+    if (!(error instanceof CannotWrite)) throw error;
+    return `  the run with the seed ${seed} was not saved: ${error.message}`;
   }
+}
+
+/** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
+function withVariables(variables: Readonly<Record<string, string>>, command: string): string {
+  const entries = Object.entries(variables);
+  if (process.platform === 'win32')
+    return `cmd /c "${entries.map(([name, value]) => `set ${name}=${value}&& `).join('')}${command}"`;
+  const quoted = (value: string): string =>
+    /^[\w./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
+  return [...entries.map(([name, value]) => `${name}=${quoted(value)}`), command].join(' ');
 }
 
 /** The command that runs the test again, with the runner that runs it now. */
@@ -68,8 +84,13 @@ function commandOf({ testPath, currentTestName }: TestPlace): string | undefined
     execArgv,
     argv: [, script, ...words],
   } = process;
+  // The name is read as a pattern. Windows cannot pass quotes through `cmd /c`, so the pattern must need none.
+  const name =
+    process.platform === 'win32'
+      ? currentTestName?.replaceAll(' > ', ' ').replace(/\W/g, '.')
+      : currentTestName;
   if (testPath !== undefined)
-    return testCommand(relative('', testPath), currentTestName, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
+    return testCommand(relative('', testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
   if (script === undefined) return undefined;
   const file = relative('', script);
   if (!('NODE_TEST_CONTEXT' in env)) return nodeCommand([...execArgv, file, ...words]);
@@ -88,23 +109,25 @@ function commandOf({ testPath, currentTestName }: TestPlace): string | undefined
  * last failure, which remains, is the smallest. Tests without a name get one file per run, so that they do not
  * replace each other's.
  */
-function save(plan: RunPlan, result: RunResult, { place, promise, test: command }: Saved): string {
-  const test = place.currentTestName ?? plan.name;
+function pathOf(result: RunResult, place: TestPlace, promise = 'test'): string {
   const hash = createHash('sha256')
     .update(JSON.stringify([place.testPath ?? process.argv[1], place.currentTestName ?? result.fingerprint]))
     .digest('hex');
-  const folder = join(place.folder ?? '', FAILURES);
-  const path = join(folder, `${hash.slice(0, 8)}-${fileName(promise ?? 'test')}.yaml`);
+  return join(place.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
+}
+
+function save(plan: RunPlan, result: RunResult, { path, place, promise, test: command }: Saved): void {
+  const test = place.currentTestName ?? plan.name;
   const { seed, version, build, fingerprint } = result;
   const recorded =
     promise === undefined ? {} : { recorded: { seed, promise, version, build, fingerprint, test: command } };
   const header = `From the test: ${test}\nThe same run: ${reproduceCommand({ scenario: path, seed })}`;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path, writeScenario({ ...plan, ...recorded }, header));
-  return path;
+  writing(path, () => mkdirSync(dirname(path), { recursive: true }));
+  writeWhole(path, writeScenario({ ...plan, ...recorded }, header));
 }
 
 interface Saved {
+  readonly path: string;
   readonly place: TestPlace;
   readonly promise: string | undefined;
   /** The command that runs the test. */

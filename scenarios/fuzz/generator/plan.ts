@@ -25,6 +25,9 @@ import { faultsOf } from './timeline.ts';
 import { drawExpendable, topologyOf, type Topology } from './topology.ts';
 import { worldOf } from './world.ts';
 
+/** The name of every plan that is drawn. */
+export const DRAWN_NAME = 'fuzz';
+
 /**
  * The plan that a draft stands for. Whatever is left out of the draft, the rest is a run that stays inside the
  * fault model.
@@ -74,7 +77,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const clientNames = clients.map((client) => client.name);
   const nameOf = scenarioNames(servers, clientNames);
   return {
-    name: 'fuzz',
+    name: DRAWN_NAME,
     description: `Drawn by the fuzzer from the seed ${JSON.stringify(seed)}.`,
     ensemble: {
       ...limits,

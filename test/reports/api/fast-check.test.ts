@@ -1,0 +1,118 @@
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import { faultsAround, fc, type ScenarioRun, scenarios } from '../../../reports/api/fast-check.ts';
+import {
+  type ClientFunction,
+  explain,
+  matchers,
+  type OwnChecks,
+  type RunResult,
+  simulate,
+} from '../../../reports/api/index.ts';
+import type { TestPlace } from '../../../reports/api/matchers/reproduction.ts';
+import { STORY } from './recipes/recipe.ts';
+import { insist } from './recipes/steady.ts';
+
+const SHORT = { ...STORY, durationMs: 5000 };
+const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
+
+describe('servers that lag', () => {
+  /** After CURATOR-264: when the answer to a create is lost, the client looks for its znode. */
+  const searching =
+    (syncs: boolean): ClientFunction =>
+    async (zk, { sleep, report }) => {
+      zk.on('close', () => process.exit());
+      for (;;) {
+        const id = crypto.randomUUID().slice(0, 6);
+        const mine = async (): Promise<string[]> => {
+          if (syncs) await insist(() => zk.sync('/'));
+          return (await insist(() => zk.get_children('/'))).filter((name) => name.startsWith(id));
+        };
+        while (!(await zk.create(`/${id}-`, '', 3).catch(() => null)) && (await mine()).length === 0)
+          await sleep(1);
+        report('znodes', (await mine()).length);
+        await sleep('400ms');
+      }
+    };
+  const checks: OwnChecks = {
+    'one znode': (reports) => (Number(reports.at(-1)?.value) > 1 ? 'two' : undefined),
+  };
+  const play = (syncs: boolean, { plan, seed }: ScenarioRun): Promise<RunResult> =>
+    simulate(plan, { seed, clients: { alice: searching(syncs) }, checks });
+
+  it('are drawn within 100 runs: a read without a sync fails, and the evidence shows it', async () => {
+    const runs = faultsAround(SHORT, { alice: searching(false) });
+    const holds = fc.asyncProperty(runs, async (run) => (await play(false, run)).verdict === 'kept');
+    const { counterexample } = await fc.check(holds, { numRuns: 100, seed: 1, endOnFailure: true });
+    const [run] = defined(counterexample ?? undefined, 'a failing run');
+    const evidence = explain(await play(false, run), { folder: newFolder() });
+    expect(evidence).toMatch(
+      /→ alice's getChildren \/ at .* came too early to show that alice created \/\w{6}-\d{10}/,
+    );
+    expect(evidence).toMatch(/Fault: (?:slowDisk|stallDisk|link)/);
+    expect((await play(true, run)).verdict).toBe('kept');
+  });
+});
+
+describe('a property that fails', () => {
+  const careless: ClientFunction = async (zk, { sleep }) => {
+    zk.on('connecting', () => {
+      throw new Error('the connection is lost');
+    });
+    await sleep('1h');
+  };
+  const clients = { alice: careless };
+  const play = ({ plan, seed }: ScenarioRun): Promise<RunResult> => simulate(plan, { seed, clients });
+
+  /** Checks it as Vitest does with `toKeepEveryPromise`. Returns the last message. */
+  async function failure(
+    place: TestPlace,
+    options: { seed: number; endOnFailure?: boolean },
+  ): Promise<{ message: string; numShrinks: number }> {
+    let message = '';
+    const holds = fc.asyncProperty(faultsAround(SHORT, clients), async (run) => {
+      const matched = matchers.toKeepEveryPromise.call(place, await play(run));
+      if (!matched.pass) message = matched.message();
+      return matched.pass;
+    });
+    const { numShrinks } = await fc.check(holds, options);
+    return { message, numShrinks };
+  }
+  const newPlace = (): TestPlace => ({
+    testPath: 'a.test.ts',
+    currentTestName: 'holds',
+    folder: newFolder(),
+  });
+  afterEach(() => vi.unstubAllEnvs());
+
+  it('prints a command that repeats its run with the code, whatever seed fast-check has', async () => {
+    const place = newPlace();
+    const { message } = await failure(place, { seed: 1, endOnFailure: true });
+    const [, file = ''] =
+      /again {2}ZABSIM_REPEAT=(\S+) npx vitest run a.test.ts -t holds$/m.exec(message) ?? [];
+    const saved = readFileSync(file, 'utf8');
+    vi.stubEnv('ZABSIM_REPEAT', file);
+    expect(await failure(place, { seed: 2 })).toEqual({ message, numShrinks: 0 });
+    expect(readFileSync(file, 'utf8')).toBe(saved);
+
+    const seedsOf = (runs: fc.Arbitrary<ScenarioRun>): number =>
+      new Set(fc.sample(runs, { seed: 1, numRuns: 3 }).map(({ seed }) => seed)).size;
+    expect([seedsOf(faultsAround({ ...SHORT, name: 'other' }, clients)), seedsOf(scenarios())]).toEqual([
+      3, 3,
+    ]);
+  });
+
+  it('stops shrinking when its test has used most of its time, and shrinks otherwise', async () => {
+    const startedAgo = (ms: number): TestPlace => ({
+      ...newPlace(),
+      task: { timeout: 3_600_000, result: { startTime: Date.now() - ms } },
+    });
+    const late = await failure(startedAgo(3_000_000), { seed: 1 });
+    expect(late.message).toContain('the connection is lost');
+    expect(late.numShrinks).toBe(0);
+    expect((await failure(startedAgo(0), { seed: 1 })).numShrinks).toBeGreaterThan(0);
+  });
+});
