@@ -12,6 +12,7 @@ import {
   isNode,
   isPair,
   isScalar,
+  isSeq,
   Lexer,
   type LineCounter,
   type Node,
@@ -27,12 +28,14 @@ export type MistakeAt = readonly [offset: number, ...Mistake];
 
 const MOST_LEVELS = 100;
 const MOST_KEYS = 20_000;
+const MOST_ITEMS = 100_000;
 /** What the aliases of a file may stand for, all together. */
 const MOST_REPEATED = { values: 1_000_000, characters: 100_000_000 };
 
 const TOO_DEEP: Mistake = ['lists and mappings are nested too deeply', `at most ${MOST_LEVELS} levels`];
 
 const TOO_MANY_KEYS: Mistake = ['this mapping has too many keys', `at most ${grouped(MOST_KEYS)}`];
+const TOO_MANY_ITEMS: Mistake = ['this list has too many items', `at most ${grouped(MOST_ITEMS)}`];
 
 class Refusal extends Error {
   readonly mistake: MistakeAt;
@@ -74,17 +77,18 @@ function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
     }
     // The stack also holds the document and the value that is being read.
     if (parser.stack.length > MOST_LEVELS + 2) throw new Refusal(parser.offset, ...TOO_DEEP);
-    const crowded = parser.stack.find((token) => keysOf(token) > MOST_KEYS + 1);
-    if (crowded !== undefined) throw new Refusal(crowded.offset, ...TOO_MANY_KEYS);
+    for (const token of parser.stack) checkLength(token);
   }
   yield* parser.end();
 }
 
-/** While a mapping is being read, its last item may be only a comment or a comma. */
-const keysOf = (token: CST.Token): number =>
-  token.type === 'block-map' || (token.type === 'flow-collection' && token.start.source === '{')
-    ? token.items.length
-    : 0;
+/** While a list or mapping is being read, its last item may be only a comment or a comma. */
+function checkLength(token: CST.Token): void {
+  if (!('items' in token)) return;
+  const isList = token.type === 'block-seq' || ('start' in token && token.start.source === '[');
+  if (token.items.length > (isList ? MOST_ITEMS : MOST_KEYS) + 1)
+    throw new Refusal(token.offset, ...(isList ? TOO_MANY_ITEMS : TOO_MANY_KEYS));
+}
 
 /**
  * Puts the value of each alias in its place, and checks the keys. Returns the keys that are written twice, or else the
@@ -156,6 +160,7 @@ class Walk {
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, anchor);
     const characters = isScalar(node) ? (node.source?.length ?? 0) : 0;
     const size = { values: 1, characters, levels: 0 };
+    if (isSeq(node) && node.items.length > MOST_ITEMS) throw new Refusal(offsetOf(node), ...TOO_MANY_ITEMS);
     if (isCollection(node))
       node.items = node.items.map((item: unknown) => this.#resolveItem(item, level + 1, size));
     if (isMap(node)) this.#checkKeys(node);

@@ -22,7 +22,7 @@ export function whyNoText(text: string): Mistake | undefined {
 }
 
 /** For a file that was read as UTF-8: every other byte of ASCII characters in UTF-16 is zero. */
-export const isUtf16 = (text: string): boolean =>
+const isUtf16 = (text: string): boolean =>
   /^(\ufffd{2}[^\0]?\0|[\ufeff\ufffd]*(\0[^\0]|[^\0]\0){4})/.test(text);
 
 export const TEMPLATE = 'this is a template that nobody has filled in';

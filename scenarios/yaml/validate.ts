@@ -58,7 +58,7 @@ function contentProblem(source: YamlSource, schema: z.ZodType): Problem | undefi
     return source.problem(
       [],
       'this is a zoo.cfg, not a scenario',
-      `a scenario for its servers: \`zabsim run first --config ${source.file}\``,
+      'a scenario for its servers: `zabsim run first --config FILE`',
     );
   const required = Object.entries(shapeOf(schema)).flatMap(([key, value]) => (isRequired(value) ? key : []));
   const expected = required.length === 0 ? 'keys and their values' : `the keys ${listOf(required, 'and')}`;

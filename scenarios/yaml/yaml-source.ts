@@ -47,7 +47,13 @@ export class YamlSource {
     if (first !== undefined) return refuse([first]);
     keepSpelling(document);
     const mistakes = resolveAliases(document, text);
-    return mistakes.length > 0 ? refuse(mistakes) : new YamlSource(file, document.toJS(), document, lines);
+    if (mistakes.length > 0) return refuse(mistakes);
+    try {
+      return new YamlSource(file, document.toJS(), document, lines);
+    } catch (error) {
+      // Rare tags, such as `!!pairs`, have mistakes that only show now.
+      return refuse([[0, error instanceof Error ? error.message : String(error), 'YAML without tags']]);
+    }
   }
 
   /** `file:line:column` of the value at `path`. */

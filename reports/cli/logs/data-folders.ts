@@ -5,6 +5,7 @@ import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { sid as toSid } from '../../../protocol/ids.ts';
 import { reasonOf } from '../../../scenarios/files.ts';
+import { decodeText } from '../../../scenarios/yaml/decode-text.ts';
 import { grouped } from '../../../sim/plan/text/numbers.ts';
 import { type DataReport, reportOf } from '../../logs/data/data-report.ts';
 import { dataLines } from '../../logs/data/data-text.ts';
@@ -79,7 +80,7 @@ const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false
 function numberIn(path: string): number | undefined {
   try {
     const [piece] = isFile(path) ? piecesOf(path) : [];
-    const text = new TextDecoder().decode(piece).trim();
+    const text = piece === undefined ? '' : decodeText(piece).text.trim();
     return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
   } catch {
     return undefined;

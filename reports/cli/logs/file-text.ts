@@ -1,9 +1,9 @@
 /** The text of a file or of standard input, in pieces, whatever its compression and encoding. */
-import { createReadStream } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
 import { createGunzip } from 'node:zlib';
 import { reasonOf } from '../../../scenarios/files.ts';
+import { BEGINNING_BYTES, pieceDecoder } from '../../../scenarios/yaml/decode-text.ts';
 
 export const STANDARD_INPUT = '-';
 
@@ -12,12 +12,26 @@ type Bytes = AsyncIterable<Buffer>;
 const PIECE_BYTES = 65_536;
 /** They may unpack to a thousand times as many. */
 const GZIP_STEP_BYTES = 8192;
-const SNIFF_BYTES = 512;
 /** Files are sometimes compressed again on their way. */
 const MAX_GZIP_LAYERS = 3;
+/**
+ * A gzip file hardly shrinks when it is compressed again. One that does may unpack to a million times its size, so
+ * beyond the first bytes an outer layer may only grow by this factor.
+ */
+const OUTER_GROWTH = { factor: 10, freeBytes: 16_384 };
+/** A file may begin with any number of zeros (see LineSplitter), but a pipe or device of zeros may never end. */
+const MAX_ZEROS_MIB = 256;
+const ZEROS = Buffer.alloc(2 * PIECE_BYTES);
+
+const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+const isZeros = (bytes: Buffer): boolean => bytes.equals(ZEROS.subarray(0, bytes.length));
+
+/** The file is past a limit. The message follows its name. */
+class PastLimit extends Error {}
 
 /** How files begin that Node can't unpack, in Latin-1, and the command that can. */
 const PACKED: readonly (readonly [begins: RegExp, what: string, command: string])[] = [
+  [/^\x1f\x8b/, `compressed with gzip more than ${MAX_GZIP_LAYERS} times`, 'gunzip'],
   [/^BZh\d/, 'compressed with bzip2', 'bunzip2 -k'],
   [/^\xfd7zXZ/, 'compressed with xz', 'unxz -k'],
   [/^\x28\xb5\x2f\xfd/, 'compressed with zstd', 'unzstd'],
@@ -32,7 +46,7 @@ const PACKED: readonly (readonly [begins: RegExp, what: string, command: string]
 async function peek(bytes: Bytes): Promise<[Buffer, Bytes]> {
   const iterator = bytes[Symbol.asyncIterator]();
   let first = Buffer.alloc(0);
-  while (first.length < SNIFF_BYTES) {
+  while (first.length < BEGINNING_BYTES) {
     const next = await iterator.next();
     if (next.done === true) break;
     first = Buffer.concat([first, next.value]);
@@ -49,35 +63,51 @@ async function* gunzipped(bytes: Bytes, onError: () => void): Bytes {
   const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
   const pieces: Buffer[] = [];
   let wake: ((value?: unknown) => void) | undefined;
+  let isOuter: boolean | undefined;
+  let room = OUTER_GROWTH.freeBytes;
   gunzip
-    .on('data', (piece: Buffer) => pieces.push(piece))
+    .on('data', (piece: Buffer) => {
+      isOuter ??= isGzip(piece);
+      room -= piece.length;
+      pieces.push(piece);
+    })
     .on('error', onError)
     .on('close', () => wake?.());
   for await (const piece of bytes)
     for (let start = 0; start < piece.length; start += GZIP_STEP_BYTES) {
       if (gunzip.destroyed) return;
-      await new Promise((resolve) =>
-        gunzip.write(piece.subarray(start, start + GZIP_STEP_BYTES), (wake = resolve)),
-      );
+      const step = piece.subarray(start, start + GZIP_STEP_BYTES);
+      await new Promise((resolve) => gunzip.write(step, (wake = resolve)));
+      room += OUTER_GROWTH.factor * step.length;
+      if (isOuter === true && room < 0)
+        throw new PastLimit(
+          `holds another gzip file of more than ${OUTER_GROWTH.factor} times its size; if it is a log, unpack it once with \`gunzip\``,
+        );
       yield* pieces.splice(0);
     }
   if (!gunzip.closed) await new Promise((resolve) => gunzip.end().on('close', resolve));
   yield* pieces;
 }
 
-/** PowerShell's `>` writes UTF-16. */
-function decoderOf(beginning: string): (piece: Buffer) => string {
-  const encoding = /^(?:\xff\xfe|(?:[^\0]\0){8})/.test(beginning)
-    ? 'utf-16le'
-    : /^(?:\xfe\xff|(?:\0[^\0]){8})/.test(beginning)
-      ? 'utf-16be'
-      : undefined;
-  if (encoding === undefined) {
-    const utf8 = new StringDecoder();
-    return (piece) => utf8.write(piece);
+/** Leaves out the pieces at the beginning that have only zeros. */
+async function* afterZeros(bytes: Bytes, path: string): Bytes {
+  let zeros = 0;
+  let hasBegun = false;
+  for await (const piece of bytes) {
+    hasBegun ||= !isZeros(piece);
+    if (hasBegun) yield piece;
+    else if ((zeros += piece.length) > MAX_ZEROS_MIB * 2 ** 20 && !isFile(path))
+      throw new PastLimit(`has only zeros in its first ${MAX_ZEROS_MIB} MiB`);
   }
-  const utf16 = new TextDecoder(encoding);
-  return (piece) => utf16.decode(piece, { stream: true });
+}
+
+/** Unlike a pipe, it can be read twice. */
+export function isFile(path: string): boolean {
+  try {
+    return path !== STANDARD_INPUT && statSync(path).isFile();
+  } catch {
+    return false;
+  }
 }
 
 /**
@@ -104,18 +134,22 @@ export async function readText(
   }
   try {
     let [first, bytes] = await peek(stored());
-    for (let layers = 0; layers < MAX_GZIP_LAYERS && first[0] === 0x1f && first[1] === 0x8b; layers++)
+    for (let layers = 0; layers < MAX_GZIP_LAYERS && isGzip(first); layers++)
       [first, bytes] = await peek(
         gunzipped(bytes, () =>
           problems.push('is a gzip file that is cut off or damaged; only its beginning was read'),
         ),
       );
-    const beginning = first.toString('latin1', 0, SNIFF_BYTES);
+    const beginning = first.toString('latin1', 0, BEGINNING_BYTES);
     const packed = PACKED.find(([begins]) => begins.test(beginning));
     if (packed !== undefined) return `is ${packed[1]}; unpack it first with \`${packed[2]}\``;
-    const decode = decoderOf(beginning);
-    for await (const piece of bytes) if (!onText(decode(piece))) break;
+    const decode = pieceDecoder(first);
+    for await (const piece of afterZeros(bytes, path)) if (!onText(decode(piece))) return problems[0];
+    onText(decode());
     return problems[0];
+  } catch (error) {
+    if (error instanceof PastLimit) return error.message;
+    throw error;
   } finally {
     input.destroy();
   }

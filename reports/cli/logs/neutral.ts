@@ -8,8 +8,8 @@ import { Streams } from '../../logs/read/stream.ts';
 import { nameOf, numberInName } from '../../logs/read/writers.ts';
 import { openWhole, writing } from '../../whole-file.ts';
 import { UsageError } from '../exit-status.ts';
-import { readText } from './file-text.ts';
-import { isFile, modifiedAt, nameOfSource, type Sources, totalSize } from './sources.ts';
+import { isFile, readText } from './file-text.ts';
+import { modifiedAt, nameOfSource, type Sources, totalSize } from './sources.ts';
 
 /**
  * Copies the logs of servers and the zoo.cfg files, and returns the new paths. Other files are left out, because nobody

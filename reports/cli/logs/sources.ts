@@ -5,7 +5,7 @@ import { reasonOf } from '../../../scenarios/files.ts';
 import type { Logs } from '../../logs/facts.ts';
 import { LogsReader } from '../../logs/read/logs.ts';
 import { UsageError } from '../exit-status.ts';
-import { readText, STANDARD_INPUT } from './file-text.ts';
+import { isFile, readText, STANDARD_INPUT } from './file-text.ts';
 
 export interface Sources {
   /** `-` is standard input. */
@@ -92,9 +92,6 @@ export function findSources(paths: readonly string[]): Sources {
     dataFolders: foldersOf(files.filter(isData)),
   };
 }
-
-/** Unlike a pipe, it can be read twice. */
-export const isFile = (path: string): boolean => path !== STANDARD_INPUT && statOf(path)?.isFile() === true;
 
 export const totalSize = (paths: readonly string[]): number =>
   paths.reduce((sum, path) => sum + (statOf(path)?.size ?? 0), 0);

@@ -36,11 +36,11 @@ const COLLECTOR_DELAY_MS = 120_000;
 const TITLE = /^==> (.{1,300}) <==$/;
 const SNIFF_LENGTH = 4096;
 
-/** Judges by the beginning of a file. Zeros alone say nothing: see LineSplitter. */
+/** Judges by the control characters at the beginning of a file. Zeros alone say nothing: see LineSplitter. */
 function isBinary(beginning: string): boolean {
   const sample = beginning.replace(/\0+/g, '\0').slice(0, SNIFF_LENGTH);
-  const odd = sample.match(/[\0-\b\u000e-\u001a\ufffd]/g)?.length ?? 0;
-  return odd > 2 && odd > sample.length / 8;
+  const odd = sample.match(/[\0-\b\u000e-\u001a\u001c-\u001f\u007f-\u009f]/g)?.length ?? 0;
+  return odd > 2 && odd > sample.length / 16;
 }
 
 export function dateInName(path: string): number | undefined {

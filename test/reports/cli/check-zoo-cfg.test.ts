@@ -113,6 +113,24 @@ describe('`zabsim check` with a zoo.cfg', () => {
 });
 
 describe('files as people save them', () => {
+  const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
+
+  it.each([
+    ['UTF-16', utf16(THREE), 2, 'the file is in UTF-16, which ZooKeeper does not read'],
+    ['UTF-16 without a mark', utf16(THREE).subarray(2), 2, 'the file is in UTF-16'],
+    ['carriage returns', THREE.replaceAll('\n', '\r'), 0, '3 participants'],
+    [
+      'a path in UTF-8',
+      `${THREE}dataLogDir=/müller`,
+      0,
+      'takes `ü` for `Ã¼`\n  expected: the escape `\\u00fc`',
+    ],
+    ['a wrong number in UTF-8', `${THREE}maxClientCnxns=zwölf`, 2, 'input string: "zwÃ¶lf"'],
+    ['a wrong number in ISO-8859-1', latin1(`${THREE}maxClientCnxns=zwölf`), 2, 'input string: "zwölf"'],
+  ])('a zoo.cfg with %s is read as ZooKeeper does', async (_, content, status, words) => {
+    expect(await check(saved('zoo.cfg', content))).toEqual(ending(status, words));
+  });
+
   it.each([
     ['CRLF', servers(3).replaceAll('\n', '\r\n'), 0, '3 participants'],
     ['a byte order mark', `\ufeff${servers(3)}`, 2, 'begins with a byte order mark'],
