@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { LoadedZooCfg } from '../../scenarios/loader.ts';
 import { type Problem, toProblem } from '../../scenarios/yaml/problem.ts';
 import { counted } from '../../sim/plan/text/numbers.ts';
-import { printable } from '../text/display-width.ts';
+import { printable, shortened } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { tableLines } from '../text/table.ts';
 import { missingTime, zooCfgText } from '../text/zoo-cfg-text.ts';
@@ -68,13 +68,18 @@ function checkedScenario(name: string, loaded: LoadResult): Checked {
       json: { error: loaded.problems[0]?.message },
     };
   const { plan, warnings } = loaded;
-  return { problems: [], warnings, text: `${name}: valid, ${contentsText(plan)}\n`, json: contents(plan) };
+  return {
+    problems: [],
+    warnings,
+    text: `${printable(name)}: valid, ${contentsText(plan)}\n`,
+    json: contents(plan),
+  };
 }
 
 function checkedZooCfg(name: string, read: LoadedZooCfg, files: Files): Checked {
   const { version, dataDir, zookeeper, problems, warnings } = read;
   if ('error' in zookeeper) {
-    const text = `${name}: ZooKeeper ${version} does not start: ${printable(zookeeper.error)}\n`;
+    const text = `${printable(name)}: ZooKeeper ${version} does not start: ${printable(shortened(zookeeper.error))}\n`;
     return { problems, warnings, text, json: zookeeper };
   }
   if (read.config === undefined) return { problems, warnings, text: '', json: zookeeper };
@@ -83,7 +88,7 @@ function checkedZooCfg(name: string, read: LoadedZooCfg, files: Files): Checked 
   return {
     problems,
     warnings: message === '' ? warnings : [...warnings, toProblem(place, message, 'a higher initLimit')],
-    text: zooCfgText(name, { ...read, config: read.config, zookeeper }),
+    text: zooCfgText(printable(name), { ...read, config: read.config, zookeeper }),
     json: zookeeper,
   };
 }

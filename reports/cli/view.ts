@@ -11,7 +11,7 @@ export interface ViewOptions extends SourceOptions, Pick<SeedOptions, 'seed'> {
 
 const DEFAULT_SEED = '1';
 
-/** `zabsim view`: writes a run as a page into a temporary file, prints its path and opens it in the browser. */
+/** `zabsim view`: writes a run as a page into a file, prints its path and opens it in the browser. */
 export async function viewRun(
   deps: CommandLineDeps,
   scenario: string | undefined,

@@ -1,7 +1,10 @@
+import { counted } from '../../sim/plan/text/numbers.ts';
+import { printable, shortened } from '../text/display-width.ts';
+
 /** What a command of a job has found. */
 export interface JobReport {
   readonly title: string;
-  /** Paragraphs in Markdown. */
+  /** Paragraphs of plain text. */
   readonly text: readonly string[];
   readonly findings: readonly Finding[];
 }
@@ -13,8 +16,8 @@ const MAX_ANNOTATIONS = 10;
 export const annotations = ({ findings }: JobReport): string[] =>
   findings.slice(0, MAX_ANNOTATIONS).map((finding) => {
     const { subject, summary, evidence } = finding;
-    const lines = [...(evidence.length === 0 ? [summary] : []), ...findingLines(finding)];
-    return `::error title=${escapedProperty(`zabsim: ${subject}`)}::${escapedData(lines.join('\n'))}`;
+    const lines = [...(evidence.length === 0 ? [plain(summary)] : []), ...plainLines(finding)];
+    return `::error title=${escapedProperty(`zabsim: ${plain(subject)}`)}::${escapedData(lines.join('\n'))}`;
   });
 
 /** A workflow command is one line, so characters that would end it or one of its properties are percent-encoded. */
@@ -24,19 +27,41 @@ const escapedData = (text: string): string =>
 const escapedProperty = (text: string): string =>
   escapedData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 
+const plain = (text: string): string => printable(shortened(text));
+
+/** The commands stay whole. */
+const plainLines = (finding: Finding): readonly string[] =>
+  findingLines({ ...finding, evidence: finding.evidence.map(shortened) }).map(printable);
+
+/** GitHub drops the whole summary of a step if it has more than 1 MiB. */
+const MAX_FINDINGS = 100;
+
 /** A summary of the job in Markdown. */
 export function jobSummary({ title, text, findings }: JobReport): string {
+  const more = findings.length - MAX_FINDINGS;
   const lines = [
-    `### ${title}`,
-    ...text.flatMap((paragraph) => ['', paragraph]),
-    ...findings.flatMap((finding) => [
-      '',
-      `**${finding.subject}**: ${finding.summary}`,
-      ...fenced(findingLines(finding)),
-    ]),
+    `### ${markdown(title)}`,
+    ...text.flatMap((paragraph) => ['', ...paragraph.split('\n').map(markdown)]),
+    ...findings
+      .slice(0, MAX_FINDINGS)
+      .flatMap((finding) => [
+        '',
+        `**${markdown(finding.subject)}**: ${markdown(finding.summary)}`,
+        ...fenced(plainLines(finding)),
+      ]),
+    ...(more > 0 ? ['', `And ${counted(more, 'more finding')}.`] : []),
   ];
   return `${lines.join('\n')}\n`;
 }
+
+/** Markdown that shows a line of text as it is: without tags, links, emphasis, formulas, or the beginning of a list. */
+const markdown = (text: string): string =>
+  plain(text)
+    .trim()
+    .replace(/[\\`*_~[\]#|$]|^[-+=]|(?<=^\d+)[.)]|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
 
 /** The fence must be longer than any run of backticks in the text. */
 function fenced(lines: readonly string[]): string[] {

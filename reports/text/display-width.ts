@@ -1,7 +1,11 @@
 import stringWidth from 'string-width';
 
 const COLOUR = /\x1b\[[\d;]*m/g;
-const CONTROL = /[\x00-\x1f\x7f-\x9f]+/g;
+/** Control characters, and those of Unicode that end a line or reverse the direction of the text. */
+const CONTROL = /[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]+/g;
+/** GitHub's runner obeys `::name` at the beginning of a line of output, and `##[name` anywhere in it. */
+const WORKFLOW_COMMAND =
+  /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
 /** What a reader sees as one character may consist of several. */
 const SEGMENTER = new Intl.Segmenter('en');
 /** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */
@@ -37,8 +41,18 @@ export function displayWidth(text: string): number {
   return width;
 }
 
-/** Removes control characters, because a name from a scenario file must not control the terminal. */
-export const printable = (text: string): string => text.replace(CONTROL, ' ');
+/** Makes a text safe to print, because a name from a scenario file must not control the terminal or the job of CI. */
+export const printable = (text: string): string =>
+  text.replace(CONTROL, ' ').replace(WORKFLOW_COMMAND, '$& ');
+
+/** Like `printable`, for a message of several lines. */
+export const printableLines = (text: string): string => text.split('\n').map(printable).join('\n');
+
+const LONGEST_LINE = 2000;
+
+/** Leaves out the middle of a very long text. A message may quote a value that is as long as its file. */
+export const shortened = (text: string): string =>
+  text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE / 2)} … ${text.slice(-LONGEST_LINE / 4)}` : text;
 
 export const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 

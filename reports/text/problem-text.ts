@@ -1,6 +1,6 @@
 import type { Problem } from '../../scenarios/yaml/problem.ts';
 import { counted } from '../../sim/plan/text/numbers.ts';
-import { printable } from './display-width.ts';
+import { printable, shortened } from './display-width.ts';
 
 type Kind = 'error' | 'warning';
 
@@ -36,9 +36,3 @@ function problemText({ file, line, column, message, expected, suggestion }: Prob
     .map((text) => printable(shortened(text)))
     .join('\n');
 }
-
-const LONGEST_LINE = 2000;
-
-/** A message may quote a value that is as long as the file. */
-const shortened = (text: string): string =>
-  text.length > LONGEST_LINE ? `${text.slice(0, LONGEST_LINE / 2)} … ${text.slice(-LONGEST_LINE / 4)}` : text;

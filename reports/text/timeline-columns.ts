@@ -6,7 +6,7 @@ import { outcomeOfAnswer } from '../../sim/run/expectations/answers.ts';
 import type { Note } from '../../sim/trace/event-definition.ts';
 import { clientIndex, type Party } from '../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../sim/trace/trace-events.ts';
-import { displayWidth, truncate } from './display-width.ts';
+import { displayWidth, printable, truncate } from './display-width.ts';
 
 /**
  * A column of the timeline. Events that are too frequent for notes of their own are counted in it. To add a column, add
@@ -41,7 +41,7 @@ class ServerColumn implements Column {
   title(width: number): string {
     const { host, sid, learnerType } = this.server;
     const suffix = ` (${sid}${learnerType === 'OBSERVER' ? ' obs' : ''})`;
-    return truncate(truncate(host, Math.max(1, width - displayWidth(suffix))) + suffix, width);
+    return truncate(truncate(printable(host), Math.max(1, width - displayWidth(suffix))) + suffix, width);
   }
 
   /** Txns that are applied during recovery or synchronization are covered by the notes of those. */

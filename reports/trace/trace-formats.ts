@@ -7,6 +7,7 @@ import { partyNames, type PartyNames } from '../../sim/trace/party-names.ts';
 import { WORLD } from '../../sim/trace/party.ts';
 import { formatTime } from '../../sim/trace/trace-format.ts';
 import type { Write } from '../reporter.ts';
+import { printable } from '../text/display-width.ts';
 import { kindOf, type TraceEntry, type TraceWriter } from './trace-entry.ts';
 
 /** A run has hundreds of thousands of entries, so their lines are written in large pieces. */
@@ -46,7 +47,7 @@ export function traceText(plan: RunPlan, write: Write): TraceWriter {
     const who = whoText(entry, nameOf).padEnd(width);
     const id = 'message' in entry ? `#${entry.message.id}` : '';
     const what = whatText(entry, nameOf);
-    return [`${formatTime(entry.at).padStart(12)}  ${who}  ${id.padEnd(6)} ${what}`];
+    return [printable(`${formatTime(entry.at).padStart(12)}  ${who}  ${id.padEnd(6)} ${what}`)];
   });
 }
 

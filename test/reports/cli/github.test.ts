@@ -37,6 +37,24 @@ describe('zabsim run in a GitHub workflow', () => {
     expect(summary).toContain('npx zabsim run first --seed 1\n```\n');
   });
 
+  it('keeps the text of a user as text', async () => {
+    const text = ' <img src=x> [a](http://b) *c*\n# d \u001b[31m ';
+    const { stderr, stdout, files } = await commandLine(['run', 'first', '--seed', 'a\u001b[31m<b>'], {
+      ...WORLD,
+      simulate: (_plan, seed, sinks) =>
+        ended(sinks, seed, {
+          verdict: 'failed',
+          expectations: [{ text, met: false, seen: '```\n::error::forged ##[error]too' }],
+        }),
+    });
+    const summary = files.get('summary.md') ?? '';
+    expect(summary).toContain(String.raw`**&lt;img src=x&gt; \[a\](http\://b) \*c\* \# d  \[31m**: missed`);
+    expect(summary).toContain('````text\nseen instead: ``` : :error::forged ## [error]too\n');
+    expect(summary.replace(/^(`{3,})text$.*?^\1$/gms, '')).not.toContain('<');
+    expect(summary + stderr).not.toContain('\u001b');
+    expect(stdout).not.toMatch(/::error|##\[/);
+  });
+
   it('only writes a summary if everything passed, and nothing outside of a workflow', async () => {
     const passed = await commandLine(['run', 'first', '--seed', '2'], WORLD);
     expect(passed.stderr).toBe('');

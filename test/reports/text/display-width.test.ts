@@ -75,3 +75,11 @@ describe('a text in a column', () => {
     );
   });
 });
+
+describe('a very long word', () => {
+  it('is cut into full lines, and never inside a character', () => {
+    const lines = wrap('あ👨‍👩‍👧e\u0301'.repeat(20_000), 100);
+    expect(new Set(lines)).toEqual(new Set(['あ👨‍👩‍👧e\u0301'.repeat(20)]));
+    expect(lines).toHaveLength(1000);
+  });
+});
