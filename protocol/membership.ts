@@ -7,7 +7,7 @@ import type { ReconfigTxn } from './database/txn.ts';
 import { parseDynamicConfig } from './dynamic-configuration.ts';
 import type { Sid } from './ids.ts';
 import { createVerifier, type QuorumVerifier } from './quorum.ts';
-import { NO_TXNS, type Zxid } from './zxid.ts';
+import { epochOf, NO_TXNS, type Zxid } from './zxid.ts';
 
 /** A dynamic configuration file. */
 export interface Configuration extends Pick<EnsembleConfig, 'servers' | 'groups' | 'weights'> {
@@ -80,6 +80,22 @@ export class Membership {
   setLastSeen(configuration: Configuration): void {
     if (configuration.version <= this.#lastSeen.version) return;
     this.#lastSeen = configuration;
+    this.#save();
+  }
+
+  /**
+   * Differs: before an election, a server drops proposed members whose txn it has not logged. ZooKeeper keeps them, and
+   * may then never have a leader again (ZABSIM-26):
+   * 1. The voters write the proposed members, and lose the txn in a power loss. A joining server has logged it.
+   * 2. The voters need that server for a quorum of the proposed members.
+   * 3. It may not lead, and does not vote for or follow a server with a shorter history.
+   * Dropping is safe: the server has acknowledged neither the txn, nor the NEWLEADER of a later epoch.
+   */
+  dropUnlogged(lastZxid: Zxid, currentEpoch: number): void {
+    const { version } = this.#lastSeen;
+    const isUnlogged = lastZxid < version && currentEpoch <= epochOf(version);
+    if (!isUnlogged || hasSameMembers(this.#lastSeen, this.#current)) return;
+    this.#lastSeen = this.#current;
     this.#save();
   }
 

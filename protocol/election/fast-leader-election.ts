@@ -97,6 +97,9 @@ export class FastLeaderElection {
 
   /** FastLeaderElection.lookForLeader, up to its loop. */
   lookForLeader(): void {
+    const { membership, database, storage, release } = this.#context;
+    if (!release.unloggedMembersStay)
+      membership.dropUnlogged(database.lastProcessedZxid, defined(storage.currentEpoch, 'currentEpoch'));
     this.#recvset = new Map();
     this.#outofelection = new Map();
     this.#notTimeoutMs = this.#context.config.minNotificationInterval;

@@ -22,6 +22,7 @@ export class Quorums extends TraceReader {
     configurationWritten: (party, { current, next }) => {
       const electorate = electorateOf(current);
       this.#onDisk.set(party, electorate);
+      this.#withoutTxn.delete(party);
       if (next === undefined) this.#nextOnDisk.delete(party);
       else this.#nextOnDisk.set(party, electorateOf(next));
       this.#apply(party, electorate);
@@ -29,7 +30,13 @@ export class Quorums extends TraceReader {
     // The disk may be full.
     reconfigured: (party, { version, voters }) =>
       this.#apply(party, this.#proposed.get(version) ?? electorate(version, voters, this.#config)),
-    started: (party) => void this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#first),
+    started: (party) => {
+      this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#first);
+      this.#withoutTxn.delete(party);
+    },
+    voteChanged: (party, { zxid }) => {
+      if (zxid < (this.#nextOnDisk.get(party)?.version ?? -Infinity)) this.#withoutTxn.add(party);
+    },
     established: (party, { epoch }) => {
       // The new leader completes the reconfiguration that is in progress, or does not know of it. Either way it ends.
       for (const older of this.#next.keys()) if (older < epoch) this.#next.delete(older);
@@ -52,6 +59,8 @@ export class Quorums extends TraceReader {
   readonly #onDisk = new Map<Party, Electorate>();
   /** By server: the electorate of the reconfiguration on its disk that it does not know to be committed. */
   readonly #nextOnDisk = new Map<Party, Electorate>();
+  /** Servers that lack the txn of that reconfiguration. They may drop it, even if they cannot write that down. */
+  readonly #withoutTxn = new Set<Party>();
   readonly #first: Electorate;
   readonly #config: EnsembleConfig;
 
@@ -112,7 +121,7 @@ export class Quorums extends TraceReader {
 
   /** Whether these are enough to establish the leader. It completes the last reconfiguration that it knows of. */
   canLead(sids: readonly Sid[], party: Party): boolean {
-    const next = this.#nextOnDisk.get(party);
+    const next = this.#withoutTxn.has(party) ? undefined : this.#nextOnDisk.get(party);
     const isEnough = next === undefined || this.isQuorum((sid) => sids.includes(sid), next);
     return isEnough && this.containsQuorum(sids, party);
   }

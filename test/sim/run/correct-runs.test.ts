@@ -25,6 +25,9 @@ const RUNS = [
   ['election-splits', 'power/4806', 'elected'],
   ['restart-while-the-clock-stands-still', 'x1-1-clocks/98', 'clockChanged'],
   ['members-read-after-a-forgotten-reconfiguration', 't4-disk/3551', 'answered'],
+  ['local-session-moves-during-its-upgrade', 's2-1-watch/716', 'sessionRefused'],
+  ['joining-server-ahead-of-the-leader', 's1-2-reconf/417', 'configurationWritten'],
+  ['joining-server-with-the-best-vote', 's1-3-reconf/71', 'configurationWritten'],
 ] as const;
 
 describe('a run keeps every promise', () => {
@@ -46,5 +49,13 @@ describe('a run that leaves the fault model only when a server starts', () => {
       ['nothing-committed-lost', 'flipBit: zk5, in: snapshot at 3.705 s'],
     ]);
     expect(verdict).toBe('kept');
+  });
+});
+
+describe('a release with ZABSIM-26 never has a leader again', () => {
+  it.each(RUNS.filter(([name]) => name.startsWith('joining-server')))('in %s', (name, seed) => {
+    const plan = libraryPlan(`test/testdata/correct-runs/${name}.yaml`);
+    const { promises } = runSimulation({ ...plan, release: 'ZABSIM-26' }, seed);
+    expect(promises.filter(({ kept }) => !kept).map((promise) => promise.name)).toEqual(['liveness']);
   });
 });

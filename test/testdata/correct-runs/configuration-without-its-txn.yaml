@@ -2,6 +2,7 @@ name: configuration-without-its-txn
 description: >
   The leader loses the txn of a reconfiguration, but not the proposed configuration, and completes it when it leads
   again. /zookeeper/config has changed without a txn, and a client that sets its watch again is told so.
+release: ZABSIM-26
 generated: true
 ensemble:
   servers:
