@@ -33,6 +33,7 @@ import { allOf } from './trace-reader.ts';
  * - A deposed leader tells this to a client whose session it does not know yet, or accepts a session that has ended.
  * - A read-only server tells this to a client whose local session has become a global one, if it lost its leader before
  *   it knew that (ReadOnlyZooKeeperServer.validateSession).
+ * - A local session cannot move. Another server says that it has expired, even if its upgrade is on its way.
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
  * Not looked at: an expiry that is up to two ticks and a second late; a local session that never expires, or whose
  * client is told so too early; a client that gives up its session too late; whether a server that says that it has too
@@ -61,6 +62,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
     {
       delivered: (party, { from, packet }) => {
         if (packet.type === 'connectResponse') this.#isNotRevived(party, from, packet);
+        else if (packet.type === 'connectRequest') this.#onAskedFor(from, packet.sessionId);
         else if (packet.type === 'reply' && packet.xid === PING_XID && packet.err === ErrorCode.OK)
           this.#onPingAnswered(party, packet.zxid);
       },
@@ -76,6 +78,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
       },
       keeperState: (client, { state, sessionId }) => {
         if (state === 'Expired') this.#onExpired(client, sessionId);
+        if (state !== 'Disconnected') this.#askedWhileLocal.delete(client);
         if (isSessionOver(state) && !this.#isGlobal(sessionId)) this.#handshakes.forget(sessionId);
       },
       answered: (_client, event) => this.#onAnswered(event),
@@ -91,6 +94,8 @@ export class SessionsAndEphemerals extends PromiseChecker {
   readonly #proposed = new Set<SessionId>();
   /** For each client: its last session whose end was committed, and when. */
   readonly #closedAt = new Map<Party, { readonly session: SessionId; readonly at: Micros }>();
+  /** Clients that have asked for their session, since they were last connected, before it was a global one. */
+  readonly #askedWhileLocal = new Set<Party>();
   /** Curator gives up when it has been disconnected for the timeout. */
   readonly #impatient = this.context.clientsWith(
     (client) => libraryOf(client).givesUp === 'when it is disconnected',
@@ -184,6 +189,11 @@ export class SessionsAndEphemerals extends PromiseChecker {
 
   // ---------------------------------------------------------------------------------------- expiry as clients see it
 
+  #onAskedFor(client: Party, session: SessionId): void {
+    const isLocal = this.context.plan.ensemble.localSessionsEnabled && !this.#sessions.open.has(session);
+    if (isLocal && session !== NO_SESSION) this.#askedWhileLocal.add(client);
+  }
+
   /**
    * A client may be told that its session has expired only if a leader is closing it, or if the client itself has
    * been cut off for too long.
@@ -196,6 +206,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
     const heard = this.#states.heardAt(client);
     const mayBeOver =
       timeOut === undefined ||
+      this.#askedWhileLocal.has(client) ||
       this.#mayBeOver.has(session) ||
       this.#expiries.hadDeposedLeader(this.now - fromMs(tickTime * syncLimit));
     // Since 3.9.3 the Java client gives up its session after 4/3 of the timeout without a word from any server.
