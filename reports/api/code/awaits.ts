@@ -202,7 +202,9 @@ export class Awaits {
   get waitsOutside(): boolean {
     const newest = this.#newest;
     if (this.#lastRequest === undefined || newest.length === 0) return true;
-    return newest.some(({ outside }) => outside !== undefined);
+    // A promise of an earlier turn may be the loser of a race, or belong to a function that a compiler has rewritten.
+    const hasJustBegun = this.#lastOutside?.turn === this.#turn;
+    return newest.some(({ outside, turn }) => outside !== undefined || (hasJustBegun && turn < this.#turn));
   }
 
   /** The pending promises of the latest turn that has left one. Older ones are mostly the losers of a race. */

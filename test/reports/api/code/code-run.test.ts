@@ -232,6 +232,14 @@ describe('code that does not go on', () => {
     );
   });
 
+  it('stops the run if it waits for a file after a race whose loser is still pending', async () => {
+    const alice: ClientFunction = async (zk) => {
+      await Promise.race([new Promise(() => undefined), zk.exists('/', false)]);
+      await readFile(import.meta.filename);
+    };
+    expect(await errorOf(simulate(PLAN, { clients: { alice } }))).toContain('outside of the simulation');
+  });
+
   it.each<[string, ClientFunction]>([
     ['throws', (zk) => zk.get('/missing')],
     ['waits for a file', readsFile],
