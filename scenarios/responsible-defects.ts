@@ -7,8 +7,17 @@ import { isBroken, type BrokenBy, type PromiseResult } from '../sim/run/result.t
 import { shapeOf } from './fuzz/shape.ts';
 import { canBreak, onlyDelays } from './possible-causes.ts';
 
-/** What a search needs: it yields a plan, and gets the result of a run of this plan with the same seed. */
-export type Reruns<Found> = Generator<RunPlan, Found, Rerun>;
+/** What a search needs: it yields a plan, and gets the result of a run of this plan with the seed `seedFor` gives. */
+export type Reruns<Found> = Generator<RerunPlan, Found, Rerun>;
+
+/** `variant`: the run is to have another timing than the one that failed. */
+type RerunPlan = RunPlan & { readonly variant?: number };
+
+export const seedFor = ({ variant }: RerunPlan, seed: string): string =>
+  variant === undefined ? seed : `${seed}/${variant}`;
+
+/** With so many other seeds, the search tries whether a failure needs a defect. */
+const VARIANTS = 6;
 
 export interface Rerun {
   readonly promises: readonly PromiseResult[];
@@ -62,9 +71,9 @@ export function* explainBrokenPromises(
  */
 export function responsibleFor(promise: string, plan: RunPlan, seed: string): BrokenBy | undefined {
   if (knownDefectsOf(plan).length === 0) return undefined;
-  const run = (of: RunPlan): Rerun => {
+  const run = (of: RerunPlan): Rerun => {
     const asked = new Set<BehaviourName>();
-    const broken = new JudgedRun(of, seed, { asked }).runUntilBroken(promise);
+    const broken = new JudgedRun(of, seedFor(of, seed), { asked }).runUntilBroken(promise);
     return { promises: broken === undefined ? [] : [broken], asked };
   };
   try {
@@ -89,6 +98,8 @@ class Search {
   readonly #defects: readonly string[];
   /** All promises use the same runs. */
   readonly #runs: FinishedRun[] = [];
+  /** The runs with other seeds, by their variant and the defects that are repaired. */
+  readonly #variants = new Map<string, readonly PromiseResult[]>();
 
   constructor(plan: RunPlan, defects: readonly string[]) {
     this.#plan = plan;
@@ -116,7 +127,41 @@ class Search {
     const sufficient: string[] = [];
     for (const defect of needed)
       if (yield* this.#breaksAlone(defect, suspects, promise)) sufficient.push(defect);
-    return sufficient.length === 1 ? { defects: sufficient } : { defects: needed, how: 'together' };
+    const defects =
+      sufficient.length === 1 ? sufficient : yield* this.#neededByAllSeeds(needed, suspects, promise);
+    return defects.length === 1 ? { defects } : { defects, how: 'together' };
+  }
+
+  /** A defect has only shifted the timing of this seed if the others fail in the same way with another seed. */
+  *#neededByAllSeeds(
+    needed: readonly string[],
+    suspects: readonly string[],
+    promise: PromiseResult,
+  ): Reruns<readonly string[]> {
+    const causes: string[] = [];
+    const recursWith = (defects: readonly string[]): Reruns<boolean> =>
+      this.#recursWithout(
+        suspects.filter((suspect) => !defects.includes(suspect)),
+        promise,
+      );
+    for (const defect of needed)
+      if (!(yield* recursWith(needed.filter((other) => other !== defect)))) causes.push(defect);
+    // Two defects may each be able to take the place of the other. Then neither is innocent.
+    const isAmbiguous = needed.length - causes.length > 1 && !(yield* recursWith(causes));
+    return causes.length === 0 || isAmbiguous ? needed : causes;
+  }
+
+  /** Whether another seed breaks the promise in the same way, without these defects. */
+  *#recursWithout(repaired: readonly string[], promise: PromiseResult): Reruns<boolean> {
+    const plan = repairedPlan(this.#plan, repaired);
+    for (let variant = 1; variant <= VARIANTS; variant++) {
+      const key = `${variant} ${repaired.join()}`;
+      const promises = this.#variants.get(key) ?? (yield { ...plan, variant }).promises;
+      this.#variants.set(key, promises);
+      if (promises.some((one) => isBroken(one) && shapeOfPromise(one) === shapeOfPromise(promise)))
+        return true;
+    }
+    return false;
   }
 
   /**

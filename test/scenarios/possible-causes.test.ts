@@ -7,6 +7,7 @@ import {
   explainBrokenPromises,
   knownDefectsOf,
   responsibleFor,
+  seedFor,
 } from '../../scenarios/responsible-defects.ts';
 import type { BrokenBy, PromiseResult } from '../../sim/run/result.ts';
 import { loadScenario } from '../../scenarios/loader.ts';
@@ -29,14 +30,15 @@ it('allows each defect to break the promise that its scenario breaks', () => {
   expect(histories.filter(({ issue, breaks }) => !canBreak(issue, breaks))).toEqual([]);
 });
 
-/** What is blamed if the promise is broken exactly in the runs that have all of these defects. */
-function blameFor(name: string, needed: readonly string[]): BrokenBy | undefined {
+/** What is blamed if the promise is broken exactly in the runs that have all of the defects that their seed needs. */
+function blameFor(name: string, needed: readonly string[], byOtherSeeds = needed): BrokenBy | undefined {
   const promise = (kept: boolean): PromiseResult => ({ name, kept, checked: 1, evidence: ['it is broken'] });
   const search = explainBrokenPromises(planOf({ release: '3.4.13' }), [promise(false)]);
   let step = search.next();
   while (step.done !== true) {
     const defects = knownDefectsOf(step.value);
-    step = search.next({ promises: [promise(!needed.every((defect) => defects.includes(defect)))] });
+    const ofSeed = seedFor(step.value, '1') === '1' ? needed : byOtherSeeds;
+    step = search.next({ promises: [promise(!ofSeed.every((defect) => defects.includes(defect)))] });
   }
   return step.value[0]?.brokenBy;
 }
@@ -52,4 +54,10 @@ it.each([
 it('blames a delay alone for a standstill, but never for lost data', () => {
   expect(blameFor('liveness', ['ZOOKEEPER-3756'])).toEqual({ defects: ['ZOOKEEPER-3756'] });
   expect(blameFor('nothing-committed-lost', ['ZOOKEEPER-3756'])).toBeUndefined();
+});
+
+it('does not blame a defect that may damage data, if other seeds fail in the same way without it', () => {
+  const [cause, other] = ['ZOOKEEPER-3911', 'ZOOKEEPER-4712'];
+  expect(blameFor('quorum-commits', [cause, other], [cause])).toEqual({ defects: [cause] });
+  expect(blameFor('quorum-commits', [cause, other])).toEqual({ defects: [cause, other], how: 'together' });
 });
