@@ -64,6 +64,11 @@ export class Membership {
     return this.#verifiers.some(({ votingMembers }) => votingMembers.has(sid));
   }
 
+  /** Whether the server has a vote only in the proposed configuration. */
+  isJoining(sid: Sid): boolean {
+    return this.isVoter(sid) && !this.verifier.votingMembers.has(sid);
+  }
+
   get voters(): Iterable<Sid> {
     return this.#verifiers.length === 1
       ? this.verifier.votingMembers

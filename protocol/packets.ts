@@ -33,6 +33,8 @@ export interface Notification {
   readonly electionEpoch: number;
   /** The configuration of the sender. Only with reconfigEnabled. */
   readonly config?: Configuration | undefined;
+  /** The proposed configuration, if the proposed leader votes only there. ZooKeeper has no such vote (ZABSIM-26). */
+  readonly next?: Configuration | undefined;
 }
 
 /**

@@ -98,7 +98,7 @@ export class FastLeaderElection {
   /** FastLeaderElection.lookForLeader, up to its loop. */
   lookForLeader(): void {
     const { membership, database, storage, release } = this.#context;
-    if (!release.unloggedMembersStay)
+    if (!release.joiningServerBlocksTheElection)
       membership.dropUnlogged(database.lastProcessedZxid, defined(storage.currentEpoch, 'currentEpoch'));
     this.#recvset = new Map();
     this.#outofelection = new Map();
@@ -178,6 +178,7 @@ export class FastLeaderElection {
     const { serverState, currentVote } = this.#init.peer;
     const { config, release } = this.#context;
     if (serverState === 'LOOKING' && this.#adoptConfiguration(notification)) return;
+    if (serverState === 'LOOKING') this.#adoptNext(notification);
     if (!this.#isVoter(from)) {
       const isNew = config.reconfigEnabled && serverState === 'LOOKING' && !release.lastVoteLooksNew;
       if (!isNew) this.#reply(from, currentVote, this.#logicalclock);
@@ -204,6 +205,12 @@ export class FastLeaderElection {
     return true;
   }
 
+  /** A server that has missed a reconfiguration learns of it from a vote for a joining server. See `#standIfAhead`. */
+  #adoptNext({ next, peerEpoch }: Notification): void {
+    if (next !== undefined && peerEpoch >= defined(this.#context.storage.currentEpoch, 'currentEpoch'))
+      this.#context.setLastSeen(next);
+  }
+
   #reply(to: Sid, candidate: Candidate, electionEpoch: number): void {
     this.#init.manager.toSend(to, this.#notification(candidate, electionEpoch));
   }
@@ -217,9 +224,11 @@ export class FastLeaderElection {
 
   #notification({ leader, zxid, peerEpoch }: Candidate, electionEpoch: number): Notification {
     const state = this.#init.peer.serverState;
-    const { config, membership } = this.#context;
+    const { config, membership, release } = this.#context;
     const notification = { type: 'notification', state, leader, zxid, peerEpoch, electionEpoch } as const;
-    return config.reconfigEnabled ? { ...notification, config: membership.current } : notification;
+    if (!config.reconfigEnabled) return notification;
+    const next = membership.isJoining(leader) && !release.joiningServerBlocksTheElection;
+    return { ...notification, config: membership.current, ...(next && { next: membership.lastSeen }) };
   }
 
   // ------------------------------------------------------------------------------------- lookForLeader's loop
@@ -261,9 +270,25 @@ export class FastLeaderElection {
       this.#updateProposal(n);
       this.#sendNotifications();
     }
+    this.#standIfAhead(n);
     this.#recvset.set(from, lookingVote(n, n.electionEpoch));
     const supporters = this.#getVoteTracker(this.#recvset, lookingVote(this.#proposal, this.#logicalclock));
     this.#isFinalizing = supporters.hasQuorum;
+  }
+
+  /**
+   * Differs: a joining server proposes itself if a candidate that has logged the reconfiguration is behind it. That
+   * candidate needs a quorum of the new members, and cannot lead a server with a longer history, which may be committed.
+   * In ZooKeeper the joining server votes for nobody, and no leader may ever be established again (ZABSIM-26).
+   */
+  #standIfAhead(vote: Candidate): void {
+    const { membership, self, release } = this.#context;
+    if (this.#proposal.leader !== NO_CANDIDATE.leader || !membership.isJoining(self.sid)) return;
+    const own = { ...this.#proposal, leader: self.sid };
+    const isAhead = vote.zxid >= membership.lastSeen.version && this.#beats(own, vote);
+    if (!isAhead || release.joiningServerBlocksTheElection) return;
+    this.#updateProposal(own);
+    this.#sendNotifications();
   }
 
   #joinRound(round: number, vote?: Candidate): void {

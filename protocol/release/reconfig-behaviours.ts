@@ -55,9 +55,9 @@ export const RECONFIG_BEHAVIOURS = {
     does: 'A server that looks for a leader sends its vote of the last election, as if it were new, to servers without a vote.',
     in: ALL,
   },
-  unloggedMembersStay: {
+  joiningServerBlocksTheElection: {
     issue: 'ZABSIM-26',
-    does: 'Voters that have lost the txn of a reconfiguration still need a quorum of its members. If only a joining server has that txn, no leader is established again.',
+    does: 'If a reconfiguration needs a joining server that has logged more than all voters, no leader is established again.',
     in: ALL,
   },
 } as const;

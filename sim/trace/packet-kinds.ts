@@ -60,6 +60,7 @@ const PACKETS: { readonly [Type in PacketType]: PacketDefinition<Member<Packet, 
     fields: {
       ...{ state: text, leader: number, zxid: number, peerEpoch: number, electionEpoch: number },
       config,
+      next: config,
     },
   },
   FOLLOWERINFO: { code: 8, kind: 'sync', fields: LEARNER_INFO },

@@ -28,6 +28,8 @@ const RUNS = [
   ['local-session-moves-during-its-upgrade', 's2-1-watch/716', 'sessionRefused'],
   ['joining-server-ahead-of-the-leader', 's1-2-reconf/417', 'configurationWritten'],
   ['joining-server-with-the-best-vote', 's1-3-reconf/71', 'configurationWritten'],
+  ['joining-server-leads', 's3-1-reconf/288', 'established'],
+  ['joining-server-with-errors-behind-the-reconfiguration', 's1-4-reconf/207', 'established'],
 ] as const;
 
 describe('a run keeps every promise', () => {
