@@ -15,11 +15,13 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
 export class DurablePositions extends TraceReader {
   readonly handlers: EventHandlers = {
     logFlushed: (party, { zxid }) => {
-      this.#open(party).log = zxid;
+      const disk = this.#open(party);
+      if (!disk.hasGap) disk.log = zxid;
     },
     snapshotWritten: (party, { zxid, durable }) => {
       const disk = this.#open(party);
       if (durable && zxid > disk.snapshot) disk.snapshot = zxid;
+      if (durable) disk.hasGap = false;
     },
     // A snapshot beyond the cut must not come back either (ZOOKEEPER-4837).
     logTruncated: (party, { zxid }) => shorten(this.#open(party), zxid),
@@ -41,13 +43,16 @@ export class DurablePositions extends TraceReader {
       this.unfinishedCut = disk.unfinishedCut;
       disk.unfinishedCut = undefined;
       disk.isStarting = false;
+      disk.hasGap = false;
       disk.log = lastZxid;
       if (disk.snapshot > lastZxid) disk.snapshot = lastZxid;
     },
-    dataDamaged: (party, { refuses, lastZxid }) => {
+    dataDamaged: (party, { refuses, before, lastZxid }) => {
       const disk = this.#open(party);
       // Data that makes the server refuse to start are still there.
-      if (!refuses) disk.log = disk.snapshot = disk.beforeEnd = lastZxid;
+      if (refuses) return;
+      disk.log = disk.snapshot = disk.beforeEnd = lastZxid;
+      disk.hasGap ||= lastZxid < before;
     },
   };
   readonly #disks = new Map<Party, Disk>();
@@ -93,6 +98,8 @@ interface Disk {
   /** Started, and its data are not read yet: if it crashes now, the crash before that still counts. */
   isStarting: boolean;
   unfinishedCut: Zxid | undefined;
+  /** A fault has shortened the history. A running server does not know that, and what it logs does not continue it. */
+  hasGap: boolean;
 }
 
 const emptyDisk = (): Disk => ({
@@ -100,6 +107,7 @@ const emptyDisk = (): Disk => ({
   snapshot: NO_TXNS,
   beforeEnd: NO_TXNS,
   isStarting: false,
+  hasGap: false,
   unfinishedCut: undefined,
 });
 

@@ -42,8 +42,9 @@ interface Owed {
  * - A snapshot that came from the leader is lost: an older snapshot and the log after the lost one lack the txns in
  *   between.
  *
- * Data that is unreadable when the fault strikes may be readable at the next start, because a snapshot that was only in
- * the page cache hides the damaged file. The damage is then judged by what the server has recovered.
+ * Two kinds of damage show only later, and are judged by what the server recovers at its next start:
+ * - Unreadable data may become readable, because a snapshot that was only in the page cache hides the damaged file.
+ * - A running server without a vote goes on logging behind the gap that the damage has left. It must not get a vote.
  */
 export class FaultModel implements TraceSink {
   readonly outside: OutsideFault[] = [];
@@ -55,8 +56,11 @@ export class FaultModel implements TraceSink {
   readonly #owed = new Map<Party, Owed>();
   /** By server: the newest snapshot that was written with an fsync, as one from a leader is. */
   readonly #installed = new Map<Party, Zxid>();
-  /** By server: the promises that were unbroken when it started with unreadable data. */
+  /** By server: the promises that were unbroken when it started, before it replayed its log. */
   readonly #unbrokenAtStart = new Map<Party, readonly string[]>();
+  /** By server without a vote: the fault that has shortened the history on its disk while it was running. */
+  readonly #gaps = new Map<Party, string>();
+  readonly #running = new Set<Party>();
   #fault: { readonly text: string; readonly at: Micros } | undefined;
 
   /** Whether this plan has faults that the model must judge. */
@@ -68,7 +72,7 @@ export class FaultModel implements TraceSink {
     this.#checkers = checkers;
     this.#nameOf = partyNames(plan);
     this.#voters = new Set();
-    this.#addVoters(initialConfiguration(plan.ensemble));
+    this.#addVoters(0, initialConfiguration(plan.ensemble));
   }
 
   /** The first fault that voided this promise, in the words of a result. */
@@ -78,19 +82,46 @@ export class FaultModel implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type === 'dataDamaged') this.#onDamage(at, party, event);
-    else if (event.type === 'fault') this.#fault = { text: event.text, at };
-    else if (event.type === 'snapshotWritten' && event.durable) this.#installed.set(party, event.zxid);
-    else if (event.type === 'started' && this.#owed.has(party))
-      this.#unbrokenAtStart.set(party, this.#unbroken);
-    else if (event.type === 'logTruncated') this.#onTruncated(party, event.zxid);
-    else if (event.type === 'recovered') this.#onRecovered(at, party, event);
-    else if (event.type === 'proposed' && event.txn.body.type === 'reconfig')
-      this.#addVoters(configurationIn(event.txn.body));
+    switch (event.type) {
+      case 'fault':
+        this.#fault = { text: event.text, at };
+        return;
+      case 'dataDamaged':
+        return this.#onDamage(at, party, event);
+      case 'snapshotWritten':
+        return event.durable ? this.#onInstalled(party, event.zxid) : undefined;
+      case 'logTruncated':
+        return this.#onTruncated(party, event.zxid);
+      case 'started':
+        this.#running.add(party);
+        this.#unbrokenAtStart.set(party, this.#unbroken);
+        return;
+      case 'crashed':
+      case 'exited':
+        this.#running.delete(party);
+        return;
+      case 'recovered':
+        return this.#onRecovered(at, party, event);
+      case 'proposed':
+        return event.txn.body.type === 'reconfig'
+          ? this.#addVoters(at, configurationIn(event.txn.body))
+          : undefined;
+      default:
+    }
   }
 
-  #addVoters(configuration: Configuration): void {
-    for (const sid of createVerifier(configuration).votingMembers) this.#voters.add(serverParty(sid));
+  #addVoters(at: Micros, configuration: Configuration): void {
+    for (const sid of createVerifier(configuration).votingMembers) {
+      const party = serverParty(sid);
+      const fault = this.#gaps.get(party);
+      if (fault !== undefined && !this.#voters.has(party)) this.#leave(at, fault);
+      this.#voters.add(party);
+    }
+  }
+
+  #onInstalled(party: Party, zxid: Zxid): void {
+    this.#installed.set(party, zxid);
+    this.#gaps.delete(party);
   }
 
   #onDamage(at: Micros, party: Party, damage: Damage): void {
@@ -100,11 +131,10 @@ export class FaultModel implements TraceSink {
       return;
     }
     this.#owed.delete(party);
-    this.#unbrokenAtStart.delete(party);
     const isShort = damage.lastZxid < owed.zxid || damage.epoch < owed.epoch;
     const isCounted = this.#voters.has(party) || damage.what === 'loseLog';
-    if ((isShort && isCounted) || damage.hasHole)
-      this.outside.push({ fault: owed.fault, atMs: toMs(at), promises: this.#unbroken });
+    if ((isShort && isCounted) || damage.hasHole) this.#leave(at, owed.fault);
+    else if (isShort && this.#running.has(party)) this.#gaps.set(party, owed.fault);
   }
 
   /** A server does not owe what its leader has told it to remove. */
@@ -114,12 +144,18 @@ export class FaultModel implements TraceSink {
   }
 
   #onRecovered(at: Micros, party: Party, { lastZxid, snapshotZxid }: EventOf<'recovered'>): void {
-    const [owed, promises] = [this.#owed.get(party), this.#unbrokenAtStart.get(party)];
-    if (owed === undefined || promises === undefined) return;
+    const owed = this.#owed.get(party);
+    const fault = owed?.fault ?? this.#gaps.get(party);
     this.#owed.delete(party);
-    this.#unbrokenAtStart.delete(party);
-    const hasHole = snapshotZxid < (this.#installed.get(party) ?? NO_TXNS);
-    if (lastZxid < owed.zxid || hasHole) this.outside.push({ fault: owed.fault, atMs: toMs(at), promises });
+    this.#gaps.delete(party);
+    const installed = this.#installed.get(party) ?? NO_TXNS;
+    const hasHole = snapshotZxid < installed && installed < lastZxid;
+    if (fault !== undefined && (hasHole || lastZxid < (owed?.zxid ?? NO_TXNS)))
+      this.#leave(at, fault, this.#unbrokenAtStart.get(party));
+  }
+
+  #leave(at: Micros, fault: string, promises = this.#unbroken): void {
+    this.outside.push({ fault, atMs: toMs(at), promises });
   }
 
   get #unbroken(): readonly string[] {

@@ -199,6 +199,13 @@ describe('a reconfiguration', () => {
     expect(new World().propose(1, 2, 3, 4).damage(1, OBSERVER, whole, nothing).model.outside).toHaveLength(1);
   });
 
+  it('must not give a vote to a server that has gone on running with a gap in its history', () => {
+    const world = new World();
+    world.model.onEvent(0, OBSERVER, { type: 'started', incarnation: 1 });
+    expect(world.damage(1, OBSERVER, whole, nothing).model.outside).toEqual([]);
+    expect(world.propose(1, 2, 3, 4).model.outside).toHaveLength(1);
+  });
+
   it('leaves the data of a former voter in use', () => {
     expect(new World().propose(1, 2).damage(1, 3, whole, nothing).model.outside).toHaveLength(1);
   });

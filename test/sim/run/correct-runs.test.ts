@@ -30,6 +30,7 @@ const RUNS = [
   ['joining-server-with-the-best-vote', 's1-3-reconf/71', 'configurationWritten'],
   ['joining-server-leads', 's3-1-reconf/288', 'established'],
   ['joining-server-with-errors-behind-the-reconfiguration', 's1-4-reconf/207', 'established'],
+  ['observer-logs-behind-a-gap', 's3-2-reconf/16', 'dataDamaged'],
 ] as const;
 
 describe('a run keeps every promise', () => {
