@@ -33,7 +33,14 @@ export function nodeDeps(signals: readonly NodeJS.Signals[] = []): CommandLineDe
     }),
     nowMs: () => performance.now(),
     files: nodeFiles(() => interrupt.listen()),
-    pages: PAGES,
+    pages: {
+      ...PAGES,
+      writeTemporary(name, text) {
+        // A signal that ended the process now would leave a draft.
+        interrupt.listen();
+        return PAGES.writeTemporary(name, text);
+      },
+    },
     nodeVersions: installedNodes(process.env.PATH),
     scenarios,
     writeScenario: async (plan, header) =>

@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, describe, expect, inject, it, vi } from 'vitest';
+import type { ClientContext } from '../../../reports/api/code/context.ts';
+import { toKeepEveryPromise } from '../../../reports/api/matchers/matchers.ts';
+import { simulate } from '../../../reports/api/simulate.ts';
 import { startEnsemble } from '../../../reports/api/start-ensemble.ts';
 import type { CommandLineDeps } from '../../../reports/cli/deps.ts';
 import { scriptedWorker } from '../../support/fuzz-world.ts';
@@ -21,7 +24,11 @@ async function withRoomFor<Result>(bytes: number, work: () => Promise<Result>): 
   const limit = (soft: number | string) =>
     execFileSync('prlimit', [`--pid=${process.pid}`, `--fsize=${soft}:`]);
   limit(bytes);
-  return work().finally(() => limit('unlimited'));
+  try {
+    return await work();
+  } finally {
+    limit('unlimited');
+  }
 }
 
 type Change = (deps: CommandLineDeps, printed: Printed) => Partial<CommandLineDeps>;
@@ -124,6 +131,20 @@ describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
     expect([status, stdout]).toEqual([2, expect.stringContaining('--seed 2')]);
     expect(readFileSync(`${FOLDER}-a.html`, 'utf8') === page).toBe(true);
     expect(readFileSync(`${FOLDER}-a.xml`, 'utf8')).toMatch(/\(seed 2\).*<\/testsuites>\n$/s);
+  });
+
+  it('a matcher shows its evidence, and says that the run was not saved', async () => {
+    const enters = (_zk: unknown, { enter }: ClientContext): void => enter('lock');
+    const result = await simulate(STORY, { seed: 1, clients: { alice: enters, bob: enters } });
+    const isHonest = fc.asyncProperty(fc.nat(300), async (bytes) => {
+      const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
+      const message = await withRoomFor(bytes, () =>
+        Promise.resolve(toKeepEveryPromise.call({ folder }, result).message()),
+      );
+      expect(message).toMatch(/mutual-exclusion.*was not saved: cannot write .*: no space left/s);
+      expect(filesIn(folder).size).toBe(0);
+    });
+    await fc.assert(isHonest, { numRuns: 3 });
   });
 
   it('`startEnsemble` goes on, but does not judge a recording with a gap', async () => {

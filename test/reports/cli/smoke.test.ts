@@ -51,7 +51,7 @@ describe('the program', () => {
   it('finds the same with one worker process as with two', () => {
     const findings = (jobs: string): unknown => {
       const words = ['--runs', '10', '--seed', '1', '--profile', 'quick', '--jobs', jobs, '--json'];
-      const { status, stdout } = zabsimIn(newFolder(), 'fuzz', ...words);
+      const { status, stdout } = zabsimIn(newFolder(), 'fuzz', '--run-timeout', '20m', ...words);
       expect(status).toBe(0);
       return { ...(JSON.parse(stdout) as object), seconds: 0, runsPerSecond: 0 };
     };

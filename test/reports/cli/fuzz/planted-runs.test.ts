@@ -7,7 +7,7 @@ import { loadText } from '../../../../scenarios/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import type { CommandLineDeps } from '../../../../reports/cli/deps.ts';
 import { ProcessWorker } from '../../../../reports/cli/fuzz/process-worker.ts';
-import { planOfSpec } from '../../../../reports/cli/fuzz/worker-jobs.ts';
+import { type FuzzWorker, planOfSpec } from '../../../../reports/cli/fuzz/worker-jobs.ts';
 import { runCommandLine } from '../../../../reports/cli/program.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { drawRunSpec } from '../../../../scenarios/fuzz/search/search.ts';
@@ -18,9 +18,26 @@ import { dependenciesOf } from '../../../support/command-line.ts';
 const PLANTED = pathToFileURL('test/testdata/planted-runs.mjs');
 const RUNS = 6;
 
+/** Only the run that never ends gets little time, so that no other one counts as hung on a busy machine. */
+function plantedWorker(): FuzzWorker {
+  const limits = { timeoutMs: 0, heapMb: 128 };
+  const worker = new ProcessWorker(limits, [], PLANTED);
+  return {
+    async *run(job) {
+      for (const index of job.indexes) {
+        limits.timeoutMs = index === 1 ? 500 : 600_000;
+        yield* worker.run({ ...job, indexes: [index] });
+      }
+    },
+    replay: (job) => worker.replay(job),
+    shrink: (job) => worker.shrink(job),
+    close: () => worker.close(),
+  };
+}
+
 describe('a campaign with runs that hang, run out of memory or throw', () => {
   const { deps, written, files } = dependenciesOf({
-    worker: () => new ProcessWorker({ timeoutMs: 8_000, heapMb: 128 }, [], PLANTED),
+    worker: plantedWorker,
   });
   let status = 0;
   let report: FuzzReport;
@@ -39,7 +56,7 @@ describe('a campaign with runs that hang, run out of memory or throw', () => {
     const words = ['--runs', String(RUNS), '--seed', '7', '--profile', 'quick', '--strategy', 'random'];
     status = await runCommandLine(real, ['fuzz', ...words, '--jobs', '2', '--json']);
     report = JSON.parse(written.stdout) as FuzzReport;
-  }, 120_000);
+  });
 
   it('goes on to its end, and ends with status 70', () => {
     expect(report).toMatchObject({ runs: RUNS, failures: [], interrupted: false });
@@ -47,7 +64,7 @@ describe('a campaign with runs that hang, run out of memory or throw', () => {
   });
 
   it.each([
-    [1, 'hung', 'stopped after 8 s'],
+    [1, 'hung', 'stopped after 0.5 s'],
     [2, 'outOfMemory', 'memory'],
     [3, 'threw', 'planted'],
   ] as const)('reports run %i by its seed, because it %s', (index, kind, error) => {

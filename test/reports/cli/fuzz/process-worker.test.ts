@@ -14,7 +14,7 @@ const draws = { profile: PROFILE.default, strategy: 'random', seed: '7' } as con
 
 describe('a worker', () => {
   /** On a busy machine, even a short run may take long. */
-  const LONG_MS = 60_000;
+  const LONG_MS = 600_000;
   const limits = { timeoutMs: LONG_MS, heapMb: 64 };
   let worker: ProcessWorker;
   beforeEach(() => {
