@@ -76,10 +76,13 @@ function textOf(files: Files, path: string): string {
 
 const { isCount, isNumber, isText, listOf, objectWith, optional } = shape;
 const isRun = objectWith({ index: isCount, seed: isText, reproduce: isText, file: optional(isText) });
+const isGroup = objectWith({ shape: isText, runs: isCount });
 
 /** Checks the fields that merging needs. */
 const isReport = objectWith({
   seed: isText,
+  profile: isText,
+  release: optional(isText),
   build: optional(isText),
   builds: optional(listOf(isText)),
   asked: shape.isLength,
@@ -89,7 +92,7 @@ const isReport = objectWith({
   seconds: isNumber,
   events: isNumber,
   virtualMs: isNumber,
-  failures: listOf((failure) => isRun(failure) && shape.isBrokenPromise(failure)),
+  failures: listOf((failure) => isRun(failure) && isGroup(failure) && shape.isBrokenPromise(failure)),
   troubles: listOf(isRun),
   remembered: listOf(shape.isRetriedFailure),
 });

@@ -15,7 +15,7 @@ import { filesIn, type Printed, realCommandLine } from '../../support/real-comma
 const MAIN = resolve('dist/reports/cli/main.js');
 const FOLDER = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'out');
 const STORY = join(FOLDER, '../story.yaml');
-writeFileSync(STORY, 'name: mine\ndescription: A story.\nensemble: { servers: [a, b, c] }\nduration: 1s\n');
+writeFileSync(STORY, 'name: mine\ndescription: A story.\nensemble: { servers: [a] }\nduration: 3s\n');
 
 const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
 
@@ -81,9 +81,12 @@ const COMMANDS: readonly (readonly [name: string, words: string, change: Change]
   ['logs --save', `${LOGS} --save @/s.yaml`, withoutRuns],
 ];
 
-/** Times, ports, session ids and hashes differ between two runs of a command. So do all bytes that a client sends. */
+/**
+ * Times, ports, session ids, hashes and the bytes of clients differ between two runs of a command. So does the command
+ * that repeats a failure, which names its file only if there is one.
+ */
 const steady = (text: string): string =>
-  text.replace(/"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
+  text.replace(/npx zabsim [^<\n]*|"[A-Za-z\d+/=]{12,}"|zabsim-\w{6}\b|\b[\da-f]{8,}\b|\d[\d.]*/g, '#');
 
 const GROWING = ['.jsonl', '.tape'];
 
@@ -92,10 +95,17 @@ async function outcomeOf(words: string, change: Change, bytes: number | undefine
   mkdirSync(FOLDER);
   vi.stubEnv('HOME', FOLDER).stubEnv('TMPDIR', FOLDER);
   const run = () => realCommandLine(words.replaceAll('@', FOLDER).split(' '), change);
-  const { status, stderr } = await (bytes === undefined ? run() : withRoomFor(bytes, run));
+  const { status, stdout, stderr } = await (bytes === undefined ? run() : withRoomFor(bytes, run));
   const files = [...filesIn(FOLDER)];
   const sizes = files.map(([, text]) => Buffer.byteLength(text));
-  return { status, stderr, sizes, files: new Map(files.map(([name, text]) => [steady(name), steady(text)])) };
+  const findings = stdout.split('\n').filter((line) => line.startsWith('✘'));
+  return {
+    status,
+    stderr,
+    findings,
+    sizes,
+    files: new Map(files.map(([name, text]) => [steady(name), steady(text)])),
+  };
 }
 
 afterEach(() => vi.unstubAllEnvs());
@@ -109,7 +119,7 @@ describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
       // The length of a file varies a little, so the byte lies safely inside one of them.
       const inside = fc.constantFrom(...whole.sizes).chain((size) => fc.nat(Math.floor(size * 0.95)));
       const isHonest = fc.asyncProperty(fc.noBias(inside), async (bytes) => {
-        const { status, stderr, files } = await outcomeOf(words, change, bytes);
+        const { status, stderr, findings, files } = await outcomeOf(words, change, bytes);
         for (const [name, text] of files) {
           const all = whole.files.get(name) ?? `no file ${name}`;
           // A file that grows ends with a whole line.
@@ -117,7 +127,7 @@ describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
           expect(text === all.slice(0, end), name).toBe(true);
         }
         expect(stderr).toMatch(/^error: cannot write .*: no space left on the device.*\n$(?![^])/m);
-        expect(status).toBe(2);
+        expect([status, findings]).toEqual([2, whole.findings]);
       });
       await fc.assert(isHonest, { numRuns: inject('isFresh') ? 40 : 2, endOnFailure: true });
     },
@@ -134,7 +144,10 @@ describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
   });
 
   it('a matcher shows its evidence, and says that the run was not saved', async () => {
-    const enters = (_zk: unknown, { enter }: ClientContext): void => enter('lock');
+    const enters = (_zk: unknown, { enter, sleep }: ClientContext): Promise<void> => {
+      enter('lock');
+      return sleep('500ms');
+    };
     const result = await simulate(STORY, { seed: 1, clients: { alice: enters, bob: enters } });
     const isHonest = fc.asyncProperty(fc.nat(300), async (bytes) => {
       const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));

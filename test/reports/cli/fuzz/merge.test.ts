@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FuzzReport } from '../../../../reports/fuzz/fuzz-report.ts';
 import type { FuzzOutcome } from '../../../../scenarios/fuzz/run-one.ts';
@@ -39,6 +40,22 @@ const findings = (json: string): unknown => {
 };
 
 describe('zabsim merge', () => {
+  it('reads or refuses a report, whatever takes the place of one of its values', async () => {
+    const json = await fuzz();
+    const report: unknown = JSON.parse(json);
+    const names = json.match(/(?<=")[a-z]\w*(?=":)/g) ?? [];
+    const isAnswered = fc.asyncProperty(
+      fc.constantFrom(...names),
+      fc.jsonValue({ maxDepth: 1 }),
+      async (name, other) => {
+        const text = JSON.stringify(report, (key, value: unknown) => (key === name ? other : value));
+        const { stdout, stderr } = await merge({ 'a.json': text }, '--junit', 'j.xml');
+        expect(stderr).toMatch(stdout === '' ? /^error: / : /^$/);
+      },
+    );
+    await fc.assert(isAnswered, { numRuns: 150 });
+  });
+
   it('combines all shards into the report that the whole campaign would have given', async () => {
     const files = {
       'b.json': await fuzz('--shard', '2/3'),
