@@ -75,7 +75,7 @@ export const openWhole = (path: string): OutputFile =>
     return target === undefined ? inPlace(fs.openSync(path, 'w')) : new Draft(target, old);
   });
 
-/** Throws CannotWrite if `openWhole` would. A pipe is not opened, because its reader would take the close for the end. */
+/** Throws CannotWrite if `openWhole` would. A pipe is not opened, because closing it would end its reader. */
 export function checkWritable(path: string): void {
   if (writing(path, () => fs.statSync(path, { throwIfNoEntry: false }))?.isFIFO() !== true)
     openWhole(path).discard();

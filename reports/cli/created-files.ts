@@ -61,7 +61,7 @@ function givenTwice(first: CreatedFile, second: CreatedFile): string {
     : `${first.path} is given for ${one} and for ${other}${spelling}`;
 }
 
-/** Opens a file that takes the place of an older one when it is closed. Throws at once if the path cannot be written. */
+/** Opens a file that takes the place of an older one when it is closed. It checks the path at once. */
 export function createFile(files: Files, created: CreatedFile): OutputFile {
   checkReplaceable(files, created);
   return files.open(created.path, 'replace');

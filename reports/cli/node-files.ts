@@ -6,7 +6,7 @@ import { openAtEnd, openWhole, type OutputFile, placeOf, writing } from '../whol
 import type { Files } from './deps.ts';
 import { UsageError } from './exit-status.ts';
 
-/** The files of a real process. `beforeWrite` has to keep signals from ending the process, which would leave a draft. */
+/** The files of a real process. `beforeWrite` has to catch the signals, so that none of them leaves a draft. */
 export function nodeFiles(beforeWrite: () => void): Files {
   const open: Files['open'] = (path, mode) =>
     mode === 'append' ? openAtEnd(path) : discardedAtExit(openWhole(path), beforeWrite);

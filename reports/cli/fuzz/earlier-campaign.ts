@@ -1,4 +1,4 @@
-/** Reads the journal of a campaign for `--resume`. It holds one line at a time, because a journal can have gigabytes. */
+/** Reads the journal of a campaign for `--resume`. It holds one line at a time, because there may be millions. */
 import { CampaignTotals, groupKey, runErrorOf } from '../../../scenarios/fuzz/campaign-totals.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
 import { shapeOf } from '../../../scenarios/fuzz/shape.ts';
