@@ -19,7 +19,13 @@ import { NothingGivenUp } from './nothing-given-up.ts';
 import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
 import { CodeProgresses } from './progress/code-progresses.ts';
 import { DeadlinesMet } from './progress/deadlines.ts';
-import { CODE_PROMISES, type CodePromiseName, PROMISES, type PromiseName } from './promise-names.ts';
+import {
+  CODE_PROMISES,
+  type CodePromiseName,
+  PROMISES,
+  type PromiseName,
+  REPLACEABLE_PROMISES,
+} from './promise-names.ts';
 import { QuorumCommits } from './quorum-commits.ts';
 import { RequestsAnswered } from './requests-answered.ts';
 import { ServersEqual } from './servers-equal.ts';
@@ -96,19 +102,26 @@ export class CheckerSuite implements TraceSink {
   readonly #handlers: ReadonlyMap<TraceEventType, readonly EventHandler[]>;
 
   readonly #context: CheckerContext;
+  readonly #progress: CodeProgresses | undefined;
 
   constructor(plan: RunPlan, codeView?: CodeView) {
     const context = new CheckerContext(plan, codeView);
     this.#context = context;
     const hasCode = plan.clients.some(({ code }) => code !== undefined);
     const ofClients = hasCode ? CODE_PROMISES : speakersOf(plan).length > 0 ? STATED : [];
-    this.checkers = [
+    const { ownChecks = [] } = plan;
+    const builtIn = [
       ...PROMISES.map((name) => new CHECKERS[name](context)),
       ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),
       ...ofClients.map((name) => new CODE_CHECKERS[name](context)),
-      ...(plan.ownChecks ?? []).map((name) => new OwnCheck(name, context)),
     ];
-    this.#handlers = handlersByType([...context.readers, ...this.checkers]);
+    const own = ownChecks.map((name) => new OwnCheck(name, context));
+    const isReplaced = (name: string): boolean =>
+      REPLACEABLE_PROMISES.includes(name) && ownChecks.includes(name);
+    this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
+    // It lists the waiting clients even if a check has replaced its promise.
+    this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);
+    this.#handlers = handlersByType([...context.readers, ...builtIn, ...own]);
   }
 
   reads(type: TraceEventType): boolean {
@@ -123,7 +136,7 @@ export class CheckerSuite implements TraceSink {
 
   /** The clients that waited when the story ended. Undefined without code. */
   get waiting(): readonly WaitingClient[] | undefined {
-    return this.checkers.find((checker) => checker instanceof CodeProgresses)?.waiting;
+    return this.#progress?.waiting;
   }
 
   /** Called once, after the last event. */

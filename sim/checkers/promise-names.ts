@@ -36,6 +36,9 @@ export const CODE_PROMISES = [
 
 export type CodePromiseName = (typeof CODE_PROMISES)[number];
 
+/** Releases without these promises let a check of the user have their names. Such a check replaces the promise. */
+export const REPLACEABLE_PROMISES: readonly string[] = [HEALTHY_PROMISE, 'deadlines-met', 'code-progresses'];
+
 /** Editors suggest the known names. Checks that users write have names of their own. */
 export type AnyPromiseName =
   PromiseName | typeof HEALTHY_PROMISE | CodePromiseName | (string & Record<never, never>);

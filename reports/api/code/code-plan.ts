@@ -2,7 +2,7 @@ import { DEFAULT_SESSION_MS } from '../../../scenarios/format/clients.ts';
 import { isReserved } from '../../../scenarios/format/names.ts';
 import { clientName } from '../../../scenarios/format/clients.ts';
 import { nearestWord } from '../../../scenarios/yaml/nearest-word.ts';
-import { CODE_PROMISES, isPromise } from '../../../sim/checkers/promise-names.ts';
+import { CODE_PROMISES, isPromise, REPLACEABLE_PROMISES } from '../../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { ClientFunction } from './function-code.ts';
@@ -27,7 +27,7 @@ export function withCode(
         `clients: \`${name}\` is not a function; expected { ${name}: async (zk) => { … } }`,
       );
   }
-  for (const name of Object.keys(checks))
+  for (const name of Object.keys(checks).filter((own) => !REPLACEABLE_PROMISES.includes(own)))
     if (isPromise(name) || CODE_PROMISES.some((promise) => promise === name))
       throw new TypeError(`checks: Zabsim has a promise \`${name}\` itself; expected another name`);
   const known = new Set(plan.clients.map(({ name }) => name));

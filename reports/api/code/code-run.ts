@@ -3,6 +3,7 @@ import { clientAddress } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import { clockTime, fromMs, toMs } from '../../../sim/kernel/time.ts';
+import type { CodeAction } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { WALL_START_MS } from '../../../sim/process/simulated-process.ts';
 import type { RunResult, PromiseResult } from '../../../sim/run/result.ts';
@@ -74,6 +75,11 @@ const ALONE = "has waited for another client's code, which no message of the sim
 const SHARED_STATE =
   'All clients and all runs share the variables of modules, so your code or a library may have kept a client, a promise or a callback of another client or of an earlier run. Create these inside the function of the client, or load the library anew for each client';
 
+const NO_DEADLINES =
+  'checks: your check `deadlines-met` replaces the promise that judges `within`; expected another name for it';
+
+const isDeadline = (action: CodeAction): boolean => action.do === 'emit' && action.event.type === 'expected';
+
 /** Code that has more turns in one virtual second waits for nothing that takes time. */
 const MOST_TURNS = 20_000;
 
@@ -101,6 +107,7 @@ export class CodeRun {
   readonly #calls = new OperationCalls();
   readonly #seed: string;
   readonly #busyLimitMs: number;
+  readonly #hasOwnDeadlines: boolean;
   #current: FunctionCode | undefined = undefined;
   #failure: { readonly place: string | undefined } | undefined = undefined;
   #isOver = false;
@@ -110,6 +117,7 @@ export class CodeRun {
   constructor({ plan, seed, clients, checks, busyLimitMs }: CodeRunInit) {
     this.#seed = seed;
     this.#busyLimitMs = busyLimitMs;
+    this.#hasOwnDeadlines = 'deadlines-met' in checks;
     const random = new Random(seed);
     this.#codes = new Map(
       Object.entries(clients).map(([name, run]) => [
@@ -226,6 +234,7 @@ export class CodeRun {
     if (problem !== undefined)
       return onEnd({ error: new ClientCodeError({ ...problem, atMs: this.#nowMs }) });
     try {
+      if (this.#hasOwnDeadlines && actions.some(isDeadline)) throw new TypeError(NO_DEADLINES);
       const judged = this.#reports.judged(code.client, this.#nowMs, actions);
       turnEnds();
       this.#simulation.finishTurn(judged);

@@ -403,6 +403,28 @@ it('a check of the user’s own gets all reports, and may return or throw what i
   expect(result.promises.at(-2)?.evidence?.[1]).toBe('there are 3');
 });
 
+it.each(['deadlines-met', 'code-progresses', 'nothing-given-up'])(
+  'a check of the user’s own may be called %s, and then decides alone',
+  async (name) => {
+    const alice: ClientFunction = (_zk, { report }) => report('late');
+    const checks = { [name]: () => 'too late' };
+    const { promises, waiting } = await simulate(
+      { ...PLAN, durationMs: 3000 },
+      { clients: { alice }, checks },
+    );
+    expect(promises.filter((promise) => promise.name === name)).toMatchObject([
+      { kept: false, evidence: [expect.any(String), 'too late'] },
+    ]);
+    expect(waiting).toEqual([]);
+  },
+);
+
+it('`within` is refused if a check of the user’s own has replaced its promise', async () => {
+  const alice: ClientFunction = (_zk, { within }) => within('1s', 'done');
+  const checks = { 'deadlines-met': () => undefined };
+  await expect(simulate(PLAN, { clients: { alice }, checks })).rejects.toThrow('judges `within`');
+});
+
 it.each([
   [{ clients: { leader: () => undefined } }, "clients: a client can't be called `leader`"],
   [{ clients: { zk1: () => undefined } }, "clients: a client can't be called `zk1`"],
