@@ -15,6 +15,8 @@ export interface Checker {
   readonly checked: number;
   /** The first few, oldest first. */
   readonly contradictions: readonly Contradiction[];
+  /** See `PromiseResult`. */
+  readonly waitLines?: number;
   /** Why the checker cannot decide (it reached a limit). The promise then counts as neither kept nor broken. */
   readonly undecided?: string | undefined;
   /** Something that ZooKeeper is known not to promise. It is reported, but the promise counts as kept. */

@@ -151,7 +151,7 @@ export class JudgedRun {
   }
 
   #promiseResult(
-    { name, checked, contradictions: [first], undecided, knownGap }: Checker,
+    { name, checked, contradictions: [first], undecided, knownGap, waitLines = 0 }: Checker,
     excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
   ): PromiseResult {
     const voidedBy = this.model.voiderOf(name);
@@ -167,6 +167,7 @@ export class JudgedRun {
       kept: false,
       checked,
       evidence,
+      ...(waitLines > 0 && { waitLines }),
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
       ...excerptOf?.(name, scope),
       ...(voidedBy !== undefined && { voidedBy }),

@@ -81,6 +81,8 @@ export interface PromiseResult {
   readonly checked: number;
   /** If the promise was not kept: the first contradiction, with what was seen, when and where. */
   readonly evidence?: readonly string[];
+  /** How many lines at the end of the evidence say what the code of clients awaits. `--json` leaves it out. */
+  readonly waitLines?: number;
   /** The time of the later of the two events that contradict each other. */
   readonly atMs?: number;
   /** Why the checker could not decide: it reached a limit of its search. The verdict is then `failed`. */

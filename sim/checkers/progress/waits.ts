@@ -32,6 +32,9 @@ export interface Hang {
 
 /** A checker of code. Its evidence ends with what each client awaits at that moment. */
 export abstract class CodeChecker extends PromiseChecker {
+  /** How many lines at the end of the first evidence say what clients await. */
+  waitLines = 0;
+
   protected override fail(scope: Scope, ...evidence: readonly string[]): void {
     // Only the first contradiction is reported.
     if (this.contradictions.length > 0) return super.fail(scope, ...evidence);
@@ -41,14 +44,14 @@ export abstract class CodeChecker extends PromiseChecker {
       .toSorted((a, b) => Number(accused.has(b.client)) - Number(accused.has(a.client)))
       .map(waitingText);
     const more = lines.length > MOST_LINES ? [`… and ${lines.length - MOST_LINES} more`] : [];
-    super.fail(scope, ...evidence, ...hints, ...lines.slice(0, MOST_LINES), ...more);
+    const waits = [...lines.slice(0, MOST_LINES), ...more];
+    this.waitLines = waits.length;
+    super.fail(scope, ...evidence, ...hints, ...waits);
   }
 }
 
 export const waitingText = ({ client, for: what, sinceMs, place, endedBy }: WaitingClient): string =>
   `${client} has waited since ${clockTime(fromMs(sinceMs))} for ${what}${place === undefined ? '' : `, at ${place}`}; ${endedBy} would end that`;
-
-export const isWaitingText = (line: string): boolean => /^\S+ has waited since .* would end that$/.test(line);
 
 /** What each client with code waits for now. */
 export function waitingClients(context: CheckerContext): readonly WaitingClient[] {

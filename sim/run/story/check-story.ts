@@ -2,7 +2,6 @@ import type { EventType, RequestBody } from '../../../protocol/client-packets.ts
 import type { TraceScope } from '../../checkers/checker.ts';
 import { isSessionOver } from '../../checkers/client-record.ts';
 import { parentOf } from '../../checkers/model/argument-rules.ts';
-import { isWaitingText } from '../../checkers/progress/waits.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { clockTime } from '../../kernel/time.ts';
 import { clientIndex, type Party } from '../../trace/party.ts';
@@ -75,11 +74,10 @@ export function checkStory(history: ZnodeHistory, { until, parties = [] }: Trace
 
 /** For people: what clients await moves from the evidence to the story, so that the clues come before it. */
 export function withCluesFirst(promise: PromiseResult): PromiseResult {
-  const { evidence = [], story } = promise;
-  const first = evidence.findIndex(isWaitingText);
-  if (story === undefined || first < 0) return promise;
-  const awaits = [...evidence.slice(first), ...story.awaits];
-  return { ...promise, evidence: evidence.slice(0, first), story: { ...story, awaits } };
+  const { evidence = [], waitLines = 0, story } = promise;
+  if (story === undefined || waitLines === 0) return promise;
+  const awaits = [...evidence.slice(-waitLines), ...story.awaits];
+  return { ...promise, evidence: evidence.slice(0, -waitLines), waitLines: 0, story: { ...story, awaits } };
 }
 
 const isReport = (fact: Fact): boolean => fact.kind === 'incident' && fact.event.type === 'reported';

@@ -154,6 +154,7 @@ describe('a run with the code of a test', () => {
     expect(promises).toEqual(
       result.promises.map((promise) => ({
         ...promise,
+        waitLines: undefined,
         evidence: promise.evidence?.filter((line) => !line.includes(' for a timer')),
       })),
     );
