@@ -122,7 +122,7 @@ export class CodeProcess {
   }
 
   /** The stack of this moment, for an error that comes later. */
-  call(): Error | undefined {
+  call(): Error {
     return currentCall();
   }
 
