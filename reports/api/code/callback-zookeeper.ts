@@ -25,6 +25,9 @@ export class CallbackZooKeeper extends EventEmitter {
   readonly native: NativeClient;
   encoding: BufferEncoding | null = null;
   logger: Logger | undefined = undefined;
+  /** The listeners of the last `connect`. Nothing emits `error`, in the package as here. */
+  connectHandler: (() => void) | undefined = undefined;
+  errorHandler: ((error: Error) => void) | undefined = undefined;
   /** Where `init` was made a listener. */
   #initCall: Error | undefined = undefined;
 
@@ -106,7 +109,9 @@ export class CallbackZooKeeper extends EventEmitter {
     const call = typeof options === 'function' ? (options as typeof callback) : callback;
     this.init(options);
     if (typeof call !== 'function') return this.native.process.abort(new Misuse('connectWithoutCallback'));
-    this.once('connect', () => call(null, this));
+    this.connectHandler = () => call(null, this);
+    this.errorHandler = (error) => call(error, this);
+    this.once('connect', this.connectHandler);
   }
 
   close(): void {

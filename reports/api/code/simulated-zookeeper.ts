@@ -3,12 +3,25 @@ import { constants, ZooKeeperError } from './constants.ts';
 import type { WatchCallback } from './watchers.ts';
 import type { Acl, NewAcl, Stat, Version, ZooKeeper, ZooKeeperClass } from './zookeeper.ts';
 
+/** The package declares these for the promise of `on_connected`, so code that calls them passes the type checker. */
+const DEPRECATED_METHODS: PropertyDescriptorMap = Object.fromEntries(
+  ['get', 'put', 'call', 'addCallback', 'addErrback', 'addBoth', 'addCallbacks'].map((name) => {
+    const value = (): never => {
+      throw new TypeError(
+        `Zabsim's promise lacks the deprecated method \`${name}\`; use \`then\` or \`await\``,
+      );
+    };
+    return [name, { value }];
+  }),
+);
+
 /** lib/zk_promise.js of npm's `zookeeper`. */
 export class SimulatedZooKeeper extends CallbackZooKeeper implements ZooKeeper {
   on_connected(): Promise<this> {
-    return new Promise((resolve) => {
+    const connected = new Promise<this>((resolve) => {
       this.once('connect', () => resolve(this));
     });
+    return Object.defineProperties(connected, DEPRECATED_METHODS);
   }
 
   create(path: string, data?: unknown, flags?: number, ttl?: number): Promise<string> {

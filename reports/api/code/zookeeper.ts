@@ -1,3 +1,7 @@
+/* oxlint-disable typescript/ban-ts-comment, typescript/no-redundant-type-constituents, typescript/no-explicit-any */
+// The next comment has this form so that it stays in the declarations that are built.
+/** @ts-ignore The package is only there if the user has installed it. */
+import type Package from 'zookeeper';
 import type { constants } from './constants.ts';
 import type { WatchCallback } from './watchers.ts';
 
@@ -49,8 +53,21 @@ export interface ZooKeeperConfig {
 
 type NewerConstant = `${string}${'PERSISTENT' | 'SEQUENTIAL' | 'CONTAINER'}${string}`;
 
+/** An import that cannot be resolved has the type `any`, and only that has every key. */
+type IfInstalled<Then, Else> = string extends keyof Package ? Else : Then;
+
+/**
+ * A client of the npm package `zookeeper`: the same names, arguments, results, errors and events.
+ *
+ * The package's class has a private member, so only a type that includes the class can be assigned to it. Its
+ * `client_id` is declared as a number, although it is a string, and only `any` fits both.
+ */
+export type ZooKeeper = IfInstalled<Client<any> & Package, Client<string>>;
+
 /** What `require('zookeeper')` returns. */
-export interface ZooKeeperClass extends Omit<typeof constants, NewerConstant> {
+export type ZooKeeperClass = IfInstalled<ClientClass & Omit<typeof Package, 'prototype'>, ClientClass>;
+
+interface ClientClass extends Omit<typeof constants, NewerConstant> {
   new (config?: ZooKeeperConfig | string): ZooKeeper;
   readonly constants: typeof constants;
   readonly Promise: ZooKeeperClass;
@@ -78,8 +95,8 @@ export interface ZooKeeperEvents {
 type EventName = keyof ZooKeeperEvents;
 type Listener<Name extends EventName> = (...args: ZooKeeperEvents[Name]) => void;
 
-/** A client of the npm package `zookeeper`: the same names, arguments, results, errors and events. */
-export interface ZooKeeper {
+/** These signatures are more exact than those of the package, so they come first. */
+interface Client<SessionId> {
   on<Name extends EventName>(event: Name, listener: Listener<Name>): this;
   once<Name extends EventName>(event: Name, listener: Listener<Name>): this;
   removeAllListeners(event?: EventName): this;
@@ -89,7 +106,7 @@ export interface ZooKeeper {
   /** `constants.ZOO_CONNECTED_STATE` … It is 0 after the end, but also between two attempts to connect. */
   readonly state: number;
   /** The session, hexadecimal. */
-  readonly client_id: string;
+  readonly client_id: SessionId;
   readonly client_password: string;
   /** What the server has granted, ms; −1 before `init` and after the end. */
   readonly timeout: number;
