@@ -6,9 +6,10 @@ import type { RunResult } from '../../sim/run/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../build-id.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { runCode } from './code/code-run.ts';
+import { ClientCodeError, runCode } from './code/code-run.ts';
 import { withCode } from './code/code-plan.ts';
 import { msOf, type Time } from './code/context.ts';
+import { Corrections } from './code/corrections.ts';
 import type { ClientFunction } from './code/function-code.ts';
 import type { OwnChecks } from './code/reports.ts';
 
@@ -68,15 +69,22 @@ export function simulate(
   const startedMs = performance.now();
   if (options.clients === undefined) return finished(runSimulation(plan, seed), startedMs, origin);
   const { clients, checks = {}, busyLimit = DEFAULT_BUSY_LIMIT } = options;
+  const corrections = new Corrections(clients);
   const run = {
     plan: withCode(plan, clients, checks),
     seed,
-    clients,
+    clients: corrections.clients,
     checks,
     busyLimitMs: msOf(busyLimit),
   };
-  const running = runCode(run).then(({ result, recordedPlan }) =>
-    finished(result, startedMs, { ...origin, plan: recordedPlan, hasCode: true }),
+  const running = runCode(run).then(
+    ({ result, recordedPlan }) =>
+      finished(corrections.addedTo(result), startedMs, { ...origin, plan: recordedPlan, hasCode: true }),
+    (error: unknown) => {
+      if (error instanceof ClientCodeError)
+        error.message = [error.message, ...corrections.linesUntil(error.atMs)].join('\n');
+      throw error;
+    },
   );
   // Otherwise `result.verdict` would be undefined, and a test that it is not `broken` would pass.
   for (const field of ['verdict', 'promises', 'expectations', 'fingerprint'])

@@ -6,6 +6,7 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { currentCall } from './code-places.ts';
 import { CodeProcess } from './code-process.ts';
 import { constants, zerror } from './constants.ts';
+import { type Correction, noteCorrection } from './corrections.ts';
 import { Misuse } from './misuse.ts';
 import { NativeClient } from './native-client.ts';
 import type { WatchCallback, Watcher } from './watchers.ts';
@@ -30,6 +31,9 @@ export class CallbackZooKeeper extends EventEmitter {
   errorHandler: ((error: Error) => void) | undefined = undefined;
   /** Where `init` was made a listener. */
   #initCall: Error | undefined = undefined;
+  /** By event: where a listener with one parameter was added. It may take the client for the code or the path. */
+  readonly #listensToFirstArgument = new Map<string, Error>();
+  #lastMkdirp: { readonly turn: number; readonly path: string } | undefined = undefined;
 
   constructor(config?: ZooKeeperConfig | string) {
     super();
@@ -39,21 +43,29 @@ export class CallbackZooKeeper extends EventEmitter {
     this.config = configOf(config);
     const emit = (event: string, value: unknown): void => {
       this.log(`Emitting '${event}'`);
+      const call = this.#listensToFirstArgument.get(event);
+      if (call !== undefined && this.listenerCount(event) > 0) this.#note('clientFirst', call);
       this.emit(event, this, value, undefined);
     };
-    this.native = new NativeClient(process, emit, () => this.eventNames().length > 0);
+    this.native = new NativeClient(process, emit, (event) =>
+      event === undefined ? this.eventNames().length > 0 : this.listenerCount(event) > 0,
+    );
     // `zk.on('close', zk.init)` calls `init` without any line of the user on the stack.
     const on = this.on.bind(this);
     this.on = (event: string, listener: (...args: unknown[]) => void) => {
       // `once` wraps its listener.
       const given: unknown = Reflect.get(listener, 'listener') ?? listener;
       if (given === Reflect.get(this, 'init')) this.#initCall = process.call();
+      else if (typeof given === 'function' && given.length === 1 && !event.startsWith('connect'))
+        this.#listensToFirstArgument.set(event, currentCall());
       return on(event, listener);
     };
   }
 
   get state(): number {
-    return this.native.state;
+    const { state, isConnected, timeout } = this.native;
+    if (!isConnected && timeout > 0 && state !== constants.ZOO_CONNECTING_STATE) this.#note('state');
+    return state;
   }
 
   get timeout(): number {
@@ -123,7 +135,11 @@ export class CallbackZooKeeper extends EventEmitter {
   }
 
   add_auth(scheme: string, auth: string, done: Done): number {
-    return this.#request({ op: 'auth', scheme: textOf(scheme), auth: bytesOf(auth) }, done, () => []);
+    const call = currentCall();
+    return this.#request({ op: 'auth', scheme: textOf(scheme), auth: bytesOf(auth) }, done, (_reply, rc) => {
+      if (rc !== constants.ZOK) this.#note('authDoesNotWait', call);
+      return [];
+    });
   }
 
   // ------------------------------------------------------------------------------------------------ writes
@@ -138,7 +154,7 @@ export class CallbackZooKeeper extends EventEmitter {
     flags: number | undefined,
     ...[ttl, done]: readonly [number, Done]
   ): number {
-    const node = { path: textOf(path), data: bytesOf(data), acl: OPEN_ACL_UNSAFE, flags: intOf(flags) };
+    const node = { path: textOf(path), data: this.#dataOf(data), acl: OPEN_ACL_UNSAFE, flags: intOf(flags) };
     const op = flags === constants.ZOO_CONTAINER ? 'createContainer' : 'create';
     return this.#request(
       intOf(ttl) < 0 ? { op, ...node } : { op: 'createTTL', ttl: intOf(ttl), ...node },
@@ -148,12 +164,21 @@ export class CallbackZooKeeper extends EventEmitter {
   }
 
   a_set(path: unknown, data: unknown, version: Version, done: Done): number {
-    const body = { op: 'setData', path: textOf(path), data: bytesOf(data), version: intOf(version) } as const;
-    return this.#request(body, done, (reply) => [this.#stat(reply)]);
+    const body = {
+      op: 'setData',
+      path: textOf(path),
+      data: this.#dataOf(data),
+      version: intOf(version),
+    } as const;
+    return this.#request(body, this.#noticing(version, done), (reply) => [this.#stat(reply)]);
   }
 
   a_delete_(path: unknown, version: Version, done: Done): number {
-    return this.#request({ op: 'delete', path: textOf(path), version: intOf(version) }, done, () => []);
+    return this.#request(
+      { op: 'delete', path: textOf(path), version: intOf(version) },
+      this.#noticing(version, done),
+      () => [],
+    );
   }
 
   a_set_acl(path: unknown, version: Version, entries: readonly NewAcl[], done: Done): number {
@@ -185,19 +210,22 @@ export class CallbackZooKeeper extends EventEmitter {
     if (typeof callback !== 'function') process.abort(new Misuse('mkdirpWithoutCallback'));
     const names = posix.normalize(path).split('/').slice(1);
     const call = currentCall();
+    if (!/^(?:\/[^/]+)+$/.test(path)) this.#note('mkdirpPath');
     const make = (depth: number): void => {
       if (depth > names.length) return callback(null, true);
       const onMade: Done = (rc, error) => {
-        if (rc === constants.ZOK || rc === constants.ZNODEEXISTS) make(depth + 1);
-        else
-          callback(Object.assign(new Error(`Zookeeper Error: code=${rc}   ${error}`), { stack: call.stack }));
+        if (rc === constants.ZOK || rc === constants.ZNODEEXISTS) return make(depth + 1);
+        this.#note('mkdirpError', call);
+        callback(Object.assign(new Error(`Zookeeper Error: code=${rc}   ${error}`), { stack: call.stack }));
       };
       process.onBehalfOf(call, () => {
         const rc = this.a_create(`/${names.slice(0, depth).join('/')}`, 'created by zk-mkdir-p', 0, onMade);
         if (rc === constants.ZINVALIDSTATE) process.refusedMkdirp = path;
       });
     };
+    this.#lastMkdirp = undefined;
     make(1);
+    this.#lastMkdirp = { turn: process.turn, path };
   }
 
   // ------------------------------------------------------------------------------------------------ reads
@@ -271,6 +299,9 @@ export class CallbackZooKeeper extends EventEmitter {
 
   #request(body: RequestBody, done: Done, results: Results, watcher?: Watcher): number {
     this.#checked(done);
+    const mkdirp = this.#lastMkdirp;
+    if (mkdirp?.turn === this.native.process.turn && 'path' in body && body.path.startsWith(mkdirp.path))
+      this.#note('mkdirpDoesNotWait');
     this.log(`Calling ${body.op}`);
     return this.native.request(
       body,
@@ -279,12 +310,32 @@ export class CallbackZooKeeper extends EventEmitter {
     );
   }
 
+  #note(correction: Correction, call?: Error): void {
+    noteCorrection(this.native.process, correction, { call });
+  }
+
+  #dataOf(data: unknown): Uint8Array {
+    if (data === null || data === undefined) this.#note('dataAsText');
+    return bytesOf(data);
+  }
+
+  /** The same callback. It notes if the request fails because a missing version is 0. */
+  #noticing(version: Version, done: Done): Done {
+    if ((version !== null && version !== undefined) || typeof done !== 'function') return done;
+    const call = currentCall();
+    return (rc, ...rest) => {
+      if (rc === constants.ZBADVERSION) this.#note('missingVersion', call);
+      done(rc, ...rest);
+    };
+  }
+
   #checked<T>(callback: T): T {
     return typeof callback === 'function' ? callback : this.native.process.abort(new Misuse('noCallback'));
   }
 
   readonly #dataIn = (reply: ReplyBody): readonly unknown[] => {
     const data = reply.data ? Buffer.from(reply.data) : null;
+    if (data === null && reply.stat !== undefined) this.#note('nullData');
     return [this.#stat(reply), data && this.encoding ? data.toString(this.encoding) : data];
   };
 

@@ -5,6 +5,7 @@ import type { HandleSettings } from '../../../sim/plan/client-plan.ts';
 import type { HandleNews } from '../../../sim/workload/client-code.ts';
 import type { CodeProcess, ProcessHandle } from './code-process.ts';
 import { constants } from './constants.ts';
+import { type Correction, noteCorrection } from './corrections.ts';
 import { Misuse } from './misuse.ts';
 import { type Watcher, Watchers } from './watchers.ts';
 import type { ZooKeeperConfig } from './zookeeper.ts';
@@ -26,13 +27,20 @@ const STATES: Readonly<Record<string, number>> = {
   connected: constants.ZOO_ASSOCIATING_STATE,
 };
 
+const CORRECTED_ERRORS = new Map<number, Correction>([
+  [constants.ZOPERATIONTIMEOUT, 'timeout'],
+  [constants.ZCLOSING, 'closing'],
+  ...[constants.ZSESSIONMOVED, -119, -120, -127].map((rc) => [rc, 'errorText'] as const),
+]);
+
 /** node-zk.cpp of npm's `zookeeper`, and what the C client does before and after a request is on the network. */
 export class NativeClient implements ProcessHandle {
   readonly process: CodeProcess;
   sessionId: SessionId = NO_SESSION;
   passwd = NO_PASSWORD;
   readonly #emit: (event: string, value: unknown) => void;
-  readonly #isListenedTo: () => boolean;
+  /** Without an event: whether any is. */
+  readonly #isListenedTo: (event?: string) => boolean;
   readonly #watchers = new Watchers();
   readonly #requests = new Set<Request>();
   /** Undefined before `init`, and after the end. */
@@ -45,11 +53,13 @@ export class NativeClient implements ProcessHandle {
   #callingTurn = -1;
   /** `cleanup` reports the loss first, and then changes the state and fails the requests. */
   #loss = { turn: -1, rc: 0 };
+  /** Takes back the note that `close` has not come, if the client is connected again or ends in time. */
+  #onLossEnded = (): void => undefined;
 
   constructor(
     process: CodeProcess,
     emit: (event: string, value: unknown) => void,
-    isListenedTo: () => boolean,
+    isListenedTo: (event?: string) => boolean,
   ) {
     this.process = process;
     this.#emit = emit;
@@ -64,6 +74,10 @@ export class NativeClient implements ProcessHandle {
     if (this.#handle === undefined) return 0;
     if (this.#isConnected || this.#isLosing) return constants.ZOO_CONNECTED_STATE;
     return STATES[this.#status?.phase ?? 'idle'] ?? 0;
+  }
+
+  get isConnected(): boolean {
+    return this.#isConnected;
   }
 
   get timeout(): number {
@@ -90,6 +104,7 @@ export class NativeClient implements ProcessHandle {
   init(config: ZooKeeperConfig, call?: Error): void {
     if (this.#isClosed) this.process.abort(new Misuse('initAfterClose', call));
     const session = sessionOf(config);
+    if (this.#handle !== undefined) noteCorrection(this.process, 'anotherSession');
     if (this.#handle !== undefined) this.process.do({ do: 'abandon', handle: this.#handle });
     this.#release();
     this.#requests.clear();
@@ -130,7 +145,10 @@ export class NativeClient implements ProcessHandle {
     if (handle === undefined) return;
     if (this.#status?.phase === 'connected')
       this.process.submit(handle, { op: 'closeSession' }, () => undefined);
-    else this.process.do({ do: 'abandon', handle });
+    else {
+      noteCorrection(this.process, 'closeWithoutConnection');
+      this.process.do({ do: 'abandon', handle });
+    }
     this.#end(0);
   }
 
@@ -144,6 +162,7 @@ export class NativeClient implements ProcessHandle {
   }
 
   #release(): void {
+    this.#onLossEnded();
     if (this.#handle !== undefined) this.process.releaseHandle(this.#handle);
     this.#handle = undefined;
     this.#isConnected = false;
@@ -162,12 +181,15 @@ export class NativeClient implements ProcessHandle {
     const body = 'path' in asked ? { ...asked, path: this.#serverPath(asked.path) } : asked;
     if (!isValid(body)) return constants.ZBADARGUMENTS;
     const complete: Completion = (rc, reply) => {
+      const correction = CORRECTED_ERRORS.get(rc);
+      if (correction !== undefined) noteCorrection(this.process, correction);
       if (watcher !== undefined) this.#watchers.onAnswer(body, rc, watcher);
       completion(rc, reply.path === undefined ? reply : { ...reply, path: this.#clientPath(reply.path) });
     };
     const request = { body, complete };
     // An identity is kept for the next connection.
     const isLost = this.#isLosing && body.op !== 'auth';
+    if (isLost) noteCorrection(this.process, 'requestWhileLosing');
     this.process.submit(this.#handle, body, (err, reply) => this.#onAnswer(request, err, reply), isLost);
     this.#requests.add(request);
     if (this.#isLosing) this.#failAll(this.#loss.rc);
@@ -218,6 +240,7 @@ export class NativeClient implements ProcessHandle {
     if (news.type === 'keeperState') this.#onState(news.state, news.sessionId);
     if (news.type !== 'watchEvent') return;
     const { watchers, name, type } = this.#watchers.take(news.eventType, news.path);
+    if (new Set(watchers).size < watchers.length) noteCorrection(this.process, 'watcherTwice');
     this.#tell(watchers, name, [type, constants.ZOO_CONNECTED_STATE, this.#clientPath(news.path)]);
   }
 
@@ -226,6 +249,7 @@ export class NativeClient implements ProcessHandle {
     switch (state) {
       case 'SyncConnected':
         this.#isConnected = true;
+        this.#onLossEnded();
         this.sessionId = sessionId;
         this.passwd = this.#status?.passwd ?? NO_PASSWORD;
         this.#timeoutMs = this.#status?.grantedTimeoutMs ?? 0;
@@ -250,12 +274,21 @@ export class NativeClient implements ProcessHandle {
     if (!this.#isConnected) return;
     this.#isConnected = false;
     this.#loss = { turn: this.process.turn, rc: this.#lossCode };
+    if (this.#isListenedTo('close'))
+      this.#onLossEnded = noteCorrection(this.process, 'lateClose', { afterMs: this.#untilGivingUpMs });
     this.#tellAll('connecting', constants.ZOO_CONNECTING_STATE);
     this.#failAll(this.#loss.rc);
   }
 
+  /** Java's client gives up 4/3 of the timeout after the last sign of a server. A silence takes 2/3 to notice. */
+  get #untilGivingUpMs(): number {
+    return Math.ceil(((this.#status?.hasTimedOut === true ? 2 : 4) * this.#timeoutMs) / 3);
+  }
+
   /** All watchers hear of the connection too, and stay. */
   #tellAll(event: string, state: number): void {
+    if (!this.#watchers.all.every((watcher) => watcher === 'event') && this.#isListenedTo(event))
+      noteCorrection(this.process, 'watchersFirst');
     this.#tell(this.#watchers.all, event, [constants.ZOO_SESSION_EVENT, state, '']);
   }
 
