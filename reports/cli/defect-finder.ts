@@ -1,5 +1,5 @@
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
-import { explainBrokenPromises, knownDefectsOf } from '../../scenarios/responsible-defects.ts';
+import { explainBrokenPromises, knownDefectsOf, seedFor } from '../../scenarios/responsible-defects.ts';
 import { isBroken, type PromiseResult } from '../../sim/run/result.ts';
 import { grouped } from '../../sim/plan/text/numbers.ts';
 import { MAX_REPORTS } from '../reporter.ts';
@@ -43,7 +43,12 @@ export class DefectFinder {
     let step = search.next();
     while (step.done !== true) {
       const asked = new Set<BehaviourName>();
-      const again = { scenario, seed, plan: step.value, options: { slices: false, asked } };
+      const again = {
+        scenario,
+        seed: seedFor(step.value, seed),
+        plan: step.value,
+        options: { slices: false, asked },
+      };
       const [rerun] = await runToEnd(this.#host, again);
       if (rerun === undefined) return undefined;
       reruns++;

@@ -4,7 +4,7 @@ import { versionIn } from '../../../protocol/release/release.ts';
 import { compareVersions } from '../../../protocol/release/versions.ts';
 import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { explainBrokenPromises } from '../../../scenarios/responsible-defects.ts';
+import { explainBrokenPromises, seedFor } from '../../../scenarios/responsible-defects.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { listed } from '../../../sim/plan/text/numbers.ts';
 import { fileKey } from '../../../sim/plan/text/quantities.ts';
@@ -200,7 +200,7 @@ async function exampleOf(
     const asked = new Set<BehaviourName>();
     const result = await run(
       step.value,
-      seed,
+      seedFor(step.value, seed),
       `seed ${seed} broke a promise; runs without known defects: ${count}`,
       asked,
     );
