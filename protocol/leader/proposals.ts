@@ -213,8 +213,9 @@ export class Proposals {
    */
   getDesignatedLeader(config: Configuration, acks: AckTracker): Sid {
     const address = quorumAddressIn(config, this.#self);
-    if (address !== undefined && address === quorumAddressIn(this.#membership.current, this.#self))
-      return this.#self;
+    // A joining server that leads has no earlier address (ZABSIM-26).
+    const before = quorumAddressIn(this.#membership.current, this.#self) ?? address;
+    if (address !== undefined && address === before) return this.#self;
     let candidates = config.servers
       .filter(({ sid, learnerType }) => learnerType === 'PARTICIPANT' && sid !== this.#self)
       .map(({ sid }) => sid)

@@ -6,6 +6,7 @@ import { Proposals } from '../../../protocol/leader/proposals.ts';
 import { Membership, type Configuration } from '../../../protocol/membership.ts';
 import type { LearnerType, QuorumPacket } from '../../../protocol/packets.ts';
 import { Request } from '../../../protocol/processors/request.ts';
+import { AckTracker, createVerifier } from '../../../protocol/quorum.ts';
 import { DEFAULT_RELEASE } from '../../../protocol/release/release.ts';
 import { makeZxid, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { serverSpecs } from '../../support/plans.ts';
@@ -250,5 +251,23 @@ describe('a learner that joins while txns are in progress', () => {
     expect(committed).toEqual([1, 2, 3]);
     ack(4, 2);
     expect(committed).toEqual([1, 2, 3, 4]);
+  });
+});
+
+describe('a joining server that leads', () => {
+  it('stays the leader of the new members', () => {
+    const next = { version: z(1), servers: serverSpecs(4) };
+    const proposals = new Proposals({
+      host: new RecordingHost(),
+      membership: new Membership({ current: { version: NO_TXNS, servers: serverSpecs(3) }, next }, () => undefined),
+      self: sid(4),
+      release: DEFAULT_RELEASE,
+      epoch: EPOCH,
+      onCommitted: () => undefined,
+      reconfigure: () => undefined,
+    });
+    const acks = new AckTracker(createVerifier(next));
+    for (const voter of [1, 2, 4]) acks.add(sid(voter));
+    expect(proposals.getDesignatedLeader(next, acks)).toBe(4);
   });
 });

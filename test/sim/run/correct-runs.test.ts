@@ -31,6 +31,7 @@ const RUNS = [
   ['joining-server-leads', 's3-1-reconf/288', 'established'],
   ['joining-server-with-errors-behind-the-reconfiguration', 's1-4-reconf/207', 'established'],
   ['observer-logs-behind-a-gap', 's3-2-reconf/16', 'dataDamaged'],
+  ['joining-server-ahead-of-five-voters', '1', 'established'],
 ] as const;
 
 describe('a run keeps every promise', () => {
