@@ -80,7 +80,7 @@ export interface Files {
 export interface Pages {
   /** The page that `npm run build` has made. It contains the simulator, but no run. */
   built(): string;
-  /** Creates a file in the folder for temporary files, and returns its path. */
+  /** Creates a file where a browser can read it, and returns its path. */
   writeTemporary(name: string, text: string): string;
   /** Opens a file in the browser. Rejects if there is none. */
   open(path: string): Promise<void>;

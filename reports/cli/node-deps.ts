@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { existsSync, fstatSync, mkdtempSync, readFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, fstatSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { CannotWrite, writeAll, writeWhole, writing } from '../whole-file.ts';
+import { CannotWrite, writeAll } from '../whole-file.ts';
+import { openInBrowser, writePage } from './browser.ts';
 import { installedNodes } from './doctor/node-versions.ts';
 import type { CommandLineDeps, Output, Pages, Scenarios } from './deps.ts';
 import { UsageError, ExitStatus } from './exit-status.ts';
@@ -144,16 +144,6 @@ const PAGES: Pages = {
     if (!existsSync(PAGE)) throw new UsageError('the page has not been built; run `npm run build` first');
     return readFileSync(PAGE, 'utf8');
   },
-  writeTemporary(name, text) {
-    const path = join(
-      writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-'))),
-      name,
-    );
-    writeWhole(path, text);
-    return path;
-  },
-  async open(path) {
-    const { default: open } = await import('open');
-    await open(path);
-  },
+  writeTemporary: writePage,
+  open: openInBrowser,
 };

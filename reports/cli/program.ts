@@ -1,7 +1,8 @@
 import { Command, CommanderError } from 'commander';
 import { VERSION } from '../../sim/run/version.ts';
-import { printable } from '../text/display-width.ts';
+import { printable, printableLines } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
+import { typedWords } from '../text/shell-words.ts';
 import { CannotWrite } from '../whole-file.ts';
 import { addCommands } from './commands.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -31,13 +32,13 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
     .exitOverride()
     .configureOutput({
       writeOut: (text) => deps.stdout.write(text),
-      writeErr: (text) => deps.stderr.write(withoutPasswords(text)),
+      writeErr: (text) => deps.stderr.write(printableLines(withoutPasswords(text))),
     });
   addCommands(program, deps, (ended) => {
     status = ended;
   });
   try {
-    await program.parseAsync(words, { from: 'user' });
+    await program.parseAsync(typedWords(words), { from: 'user' });
     return status;
   } catch (error) {
     return reportError(error, deps.stderr);
@@ -52,7 +53,7 @@ function reportError(error: unknown, stderr: CommandLineDeps['stderr']): ExitSta
   // Commander has already written its message. Its status is 0 after --help and --version.
   if (error instanceof CommanderError) return error.exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE;
   if (error instanceof UsageError) {
-    stderr.write(`error: ${error.message}\n`);
+    stderr.write(`error: ${printableLines(error.message)}\n`);
     return ExitStatus.USAGE;
   }
   if (error instanceof CannotWrite) {

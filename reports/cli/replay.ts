@@ -1,5 +1,6 @@
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunRecord } from '../run-record.ts';
+import { printable } from '../text/display-width.ts';
 import { repeatCommand } from '../text/reproduce.ts';
 import { compareWithFailure, compareWithTape } from './comparison.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -21,7 +22,7 @@ export async function replayScenario(
   const loaded = loadScenario(scenario, options.config);
   const recorded = loaded.ok ? loaded.plan.recorded : undefined;
   const isCut = isCutShort(deps.files, scenario);
-  if (isCut) deps.stderr.write(`warning: ${scenario} is not whole: ${CUT_SHORT}\n`);
+  if (isCut) deps.stderr.write(`warning: ${printable(scenario)} is not whole: ${CUT_SHORT}\n`);
   if (loaded.ok && needsProgram(loaded.plan))
     throw new UsageError(
       `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand(scenario, ['COMMAND'])}`,

@@ -2,6 +2,7 @@ import { toMs, type Micros } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/run/story/history.ts';
 import { lifeStory } from '../../sim/run/story/life-story.ts';
+import { printable } from '../text/display-width.ts';
 import { reproduceCommand } from '../text/reproduce.ts';
 import type { Reporter, Write } from '../reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../run-record.ts';
@@ -117,7 +118,7 @@ async function savePlan(
 ): Promise<void> {
   const header = `A random run. The same run: ${reproduceCommand({ scenario: path, seed })}`;
   saveScenario(deps.files, path, await deps.writeScenario(source.planOf(seed).plan, header));
-  deps.stderr.write(`saved as ${path}\n`);
+  deps.stderr.write(`saved as ${printable(path)}\n`);
 }
 
 interface Session {

@@ -47,7 +47,9 @@ export async function explainRun(
   }
   progress.clear();
   if (step.value === undefined) {
-    deps.stderr.write(`${scenario} with seed ${seed} breaks no promise, so there is nothing to explain\n`);
+    deps.stderr.write(
+      `${printable(`${scenario} with seed ${seed}`)} breaks no promise, so there is nothing to explain\n`,
+    );
     return ExitStatus.FAILED;
   }
   const run = { scenario, seed, release: plan.release };

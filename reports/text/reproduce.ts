@@ -1,5 +1,6 @@
 import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/search/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/shard.ts';
+import { option, otherCommand, zabsimCommand } from './shell-words.ts';
 
 interface Run {
   readonly scenario: string;
@@ -16,17 +17,17 @@ export const viewCommand = (run: Run & { readonly seed: string }): string =>
   command(run, '--seed', run.seed, 'view');
 
 /** The shell command that opens a failure file in the browser, at the moment of the broken promise. */
-export const viewFileCommand = (file: string): string => `npx zabsim view ${shellWord(file)}`;
+export const viewFileCommand = (file: string): string => zabsimCommand(['view', file]);
 
 /** The shell command that replays a failure file. */
-export const replayCommand = (file: string): string => `npx zabsim replay ${shellWord(file)}`;
+export const replayCommand = (file: string): string => zabsimCommand(['replay', file]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string): string => `npx zabsim doctor ${shellWord(file)}`;
+export const doctorCommand = (file: string): string => zabsimCommand(['doctor', file]);
 
 /** The shell command that runs a program with the faults of a file. */
 export const repeatCommand = (file: string, program: readonly string[]): string =>
-  `npx zabsim hunt ${option('--repeat', file)} -- ${program.map(shellWord).join(' ')}`;
+  zabsimCommand(['hunt', ...option('--repeat', file), '--', ...program]);
 
 /** What the command line says about a campaign. */
 export interface CampaignWords {
@@ -41,29 +42,33 @@ export interface CampaignWords {
 /** The shell command that repeats one run of a campaign. */
 export const fuzzCommand = (
   run: Omit<CampaignWords, 'length' | 'shard'> & { readonly index: number },
-): string => fuzzLine(run, `--only ${run.index}`);
+): string => zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
 
 /** The shell command that starts a campaign again. */
 export function campaignCommand(campaign: CampaignWords, journal: string): string {
   const { length, shard } = campaign;
-  const which = 'runs' in length ? `--runs ${length.runs}` : `--time ${length.timeMs}ms`;
-  const part = shard === undefined ? '' : ` --shard ${shard.part}/${shard.of}`;
-  return `${fuzzLine(campaign, which + part)} ${option('--journal', journal)}`;
+  const which = 'runs' in length ? ['--runs', String(length.runs)] : ['--time', `${length.timeMs}ms`];
+  const part = option('--shard', shard && `${shard.part}/${shard.of}`);
+  return zabsimCommand([...fuzzWords(campaign, [...which, ...part]), ...option('--journal', journal)]);
 }
 
-function fuzzLine(
+const fuzzWords = (
   { seed, profile, strategy, release }: Omit<CampaignWords, 'length' | 'shard'>,
-  which: string,
-): string {
-  return [
-    `npx zabsim fuzz ${option('--seed', seed)} ${which}`,
-    ...(strategy === DEFAULT_STRATEGY ? [] : [`--strategy ${strategy}`]),
-    ...(profile === 'default' ? [] : [`--profile ${shellWord(profile)}`]),
-    ...(release === undefined ? [] : [`--release ${shellWord(release)}`]),
-  ].join(' ');
-}
+  which: readonly string[],
+): readonly string[] => [
+  'fuzz',
+  ...option('--seed', seed),
+  ...which,
+  ...option('--strategy', strategy === DEFAULT_STRATEGY ? undefined : strategy),
+  ...option('--profile', profile === 'default' ? undefined : profile),
+  ...option('--release', release),
+];
 
-const RUNNERS = { vitest: 'npx vitest run', jest: 'NODE_OPTIONS=--experimental-vm-modules npx jest' };
+/** Only sh can set a variable in front of a command, so npx sets NODE_OPTIONS for Jest. */
+const RUNNERS = {
+  vitest: ['npx', 'vitest', 'run'],
+  jest: ['npx', '--node-options=--experimental-vm-modules', 'jest'],
+};
 
 /** The shell command that runs one test. The runner reads its name as a pattern, without the `>` between groups. */
 export function testCommand(
@@ -71,11 +76,11 @@ export function testCommand(
   name: string | undefined,
   runner: keyof typeof RUNNERS = 'vitest',
 ): string {
-  const pattern = name?.replaceAll(' > ', ' ').replace(/[^\w\s,:;'"-]/g, '.');
-  return `${RUNNERS[runner]} ${shellWord(file)}${pattern === undefined ? '' : ` -t ${shellWord(pattern)}`}`;
+  const pattern = name?.replaceAll(' > ', ' ').replace(/[^\w ,:;'-]/g, '.');
+  return otherCommand([...RUNNERS[runner], file, ...(pattern === undefined ? [] : ['-t', pattern])]);
 }
 
-export const nodeCommand = (words: readonly string[]): string => `node ${words.map(shellWord).join(' ')}`;
+export const nodeCommand = (words: readonly string[]): string => otherCommand(['node', ...words]);
 
 export const seedsCommand = (run: Run, seeds: string): string => command(run, '--seeds', seeds);
 
@@ -85,21 +90,13 @@ function command(
   value: string,
   verb: 'run' | 'view' = 'run',
 ): string {
-  return [
-    `npx zabsim ${verb} ${shellWord(scenario)}`,
-    ...(config === undefined ? [] : [option('--config', config)]),
-    option(name, value),
-    ...(release === undefined ? [] : [option('--release', release)]),
-  ].join(' ');
-}
-
-/** A value that begins with a dash must be joined to its option with `=`. */
-const option = (name: string, value: string): string =>
-  `${name}${value.startsWith('-') ? '=' : ' '}${shellWord(value)}`;
-
-/** Adds quotes if the word has characters with a meaning for the shell. */
-function shellWord(word: string): string {
-  return /^[\w./:@%+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return zabsimCommand([
+    verb,
+    scenario,
+    ...option('--config', config),
+    ...option(name, value),
+    ...option('--release', release),
+  ]);
 }
 
 /** `Zabsim 0.1.0, build 3f2a9c1d` */

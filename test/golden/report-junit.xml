@@ -20,13 +20,13 @@
     <testcase classname="mine &amp; yours.yaml.promise" name="total-order" time="0">
       <failure message="a &lt; b &amp; &quot;c&quot;">a &lt; b &amp; &quot;c&quot;
 second� line
-npx zabsim view 'mine &amp; yours.yaml' --seed '&lt;2&gt;'
-npx zabsim run 'mine &amp; yours.yaml' --seed '&lt;2&gt;'</failure>
+npx zabsim --escaped view &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;
+npx zabsim --escaped run &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;</failure>
     </testcase>
     <testcase classname="mine &amp; yours.yaml.expectation" name="a leader" time="0">
       <failure message="seen instead: none">seen instead: none
-npx zabsim view 'mine &amp; yours.yaml' --seed '&lt;2&gt;'
-npx zabsim run 'mine &amp; yours.yaml' --seed '&lt;2&gt;'</failure>
+npx zabsim --escaped view &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;
+npx zabsim --escaped run &quot;mine \u0026 yours.yaml&quot; --seed &quot;\u003c2\u003e&quot;</failure>
     </testcase>
   </testsuite>
 </testsuites>

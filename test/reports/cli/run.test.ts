@@ -35,9 +35,7 @@ describe('the seed', () => {
 
   it('is part of the command in the last line, which ends with the fingerprint', async () => {
     const run = await commandLine(['run', 'first', '--seed', "it's"]);
-    expect(lastLine(run.stdout)).toBe(
-      "npx zabsim run first --seed 'it'\\''s'  # fingerprint 0123456789abcdef",
-    );
+    expect(lastLine(run.stdout)).toBe(`npx zabsim run first --seed "it's"  # fingerprint 0123456789abcdef`);
   });
 
   it('is joined to its option with = if it begins with a dash', async () => {

@@ -54,6 +54,14 @@ describe('zabsim view', () => {
     else expect(text).toContain(file);
   });
 
+  it('takes a seed with escapes and a comment, as reports print them', async () => {
+    const view = await commandLine(
+      ['--escaped', 'view', 'first', '--seed', '\\u0024a', '#', 'the', 'run'],
+      FILES,
+    );
+    expect(runsIn(view, '/tmp/first.html')).toMatchObject([{ seed: '$a' }]);
+  });
+
   it.each([['view'], ['view first --swarm']])('refuses `%s`', async (command) => {
     const { status, stderr } = await commandLine(command.split(' '), FILES);
     expect(stderr).toBe('error: give either a scenario or --swarm; try `zabsim view first`\n');

@@ -273,7 +273,7 @@ describe('zabsim fuzz', () => {
     expect(jobs[0]?.draws.profile).toEqual(profile);
     expect(reportIn(run).profile).toBe('my profiles/x.yaml');
     const [text = ''] = filesOf(run).values();
-    expect(text).toContain("npx zabsim fuzz --seed 7 --only 3 --profile 'my profiles/x.yaml'");
+    expect(text).toContain('npx zabsim fuzz --seed 7 --only 3 --profile "my profiles/x.yaml"');
   });
 
   it('reports the mistakes of a profile file, and runs nothing', async () => {
