@@ -278,8 +278,8 @@ export class FastLeaderElection {
 
   /**
    * Differs: a joining server proposes itself if a candidate that has logged the reconfiguration is behind it. That
-   * candidate needs a quorum of the new members, and cannot lead a server with a longer history, which may be committed.
-   * In ZooKeeper the joining server votes for nobody, and no leader may ever be established again (ZABSIM-26).
+   * candidate needs a quorum of the new members, and cannot lead a server with a longer history, which may be
+   * committed. In ZooKeeper the joining server votes for nobody, and may block every election (ZABSIM-26).
    */
   #standIfAhead(vote: Candidate): void {
     const { membership, self, release } = this.#context;

@@ -108,6 +108,11 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
     });
   }
 
+  /** Keeps the first thing that a client may expect, but that ZooKeeper has not promised it. */
+  protected noteGap(...evidence: readonly string[]): void {
+    this.knownGap ??= { scope: { until: this.now }, evidence };
+  }
+
   /** `at 12.000 s`, by default the time of the current event. */
   protected when(at = this.now): string {
     return when(at);

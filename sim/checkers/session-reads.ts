@@ -83,13 +83,10 @@ export class SessionReads extends PromiseChecker {
 
   /** A server knows only from the connect request what the session has seen (ZooKeeperServer.processConnectRequest). */
   #blameLibrary(operation: Operation, session: Session, claimed: Zxid, zxid: Zxid): void {
-    this.knownGap ??= {
-      scope: { from: session.at, until: this.now, parties: [operation.client] },
-      evidence: [
-        `${this.context.operationText(operation)} was answered ${this.when()} with zxid ${formatZxid(zxid)}, after an answer with ${formatZxid(session.zxid)}`,
-        `because its client library had told the new server that it had seen only ${formatZxid(claimed)}`,
-      ],
-    };
+    this.noteGap(
+      `${this.context.operationText(operation)} was answered ${this.when()} with zxid ${formatZxid(zxid)}, after an answer with ${formatZxid(session.zxid)}`,
+      `because its client library had told the new server that it had seen only ${formatZxid(claimed)}`,
+    );
     session.zxid = zxid;
   }
 

@@ -34,6 +34,8 @@ export interface Watch {
   changes: number;
   /** False if the server may have removed the watch without an event, or may still have it. */
   isRequired: boolean;
+  /** Its connection has ended, and its library, which is not simulated, has not set it again. */
+  isLeftBehind: boolean;
 }
 
 /** The kinds of watches that each event removes (ZKWatchManager.materialize). */
@@ -107,6 +109,7 @@ export class WatchTable {
   set(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
     const watch = this.#find(client, path, [kind])[0] ?? this.#add(client, path, kind);
     watch.isRequired = true;
+    watch.isLeftBehind = false;
     this.postpone(watch, since, last);
   }
 
@@ -152,6 +155,11 @@ export class WatchTable {
     return due === undefined ? [] : [...due].filter((watch) => watch.isRequired && watch.due <= zxid);
   }
 
+  /** A watch that a change up to `zxid` would have triggered if the client's library had set it again. */
+  leftBehind(client: Party, zxid: Zxid): Watch | undefined {
+    return [...(this.#due.get(client) ?? [])].find((watch) => watch.isLeftBehind && watch.due <= zxid);
+  }
+
   /** Changes up to `since` need not trigger the watch; the first one after it must. */
   postpone(watch: Watch, since: Zxid, last: Zxid): void {
     watch.since = since;
@@ -174,13 +182,17 @@ export class WatchTable {
 
   /** The client's watches may still trigger, but need not. */
   excuse(client: Party): void {
-    for (const watch of this.#byClient.get(client) ?? []) watch.isRequired = false;
+    for (const watch of this.#byClient.get(client) ?? []) {
+      watch.isLeftBehind ||= watch.isRequired;
+      watch.isRequired = false;
+    }
   }
 
   /** A setWatches has named the watch. If the client has it, the first change after `since` must trigger it. */
   require(client: Party, path: string, kind: WatchKind, since: Zxid, last: Zxid): void {
     for (const watch of this.#find(client, path, [kind])) {
       watch.isRequired = true;
+      watch.isLeftBehind = false;
       if (since > watch.since) this.postpone(watch, since, last);
     }
   }
@@ -195,7 +207,7 @@ export class WatchTable {
   }
 
   #add(client: Party, path: string, kind: WatchKind): Watch {
-    const watch: Watch = { client, path, kind, since: NO_TXNS, due: NO_TXNS, changes: 0, isRequired: true };
+    const watch: Watch = { client, path, kind, since: NO_TXNS, due: NO_TXNS, changes: 0, isRequired: true, isLeftBehind: false };
     getOrAdd(this.#byPath, path, () => []).push(watch);
     addTo(this.#byClient, client, watch);
     return watch;

@@ -50,7 +50,7 @@ import {
  * - Each entry of a setWatches may cause one event, even if another event has ended that watch in the client.
  * - An `exists` watch stays set if its node was created and deleted again during a disconnection.
  * - A client library that is not simulated decides which watches survive a disconnection. The servers owe it only
- *   what its setWatches asks for. If it asks twice, the report names the library, and the promise counts as kept.
+ *   what its setWatches asks for. If it asks twice or late, the report names the library, and the promise is kept.
  * - If not everyone may read a node, its changes need not cause events, because the client may have got the identity
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
@@ -208,6 +208,12 @@ export class Watches extends PromiseChecker {
     const body = this.context.clients.answered?.body;
     if (body === undefined) return;
     this.#hasHadItsEvents(client, event.zxid);
+    const missed = this.#withOwnLibrary.has(client) ? this.#table.leftBehind(client, event.zxid) : undefined;
+    if (missed !== undefined)
+      this.noteGap(
+        `${this.who(client)} got a reply ${this.when()} that can show a change of ${missed.path}, before the event of its watch`,
+        'because its client library had not set the watch again since it reconnected',
+      );
     const kind = watchSetBy(body, event.err);
     if (kind === undefined || !('path' in body)) return;
     // The Stat of /zookeeper/config has the version of the members, which a server without any txn knows too.
@@ -333,13 +339,10 @@ export class Watches extends PromiseChecker {
     // The server still has the newer watches, which the event has ended in the client.
     for (const { kind } of ended) this.#restored.register(client, kind, path);
     if (entry.isRepeated)
-      this.knownGap ??= {
-        scope: { until: this.now, paths: [path], parties: [client] },
-        evidence: [
-          `${this.who(client)} got ${eventType} for ${path} a second time ${this.when()}`,
-          'because its client library had repeated setWatches on one connection, and a server answers each request',
-        ],
-      };
+      this.noteGap(
+        `${this.who(client)} got ${eventType} for ${path} a second time ${this.when()}`,
+        'because its client library had repeated setWatches on one connection, and a server answers each request',
+      );
     return true;
   }
 

@@ -259,7 +259,10 @@ describe('a joining server that leads', () => {
     const next = { version: z(1), servers: serverSpecs(4) };
     const proposals = new Proposals({
       host: new RecordingHost(),
-      membership: new Membership({ current: { version: NO_TXNS, servers: serverSpecs(3) }, next }, () => undefined),
+      membership: new Membership(
+        { current: { version: NO_TXNS, servers: serverSpecs(3) }, next },
+        () => undefined,
+      ),
       self: sid(4),
       release: DEFAULT_RELEASE,
       epoch: EPOCH,

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import {
   type ClientContext,
   type ClientFunction,
+  explain,
   planAt,
   type RunPlan,
   type RunResult,
@@ -203,8 +204,8 @@ it('shows a defect of node-zookeeper-client: after a reconnect it reads before i
     'new',
     'NODE_DATA_CHANGED',
   ]);
-  const broken = run.result.promises.filter(({ kept }) => !kept);
-  expect(broken.map(({ name }) => name)).toEqual(['watches']);
+  expect(run.result.verdict).toBe('kept');
+  expect(explain(run.result)).toContain('its client library had not set the watch again');
 });
 
 it('is stopped if it computes without end in a callback of its library', async () => {
