@@ -207,7 +207,16 @@ export class WatchTable {
   }
 
   #add(client: Party, path: string, kind: WatchKind): Watch {
-    const watch: Watch = { client, path, kind, since: NO_TXNS, due: NO_TXNS, changes: 0, isRequired: true, isLeftBehind: false };
+    const watch: Watch = {
+      client,
+      path,
+      kind,
+      since: NO_TXNS,
+      due: NO_TXNS,
+      changes: 0,
+      isRequired: true,
+      isLeftBehind: false,
+    };
     getOrAdd(this.#byPath, path, () => []).push(watch);
     addTo(this.#byClient, client, watch);
     return watch;

@@ -30,9 +30,12 @@ export function explain(result: RunResult, { test, folder = '' }: ExplainOptions
     const voided = promises.flatMap(({ name, voidedBy }) =>
       voidedBy === undefined ? [] : [`${name} is void since ${voidedBy}`],
     );
+    const gaps = promises.flatMap(({ name, knownGap }) =>
+      knownGap === undefined ? [] : [`${name} is kept, but note:`, ...indented(knownGap, 2)],
+    );
     return [
       'kept: no promise was broken, and no expectation was missed',
-      ...indented([...voided, ...waiting.map(waitingText)], 2),
+      ...indented([...voided, ...gaps, ...waiting.map(waitingText)], 2),
     ]
       .map(printable)
       .join('\n');
