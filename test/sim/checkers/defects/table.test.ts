@@ -11,11 +11,9 @@ import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/plan
 import { line, withTables } from '../../../support/readme-table.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
 
-/**
- * The two tables in the checkers' README: the promises, and which defect breaks which promise. `npm run defects`
- * updates them.
- */
+/** `npm run defects` updates the tables in these pages: the checkers, their defects, and the promises. */
 const README = 'sim/checkers/README.md';
+const MANUAL = 'reports/promises.md';
 const KNOWN_DEFECTS = 'scenarios/history';
 
 /** A defect and its run. */
@@ -44,10 +42,16 @@ function sentenceOf(promise: string): string {
 
 const checkerSource = (promise: string): string => readFileSync(`sim/checkers/${promise}.ts`, 'utf8');
 
+const checkerTable = (): readonly string[] => [
+  line(['', 'checker']),
+  line(['--:', '---']),
+  ...PROMISES.map((name, index) => line([String(index + 1), `[${name}](${name}.ts)`])),
+];
+
 const promiseTable = (): readonly string[] => [
-  line(['', 'promise', 'meaning']),
-  line(['--:', '---', '---']),
-  ...PROMISES.map((name, index) => line([String(index + 1), `[${name}](${name}.ts)`, sentenceOf(name)])),
+  line(['promise', 'meaning']),
+  line(['---', '---']),
+  ...PROMISES.map((name) => line([`\`${name}\``, sentenceOf(name)])),
 ];
 
 const PLANTED_ROWS = PLANTED.map((defect) => ({ ...defect, run: () => runPlanted(defect, SEEDS.table) }));
@@ -79,10 +83,15 @@ describe('checkers that forget as early as they can have the same verdicts', () 
 describe("the checkers' README", () => {
   it('is up to date (otherwise run: npm run defects)', async () => {
     const expected = await withTables(README, [
-      { name: 'promises', update: 'npm run defects', rows: promiseTable() },
+      { name: 'promises', update: 'npm run defects', rows: checkerTable() },
       { name: 'defects', update: 'npm run defects', rows: defectTable() },
     ]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
+  });
+
+  it('links to a list of the promises that is up to date', async () => {
+    const table = { name: 'promises', update: 'npm run defects', rows: promiseTable() };
+    await expect(await withTables(MANUAL, [table])).toMatchFileSnapshot(join(process.cwd(), MANUAL));
   });
 
   it('shows that each planted defect breaks the promise that it is meant to break', () => {
