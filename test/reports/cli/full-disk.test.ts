@@ -17,8 +17,6 @@ const FOLDER = join(mkdtempSync(join(tmpdir(), 'zabsim-')), 'out');
 const STORY = join(FOLDER, '../story.yaml');
 writeFileSync(STORY, 'name: mine\ndescription: A story.\nensemble: { servers: [a] }\nduration: 3s\n');
 
-const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
-
 /** Meanwhile the kernel lets no file of this process grow beyond so many bytes, like a disk that is full there. */
 async function withRoomFor<Result>(bytes: number, work: () => Promise<Result>): Promise<Result> {
   const limit = (soft: number | string) =>
@@ -110,7 +108,7 @@ async function outcomeOf(words: string, change: Change, bytes: number | undefine
 
 afterEach(() => vi.unstubAllEnvs());
 
-describe.runIf(hasPrlimit)('if the disk is full at any byte', () => {
+describe.runIf(process.platform === 'linux')('if the disk is full at any byte', () => {
   it.each(COMMANDS)(
     'every file of %s is whole or absent, and the status tells',
     async (_name, words, change) => {

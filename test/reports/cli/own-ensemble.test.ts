@@ -48,7 +48,7 @@ describe('`zabsim run majority-lost --config` with the zoo.cfg of five servers',
     ended = await zabsim('run', 'majority-lost', ...options);
     const lines = ended.files.get('runs.json')?.trim().split('\n') ?? [];
     results = lines.map((line) => JSON.parse(line) as RunResult);
-  }, 60_000);
+  });
 
   it('says how long no write was committed, and what was wrong with the servers', () => {
     const { status, stdout, stderr } = ended;

@@ -369,7 +369,6 @@ describe('code that computes without end', () => {
       console.log(scenario);`;
     const { stdout, status } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
       encoding: 'utf8',
-      timeout: 60_000,
     });
     expect([stdout, status]).toEqual(['first\n', 0]);
   });

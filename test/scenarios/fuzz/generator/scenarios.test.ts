@@ -185,7 +185,7 @@ describe('A failing run', () => {
     for (const entry of run?.plan.timeline ?? []) expect(text).toContain(entry.text);
   });
 
-  it('shrinks to a few faults and one client', { timeout: 240_000 }, () => {
+  it('shrinks to a few faults and one client', () => {
     const release = 'ZOOKEEPER-4685';
     const breaks = ({ plan, seed }: { plan: RunPlan; seed: string }): boolean =>
       runSimulation({ ...plan, release }, seed, { slices: false }).verdict === 'broken';
