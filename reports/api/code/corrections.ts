@@ -89,14 +89,15 @@ export class Corrections {
     if (result.verdict === 'kept' || this.#uses.size === 0) return result;
     return {
       ...result,
-      promises: result.promises.map((promise) =>
-        isBroken(promise)
-          ? {
-              ...promise,
-              evidence: [...(promise.evidence ?? []), ...this.linesUntil(promise.atMs ?? result.virtualMs)],
-            }
-          : promise,
-      ),
+      promises: result.promises.map((promise) => {
+        if (!isBroken(promise)) return promise;
+        const { evidence = [], waitLines = 0, atMs = result.virtualMs } = promise;
+        // The lines that say what clients await stay at the end, where `withCluesFirst` takes them from.
+        return {
+          ...promise,
+          evidence: evidence.toSpliced(evidence.length - waitLines, 0, ...this.linesUntil(atMs)),
+        };
+      }),
       expectations: result.expectations.map((expectation) => {
         const { met, seen } = expectation;
         const lines = met ? [] : this.linesUntil(result.virtualMs);
