@@ -14,7 +14,10 @@ export interface DetectionTarget {
   readonly target?: number;
 }
 
-const nearLastZxid = { text: 'zxids near their last', change: { lastZxids: 100, limits: 100 } satisfies Partial<Profile> };
+const nearLastZxid = {
+  text: 'zxids near their last',
+  change: { lastZxids: 100, limits: 100 } satisfies Partial<Profile>,
+};
 const nearLastXid = { text: 'xids near their last', change: { lastXids: 100 } satisfies Partial<Profile> };
 
 /**

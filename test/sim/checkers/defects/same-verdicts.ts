@@ -12,7 +12,10 @@ const MAY_BE_UNDECIDED = ['linearizable-writes', 'session-reads', 'watches'];
  * A run that breaks nothing has exactly the same results. In others, the same promises break at the same time, except
  * that some may be undecided while another one is broken.
  */
-export function expectSameVerdicts(remembering: readonly PromiseResult[], run: () => readonly PromiseResult[]): void {
+export function expectSameVerdicts(
+  remembering: readonly PromiseResult[],
+  run: () => readonly PromiseResult[],
+): void {
   const forgetting = forgettingEagerly(run);
   if (!remembering.some(isBroken)) return expect(forgetting).toEqual(remembering);
   const undecided = forgetting.flatMap(({ name, unknown }) =>
@@ -32,4 +35,3 @@ const verdictOf = ({ name, kept, unknown, atMs, voidedBy }: PromiseResult) => ({
   voidedBy,
   atMs: name === 'linearizable-writes' ? undefined : atMs,
 });
-
