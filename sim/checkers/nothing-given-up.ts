@@ -14,6 +14,8 @@ import { UnusedContainers } from './unused-containers.ts';
 
 /** ClientCnxn sleeps up to a second before each attempt to connect, and 100 ms after it. */
 const ATTEMPT: Micros = fromMs(1100);
+/** ClientCnxnSocketNIO.cleanup sleeps this long, so an application hears only then that its client has given up. */
+const CLEANUP: Micros = fromMs(100);
 
 interface Client {
   /** The server to which it has a TCP connection. */
@@ -255,7 +257,10 @@ export class NothingGivenUp extends PromiseChecker {
     if (client === undefined || connection === undefined) return;
     if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);
     // Whether a server was right to say that a session has expired is a matter of `sessions-and-ephemerals`.
-    if (state === 'Disconnected' && (connection.isAnswered || this.#isLate(connection.since)))
+    if (
+      state === 'Disconnected' &&
+      (connection.isAnswered || this.#isLate(connection.since, this.now - CLEANUP))
+    )
       this.#onLost(
         party,
         `${this.who(party)} gave up ${this.who(connection.server)} ${this.when()}: ${reason}`,
@@ -304,7 +309,7 @@ export class NothingGivenUp extends PromiseChecker {
     this.#judge(connection.server, waitsSince, [party], `${waited}, ${allowed}, and got it ${this.when()}`);
   }
 
-  #isLate(since: Micros): boolean {
-    return this.now - Math.max(since, this.#health.delayedUntil) > this.#answersWithin;
+  #isLate(since: Micros, until = this.now): boolean {
+    return until - Math.max(since, this.#health.delayedUntil) > this.#answersWithin;
   }
 }

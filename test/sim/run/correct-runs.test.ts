@@ -32,6 +32,7 @@ const RUNS = [
   ['joining-server-with-errors-behind-the-reconfiguration', 's1-4-reconf/207', 'established'],
   ['observer-logs-behind-a-gap', 's3-2-reconf/16', 'dataDamaged'],
   ['joining-server-ahead-of-five-voters', '1', 'established'],
+  ['handshake-given-up-as-a-pause-ends', 's7-1-calm/992', 'keeperState'],
 ] as const;
 
 describe('a run keeps every promise', () => {
