@@ -16,6 +16,14 @@ import { Expiries } from './sessions/expiries.ts';
 import { type ConnectResponse, Handshakes } from './sessions/handshakes.ts';
 import { allOf } from './trace-reader.ts';
 
+interface ClosedSession {
+  readonly session: SessionId;
+  /** When its end was committed. */
+  readonly at: Micros;
+  /** By server: how many requests for it had no response then. */
+  readonly unanswered: ReadonlyMap<Party, number> | undefined;
+}
+
 /**
  * Promise: a session has the timeout that its client asked for, within the limits, and lives until it is closed, or
  * its client is silent for that time. Its ephemerals live exactly as long. What it asks for takes effect in order.
@@ -38,7 +46,7 @@ import { allOf } from './trace-reader.ts';
  * Not looked at: an expiry that is up to two ticks and a second late; a local session that never expires, or whose
  * client is told so too early; a client that gives up its session too late; whether a server that says that it has too
  * many requests has them; maxClientCnxns; the expiry of idle connections; how ids and passwords are computed;
- * whether a server accepts a closing session after it has left an earlier request for that session unanswered.
+ * whether a server accepts a closing or closed session after it has left an earlier request for it unanswered.
  * Planted defects: 'expiry a tick early', 'session never expires', 'ephemeral kept', 'password not checked',
  * 'ephemeral of a local session', 'timeout without a maximum', 'learner reports silent sessions',
  * 'learner reports no sessions'.
@@ -92,8 +100,8 @@ export class SessionsAndEphemerals extends PromiseChecker {
   readonly #mayBeOver = new Set<SessionId>();
   /** Sessions whose createSession is proposed and not committed. */
   readonly #proposed = new Set<SessionId>();
-  /** For each client: its last session whose end was committed, and when. */
-  readonly #closedAt = new Map<Party, { readonly session: SessionId; readonly at: Micros }>();
+  /** For each client: its last session whose end was committed. */
+  readonly #closedAt = new Map<Party, ClosedSession>();
   /** Clients that have asked for their session, since they were last connected, before it was a global one. */
   readonly #askedWhileLocal = new Set<Party>();
   /** Curator gives up when it has been disconnected for the timeout. */
@@ -135,8 +143,9 @@ export class SessionsAndEphemerals extends PromiseChecker {
   }
 
   #onClosed(session: SessionId): void {
-    for (const user of this.#handshakes.of(session)?.users ?? [])
-      this.#closedAt.set(user, { session, at: this.now });
+    const known = this.#handshakes.of(session);
+    for (const user of known?.users ?? [])
+      this.#closedAt.set(user, { session, at: this.now, unanswered: known?.unanswered });
     this.#forget(session);
   }
 
@@ -180,7 +189,9 @@ export class SessionsAndEphemerals extends PromiseChecker {
     const request = this.#handshakes.answered;
     if (closed?.session !== sessionId || request?.sessionId !== sessionId || readOnly === true) return;
     const isExcused = this.#expiries.hadDeposedLeader(request.at) || this.context.log.isForked;
-    this.expect(request.at <= closed.at || isExcused, () => [
+    // The leader's answer to an earlier request may accept this one (Learner.pendingRevalidations).
+    const wasAskedBefore = request.at <= closed.at || (closed.unanswered?.get(server) ?? 0) > 0;
+    this.expect(wasAskedBefore || isExcused, () => [
       { from: closed.at, sessions: [sessionId], parties: [client] },
       `${this.who(server)} accepted session ${sessionId}, for which it was asked ${this.when(request.at)}`,
       `but the end of that session had been committed ${this.when(closed.at)}`,

@@ -33,6 +33,7 @@ const RUNS = [
   ['observer-logs-behind-a-gap', 's3-2-reconf/16', 'dataDamaged'],
   ['joining-server-ahead-of-five-voters', '1', 'established'],
   ['handshake-given-up-as-a-pause-ends', 's7-1-calm/992', 'keeperState'],
+  ['closed-session-accepted-with-a-late-answer', '34b-3-default/568', 'sessionAttached'],
 ] as const;
 
 describe('a run keeps every promise', () => {
