@@ -44,6 +44,12 @@ function readEventFields(fields: WrittenFields, { written, names, location }: Co
   const values = Object.entries(fields).map(([field, value]) => {
     const kind = kinds.get(field);
     const at = location.at(field);
+    if (event === 'invoked' && field === 'path' && !/^[/*]/.test(String(value)))
+      at.problem(
+        `\`${value}\` is no path`,
+        'a path such as /lock, or a pattern such as /queue/*',
+        `/${value}`,
+      );
     if (kind !== undefined)
       return [field, field === 'err' ? readError(value, at) : readValue(kind, value, names, at)] as const;
     const known = [...kinds.keys()];

@@ -3,7 +3,7 @@ import type { Sid } from '../../protocol/ids.ts';
 import { assert } from '../../protocol/assert.ts';
 import { definitionOf, FAULT_KINDS, type FaultDefinition } from '../../sim/plan/fault-kinds.ts';
 import type { Ending, Fault, FaultKind, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
-import { withDefault } from '../../sim/plan/parameters.ts';
+import { optional, withDefault } from '../../sim/plan/parameters.ts';
 import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { distributionWords } from '../../sim/plan/text/distributions.ts';
@@ -57,6 +57,7 @@ const WHEN: Fields<When> = {
   },
   count: { type: z.int().min(1), default: 1, description: 'Which of these events; the first if absent.' },
   afterMs: { ...withDefault('time', 0, 'Earlier events do not count.'), key: 'since' },
+  beforeMs: { ...optional('time', 'Events at this time or later do not count.'), key: 'before' },
 };
 
 const when = z
@@ -178,7 +179,7 @@ function readTrigger(
     const afterPrevious = entry.when.since === 'previous';
     if (afterPrevious) needEntryAbove('when', 'since');
     const when = { ...entry.when, ...(afterPrevious && { since: undefined }) };
-    const event = readFields(WHEN, when, names, location.at('when'));
+    const event = readWhen(when, names, location.at('when'));
     return { kind: 'when', ...event, delayMs: entry.after ?? 0, afterPrevious };
   }
   if (entry.every !== undefined) {
@@ -197,6 +198,12 @@ function readTrigger(
   const atMs = entry.at ?? 0;
   if (atMs >= durationMs) location.at('at').problem(...afterTheEnd(atMs, durationMs));
   return { kind: 'at', atMs };
+}
+
+function readWhen(written: object, names: Names, location: SourceLocation): When {
+  const when = readFields(WHEN, written, names, location);
+  if ((when.beforeMs ?? Infinity) <= when.afterMs) reportEarlyEnd(when.afterMs, location.at('before'));
+  return when;
 }
 
 function readEvery(
@@ -262,7 +269,7 @@ function checkLasts(entry: WrittenEntry, fault: Fault, location: SourceLocation)
 
 function readUntil(until: WrittenUntil, trigger: Trigger, names: Names, location: SourceLocation): Ending {
   if (until === 'next') return { kind: 'untilNext' };
-  if (typeof until === 'object') return { kind: 'untilEvent', ...readFields(WHEN, until, names, location) };
+  if (typeof until === 'object') return { kind: 'untilEvent', ...readWhen(until, names, location) };
   const fromMs = trigger.kind === 'at' ? trigger.atMs : 0;
   if (until <= fromMs) reportEarlyEnd(fromMs, location);
   return { kind: 'until', atMs: until };

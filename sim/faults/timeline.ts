@@ -161,6 +161,7 @@ export class Timeline implements TraceSink {
   #count(waiting: Waiting, at: Micros, party: Party, event: TraceEvent): void {
     const { when, since } = waiting;
     if (at < since || at < fromMs(when.afterMs)) return;
+    if (when.beforeMs !== undefined && at >= fromMs(when.beforeMs)) return;
     if (!matchesFields(event, when.fields) || !this.#isOn(waiting, party)) return;
     if (++waiting.seen !== when.count) return;
     this.#due.push(() => waiting.happen(party));

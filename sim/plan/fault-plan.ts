@@ -33,6 +33,8 @@ export interface When {
   readonly on: Target | undefined;
   readonly count: number;
   readonly afterMs: number;
+  /** Events at this time or later do not count. */
+  readonly beforeMs?: number | undefined;
 }
 
 export type Trigger =

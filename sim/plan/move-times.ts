@@ -19,7 +19,7 @@ export function moved(plan: RunPlan, move: (ms: number) => number): RunPlan {
   }));
   const timeline = plan.timeline.map((entry) => ({
     ...entry,
-    trigger: beginningAt(lasting(entry.trigger), move(beginsAt(entry.trigger))),
+    trigger: beginningAt(limitMoved(lasting(entry.trigger), move), move(beginsAt(entry.trigger))),
     ending: endingMoved(entry.ending, move),
   }));
   return withTimeline({ ...plan, clients, durationMs: move(plan.durationMs) }, timeline);
@@ -40,8 +40,15 @@ export function beginningAt(trigger: Trigger, ms: number): Trigger {
 
 function endingMoved(ending: Ending | undefined, move: (ms: number) => number): Ending | undefined {
   if (ending?.kind === 'until') return { ...ending, atMs: move(ending.atMs) };
-  return ending?.kind === 'untilEvent' ? { ...ending, afterMs: move(ending.afterMs) } : ending;
+  return ending?.kind === 'untilEvent'
+    ? { ...limitMoved(ending, move), afterMs: move(ending.afterMs) }
+    : ending;
 }
+
+const limitMoved = <Moment extends Trigger | Ending>(moment: Moment, move: (ms: number) => number): Moment =>
+  'beforeMs' in moment && moment.beforeMs !== undefined
+    ? { ...moment, beforeMs: move(moment.beforeMs) }
+    : moment;
 
 /** When a trigger begins to wait. `earliestTime` says when its fault can be injected. */
 export const beginsAt = (trigger: Trigger): number => {

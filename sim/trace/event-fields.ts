@@ -3,6 +3,7 @@ import { definitionOf, EVENT_TYPES } from './event-kinds.ts';
 import { type FieldKind, type FieldType, type Hasher, hashersOf } from './field-types.ts';
 import type { Fingerprint } from './fingerprint.ts';
 import type { Party } from './party.ts';
+import { isSelected, REQUEST_FIELDS } from './request-fields.ts';
 import type { TraceEvent, TraceEventType } from './trace-events.ts';
 
 export const isEventType = (word: string): word is TraceEventType =>
@@ -11,17 +12,24 @@ export const eventTypes = (): readonly string[] => EVENT_TYPES;
 
 /** The fields of an event that a scenario can compare. */
 export const fieldsOfEvent = (type: TraceEventType): ReadonlyMap<string, FieldKind> =>
-  new Map(
-    Object.entries<FieldType<never>>(definitionOf(type).fields).flatMap(([name, { kind }]) =>
+  new Map([
+    ...Object.entries<FieldType<never>>(definitionOf(type).fields).flatMap(([name, { kind }]) =>
       kind === undefined ? [] : [[name, kind] as const],
     ),
-  );
+    ...(type === 'invoked' ? REQUEST_FIELDS : []),
+  ]);
 
 /** The values that a scenario compares an event's fields with. */
 export type FieldValues = Readonly<Record<string, string | number | boolean>>;
 
 /** Whether the event has all of these fields with these values. A packet, txn or request is compared by its type. */
-export const matchesFields = (event: TraceEvent, fields: FieldValues): boolean =>
+export function matchesFields(event: TraceEvent, fields: FieldValues): boolean {
+  if (event.type !== 'invoked') return hasFields(event, fields);
+  const { operation, path, ...stored } = fields;
+  return hasFields(event, stored) && isSelected(event.body, operation?.toString(), path?.toString());
+}
+
+const hasFields = (event: TraceEvent, fields: FieldValues): boolean =>
   Object.entries(fields).every(([name, wanted]) => comparable(fieldOf(event, name)) === wanted);
 
 const fieldOf = (event: TraceEvent, name: string): unknown =>

@@ -5,12 +5,16 @@ import type { FlowMap } from './flow.ts';
 import { type NameOf, targetWord } from './names.ts';
 import { timeText } from './quantities.ts';
 
-export const whenWords = ({ event, fields, on, count, afterMs }: When, nameOf: NameOf): FlowMap => ({
+export const whenWords = (
+  { event, fields, on, count, afterMs, beforeMs }: When,
+  nameOf: NameOf,
+): FlowMap => ({
   event,
   with: fieldWords(event, fields, nameOf),
   on: on && targetWord(on, nameOf),
   count: count === 1 ? undefined : count,
   since: afterMs === 0 ? undefined : timeText(afterMs),
+  before: beforeMs === undefined ? undefined : timeText(beforeMs),
 });
 
 /** The fields that an event must have, with servers and clients by name. Undefined if it needs none. */

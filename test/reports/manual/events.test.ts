@@ -56,6 +56,7 @@ const LISTS: Readonly<Record<string, string>> = {
 };
 
 function valuesText(field: string, kind: FieldKind): string {
+  if (field === 'operation') return 'operation';
   if (kind === 'boolean') return '`true`, `false`';
   if (kind === 'party') return 'server or client';
   if (typeof kind === 'string') return kind;

@@ -13,7 +13,9 @@ const EMITTERS = {
 export type Emitter = keyof typeof EMITTERS;
 export const emitterText = (emitter: Emitter): string => EMITTERS[emitter];
 
-type FieldMeanings<Type extends TraceEventType> = Partial<Record<keyof EventOf<Type>, string>>;
+type FieldMeanings<Type extends TraceEventType> = Partial<
+  Record<keyof EventOf<Type> | (Type extends 'invoked' ? 'operation' | 'path' : never), string>
+>;
 type Meaning<Type extends TraceEventType> = readonly [Emitter, string, FieldMeanings<Type>?];
 
 /** The meanings of fields that are the same in all events that do not describe them. */
@@ -142,7 +144,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   invoked: [
     'client',
     'The application submits an operation.',
-    { op: "the number of the client's operation, from 1", body: 'the type of the request' },
+    {
+      op: "the number of the client's operation, from 1",
+      body: 'the type of the request',
+      operation: 'the [operation](#select-a-request), as scenarios call it',
+      path: 'the path of the request; `*` stands for any characters',
+    },
   ],
   answered: [
     'client',
