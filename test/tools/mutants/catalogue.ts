@@ -1,26 +1,67 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 
+const CHANGE = z.strictObject({
+  file: z.string().regex(/^protocol(\/[\w-]+)+\.ts$/, 'expected a file such as protocol/leader/leader.ts'),
+  from: z.string().trim().min(1),
+  to: z.string().trim(),
+});
+
 const MUTANT = z.strictObject({
   name: z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'expected words in lower case, joined by hyphens'),
   /** The mistake, in one sentence. */
   mistake: z.string().min(1),
-  file: z.string().regex(/^protocol(\/[\w-]+)+\.ts$/, 'expected a file such as protocol/leader/leader.ts'),
-  from: z.string().trim().min(1),
-  to: z.string().trim(),
+  /** For a past bug of ZooKeeper: its issue, and the commit of its fix. */
+  issue: z
+    .string()
+    .regex(/^ZOOKEEPER-\d+$/, 'expected an issue such as ZOOKEEPER-87')
+    .optional(),
+  fix: z
+    .string()
+    .regex(/^[0-9a-f]{9,40}$/, 'expected the hash of a commit')
+    .optional(),
+  ...CHANGE.shape,
+  /** Changes of further functions that belong to the same mistake. */
+  also: z.array(CHANGE).optional(),
   /** An explanation for a mutant that survives. */
   note: z.string().min(1).optional(),
   /** Why the mutant changes nothing that users can get. */
   equivalent: z.string().min(1).optional(),
 });
 
-/** A small mistake in one function of protocol/. */
+/** A small mistake in protocol/. */
 export type Mutant = Readonly<z.infer<typeof MUTANT>>;
+
+/** A text in one function, and what takes its place. */
+export type Change = Readonly<z.infer<typeof CHANGE>>;
+
+/** The first change is the one that counts as reached. */
+export const changesOf = (mutant: Mutant): readonly Change[] => [mutant, ...(mutant.also ?? [])];
+
+/** The catalogues in this folder, and the share of their mutants that the fuzzer is to find, in percent. */
+const GOALS = new Map([
+  ['catalogue', 90],
+  ['further', 90],
+  ['history/odd', 85],
+  ['history/even', 65],
+]);
+const OTHER_GOAL = 90;
+
+export const MUTANTS_FOLDER = 'test/tools/mutants';
+
+/** `name`: one of the catalogues in this folder, or the path of any folder. */
+export function catalogueNamed(name: string): { readonly folder: string; readonly goal: number } {
+  const own = GOALS.has(name) ? name : relative(MUTANTS_FOLDER, name).replaceAll(sep, '/');
+  const goal = GOALS.get(own);
+  return goal === undefined
+    ? { folder: name, goal: OTHER_GOAL }
+    : { folder: join(MUTANTS_FOLDER, own), goal };
+}
 
 /** The mutants of all .yaml files in a folder. */
 export function readCatalogue(folder: string): readonly Mutant[] {
@@ -55,9 +96,13 @@ export function folderOf({ file }: Mutant): string {
   return below.length === 0 ? 'root' : folder;
 }
 
-/** The mutants with these names or in these folders; all if there are no words. */
+/** The mutants with these names, of these issues or in these folders; all if there are no words. */
 export function select(catalogue: readonly Mutant[], words: readonly string[]): readonly Mutant[] {
-  const wordsOf = (mutant: Mutant): string[] => [mutant.name, folderOf(mutant)];
+  const wordsOf = (mutant: Mutant): string[] => [
+    mutant.name,
+    folderOf(mutant),
+    ...(mutant.issue === undefined ? [] : [mutant.issue]),
+  ];
   const known = catalogue.flatMap(wordsOf);
   const unknown = words.find((word) => !known.includes(word));
   if (unknown !== undefined) {
@@ -75,8 +120,8 @@ export interface Range {
   readonly end: number;
 }
 
-/** Where the text of a mutant is in its file. The indentation of its lines does not matter. */
-export function locate({ name, file, from }: Mutant, source: string): Range {
+/** Where the text of a change is in its file. The indentation of its lines does not matter. */
+export function locate(name: string, { file, from }: Change, source: string): Range {
   const lines = from.split('\n').map((line) => line.trim().replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
   const matches = [...source.matchAll(new RegExp(lines.join('\\r?\\n *'), 'g'))];
   const [match] = matches;

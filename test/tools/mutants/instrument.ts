@@ -5,7 +5,7 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import { locate, type Mutant, type Range } from './catalogue.ts';
+import { changesOf, locate, type Mutant, type Range } from './catalogue.ts';
 
 export const SWITCH_FILE = 'test/tools/mutants/switch.ts';
 
@@ -18,7 +18,7 @@ interface Edit extends Range {
 /** The source of a file with all its mutants. Each is switched on by its position in the catalogue. */
 export function instrument(file: string, source: string, catalogue: readonly Mutant[]): string {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true);
-  const edits = catalogue.flatMap((mutant, id) => (mutant.file === file ? switchOf(mutant, id, tree) : []));
+  const edits = catalogue.flatMap((mutant, id) => switchesOf(mutant, id, tree));
   const path = posix.relative(posix.dirname(file), SWITCH_FILE);
   return `import { mutation } from '${path}';\n${edited(source, edits)}`;
 }
@@ -27,14 +27,26 @@ export function instrument(file: string, source: string, catalogue: readonly Mut
 export const lastMutantIn = (instrumented: string): string | undefined =>
   [...instrumented.matchAll(/\/\* mutant (\S+) \*\//g)].at(-1)?.[1];
 
+/** Each copy of a function has one change, so a second change in the same function would be lost. */
+function switchesOf(mutant: Mutant, id: number, tree: ts.SourceFile): Edit[] {
+  const { name } = mutant;
+  const bodies: ts.Node[] = [];
+  return changesOf(mutant).flatMap((one, at) => {
+    if (one.file !== tree.fileName) return [];
+    const change = withoutKeptLines({ ...locate(name, one, tree.text), text: one.to }, tree.text);
+    const body = nodesAround(tree, change).findLast((node) => isBody(node) && isInside(change, node));
+    if (body === undefined) throw new UsageError(`${name}: its text must be inside the body of a function`);
+    if (bodies.some((other) => other.pos < body.end && body.pos < other.end))
+      throw new UsageError(`${name}: two of its texts are in the same function; make them one`);
+    bodies.push(body);
+    const edits = at === 0 ? marked(change, body) : [change];
+    const changed = edited(tree.text, edits, { start: body.getStart(), end: body.end });
+    return switchOf(body, changed, `/* mutant ${name} */ mutation.active === ${id}`);
+  });
+}
+
 /** Only inserts text, so mutants in the same function, or in nested ones, do not disturb each other. */
-function switchOf(mutant: Mutant, id: number, tree: ts.SourceFile): Edit[] {
-  const change = withoutKeptLines({ ...locate(mutant, tree.text), text: mutant.to }, tree.text);
-  const body = nodesAround(tree, change).findLast((node) => isBody(node) && isInside(change, node));
-  if (body === undefined)
-    throw new UsageError(`${mutant.name}: its text must be inside the body of a function`);
-  const changed = edited(tree.text, marked(change, body), { start: body.getStart(), end: body.end });
-  const isOn = `/* mutant ${mutant.name} */ mutation.active === ${id}`;
+function switchOf(body: ts.Node, changed: string, isOn: string): Edit[] {
   return ts.isBlock(body)
     ? [insert(body.getStart() + 1, `if (${isOn}) ${changed} else {`), insert(body.end - 1, '}')]
     : [insert(body.getStart(), `${isOn} ? (${changed}) : `)];

@@ -13,7 +13,7 @@ import { colourLevel, createPalette, detectedLevels, type TextStyle } from '../.
 import { printable, joinLines } from '../../../reports/text/display-width.ts';
 import { PROFILES } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
-import { readCatalogue, select, type Mutant } from './catalogue.ts';
+import { catalogueNamed, readCatalogue, select, type Mutant } from './catalogue.ts';
 import { writeMutatedBuild } from './mutated-build.ts';
 import {
   evidenceLines,
@@ -44,18 +44,23 @@ interface Options extends MutantCampaign {
 
 const command = new Command('npm run tool -- mutants')
   .description('Plants one mistake at a time in protocol/, and measures which of them the fuzzer finds.')
-  .argument('[names...]', 'mutants or folders; all by default')
+  .argument('[names...]', 'mutants, issues or folders; all by default')
   .option('--seconds <n>', 'the CPU time for each mutant', wholeNumber(1), 60)
   .option('--seed <text>', 'of the campaign', seed, '1')
   .addOption(new Option('--profile <name>', 'what is generated').choices(PROFILES).default('default'))
   .option('--jobs <n>', 'how many mutants at a time', wholeNumber(1), availableParallelism())
   .option('--run-seconds <n>', 'the real time after which a run counts as hung', wholeNumber(1), 60)
   .option('--only <n>', 'print the evidence of the run with this number, from 0', wholeNumber(0))
-  .option('--catalogue <folder>', 'the .yaml files with the mutants', 'test/tools/mutants/catalogue')
+  .option(
+    '--catalogue <name>',
+    'further, history/odd, history/even, or a folder with .yaml files',
+    'catalogue',
+  )
   .option('--list', 'compile the mutants and print them, without a run')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE))
   .parse();
 const options = command.opts<Options>();
+const { folder, goal } = catalogueNamed(options.catalogue);
 const flags = supportedFlags();
 
 const style: TextStyle = {
@@ -129,12 +134,12 @@ async function measure(copy: string, mutants: readonly Mutant[]): Promise<ExitSt
   const results = await tryAll(copy, mutants);
   const hint =
     'The evidence of the run with the seed S/N: npm run tool -- mutants NAME --only N, and the other options as here';
-  print('', style.palette.faint(hint), '', ...summaryLines(results, style));
-  return meetsGoal(scoreOf(results)) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  print('', style.palette.faint(hint), '', ...summaryLines(results, goal, style));
+  return meetsGoal(scoreOf(results), goal) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 try {
-  const mutants = select(readCatalogue(options.catalogue), command.args);
+  const mutants = select(readCatalogue(folder), command.args);
   const copy = build(mutants);
   if (options.list === true) print(...listLines(mutants, style));
   else if (options.only !== undefined) await showEvidence(copy, mutants, options.only);

@@ -1,11 +1,20 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PLAIN } from '../../../reports/text/colours.ts';
-import { folderOf, locate, readCatalogue, select, type Mutant } from './catalogue.ts';
+import {
+  catalogueNamed,
+  changesOf,
+  folderOf,
+  locate,
+  MUTANTS_FOLDER,
+  readCatalogue,
+  select,
+  type Mutant,
+} from './catalogue.ts';
 import { instrument, lastMutantIn } from './instrument.ts';
 import { evidenceLines, meetsGoal, resultLine, scoreOf, summaryLines, type MutantResult } from './report.ts';
 import type { RunnerAnswer, RunnerJob, MutantRunner } from './runner.ts';
@@ -25,12 +34,26 @@ const mutantOf = (more: Partial<Mutant>): Mutant => ({
 describe('the catalogue', () => {
   const catalogue = readCatalogue('test/tools/mutants/catalogue');
 
-  it('has at least a hundred mutants, whose texts each occur once in their files', () => {
+  const files = readdirSync(MUTANTS_FOLDER, { recursive: true, encoding: 'utf8' });
+  const names = [...new Set(files.filter((file) => file.endsWith('.yaml')).map((file) => dirname(file)))];
+
+  it('has at least a hundred mutants', () => {
     expect(catalogue.length).toBeGreaterThanOrEqual(100);
-    for (const mutant of [...catalogue, ...readCatalogue('test/tools/mutants/further')]) {
-      expect(() => locate(mutant, readFileSync(mutant.file, 'utf8'))).not.toThrow();
-      expect(mutant.to).not.toBe(mutant.from);
-    }
+  });
+
+  it.each(names)('in the folder %s has texts that each occur once in their files', (name) => {
+    for (const mutant of readCatalogue(join(MUTANTS_FOLDER, name)))
+      for (const change of changesOf(mutant)) {
+        expect(() => locate(mutant.name, change, readFileSync(change.file, 'utf8'))).not.toThrow();
+        expect(change.to).not.toBe(change.from);
+      }
+  });
+
+  it('of past bugs has a goal of its own, and is selected by issues', () => {
+    const { folder, goal } = catalogueNamed('history/odd');
+    expect(catalogueNamed(folder)).toEqual({ folder, goal: 85 });
+    expect(catalogueNamed('elsewhere').goal).toBeGreaterThan(goal);
+    expect(select(readCatalogue(folder), ['ZOOKEEPER-3125'])).toHaveLength(2);
   });
 
   it('is selected by names and folders', () => {
@@ -57,7 +80,7 @@ describe('the catalogue', () => {
     fc.assert(
       fc.property(fc.array(line, { minLength: 1, maxLength: 3 }), (lines) => {
         const text = `«${lines.join('\n    ')}»`;
-        expect(locate(mutantOf({ from: `«${lines.join('\n')}»` }), `  ${text}\n`)).toEqual({
+        expect(locate('slip', mutantOf({ from: `«${lines.join('\n')}»` }), `  ${text}\n`)).toEqual({
           start: 2,
           end: 2 + text.length,
         });
@@ -106,6 +129,16 @@ function sum(numbers) {
       expect(mutation.isReached).toBe(isReached);
     },
   );
+
+  it('has all changes of a mutant behind one switch, unless they are in the same function', () => {
+    const source = 'const a = () => 7;\nconst b = () => 20 + 300;';
+    const also = [{ file: FILE, from: '300', to: '400' }];
+    const code = instrument(FILE, source, [mutantOf({ from: '7', to: '8', also })]).replace(/^import .*/, '');
+    const sumWith = (active: number): unknown =>
+      runInNewContext(`${code}a() + b()`, { mutation: { active } });
+    expect([sumWith(NO_MUTANT), sumWith(0)]).toEqual([327, 428]);
+    expect(() => instrument(FILE, source, [mutantOf({ from: '20', also })])).toThrow('in the same function');
+  });
 
   it('tells to which mutant a place belongs', () => {
     expect(lastMutantIn(instrumented.slice(0, instrumented.indexOf('200')))).toBe('branch');
@@ -197,7 +230,7 @@ describe('the report', () => {
         ...times(survivors, result({}, survived(0, 0))),
         ...times(equivalent, result({ equivalent: 'No effect.' }, survived(0, 0))),
       ];
-      expect(meetsGoal(scoreOf(results))).toBe(isMet);
+      expect(meetsGoal(scoreOf(results), 90)).toBe(isMet);
     },
   );
 
@@ -210,7 +243,10 @@ describe('the report', () => {
       result({ name: 'unseen', file }, survived(300, 7)),
       result({ name: 'harmless', file, equivalent: 'The value is never read.' }, survived(5, 0)),
     ];
-    const lines = [...results.map((one) => resultLine(one, '1', 11, style)), ...summaryLines(results, style)];
+    const lines = [
+      ...results.map((one) => resultLine(one, '1', 11, style)),
+      ...summaryLines(results, 90, style),
+    ];
     expect(lines.join('\n')).toMatchInlineSnapshot(`
       "✓ quick           18 runs    1.0 s  liveness                 seed 1/17    zk1 does not serve
       ✓ mislabelled     18 runs   12.5 s  liveness                 seed 1/17    zk1 does not serve

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import type { Mutant } from './catalogue.ts';
+import { changesOf, type Mutant } from './catalogue.ts';
 import { instrument, lastMutantIn, SWITCH_FILE } from './instrument.ts';
 
 const TSCONFIG = {
@@ -28,7 +28,7 @@ export function writeMutatedBuild(root: string, copy: string, catalogue: readonl
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
   cpSync(join(root, 'tsconfig.json'), join(copy, 'base.json'));
   writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(TSCONFIG));
-  for (const file of new Set(catalogue.map((mutant) => mutant.file)))
+  for (const file of new Set(catalogue.flatMap(changesOf).map((change) => change.file)))
     writeFileSync(join(copy, file), instrument(file, sourceOf(root, file), catalogue));
   compile(copy);
 }

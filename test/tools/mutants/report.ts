@@ -4,7 +4,7 @@ import { tableLines } from '../../../reports/text/table.ts';
 import { seedOfRun } from '../../../scenarios/fuzz/search/strategies.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { median } from '../../../sim/kernel/quantile.ts';
-import { folderOf, type Mutant } from './catalogue.ts';
+import { changesOf, folderOf, type Mutant } from './catalogue.ts';
 import type { RunnerAnswer } from './runner.ts';
 import { isFound, type Survived, type Trial } from './trial.ts';
 
@@ -12,8 +12,6 @@ export interface MutantResult {
   readonly mutant: Mutant;
   readonly trial: Trial;
 }
-
-const GOAL_PERCENT = 90;
 
 export interface Score {
   readonly found: number;
@@ -38,7 +36,8 @@ export function scoreOf(results: readonly MutantResult[]): Score {
   };
 }
 
-export const meetsGoal = (score: Score): boolean => 100 * score.found >= GOAL_PERCENT * score.counted;
+/** `goal`: in percent. */
+export const meetsGoal = (score: Score, goal: number): boolean => 100 * score.found >= goal * score.counted;
 
 const secondsText = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
@@ -67,11 +66,11 @@ export function resultLine(
 }
 
 /** The score of each folder and of all, then the survivors and whatever else needs attention. */
-export function summaryLines(results: readonly MutantResult[], style: TextStyle): string[] {
+export function summaryLines(results: readonly MutantResult[], goal: number, style: TextStyle): string[] {
   const score = scoreOf(results);
-  const verdict = `${score.found} of ${counted(score.counted, 'mutant')} found; the goal is ${GOAL_PERCENT} %.`;
+  const verdict = `${score.found} of ${counted(score.counted, 'mutant')} found; the goal is ${goal} %.`;
   return [
-    ...scoreLines(results, style),
+    ...scoreLines(results, goal, style),
     ...survivorLines(
       'Survivors',
       results.filter((result) => !isEquivalent(result)),
@@ -79,13 +78,13 @@ export function summaryLines(results: readonly MutantResult[], style: TextStyle)
     ),
     ...survivorLines('Equivalent', results.filter(isEquivalent), style),
     ...warnings(results).map(style.palette.warning),
-    meetsGoal(score) ? style.palette.good(verdict) : style.palette.bad(verdict),
+    meetsGoal(score, goal) ? style.palette.good(verdict) : style.palette.bad(verdict),
   ];
 }
 
 const HEAD = ['folder', 'found', 'of', 'score', 'equivalent', 'median CPU time'];
 
-function scoreLines(results: readonly MutantResult[], { palette }: TextStyle): string[] {
+function scoreLines(results: readonly MutantResult[], goal: number, { palette }: TextStyle): string[] {
   const folders = [...new Set(results.map(({ mutant }) => folderOf(mutant)))];
   const scores = [
     ...folders.map(
@@ -100,7 +99,7 @@ function scoreLines(results: readonly MutantResult[], { palette }: TextStyle): s
       ...cells.map((cell, at) => padStart(cell, Math.max(5, HEAD[at + 1]?.length ?? 0))),
     ].join('  ');
   const rows = scores.map(([name, score]) =>
-    (meetsGoal(score) ? palette.good : palette.bad)(line([name, ...cellsOf(score)])),
+    (meetsGoal(score, goal) ? palette.good : palette.bad)(line([name, ...cellsOf(score)])),
   );
   return [palette.strong(line(HEAD)), ...rows, ''];
 }
@@ -175,8 +174,11 @@ export function evidenceLines(
   return [
     `${palette.strong(mutant.name)}  ${palette.faint(mutant.file)}`,
     `  ${printable(mutant.mistake)}`,
-    ...code('-', mutant.from).map(palette.bad),
-    ...code('+', mutant.to).map(palette.good),
+    ...changesOf(mutant).flatMap(({ file, from, to }, at) => [
+      ...(at === 0 ? [] : [`  ${palette.faint(file)}`]),
+      ...code('-', from).map(palette.bad),
+      ...code('+', to).map(palette.good),
+    ]),
     palette.strong(`With the mutant, whose line was ${withIt.isReached ? 'reached' : 'not reached'}`),
     ...verdict(withIt),
     palette.strong('Without it'),

@@ -6,4 +6,6 @@ export const mutation = {
   active: NO_MUTANT,
   /** Set when the changed statement is executed. */
   isReached: false,
+  /** A mutant cannot add a field to a class. To remember something about an object, it adds the object here. */
+  marks: new WeakSet<object>(),
 };
