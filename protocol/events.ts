@@ -1,6 +1,6 @@
 import type { Txn } from './database/txn.ts';
 import type { SessionId, Sid } from './ids.ts';
-import type { ServerState, ZabState } from './packets.ts';
+import type { Notification, ServerState, ZabState } from './packets.ts';
 import type { Zxid } from './zxid.ts';
 
 /**
@@ -138,12 +138,43 @@ export type ServerEvent =
       readonly isNew: boolean;
     }
   | { readonly type: 'sessionRefused'; readonly sessionId: SessionId; readonly reason: string }
+  | SessionStep
   /** Because of globalOutstandingLimit, the server has stopped reading from a client, or reads again. */
   | { readonly type: 'throttled'; readonly sessionId: SessionId; readonly isThrottled: boolean }
   /** Leader: closed the connection to a learner. */
   | { readonly type: 'learnerDropped'; readonly learner: Sid; readonly reason: string }
   /** ZooKeeper ignores this packet. */
   | { readonly type: 'ignored'; readonly what: string; readonly reason: string };
+
+/** A step in the life of a session that has no event of its own. `silentMs` is present with `expiring`. */
+export interface SessionStep {
+  readonly type: 'sessionStep';
+  readonly sessionId: SessionId;
+  readonly step: SessionStepName;
+  readonly silentMs?: number;
+}
+
+/** `sim/trace/session-steps.ts` says what each of them means. */
+export type SessionStepName =
+  | 'created'
+  | 'createdLocally'
+  | 'upgraded'
+  | 'wrongPassword'
+  | 'revalidating'
+  | 'notValid'
+  | 'touched'
+  | 'requestDropped'
+  | 'expiring'
+  | 'closing'
+  | 'closed';
+
+/** What a server passes to `ServerHost.note`. */
+export type ServerNote =
+  | SessionStep
+  /** The server has stopped to lead, follow or observe. It still has to finish its writes to the disk. */
+  | { readonly type: 'roleEnded'; readonly reason: string }
+  /** The server has queued a notification. It is sent when there is a connection, unless a newer one replaces it. */
+  | { readonly type: 'voteQueued'; readonly to: Sid; readonly notification: Notification };
 
 /**
  * The votes that decided an election. `looking`: of a quorum of LOOKING servers. `recvset`: of members of an

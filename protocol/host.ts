@@ -1,6 +1,6 @@
 import type { ClientEvent } from './client-events.ts';
 import type { Txn } from './database/txn.ts';
-import type { ServerEvent } from './events.ts';
+import type { ServerEvent, ServerNote } from './events.ts';
 import type { ConnectionId } from './ids.ts';
 import type { ConfigurationFiles } from './membership.ts';
 import type { Packet } from './packets.ts';
@@ -56,6 +56,8 @@ export interface ServerHost extends Host {
 
   /** Records an event for the trace and the checkers. It never influences the protocol. */
   emit(event: ServerEvent): void;
+  /** Like `emit`, but it does not count as an effect, and is not in the fingerprint. So a new note changes no run. */
+  note(note: ServerNote): void;
   /** Ends the process, as ZooKeeper does with System.exit. Effects after this one are not applied. */
   exit(code: ExitCode, reason: string): void;
 }

@@ -163,6 +163,7 @@ export class QuorumPeer extends ServerMain implements RoleOwner {
     const { release, storage, stages } = this.context;
     const keepsLogging = release.logOutlivesItsRole && this.#role instanceof Learner;
     this.#role = undefined;
+    this.context.host.note({ type: 'roleEnded', reason });
     stages.register('Shutdown', () => {
       const loadsAgain = this.#restoreTree(isTreeUnsaved) || isTreeCleared;
       onShutDown?.();

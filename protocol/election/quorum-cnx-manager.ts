@@ -71,6 +71,7 @@ export class QuorumCnxManager {
 
   /** A server's own notifications go through the same receive queue, so its own vote counts no earlier than others. */
   toSend(to: Sid, notification: Notification): void {
+    this.#context.host.note({ type: 'voteQueued', to, notification });
     this.#whenConnected(() => this.#send(to, notification));
   }
 

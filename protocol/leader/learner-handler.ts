@@ -322,6 +322,7 @@ export class LearnerHandler {
   #revalidateSession({ sessionId, timeOut }: QuorumPacket & { readonly type: 'REVALIDATE' }): void {
     const valid = this.#leader.zk?.moveSession(sessionId, timeOut, this.connection) ?? false;
     if (valid) this.#context.host.emit({ type: 'sessionMoved', sessionId, to: this.#knownSid });
+    else this.#context.host.note({ type: 'sessionStep', sessionId, step: 'notValid' });
     this.queuePacket({ type: 'REVALIDATE', sessionId, timeOut, valid });
   }
 

@@ -9,6 +9,7 @@ type Context = Pick<ServerContext, 'host' | 'timers' | 'config' | 'release' | 'd
 
 /** LeaderSessionTracker: the global sessions, and the local sessions of the leader's own clients. */
 export class LeaderSessionTracker {
+  readonly #host: Context['host'];
   readonly #global: SessionTracker;
   /** Undefined if all sessions are global. */
   readonly #local: LocalSessionTracker | undefined;
@@ -22,6 +23,7 @@ export class LeaderSessionTracker {
   ) {
     const { sessionsWithTimeouts } = context.database;
     this.#global = new SessionTracker(context, 'sessions/expiry', onExpired, sessionsWithTimeouts);
+    this.#host = context.host;
     this.#local = local;
   }
 
@@ -48,10 +50,12 @@ export class LeaderSessionTracker {
   }
 
   setSessionClosing(id: SessionId): void {
+    this.#host.note({ type: 'sessionStep', sessionId: id, step: 'closing' });
     this.#global.setSessionClosing(id);
   }
 
   removeSession(id: SessionId): void {
+    if (this.isGlobalSession(id)) this.#host.note({ type: 'sessionStep', sessionId: id, step: 'closed' });
     if (this.#local !== undefined && this.isGlobalSession(id)) this.#ended.add(id);
     this.#local?.removeSession(id);
     this.#global.removeSession(id);

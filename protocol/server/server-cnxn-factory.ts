@@ -270,8 +270,13 @@ export class ServerCnxnFactory implements WatchSink {
     // The old connection is closed before the password is checked, as in ZooKeeper.
     this.closeSession(request.sessionId);
     cnxn.sessionId = request.sessionId;
-    if (request.passwd !== passwordOf(request.sessionId)) this.finishSessionInit(cnxn.connection, false);
+    if (request.passwd !== passwordOf(request.sessionId)) this.#refusePassword(cnxn);
     else zks.revalidateSession(cnxn);
+  }
+
+  #refusePassword({ connection, sessionId }: ServerCnxn): void {
+    this.#context.host.note({ type: 'sessionStep', sessionId, step: 'wrongPassword' });
+    this.finishSessionInit(connection, false);
   }
 
   #close(cnxn: ServerCnxn): void {

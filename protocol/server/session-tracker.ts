@@ -8,6 +8,7 @@ interface TrackedSession {
   readonly timeOut: number;
   /** The end of the interval in which the session expires. */
   bucket: number;
+  touchedMs: number;
   owner: SessionOwner | undefined;
   isClosing: boolean;
 }
@@ -74,7 +75,7 @@ export class SessionTracker {
 
   trackSession(id: SessionId, timeOut: number): void {
     if (!this.#sessions.has(id))
-      this.#sessions.set(id, { timeOut, bucket: 0, owner: undefined, isClosing: false });
+      this.#sessions.set(id, { timeOut, bucket: 0, touchedMs: 0, owner: undefined, isClosing: false });
     this.touchSession(id, timeOut);
   }
 
@@ -82,6 +83,7 @@ export class SessionTracker {
   touchSession(id: SessionId, timeOut: number): boolean {
     const session = this.#sessions.get(id);
     if (session === undefined || session.isClosing) return false;
+    session.touchedMs = this.#nowMs;
     this.#move(id, session, this.#roundUp(this.#nowMs + timeOut));
     return true;
   }
@@ -115,6 +117,9 @@ export class SessionTracker {
 
   #move(id: SessionId, session: TrackedSession, bucket: number): void {
     if (session.bucket === bucket) return;
+    // Only the touch that saves a session from the next expiry decides something.
+    if (session.bucket === this.#nextExpiryMs)
+      this.#context.host.note({ type: 'sessionStep', sessionId: id, step: 'touched' });
     removeFrom(this.#buckets, session.bucket, id);
     session.bucket = bucket;
     addTo(this.#buckets, bucket, id);
@@ -149,6 +154,8 @@ export class SessionTracker {
     for (const id of due ?? []) {
       const session = this.#sessions.get(id);
       if (session === undefined || session.isClosing) continue;
+      const silentMs = this.#nowMs - session.touchedMs;
+      this.#context.host.note({ type: 'sessionStep', sessionId: id, step: 'expiring', silentMs });
       // A forgotten session came back to life if its createSession was committed afterwards (ZOOKEEPER-1496).
       if (this.#context.release.expiredSessionsAreForgotten) this.#sessions.delete(id);
       else session.isClosing = true;

@@ -8,6 +8,7 @@ import { limitsRoot } from '../database/quotas.ts';
 import type { Txn } from '../database/txn.ts';
 import { NO_TXN_ZXID } from '../database/watch-manager.ts';
 import { ErrorCode } from '../errors.ts';
+import type { SessionStepName } from '../events.ts';
 import type { ConnectionId, SessionId } from '../ids.ts';
 import { FinalRequestProcessor } from '../processors/final-request-processor.ts';
 import { isEphemeral } from '../create-mode.ts';
@@ -85,6 +86,7 @@ export abstract class ZooKeeperServer {
 
   createSession(cnxn: ServerCnxn): void {
     cnxn.sessionId = this.#nextSessionId();
+    this.noteStep(cnxn.sessionId, this.localSessions === undefined ? 'created' : 'createdLocally');
     if (this.localSessions === undefined) this.onSessionCreated(cnxn.sessionId, cnxn.timeOut);
     else this.localSessions.trackSession(cnxn.sessionId, cnxn.timeOut);
     this.submitClientRequest(cnxn, 0, { op: 'createSession', timeOut: cnxn.timeOut });
@@ -93,7 +95,7 @@ export abstract class ZooKeeperServer {
   /** ZooKeeperServer.submitRequestNow. */
   submitClientRequest(cnxn: ServerCnxn, cxid: number, body: RequestBody): void {
     const { sessionId, timeOut, connection, authInfo } = cnxn;
-    if (!this.touchSession(sessionId, timeOut)) return;
+    if (!this.touchSession(sessionId, timeOut)) return this.noteStep(sessionId, 'requestDropped');
     this.#requestsInProcess++;
     const request = new Request({ sessionId, cxid, body, connection, owner: this.localOwner(), authInfo });
     if (this.localSessions?.isLocalSession(sessionId) === true) this.#submitOfLocalSession(request, timeOut);
@@ -112,6 +114,7 @@ export abstract class ZooKeeperServer {
   }
 
   #upgradeSession(sessionId: SessionId, timeOut: number): void {
+    this.noteStep(sessionId, 'upgraded');
     this.localSessions?.upgradeSession(sessionId);
     this.onSessionCreated(sessionId, timeOut);
     const body = { op: 'createSession', timeOut } as const;
@@ -124,6 +127,15 @@ export abstract class ZooKeeperServer {
     const request = new Request({ sessionId, cxid: 0, body, connection: undefined, owner: undefined });
     request.isLocalSession = true;
     this.submitRequest(request);
+  }
+
+  #closeLocalSession(sessionId: SessionId): void {
+    this.noteStep(sessionId, 'closed');
+    this.onSessionClosed(sessionId);
+  }
+
+  protected noteStep(sessionId: SessionId, step: SessionStepName): void {
+    this.context.host.note({ type: 'sessionStep', sessionId, step });
   }
 
   /** ZooKeeperServer.finishSessionInit, for a client that has reconnected with its session. */
@@ -148,7 +160,7 @@ export abstract class ZooKeeperServer {
   protected finalRequest(item: Request | Txn): void {
     const txn = txnOf(item);
     const result = txn === undefined ? undefined : this.applyTxn(txn);
-    if (isEndOfLocalSession(item)) this.onSessionClosed(item.sessionId);
+    if (isEndOfLocalSession(item)) this.#closeLocalSession(item.sessionId);
     if (item instanceof Request && item.connection !== undefined) {
       this.#requestsInProcess--;
       this.#answer(item, item.connection, result);

@@ -5,7 +5,7 @@
  */
 import { once } from 'node:events';
 import { loadScenario, loadScenarioOn } from '../format/loader.ts';
-import { hashEvent } from '../../sim/trace/event-fields.ts';
+import { hashEvent, isHashed } from '../../sim/trace/event-fields.ts';
 import { Fingerprint } from '../../sim/trace/fingerprint.ts';
 import { Simulation } from '../../sim/run/simulation.ts';
 import type { TraceSink } from '../../sim/trace/trace-events.ts';
@@ -21,7 +21,7 @@ const fingerprint = new Fingerprint();
 let text = '';
 const printer: TraceSink = {
   onEvent(at, party, event) {
-    hashEvent(fingerprint, at, party, event);
+    if (isHashed(event.type)) hashEvent(fingerprint, at, party, event);
     text += `${fingerprint.hex()} ${formatTraceEvent(at, party, event)}\n`;
   },
 };

@@ -183,6 +183,7 @@ export class Network {
   close(endpoint: Endpoint, connection: ConnectionId): void {
     const socket = this.#machineOf(endpoint).sockets.get(connection);
     if (socket === undefined) return;
+    this.#transport.recordDetail(socket, 'closed');
     socket.release();
     this.#transport.close(socket);
   }

@@ -56,6 +56,11 @@ export class Transport {
 
   send(socket: Socket, packet: Packet): void {
     assert(socket.state !== 'connecting', 'a packet is sent before its connection is open');
+    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), {
+      type: 'sent',
+      connection: socket.number,
+      packet,
+    });
     if (socket.state !== 'open') return;
     socket.outgoing.unread++;
     socket.outgoing.push(packet);
@@ -283,12 +288,13 @@ export class Transport {
     switch (upcall) {
       case 'partOfPacket':
         this.#onRead(socket);
+        this.recordDetail(socket, 'partRead');
         return endpoint.onPartOfPacket?.(socket.id);
       case 'accepted':
-        this.#record(socket, { type: 'connected', to: partyOf(socket.peer) });
+        this.#recordOpened(socket);
         return endpoint.onAccept?.(socket.id, socket.channel, socket.peer.localAddress);
       case 'connected':
-        this.#record(socket, { type: 'connected', to: partyOf(socket.peer) });
+        this.#recordOpened(socket);
         return endpoint.onConnected(socket.id);
       case 'writable':
         return endpoint.onWritable?.(socket.id);
@@ -321,14 +327,35 @@ export class Transport {
   #callConnectFailed(socket: Socket, upcall: ConnectFailure): void {
     const reason = upcall === 'timedOut' ? 'timeout' : upcall;
     this.#record(socket, { type: 'connectFailed', address: socket.address, reason });
+    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), {
+      type: 'dialFailed',
+      channel: socket.channel,
+    });
     socket.release();
     socket.machine.endpoint.onConnectFailed(socket.id);
   }
 
   #callClosed(socket: Socket, upcall: 'closed' | 'reset'): void {
     this.#record(socket, { type: 'disconnected', from: partyOf(socket.peer), reset: upcall === 'reset' });
+    this.recordDetail(socket, 'lost');
     socket.release();
     socket.machine.endpoint.onClosed?.(socket.id);
+  }
+
+  #recordOpened(socket: Socket): void {
+    const { number: connection, channel } = socket;
+    const peer = partyOf(socket.peer);
+    this.#record(socket, { type: 'connected', to: peer });
+    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), {
+      type: 'opened',
+      peer,
+      connection,
+      channel,
+    });
+  }
+
+  recordDetail(socket: Socket, type: 'partRead' | 'closed' | 'lost'): void {
+    this.#trace.details?.onDetail(this.#queue.now, partyOf(socket), { type, connection: socket.number });
   }
 
   #record(socket: Socket, event: EnvironmentEvent): void {

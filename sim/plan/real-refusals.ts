@@ -39,6 +39,7 @@ export const UNREPORTED_EVENTS: readonly TraceEventType[] = [
   'reloaded',
   'logsDeleted',
   'sessionMovedRefused',
+  'sessionStep',
 ];
 
 /** The index of the jars for a release that a plan names, or −1. The first jars are those of the ensemble. */

@@ -1,3 +1,4 @@
+import type { ServerNote } from '../../protocol/events.ts';
 import type {
   Channel,
   ClientHost,
@@ -38,6 +39,7 @@ export type Effect =
   | Call<'setTimer', string, number>
   | Call<'cancelTimer', string>
   | Call<'emit', TraceEvent>
+  | Call<'note', ServerNote>
   | ServerEffect;
 
 export type ServerEffect =
@@ -101,6 +103,9 @@ export class EffectRecorder implements ServerHost, ClientHost {
   }
   emit(event: TraceEvent): void {
     this.#add({ kind: 'emit', subject: event, detail: undefined, next: undefined });
+  }
+  note(note: ServerNote): void {
+    this.#add({ kind: 'note', subject: note, detail: undefined, next: undefined });
   }
   exit(code: ExitCode, reason: string): void {
     this.#add({ kind: 'exit', subject: code, detail: reason, next: undefined });

@@ -134,7 +134,7 @@ export abstract class SimulatedProcess implements Endpoint {
   #countDown(interruptions: readonly Interruption[], effect: Effect, deaths: number): void {
     for (const interruption of interruptions) {
       if (this.#deaths !== deaths) return;
-      const counts = interruption.unit === 'effects' || effect.kind === 'write';
+      const counts = interruption.unit === 'effects' ? effect.kind !== 'note' : effect.kind === 'write';
       if (counts && --interruption.left === 0) interruption.interrupt();
     }
   }
@@ -145,6 +145,8 @@ export abstract class SimulatedProcess implements Endpoint {
       case 'emit':
         this.record(effect.subject);
         return this.context.afterEffect();
+      case 'note':
+        return this.context.trace.note(this.context.queue.now, this.party, effect.subject);
       case 'send':
         return network.send(this, effect.subject, effect.detail);
       case 'setTimer':

@@ -48,6 +48,12 @@ const fields = Object.fromEntries(EVENT_TYPES.map((type) => [type, definitionOf(
 /** What adds the events of one type to a fingerprint, without their time and party. */
 export const hasherOf: (type: TraceEventType) => Hasher<TraceEvent> = hashersOf(fields as never);
 
+/**
+ * Whether the events of a type are in the fingerprint of a run. The wait state of code is Zabsim's interpretation and
+ * not a part of the run. The steps of sessions are notes (`ServerHost.note`).
+ */
+export const isHashed = (type: TraceEventType): boolean => type !== 'rested' && type !== 'sessionStep';
+
 /** Adds an event to a fingerprint. A caller that has looked up `hash` already passes it. */
 export function hashEvent(
   into: Fingerprint,

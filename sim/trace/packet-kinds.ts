@@ -4,7 +4,7 @@ import type { Txn } from '../../protocol/database/txn.ts';
 import { NO_CANDIDATE } from '../../protocol/election/vote.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { Packet, PacketType, TouchedSession } from '../../protocol/packets.ts';
-import { formatZxid, isEpochStart } from '../../protocol/zxid.ts';
+import { formatZxid, isEpochStart, type Zxid } from '../../protocol/zxid.ts';
 import {
   authInfo,
   config,
@@ -130,6 +130,17 @@ export function kindOfPacket(packet: Packet): TraceKind {
 
 export const requestText = (body: RequestBody): string =>
   'path' in body ? `${body.op} ${body.path}` : body.op;
+
+/** The values by which votes are compared, in that order, and the round: `(epoch 2, zxid 0x100000003, round 4)`. */
+export const voteValues = ({
+  peerEpoch,
+  zxid,
+  round,
+}: {
+  peerEpoch: number;
+  zxid: Zxid;
+  round: number;
+}): string => `(epoch ${peerEpoch}, zxid ${formatZxid(zxid)}, round ${round})`;
 
 export const txnText = ({ zxid, body }: Txn): string => {
   const paths = 'paths' in body ? body.paths : 'path' in body ? [body.path] : [];

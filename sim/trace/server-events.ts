@@ -2,8 +2,9 @@ import type { ServerEvent } from '../../protocol/events.ts';
 import { formatZxid, NO_TXNS } from '../../protocol/zxid.ts';
 import { counted, grouped, listed } from '../kernel/numbers.ts';
 import { timeText } from '../plan/text/quantities.ts';
-import { flag, ifTrue, list, number, server, text, txn, words } from './field-types.ts';
-import { txnText } from './packet-kinds.ts';
+import { derived, flag, ifTrue, list, number, server, text, txn, words } from './field-types.ts';
+import { txnText, voteValues } from './packet-kinds.ts';
+import { SESSION_STEP_NAMES, sessionStepText } from './session-steps.ts';
 import type { Definitions } from './event-definition.ts';
 
 const serverState = words(['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING']);
@@ -48,8 +49,10 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     kind: 'election',
     // Observers vote for nobody.
     isNarrated: ({ leader }) => leader >= 0,
-    sentence: ({ leader }, nameOf, self) =>
-      leader < 0 ? 'has no vote' : `votes for ${leader === self ? 'itself' : nameOf(leader)}`,
+    sentence: ({ leader, peerEpoch, zxid, round }, nameOf, self) =>
+      leader < 0
+        ? 'has no vote'
+        : `votes for ${leader === self ? 'itself' : nameOf(leader)} ${voteValues({ peerEpoch, zxid, round })}`,
     note: ({ leader }) => (leader < 0 ? undefined : `votes ${leader}`),
   },
   elected: {
@@ -299,6 +302,11 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { sessionId: text, reason: text },
     kind: 'sessions',
     sentence: ({ sessionId, reason }) => `refuses the session ${sessionId}: ${reason}`,
+  },
+  sessionStep: {
+    fields: { sessionId: text, step: words(SESSION_STEP_NAMES), silentMs: derived },
+    kind: 'sessions',
+    sentence: sessionStepText,
   },
   throttled: {
     fields: { sessionId: text, isThrottled: flag },

@@ -1,6 +1,8 @@
 import { defined } from '../../protocol/assert.ts';
+import type { ServerNote } from '../../protocol/events.ts';
 import type { Micros } from '../kernel/time.ts';
-import { hashEvent, hasherOf } from './event-fields.ts';
+import type { DetailSink } from './detail-events.ts';
+import { hashEvent, hasherOf, isHashed } from './event-fields.ts';
 import type { Hasher } from './field-types.ts';
 import { Fingerprint } from './fingerprint.ts';
 import { type Party, isExtraSlot, processOf } from './party.ts';
@@ -30,6 +32,8 @@ export class Trace {
   count = 0;
   /** Whether a process has had several sessions at once. */
   hasExtraSlots = false;
+  /** Undefined unless the steps of the run are judged. Write `details?.onDetail(…)`, which then allocates nothing. */
+  details: DetailSink | undefined = undefined;
 
   readonly #fingerprint: Fingerprint | undefined;
   readonly #sinks: TraceSink[] = [];
@@ -69,11 +73,18 @@ export class Trace {
       else if (ofProcess !== undefined) sink.onEvent(at, processOf(party), ofProcess);
   }
 
+  /** What a server has passed to `ServerHost.note`. */
+  note(at: Micros, party: Party, note: ServerNote): void {
+    if (note.type === 'sessionStep') this.record(at, party, note);
+    else this.details?.onDetail(at, party, note);
+  }
+
   #addRoute(type: TraceEventType): Route {
-    // The wait state of code is not hashed, because it is Zabsim's interpretation and not a part of the run.
-    const isHashed = this.#fingerprint !== undefined && type !== 'rested';
     const sinks = this.#sinks.filter((sink) => sink.reads?.(type) ?? true);
-    const route = { hash: isHashed ? hasherOf(type) : undefined, sinks };
+    const route = {
+      hash: this.#fingerprint !== undefined && isHashed(type) ? hasherOf(type) : undefined,
+      sinks,
+    };
     this.#routes.set(type, route);
     return route;
   }

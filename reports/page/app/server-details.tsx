@@ -5,6 +5,7 @@ import type { LeaderView } from '../../../protocol/leader/leader.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { EnsembleState, MomentServer } from '../engine/moment.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
+import { voteValues } from '../../../sim/trace/packet-kinds.ts';
 import { microsText } from '../model/round-time.ts';
 
 interface Props<Server = Exclude<MomentServer, { process: 'down' }>> {
@@ -107,7 +108,7 @@ function Votes({ server, moment }: Props): JSX.Element {
         'for no server'
       ) : (
         <>
-          for <b>{serverName(moment, own.leader)}</b> <em>{`in round ${round}`}</em>
+          for <b>{serverName(moment, own.leader)}</b> <em>{voteValues({ ...own, round })}</em>
         </>
       )}
       {recvset.length > 0 && (

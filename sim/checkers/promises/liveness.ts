@@ -31,7 +31,7 @@ export class Liveness extends PromiseChecker {
     answered: (party, event) => {
       if (party === this.context.probe && isWritten(event)) this.#writtenAt ??= this.now;
     },
-    voteChanged: (party, { leader }) => void this.#votes.set(party, leader),
+    voteChanged: (party, vote) => void this.#votes.set(party, vote),
     settlingBegan: () => {
       this.#settlingBegan = this.now;
     },
@@ -57,8 +57,8 @@ export class Liveness extends PromiseChecker {
   #settlingBegan: Micros | undefined;
   /** When the probe's first write was answered. */
   #writtenAt: Micros | undefined;
-  /** The server for which each server votes. */
-  readonly #votes = new Map<Party, Sid>();
+  /** The last vote of each server. */
+  readonly #votes = new Map<Party, rules.Vote>();
   /** The text of each crash in the timeline after which the server is not started again. */
   readonly #crashesForGood: ReadonlySet<string> = new Set(
     allFaults(this.context.plan).flatMap(({ fault, text }) =>

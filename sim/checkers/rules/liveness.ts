@@ -18,18 +18,26 @@ export interface Unsettled {
   /** The servers that can be up. */
   readonly available: readonly Sid[];
   readonly servers: readonly FinalServer[];
-  /** The server for which each server votes. An observer has a negative sid here until it hears a vote. */
-  readonly votes: ReadonlyMap<Party, Sid>;
+  /** The last vote of each server. An observer has a negative sid here until it hears a vote. */
+  readonly votes: ReadonlyMap<Party, Vote>;
 }
 
 const exempt = ({ server, absence }: Exempt, { who }: Words): string =>
   `${who(server)} is exempt because it ${absence.kind === 'lost' ? 'is lost for good' : `refuses to start: ${absence.reason}`}`;
 
 /** `1 LOOKING for 3 at 0x100000007`, `2 DOWN`, `3 LEADING in SYNCHRONIZATION at 0x100000007`. */
-function stateText({ sid, state, zabState, lastZxid, isStandalone }: FinalServer, vote = -1): string {
+export interface Vote {
+  readonly leader: Sid;
+  readonly peerEpoch: number;
+}
+
+function stateText({ sid, state, zabState, lastZxid, isStandalone }: FinalServer, vote?: Vote): string {
   if (state === 'DOWN') return `${sid} DOWN`;
   if (isStandalone === true) return `${sid} STANDALONE at ${formatZxid(lastZxid)}`;
-  const voteText = vote < 0 ? 'without a vote' : `for ${vote}`;
+  const voteText =
+    vote === undefined || vote.leader < 0
+      ? 'without a vote'
+      : `for ${vote.leader} with epoch ${vote.peerEpoch}`;
   return `${sid} ${state} ${state === 'LOOKING' ? voteText : `in ${zabState}`} at ${formatZxid(lastZxid)}`;
 }
 

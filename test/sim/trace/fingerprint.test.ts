@@ -76,7 +76,7 @@ const without = (object: object, name: string): object =>
   Object.fromEntries(Object.entries(object).filter(([other]) => other !== name));
 
 const everyEvent: (readonly [string, TraceEvent])[] = [
-  ...Object.entries(sampleEvents),
+  ...Object.entries(sampleEvents).filter(([type]) => type !== 'sessionStep'),
   ...Object.values(samplePackets).map((packet): [string, TraceEvent] => [
     `delivered ${packet.type}`,
     { type: 'delivered', from: 1, connection: 1, packet },

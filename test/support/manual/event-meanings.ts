@@ -130,6 +130,11 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   ],
   sessionMoved: ['leader', 'The client of a session has connected to another server.', { to: 'that server' }],
   sessionMovedRefused: ['server', 'A request came through a server that no longer owns the session.'],
+  sessionStep: [
+    'server',
+    'A session takes a step that has no event of its own. `touched` is only the sign of life that comes in the last tick before the expiry.',
+    { step: 'what happens to the session' },
+  ],
   sessionAttached: [
     'server',
     'A client has connected with a session.',

@@ -3,10 +3,11 @@ import type { Effect as Recorded, EffectRecorder } from '../../../sim/process/ef
 /** An effect whose parts have the names that they have in the host's method. */
 export type Effect = ReturnType<typeof named>;
 
-/** What has been recorded, in order. */
+/** What has been recorded, in order. Notes are no effects. */
 export function effectsOf({ first }: EffectRecorder): Effect[] {
   const effects: Effect[] = [];
-  for (let effect = first; effect !== undefined; effect = effect.next) effects.push(named(effect));
+  for (let effect = first; effect !== undefined; effect = effect.next)
+    if (effect.kind !== 'note') effects.push(named(effect));
   return effects;
 }
 
@@ -17,7 +18,7 @@ export function takeEffects(recorder: EffectRecorder): Effect[] {
   return effects;
 }
 
-function named({ kind, subject, detail }: Recorded) {
+function named({ kind, subject, detail }: Exclude<Recorded, { kind: 'note' }>) {
   switch (kind) {
     case 'connect':
       return { kind, connection: subject, ...detail };

@@ -261,6 +261,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   sessionMovedRefused: { type: 'sessionMovedRefused', sessionId: SESSION },
   sessionAttached: { type: 'sessionAttached', sessionId: SESSION, timeOut: 4000, isNew: true },
   sessionRefused: { type: 'sessionRefused', sessionId: SESSION, reason: 'zxid ahead' },
+  sessionStep: { type: 'sessionStep', sessionId: SESSION, step: 'expiring', silentMs: 4100 },
   throttled: { type: 'throttled', sessionId: SESSION, isThrottled: true },
   learnerDropped: { type: 'learnerDropped', learner: sid(1), reason: 'silent' },
   ignored: { type: 'ignored', what: 'ACK', reason: 'older epoch' },

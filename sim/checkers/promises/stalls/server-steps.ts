@@ -58,7 +58,8 @@ export class ServerRecord {
   lookingSince: Micros = 0;
   startedAt: Micros = 0;
   /** The server's vote since `at`, in the election that it began at `since`. */
-  election: { since: Micros; at: Micros; round: number; leader: Sid } | undefined;
+  election:
+    { since: Micros; at: Micros; round: number; leader: Sid; zxid: Zxid; peerEpoch: number } | undefined;
   role: Role | undefined;
   acceptedEpoch = 0;
   currentEpoch = 0;
@@ -89,9 +90,9 @@ export class ServerSteps extends TraceReader {
     epochWritten: (party, { file, epoch }) => {
       this.of(party)[file] = epoch;
     },
-    voteChanged: (party, { round, leader }, at) => {
+    voteChanged: (party, { round, leader, zxid, peerEpoch }, at) => {
       const server = this.of(party);
-      server.election = { since: server.election?.since ?? at, at, round, leader };
+      server.election = { since: server.election?.since ?? at, at, round, leader, zxid, peerEpoch };
     },
     elected: (party, { leader }, at) => {
       Object.assign(this.of(party), { election: undefined, role: newRole(serverParty(leader), at) });

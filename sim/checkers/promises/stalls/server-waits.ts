@@ -1,3 +1,5 @@
+import { voteValues } from '../../../trace/packet-kinds.ts';
+import type { EventOf } from '../../../trace/trace-events.ts';
 import { defined } from '../../../../protocol/assert.ts';
 import { formatZxid, nextZxid, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
@@ -96,7 +98,7 @@ export class ServerWaits {
         what: 'the start of its election',
         facts: `it has been without a role since ${clockTime(lookingSince)}, and needs only an idle disk for that`,
       };
-    const own = `it has cast ${voteText(election.leader)} in round ${election.round}`;
+    const own = `it has cast ${voteText(election)}`;
     const others = this.#ofOthers(party, (voter) => this.#voteFact(party, voter, election.since));
     return { step: 'votes', what: 'votes', facts: [own, ...others].join('; ') };
   }
@@ -109,10 +111,10 @@ export class ServerWaits {
     if (vote === undefined || voteAt < since)
       return `${this.#doing(voter)}, but ${this.#notSent('a vote', since)}${this.#whyNoVote(party, voter, since)}`;
     if (vote.state !== 'LOOKING') return `has answered that server ${vote.leader} leads`;
-    const sent = `has sent ${voteText(vote.leader)} in round ${vote.electionEpoch}`;
+    const sent = `has sent ${voteText({ ...vote, round: vote.electionEpoch })}`;
     if (election === undefined) return `${sent}, and now ${this.#doing(voter)}`;
     if (election.leader === vote.leader && election.round === vote.electionEpoch) return sent;
-    return `${sent}, and has changed it to ${voteText(election.leader)} in round ${election.round}, but ${this.#notSent('that', election.at)}`;
+    return `${sent}, and has changed it to ${voteText(election)}, but ${this.#notSent('that', election.at)}`;
   }
 
   /** Of two servers, the one with the larger sid opens the connection. A server that has a leader only answers. */
@@ -281,5 +283,7 @@ const forDisk = (file: string): Wait => ({
 });
 
 /** An observer has no vote until it hears one. The sid is negative then. */
-const voteText = (leader: number): string =>
-  leader < 0 ? 'a vote for nobody' : `a vote for server ${leader}`;
+const voteText = (vote: Omit<EventOf<'voteChanged'>, 'type'>): string =>
+  vote.leader < 0
+    ? `a vote for nobody in round ${vote.round}`
+    : `a vote for server ${vote.leader} ${voteValues(vote)}`;

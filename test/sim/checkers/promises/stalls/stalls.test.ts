@@ -25,7 +25,7 @@ describe('the evidence of liveness says what a server waits for, and who has not
   it.each<[PacketType, string]>([
     [
       'notification',
-      'waits for votes: it has cast a vote for server N in round N; each of the servers N, N looks for a leader, but has not sent a vote',
+      'waits for votes: it has cast a vote for server N (epoch N, zxid N, round N); each of the servers N, N looks for a leader, but has not sent a vote',
     ],
     ['initialMessage', 'has not opened their election connection'],
     ['FOLLOWERINFO', 'LEADERINFO from server N: it is connected, but has not sent FOLLOWERINFO'],
