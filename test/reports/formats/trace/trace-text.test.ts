@@ -20,11 +20,11 @@ function traceOf(plan: RunPlan, only: string): string {
 it('shows an election message by message, in aligned columns', () => {
   expect(traceOf(runPlan(ensembleOf(serverSpecs(3))), 'election,..1s')).toMatchInlineSnapshot(`
     "   0.013000s  server1                   starts election round 1
-       0.013000s  server1                   votes for itself
+       0.013000s  server1                   votes for itself (epoch 0, zxid 0x0, round 1)
        0.013000s  server2                   starts election round 1
-       0.013000s  server2                   votes for itself
+       0.013000s  server2                   votes for itself (epoch 0, zxid 0x0, round 1)
        0.013000s  server3                   starts election round 1
-       0.013000s  server3                   votes for itself
+       0.013000s  server3                   votes for itself (epoch 0, zxid 0x0, round 1)
        0.015000s  server1 → server2  #1     initialMessage of server1
        0.015000s  server1 → server3  #2     initialMessage of server1
        0.015000s  server2 → server1  #3     initialMessage of server2
@@ -46,12 +46,12 @@ it('shows an election message by message, in aligned columns', () => {
        0.016000s  server2 ← server3  #8     initialMessage of server3
        0.016000s  server2 → server3  #12    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
        0.016000s  server2 ← server3  #9     notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
-       0.016014s  server2                   votes for server3
+       0.016014s  server2                   votes for server3 (epoch 0, zxid 0x0, round 1)
        0.016014s  server2 → server3  #13    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
-       0.016066s  server1                   votes for server2
+       0.016066s  server1                   votes for server2 (epoch 0, zxid 0x0, round 1)
        0.016066s  server1 → server2  #14    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
        0.016066s  server1 → server3  #15    notification LOOKING leader=server2 peerEpoch=0 zxid=0x0 round=1
-       0.016109s  server1                   votes for server3
+       0.016109s  server1                   votes for server3 (epoch 0, zxid 0x0, round 1)
        0.016109s  server1 → server2  #16    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.016109s  server1 → server3  #17    notification LOOKING leader=server3 peerEpoch=0 zxid=0x0 round=1
        0.017000s  server1 → server2  #10    lost: notification LOOKING leader=server1 peerEpoch=0 zxid=0x0 round=1
@@ -106,12 +106,12 @@ it('shows the crash of a leader, and what the others notice', () => {
        2.001025s  server1                   enters the phase ELECTION
        2.001025s  server1                   looks for a leader: the leader closed the connection
        2.001025s  server1                   starts election round 2
-       2.001025s  server1                   votes for itself
+       2.001025s  server1                   votes for itself (epoch 1, zxid 0x100000001, round 2)
        2.001025s  server1 → server2  #57    notification LOOKING leader=server1 peerEpoch=1 zxid=0x100000001 round=2
        2.001036s  server2                   enters the phase ELECTION
        2.001036s  server2                   looks for a leader: the leader closed the connection
        2.001036s  server2                   starts election round 2
-       2.001036s  server2                   votes for itself
+       2.001036s  server2                   votes for itself (epoch 1, zxid 0x100000001, round 2)
        2.001036s  server2 → server1  #58    notification LOOKING leader=server2 peerEpoch=1 zxid=0x100000001 round=2
     "
   `);
