@@ -6,7 +6,7 @@ import type { FlowMap } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
 import { parameterWords } from '../../sim/plan/text/parameters.ts';
 import { fileKey, sizeText } from '../../sim/plan/text/quantities.ts';
-import { parameterKeys, path } from './parameters.ts';
+import { parameterKeys, path, PATH_SHAPE, pathOrUnchecked } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 
 /** The operations of clients, as the catalogue in `sim/plan/operations.ts` describes them. */
@@ -37,7 +37,7 @@ const listOfParts = (
 };
 const LISTS: Readonly<Record<keyof typeof PARTS, z.ZodType>> = {
   multi: listOfParts('multi', 'operations', operationKeys),
-  multiRead: listOfParts('multiRead', 'reads', (part) => ({ [wordOf(part)]: path })),
+  multiRead: listOfParts('multiRead', 'reads', (part) => ({ [wordOf(part)]: pathOrUnchecked })),
 };
 
 /** The keys of an operation in a file. */
@@ -76,31 +76,43 @@ export function readOperation(
     // A flag that is absent is false.
     return [name, value === undefined || value === false ? defaultOf(parameter, fields) : value] as const;
   });
-  const operation = { op: kind, ...Object.fromEntries(values) } as OperationPlan;
-  if ('path' in operation) checkPath(operation, location.at(word));
+  const { unchecked } = fields[word] as { readonly unchecked?: string };
+  const operation = {
+    op: kind,
+    ...Object.fromEntries(values),
+    ...(unchecked !== undefined && { path: unchecked }),
+  } as OperationPlan;
+  if ('path' in operation && unchecked === undefined) checkPath(operation, location.at(word));
   if (operation.op === 'create') checkCreate(operation, location);
   return operation;
 }
 
+type WithPath = Extract<OperationPlan, { path: string }>;
+type Complaint = Readonly<Parameters<SourceLocation['problem']>>;
+
+function checkPath(operation: WithPath, location: SourceLocation): void {
+  for (const complaint of complaintsAbout(operation)) location.problem(...complaint);
+}
+
 /** PathUtils.validatePath, which the client library applies before it sends a request. */
-function checkPath(operation: Extract<OperationPlan, { path: string }>, location: SourceLocation): void {
+function* complaintsAbout(operation: WithPath): Generator<Complaint> {
   const { op, path: znode } = operation;
   if (znode.split('/').some((name) => name === '.' || name === '..'))
-    location.problem(`\`${znode}\` has \`.\` or \`..\` in it`, 'an absolute path');
+    yield [`\`${znode}\` has \`.\` or \`..\` in it`, 'an absolute path'];
   for (const [template, word = ''] of znode.matchAll(/\{([^/{}]*)\}/g)) {
     if (word !== 'n' && word !== 'client')
-      location.problem(
-        `\`${template}\` stands for nothing`,
-        '`{n}`, the repetition, or `{client}`, the name',
-      );
+      yield [`\`${template}\` stands for nothing`, '`{n}`, the repetition, or `{client}`, the name'];
   }
   // Only the path of a sequential znode may end in a slash: its name is then just the number.
   const mayEndInSlash = op === 'create' && operation.sequential;
   if (znode.length > 1 && znode.endsWith('/') && !mayEndInSlash)
-    location.problem(`\`${znode}\` ends in a slash`, 'a path without it', znode.slice(0, -1));
+    yield [`\`${znode}\` ends in a slash`, 'a path without it', znode.slice(0, -1)];
   if (znode === '/' && (op === 'create' || op === 'delete'))
-    location.problem('the root is always there', 'a path below it, such as /app');
+    yield ['the root is always there', 'a path below it, such as /app'];
 }
+
+const isRefused = (operation: WithPath): boolean =>
+  !PATH_SHAPE.test(operation.path) || [...complaintsAbout(operation)].length > 0;
 
 function checkCreate(create: Extract<OperationPlan, { op: 'create' }>, location: SourceLocation): void {
   const { ephemeral, sequential, container, ttlMs } = create;
@@ -139,5 +151,6 @@ export function operationWords(plan: OperationPlan, nameOf: NameOf): FlowMap {
   const words = parameterWords(parameters, { ...plan }, nameOf);
   if (beside !== undefined) return { [word]: beside === 'mapping' ? words : beside };
   const [[, first] = ['', true], ...others] = Object.entries(words);
-  return { [word]: first, ...Object.fromEntries(others) };
+  const value = 'path' in plan && isRefused(plan) ? { unchecked: plan.path } : first;
+  return { [word]: value, ...Object.fromEntries(others) };
 }

@@ -21,10 +21,22 @@ export const serverList = z.array(z.union([z.string(), z.int()], { error: "a ser
   error: 'a list of servers',
 });
 
+export const PATH_SHAPE = /^\/([^/\0]+(\/[^/\0]+)*\/?)?$/;
+
 export const path = z
   .string({ error: 'an absolute path such as /app/config' })
-  .regex(/^\/([^/\0]+(\/[^/\0]+)*\/?)?$/, { error: 'an absolute path such as /app/config' })
+  .regex(PATH_SHAPE, { error: 'an absolute path such as /app/config' })
   .meta({ id: 'path', description: 'Absolute path of a znode.' });
+
+/** Servers check paths too, but only a client without a library sends them a bad one. */
+export const pathOrUnchecked = z
+  .union([path, z.strictObject({ unchecked: z.string({ error: 'text' }) })], {
+    error: 'an absolute path such as /app/config',
+  })
+  .meta({
+    id: 'pathOrUnchecked',
+    description: 'A path, or `{ unchecked: … }` for one that client libraries refuse.',
+  });
 
 const acl = z
   .array(
@@ -64,7 +76,7 @@ const TYPES: Readonly<Record<keyof ParameterValues, z.ZodType>> = {
   distribution,
   bursts,
   wholeMs,
-  path,
+  path: pathOrUnchecked,
   data: text,
   credentials: z.string({ error: 'a user name and a password' }),
   version: z.int().min(-1),

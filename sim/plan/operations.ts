@@ -77,13 +77,15 @@ const CATALOGUE = {
         'The leader deletes it when it has had no children and no new data for this time.',
       ),
       acl: optional('acl'),
+      withoutStat: optional('flag', 'The request is create instead of create2, so the answer has no Stat.'),
     },
     /** ZooKeeper.create. Uses create2, because its answer has the Stat of the new znode, which checkers can compare. */
-    request: ({ ephemeral, sequential, container, ttlMs, acl = OPEN_ACL_UNSAFE, ...node }) => {
+    request: ({ ephemeral, sequential, container, ttlMs, acl = OPEN_ACL_UNSAFE, withoutStat, ...node }) => {
       if (container === true) return { op: 'createContainer', flags: 4, ...node, acl };
       if (ttlMs !== undefined)
         return { op: 'createTTL', flags: sequential ? 6 : 5, ttl: ttlMs, ...node, acl };
-      return { op: 'create2', flags: (ephemeral ? 1 : 0) + (sequential ? 2 : 0), ...node, acl };
+      const flags = (ephemeral ? 1 : 0) + (sequential ? 2 : 0);
+      return { op: withoutStat === true ? 'create' : 'create2', flags, ...node, acl };
     },
   }),
   setData: { word: 'set', does: 'write', parameters: { path, data, version } },
@@ -91,12 +93,19 @@ const CATALOGUE = {
   check: { isPart: true, parameters: { path, version: required('version') } },
   getData: { word: 'get', does: 'read', parameters: watched },
   exists: { does: 'read', parameters: watched },
-  getChildren: {
+  getChildren: operation({
     word: 'children',
     does: 'read',
     requests: ['getChildren', 'getChildren2'],
-    parameters: watched,
-  },
+    parameters: {
+      ...watched,
+      withStat: optional('flag', 'The request is getChildren2, whose answer has the Stat.'),
+    },
+    request: ({ withStat, ...fields }) => ({
+      op: withStat === true ? 'getChildren2' : 'getChildren',
+      ...fields,
+    }),
+  }),
   sync: { parameters: { path } },
   multiRead: { does: 'read', isRare: true, parameters: {} },
   getEphemerals: operation({

@@ -143,8 +143,8 @@ export class EverySession implements RunningActivity {
   constructor(host: ActivityHost, request: RequestBody) {
     this.#host = host;
     this.#request = request;
-    const mode = request.op === 'create2' ? createModeOf(request.flags) : undefined;
-    this.#ephemeral = request.op === 'create2' && mode?.isEphemeral === true ? request.path : undefined;
+    const mode = 'flags' in request ? createModeOf(request.flags) : undefined;
+    this.#ephemeral = 'flags' in request && mode?.isEphemeral === true ? request.path : undefined;
     this.#isSequential = mode?.isSequential === true;
   }
 

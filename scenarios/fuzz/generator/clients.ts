@@ -2,10 +2,11 @@ import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Activity, ClientPlan, DataPlan, OperationPlan, Repeat } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { ClientDraft } from './draft.ts';
-import { withRareOperations } from './rare-operations.ts';
+import { drawOperation } from './operations.ts';
+import { TEXT, Values } from './values.ts';
 
 export const CLIENT_NAMES = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
-export const TEXT: DataPlan = { kind: 'text', text: '{client}-{n}' };
+export { TEXT };
 const TOP = ['/a', '/b', '/c'];
 const PATHS = [...TOP, '/a/x', '/a/y', '/b/z'];
 const SHORT_LIVED = ['/x', '/y'];
@@ -64,16 +65,15 @@ export function clientOf(
   }: { readonly servers: readonly ServerSpec[]; readonly durationMs: number; readonly tickTime: number },
 ): ClientPlan {
   const random = randomFor('client', subSeed);
-  // The result is not needed, but without this draw all later ones of the stream would be different.
-  random.int(0, 0);
-  const { operations, identity } = withRareOperations(WORKLOADS[workload](random), subSeed);
+  const operations = withRareOperations(WORKLOADS[workload](random), subSeed);
   const known = random.chance(0.7) ? servers : random.shuffled(servers).slice(0, random.int(1, 2));
   const firstMs = random.int(0, 2000);
   const times = Math.max(1, Math.round(requests / operations.length));
   const activities = operations.map((operation) => drawActivity(random, operation, times, durationMs));
   const closeMs = random.int(Math.floor(durationMs / 2), durationMs - 1);
   const close: Activity = { startMs: closeMs, repeat: { kind: 'once' }, operation: { op: 'close' } };
-  const sessionTimeoutMs = tickTime * random.oneOf([2, 3, 6, 10, 20]);
+  // Servers grant from 2 to 20 ticks, whatever a client asks for.
+  const sessionTimeoutMs = tickTime * random.oneOf([2, 3, 6, 10, 20]) + random.oneOf([0, 0, 0, -1, 1]);
   const isSynced = random.chance(0.2);
   const all = random.chance(0.1) ? [...activities, close] : activities;
 
@@ -90,12 +90,33 @@ export function clientOf(
     startMs,
     // Every client creates the znodes that all write to, as any of them may find no server at first.
     activities: [
-      ...(identity === undefined ? [] : [once(startMs, identity)]),
       ...TOP.map((path) => once(startMs, create(path))),
       ...all.map((one) => ({ ...one, startMs: Math.min(one.startMs + lateMs, durationMs - 1) })),
     ],
     ...(firstXid !== undefined && { firstXid }),
   };
+}
+
+/** What few applications use. These change nothing, so they keep no other client from its znodes. */
+const RARE_OPERATIONS = [
+  'getACL',
+  'addWatch',
+  'addWatch',
+  'removeWatches',
+  'checkWatches',
+  'multiRead',
+  'getAllChildrenNumber',
+  'getEphemerals',
+] as const;
+
+/** A few clients have rare operations instead of some of their others, so that runs do not get longer. */
+function withRareOperations(operations: readonly OperationPlan[], subSeed: number): readonly OperationPlan[] {
+  const random = randomFor('rare operations', subSeed);
+  if (!random.chance(0.12)) return operations;
+  const values = new Values(random, { parents: TOP, paths: PATHS, edges: 0 });
+  return operations.map((one) =>
+    random.chance(0.5) ? drawOperation(random.oneOf(RARE_OPERATIONS), values) : one,
+  );
 }
 
 export const once = (startMs: number, operation: OperationPlan): Activity => ({

@@ -39,6 +39,10 @@ export interface RunDraft {
   readonly load: number | undefined;
   /** Undefined: no local sessions, quotas or read-only mode. */
   readonly feature: number | undefined;
+  /** Undefined: the servers are numbered from 1. */
+  readonly serverIds: number | undefined;
+  /** Undefined: all servers start together. */
+  readonly lateStart: number | undefined;
   readonly schedule: { readonly kind: RunKind; readonly subSeed: number };
 }
 
@@ -138,6 +142,8 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
     load: sometimes(profile.load),
     schedule: record({ kind: weighted(runKindsOf(profile)), subSeed }),
     feature: sometimes(profile.features),
+    serverIds: sometimes(profile.serverIds),
+    lateStart: sometimes(profile.lateStarts),
   });
 }
 

@@ -18,6 +18,8 @@ export interface FaultContext {
   readonly expendable: readonly ServerSpec[];
   /** The server that many faults aim at. It often takes several faults at the same server to break a promise. */
   readonly favouredServer: Target | undefined;
+  /** Every fault that may strike any server strikes this one. */
+  readonly onlyTarget?: Target;
 }
 
 /** How often a fault or an event is about the favoured server. */
@@ -157,7 +159,8 @@ export const drawFault = (
 export const lossForGood = (target: readonly Target[]): Fault =>
   crashOf(target, { lose: 'all', power: 'lost', forGood: true });
 
-function servers(random: RandomSource, { favouredServer }: FaultContext): readonly Target[] {
+function servers(random: RandomSource, { favouredServer, onlyTarget }: FaultContext): readonly Target[] {
+  if (onlyTarget !== undefined) return [onlyTarget];
   if (favouredServer !== undefined && random.chance(FAVOURED_SHARE)) return [favouredServer];
   return [
     random.weighted<Target>([

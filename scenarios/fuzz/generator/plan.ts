@@ -5,6 +5,8 @@ import type { Target } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { randomFor, type RandomSource } from './random-source.ts';
+import { aimed } from './aimed.ts';
+import { lateStartOf, statedDataOf } from './beginning.ts';
 import { calm } from './calm.ts';
 import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
@@ -12,7 +14,8 @@ import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
 import { faultsFor, featureOf, settingsFor, withFeature } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
-import { extraClientsOf, settingsForExtraClients } from './extra-clients.ts';
+import { explorersOf } from './explorers.ts';
+import { loadersOf } from './extra-clients.ts';
 import { laggard } from './laggard.ts';
 import { constantsOf, settingsOf, settlingMsFor } from './settings.ts';
 import { faultsAtReconfigs, withOperator } from './operator.ts';
@@ -41,15 +44,31 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const feature = featureOf(draft);
   const reconfigs = reconfigsOf(draft, servers);
   const configurations = possibleConfigurations(topology, reconfigs);
-  const outline = { servers, settings: settingsOf(draft, environment), durationMs: draft.durationMs };
+  const outline = {
+    servers,
+    settings: { ...settingsOf(draft, environment), ...constantsOf(draft) },
+    durationMs: draft.durationMs,
+  };
   const { tickTime } = outline.settings;
   const regulars = draft.clients.map((client, index) => clientOf(client, index, { ...outline, tickTime }));
+  const explorers = explorersOf(draft, outline);
   const everybody = [
     ...withOperator(withFeature(regulars, feature, draft, outline), { servers, reconfigs, tickTime }, draft),
-    ...extraClientsOf(draft, outline),
+    ...explorers.clients,
+    ...loadersOf(draft, outline),
   ];
+  const victims = {
+    observers: servers.filter(
+      ({ sid, learnerType }) =>
+        learnerType === 'OBSERVER' && !configurations.some((one) => isVoterIn(one, sid)),
+    ),
+    expendable: drawExpendable(randomFor('expendable', draft.seed), servers, configurations),
+  };
+  const lateStart = lateStartOf(draft, [...victims.observers, ...victims.expendable]);
   const schedule = SCHEDULES[draft.schedule.kind](randomFor('story', draft.schedule.subSeed), {
     ...outline,
+    ...victims,
+    settings: { ...outline.settings, ...explorers.settings },
     environment,
     clients: everybody,
   });
@@ -58,16 +77,13 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     durationMs,
     settings,
     clients,
-    observers: servers.filter(
-      ({ sid, learnerType }) =>
-        learnerType === 'OBSERVER' && !configurations.some((one) => isVoterIn(one, sid)),
-    ),
-    expendable: drawExpendable(randomFor('expendable', draft.seed), servers, configurations),
+    ...victims,
     // The name of a stream decides what is drawn, so it must not change.
     favouredServer: drawFavouredServer(randomFor('hero', draft.seed), servers),
   };
   const parts: readonly (readonly TimedFault[])[] = [
     prioritiesOf(draft, servers),
+    lateStart.faults,
     schedule.faults,
     faultsOf(draft.actions, context),
     faultsAtReconfigs(draft, context),
@@ -84,10 +100,10 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
       ...settings,
       ...topology,
       ...settingsFor(feature, draft),
-      ...settingsForExtraClients(draft),
-      ...constantsOf(draft),
       ...(reconfigs.length > 0 && { reconfigEnabled: true, skipACL: true }),
     },
+    ...lateStart.plan,
+    ...statedDataOf(draft, environment),
     network: environment.network,
     disks: environment.disks,
     clocks: environment.clocks,
@@ -112,6 +128,7 @@ const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup
   relay,
   laggard,
   churn,
+  aimed,
 };
 
 /** The draft without the parts that would spoil its run kind. */
@@ -128,6 +145,8 @@ export function fitted(draft: RunDraft): RunDraft {
       clients: clients.slice(0, 2),
       explorers: schedule.subSeed % 2 === 0 ? schedule.subSeed : undefined,
     };
+  if (schedule.kind === 'aimed')
+    return { ...plain, actions: [], clients: clients.slice(0, 1), explorers: undefined, load: undefined };
   const few = randomFor('few actions', schedule.subSeed).oneOf([0, 0, 1, 3]);
   return {
     ...plain,

@@ -20,7 +20,7 @@ export type ActionKind = SingleFaultName | SequenceName;
 export const ACTION_KINDS = [...SINGLE_FAULTS, ...Object.keys(SEQUENCES)] as readonly ActionKind[];
 
 /** `mixed` has drawn actions only. Each of the others has a file of its name. */
-export const RUN_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn'] as const;
+export const RUN_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn', 'aimed'] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
 type KindWeights = Readonly<Partial<Record<ActionKind, number>>>;
@@ -34,6 +34,8 @@ export interface Profile {
   readonly observers: Weights<number>;
   /** Share of runs whose quorums are formed by groups and weights. */
   readonly groups: number;
+  /** Share of runs whose servers are not numbered from 1, but with gaps, and from 0 to 254. */
+  readonly serverIds: number;
   /** The length of the fault phase, in ms. */
   readonly duration: readonly [min: number, max: number];
   /** The largest number of drawn clients. */
@@ -65,6 +67,8 @@ export interface Profile {
   readonly world: number;
   /** Share of runs at whose end all faults end and all servers are restarted. */
   readonly lastRestarts: number;
+  /** Share of runs in which a server starts for the first time when the others have a history. */
+  readonly lateStarts: number;
   /** Share of runs in which links, disks and processes have priorities. */
   readonly priorities: number;
   /** Share of runs that lose a quorum for good. */
@@ -136,6 +140,7 @@ const DEFAULT: Profile = {
     [1, 2],
   ],
   groups: 5,
+  serverIds: 25,
   duration: [5_000, 10_000],
   clients: 4,
   requests: [4, 40],
@@ -173,6 +178,7 @@ const DEFAULT: Profile = {
   lastXids: 2,
   world: 60,
   lastRestarts: 30,
+  lateStarts: 0,
   priorities: 0,
   quorumLosses: 0,
   reconfigs: 3,
@@ -184,15 +190,19 @@ const DEFAULT: Profile = {
 };
 
 /** Only the drawn clients and actions. */
-export const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0 };
+export const NO_ADDITIONS: Partial<Profile> = { stories: { mixed: 1 }, explorers: 0, load: 0, lateStarts: 0 };
 
 export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
   // Most people use only this profile, so it also has more of the faults that the others specialise in.
   default: {
     ...DEFAULT,
     core: { ...DEFAULT.core, standstill: 3, handover: 1, powerCutDuringFlush: 2 },
+    groups: 8,
+    lateStarts: 8,
     reconfigs: 10,
-    features: 15,
+    features: 25,
+    explorers: 30,
+    stories: { mixed: 40, calm: 12, relay: 15, laggard: 6, churn: 7, aimed: 20 },
   },
   quick: {
     ...DEFAULT,

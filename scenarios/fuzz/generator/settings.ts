@@ -30,7 +30,7 @@ const MOST_ZXIDS_LEFT = 30;
  * joining, heartbeats and sessions: an ensemble whose limits are too short fails without any defect.
  */
 export function settingsOf(
-  { settings, durationMs, clients, priorities }: RunDraft,
+  { settings, durationMs, clients, priorities, participants }: RunDraft,
   environment: DrawnEnvironment,
 ): EnsembleSettings {
   if (settings === undefined) {
@@ -42,7 +42,9 @@ export function settingsOf(
     };
   }
   const slowWayMs = environment.slowWayMs + (priorities === undefined ? 0 : LAST_WAY_MS);
-  const drawn = drawSettings(settings, durationMs, slowWayMs);
+  // With standaloneEnabled=false, a single server elects itself, and has epochs.
+  const standaloneEnabled = participants > 1 || randomFor('standalone', settings.subSeed).chance(0.6);
+  const drawn = { ...drawSettings(settings, durationMs, slowWayMs), standaloneEnabled };
   // Clients could open and lose sessions faster than the slowest disk flushes the txns one by one, and no session
   // would ever live.
   const isSwamped = clients.length > 4 && hasSlowestDisk(environment);
@@ -77,6 +79,7 @@ function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: numbe
     maxBatchSize: random.oneOf([1, 1, 10, 1000]),
     maxNotificationInterval: random.oneOf([2000, 60_000]),
     initialCounter: random.chance(draft.lastZxids / 100) ? LAST_COUNTER - random.int(5, MOST_ZXIDS_LEFT) : 0,
+    ...drawRareSettings(randomFor('rare settings', draft.subSeed)),
     ...drawFlushing(randomFor('flushing', draft.subSeed)),
     ...drawThrottling(randomFor('throttling', draft.subSeed)),
   };
@@ -84,6 +87,16 @@ function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: numbe
 
 /** Few ensembles change these settings. They have their own random sources, so that they change no other draw. */
 const RARE = 0.05;
+
+/** None of these takes time away that joining needs. */
+const drawRareSettings = (random: RandomSource): Partial<EnsembleSettings> => ({
+  ...(random.chance(RARE) && { snapSizeLimit: random.oneOf([0, 1024, 4096]) }),
+  ...(random.chance(RARE) && { connectToLearnerMasterLimit: random.oneOf([10, 20]) }),
+  ...(random.chance(RARE) && { leaderConnectDelayDuringRetryMs: random.oneOf([20, 300]) }),
+  ...(random.chance(RARE) && { observerElectionDelayMs: 0 }),
+  ...(random.chance(RARE) && { minNotificationInterval: random.oneOf([50, 1000]) }),
+  ...(random.chance(RARE) && { containerMaxPerMinute: 200 }),
+});
 
 function drawFlushing(random: RandomSource): Partial<EnsembleSettings> {
   if (!random.chance(RARE)) return {};

@@ -1,3 +1,4 @@
+import { defined } from '../../../protocol/assert.ts';
 import { DEFAULT_CONFIG, type EnsembleConfig, type ServerSpec } from '../../../protocol/config.ts';
 import { type Sid, sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
@@ -9,6 +10,27 @@ import { hasReconfigs, joiningServers } from './reconfigs.ts';
 export type Topology = Pick<EnsembleConfig, 'servers' | 'groups' | 'weights'>;
 
 export function topologyOf(draft: RunDraft): Topology {
+  const topology = numberedFromOne(draft);
+  return draft.serverIds === undefined ? topology : renumbered(topology, randomFor('ids', draft.serverIds));
+}
+
+/** The first byte of a session id is the number of its server, and Java's bytes have a sign. */
+const EDGE_SIDS = [0, 0, 1, 2, 3, 4, 5, 9, 10, 11, 16, 17, 100, 126, 127, 128, 128, 129, 200, 253, 254, 254];
+
+/** Observers and servers that join may get lower numbers than the voters. These keep their order. */
+function renumbered({ servers, groups, weights }: Topology, random: RandomSource): Topology {
+  const drawn = [...new Set(random.shuffled(EDGE_SIDS))].slice(0, servers.length);
+  const voters = servers.filter(({ learnerType, joins }) => learnerType === 'PARTICIPANT' && !joins).length;
+  const numbers = [...drawn.slice(0, voters).toSorted((a, b) => a - b), ...drawn.slice(voters)];
+  const sidOf = (old: Sid): Sid => sid(defined(numbers[old - 1], 'a number for each server'));
+  return {
+    servers: servers.map((one) => ({ ...one, sid: sidOf(one.sid) })),
+    ...(groups && { groups: new Map([...groups].map(([group, members]) => [group, members.map(sidOf)])) }),
+    ...(weights && { weights: new Map([...weights].map(([old, weight]) => [sidOf(old), weight])) }),
+  };
+}
+
+function numberedFromOne(draft: RunDraft): Topology {
   const { participants, observers, groups } = draft;
   const servers = Array.from({ length: participants + observers }, (_, i) => server(i + 1, i < participants));
   // A reconfiguration cannot change groups.

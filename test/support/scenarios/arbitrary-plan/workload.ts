@@ -24,8 +24,13 @@ const someOf = <T>(options: readonly fc.Arbitrary<T>[]): fc.Arbitrary<readonly T
 
 /** Removes combinations of parameters that are not allowed. */
 function possible(plan: OperationPlan): OperationPlan {
+  // A flag that is false is absent after loading.
+  if (plan.op === 'getChildren') return { ...plan, withStat: plan.withStat || undefined };
   if (plan.op !== 'create') return plan;
-  const { ephemeral, sequential, container, ttlMs, ...node } = plan;
+  const { ephemeral, sequential, container, ttlMs, ...node } = {
+    ...plan,
+    withoutStat: plan.withoutStat || undefined,
+  };
   return container === true
     ? { ...node, ephemeral: false, sequential: false, container }
     : { ...node, ephemeral: ephemeral && ttlMs === undefined, sequential, ttlMs };

@@ -1,0 +1,201 @@
+import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import { definitionOf, OPERATION_KINDS } from '../../../sim/plan/operations.ts';
+import { ALL_SERVERS, at, type TimedFault, when } from './builders.ts';
+import { once } from './clients.ts';
+import { extraClient } from './extra-clients.ts';
+import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
+import { drawDelay } from './moments.ts';
+import { drawOperation } from './operations.ts';
+import { type Cause, type Phase, PHASES } from './phases.ts';
+import type { RandomSource } from './random-source.ts';
+import type { RunSetup, Schedule } from './schedule.ts';
+import type { EnsembleSettings } from './settings.ts';
+import { drawSubtree, plantingOf, type Subtree } from './subtree.ts';
+import { faultsOfAction } from './timeline.ts';
+import { Values } from './values.ts';
+
+/** The clients of a round connect this long before it. */
+const CONNECT_MS = 400;
+const FIRST_ROUND_MS = 1200;
+/** After a fault, the servers need about this long to serve again. */
+const RECOVERY_MS = 1100;
+const QUIET_ROUND_MS = 500;
+
+const OPERATIONS = OPERATION_KINDS.filter((kind) => !definitionOf(kind).isPart);
+const THAT_PROCESS: Target = { kind: 'thatProcess' };
+
+/**
+ * Each round brings a server into a phase of the catalogue. When the phase begins, drawn operations reach the ensemble,
+ * and mostly a drawn fault strikes that server. All kinds of both are equally likely, so every pair has its turn.
+ */
+export function aimed(random: RandomSource, setup: RunSetup): Schedule {
+  const subtree = drawSubtree(random, true);
+  const phases = Array.from({ length: 3 }, () => random.oneOf([...PHASES.values()]));
+  const settings = phases.reduce(withSettingsOf, { ...setup.settings, ...subtree.settings });
+  const outline = { ...setup, settings };
+  const planter = extraClient('xavier', outline, plantingOf(random, subtree, setup.durationMs));
+  const rounds: Round[] = [];
+  for (let atMs = FIRST_ROUND_MS; atMs < setup.durationMs - QUIET_ROUND_MS && rounds.length < MOST_ROUNDS;) {
+    const round = drawRound(random, outline, {
+      phase: random.oneOf(phases),
+      subtree,
+      atMs,
+      number: rounds.length + 1,
+    });
+    rounds.push(round);
+    atMs += round.ms;
+  }
+  return {
+    ...outline,
+    clients: [...setup.clients, planter, ...rounds.flatMap(({ clients }) => clients)],
+    faults: rounds.flatMap(({ faults }) => faults),
+  };
+}
+
+/** More would make these runs larger than the others. */
+const MOST_ROUNDS = 6;
+
+const withSettingsOf = (settings: EnsembleSettings, { settings: needed }: Phase): EnsembleSettings => ({
+  ...settings,
+  ...needed,
+  ...(needed?.constants && { constants: { ...settings.constants, ...needed.constants } }),
+});
+
+interface Aim {
+  readonly phase: Phase;
+  readonly subtree: Subtree;
+  readonly atMs: number;
+  readonly number: number;
+}
+
+interface Round {
+  readonly clients: readonly ClientPlan[];
+  readonly faults: readonly TimedFault[];
+  readonly ms: number;
+}
+
+type Beginning = Extract<Trigger, { kind: 'when' }>;
+
+function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
+  const { phase, subtree, atMs } = aim;
+  const path = random.oneOf([subtree.favourite, `${subtree.favourite}/x`]);
+  const values = new Values(random, { ...subtree, paths: [path, path, path, subtree.favourite] });
+  const beginning: Beginning = {
+    kind: 'when',
+    ...phase.begins,
+    on: undefined,
+    count: 1,
+    afterMs: atMs,
+    afterPrevious: false,
+    delayMs: 0,
+  };
+  const guest = `guest${aim.number}`;
+  const strike = random.chance(0.75) ? drawStrike(random, setup, beginning, guest) : [];
+  // Faults that destroy data may strike only some servers, so one of these has to get into the phase.
+  const named = strike
+    .flatMap(({ fault }) => ('target' in fault ? fault.target : []))
+    .find(({ kind }) => kind === 'server');
+  const server = named ?? { kind: 'anyFollower' };
+  const cause = phase.cause({ values, server, path });
+  const visit = drawVisit(values, setup, aim, cause, beginning);
+  const causes = (cause.faults ?? []).map(([afterMs, fault, ms]) => lasting(at(atMs + afterMs, fault), ms));
+  const downMs = Math.max(
+    0,
+    ...causes.map(({ fault }) => (fault.kind === 'crash' ? (fault.restartAfterMs ?? 0) : 0)),
+  );
+  return {
+    clients: visit.clients,
+    faults: [
+      at(atMs - CONNECT_MS, { kind: 'restart', target: ALL_SERVERS }),
+      ...visit.faults,
+      ...causes,
+      ...(random.chance(0.5) ? [drawStretch(random, beginning)] : []),
+      ...strike.map((one) => ({ ...one, trigger: { ...beginning, on: named, delayMs: drawDelay(random) } })),
+    ],
+    ms: causes.length + strike.length > 0 ? RECOVERY_MS + downMs : QUIET_ROUND_MS,
+  };
+}
+
+const lasting = (fault: TimedFault, ms: number | undefined): TimedFault =>
+  ms === undefined ? fault : { ...fault, ending: { kind: 'for', ms } };
+
+/** A fault of any kind at the server that begins the phase, or at the client that meets it. */
+function drawStrike(
+  random: RandomSource,
+  setup: RunSetup,
+  beginning: Trigger,
+  guest: string,
+): readonly TimedFault[] {
+  const context: FaultContext = {
+    ...setup,
+    clients: [extraClient(guest, setup, [])],
+    favouredServer: undefined,
+    onlyTarget: THAT_PROCESS,
+  };
+  for (;;) {
+    const length = { kind: 'scale', share: random.int(0, 70) } as const;
+    const action = { kind: random.oneOf(SINGLE_FAULTS), length, subSeed: random.int(0, 2 ** 31 - 1) };
+    const faults = faultsOfAction(action, beginning, context);
+    // An ensemble without observers has no target for some kinds.
+    if (faults.length > 0) return faults;
+  }
+}
+
+/** Most phases take less time than a request, so the server is kept waiting for its disk, its peers or its threads. */
+function drawStretch(random: RandomSource, beginning: Trigger): TimedFault {
+  const obstacle = random.oneOf<Fault>([
+    { kind: 'stallDisk', target: [THAT_PROCESS] },
+    { kind: 'stallDisk', target: ALL_SERVERS },
+    { kind: 'hold', between: [[THAT_PROCESS], ALL_SERVERS], oneWay: true },
+    { kind: 'slowCpu', target: [THAT_PROCESS], stage: { kind: 'uniform', minMs: 0, maxMs: 20 } },
+  ]);
+  return lasting(when(beginning, obstacle), random.ms(20, 400));
+}
+
+/**
+ * A host sends the operations of the cause, and a guest those that should meet the phase. The guest waits until the
+ * phase begins, or its requests are under way by then. Each round has new clients, because it may end their sessions.
+ */
+function drawVisit(
+  values: Values,
+  setup: RunSetup,
+  { phase, atMs, number }: Aim,
+  { operations: causes = [] }: Cause,
+  { event, fields, on, count, afterMs }: Beginning,
+): Omit<Round, 'ms'> {
+  const { random } = values;
+  const kinds = Array.from({ length: random.int(2, 5) }, () => random.oneOf(OPERATIONS));
+  const visits = kinds
+    .toSorted((a, b) => Number(a === 'close') - Number(b === 'close'))
+    .map((kind) => drawOperation(kind, values));
+  const client = (
+    name: string,
+    operations: readonly OperationPlan[],
+    startMs = atMs - CONNECT_MS,
+  ): ClientPlan => ({
+    ...extraClient(
+      `${name}${number}`,
+      setup,
+      operations.map((one) => once(Math.max(startMs, atMs + 1), one)),
+    ),
+    startMs,
+    afterExpiry: 'stop',
+    ...(setup.settings.readOnlyModeEnabled && { canBeReadOnly: true }),
+  });
+  const isOneClient = phase.shares === 'session' || (phase.shares !== undefined && random.chance(0.5));
+  if (isOneClient) return { clients: [client('guest', [...causes, ...visits])], faults: [] };
+  const hosts = causes.length === 0 ? [] : [client('host', causes)];
+  if (random.chance(0.3)) return { clients: [...hosts, client('guest', visits)], faults: [] };
+  // A client that starts now has no session yet. It gets one during the phase, or just after it.
+  const guest = client(
+    'guest',
+    visits,
+    phase.settings?.readOnlyModeEnabled || random.chance(0.15) ? atMs + 1 : undefined,
+  );
+  const pause: TimedFault = {
+    ...at(atMs, { kind: 'pause', target: [{ kind: 'client', name: guest.name }] }),
+    ending: { kind: 'untilEvent', event, fields, on, count, afterMs },
+  };
+  return { clients: [...hosts, guest], faults: [pause] };
+}

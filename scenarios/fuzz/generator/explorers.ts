@@ -1,0 +1,119 @@
+import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import {
+  definitionOf,
+  OPERATION_KINDS,
+  type OperationKind,
+  WATCHER_TYPES,
+} from '../../../sim/plan/operations.ts';
+import { create, once, remove } from './clients.ts';
+import type { RunDraft } from './draft.ts';
+import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
+import { CREDENTIALS, drawCreate, drawOperation } from './operations.ts';
+import { type RandomSource, randomFor, type Weights } from './random-source.ts';
+import type { EnsembleSettings } from './settings.ts';
+import { drawQuotaOperations, drawSubtree, plantingOf, type Subtree } from './subtree.ts';
+import { Values } from './values.ts';
+
+/** Scripts begin at multiples of this, so that those of two clients are often under way together. */
+const GRID_MS = 250;
+
+/** Two clients that use every operation with every option, and the settings that they need. */
+export function explorersOf(
+  { explorers, schedule, load }: RunDraft,
+  outline: RunOutline,
+): { readonly clients: readonly ClientPlan[]; readonly settings: Partial<EnsembleSettings> } {
+  if (explorers === undefined) return { clients: [], settings: {} };
+  const random = randomFor('explorers', explorers);
+  const subtree = drawSubtree(random, schedule.kind !== 'calm' && load === undefined);
+  const menu = drawMenu(new Values(random, subtree), subtree);
+  const { durationMs } = outline;
+  const clients = ['xavier', 'yvonne'].map((name, index): ClientPlan => {
+    const scripts = Array.from({ length: random.int(2, 4) }, () => drawScript(random, menu, durationMs));
+    const closeMs =
+      GRID_MS * random.int(Math.floor(durationMs / GRID_MS / 2), Math.ceil(durationMs / GRID_MS) - 1);
+    const client = extraClient(name, outline, [
+      ...drawIdentities(random),
+      ...plantingOf(random, index === 0 ? subtree : { ...subtree, quota: undefined }, durationMs),
+      ...scripts.flat(),
+      ...(random.chance(0.3) ? [once(closeMs, { op: 'close' })] : []),
+    ]);
+    return { ...client, address: `10.0.0.${index + 1}`, reads: random.chance(0.2) ? 'synced' : 'local' };
+  });
+  return { clients, settings: subtree.settings };
+}
+
+const drawIdentities = (random: RandomSource): readonly Activity[] =>
+  random
+    .some(CREDENTIALS, 0.3)
+    .map((credentials) => ({
+      ...once(0, { op: 'auth', scheme: 'digest', credentials }),
+      everySession: true,
+    }));
+
+type Menu = Weights<() => readonly OperationPlan[]>;
+
+/** Requests that are sent together, again and again. The leader prepares each before the earlier ones are committed. */
+function drawScript(random: RandomSource, menu: Menu, untilMs: number): readonly Activity[] {
+  const timing = { startMs: GRID_MS * random.int(2, 10), everyMs: GRID_MS * random.int(1, 6), untilMs };
+  const times = random.int(2, 3);
+  return Array.from({ length: random.int(2, 5) }, () => random.weighted(menu)())
+    .flat()
+    .map((operation) => repeated(operation, timing, times));
+}
+
+const USUAL: Weights<OperationKind> = [
+  [8, 'create'],
+  [4, 'delete'],
+  [5, 'setData'],
+  [4, 'multi'],
+  [3, 'getData'],
+  [2, 'exists'],
+  [3, 'getChildren'],
+  [1, 'sync'],
+];
+
+/** A client closes its session only once, and `aimed` runs and the operator reconfigure. */
+const RARE = OPERATION_KINDS.filter(
+  (kind) => definitionOf(kind).isRare && kind !== 'close' && kind !== 'reconfig',
+);
+
+/** A run has few of the rare operations, and has them often. They do little alone. */
+function drawMenu(values: Values, { favourite, quota }: Subtree): Menu {
+  const { random } = values;
+  const rare = random.some(RARE, 0.35).map((kind) => [kind === 'setACL' ? 10 : 4, kind] as const);
+  return [
+    ...[...USUAL, ...rare].map(([weight, kind]) => [weight, () => [drawOperation(kind, values)]] as const),
+    [9, () => drawIdiom(values, favourite)],
+    ...(quota === undefined ? [] : [[4, () => drawQuotaOperations(random, quota)] as const]),
+  ];
+}
+
+/** Operations that mean something only in this order, which chance seldom draws. */
+function drawIdiom(values: Values, path: string): readonly OperationPlan[] {
+  const { random } = values;
+  const child = `${path}/x`;
+  const [build, removal] = [
+    [create(path), create(child)],
+    [remove(child), remove(path)],
+  ];
+  const set: OperationPlan = { op: 'setData', path, data: values.data(), version: -1 };
+  const watch = (): OperationPlan =>
+    random.chance(0.7)
+      ? { op: random.oneOf(['getData', 'exists', 'getChildren'] as const), path, watch: true }
+      : { op: 'addWatch', path, recursive: random.chance(0.5) };
+  const op = random.oneOf(['removeWatches', 'checkWatches'] as const);
+  const unwatch: OperationPlan = { op, path, type: random.oneOf([...WATCHER_TYPES, 'any']), local: false };
+  // Most drawn multis fail somewhere. Those that put a subtree there and take it away again succeed.
+  const ops = random.oneOf([
+    build,
+    [remove(path), ...build],
+    [...removal, ...build.slice(0, random.int(0, 2))],
+  ]);
+  return random.oneOf<readonly OperationPlan[]>([
+    [...removal, drawCreate(values, path), create(child)],
+    [...removal, drawCreate(values, path), ...random.some([set, create(child), remove(child)], 0.6)],
+    [create(path), watch(), watch(), unwatch, ...random.some([unwatch, set, create(child)], 0.5), ...removal],
+    [...removal, { ...create(path), acl: values.acl() }, { op: 'getACL', path }, remove(path)],
+    [{ op: 'multi', ops: [...ops, ...random.some([set, drawOperation('check', values)], 0.3)] }],
+  ]);
+}

@@ -1,0 +1,196 @@
+/**
+ * The catalogue of the phases of a server: how a trace shows each, and how a run brings it about. `aimed` runs let every
+ * operation and fault meet every phase, and `npm run tool -- reach` counts the pairs that have met.
+ */
+import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';
+import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
+import { ALL_SERVERS, crashOf } from './builders.ts';
+import { create, remove } from './clients.ts';
+import { drawCreate, drawOperation, EMPTY_RECONFIG } from './operations.ts';
+import type { EnsembleSettings } from './settings.ts';
+import { TEXT, type Values } from './values.ts';
+
+export interface Phase {
+  readonly begins: Pick<When, 'event' | 'fields'>;
+  /** The first of these events of the same server ends it. So does the end of the process. */
+  readonly ends: readonly TraceEventType[];
+  /** An operation meets it only if it has this in common with the txn with which it begins. */
+  readonly shares?: 'path' | 'parent' | 'session';
+  readonly settings?: Partial<EnsembleSettings>;
+  readonly cause: (occasion: Occasion) => Cause;
+}
+
+export interface Occasion {
+  readonly values: Values;
+  /** The server that should get into the phase, unless only a leader has it. */
+  readonly server: Target;
+  /** The znode that the operations are about which should meet the phase. */
+  readonly path: string;
+}
+
+/** Faults come first. Operations are sent just after them. */
+export interface Cause {
+  readonly faults?: readonly (readonly [afterMs: number, fault: Fault, forMs?: number])[];
+  readonly operations?: readonly OperationPlan[];
+}
+
+const LEADER: readonly Target[] = [{ kind: 'leader' }];
+const on = (event: TraceEventType, fields: When['fields'] = {}): Phase['begins'] => ({ event, fields });
+
+const writes = (count: number): readonly OperationPlan[] =>
+  Array.from({ length: count }, () => ({ op: 'setData', path: '/', data: TEXT, version: -1 }));
+
+/** The server misses some txns, and joins again: as a new process, or with what it has in memory. */
+const rejoin =
+  (missed: number) =>
+  ({ values: { random }, server }: Occasion): Cause => ({
+    faults: [
+      random.chance(0.5)
+        ? [0, crashOf([server], { restartAfterMs: random.oneOf([0, 100, 300]) })]
+        : [
+            0,
+            {
+              kind: 'disconnect',
+              between: [[server], [{ kind: 'leader' }, { kind: 'followers' }]],
+              told: 'both',
+            },
+          ],
+    ],
+    operations: writes(missed),
+  });
+
+const restart = ({ server }: Occasion): Cause => ({
+  faults: [[0, crashOf([server], { restartAfterMs: 0 })]],
+});
+
+/** The leader dies, or its followers leave it while it goes on with its clients. */
+const replaceLeader = ({ values: { random } }: Occasion): Cause => ({
+  faults: random.chance(0.5)
+    ? [[0, crashOf(LEADER, { restartAfterMs: random.oneOf([0, 100, 600]) })]]
+    : [
+        [0, { kind: 'partition', groups: [LEADER, [{ kind: 'rest' }]], oneWay: false }, 800],
+        [0, { kind: 'disconnect', between: [[{ kind: 'followers' }], LEADER], told: 'first' }],
+      ],
+  operations: writes(1),
+});
+
+/** The leader logs txns that no follower gets, and comes back when the others have a new leader. */
+const strandTxns = (): Cause => ({
+  faults: [
+    [0, { kind: 'hold', between: [LEADER, [{ kind: 'followers' }]], oneWay: true }, 200],
+    [180, { kind: 'disconnect', between: [LEADER, [{ kind: 'followers' }]], told: 'both' }],
+    [180, crashOf(LEADER, { restartAfterMs: 700 })],
+  ],
+  operations: writes(2),
+});
+
+/** A server answers reads alone when it has had no leader for two seconds. */
+const loseQuorum = (): Cause => ({
+  faults: [[0, crashOf([{ kind: 'majority' }], { restartAfterMs: 3500 })]],
+});
+
+const writeTo = (values: Values, path: string): Cause => ({
+  operations: values.random.oneOf<readonly OperationPlan[]>([
+    [drawCreate(values, path)],
+    [remove(path), drawCreate(values, path)],
+    [create(path), remove(path)],
+    [create(path), { op: 'setData', path, data: values.data(), version: -1 }],
+    [{ op: 'setACL', path, acl: values.acl(), version: -1 }],
+    [drawOperation('multi', values)],
+  ]),
+});
+
+const LEARNER_ENDS: readonly TraceEventType[] = ['newLeaderAcked', 'serving', 'state'];
+const TXN_ENDS: readonly TraceEventType[] = ['committed', 'stoppedServing'];
+const LOCAL_SESSIONS = { localSessionsEnabled: true, localSessionsUpgradingEnabled: true };
+
+const CATALOGUE = {
+  start: { begins: on('started'), ends: ['roundStarted', 'serving'], cause: restart },
+  election: { begins: on('roundStarted'), ends: ['elected'], cause: rejoin(0) },
+  'discovery of a leader': {
+    begins: on('state', { to: 'LEADING' }),
+    ends: ['epochAcked', 'state'],
+    cause: replaceLeader,
+  },
+  'synchronization of a leader': {
+    begins: on('epochAcked'),
+    ends: ['established', 'state'],
+    cause: replaceLeader,
+  },
+  discovery: {
+    begins: on('delivered', { packet: 'LEADERINFO' }),
+    ends: ['zabState', 'state'],
+    cause: (occasion) => (occasion.values.random.chance(0.5) ? replaceLeader : rejoin(1))(occasion),
+  },
+  DIFF: { begins: on('delivered', { packet: 'DIFF' }), ends: LEARNER_ENDS, cause: rejoin(1) },
+  TRUNC: { begins: on('delivered', { packet: 'TRUNC' }), ends: LEARNER_ENDS, cause: strandTxns },
+  SNAP: {
+    begins: on('syncDecision', { mode: 'SNAP' }),
+    ends: ['newLeaderSent', 'state'],
+    settings: { snapshotSizeFactor: -1, constants: { committedLog: 2, snapshotNodes: 1 } },
+    cause: rejoin(4),
+  },
+  'SNAP of a learner': {
+    begins: on('snapshotInstalled'),
+    ends: LEARNER_ENDS,
+    settings: { snapshotSizeFactor: -1, constants: { committedLog: 2, snapshotNodes: 1 } },
+    cause: rejoin(4),
+  },
+  'wait for UPTODATE': { begins: on('newLeaderAcked'), ends: ['serving', 'state'], cause: rejoin(1) },
+  broadcast: { begins: on('serving'), ends: ['stoppedServing'], cause: rejoin(0) },
+  snapshot: {
+    begins: on('snapshotStarted'),
+    ends: ['snapshotWritten'],
+    settings: { snapCount: 6, constants: { snapshotNodes: 1 } },
+    cause: () => ({ operations: writes(6) }),
+  },
+  shutdown: {
+    begins: on('stoppedServing'),
+    ends: ['roundStarted'],
+    cause: ({ server }) => ({
+      faults: [[2, { kind: 'disconnect', between: [[server], ALL_SERVERS], told: 'both' }]],
+      operations: writes(2),
+    }),
+  },
+  'read-only mode': {
+    begins: on('servingReadOnly'),
+    ends: ['elected'],
+    settings: { ...LOCAL_SESSIONS, readOnlyModeEnabled: true },
+    cause: loseQuorum,
+  },
+  'upgrade of a session': {
+    begins: on('proposed', { txn: 'createSession' }),
+    ends: TXN_ENDS,
+    shares: 'session',
+    settings: LOCAL_SESSIONS,
+    cause: ({ path }) => ({ operations: [create(path, { ephemeral: true, sequential: true })] }),
+  },
+  'close of a session': {
+    begins: on('proposed', { txn: 'closeSession' }),
+    ends: TXN_ENDS,
+    cause: ({ path }) => ({ operations: [remove(path), create(path, { ephemeral: true }), { op: 'close' }] }),
+  },
+  'write to the znode': {
+    begins: on('proposed'),
+    ends: TXN_ENDS,
+    shares: 'path',
+    cause: ({ values, path }) => writeTo(values, path),
+  },
+  'write to its parent': {
+    begins: on('proposed'),
+    ends: TXN_ENDS,
+    shares: 'parent',
+    cause: ({ values, path }) => writeTo(values, path.slice(0, path.lastIndexOf('/'))),
+  },
+  reconfig: {
+    begins: on('proposed', { txn: 'reconfig' }),
+    ends: TXN_ENDS,
+    settings: { reconfigEnabled: true },
+    cause: () => ({
+      operations: [{ op: 'auth', scheme: 'digest', credentials: 'super:test' }, EMPTY_RECONFIG],
+    }),
+  },
+} as const satisfies Record<string, Phase>;
+
+export const PHASES: ReadonlyMap<string, Phase> = new Map(Object.entries(CATALOGUE));

@@ -1,0 +1,130 @@
+import { CONFIG_NODE, PROC_NODE, QUOTA_NODE, ROOT } from '../../../protocol/database/path.ts';
+import type { Acl } from '../../../protocol/database/txn.ts';
+import type { DataPlan } from '../../../sim/plan/client-plan.ts';
+import type { RandomSource } from './random-source.ts';
+
+/** The znodes that operations use, and how unusual their arguments are. */
+export interface Ground {
+  /** Znodes that mostly exist and have children. */
+  readonly parents: readonly string[];
+  /** A path that is listed several times is used more often. */
+  readonly paths: readonly string[];
+  /** The probability that an argument is an edge of its values. */
+  readonly edges: number;
+  /** With it, data are often so long that a request or its reply just fits into this many bytes, or just does not. */
+  readonly longestPacket?: number | undefined;
+}
+
+export const TEXT: DataPlan = { kind: 'text', text: '{client}-{n}' };
+
+const MAX_INT = 2 ** 31 - 1;
+/** EphemeralType.TTL.maxValue. */
+const MAX_TTL_MS = 2 ** 40 - 1;
+
+const SYSTEM_PATHS = [ROOT, ROOT, PROC_NODE, QUOTA_NODE, CONFIG_NODE, `${PROC_NODE}/x`, `${PROC_NODE}x`];
+
+/** Valid paths that begin like this one, or that have characters next to the forbidden ones. */
+const oddPaths = (path: string): readonly string[] => [
+  `${path}b`,
+  `${path}.`,
+  `${path}/..x`,
+  `${path}0000000001`,
+  `${path} ~\u00a0`,
+  `${path}é日本`,
+  `${path}${'x'.repeat(300)}`,
+];
+
+/** One for each rule of PathUtils.validatePath. */
+const invalidPaths = (path: string): readonly string[] => [
+  '',
+  '',
+  path.slice(1),
+  'x',
+  `${path}/`,
+  `/${path}`,
+  `${path}/.`,
+  `${path}/../x`,
+  `${path}\0`,
+  `${path}\u001f`,
+  `${path}\ue000`,
+];
+
+export const anyone = (perms: number): Acl => ({ perms, scheme: 'world', id: 'anyone' });
+const authenticated = (perms: number): Acl => ({ perms, scheme: 'auth', id: '' });
+export const ALL_PERMS = 31;
+const ADMIN = 16;
+
+/** The arguments of operations: mostly usual ones, and at times an edge. */
+export class Values {
+  readonly random: RandomSource;
+  readonly #ground: Ground;
+
+  constructor(random: RandomSource, ground: Ground) {
+    this.random = random;
+    this.#ground = ground;
+  }
+
+  isEdge(): boolean {
+    return this.random.chance(this.#ground.edges);
+  }
+
+  path(): string {
+    return this.#orEdge(this.random.oneOf(this.#ground.paths));
+  }
+
+  parent(): string {
+    return this.#orEdge(this.random.oneOf(this.#ground.parents));
+  }
+
+  #orEdge(path: string): string {
+    if (!this.isEdge()) return path;
+    return this.random.oneOf(this.random.oneOf([SYSTEM_PATHS, oddPaths(path), invalidPaths(path)]));
+  }
+
+  version(): number {
+    return this.random.oneOf(this.isEdge() ? [0, MAX_INT] : [-1, -1, -1, 0, 1, 2]);
+  }
+
+  data(): DataPlan {
+    const { random } = this;
+    const { longestPacket } = this.#ground;
+    // Headers, path, ACL and Stat take between 20 and 90 bytes.
+    if (longestPacket !== undefined && random.chance(0.25))
+      return { kind: 'size', bytes: longestPacket - random.int(15, 95) };
+    if (this.isEdge())
+      return random.oneOf<DataPlan>([
+        { kind: 'none' },
+        { kind: 'text', text: '' },
+        { kind: 'text', text: 'é' },
+      ]);
+    return random.weighted<DataPlan>([
+      [7, TEXT],
+      [1, { kind: 'none' }],
+      [2, { kind: 'size', bytes: random.int(1, 60) }],
+    ]);
+  }
+
+  ttlMs(): number {
+    return this.isEdge() ? this.random.oneOf([1, MAX_TTL_MS, MAX_TTL_MS + 1]) : this.random.ms(100, 2000);
+  }
+
+  /** Any permissions. Mostly somebody may change them again. */
+  acl(): readonly Acl[] {
+    const { random } = this;
+    const own = authenticated(random.oneOf([ALL_PERMS, random.int(1, ALL_PERMS)]));
+    const others = anyone(random.int(0, 15) + (random.chance(0.8) ? ADMIN : 0));
+    if (!this.isEdge() && random.chance(0.85))
+      return random.oneOf([[anyone(ALL_PERMS)], [others], [own, others], [own, anyone(ADMIN)]]);
+    const entry = (scheme: string, id: string): Acl => ({ perms: own.perms, scheme, id });
+    return random.oneOf([
+      [],
+      [others, others],
+      [own, others, own],
+      [others, anyone(ALL_PERMS), others],
+      [own],
+      [entry('ip', random.oneOf(['10.0.0.1', '10.0.0.0/31', '0.0.0.0/0', '10.0.0.1/33', '10.0.0'])), others],
+      [entry('digest', random.oneOf(['ann:hash', 'ann'])), others],
+      [others, entry(random.oneOf(['world', 'unknown']), 'ann')],
+    ]);
+  }
+}
