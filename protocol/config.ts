@@ -20,6 +20,8 @@ export const CONSTANTS = {
   committedLog:
     'Txns that are kept in memory for learners, instead of `commitLogCount`, which is at least 500.',
   snapshotNodes: 'Znodes that a snapshot reads before other threads may run; 64 if absent.',
+  snapshotInsideTxn:
+    'A snapshot that is due begins at this point inside the next txns, if they come in time; between two txns if absent.',
   senderPackets: 'Packets that the leader writes to a learner before other threads may run; 64 if absent.',
   setWatchesLength: 'Characters of paths after which a client begins another setWatches; 131072 if absent.',
 } as const;

@@ -89,6 +89,8 @@ export interface ServerDisk {
   writeConfiguration(files: ConfigurationFiles): void;
   /** Writes a file atomically (write, fsync, rename). onWritten follows when it is durable. */
   writeEpoch(file: EpochFile, epoch: number): void;
+  /** The same in place, so the file is empty for a moment. */
+  overwriteEpoch(file: EpochFile, epoch: number): void;
   /** Writes a snapshot; with `fsync`, atomically and durably. onWritten follows. */
   writeSnapshot(snapshot: Snapshot, fsync: boolean): void;
   deleteSnapshot(zxid: Zxid): void;

@@ -3,6 +3,7 @@
  * their disk when they start, pass the calls of the host on to their parts, and show their state.
  */
 import { clientAddress } from './config.ts';
+import type { ZKDatabase } from './database/zk-database.ts';
 import type { ServerEvent } from './events.ts';
 import type { Channel, DiskWrite, ServerProcess, Stage } from './host.ts';
 import { type ConnectionId, NO_SESSION, type Sid } from './ids.ts';
@@ -60,6 +61,11 @@ export abstract class ServerMain implements ServerProcess {
   /** The last committed configuration (QuorumPeer.getQuorumVerifier). */
   get configuration(): Configuration {
     return this.context.membership.current;
+  }
+
+  /** For reading only. */
+  get database(): Pick<ZKDatabase, 'tree' | 'sessionsWithTimeouts' | 'lastProcessedZxid'> {
+    return this.context.database;
   }
 
   get view(): QuorumPeerView {

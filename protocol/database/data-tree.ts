@@ -56,6 +56,11 @@ const NEW_STAT = createStat(NO_TXNS, 0);
 export class DataTree {
   /** The zxid of the last applied txn. A new leader sets it to (epoch, 0). */
   lastProcessedZxid: Zxid = NO_TXNS;
+  /**
+   * Called at each point inside a txn at which another thread may read the tree: before each change, and before and
+   * after lastProcessedZxid is set. ZooKeeper locks single nodes, so a snapshot may begin or go on at any of them.
+   */
+  betweenChanges: (() => void) | undefined = undefined;
   readonly watches: WatchManager;
   /** Contains the root twice, as `''` and as `/`, like ZooKeeper. So nodeCount counts it twice. */
   readonly #nodes = new Map<string, DataNode>();
@@ -159,7 +164,9 @@ export class DataTree {
   /** DataTree.processTxn. lastProcessedZxid changes only after the whole txn, even for a multi. */
   applyTxn(txn: Txn): ApplyResult {
     const result = this.#apply(txn, txn.body);
+    this.betweenChanges?.();
     if (txn.zxid > this.lastProcessedZxid) this.lastProcessedZxid = txn.zxid;
+    this.betweenChanges?.();
     return result;
   }
 
@@ -168,12 +175,16 @@ export class DataTree {
    * owns.
    */
   killSession(session: SessionId, zxid: Zxid, paths: readonly string[]): void {
-    for (const path of paths) this.#delete(path, zxid);
+    for (const path of paths) {
+      this.#delete(path, zxid);
+      this.betweenChanges?.();
+    }
     for (const path of [...this.getEphemerals(session)]) this.#delete(path, zxid);
     this.#ephemerals.delete(session);
   }
 
   #apply(txn: Txn, body: TxnBody): ApplyResult {
+    this.betweenChanges?.();
     switch (body.type) {
       case 'create':
       case 'create2':

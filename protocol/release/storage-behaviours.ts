@@ -113,6 +113,22 @@ export const STORAGE_BEHAVIOURS = {
     does: 'With autopurge, a server deletes its last snapshot that is on the disk while all newer ones are only in memory. If it loses power then, it does not start again.',
     in: [{ first: '3.4.0', last: NEWEST }],
   },
+  epochFilesAreOverwritten: {
+    issue: 'ZOOKEEPER-1427',
+    does: 'A server writes a new epoch into the file that has the old one. If it crashes or its disk is full at that moment, the file is empty, and the server does not start again.',
+    in: [{ first: '3.4.0', last: '3.4.3' }],
+  },
+  unrenamedEpochIsIgnored: {
+    issue: 'ZOOKEEPER-4269',
+    does: 'A server does not start if it has written the epoch of its data to currentEpoch.tmp, but has not renamed that file.',
+    // 3.4.6 to 3.4.14 write a marker before the data.
+    in: [
+      { first: '3.4.4', last: '3.4.5' },
+      { first: '3.5.0', last: '3.5.9' },
+      { first: '3.6.0', last: '3.6.2' },
+      { first: '3.7.0', last: '3.7.0' },
+    ],
+  },
   replayedCreateLosesItsNode: {
     issue: 'ZABSIM-13',
     does: 'When a server restarts, a parent may lose a child that its snapshot contains: getChildren does not return it, but it can be read.',

@@ -1,3 +1,4 @@
+import type { EpochFile } from '../host.ts';
 import type { ConfigurationFiles } from '../membership.ts';
 import type { Records } from './records.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -11,11 +12,15 @@ export interface DurableState {
   /** Undefined if the file was never written. */
   readonly acceptedEpoch: number | undefined;
   readonly currentEpoch: number | undefined;
+  /** The content of currentEpoch.tmp, if that file was written completely and not renamed. */
+  readonly unrenamedEpoch?: number | undefined;
+  /** This file was being overwritten, and has lost its old epoch without getting the new one. */
+  readonly emptyEpochFile?: EpochFile | undefined;
   /** Undefined if the server has only the configuration of its zoo.cfg. */
   readonly configuration?: ConfigurationFiles | undefined;
   /** log.<zxid> files, oldest first. */
   readonly logs: readonly LogFile[];
-  /** snapshot.<zxid> files that pass the validity check, oldest first. */
+  /** snapshot.<zxid> files, oldest first. */
   readonly snapshots: readonly Snapshot[];
 }
 

@@ -10,7 +10,7 @@ import { isTooLong, type Txn } from '../database/txn.ts';
 import { DEFAULT_RELEASE, type Release } from '../release/release.ts';
 import { counterOf, epochOf, formatZxid, isEpochStart, nextZxid, NO_TXNS, type Zxid } from '../zxid.ts';
 import type { LogFile } from './durable-state.ts';
-import type { Snapshot, SnapshotNode } from './snapshot.ts';
+import { type Snapshot, type SnapshotNode, validSnapshots } from './snapshot.ts';
 
 export interface History {
   /** Undefined if the disk is empty. */
@@ -35,11 +35,12 @@ export interface Refusal {
 export type HistoryConfig = Pick<EnsembleConfig, 'initialCounter' | 'trustEmptySnapshot'>;
 
 export function readHistory(
-  snapshots: readonly Snapshot[],
+  snapshotFiles: readonly Snapshot[],
   logs: readonly LogFile[],
   { initialCounter, trustEmptySnapshot }: HistoryConfig = DEFAULT_CONFIG,
   release: Release = DEFAULT_RELEASE,
 ): History | Refusal {
+  const snapshots = validSnapshots(snapshotFiles);
   const snapshot = snapshots.findLast((one) => one.isDamaged !== true);
   if (snapshot === undefined) {
     if (snapshots.length > 0) return { refusal: 'not able to find valid snapshots' };

@@ -12,7 +12,7 @@ import type { DurableState } from './durable-state.ts';
 import { readHistory, type History, type HistoryConfig, type Refusal } from './history.ts';
 import type { Storage } from './storage.ts';
 
-export function loadDataBase(host: ServerHost, storage: Storage, database: ZKDatabase): History | Refusal {
+export function loadDataBase(host: ServerHost, storage: Pick<Storage, 'history'>, database: ZKDatabase): History | Refusal {
   const { history } = storage;
   if ('refusal' in history) return history;
   if (history.snapshot === undefined) database.clear();
@@ -50,19 +50,24 @@ export interface Epochs {
  * Differs: a server starts even if its last txn belongs to a newer epoch than currentEpoch. A crash leaves such a
  * disk if it comes after the server has written its history and before it writes currentEpoch. The server may enter
  * the newer epoch, because it had accepted that epoch, and its history is complete up to the last txn. ZooKeeper
- * refuses to start (ZOOKEEPER-1653). It also refuses if currentEpoch is newer than acceptedEpoch.
+ * refuses to start (ZOOKEEPER-1653), unless it finds the epoch in currentEpoch.tmp. It also refuses if currentEpoch is
+ * newer than acceptedEpoch.
  */
 export function recoverEpochs(
-  files: Pick<DurableState, 'acceptedEpoch' | 'currentEpoch'>,
+  files: Pick<DurableState, 'acceptedEpoch' | 'currentEpoch' | 'unrenamedEpoch' | 'emptyEpochFile'>,
   lastZxid: Zxid,
   release: Release = DEFAULT_RELEASE,
 ): Epochs | Refusal {
+  if (files.emptyEpochFile !== undefined) return { refusal: `Found null in ${files.emptyEpochFile}` };
   const ofHistory = epochOf(lastZxid);
-  if (release.dataNewerThanEpochIsRefused && ofHistory > (files.currentEpoch ?? ofHistory))
+  const isBehind = ofHistory > (files.currentEpoch ?? ofHistory);
+  const unrenamed = isBehind ? files.unrenamedEpoch : undefined;
+  const isRefused = unrenamed === undefined ? release.dataNewerThanEpochIsRefused : release.unrenamedEpochIsIgnored;
+  if (isBehind && isRefused)
     return {
       refusal: `currentEpoch ${String(files.currentEpoch)} is older than zxid ${formatZxid(lastZxid)}`,
     };
-  const currentEpoch = Math.max(files.currentEpoch ?? ofHistory, ofHistory);
+  const currentEpoch = Math.max(unrenamed ?? files.currentEpoch ?? ofHistory, ofHistory);
   const acceptedEpoch = Math.max(files.acceptedEpoch ?? ofHistory, currentEpoch);
   return { acceptedEpoch, currentEpoch };
 }

@@ -27,6 +27,8 @@ export class SnapshotThread {
   readonly #context: Context;
   /** The snapshot that is being read in the background, or waits for the log. */
   #running: FuzzySnapshot | undefined;
+  /** The thread has been started, and has not read lastProcessedZxid yet. */
+  #isDue = false;
   #isWriting = false;
   #whenIdle: (() => void) | undefined;
 
@@ -38,14 +40,38 @@ export class SnapshotThread {
   /** Starts a snapshot in the background. Does nothing if the last one is not on disk yet. */
   start(): void {
     if (this.#isBusy) return;
-    const { host, stages, database } = this.#context;
+    const point = this.#context.config.constants?.snapshotInsideTxn;
+    if (point === undefined) this.#begin();
+    else this.#beginInsideTxn(point);
+    this.#context.stages.wake('SnapshotThread');
+  }
+
+  /** FileTxnSnapLog.save: the zxid of this moment is the name of the snapshot. */
+  #begin(): FuzzySnapshot {
+    const { host, database } = this.#context;
+    this.#endWait();
     this.#running = database.startSnapshot();
     host.emit({ type: 'snapshotStarted', zxid: this.#running.zxid });
-    stages.wake('SnapshotThread');
+    return this.#running;
+  }
+
+  /** The thread reads its first nodes while another one applies a txn. If its turn comes earlier, it begins then. */
+  #beginInsideTxn(point: number): void {
+    let left = point;
+    this.#isDue = true;
+    this.#context.database.tree.betweenChanges = () => {
+      if (--left === 0) this.#begin().step(this.#nodesPerStep);
+    };
+  }
+
+  #endWait(): void {
+    this.#isDue = false;
+    this.#context.database.tree.betweenChanges = undefined;
   }
 
   /** Stops the running snapshot without writing it. */
   abort(): void {
+    this.#endWait();
     this.#running = undefined;
   }
 
@@ -64,7 +90,11 @@ export class SnapshotThread {
   }
 
   get #isBusy(): boolean {
-    return this.#running !== undefined || this.#isWriting;
+    return this.#running !== undefined || this.#isWriting || this.#isDue;
+  }
+
+  get #nodesPerStep(): number {
+    return this.#context.config.constants?.snapshotNodes ?? NODES_PER_STEP;
   }
 
   /**
@@ -72,10 +102,10 @@ export class SnapshotThread {
    * before they are in its log. If it is killed then, it restarts with a mixture of two states, and warns (ZABSIM-7).
    */
   #step(): void {
-    const running = this.#running;
+    const running = this.#isDue ? this.#begin() : this.#running;
     if (running === undefined) return;
-    const { config, stages, storage, database, release } = this.#context;
-    if (!running.step(config.constants?.snapshotNodes ?? NODES_PER_STEP)) {
+    const { stages, storage, database, release } = this.#context;
+    if (!running.step(this.#nodesPerStep)) {
       stages.wake('SnapshotThread');
       return;
     }

@@ -19,7 +19,16 @@ export interface Snapshot {
   readonly end?: { readonly zxid: Zxid; readonly digest: number };
   /** Whether the checksum is wrong. Only snapshots on disk can be damaged. */
   readonly isDamaged?: boolean;
+  /** Whether the file lacks its end, because a crash or a failed write came first. Nothing is known of its content. */
+  readonly isHalfWritten?: boolean;
 }
+
+/**
+ * FileSnap.findNValidSnapshots: the files that have their end. SnapStream.isValidSnapshot reads nothing else, so a
+ * damaged snapshot is valid.
+ */
+export const validSnapshots = (files: readonly Snapshot[]): readonly Snapshot[] =>
+  files.filter(({ isHalfWritten }) => isHalfWritten !== true);
 
 /** A parent comes before its children. The path of the root is `/`. */
 export interface SnapshotNode {

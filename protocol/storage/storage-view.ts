@@ -1,12 +1,13 @@
 import type { Txn } from '../database/txn.ts';
 import { NO_TXNS, type Zxid } from '../zxid.ts';
 import type { DurableState } from './durable-state.ts';
+import { validSnapshots } from './snapshot.ts';
 
 /** The disk of a server as plain data, for readers. */
 export interface StorageView {
   readonly acceptedEpoch: number | undefined;
   readonly currentEpoch: number | undefined;
-  /** The zxids of the snapshots, oldest first. */
+  /** The zxids of the valid snapshots, oldest first. */
   readonly snapshots: readonly Zxid[];
   /** All txns in the log, oldest first. */
   readonly log: readonly Txn[];
@@ -24,7 +25,7 @@ export function viewOfDisk(
   return {
     acceptedEpoch,
     currentEpoch,
-    snapshots: snapshots.map(({ zxid }) => zxid),
+    snapshots: validSnapshots(snapshots).map(({ zxid }) => zxid),
     // PERF: most readers want something else, and long logs have to be unpacked.
     get log() {
       return (log ??= files.flatMap((records) => [...records]));

@@ -12,7 +12,7 @@ import { epochOf, NO_TXNS, type Zxid } from '../zxid.ts';
 import type { DurableState, LogFile } from './durable-state.ts';
 import { hasRecords, readHistory, type History, type HistoryConfig, type Refusal } from './history.ts';
 import { sizeOfSnapshot } from './sizes.ts';
-import type { Snapshot } from './snapshot.ts';
+import { type Snapshot, validSnapshots } from './snapshot.ts';
 import { type StorageView, viewOfDisk } from './storage-view.ts';
 import { TxnLog } from './txn-log.ts';
 
@@ -31,10 +31,14 @@ export type StorageConfig = HistoryConfig & Pick<EnsembleConfig, 'preAllocSize' 
 
 export class Storage {
   readonly log: TxnLog;
+  /** What an unfinished write of an epoch had left when the process started. */
+  readonly unrenamedEpoch: DurableState['unrenamedEpoch'];
+  readonly emptyEpochFile: DurableState['emptyEpochFile'];
   readonly #host: ServerHost;
   readonly #release: Release;
   readonly #config: StorageConfig;
   readonly #epochs: Record<EpochFile, number | undefined>;
+  /** All files, also half-written ones. */
   #snapshots: readonly Snapshot[];
   /** Unfinished writes, oldest first. The host finishes the writes of each kind in order. */
   readonly #writes: Readonly<Record<DiskWrite, Write[]>> = {
@@ -56,7 +60,7 @@ export class Storage {
 
   constructor(
     host: ServerHost,
-    { logs, snapshots, acceptedEpoch, currentEpoch }: DurableState,
+    { logs, snapshots, acceptedEpoch, currentEpoch, unrenamedEpoch, emptyEpochFile }: DurableState,
     config: StorageConfig = DEFAULT_CONFIG,
     release: Release = DEFAULT_RELEASE,
   ) {
@@ -70,6 +74,8 @@ export class Storage {
     this.#flushedZxid = this.log.lastZxid;
     this.#snapshots = snapshots;
     this.#epochs = { acceptedEpoch, currentEpoch };
+    this.unrenamedEpoch = unrenamedEpoch;
+    this.emptyEpochFile = emptyEpochFile;
   }
 
   get view(): StorageView {
@@ -91,12 +97,12 @@ export class Storage {
    */
   #epoch(file: EpochFile): number | undefined {
     if (!this.#release.epochsComeFromTheLog) return this.#epochs[file];
-    return Math.max(epochOf(this.log.lastZxid), epochOf(this.#snapshots.at(-1)?.zxid ?? NO_TXNS));
+    return Math.max(epochOf(this.log.lastZxid), epochOf(this.snapshots.at(-1)?.zxid ?? NO_TXNS));
   }
 
-  /** Oldest first. */
+  /** The valid ones, oldest first. */
   get snapshots(): readonly Snapshot[] {
-    return this.#snapshots;
+    return validSnapshots(this.#snapshots);
   }
 
   /** In releases with ZOOKEEPER-2332, a file without records stops every reader of the log. */
@@ -118,7 +124,7 @@ export class Storage {
   proposalsFrom(zxid: Zxid, factor: number, statedBytes = 0): readonly Txn[] {
     const endOfHole = this.#endOfLastHole();
     if (factor < 0 || zxid < endOfHole) return [];
-    const newest = this.#snapshots.at(-1);
+    const newest = this.snapshots.at(-1);
     const bytes = statedBytes + (newest === undefined ? 0 : sizeOfSnapshot(newest));
     const txns = this.log.proposalsFrom(zxid, bytes * factor);
     // A learner that is exactly at the end of the hole would be told to truncate its log to the beginning.
@@ -127,7 +133,7 @@ export class Storage {
 
   #endOfLastHole(): Zxid {
     if (this.#release.logSyncCrossesHoles) return NO_TXNS;
-    return this.#snapshots.findLast(({ zxid }) => !this.log.has(zxid))?.zxid ?? NO_TXNS;
+    return this.snapshots.findLast(({ zxid }) => !this.log.has(zxid))?.zxid ?? NO_TXNS;
   }
 
   /** ZKDatabase.getTxnCount: how many txns were logged since the last snapshot was started, in any role. */
@@ -201,7 +207,8 @@ export class Storage {
       done();
     };
     this.#writes.epoch.push({ done: onWritten, failed });
-    this.#host.write('writeEpoch', file, epoch);
+    if (this.#release.epochFilesAreOverwritten) this.#host.write('overwriteEpoch', file, epoch);
+    else this.#host.write('writeEpoch', file, epoch);
   }
 
   writeSnapshot(
@@ -229,7 +236,7 @@ export class Storage {
    */
   truncate(zxid: Zxid, done: Continuation, failed: Continuation): void {
     if (!this.#release.truncationKeepsNewerSnapshots) {
-      const oldest = this.#snapshots[0]?.zxid ?? NO_TXNS;
+      const oldest = this.snapshots[0]?.zxid ?? NO_TXNS;
       const last = oldest > zxid ? oldest : zxid;
       this.#deleteSnapshots(this.#snapshots.filter((snapshot) => snapshot.zxid > last).reverse());
     }
@@ -242,7 +249,7 @@ export class Storage {
 
   /** Whether the tree can be restored as it was at `zxid`. */
   reaches(zxid: Zxid): boolean {
-    const snapshots = this.#snapshots.filter((snapshot) => snapshot.zxid <= zxid);
+    const snapshots = this.snapshots.filter((snapshot) => snapshot.zxid <= zxid);
     if (snapshots.length === 0) return false;
     const history = readHistory(snapshots, this.log.files, this.#config, this.#release);
     return !('refusal' in history) && history.lastZxid >= zxid;
@@ -263,14 +270,15 @@ export class Storage {
   }
 
   /**
-   * PurgeTxnLog.purge: deletes all but the newest `retained` snapshots, and the log files that nobody needs to restore
-   * one of these.
+   * PurgeTxnLog.purge: deletes the snapshots before the newest `retained` valid ones, and the log files that nobody
+   * needs to restore one of these.
    * Differs: always keeps a snapshot that is certainly on the disk. ZooKeeper may delete the last one. A power loss can
    * then destroy all others, and the server refuses to start (ZABSIM-24).
    */
   purge(retained: number): void {
-    const kept = this.#snapshots.at(-retained) ?? this.#snapshots[0];
-    const safe = this.#release.purgeTrustsThePageCache ? kept : this.#newestOnDisk;
+    const candidates = this.snapshots;
+    const kept = candidates.at(-retained) ?? candidates[0];
+    const safe = this.#release.purgeTrustsThePageCache ? kept : this.#newestOnDisk(candidates);
     if (kept === undefined || safe === undefined) return;
     const oldest = safe.zxid < kept.zxid ? safe.zxid : kept.zxid;
     this.#deleteSnapshots(this.#snapshots.filter(({ zxid }) => zxid < oldest));
@@ -278,9 +286,9 @@ export class Storage {
     if (firstZxid !== undefined) this.#host.write('deleteLogsBefore', firstZxid);
   }
 
-  get #newestOnDisk(): Snapshot | undefined {
+  #newestOnDisk(snapshots: readonly Snapshot[]): Snapshot | undefined {
     const writtenBefore = this.#host.elapsedMs - WRITE_BACK_MS;
-    return this.#snapshots.findLast(
+    return snapshots.findLast(
       ({ zxid }) => (this.#unsyncedSince.get(zxid) ?? -Infinity) < writtenBefore,
     );
   }

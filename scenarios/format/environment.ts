@@ -50,6 +50,10 @@ const NETWORK: Fields<Omit<NetworkPlan, 'lossUntilMs'>> = {
 const DISKS: Fields<DiskPlan> = {
   fsync: withDefault('distribution', QUIET_DISKS.fsync, '2ms in the median if absent.'),
   throughput: optional('rate', 'Of writes, and of loading the data; unlimited if absent.'),
+  halfWrittenFiles: optional(
+    'flag',
+    'A crash or a failed write may leave a part of a snapshot, of an epoch file or of a new configuration.',
+  ),
 };
 const PROCESSES: Fields<ProcessPlan> = {
   boot: withDefault('distribution', QUIET_PROCESSES.boot, 'From start-up to a server’s first step.'),

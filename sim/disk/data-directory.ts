@@ -1,34 +1,76 @@
 import { DEFAULT_CONFIG } from '../../protocol/config.ts';
 import type { EpochFile } from '../../protocol/host.ts';
-import type { ConfigurationFiles } from '../../protocol/membership.ts';
+import type { Configuration, ConfigurationFiles } from '../../protocol/membership.ts';
 import { DEFAULT_RELEASE, type Release } from '../../protocol/release/release.ts';
 import type { DurableState } from '../../protocol/storage/durable-state.ts';
 import type { HistoryConfig } from '../../protocol/storage/history.ts';
 import { stateAfterRestart } from '../../protocol/storage/recovery.ts';
-import type { Snapshot } from '../../protocol/storage/snapshot.ts';
+import { type Snapshot, validSnapshots } from '../../protocol/storage/snapshot.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 import type { EnvironmentEvent } from '../trace/trace-events.ts';
-import { type CrashDraw, LogFiles } from './log-files.ts';
+import { type CrashDraw, LogFiles, RENAME_DRAWS } from './log-files.ts';
+
+/** An epoch file that is being written, in place or to another file that is then renamed. */
+export interface EpochWrite {
+  readonly file: EpochFile;
+  readonly epoch: number;
+  readonly isInPlace: boolean;
+}
 
 /** The files in `<dataDir>/version-2/` of one server: what is written, and how much of it is durable. */
 export class DataDirectory {
-  readonly logs = new LogFiles();
-  readonly snapshots = new SnapshotFiles();
-  readonly #epochs = new Map<EpochFile, number>();
-  configuration: ConfigurationFiles | undefined = undefined;
+  readonly logs: LogFiles;
+  readonly snapshots: SnapshotFiles;
+  readonly #epochs: Map<EpochFile, number>;
+  #unrenamedEpoch: number | undefined;
+  #emptyEpochFile: EpochFile | undefined;
+  configuration: ConfigurationFiles | undefined;
+  /** The proposed members that the last write of the configuration has committed, and the time of that write. */
+  #committedNext: { readonly next: Configuration; readonly at: Micros } | undefined;
   readonly #config: HistoryConfig;
+  readonly #keepsHalfWritten: boolean;
 
-  constructor(config: HistoryConfig = DEFAULT_CONFIG) {
+  /** With `original`, this is a copy of that directory. */
+  constructor(config: HistoryConfig = DEFAULT_CONFIG, keepsHalfWritten = false, original?: DataDirectory) {
     this.#config = config;
+    this.#keepsHalfWritten = keepsHalfWritten;
+    this.logs = original?.logs.copy() ?? new LogFiles();
+    this.snapshots = original?.snapshots.copy() ?? new SnapshotFiles(keepsHalfWritten);
+    this.#epochs = new Map(original && original.#epochs);
+  }
+
+  /** A copy that may crash and be read. */
+  copy(): DataDirectory {
+    const copy = new DataDirectory(this.#config, this.#keepsHalfWritten, this);
+    copy.#unrenamedEpoch = this.#unrenamedEpoch;
+    copy.#emptyEpochFile = this.#emptyEpochFile;
+    copy.#committedNext = this.#committedNext;
+    copy.configuration = this.configuration;
+    return copy;
   }
 
   setEpoch(file: EpochFile, epoch: number): void {
     this.#epochs.set(file, epoch);
+    if (file === 'currentEpoch') this.#unrenamedEpoch = undefined;
+    if (file === this.#emptyEpochFile) this.#emptyEpochFile = undefined;
   }
 
-  setConfiguration(files: ConfigurationFiles): EnvironmentEvent {
+  /**
+   * The write has ended too early: an overwritten file is empty, and a new one is complete but not renamed. No server
+   * reads acceptedEpoch.tmp, and an incomplete currentEpoch.tmp helps it as little as none.
+   */
+  leaveHalfWritten({ file, epoch, isInPlace }: EpochWrite): void {
+    if (!this.#keepsHalfWritten) return;
+    if (isInPlace) this.#emptyEpochFile = file;
+    else if (file === 'currentEpoch') this.#unrenamedEpoch = epoch;
+  }
+
+  setConfiguration(files: ConfigurationFiles, now: Micros): EnvironmentEvent {
+    const next = this.configuration?.next;
+    const isCommitted = next?.version === files.current.version && files.next === undefined;
+    this.#committedNext = isCommitted ? { next, at: now } : undefined;
     this.configuration = files;
     return { type: 'configurationWritten', ...files };
   }
@@ -38,17 +80,35 @@ export class DataDirectory {
     return {
       acceptedEpoch: this.#epochs.get('acceptedEpoch'),
       currentEpoch: this.#epochs.get('currentEpoch'),
+      ...(this.#unrenamedEpoch !== undefined && { unrenamedEpoch: this.#unrenamedEpoch }),
+      ...(this.#emptyEpochFile !== undefined && { emptyEpochFile: this.#emptyEpochFile }),
       ...(this.configuration !== undefined && { configuration: this.configuration }),
       logs: this.logs.durable(),
-      snapshots: this.snapshots.durable(now),
+      snapshots: this.snapshots.withHalfWritten(now),
     };
   }
 
-  /** The process dies at `now`. Returns the number of txns that are lost. */
-  crash(now: Micros, lose: Loss, draw: CrashDraw): number {
+  /** The process dies at `now`, perhaps while it writes an epoch. Returns the number of txns that are lost. */
+  crash(now: Micros, lose: Loss, draw: CrashDraw, epochWrite?: EpochWrite): number {
+    if (epochWrite !== undefined) this.#interruptEpoch(epochWrite, lose, draw);
+    this.#interruptConfiguration(now, draw);
     this.snapshots.crash(now, lose, draw);
     if (lose !== 'none') this.logs.losePageCache(now);
     return this.logs.crash(lose, draw);
+  }
+
+  /** With `some` and `torn`, the write takes effect at random; otherwise it does not. */
+  #interruptEpoch(write: EpochWrite, lose: Loss, draw: CrashDraw): void {
+    const isDrawn = lose === 'some' || lose === 'torn';
+    if (isDrawn && draw('rename', RENAME_DRAWS.epoch) < 0.5) this.setEpoch(write.file, write.epoch);
+    else if (draw('rename', RENAME_DRAWS.halfWrittenEpoch) < HALF_WRITTEN_SHARE) this.leaveHalfWritten(write);
+  }
+
+  /** QuorumPeer.setQuorumVerifier replaces each file atomically, and deletes zoo.cfg.dynamic.next last. */
+  #interruptConfiguration(now: Micros, draw: CrashDraw): void {
+    if (!this.#keepsHalfWritten || this.#committedNext?.at !== now || this.configuration === undefined) return;
+    if (draw('rename', RENAME_DRAWS.nextConfiguration) < HALF_WRITTEN_SHARE)
+      this.configuration = { ...this.configuration, next: this.#committedNext.next };
   }
 
   /** How far the history reaches that a server of this release would recover, or why it would refuse to start. */
@@ -63,15 +123,21 @@ export class DataDirectory {
   }
 
   /** Replaces everything. */
-  replace({ acceptedEpoch, currentEpoch, logs, snapshots }: DurableState, now: Micros): void {
+  replace(files: DurableState, now: Micros): void {
+    const { acceptedEpoch, currentEpoch, logs, snapshots } = files;
     // The configuration is in another folder.
     this.#epochs.clear();
     if (acceptedEpoch !== undefined) this.setEpoch('acceptedEpoch', acceptedEpoch);
     if (currentEpoch !== undefined) this.setEpoch('currentEpoch', currentEpoch);
+    this.#unrenamedEpoch = files.unrenamedEpoch;
+    this.#emptyEpochFile = files.emptyEpochFile;
     this.logs.replace(logs);
     this.snapshots.replace(snapshots, now);
   }
 }
+
+/** The probability that a file which a crash has prevented or destroyed is there in part. */
+const HALF_WRITTEN_SHARE = 0.8;
 
 interface SnapshotOnDisk {
   readonly snapshot: Snapshot;
@@ -85,8 +151,32 @@ interface SnapshotOnDisk {
  */
 export class SnapshotFiles {
   #files: SnapshotOnDisk[] = [];
+  /** The names of the files that are being written, or were never finished. */
+  #halfWritten: readonly Zxid[] = [];
+  readonly #keepsHalfWritten: boolean;
+
+  constructor(keepsHalfWritten = false) {
+    this.#keepsHalfWritten = keepsHalfWritten;
+  }
+
+  copy(): SnapshotFiles {
+    const copy = new SnapshotFiles(this.#keepsHalfWritten);
+    copy.#files = [...this.#files];
+    copy.#halfWritten = this.#halfWritten;
+    return copy;
+  }
+
+  /** The file exists from now on, and lacks its end until `add`. */
+  open(zxid: Zxid): void {
+    if (this.#keepsHalfWritten && !this.#halfWritten.includes(zxid)) this.#halfWritten = [...this.#halfWritten, zxid];
+  }
+
+  deleteHalfWritten(zxid: Zxid): void {
+    this.#halfWritten = this.#halfWritten.filter((name) => name !== zxid);
+  }
 
   add(snapshot: Snapshot, now: Micros, durableAt: Micros): void {
+    this.deleteHalfWritten(snapshot.zxid);
     const fallback = this.#files.findLast(
       (old) => old.snapshot.zxid === snapshot.zxid && old.durableAt <= now,
     );
@@ -95,6 +185,7 @@ export class SnapshotFiles {
   }
 
   delete(zxid: Zxid): void {
+    this.deleteHalfWritten(zxid);
     this.#files = this.#files.filter((old) => old.snapshot.zxid !== zxid);
   }
 
@@ -107,12 +198,27 @@ export class SnapshotFiles {
     return [...snapshots.values()].sort((a, b) => a.zxid - b.zxid);
   }
 
-  /** Snapshots that are not durable yet survive if `lose` is `none`, are lost if it is `all`, or are drawn. */
+  /** The same with the half-written files. */
+  withHalfWritten(now: Micros): readonly Snapshot[] {
+    const whole = this.durable(now);
+    if (this.#halfWritten.length === 0) return whole;
+    const names = new Set(whole.map(({ zxid }) => zxid));
+    const halves = this.#halfWritten.filter((zxid) => !names.has(zxid)).map(halfWrittenSnapshot);
+    return [...whole, ...halves].sort((a, b) => a.zxid - b.zxid);
+  }
+
+  /**
+   * Snapshots that are not durable yet survive if `lose` is `none`, are lost if it is `all`, or are drawn. The name of
+   * a lost file has mostly reached the disk.
+   */
   crash(now: Micros, lose: Loss, draw: CrashDraw): void {
     this.#files = this.#files
       .filter((old, i) => {
         if (old.durableAt <= now || lose === 'none') return true;
-        return lose !== 'all' && draw('snapshot', i) < 0.5;
+        const fate = draw('snapshot', i);
+        if (lose !== 'all' && fate < 0.5) return true;
+        if (fate < HALF_WRITTEN_SHARE) this.open(old.snapshot.zxid);
+        return false;
       })
       .map(({ snapshot }) => ({ snapshot, durableAt: now }));
   }
@@ -140,6 +246,9 @@ export class SnapshotFiles {
 
   /** Replaces all files with these, which are durable. */
   replace(snapshots: readonly Snapshot[], now: Micros): void {
-    this.#files = snapshots.map((snapshot) => ({ snapshot, durableAt: now }));
+    this.#files = validSnapshots(snapshots).map((snapshot) => ({ snapshot, durableAt: now }));
+    this.#halfWritten = snapshots.filter(({ isHalfWritten }) => isHalfWritten).map(({ zxid }) => zxid);
   }
 }
+
+const halfWrittenSnapshot = (zxid: Zxid): Snapshot => ({ zxid, sessions: new Map(), nodes: [], isHalfWritten: true });

@@ -11,8 +11,8 @@ import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import { serializingMs } from '../plan/data-times.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 import { Device, type DeviceInit, type Operation } from './device.ts';
-import { WRITE_BACK } from './log-files.ts';
-import { DataDirectory } from './data-directory.ts';
+import { type CrashDraw, WRITE_BACK } from './log-files.ts';
+import { DataDirectory, type EpochWrite } from './data-directory.ts';
 
 interface DiskInit extends DeviceInit {
   /** The server's settings that decide what a restart finds. */
@@ -36,11 +36,15 @@ export class Disk extends Device implements ServerDisk {
   #cutAfterZxid: Zxid | undefined;
 
   /** Epoch files that are being written, oldest first. */
-  readonly #epochWrites: { readonly file: EpochFile; readonly epoch: number }[] = [];
+  readonly #epochWrites: EpochWrite[] = [];
+  /** How many truncations and deletions of the log are requested and not finished. */
+  #removals = 0;
+  /** Whether a write of the configuration has ever failed. */
+  hasLostConfiguration = false;
 
   constructor(init: DiskInit) {
     super(init);
-    this.files = new DataDirectory(init.config);
+    this.files = new DataDirectory(init.config, init.plan.halfWrittenFiles);
     this.#statedData = init.statedData;
   }
 
@@ -106,6 +110,7 @@ export class Disk extends Device implements ServerDisk {
       logs.cut(index, zxid);
       this.#cutAfterZxid = zxid;
     };
+    this.#removals++;
     this.operate({
       kind: 'truncate',
       write: 'truncation',
@@ -113,6 +118,7 @@ export class Disk extends Device implements ServerDisk {
       done: () => {
         logs.flush(end);
         this.#cutAfterZxid = undefined;
+        this.#removals--;
         this.record({ type: 'logTruncated', zxid });
       },
       fails: () => this.failsWrites,
@@ -122,12 +128,21 @@ export class Disk extends Device implements ServerDisk {
   deleteLogs(): void {
     const { logs } = this.files;
     logs.roll();
+    this.#removals++;
     this.operate({
       kind: 'deleteLogs',
       steps: logs.newestFirst().map((index) => () => logs.delete(index)),
-      done: () => this.record({ type: 'logsDeleted' }),
+      done: () => {
+        this.#removals--;
+        this.record({ type: 'logsDeleted' });
+      },
       fails: () => false,
     });
+  }
+
+  /** Whether the log is being cut or deleted, so that it may be shorter than the trace has said. */
+  get isRemovingTxns(): boolean {
+    return this.#removals > 0;
   }
 
   deleteLogsBefore(zxid: Zxid): void {
@@ -138,12 +153,23 @@ export class Disk extends Device implements ServerDisk {
 
   /** A server that cannot write them only logs the error. */
   writeConfiguration(files: ConfigurationFiles): void {
-    if (!this.refusesData) this.record(this.files.setConfiguration(files));
+    if (this.refusesData) this.hasLostConfiguration = true;
+    else this.record(this.files.setConfiguration(files, this.now));
   }
 
   /** AtomicFileOutputStream: writes another file, and renames it at the end. */
   writeEpoch(file: EpochFile, epoch: number): void {
-    this.#epochWrites.push({ file, epoch });
+    this.#writeEpoch({ file, epoch, isInPlace: false });
+  }
+
+  overwriteEpoch(file: EpochFile, epoch: number): void {
+    this.#writeEpoch({ file, epoch, isInPlace: true });
+  }
+
+  /** On a full disk it is the write that fails, and the new file is deleted. On a broken one it is the rename. */
+  #writeEpoch(write: EpochWrite): void {
+    const { file, epoch } = write;
+    this.#epochWrites.push(write);
     this.operate({
       kind: 'epoch',
       write: 'epoch',
@@ -153,14 +179,17 @@ export class Disk extends Device implements ServerDisk {
         this.record({ type: 'epochWritten', file, epoch });
       },
       fails: () => this.refusesData,
-      failed: () => void this.#epochWrites.shift(),
+      failed: () => {
+        this.#epochWrites.shift();
+        if (write.isInPlace || !this.isFull) this.files.leaveHalfWritten(write);
+      },
     });
   }
 
   /**
    * With `fsync`, the snapshot is durable when the operation is complete. Without it, the operation waits for no other
    * and only fills the page cache, and the snapshot becomes durable half a minute later. A crash during the operation
-   * leaves nothing of it: no restart accepts a torn snapshot.
+   * leaves a half-written file. So does a failure, but AtomicFileOutputStream then deletes its file.
    */
   writeSnapshot(snapshot: Snapshot, fsync: boolean): void {
     const { zxid } = snapshot;
@@ -180,7 +209,11 @@ export class Disk extends Device implements ServerDisk {
         this.record({ type: 'snapshotWritten', zxid, durable: fsync });
       },
       fails: () => this.refusesData,
+      failed: () => {
+        if (fsync) this.files.snapshots.deleteHalfWritten(zxid);
+      },
     };
+    this.files.snapshots.open(zxid);
     if (fsync) this.operate(operation);
     else this.operateInPageCache(operation);
   }
@@ -192,8 +225,7 @@ export class Disk extends Device implements ServerDisk {
   // -------------------------------------------------------------------------------------------- crash, restart
 
   /**
-   * The process dies. No callbacks follow. LogFiles and SnapshotFiles say what happens to data that no fsync
-   * covered. With `some` and `torn`, a rename in progress takes place at random; otherwise it does not. Of a
+   * The process dies. No callbacks follow. DataDirectory says what happens to data that no fsync covered. Of a
    * truncation or deletion, the completed steps remain. `durableZxid` is the last txn that a restart finds.
    */
   crash(lose: Loss): { readonly lost: number; readonly durableZxid: Zxid; readonly cutAfterZxid?: Zxid } {
@@ -201,16 +233,20 @@ export class Disk extends Device implements ServerDisk {
     const { now } = this;
     this.#unflushedBytes = 0;
     this.#isLogBroken = false;
-    const lost = this.files.crash(now, lose, draw);
-    const rename = this.#epochWrites[0];
-    const isDrawn = lose === 'some' || lose === 'torn';
-    if (rename !== undefined && isDrawn && draw('rename', 0) < 0.5)
-      this.files.setEpoch(rename.file, rename.epoch);
+    this.#removals = 0;
+    const lost = this.files.crash(now, lose, draw, this.#epochWrites[0]);
     this.#epochWrites.length = 0;
     const durableZxid = this.files.lastZxid(now);
     const cutAfterZxid = this.#cutAfterZxid;
     this.#cutAfterZxid = undefined;
     return { lost, durableZxid, ...(cutAfterZxid !== undefined && { cutAfterZxid }) };
+  }
+
+  /** What such a crash would leave. The disk does not change. */
+  stateAfterCrash(lose: Loss, draw: CrashDraw): DurableState {
+    const files = this.files.copy();
+    files.crash(this.now, lose, draw, this.#epochWrites[0]);
+    return files.durableState(this.now);
   }
 
   /** What a restart would find if the process died now. */

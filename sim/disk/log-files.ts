@@ -150,6 +150,14 @@ export class LogFiles {
 
   // ------------------------------------------------------------------------------------------------ crash
 
+  /** A copy that may crash and be read. It shares its records with these files, so nothing may be appended to it. */
+  copy(): LogFiles {
+    const copy = new LogFiles();
+    copy.#logs = this.#logs.map((log) => ({ ...log }));
+    copy.#hasEmptyFile = this.#hasEmptyFile;
+    return copy;
+  }
+
   /** The machine loses power, so the records that are only in the page cache count as not flushed. */
   losePageCache(now: Micros): void {
     for (const log of this.#logs) {
@@ -271,8 +279,17 @@ export const CRASH_DRAWS = {
   logTorn: 1,
   /** Whether a snapshot that no fsync covered survives. */
   snapshot: 2,
-  /** Whether a rename in progress has taken place. */
+  /** What has become of a file that was being replaced. The index is one of `RENAME_DRAWS`. */
   rename: 3,
+} as const;
+
+export const RENAME_DRAWS = {
+  /** Whether the new epoch file is in place. */
+  epoch: 0,
+  /** If it is not: whether the write has left a trace. */
+  halfWrittenEpoch: 1,
+  /** Whether zoo.cfg.dynamic.next is still there after its members have become the current ones. */
+  nextConfiguration: 2,
 } as const;
 
 export const CRASH_DRAW_KINDS = Object.keys(CRASH_DRAWS).length;

@@ -45,6 +45,8 @@ export interface DiskPlan {
   readonly fsync: Distribution;
   /** Bytes per second, of what is loaded, and of what is written before an fsync. Undefined: unlimited. */
   readonly throughput: number | undefined;
+  /** A crash or a failed write may leave a part of a file. Otherwise only log files can be incomplete. */
+  readonly halfWrittenFiles?: boolean | undefined;
 }
 
 /** Data that the ensemble has besides what its clients write. No client sees them, and they only cost time. */

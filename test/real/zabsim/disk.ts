@@ -65,6 +65,11 @@ export class RealDisk implements ServerDisk {
     this.#enqueue(() => this.#replace(file, new TextEncoder().encode(String(epoch))), 'epoch');
   }
 
+  /** No test kills these servers while they write. */
+  overwriteEpoch(file: EpochFile, epoch: number): void {
+    this.writeEpoch(file, epoch);
+  }
+
   writeSnapshot(snapshot: Snapshot): void {
     const to = new JuteWriter();
     writeSnapshotFile(to, snapshot);

@@ -43,6 +43,7 @@ const AWAITED: Readonly<Partial<Record<keyof ServerDisk, DiskWrite>>> = {
   flushLog: 'log',
   truncateLog: 'truncation',
   writeEpoch: 'epoch',
+  overwriteEpoch: 'epoch',
   writeSnapshot: 'snapshot',
 };
 
