@@ -3,6 +3,7 @@
  * their disk when they start, pass the calls of the host on to their parts, and show their state.
  */
 import { clientAddress } from './config.ts';
+import type { DataTree } from './database/data-tree.ts';
 import type { ZKDatabase } from './database/zk-database.ts';
 import type { ServerEvent } from './events.ts';
 import type { Channel, DiskWrite, ServerProcess, Stage } from './host.ts';
@@ -66,6 +67,11 @@ export abstract class ServerMain implements ServerProcess {
   /** For reading only. */
   get database(): Pick<ZKDatabase, 'tree' | 'sessionsWithTimeouts' | 'lastProcessedZxid'> {
     return this.context.database;
+  }
+
+  /** As much of the tree as real servers show too. */
+  get znodes(): Pick<DataTree, 'lastProcessedZxid' | 'view' | 'getNode'> {
+    return this.context.database.tree;
   }
 
   get view(): QuorumPeerView {

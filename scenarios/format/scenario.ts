@@ -4,7 +4,7 @@ import { ISSUES, versionIn } from '../../protocol/release/release.ts';
 import { VERSIONS } from '../../protocol/release/versions.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import { MOST_INSPECTIONS, type RunPlan } from '../../sim/plan/plan.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { type Harm, HARMS } from '../../sim/trace/harm.ts';
@@ -87,6 +87,14 @@ export const scenarioSchema = z
       .optional()
       .describe(
         'Network, disks and load stay well within the limits, so no server or client may be given up without a cause.',
+      ),
+    inspections: z
+      .int({ error: `a whole number from 1 to ${MOST_INSPECTIONS}` })
+      .min(1)
+      .max(MOST_INSPECTIONS)
+      .optional()
+      .describe(
+        'How often the memory of servers, and what they would recover after a crash, are compared with the committed log. Random runs have 1.',
       ),
     history: z
       .strictObject({
@@ -201,6 +209,7 @@ export function readScenario(
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
     healthy: written.healthy && { answersWithinMs: written.healthy.answersWithin },
+    inspections: written.inspections,
     history: written.history,
     recorded: written.recorded,
   };
@@ -273,7 +282,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   );
   const lines = [
     ...comment(header),
-    ...pairs({ name, description, release, gaps, healthy, history, recorded, generated: true }),
+    ...pairs({ name, description, release, gaps, healthy, inspections: plan.inspections, history, recorded, generated: true }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),
     ...clientLines(plan, nameOf),

@@ -55,6 +55,8 @@ export async function drawRealPlan(
       ensemble,
       release: releases[0],
       healthy: undefined,
+      inspections: undefined,
+      disks: { ...drawn.disks, halfWrittenFiles: undefined },
       clocks: [],
       settlingMs: SETTLING_MS,
     };

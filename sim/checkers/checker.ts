@@ -5,6 +5,7 @@ import type { Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
 import type { CheckerContext } from './context.ts';
 import type { FinalState } from './state/final-state.ts';
+import type { Inspection } from './state/inspection.ts';
 import { innermostRule, type Note, type Violation } from './rule.ts';
 import type { Naming } from './words.ts';
 import { TraceReader } from './trace-reader.ts';
@@ -80,6 +81,9 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
 
   /** Called once, after the last event. Most promises are checked completely during the run and do not need it. */
   finish?(final: FinalState): void;
+
+  /** Called between two events, in runs with inspections. */
+  inspect?(inspection: Inspection): void;
 
   /** The time of the current event. */
   protected get now(): Micros {

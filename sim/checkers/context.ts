@@ -15,6 +15,7 @@ import { ClientRecord, type Operation } from './state/client-record.ts';
 import { CommittedLog } from './state/committed-log.ts';
 import { Configurations } from './state/configurations.ts';
 import { DurablePositions } from './state/durable-positions.ts';
+import { ExpectedStates } from './state/expected-states.ts';
 import { Horizon } from './state/horizon.ts';
 import { LostWrites } from './state/lost-writes.ts';
 import { permits } from './state/model/acl-rules.ts';
@@ -45,6 +46,7 @@ export class CheckerContext {
   readonly configurations: Configurations;
   readonly model: Readonly<ReferenceModel>;
   readonly quotas: QuotaDecisions;
+  readonly states: ExpectedStates;
   readonly applications: Applications;
   /**
    * Long runs forget old txns and old states of the tree. A checker that looks further back than servers and open
@@ -74,6 +76,7 @@ export class CheckerContext {
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });
     this.horizon = new Horizon(this);
     for (const user of [this.log, this.model.tree, this.quotas]) this.horizon.add(user);
+    this.states = new ExpectedStates(this);
     this.readers = [
       this.horizon,
       this.quorums,
@@ -84,6 +87,7 @@ export class CheckerContext {
       this.model,
       this.quotas,
       this.configurations,
+      ...(plan.inspections === undefined ? [] : [this.states]),
       ...(plan.clients.some(({ code }) => code !== undefined) ? [this.applications] : []),
     ];
     this.#nameOf = partyNames(plan);

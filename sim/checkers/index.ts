@@ -1,3 +1,4 @@
+import type { Txn } from '../../protocol/database/txn.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { reporterNames } from '../trace/party-names.ts';
@@ -11,6 +12,7 @@ import { CommittedLogsAgree } from './promises/committed-logs-agree.ts';
 import { CheckerContext } from './context.ts';
 import { CrashRecovery } from './promises/crash-recovery.ts';
 import type { FinalState } from './state/final-state.ts';
+import type { Inspection, Znodes } from './state/inspection.ts';
 import { LegalPackets } from './promises/legal-packets.ts';
 import { LinearizableWrites } from './promises/linearizable-writes.ts';
 import { Liveness } from './promises/liveness.ts';
@@ -132,6 +134,21 @@ export class CheckerSuite implements TraceSink {
     this.#context.now = at;
     const handlers = this.#handlers.get(event.type);
     if (handlers !== undefined) for (const handler of handlers) handler(party, event, at);
+  }
+
+  inspect(at: Micros, inspection: Inspection): void {
+    this.#context.now = at;
+    for (const checker of this.checkers) checker.inspect?.(inspection);
+  }
+
+  /** After a `committed` or `established` event: the txns that it has committed. */
+  get justCommitted(): readonly Txn[] {
+    return this.#context.log.added;
+  }
+
+  /** Lets the evidence for differing digests name a znode. No verdict depends on these trees. */
+  showTrees(znodesOf: (server: Party) => Znodes | undefined): void {
+    this.#context.states.znodesOf = znodesOf;
   }
 
   /** The clients that waited when the fault phase ended. Undefined without code. */

@@ -79,6 +79,14 @@ const CUT_OFF = serviceDown(
   'A server kept its clients for too long after it had lost touch with the others, so they could not write.',
 );
 
+const WOULD_NOT_START: Consequence = {
+  text: 'After a crash at the wrong moment, a server would refuse to start. That crash did not happen in this run.',
+};
+
+const WOULD_RECOVER_WRONGLY: Consequence = {
+  text: 'After a crash at the wrong moment, a server would recover other data than it had. That crash did not happen in this run.',
+};
+
 /** The rules that mean something else than the others of their promise, by their ids. */
 export const OF_RULES: Readonly<Record<string, Consequence>> = {
   'leader-lacks-txn': LOST_BY_LEADER,
@@ -90,6 +98,13 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
   'too-few-disks': {
     text: 'A leader committed a change before a quorum had it on disk, so a power failure could have lost it.',
   },
+  'would-refuse-to-start': WOULD_NOT_START,
+  'trial-snapshot-refused': WOULD_NOT_START,
+  'would-lose-txns': WOULD_RECOVER_WRONGLY,
+  'would-have-other-epoch': WOULD_RECOVER_WRONGLY,
+  'would-have-old-members': WOULD_RECOVER_WRONGLY,
+  'would-restore-other-state': WOULD_RECOVER_WRONGLY,
+  'trial-snapshot-differs': WOULD_RECOVER_WRONGLY,
   'not-serving': serviceDown(`A server did not serve again when all faults had ended. ${IS_MISSING}`),
   'serves-without-leader': CUT_OFF,
   'serves-without-quorum': CUT_OFF,

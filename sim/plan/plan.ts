@@ -67,6 +67,11 @@ export interface RunPlan {
   readonly gaps?: 'broken' | undefined;
   /** Network, disks and load stay well within ZooKeeper's limits, so the promise `nothing-given-up` applies. */
   readonly healthy?: HealthyPlan | undefined;
+  /**
+   * The state of servers is inspected at drawn moments, which has no influence on the run. The number says how often:
+   * 1 is the rate of random runs.
+   */
+  readonly inspections?: number | undefined;
   /** The names of checks that the user has written for what the code of clients reports. */
   readonly ownChecks?: readonly string[] | undefined;
   /** Only in the recorded plan of a run with code that was not kept. It has no influence on the run. */
@@ -79,6 +84,9 @@ export interface RunPlan {
   /** `zabsim replay` compares its run with this one. */
   readonly recorded?: RecordedPlan | undefined;
 }
+
+/** At this rate nearly every change of a small ensemble is inspected. */
+export const MOST_INSPECTIONS = 100;
 
 export interface HealthyPlan {
   /** While nothing fails, a client that waits gets its next answer within this time. */

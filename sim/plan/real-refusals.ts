@@ -62,6 +62,7 @@ export const realRefusals = (plan: RunPlan, releases: readonly string[]): readon
     ['healthy'],
     plan.healthy !== undefined && 'This promise needs exact times, which real threads do not keep.',
   ),
+  ...at(['inspections'], plan.inspections !== undefined && 'Only simulated servers can recover aside.'),
   ...at(['duration'], plan.durationMs > HOUR_MS && 'A round takes real time, and can last an hour at most.'),
   ...at([], plan.tape !== undefined && 'A tape has the session ids and zxids of the simulated servers.'),
   ...plan.clients.flatMap((client) => at(['clients', client.name], ...reasonsOfClient(client))),

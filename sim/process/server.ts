@@ -56,6 +56,7 @@ export type ObservedPeer = Pick<
   | 'isFullFor'
   | 'voters'
   | 'znode'
+  | 'znodes'
 >;
 
 /** The key of the draw of the boot time. */

@@ -18,6 +18,7 @@ import { formatTraceEvent } from '../trace/trace-format.ts';
 import { Trace } from '../trace/trace.ts';
 import type { ClientCode, CodeView } from '../workload/client-code.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
+import { Inspector } from './inspections/inspector.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../trace/result.ts';
 import { Settling } from './settling.ts';
 
@@ -76,6 +77,7 @@ export class JudgedRun {
   readonly model: FaultModel;
   readonly settling: Settling;
   readonly #seed: string;
+  readonly #inspector: Inspector | undefined;
 
   constructor(
     plan: RunPlan,
@@ -103,6 +105,11 @@ export class JudgedRun {
     this.model = new FaultModel(plan, this.checkers?.checkers ?? []);
     this.settling = new Settling(this.cluster);
     if (this.checkers !== undefined) trace.addSink(this.checkers);
+    this.checkers?.showTrees((party) => this.cluster.processes.serverOf(party)?.peer?.znodes);
+    if (this.checkers !== undefined && plan.inspections !== undefined && plan.real === undefined) {
+      this.#inspector = new Inspector(this.cluster, this.checkers, plan.inspections, seed);
+      trace.addSink(this.#inspector);
+    }
     if (FaultModel.concerns(plan)) trace.addSink(this.model);
     for (const sink of options.sinks ?? []) trace.addSink(sink);
     this.cluster.start();
@@ -143,6 +150,7 @@ export class JudgedRun {
   judge(excerptOf?: (promise: string, scope: TraceScope) => Excerpt): readonly PromiseResult[] {
     const suite = this.checkers;
     if (suite === undefined) return [];
+    this.#inspector?.finish();
     suite.finish(this.settling.finalState);
     return suite.checkers.map((checker) => this.#promiseResult(checker, excerptOf));
   }

@@ -306,4 +306,6 @@ export const snapshot = record<Snapshot>({
   nodes: list(record<SnapshotNode>({ path: text, data, acl, stat: record(PERSISTED) })),
   end: optional(record({ zxid: number, digest: number })),
   isDamaged: optional(flag),
+  // No packet has such a snapshot.
+  isHalfWritten: { hash: () => undefined },
 });

@@ -94,6 +94,10 @@ export function environmentOf(
     : drawEnvironment(randomFor('world', environment), servers);
 }
 
+/** Half-written files cost no time, so most runs have them. */
+export const halfWrittenFilesOf = ({ seed }: RunDraft): Pick<DiskPlan, 'halfWrittenFiles'> =>
+  randomFor('half-written files', seed).chance(0.8) ? { halfWrittenFiles: true } : {};
+
 /** No time has a long tail, so it is known how long an answer may take. */
 function drawBoundedEnvironment(random: RandomSource, servers: readonly ServerSpec[]): DrawnEnvironment {
   const [wayMs, fsyncMs, stageMs] = [

@@ -27,7 +27,7 @@ import type { RunSetup, Schedule } from './schedule.ts';
 import { ALL_SERVERS, at, crashOf } from './builders.ts';
 import { faultsOf } from './timeline.ts';
 import { drawExpendable, topologyOf, type Topology } from './topology.ts';
-import { environmentOf } from './environment.ts';
+import { environmentOf, halfWrittenFilesOf } from './environment.ts';
 
 /** The name of every plan that is drawn. */
 export const DRAWN_NAME = 'fuzz';
@@ -105,7 +105,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     ...lateStart.plan,
     ...statedDataOf(draft, environment),
     network: environment.network,
-    disks: environment.disks,
+    disks: { ...environment.disks, ...halfWrittenFilesOf(draft) },
     clocks: environment.clocks,
     processes: environment.processes,
     clients,
@@ -119,6 +119,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     durationMs: durationMs + (draft.lastRestart === undefined ? 0 : UNTIL_RESTART_MS),
     settlingMs: settlingMsFor(settings),
     ...(healthy && { healthy }),
+    inspections: 1,
   };
 }
 

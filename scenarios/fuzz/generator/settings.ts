@@ -122,6 +122,7 @@ export function constantsOf({ constants, load }: RunDraft): Pick<EnsembleSetting
     ...(random.chance(0.4) && { committedLog: random.oneOf([1, 2, 5, 12]) }),
     ...(random.chance(0.5) && { senderPackets: random.oneOf([1, 1, 2, 5]) }),
     ...(random.chance(0.5) && { setWatchesLength: random.oneOf([1, 5]) }),
+    ...(random.chance(0.5) && { snapshotInsideTxn: random.int(1, 6) }),
   };
   return { constants: small };
 }

@@ -56,6 +56,18 @@ export function constants(plan: () => RunPlan, attempt: Attempt): void {
   }
 }
 
+/** This many make a run about twice as slow. */
+const MANY_INSPECTIONS = 20;
+
+/**
+ * No inspections, if the run fails without them. Otherwise many, so that they still meet the right
+ * moment when other passes have changed the run.
+ */
+export function inspections(plan: () => RunPlan, attempt: Attempt): void {
+  const { inspections: rate, ...without } = plan();
+  if (rate !== undefined && !attempt(without)) attemptChange(plan, attempt, { inspections: Math.max(rate, MANY_INSPECTIONS) });
+}
+
 /** Plain majorities instead of groups and weights. */
 export function majority(plan: () => RunPlan, attempt: Attempt): void {
   const { groups, weights } = plan().ensemble;

@@ -2,7 +2,7 @@ import type { LearnerType } from '../../../protocol/packets.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { constants, settings, majority, environment } from './defaults.ts';
+import { constants, inspections, settings, majority, environment } from './defaults.ts';
 import {
   withActivity,
   withClient,
@@ -36,6 +36,7 @@ export type Pass = (plan: () => RunPlan, attempt: Attempt, course: () => Course 
 
 /** First what needs no search. Then servers, clients and faults, as fewer of them make every later attempt faster. */
 export const PASSES: readonly Pass[] = [
+  inspections,
   unusedParts,
   threeServers,
   majority,

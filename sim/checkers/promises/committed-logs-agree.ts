@@ -4,6 +4,7 @@ import type { Party } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { Checksums } from '../state/checksums.ts';
 import type { CheckerContext } from '../context.ts';
+import type { Note } from '../rule.ts';
 import { Tail } from '../state/forgetting.ts';
 import { sameTxn } from '../state/model/compare.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
@@ -26,9 +27,10 @@ import * as rules from '../rules/committed-logs-agree.ts';
  * Not looked at:
  * - Whether a digest is right. The servers compute it, so a mistake that all of them make in the same way, in the tree
  *   or in the digest, shows only in answers (atomicity, session-reads).
- * - What a digest leaves out: the entries of ACLs, the session table, the counts of quotas, /zookeeper/config. Only
- *   what clients are told shows these.
- * - Snapshots and log files that no server loads, and the txns in a leader's memory that it sends to no learner.
+ * - What a digest leaves out: the entries of ACLs, the session table, the counts of quotas, /zookeeper/config.
+ *   servers-equal compares these in runs with `inspections`.
+ * - Snapshots and log files that no server loads, which crash-recovery tries in such runs.
+ * - The txns in a leader's memory that it sends to no learner.
  * - Whether a learner is synchronized in the cheapest way (DIFF, TRUNC or SNAP), and when snapshots are taken.
  * Planted defects: 'commit out of order', 'txn applied twice', 'applied when proposed', 'TRUNC not done'.
  */
@@ -154,6 +156,7 @@ export class CommittedLogsAgree extends PromiseChecker {
     this.expect(first.digest === digest, () => [
       { zxids: [zxid], parties: [party, first.reporter] },
       rules.digestsDiffer.with({ server: party, zxid, digest, first }),
+      ...this.#explain(party, first.reporter),
     ]);
   }
 
@@ -163,6 +166,7 @@ export class CommittedLogsAgree extends PromiseChecker {
     this.expect(expected === digest, () => [
       { zxids: [txn.zxid], parties: [party] },
       rules.digestUnlikeTxn.with({ server: party, txn, digest, expected }),
+      ...this.#explain(party),
     ]);
   }
 
@@ -171,7 +175,13 @@ export class CommittedLogsAgree extends PromiseChecker {
     this.expect(this.#oldDigests.matches(position, digest), () => [
       { zxids: [zxid], parties: [party] },
       rules.digestsDiffer.with({ server: party, zxid, digest, first: undefined }),
+      ...this.#explain(party),
     ]);
+  }
+
+  /** Only the first contradiction is shown, and a wrong digest causes one with every later txn. */
+  #explain(...servers: readonly Party[]): readonly Note[] {
+    return this.contradictions.length === 0 ? this.context.states.explainDigests(...servers) : [];
   }
 
   #stop(party: Party): void {

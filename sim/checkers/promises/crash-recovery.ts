@@ -1,22 +1,30 @@
 import { serverParty, type Party } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { type ProcessEnd, refusedToStart } from '../rules/crash-recovery.ts';
+import type { Inspection } from '../state/inspection.ts';
+import { allOf } from '../trace-reader.ts';
+import { TrialRecoveries } from './trial-recoveries.ts';
 
 /**
- * Promise: a server can start from what a crash left on its disk, whenever the crash happened.
+ * Promise: a server can start from what a crash left on its disk, whenever the crash happened. With `inspections`,
+ * that is also tried at drawn moments without a crash, and with trial snapshots. The server must then recover its
+ * durable txns, their state, their members and its epochs.
  * Source: the failure model of the Zab paper: a process crashes and recovers with its disk.
- * Reads: starts, recoveries, exits and crashes of servers, their configurations, and faults that damage data.
- * Cost: one map operation per start and end of a process.
+ * Reads: starts, recoveries, exits and crashes of servers, their configurations, and faults that damage data; the
+ * recoveries that were tried.
+ * Cost: one map operation per start and end of a process; for each inspection, one comparison per znode and session.
  * Allowed: a server does not start because a fault has damaged or replaced its data; a server starts and exits
  * later because it cannot write; a reconfiguration has removed the server. Which txns a crash cost is checked by
  * other promises.
  * Not looked at: any start of a server whose data a fault has ever changed; how long a start takes; how many files
- * stay on the disk; when snapshots are taken.
+ * stay on the disk; when snapshots are taken; the state in a snapshot of uncommitted txns; a tried loss of power with
+ * forceSync=no.
  * Planted defects: 'torn record refused', 'older snapshots deleted too early'.
  */
 export class CrashRecovery extends PromiseChecker {
   readonly name = 'crash-recovery';
-  readonly handlers: EventHandlers = {
+  readonly #trials = new TrialRecoveries(this.context, this.expect);
+  readonly handlers: EventHandlers = allOf(this.#trials.handlers, {
     started: (party) => void this.#starting.add(party),
     recovered: (party) => {
       this.#starting.delete(party);
@@ -37,7 +45,7 @@ export class CrashRecovery extends PromiseChecker {
       if (current.servers.some(({ sid }) => serverParty(sid) === party)) this.#removed.delete(party);
       else this.#removed.add(party);
     },
-  };
+  });
   /** How the last process of each server ended. */
   readonly #lastEnd = new Map<Party, ProcessEnd>();
   /** Servers that have started and not read their data yet. */
@@ -47,8 +55,17 @@ export class CrashRecovery extends PromiseChecker {
   /** Servers that are not in the configuration that they have on their disk. */
   readonly #removed = new Set<Party>();
 
+  override inspect(inspection: Inspection): void {
+    if (inspection.kind === 'snapshot') this.#trials.judgeSnapshot(inspection);
+    else if (inspection.kind === 'disk' && !this.#isExcused(inspection.server)) this.#trials.judgeDisk(inspection);
+  }
+
+  #isExcused(party: Party): boolean {
+    return this.#damaged.has(party) || this.#removed.has(party);
+  }
+
   #onFailedStart(party: Party, reason: string): void {
-    if (this.#damaged.has(party) || this.#removed.has(party)) return;
+    if (this.#isExcused(party)) return;
     const end = this.#lastEnd.get(party);
     this.fail({ from: end?.at ?? 0, parties: [party] }, refusedToStart.with({ server: party, reason, end }));
   }

@@ -20,7 +20,7 @@ import type { Rule } from '../rule.ts';
  * history by the leader's, and log again what was committed meanwhile, if a quorum has that without it.
  * Not looked at:
  * - What logs and snapshots contain. Only zxids are compared. committed-logs-agree notices wrong contents when a
- *   server loads them.
+ *   server loads them, and crash-recovery in runs with `inspections`.
  * - Whether older snapshots and logs are still usable, as long as the newest ones give the whole history.
  * Planted defects: 'fsync that lies', 'log not replayed'.
  */

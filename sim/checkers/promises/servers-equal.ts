@@ -1,8 +1,12 @@
+import { configText } from '../../../protocol/config.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { serverParty } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { serversInTouch, type FinalServer, type FinalState } from '../state/final-state.ts';
+import type { Inspection, MemoryInspection } from '../state/inspection.ts';
+import { CONFIG_NODE } from '../state/model/argument-rules.ts';
+import type { Difference } from '../state/model/differences.ts';
 import { Stalls } from './stalls/stalls.ts';
 import { Timeliness } from '../state/timeliness.ts';
 import { allOf } from '../trace-reader.ts';
@@ -10,11 +14,12 @@ import * as rules from '../rules/servers-equal.ts';
 
 /**
  * Promise: once the faults have stopped, every server that can run serves the same tree within the stated time. A
- * server that is cut off from its ensemble stops serving after syncLimit.
+ * server that is cut off from its ensemble stops serving after syncLimit. With `inspections`, a server that serves
+ * has at any time the znodes, ACLs, quota usage, sessions and members that the committed log gives.
  * Source: the documented guarantee "timeliness", made exact.
  * Reads: the state of every server at the end of the run, the voters that it knows, and when the settling phase began
- * and ended; the packets between servers, their clocks and pauses.
- * Cost: five map lookups per packet between servers.
+ * and ended; the packets between servers, their clocks and pauses; the inspected memory of servers.
+ * Cost: five map lookups per packet between servers; for each inspection, one comparison per znode and session.
  * Allowed:
  * - If no server serves at all, this promise is not broken; the liveness checker decides then.
  * - A server may be down if it is lost for good or refuses to start. The liveness checker verifies that.
@@ -56,6 +61,28 @@ export class ServersEqual extends PromiseChecker {
     for (const other of others) this.#isEqual(first, other);
   }
 
+  override inspect(inspection: Inspection): void {
+    if (inspection.kind !== 'memory') return;
+    const { server, database } = inspection;
+    const zxid = database.lastProcessedZxid;
+    const history = this.context.states.historyOf(zxid);
+    if (history === undefined) return;
+    const difference =
+      this.context.states.differs(database, history) ?? this.#membersDiffer(inspection, history.committed);
+    if (difference === undefined) this.pass();
+    else this.fail({ zxids: [zxid], parties: [server] }, rules.servesOtherState.with({ server, zxid, difference }));
+  }
+
+  /** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone shows none. */
+  #membersDiffer({ database, configuration }: MemoryInspection, zxid: Zxid): Difference | undefined {
+    const { plan, quorums, configurations } = this.context;
+    if (!plan.ensemble.reconfigEnabled || quorums.voters.length < 2) return undefined;
+    return (
+      configurations.differs(new TextEncoder().encode(configText(configuration)), zxid) ??
+      configurations.differs(database.tree.getNode(CONFIG_NODE)?.data ?? null, zxid)
+    );
+  }
+
   #serves(server: FinalServer, servers: readonly FinalServer[]): void {
     this.expect(server.serving, () => [
       { until: Infinity, parties: [serverParty(server.sid)] },
@@ -80,6 +107,9 @@ export class ServersEqual extends PromiseChecker {
         parties: [serverParty(first.sid), serverParty(other.sid)],
       },
       rules.treesDiffer.with({ first, other, settling: this.#settling }),
+      ...(first.digest === other.digest
+        ? []
+        : this.context.states.explainDigests(serverParty(first.sid), serverParty(other.sid))),
       ...this.#stalls.ofServers([first, other]),
     ]);
   }

@@ -3,6 +3,7 @@ import type { Micros } from '../../kernel/time.ts';
 import { type Party, serverParty } from '../../trace/party.ts';
 import { rule } from '../rule.ts';
 import type { FinalServer } from '../state/final-state.ts';
+import { type Difference, differenceText } from '../state/model/differences.ts';
 import { logEndText, roundedMs, type Words } from '../words.ts';
 
 export interface SettlingTimes {
@@ -58,4 +59,13 @@ export const servesWithoutQuorum = rule<{ server: Party }>(
     `${who(server)} still led and served clients ${when()}`,
     'but it had heard from no quorum for more than syncLimit',
   ],
+);
+
+export const servesOtherState = rule<{ server: Party; zxid: Zxid; difference: Difference }>(
+  'serves-other-state',
+  ({ server, zxid, difference }, words) => [
+    `${words.who(server)} served the state at ${formatZxid(zxid)} ${words.when()}`,
+    `but it differs from the committed log: ${differenceText(difference, words)}`,
+  ],
+  ({ difference }) => ({ difference }),
 );

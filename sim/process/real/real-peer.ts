@@ -102,6 +102,11 @@ export class RealPeer implements ObservedPeer {
     return maxClientCnxns > 0 && this.sockets.connectionsFrom(host) >= maxClientCnxns;
   }
 
+  get znodes(): ObservedPeer['znodes'] {
+    const tree = this.#tree;
+    return { lastProcessedZxid: tree.lastZxid, view: tree.view, getNode: (path) => tree.node(path) };
+  }
+
   znode(path: string): ReturnType<ObservedPeer['znode']> {
     const node = this.#tree.node(path);
     return node && { data: node.data, children: this.#tree.childrenOf(path) };

@@ -18,7 +18,7 @@ import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type EventHandlers, TraceReader } from '../../trace-reader.ts';
 import { CONFIG_NODE, isContainerOrTtl, ownerByTxn, parentOf } from './argument-rules.ts';
 import { isQuotaLimits } from './quota-rules.ts';
-import { WorkingTree } from './working-tree.ts';
+import { type TreeBefore, WorkingTree } from './working-tree.ts';
 import { Change, NodeHistory, type NodeState } from './node-history.ts';
 import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
@@ -128,6 +128,13 @@ export class ReferenceTree {
     for (const [path, { state, changes }] of working.changes) this.record(path, txn.zxid, state, changes);
     return whyImpossible;
   }
+}
+
+/** What a txn would do to this tree. */
+export function changesOf(txn: Txn, tree: TreeBefore): WorkingTree['changes'] {
+  const working = new WorkingTree(tree, txn.zxid, txn.time);
+  if (!hasFailed(txn.body)) applyBody(working, txn.body, txn.sessionId);
+  return working.changes;
 }
 
 const newHistory = (): NodeHistory => new NodeHistory();

@@ -17,6 +17,7 @@ import * as sessionsAndEphemerals from '../../../../sim/checkers/rules/sessions-
 import * as syncedReads from '../../../../sim/checkers/rules/synced-reads.ts';
 import * as watches from '../../../../sim/checkers/rules/watches.ts';
 import * as differences from '../../../../sim/checkers/state/model/differences.ts';
+import * as stateDifferences from '../../../../sim/checkers/state/model/state-differences.ts';
 import * as userCode from '../../../../sim/checkers/user-code/rules.ts';
 
 const rulesIn = (module: object): readonly Rule[] =>
@@ -49,6 +50,7 @@ export const USER_CODE_RULES = rulesIn(userCode);
 export const ALL_RULES: readonly Rule[] = [
   ...RULES_BY_PROMISE.values(),
   rulesIn(differences),
+  rulesIn(stateDifferences),
   USER_CODE_RULES,
 ].flat();
 

@@ -1,0 +1,108 @@
+import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import { CheckerPart, type EventHandlers, type Scope } from '../checker.ts';
+import type { Violation } from '../rule.ts';
+import * as rules from '../rules/crash-recovery.ts';
+import type { KnownHistory } from '../state/expected-states.ts';
+import type { DiskInspection, Restored, TrialSnapshot } from '../state/inspection.ts';
+import { CONFIG_NODE } from '../state/model/argument-rules.ts';
+import type { Difference } from '../state/model/differences.ts';
+import { digestReported } from '../state/model/state-differences.ts';
+
+type Recovered = EventOf<'recovered'>;
+
+/** The part of `crash-recovery` that judges recoveries which were only tried. */
+export class TrialRecoveries extends CheckerPart {
+  readonly handlers: EventHandlers = {
+    epochWritten: (party, { file, epoch }) => {
+      getOrAdd(this.#epochs, party, () => ({ acceptedEpoch: 0, currentEpoch: 0 }))[file] = epoch;
+    },
+    dataDamaged: () => {
+      this.#hasDamage = true;
+    },
+  };
+  /** The epochs that each disk has reported as written. */
+  readonly #epochs = new Map<Party, { acceptedEpoch: number; currentEpoch: number }>();
+  /** A fault has changed the data of some server. It may have copied txns without their members. */
+  #hasDamage = false;
+
+  judgeSnapshot({ zxid, first, last, outcome }: TrialSnapshot): void {
+    const trial = { zxid, first, last };
+    const scope = { zxids: [first.zxid, last.zxid] };
+    if ('refusal' in outcome) return this.#judge(scope, rules.snapshotRefused.with({ ...trial, ...outcome }));
+    const history = this.context.states.historyOf(last.zxid);
+    if (history === undefined) return;
+    const difference = this.#differs(outcome, history);
+    this.#judge(scope, difference && rules.snapshotRestoresOtherState.with({ ...trial, difference }));
+  }
+
+  judgeDisk(inspection: DiskInspection): void {
+    const { server, lose, outcome } = inspection;
+    const parties = [server];
+    if ('refusal' in outcome) return this.#judge({ parties }, rules.wouldRefuse.with({ server, lose, ...outcome }));
+    const { recovered } = outcome;
+    this.#judge(
+      { parties, zxids: [recovered.snapshotZxid, recovered.lastZxid] },
+      this.#lostTxns(inspection, recovered) ??
+        this.#wrongEpochs(inspection, recovered) ??
+        this.#wrongContents(inspection, outcome, recovered),
+    );
+  }
+
+  #judge(scope: Scope, violation: Violation | undefined): void {
+    this.expect(violation === undefined, () => [scope, violation as Violation]);
+  }
+
+  #differs({ database, digestMismatch: zxid }: Restored, history: KnownHistory): Difference | undefined {
+    const difference = this.context.states.differs(database, history);
+    return difference ?? (zxid === undefined ? undefined : digestReported.with({ zxid }));
+  }
+
+  /** A restart finds all committed txns that the disk has reported as durable. */
+  #lostTxns({ server, lose, isRemovingTxns }: DiskInspection, { lastZxid }: Recovered): Violation | undefined {
+    const { log, disks } = this.context;
+    const committed = log.lastCommittedIn(disks.of(server));
+    if (isRemovingTxns || log.isForked || log.isPrefix(committed, lastZxid)) return undefined;
+    return rules.wouldLose.with({ server, lose, lastZxid, committed });
+  }
+
+  /**
+   * A server must not go back behind an epoch that it has written. It must not claim a currentEpoch that neither its
+   * files nor its txns have, because its votes would then beat those of servers with more txns.
+   */
+  #wrongEpochs({ server, lose, newestEpochOnDisk }: DiskInspection, recovered: Recovered): Violation | undefined {
+    const written = this.#epochs.get(server);
+    if (written === undefined || recovered.standalone === true) return undefined;
+    const { acceptedEpoch, currentEpoch, lastZxid } = recovered;
+    const wrong = (file: 'acceptedEpoch' | 'currentEpoch', expected: number): Violation =>
+      rules.wouldHaveOtherEpoch.with({ server, lose, file, seen: recovered[file], expected });
+    const accepted = Math.max(written.acceptedEpoch, currentEpoch);
+    const newest = Math.max(newestEpochOnDisk, epochOf(lastZxid));
+    if (currentEpoch < written.currentEpoch) return wrong('currentEpoch', written.currentEpoch);
+    if (currentEpoch > newest) return wrong('currentEpoch', newest);
+    return acceptedEpoch < accepted ? wrong('acceptedEpoch', accepted) : undefined;
+  }
+
+  #wrongContents(inspection: DiskInspection, restored: Restored, recovered: Recovered): Violation | undefined {
+    const { server, lose, membersVersion: seen } = inspection;
+    const { snapshotZxid, lastZxid } = recovered;
+    const history = this.context.states.historyOf(snapshotZxid, restored.replayed);
+    if (history === undefined) return undefined;
+    const difference = this.#differs(restored, history);
+    if (difference !== undefined)
+      return rules.wouldRestoreOtherState.with({ server, lose, snapshotZxid, lastZxid, difference });
+    const reconfig = this.#hasDamage ? NO_TXNS : this.#lastReconfigIn(history);
+    if (seen === undefined || seen >= reconfig) return undefined;
+    return rules.wouldHaveOldMembers.with({ server, lose, seen, reconfig });
+  }
+
+  /** A server writes the proposed members before it logs their txn. */
+  #lastReconfigIn({ committed, uncommitted }: KnownHistory): Zxid {
+    const { model, configurations } = this.context;
+    const proposed = uncommitted.findLast(({ body }) => body.type === 'reconfig')?.zxid;
+    const zxid = proposed ?? model.tree.at(CONFIG_NODE, committed)?.mzxid ?? NO_TXNS;
+    return configurations.wasForgotten(zxid) ? NO_TXNS : zxid;
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * What the simulation finds when it looks into a server, or lets one recover aside. No trace event has these facts,
+ * because they are no part of the run. A checker compares them at once, and keeps none of the databases.
+ */
+import type { Txn } from '../../../protocol/database/txn.ts';
+import type { Configuration } from '../../../protocol/membership.ts';
+import type { ServerMain } from '../../../protocol/server-main.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
+import type { Loss } from '../../plan/fault-plan.ts';
+import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+
+export type Database = ServerMain['database'];
+export type Znodes = ServerMain['znodes'];
+
+export type Inspection = MemoryInspection | DiskInspection | TrialSnapshot;
+
+/** The state of a server that serves. */
+export interface MemoryInspection {
+  readonly kind: 'memory';
+  readonly server: Party;
+  readonly database: Database;
+  readonly configuration: Configuration;
+}
+
+/** A second process has started with what a crash would leave on the disk of a server. */
+export interface DiskInspection {
+  readonly kind: 'disk';
+  readonly server: Party;
+  readonly lose: Loss;
+  /** The server is cutting or deleting its log. */
+  readonly isRemovingTxns: boolean;
+  /** The version of the newest members on the disk. Undefined if some server could not write its members. */
+  readonly membersVersion: Zxid | undefined;
+  /** The epoch in currentEpoch or currentEpoch.tmp, whichever is later; 0 without these files. */
+  readonly newestEpochOnDisk: number;
+  readonly outcome: Refused | (Restored & { readonly recovered: EventOf<'recovered'> });
+}
+
+/** A snapshot was taken aside while the committed txns `first` to `last` were applied, and has been restored. */
+export interface TrialSnapshot {
+  readonly kind: 'snapshot';
+  /** Its name. */
+  readonly zxid: Zxid;
+  readonly first: Txn;
+  readonly last: Txn;
+  readonly outcome: Refused | Restored;
+}
+
+export interface Refused {
+  /** The reason with which the process has exited. */
+  readonly refusal: string;
+}
+
+export interface Restored {
+  readonly database: Database;
+  readonly replayed: readonly Txn[];
+  /** The first txn after which the process has reported a wrong digest. */
+  readonly digestMismatch: Zxid | undefined;
+}

@@ -1,0 +1,140 @@
+/** Comparisons of a server's tree with the reference model. Each returns the first difference, or undefined. */
+import type { DataNode } from '../../../../protocol/database/data-node.ts';
+import type { DataTree } from '../../../../protocol/database/data-tree.ts';
+import type { StatPersisted } from '../../../../protocol/database/stat.ts';
+import { NO_SESSION } from '../../../../protocol/ids.ts';
+import type { Znodes } from '../inspection.ts';
+import { CONFIG_NODE, isContainerOrTtl, isSession, parentOf } from './argument-rules.ts';
+import { sameAcl, sameData } from './compare.ts';
+import type { Difference } from './differences.ts';
+import type { NodeState } from './node-history.ts';
+import { isQuotaStats } from './quota-rules.ts';
+import * as differences from './state-differences.ts';
+
+/** The tree that some history gives. */
+export interface ExpectedTree {
+  get(path: string): NodeState | undefined;
+  /** These include the paths of all nodes. There may be many more, so only the search for a missing node reads them. */
+  paths(): readonly string[];
+  /** The data of a node with the usage of a quota. Undefined if they depend on the server. */
+  usage(path: string): string | undefined;
+}
+
+/** Compares all that a tree has. The time depends only on the number of its nodes. */
+export function treeDiffers(tree: DataTree, expected: ExpectedTree): Difference | undefined {
+  const containers = new Set(tree.containers);
+  const paths = ['/'];
+  for (const path of paths) {
+    const node = tree.getNode(path);
+    const state = expected.get(path);
+    if (node === undefined)
+      return (state === undefined ? differences.childWithoutZnode : differences.znodeMissing).with({ path });
+    if (state === undefined) return differences.znodeExtra.with({ path });
+    const difference =
+      (node.numChildren < state.numChildren ? missingChild(tree, path, expected) : undefined) ??
+      nodeDiffers(path, node, state, expected) ??
+      unlisted(path, node, tree, containers);
+    if (difference !== undefined) return difference;
+    // The loop goes on with these. Each must be expected, and there are enough of them, so none is missing.
+    for (const name of node.children) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
+  }
+  // The root counts twice.
+  return (tree.nodeCount > paths.length + 1 ? orphan(tree, paths, expected) : undefined) ?? wronglyListed(tree);
+}
+
+/** Compares only what a digest covers, and reads all paths of both trees. */
+export function digestedPartDiffers(tree: Znodes, expected: ExpectedTree): Difference | undefined {
+  const paths = new Set([...tree.view.map(({ path }) => path), ...expected.paths()]);
+  let ofField: Difference | undefined;
+  for (const path of paths) {
+    if (path.startsWith('/zookeeper/')) continue;
+    const node = tree.getNode(path);
+    const state = expected.get(path);
+    // A znode that is missing or extra comes first, because it explains the fields of its parent.
+    if (node !== undefined && state !== undefined)
+      ofField ??= dataDiffer(path, node, state) ?? fieldsDiffer(path, node, state);
+    else if (node !== undefined) return differences.znodeExtra.with({ path });
+    else if (state !== undefined) return differences.znodeMissing.with({ path });
+  }
+  return ofField;
+}
+
+function nodeDiffers(path: string, node: DataNode, state: NodeState, tree: ExpectedTree): Difference | undefined {
+  if (!sameAcl(node.acl, state.acl)) return differences.znodeAcl.with({ path, seen: node.acl, expected: state.acl });
+  // Each server writes the members into its own tree, with a Stat of its own.
+  if (path === CONFIG_NODE) return undefined;
+  const ofData = isQuotaStats(path) ? usageDiffers(path, node, tree.usage(path)) : dataDiffer(path, node, state);
+  return ofData ?? fieldsDiffer(path, node, state);
+}
+
+const dataDiffer = (path: string, { data }: DataNode, state: NodeState): Difference | undefined =>
+  sameData(data, state.data) ? undefined : differences.znodeData.with({ path, seen: data, expected: state.data });
+
+function usageDiffers(path: string, { data }: DataNode, expected: string | undefined): Difference | undefined {
+  const seen = new TextDecoder().decode(data ?? undefined);
+  return expected === undefined || seen === expected
+    ? undefined
+    : differences.quotaUsage.with({ path, seen, expected });
+}
+
+function fieldsDiffer(path: string, node: StatPersisted, state: StatPersisted): Difference | undefined {
+  const field = differingField(node, state);
+  return field && differences.znodeField.with({ path, field, seen: node[field], expected: state[field] });
+}
+
+/** PERF: a loop over the names would look up each field by its name. */
+function differingField(a: StatPersisted, b: StatPersisted): keyof StatPersisted | undefined {
+  if (a.czxid !== b.czxid) return 'czxid';
+  if (a.mzxid !== b.mzxid) return 'mzxid';
+  if (a.pzxid !== b.pzxid) return 'pzxid';
+  if (a.version !== b.version) return 'version';
+  if (a.cversion !== b.cversion) return 'cversion';
+  if (a.aversion !== b.aversion) return 'aversion';
+  if (a.ctime !== b.ctime) return 'ctime';
+  if (a.mtime !== b.mtime) return 'mtime';
+  return a.ephemeralOwner === b.ephemeralOwner ? undefined : 'ephemeralOwner';
+}
+
+function missingChild(tree: DataTree, parent: string, expected: ExpectedTree): Difference | undefined {
+  const names = tree.getNode(parent)?.children;
+  const isMissing = (path: string): boolean =>
+    path !== '/' &&
+    parentOf(path) === parent &&
+    expected.get(path) !== undefined &&
+    names?.has(path.slice(path.lastIndexOf('/') + 1)) !== true;
+  const path = expected.paths().find(isMissing);
+  if (path === undefined) return undefined;
+  return (tree.getNode(path) === undefined ? differences.znodeMissing : differences.childUnlisted).with({ path });
+}
+
+/** A node that cannot be reached from the root. */
+function orphan(tree: DataTree, reached: readonly string[], expected: ExpectedTree): Difference | undefined {
+  const known = new Set(reached);
+  const path = tree.view.find((node) => !known.has(node.path))?.path;
+  if (path === undefined) return undefined;
+  return (expected.get(path) === undefined ? differences.znodeExtra : differences.childUnlisted).with({ path });
+}
+
+/** Nobody would delete an ephemeral, a container or a TTL node that is not in its list. */
+function unlisted(
+  path: string,
+  { ephemeralOwner }: DataNode,
+  tree: DataTree,
+  containers: ReadonlySet<string>,
+): Difference | undefined {
+  if (ephemeralOwner === NO_SESSION) return undefined;
+  const owner = isSession(ephemeralOwner) ? ephemeralOwner : undefined;
+  const list = owner === undefined ? containers : tree.getEphemerals(owner);
+  return list.has(path) ? undefined : differences.znodeListing.with({ path, owner, isListed: false });
+}
+
+function wronglyListed(tree: DataTree): Difference | undefined {
+  for (const owner of tree.sessionsWithEphemerals)
+    for (const path of tree.getEphemerals(owner))
+      if (tree.getNode(path)?.ephemeralOwner !== owner)
+        return differences.znodeListing.with({ path, owner, isListed: true });
+  for (const path of tree.containers)
+    if (!isContainerOrTtl(tree.getNode(path)?.ephemeralOwner ?? NO_SESSION))
+      return differences.znodeListing.with({ path, owner: undefined, isListed: true });
+  return undefined;
+}

@@ -1,0 +1,127 @@
+import type { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
+import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
+import type { ZKDatabase } from '../../../protocol/database/zk-database.ts';
+import type { Release } from '../../../protocol/release/release.ts';
+import type { TrialSnapshot } from '../../checkers/state/inspection.ts';
+import type { RandomStream } from '../../kernel/random.ts';
+import { emptyDatabase, restoreAside } from './recover-aside.ts';
+
+/** The work for one txn of weight 1, in znodes of a trial. */
+const ZNODES_PER_TXN = 0.25;
+/** A trial takes as long as this many znodes, however small the tree is. */
+const FIXED_WORK = 16;
+/** A snapshot spans up to 2 to the power of this many txns. Short ones are as likely as long ones. */
+const MOST_DOUBLINGS = 6;
+/** The usual txn has this many points at which a snapshot may read: see DataTree.betweenChanges. */
+const POINTS_PER_TXN = 3;
+
+/** A snapshot that is being taken. */
+interface Trial {
+  /** Undefined until it has begun. */
+  snapshot: FuzzySnapshot | undefined;
+  /** How many points pass before the snapshot begins, or reads again. */
+  wait: number;
+  /** The most points between two reads. */
+  readonly longestWait: number;
+  isComplete: boolean;
+  /** The txns that were applied since the trial began, with the one in which it began. */
+  readonly txns: Txn[];
+}
+
+/**
+ * Applies the committed txns to a database of its own, and takes fuzzy snapshots of it meanwhile. Each is restored as
+ * soon as it is complete. A server may do the same: its snapshot thread begins at any point, and runs at any speed.
+ *
+ * A snapshot of a run seldom spans a txn, and is seldom loaded before later txns have healed its mistakes. Here each
+ * does and is. The larger the tree, the fewer trials begin, so the work for each txn does not grow.
+ */
+export class TrialSnapshots {
+  readonly #random: RandomStream;
+  readonly #effort: number;
+  readonly #release: () => Release;
+  readonly #onTrial: (trial: TrialSnapshot) => void;
+  readonly #database: ZKDatabase;
+  #trials: Trial[] = [];
+
+  /** `release` gives the release of some server. */
+  constructor(
+    random: RandomStream,
+    effort: number,
+    release: () => Release,
+    onTrial: (trial: TrialSnapshot) => void,
+  ) {
+    this.#random = random;
+    this.#effort = effort;
+    this.#release = release;
+    this.#onTrial = onTrial;
+    this.#database = emptyDatabase(release());
+    this.#database.tree.betweenChanges = () => {
+      for (const trial of this.#trials) if (trial.wait-- === 0) this.#read(trial);
+    };
+  }
+
+  apply(txn: Txn): void {
+    this.#addTrials(txn.body);
+    this.#database.apply(txn);
+    for (const trial of this.#trials) trial.txns.push(txn);
+    if (this.#trials.some(isComplete)) this.#restoreComplete();
+  }
+
+  /** No more txns follow. */
+  finish(): void {
+    for (const trial of this.#trials) trial.isComplete = trial.snapshot?.step(Infinity) ?? false;
+    this.#restoreComplete();
+  }
+
+  #addTrials(body: TxnBody): void {
+    const work = this.#effort * weightOf(body) * ZNODES_PER_TXN;
+    const mean = work / (FIXED_WORK + this.#database.tree.nodeCount);
+    for (let count = Math.floor(mean + this.#random.unit()); count > 0; count--)
+      this.#trials.push({
+        snapshot: undefined,
+        wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + partsOf(body)),
+        longestWait: POINTS_PER_TXN << this.#random.int(MOST_DOUBLINGS),
+        isComplete: false,
+        txns: [],
+      });
+  }
+
+  /** A snapshot reads the tree in two or three goes on average. The first may read nothing but zxid and sessions. */
+  #read(trial: Trial): void {
+    const isFirst = trial.snapshot === undefined;
+    const { nodeCount } = this.#database.tree;
+    const isLast = !isFirst && this.#random.chance(0.5);
+    const nodes = isLast ? Infinity : isFirst && this.#random.chance(0.25) ? 0 : this.#random.int(nodeCount - 1);
+    trial.snapshot ??= this.#database.startSnapshot();
+    trial.isComplete = trial.snapshot.step(nodes);
+    trial.wait = trial.isComplete ? -1 : this.#random.int(trial.longestWait);
+  }
+
+  #restoreComplete(): void {
+    const complete = this.#trials.filter(isComplete);
+    this.#trials = this.#trials.filter((trial) => !trial.isComplete);
+    for (const { snapshot, txns } of complete) {
+      const [first, last] = [txns[0], txns.at(-1)];
+      if (snapshot === undefined || first === undefined || last === undefined) continue;
+      const { zxid } = snapshot;
+      const logged = txns.filter((txn) => txn.zxid > zxid);
+      const outcome = restoreAside(snapshot.snapshot(), logged, this.#release());
+      this.#onTrial({ kind: 'snapshot', zxid, first, last, outcome });
+    }
+  }
+}
+
+const isComplete = (trial: Trial): boolean => trial.isComplete;
+
+/** The operations of a multi, or the ephemerals of a closed session. */
+function partsOf(body: TxnBody): number {
+  if (body.type === 'multi') return body.txns.length;
+  return body.type === 'closeSession' ? body.paths.length : 0;
+}
+
+/** The more znodes a txn changes, the more a snapshot can show of it in part. */
+function weightOf(body: TxnBody): number {
+  if (hasFailed(body)) return 0;
+  if (body.type === 'setData') return 1;
+  return partsOf(body) > 0 ? 16 : 4;
+}
