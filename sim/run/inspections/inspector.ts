@@ -31,7 +31,7 @@ const DISK_CHANCES: Readonly<Partial<Record<TraceEventType, number>>> = {
 const MEMORY_CHANCE = { usual: 0.02, first: 0.5 };
 
 /** The work that each event of the run pays for, in znodes or txns that are read. */
-const WORK_PER_EVENT = { disk: 0.05, memory: 0.02 };
+const WORK_PER_EVENT = { disk: 0.03, memory: 0.008 };
 /** An inspection takes as long as this many znodes, however little there is to read. */
 const FIXED_WORK = { disk: 40, memory: 8 };
 
@@ -82,7 +82,10 @@ export class Inspector implements TraceSink {
     }
     if (type === 'serving') this.#fresh.add(party);
     // A disk reports a flush between two steps of its server, so the checkers know all that the server has done.
-    if (type === 'logFlushed' && this.#isDue('memory', MEMORY_CHANCE[this.#fresh.delete(party) ? 'first' : 'usual']))
+    if (
+      type === 'logFlushed' &&
+      this.#isDue('memory', MEMORY_CHANCE[this.#fresh.delete(party) ? 'first' : 'usual'])
+    )
       this.#inspectMemory(this.#server(party));
     if (this.#isDue('disk', DISK_CHANCES[type] ?? 0)) this.#inspectDisk(this.#server(party));
   }
@@ -106,7 +109,12 @@ export class Inspector implements TraceSink {
     if (peer?.isServing !== true) return;
     const { database, configuration } = peer;
     this.#charge('memory', database.tree.nodeCount + database.sessionsWithTimeouts.size);
-    this.#checkers.inspect(this.#cluster.queue.now, { kind: 'memory', server: party, database, configuration });
+    this.#checkers.inspect(this.#cluster.queue.now, {
+      kind: 'memory',
+      server: party,
+      database,
+      configuration,
+    });
   }
 
   /** Without fsyncs of the log, ZooKeeper promises nothing for a loss of power. */

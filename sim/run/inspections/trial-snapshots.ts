@@ -7,7 +7,7 @@ import type { RandomStream } from '../../kernel/random.ts';
 import { emptyDatabase, restoreAside } from './recover-aside.ts';
 
 /** The work for one txn of weight 1, in znodes of a trial. */
-const ZNODES_PER_TXN = 0.25;
+const ZNODES_PER_TXN = 0.75;
 /** A trial takes as long as this many znodes, however small the tree is. */
 const FIXED_WORK = 16;
 /** A snapshot spans up to 2 to the power of this many txns. Short ones are as likely as long ones. */
@@ -91,7 +91,11 @@ export class TrialSnapshots {
     const isFirst = trial.snapshot === undefined;
     const { nodeCount } = this.#database.tree;
     const isLast = !isFirst && this.#random.chance(0.5);
-    const nodes = isLast ? Infinity : isFirst && this.#random.chance(0.25) ? 0 : this.#random.int(nodeCount - 1);
+    const nodes = isLast
+      ? Infinity
+      : isFirst && this.#random.chance(0.25)
+        ? 0
+        : this.#random.int(nodeCount - 1);
     trial.snapshot ??= this.#database.startSnapshot();
     trial.isComplete = trial.snapshot.step(nodes);
     trial.wait = trial.isComplete ? -1 : this.#random.int(trial.longestWait);
