@@ -10,7 +10,7 @@
   mistake: After a restart, a server takes its acceptedEpoch for its currentEpoch.
   file: protocol/storage/recovery.ts
   from: |-
-    const currentEpoch = Math.max(files.currentEpoch ?? ofHistory, ofHistory);
+    const currentEpoch = Math.max(unrenamed ?? files.currentEpoch ?? ofHistory, ofHistory);
   to: |-
     const currentEpoch = Math.max(files.acceptedEpoch ?? ofHistory, ofHistory);
 
