@@ -171,6 +171,7 @@ export function quorumAddressIn({ servers }: Configuration, voter: Sid): string 
 export function serverIn({ servers }: Configuration, server: ServerSpec): ServerSpec {
   const spec = servers.find(({ sid }) => sid === server.sid);
   if (spec === undefined) return { ...server, learnerType: 'PARTICIPANT' };
+  if (spec === server) return server;
   const { learnerType, quorumPort, electionPort, clientAddress } = spec;
   const clientPort = clientAddress === undefined ? server.clientPort : spec.clientPort;
   return { ...server, learnerType, quorumPort, electionPort, clientPort };

@@ -4,7 +4,7 @@
  * connection, allocates nothing; an array that is replaced when it is empty costs about three times as much.
  */
 export class Queue<T> {
-  #ring: (T | undefined)[] = emptyRing(SMALLEST);
+  #ring: (T | undefined)[] = emptyRing();
   #head = 0;
   #size = 0;
 
@@ -42,37 +42,48 @@ export class Queue<T> {
   }
 
   some(test: (item: T) => boolean): boolean {
-    for (const item of this) if (test(item)) return true;
+    for (let i = 0; i < this.#size; i++) if (test(this.#at(i))) return true;
     return false;
   }
 
-  *[Symbol.iterator](): Generator<T> {
-    for (let i = 0; i < this.#size; i++) yield this.#ring[(this.#head + i) & (this.#ring.length - 1)] as T;
+  [Symbol.iterator](): Iterator<T> {
+    return this.toArray().values();
+  }
+
+  toArray(): T[] {
+    const items: T[] = [];
+    for (let i = 0; i < this.#size; i++) items.push(this.#at(i));
+    return items;
   }
 
   /** Removes and returns everything. */
   drain(): T[] {
-    const items = [...this];
+    const items = this.toArray();
     this.clear();
     return items;
   }
 
   clear(): void {
-    this.#ring = emptyRing(SMALLEST);
+    this.#ring = emptyRing();
     this.#head = 0;
     this.#size = 0;
   }
 
+  #at(index: number): T {
+    return this.#ring[(this.#head + index) & (this.#ring.length - 1)] as T;
+  }
+
   #grow(): void {
-    const items = [...this];
-    this.#ring = [...items, ...emptyRing<T>(items.length)];
+    const ring = emptyRing<T>();
+    for (let i = ring.length; i < 2 * this.#size; i++) ring.push(undefined);
+    for (let i = 0; i < this.#size; i++) ring[i] = this.#at(i);
+    this.#ring = ring;
     this.#head = 0;
   }
 }
 
-/** The number of slots is always a power of two. */
-const SMALLEST = 4;
 /** A larger ring is released when it is empty. */
 const LARGEST_KEPT = 1024;
 
-const emptyRing = <T>(slots: number): (T | undefined)[] => new Array<T | undefined>(slots).fill(undefined);
+/** The number of slots is always a power of two. */
+const emptyRing = <T>(): (T | undefined)[] => [undefined, undefined, undefined, undefined];

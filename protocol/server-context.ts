@@ -51,7 +51,7 @@ export function startsStandalone({ sid, config, durable }: ServerInit): boolean 
   const { servers } = config.reconfigEnabled
     ? (durable.configuration?.current ?? config)
     : initialConfiguration(config, sid);
-  return isStandalone({ ...config, servers });
+  return isStandalone({ standaloneEnabled: config.standaloneEnabled, servers });
 }
 
 export class ServerContext {

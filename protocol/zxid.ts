@@ -17,7 +17,8 @@ export const UNKNOWN_ZXID = Number.MIN_SAFE_INTEGER as Zxid;
 
 export const makeZxid = (epoch: number, counter: number): Zxid => (epoch * COUNTERS + counter) as Zxid;
 export const epochOf = (zxid: Zxid): number => Math.floor(zxid / COUNTERS);
-export const counterOf = (zxid: Zxid): number => zxid % COUNTERS;
+/** PERF: without `%`, which is a call into C for numbers of this size. */
+export const counterOf = (zxid: Zxid): number => zxid - Math.trunc(zxid / COUNTERS) * COUNTERS;
 export const nextZxid = (zxid: Zxid): Zxid => (zxid + 1) as Zxid;
 export const previousZxid = (zxid: Zxid): Zxid => (zxid - 1) as Zxid;
 

@@ -144,7 +144,7 @@ export class ZooKeeperClient implements ClientProcess {
       this.#passwd = init.session.passwd;
       this.#seenRwServerBefore = true;
     }
-    this.#sendThread = new SendThread({ ...init, release, library }, this.#sendThreadUser());
+    this.#sendThread = new SendThread(Object.assign({}, init, { release, library }), this.#sendThreadUser());
   }
 
   get state(): ClientState {

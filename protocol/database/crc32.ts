@@ -23,7 +23,7 @@ export function crcInt(state: number, value: number): number {
 
 /** Eight bytes, most significant first. The value must be a safe integer. */
 export const crcLong = (state: number, value: number): number =>
-  crcInt(crcInt(state, Math.floor(value / 2 ** 32)), value % 2 ** 32);
+  crcInt(crcInt(state, Math.floor(value / 2 ** 32)), value | 0);
 
 export function crcBytes(state: number, bytes: Uint8Array): number {
   const words = bytes.length & ~3;

@@ -225,10 +225,19 @@ export class FastLeaderElection {
   #notification({ leader, zxid, peerEpoch }: Candidate, electionEpoch: number): Notification {
     const state = this.#init.peer.serverState;
     const { config, membership, release } = this.#context;
-    const notification = { type: 'notification', state, leader, zxid, peerEpoch, electionEpoch } as const;
-    if (!config.reconfigEnabled) return notification;
+    const type = 'notification';
+    if (!config.reconfigEnabled) return { type, state, leader, zxid, peerEpoch, electionEpoch };
+    const notification = {
+      type,
+      state,
+      leader,
+      zxid,
+      peerEpoch,
+      electionEpoch,
+      config: membership.current,
+    } as const;
     const next = membership.isJoining(leader) && !release.joiningServerBlocksTheElection;
-    return { ...notification, config: membership.current, ...(next && { next: membership.lastSeen }) };
+    return next ? { next: membership.lastSeen, ...notification } : notification;
   }
 
   // ------------------------------------------------------------------------------------- lookForLeader's loop

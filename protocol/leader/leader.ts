@@ -185,7 +185,7 @@ export class Leader {
     if (!spreadsMembers) return newLeader;
     const isCommitted =
       config.reconfigEnabled && this.hasReached('broadcast') && !release.proposedMembersApplyEarly;
-    return { ...newLeader, config: isCommitted ? membership.current : membership.lastSeen };
+    return { config: isCommitted ? membership.current : membership.lastSeen, ...newLeader };
   }
 
   /** Whether a quorum of this configuration gets each proposal. */

@@ -41,7 +41,7 @@ const fieldsOf = (value: unknown): Fields =>
 export function pack(txns: readonly Txn[]): PackedTxns {
   const packer = new Packer();
   for (const [index, txn] of txns.entries()) packer.write(txn, txns[index - 1]);
-  return { count: txns.length, bytes: Uint8Array.from(packer.bytes), table: packer.table };
+  return { count: txns.length, bytes: new Uint8Array(packer.bytes), table: packer.table };
 }
 
 /** Equal txns, but not the same objects. */
@@ -52,10 +52,14 @@ export function unpack(packed: PackedTxns): Txn[] {
   return txns;
 }
 
+const areSame = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((name, index) => name === b[index]);
+
 class Packer {
   readonly bytes: number[] = [];
   readonly table: unknown[] = [];
   readonly #indexes = new Map<unknown, number>();
+  readonly #names: { readonly names: readonly string[]; readonly index: number }[] = [];
   readonly #number = new DataView(new ArrayBuffer(8));
 
   write(value: unknown, before: unknown): void {
@@ -88,13 +92,21 @@ class Packer {
 
   #writeObject(fields: Fields, before: Fields): void {
     const names = Object.keys(fields);
-    this.#head(Kind.OBJECT, this.#indexOf(names.map((name) => `${name},`).join('')));
+    this.#head(Kind.OBJECT, this.#indexOfNames(names));
     for (const name of names) this.write(fields[name], before[name]);
   }
 
+  /** There are only a few lists of names. */
+  #indexOfNames(names: readonly string[]): number {
+    for (const known of this.#names) if (areSame(known.names, names)) return known.index;
+    const index = this.table.push(names) - 1;
+    this.#names.push({ names, index });
+    return index;
+  }
+
   #indexOf(value: unknown): number {
-    const index = this.#indexes.get(value) ?? this.table.push(value) - 1;
-    this.#indexes.set(value, index);
+    let index = this.#indexes.get(value);
+    if (index === undefined) this.#indexes.set(value, (index = this.table.push(value) - 1));
     return index;
   }
 
@@ -109,7 +121,6 @@ class Packer {
 class Unpacker {
   readonly #packed: PackedTxns;
   readonly #view: DataView;
-  readonly #names: (readonly string[] | undefined)[] = [];
   #at = 0;
 
   constructor(packed: PackedTxns) {
@@ -139,7 +150,7 @@ class Unpacker {
   }
 
   #readObject(index: number, before: Fields): Fields {
-    const names = (this.#names[index] ??= String(this.#packed.table[index]).split(',').slice(0, -1));
+    const names = this.#packed.table[index] as readonly string[];
     const fields: Record<string, unknown> = {};
     for (const name of names) fields[name] = this.read(before[name]);
     return fields;

@@ -48,7 +48,7 @@ class LongRecords implements OwnRecords {
   }
 
   push(txn: Txn): void {
-    if (txn.zxid % BLOCK === 0 && this.#newest.length > 0) {
+    if ((txn.zxid & (BLOCK - 1)) === 0 && this.#newest.length > 0) {
       this.#blocks.push(packOnce(this.#newest));
       this.#newest = [];
     }

@@ -1,4 +1,4 @@
-import type { Acl, Txn } from '../database/txn.ts';
+import type { Acl, Txn, TxnBody } from '../database/txn.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
@@ -9,8 +9,9 @@ const HEADER_BYTES = 45;
 /** What a snapshot has for each znode besides its path and data. */
 export const STAT_BYTES = 68;
 
-export function sizeOfTxn(txn: Txn): number {
-  const { body } = txn;
+export const sizeOfTxn = ({ body }: Txn): number => sizeOfBody(body);
+
+function sizeOfBody(body: TxnBody): number {
   switch (body.type) {
     case 'create':
     case 'create2':
@@ -27,7 +28,7 @@ export function sizeOfTxn(txn: Txn): number {
     case 'check':
       return HEADER_BYTES + body.path.length + 8;
     case 'multi':
-      return body.txns.reduce((bytes, sub) => bytes + sizeOfTxn({ ...txn, body: sub }), HEADER_BYTES);
+      return body.txns.reduce((bytes, sub) => bytes + sizeOfBody(sub), HEADER_BYTES);
     case 'createSession':
     case 'error':
       return HEADER_BYTES + 4;

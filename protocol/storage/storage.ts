@@ -341,13 +341,13 @@ export class Storage {
   }
 
   #finishOldest(write: DiskWrite): Write {
-    return defined(this.#writes[write].shift(), () => `an unfinished write of the ${write}`);
+    return defined(this.#writes[write].shift(), 'an unfinished write');
   }
 
   #continueIfIdle(): void {
-    if (Object.values(this.#writes).some((writes) => writes.length > 0)) return;
     const then = this.#whenIdle;
+    if (then === undefined || Object.values(this.#writes).some((writes) => writes.length > 0)) return;
     this.#whenIdle = undefined;
-    then?.();
+    then();
   }
 }

@@ -11,9 +11,9 @@ export function frameLength(packet: ClientPacket | ServerPacket): number {
     case 'request':
       return lengthOf(requestPacket, packet);
     case 'connectRequest':
-      return lengthOf(connectRequest, { ...packet, readOnly: false });
+      return lengthOf(connectRequest, withReadOnly(packet));
     case 'connectResponse':
-      return lengthOf(connectResponse, { ...packet, readOnly: false });
+      return lengthOf(connectResponse, withReadOnly(packet));
     case 'isro':
     case 'isroAnswer':
       // No frames. The four bytes of the word are where the length of a frame would be.
@@ -23,3 +23,9 @@ export function frameLength(packet: ClientPacket | ServerPacket): number {
       return replyLength(packet);
   }
 }
+
+/** Its value makes no difference to the length. */
+const withReadOnly = <Connect extends object>(packet: Connect): Connect & { readonly readOnly: boolean } => ({
+  readOnly: false,
+  ...packet,
+});

@@ -11,6 +11,7 @@ import type { EventOf } from '../trace/trace-events.ts';
 import { partyNames, type PartyNames } from '../trace/party-names.ts';
 import type { CodeView } from '../workload/client-code.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
+import { Stalls } from './promises/stalls/stalls.ts';
 import { ClientRecord, type Operation } from './state/client-record.ts';
 import { CommittedLog } from './state/committed-log.ts';
 import { Configurations } from './state/configurations.ts';
@@ -48,6 +49,8 @@ export class CheckerContext {
   readonly quotas: QuotaDecisions;
   readonly states: ExpectedStates;
   readonly applications: Applications;
+  /** Where each server is stuck, for the evidence of an ensemble that does not settle. */
+  readonly stalls: Stalls;
   /**
    * Long runs forget old txns and old states of the tree. A checker that looks further back than servers and open
    * operations do, or that keeps something for each txn, calls `horizon.add({ oldestNeeded, forgetBefore })` once.
@@ -74,6 +77,7 @@ export class CheckerContext {
     this.quotas = new QuotaDecisions(plan, this.model.tree, this.log);
     this.codeView = codeView;
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });
+    this.stalls = new Stalls(this);
     this.horizon = new Horizon(this);
     for (const user of [this.log, this.model.tree, this.quotas]) this.horizon.add(user);
     this.states = new ExpectedStates(this);
@@ -87,6 +91,7 @@ export class CheckerContext {
       this.model,
       this.quotas,
       this.configurations,
+      this.stalls,
       ...(plan.inspections === undefined ? [] : [this.states]),
       ...(plan.clients.some(({ code }) => code !== undefined) ? [this.applications] : []),
     ];

@@ -1,4 +1,5 @@
 import type { Txn } from '../../protocol/database/txn.ts';
+import type { PacketType } from '../../protocol/packets.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { reporterNames } from '../trace/party-names.ts';
@@ -34,7 +35,13 @@ import { ServersEqual } from './promises/servers-equal.ts';
 import { SessionReads } from './promises/session-reads.ts';
 import { SessionsAndEphemerals } from './promises/sessions-and-ephemerals.ts';
 import { SyncedReads } from './promises/synced-reads.ts';
-import type { EventHandler, TraceReader } from './trace-reader.ts';
+import {
+  type EventHandler,
+  type EventHandlers,
+  readsPacket,
+  tablesIn,
+  type TraceReader,
+} from './trace-reader.ts';
 import { Watches } from './promises/watches.ts';
 import type { WaitingClient } from '../trace/result.ts';
 import type { CodeView } from '../workload/client-code.ts';
@@ -73,17 +80,40 @@ const CODE_CHECKERS: { readonly [Name in CodePromiseName]: CheckerClass<Name> } 
 /** For external programs, only those checkers run that need nothing but the programs' assertions. */
 const STATED: readonly CodePromiseName[] = ['mutual-exclusion', 'rising-tokens', 'deadlines-met'];
 
-function handlersByType(
-  readers: readonly TraceReader[],
-): ReadonlyMap<TraceEventType, readonly EventHandler[]> {
-  const byType = new Map<TraceEventType, EventHandler[]>();
-  for (const reader of readers) {
-    const isOfCode = judgesCode(reader);
-    for (const [type, handler] of Object.entries(reader.handlers) as [TraceEventType, EventHandler][])
-      getOrAdd(byType, type, () => []).push(isOfCode ? perProcess(handler) : handler);
+/** The handlers of all readers, by the type of their event, and for `delivered` by the type of the packet. */
+class Routes {
+  readonly #byEvent = new Map<string, EventHandler[]>();
+  readonly #byPacket = new Map<PacketType, readonly EventHandler[]>();
+  readonly #ofPackets: { readonly table: EventHandlers; readonly handler: EventHandler }[] = [];
+
+  add(reader: TraceReader, isOfCode: boolean): void {
+    for (const table of tablesIn(reader.handlers))
+      for (const type in table) {
+        const own = table[type as TraceEventType] as EventHandler | undefined;
+        if (typeof own !== 'function') continue;
+        const handler = isOfCode ? perProcess(own) : own;
+        getOrAdd(this.#byEvent, type, noHandlers).push(handler);
+        if (type === 'delivered') this.#ofPackets.push({ table, handler });
+      }
   }
-  return byType;
+
+  ofType(type: TraceEventType): readonly EventHandler[] | undefined {
+    return this.#byEvent.get(type);
+  }
+
+  ofPacket(type: PacketType): readonly EventHandler[] {
+    return this.#byPacket.get(type) ?? this.#addPacket(type);
+  }
+
+  #addPacket(type: PacketType): readonly EventHandler[] {
+    const handlers = noHandlers();
+    for (const { table, handler } of this.#ofPackets) if (readsPacket(table, type)) handlers.push(handler);
+    this.#byPacket.set(type, handlers);
+    return handlers;
+  }
 }
+
+const noHandlers = (): EventHandler[] => [];
 
 const judgesCode = (reader: TraceReader): boolean =>
   Object.values(CODE_CHECKERS).some((checker) => reader instanceof checker);
@@ -100,8 +130,7 @@ const perProcess =
 export class CheckerSuite implements TraceSink {
   readonly knowsSeats = true;
   readonly checkers: readonly PromiseChecker[];
-  /** For each type of event, the handlers of all readers that need it. Most events have none. */
-  readonly #handlers: ReadonlyMap<TraceEventType, readonly EventHandler[]>;
+  readonly #routes = new Routes();
 
   readonly #context: CheckerContext;
   readonly #progress: CodeProgresses | undefined;
@@ -123,16 +152,18 @@ export class CheckerSuite implements TraceSink {
     this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
     // This checker lists the waiting clients even if a check has replaced its promise.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);
-    this.#handlers = handlersByType([...context.readers, ...builtIn, ...own, context.servers]);
+    for (const reader of [...context.readers, ...builtIn, ...own, context.servers])
+      this.#routes.add(reader, ofClients.length > 0 && judgesCode(reader));
   }
 
   reads(type: TraceEventType): boolean {
-    return this.#handlers.has(type);
+    return this.#routes.ofType(type) !== undefined;
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     this.#context.now = at;
-    const handlers = this.#handlers.get(event.type);
+    const handlers =
+      event.type === 'delivered' ? this.#routes.ofPacket(event.packet.type) : this.#routes.ofType(event.type);
     if (handlers !== undefined) for (const handler of handlers) handler(party, event, at);
   }
 

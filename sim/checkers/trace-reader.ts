@@ -1,3 +1,4 @@
+import type { PacketType } from '../../protocol/packets.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
 import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -5,6 +6,11 @@ import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/tr
 /** One function for each type of event that a reader needs. */
 export type EventHandlers = {
   readonly [T in TraceEventType]?: (party: Party, event: EventOf<T>, at: Micros) => void;
+} & {
+  /** `delivered` gets only these packets; by default it gets all. PERF: half of all events are packets. */
+  readonly packets?: readonly PacketType[];
+  /** The handlers of these tables are called too, after those of this table and in this order. */
+  readonly parts?: readonly EventHandlers[];
 };
 
 /** The handler of one type, once the type of its event is known to match. */
@@ -15,25 +21,22 @@ export abstract class TraceReader implements TraceSink {
   abstract readonly handlers: EventHandlers;
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    const handler = this.handlers[event.type] as EventHandler | undefined;
-    handler?.(party, event, at);
+    const packet = event.type === 'delivered' ? event.packet.type : undefined;
+    for (const table of tablesIn(this.handlers))
+      if (packet === undefined || readsPacket(table, packet))
+        (table[event.type] as EventHandler | undefined)?.(party, event, at);
   }
 }
 
 /** One table of handlers that calls those of all these tables, in this order. */
-export function allOf(...tables: readonly EventHandlers[]): EventHandlers {
-  const merged: Partial<Record<TraceEventType, EventHandler>> = {};
-  for (const table of tables)
-    for (const [type, handler] of Object.entries(table) as [TraceEventType, EventHandler][]) {
-      const earlier = merged[type];
-      merged[type] = earlier === undefined ? handler : inTurn(earlier, handler);
-    }
-  return merged;
+export const allOf = (...parts: readonly EventHandlers[]): EventHandlers => ({ parts });
+
+/** The table and all its parts, in the order in which their handlers are called. */
+export function tablesIn(table: EventHandlers, into: EventHandlers[] = []): readonly EventHandlers[] {
+  into.push(table);
+  for (const part of table.parts ?? []) tablesIn(part, into);
+  return into;
 }
 
-const inTurn =
-  (first: EventHandler, second: EventHandler): EventHandler =>
-  (party, event, at) => {
-    first(party, event, at);
-    second(party, event, at);
-  };
+export const readsPacket = ({ packets }: EventHandlers, type: PacketType): boolean =>
+  packets === undefined || packets.includes(type);

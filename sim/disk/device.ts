@@ -1,6 +1,6 @@
 import type { DiskWrite } from '../../protocol/host.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import { type Distribution, sample, typicalMs } from '../kernel/distributions.ts';
+import { type Distribution, typicalMs } from '../kernel/distributions.ts';
 import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
 import { SameInstantCounter, type KeyedDraws } from '../kernel/keyed-draws.ts';
 import type { Random } from '../kernel/random.ts';
@@ -70,7 +70,7 @@ export interface DeviceInit {
 export abstract class Device {
   readonly #init: DeviceInit;
   readonly #draws: KeyedDraws;
-  readonly #nth = new SameInstantCounter(Object.keys(DRAWS).length);
+  readonly #nth = new SameInstantCounter();
 
   protected speed: DiskPlan;
   #isStalled = false;
@@ -229,12 +229,9 @@ export abstract class Device {
   #duration({ kind, bytes = 0, serializationMs = 0 }: Operation): Micros {
     const { now } = this.#init.queue;
     const nth = this.#nth.next(DRAWS[kind], now);
-    const u1 = this.#draws.draw(this.#init.sid, DRAWS[kind], now, nth, 0);
-    const u2 = this.#draws.draw(this.#init.sid, DRAWS[kind], now, nth, 1);
+    const fsync = this.#draws.time(this.speed.fsync, this.#init.sid, DRAWS[kind], now, nth);
     const isUnsynced = kind === 'flush' && !this.forceSync;
-    const duration = isUnsynced
-      ? UNSYNCED_FLUSH
-      : sample(this.speed.fsync, u1, u2) + this.transferTime(bytes) + fromMs(serializationMs);
+    const duration = isUnsynced ? UNSYNCED_FLUSH : fsync + this.transferTime(bytes) + fromMs(serializationMs);
     return this.refusesData ? Math.max(duration, FASTEST_FAILURE) : duration;
   }
 

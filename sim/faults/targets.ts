@@ -25,16 +25,23 @@ export function resolveTargets(
   processes: Processes,
   context: TargetContext,
 ): readonly Party[] {
-  const parties = targets.flatMap((target) => {
-    if (target.kind === 'server')
-      return processes.servers.filter(({ sid }) => sid === target.sid).map(partyOf);
-    if (target.kind === 'client')
-      return processes.clients.filter(({ name }) => name === target.name).map(partyOf);
-    if (target.kind === 'site') return processes.sites.partiesIn(target.name);
-    if (target.kind === 'lastStruck') return context.lastStruck;
-    return WHO_IS[target.kind](processes, context).map(partyOf);
-  });
-  return [...new Set(parties)];
+  const parties = new Set<Party>();
+  for (const target of targets)
+    for (const party of resolveTarget(target, processes, context)) parties.add(party);
+  return [...parties];
+}
+
+export function resolveTarget(
+  target: Target,
+  processes: Processes,
+  context: TargetContext,
+): readonly Party[] {
+  if (target.kind === 'server') return processes.servers.filter(({ sid }) => sid === target.sid).map(partyOf);
+  if (target.kind === 'client')
+    return processes.clients.filter(({ name }) => name === target.name).map(partyOf);
+  if (target.kind === 'site') return processes.sites.partiesIn(target.name);
+  if (target.kind === 'lastStruck') return context.lastStruck;
+  return WHO_IS[target.kind](processes, context).map(partyOf);
 }
 
 type Process = Server | Client;
@@ -70,7 +77,10 @@ const WHO_IS: Readonly<
   rest: () => [],
 };
 
-const leaderOf = (processes: Processes): readonly Server[] => [processes.leader() ?? []].flat();
+function leaderOf(processes: Processes): readonly Server[] {
+  const leader = processes.leader();
+  return leader === undefined ? [] : [leader];
+}
 
 /**
  * The clients that hold a lock or lead. In the recipes, that is the owner of the lowest sequential ephemeral below a

@@ -8,7 +8,7 @@ import type { TraceEvent, TraceSink } from '../trace/trace-events.ts';
 import type { Processes } from '../process/processes.ts';
 import { isChained } from '../plan/chain.ts';
 import type { ActiveFault, FaultRunner } from './fault-runner.ts';
-import { resolveTargets, type TargetContext } from './targets.ts';
+import { resolveTarget } from './targets.ts';
 import { textKey, type KeyedDraws } from '../kernel/keyed-draws.ts';
 import { matchesFields } from '../trace/event-fields.ts';
 
@@ -169,10 +169,10 @@ export class Timeline implements TraceSink {
   }
 
   #isOn({ when: { on }, emitter }: Waiting, party: Party): boolean {
-    return (
-      on === undefined ||
-      resolveTargets([on], this.#init.processes, { ...WITHOUT_FAULT, emitter }).includes(party)
-    );
+    if (on === undefined) return true;
+    // Without a fault, nobody was struck and nothing is drawn.
+    const context = { repetition: 0, lastStruck: [], emitter, draw: drawNothing };
+    return resolveTarget(on, this.#init.processes, context).includes(party);
   }
 
   // ----------------------------------------------------------------------------------------- injections and ends
@@ -213,8 +213,7 @@ export class Timeline implements TraceSink {
   }
 }
 
-/** This context serves to find out who has a role, without a fault. */
-const WITHOUT_FAULT: TargetContext = { repetition: 0, lastStruck: [], draw: () => 0 };
+const drawNothing = (): number => 0;
 
 const causeOf = ({ event, count }: When): string => `when ${event}, number ${String(count)}`;
 

@@ -1,4 +1,4 @@
-import { assert } from '../../protocol/assert.ts';
+import { AssertionFailure } from '../../protocol/assert.ts';
 import type { Micros } from './time.ts';
 
 /**
@@ -37,10 +37,15 @@ export class EventQueue {
     return this.#heap[0]?.at;
   }
 
-  /** Schedules `run` for the time `at` (whole µs, not in the past). */
-  schedule(at: Micros, run: () => void): Scheduled {
-    assert(at >= this.now, () => `scheduled in the past: ${at} at ${this.now}`);
-    const entry = new Scheduled(at, this.#sequence++, run);
+  /**
+   * Schedules `run` for the time `at` (whole µs, not in the past). PERF: hot code passes the same function each time,
+   * and a `subject` for it, because a new closure costs more than the entry itself.
+   */
+  schedule(at: Micros, run: () => void): Scheduled;
+  schedule<Subject>(at: Micros, run: (subject: Subject) => void, subject: Subject): Scheduled;
+  schedule(at: Micros, run: (subject: never) => void, subject?: unknown): Scheduled {
+    if (!(at >= this.now)) throw new AssertionFailure(`scheduled in the past: ${at} at ${this.now}`);
+    const entry = new Scheduled(at, this.#sequence++, run as Run, subject);
     this.#heap.push(entry);
     this.#siftUp(this.#heap.length - 1, entry);
     return entry;
@@ -64,7 +69,7 @@ export class EventQueue {
     this.processed++;
     const run = entry.run;
     entry.run = undefined;
-    run();
+    run(entry.subject);
     return true;
   }
 
@@ -108,15 +113,17 @@ export class EventQueue {
     for (;;) {
       const first = 4 * hole + 1;
       let least = first;
-      let child = heap[first];
+      // PERF: V8 gives up its optimized code for a read behind the end of an array.
+      let child = first < heap.length ? heap[first] : undefined;
+      if (child === undefined) break;
       for (let i = first + 1; i < first + 4 && i < heap.length; i++) {
         const other = heap[i];
-        if (child !== undefined && other !== undefined && isBefore(other, child)) {
+        if (other !== undefined && isBefore(other, child)) {
           least = i;
           child = other;
         }
       }
-      if (child === undefined || !isBefore(child, entry)) break;
+      if (!isBefore(child, entry)) break;
       heap[hole] = child;
       hole = least;
     }
@@ -124,17 +131,21 @@ export class EventQueue {
   }
 }
 
+type Run = (subject: unknown) => void;
+
 /** An entry of the queue, which also serves as the handle for `cancel`. Others may read `at`. */
 export class Scheduled {
   readonly at: Micros;
   readonly sequence: number;
   /** Undefined after it has run or was cancelled. */
-  run: (() => void) | undefined;
+  run: Run | undefined;
+  readonly subject: unknown;
 
-  constructor(at: Micros, sequence: number, run: () => void) {
+  constructor(at: Micros, sequence: number, run: Run, subject: unknown) {
     this.at = at;
     this.sequence = sequence;
     this.run = run;
+    this.subject = subject;
   }
 }
 

@@ -1,3 +1,4 @@
+import { type Distribution, sample } from './distributions.ts';
 import type { Generator } from './random.ts';
 import type { Micros } from './time.ts';
 
@@ -27,16 +28,32 @@ export class KeyedDraws {
    * negative. `salt` (32 bits) distinguishes several draws with the same key.
    */
   draw(a: number, b: number, c: number, d: number, salt = 0): number {
-    let h = absorb(this.#k0, a);
-    h = absorb(h, b);
-    h = absorb(h, c);
-    h = absorb(h, d);
-    h = finish(mix(h, salt) ^ this.#k1);
-    return (h >>> 0) / WORDS;
+    return unitOf(hashOf(this.#k0, a, b, c, d), salt, this.#k1);
+  }
+
+  /** A length of time from the draws with this salt and the next one. PERF: only the draws that it needs are made. */
+  time(distribution: Distribution, a: number, b: number, c: number, d: number, salt = 0): Micros {
+    if (distribution.kind === 'constant') return sample(distribution, 0, 0);
+    const hash = hashOf(this.#k0, a, b, c, d);
+    const u2 = usesTwoDraws(distribution) ? unitOf(hash, salt + 1, this.#k1) : 0;
+    return sample(distribution, unitOf(hash, salt, this.#k1), u2);
   }
 }
 
-const absorb = (h: number, value: number): number => mix(mix(h, value | 0), Math.floor(value / WORDS) | 0);
+const usesTwoDraws = ({ kind }: Distribution): boolean => kind === 'logNormal' || kind === 'bimodal';
+
+/** PERF: a loop, because V8 does not inline eight calls of `mix`. */
+function hashOf(seed: number, a: number, b: number, c: number, d: number): number {
+  let h = seed;
+  for (let i = 0; i < 4; i++) {
+    const value = i === 0 ? a : i === 1 ? b : i === 2 ? c : d;
+    h = mix(mix(h, value | 0), Math.floor(value / WORDS) | 0);
+  }
+  return h;
+}
+
+const unitOf = (hash: number, salt: number, seed: number): number =>
+  (finish(mix(hash, salt) ^ seed) >>> 0) / WORDS;
 
 function mix(h: number, word: number): number {
   let k = Math.imul(word, 0xcc9e2d51);
@@ -63,20 +80,15 @@ export function textKey(text: string): number {
 
 /** Numbers the things of one kind that happen at the same instant, so that each of them has a key of its own. */
 export class SameInstantCounter {
-  readonly #at: Micros[];
-  readonly #nth: number[];
+  /** For the kinds that have happened: the last time, and how many came before the last one at that time. */
+  readonly #last: ({ at: Micros; nth: number } | undefined)[] = [];
 
-  /** Kinds are the numbers from 0 to `kinds` − 1; each has its own count. */
-  constructor(kinds: number) {
-    this.#at = new Array<Micros>(kinds).fill(-1);
-    this.#nth = new Array<number>(kinds).fill(0);
-  }
-
-  /** How many things of this kind happened at `now` before this one. */
+  /** How many things of this kind happened at `now` before this one. Kinds are small numbers from 0. */
   next(kind: number, now: Micros): number {
-    const nth = this.#at[kind] === now ? (this.#nth[kind] ?? 0) : 0;
-    this.#at[kind] = now;
-    this.#nth[kind] = nth + 1;
-    return nth;
+    while (this.#last.length <= kind) this.#last.push(undefined);
+    const last = (this.#last[kind] ??= { at: -1, nth: 0 });
+    last.nth = last.at === now ? last.nth + 1 : 0;
+    last.at = now;
+    return last.nth;
   }
 }

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { assert } from '../../protocol/assert.ts';
+import { AssertionFailure } from '../../protocol/assert.ts';
 import type { RandomSource } from '../../protocol/host.ts';
 import { KeyedDraws } from './keyed-draws.ts';
 
@@ -82,7 +82,7 @@ export class RandomStream implements RandomSource {
 
   /** A whole number in [0, bound), all equally likely. `bound` is 1 to 2³². */
   int(bound: number): number {
-    assert(Number.isInteger(bound) && bound >= 1 && bound <= WORDS, () => `int(${bound})`);
+    if (!Number.isInteger(bound) || bound < 1 || bound > WORDS) throw new AssertionFailure(`int(${bound})`);
     const fair = WORDS - (WORDS % bound);
     let word = this.#word();
     while (word >= fair) word = this.#word();

@@ -1,3 +1,4 @@
+import { type Distribution, sample } from './distributions.ts';
 import { KeyedDraws } from './keyed-draws.ts';
 import { type Generator, Random, RandomStream } from './random.ts';
 import type { Micros } from './time.ts';
@@ -55,5 +56,9 @@ class RecordingDraws extends KeyedDraws {
     const value = super.draw(a, b, c, d, salt);
     this.#onDraw({ kind: 'key', name: this.#name, key: [a, b, c, d, salt], value });
     return value;
+  }
+
+  override time(distribution: Distribution, a: number, b: number, c: number, d: number, salt = 0): Micros {
+    return sample(distribution, this.draw(a, b, c, d, salt), this.draw(a, b, c, d, salt + 1));
   }
 }

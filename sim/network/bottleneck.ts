@@ -62,11 +62,16 @@ export class Bottleneck {
 
   /** What this connection has written and what has not left completely. */
   contentsOf(sender: Sender): readonly Content[] {
-    return [...(this.#senders.get(sender) ?? [])].map(({ content }) => content);
+    return (
+      this.#senders
+        .get(sender)
+        ?.toArray()
+        .map(({ content }) => content) ?? []
+    );
   }
 
   bytesOf(sender: Sender): number {
-    const unsent = this.#senders.get(sender);
+    const unsent = this.#senders.size === 0 ? undefined : this.#senders.get(sender);
     if (unsent === undefined) return 0;
     let bytes = 0;
     for (const { bytesLeft } of unsent) bytes += bytesLeft;

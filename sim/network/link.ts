@@ -1,5 +1,4 @@
 import { assert } from '../../protocol/assert.ts';
-import { sample } from '../kernel/distributions.ts';
 import type { EventQueue } from '../kernel/event-queue.ts';
 import { type KeyedDraws, SameInstantCounter } from '../kernel/keyed-draws.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
@@ -9,14 +8,14 @@ import type { Party } from '../trace/party.ts';
 import { Bottleneck } from './bottleneck.ts';
 import { KIND_CODES, type SegmentKind, type SnapCosts } from './segments.ts';
 
-/** Salts that distinguish the draws with one key. The number of the transmission is added to LOSS and BURST_LOSS. */
-const LATENCY_1 = 0;
-const LATENCY_2 = 1;
-const OFFSET_1 = 2;
-const OFFSET_2 = 3;
+/**
+ * Salts that distinguish the draws with one key. A length of time uses the next salt too. The number of the
+ * transmission is added to LOSS and BURST_LOSS.
+ */
+const LATENCY = 0;
+const OFFSET = 2;
 const LOSS = 4;
-const JITTER_1 = 64;
-const JITTER_2 = 65;
+const JITTER = 64;
 const BURST = 66;
 const BURST_LOSS = 128;
 
@@ -53,7 +52,7 @@ export class Link {
 
   readonly #plan: NetworkPlan;
   readonly #draws: KeyedDraws;
-  readonly #nth = new SameInstantCounter(Object.keys(KIND_CODES).length);
+  readonly #nth = new SameInstantCounter();
   /** The plan's, with the changes of active faults. */
   #quality: LinkQuality;
   readonly #changes: LinkChange[] = [];
@@ -158,13 +157,9 @@ export class Link {
   /** The time from departure to arrival, including jitter. */
   latency(sentAt: Micros, address: number): Micros {
     const { latency, jitter } = this.#quality;
-    const u1 = this.#draw(sentAt, address, LATENCY_1);
-    const u2 = this.#draw(sentAt, address, LATENCY_2);
-    const steady = sample(latency, u1, u2) + this.#offset;
+    const steady = this.#draws.time(latency, this.from, this.to, sentAt, address, LATENCY) + this.#offset;
     if (jitter.kind === 'constant' && jitter.ms === 0) return steady;
-    return (
-      steady + sample(jitter, this.#draw(sentAt, address, JITTER_1), this.#draw(sentAt, address, JITTER_2))
-    );
+    return steady + this.#draws.time(jitter, this.from, this.to, sentAt, address, JITTER);
   }
 
   /** Whether the transmission of a segment that would arrive now is lost. `transmission` counts from 0. */
@@ -174,10 +169,11 @@ export class Link {
     if (lossUntilMs !== undefined && now >= fromMs(lossUntilMs)) return false;
     const { loss, bursts } = this.#quality;
     if (loss > 0 && this.#draw(sentAt, address, LOSS + transmission) < loss) return true;
-    if (bursts === undefined || !isInBurst(bursts, now, (window) => this.#draw(window, 0, BURST)))
-      return false;
+    if (bursts === undefined || !isInBurst(bursts, now, this.#drawBurst)) return false;
     return this.#draw(sentAt, address, BURST_LOSS + transmission) < bursts.loss;
   }
+
+  readonly #drawBurst = (window: number): number => this.#draw(window, 0, BURST);
 
   #draw(at: number, address: number, salt: number): number {
     return this.#draws.draw(this.from, this.to, at, address, salt);
@@ -187,9 +183,7 @@ export class Link {
   #drawOffset(distances: KeyedDraws): Micros {
     const low = Math.min(this.from, this.to);
     const high = Math.max(this.from, this.to);
-    const u1 = distances.draw(low, high, 0, 0, OFFSET_1);
-    const u2 = distances.draw(low, high, 0, 0, OFFSET_2);
-    return sample(this.#plan.pairOffset, u1, u2);
+    return distances.time(this.#plan.pairOffset, low, high, 0, 0, OFFSET);
   }
 }
 

@@ -1,4 +1,4 @@
-import { assert, defined } from '../../protocol/assert.ts';
+import { assert, AssertionFailure } from '../../protocol/assert.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
@@ -230,8 +230,13 @@ export class Network {
 
   /** One direction between two machines, which faults cut, hold and change. */
   link(from: Party, to: Party): Link {
-    const links = getOrAdd(this.#links, from, () => new Map<Party, Link>());
-    return getOrAdd(links, to, () => new Link(from, to, this.#linkContext));
+    return this.#links.get(from)?.get(to) ?? this.#addLink(from, to);
+  }
+
+  #addLink(from: Party, to: Party): Link {
+    const link = new Link(from, to, this.#linkContext);
+    getOrAdd(this.#links, from, () => new Map<Party, Link>()).set(to, link);
+    return link;
   }
 
   /** Whether faults let packets pass in both directions. */
@@ -299,6 +304,8 @@ export class Network {
   }
 
   #machine(party: Party): Machine {
-    return defined(this.#machines.get(party), () => `party ${party} on the network`);
+    const machine = this.#machines.get(party);
+    if (machine === undefined) throw new AssertionFailure(`party ${party} on the network is missing`);
+    return machine;
   }
 }

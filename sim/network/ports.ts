@@ -50,9 +50,12 @@ export class Ports {
 
   /** The machine that has this address. If no machine has listened on it yet, the one with that host name. */
   ownerOf(address: string): Machine {
+    return this.#owners.get(address) ?? this.#hostOf(address);
+  }
+
+  #hostOf(address: string): Machine {
     const host = address.slice(0, address.lastIndexOf(':'));
-    const machine = this.#owners.get(address) ?? this.#hosts.get(host);
-    return defined(machine, () => `a machine with the address ${address}`);
+    return defined(this.#hosts.get(host), () => `a machine with the address ${address}`);
   }
 
   /** Whether the answer to a SYN is a reset. */

@@ -171,7 +171,7 @@ export class SegmentQueue implements HeldArrival, Sender {
 
   /** Drops everything: the sender has given up or is gone. */
   clear(): void {
-    for (const { contents } of this.#segments) this.#report('lost', contents);
+    for (const { contents } of this.#segments.toArray()) this.#report('lost', contents);
     this.link.inFlight -= this.#segments.size;
     this.#segments.clear();
     this.retransmissions = 0;

@@ -87,7 +87,7 @@ export class Transport {
     socket.isFlushing = true;
     if (socket.isWritableDue || isFull(socket)) return;
     socket.isWritableDue = true;
-    this.#queue.schedule(this.#queue.now, () => this.#onRoom(socket));
+    this.#queue.schedule(this.#queue.now, this.#onRoom, socket);
   }
 
   /** The first segment that `sender` has in flight should arrive at the peer now. */
@@ -231,18 +231,21 @@ export class Transport {
   /** In Java a write blocks while the socket buffers are full. The writer learns of free space one latency later. */
   #onRead(reader: Socket): void {
     const writer = reader.peer;
-    if (!writer.isFlushing || writer.isWritableDue || isFull(writer)) return;
+    if (writer.isFlushing && !writer.isWritableDue && !isFull(writer)) this.#updateWindow(reader, writer);
+  }
+
+  #updateWindow(reader: Socket, writer: Socket): void {
     writer.isWritableDue = true;
     this.#signal('windowUpdate', reader, () => this.#onRoom(writer));
   }
 
-  #onRoom(writer: Socket): void {
+  readonly #onRoom = (writer: Socket): void => {
     writer.isWritableDue = false;
     // If more was sent in the meantime, a later read answers the flush.
     if (writer.state !== 'open' || isFull(writer)) return;
     writer.isFlushing = false;
     this.#deliver(writer, 'writable');
-  }
+  };
 
   // -------------------------------------------------------------------------------------------- calls to processes
 

@@ -1,5 +1,5 @@
 import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
-import { fromMs, type Micros } from '../kernel/time.ts';
+import { fromMs, type Micros, toWholeMs } from '../kernel/time.ts';
 
 /** How fast a machine's clocks advance, in µs per µs of virtual time. A frozen clock has the rate 0. */
 interface Rates {
@@ -44,6 +44,15 @@ export class Clock {
   /** The time that the wall clock shows, counted from the beginning of the run. */
   wall(now: Micros): Micros {
     return Math.round(this.#wall + (now - this.#since) * this.rates.wall);
+  }
+
+  /** What protocol code sees of the two clocks. PERF: unlike µs, these fit into V8's small integers. */
+  elapsedMs(now: Micros): number {
+    return toWholeMs(this.elapsed(now));
+  }
+
+  wallMs(now: Micros): number {
+    return toWholeMs(this.wall(now));
   }
 
   /** When the monotonic clock will show `elapsed` at its current rate. Undefined while the clock is frozen. */
@@ -139,12 +148,12 @@ export class MachineTimers {
   #schedule(timer: string, due: Micros): void {
     const at = this.#clock.whenElapsed(due);
     const scheduled =
-      at === undefined
-        ? undefined
-        : this.#queue.schedule(Math.max(at, this.#queue.now), () => {
-            this.#pending.delete(timer);
-            this.#fire(timer);
-          });
+      at === undefined ? undefined : this.#queue.schedule(Math.max(at, this.#queue.now), this.#ring, timer);
     this.#pending.set(timer, { due, scheduled });
   }
+
+  readonly #ring = (timer: string): void => {
+    this.#pending.delete(timer);
+    this.#fire(timer);
+  };
 }

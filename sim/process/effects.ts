@@ -51,8 +51,10 @@ export type ServerEffect =
   | Call<'write', DiskChange>;
 
 /** Carries out what the server has requested. */
-export function changeDisk(disk: ServerDisk, [name, ...values]: DiskChange): void {
-  Reflect.apply(disk[name], disk, values);
+export function changeDisk(disk: ServerDisk, change: DiskChange): void {
+  // PERF: every server does this for every txn.
+  if (change[0] === 'appendTxn') disk.appendTxn(change[1]);
+  else Reflect.apply(disk[change[0]], disk, change.slice(1));
 }
 
 /** The host that protocol code is given. It only records the calls; the process carries them out after the step. */

@@ -5,7 +5,7 @@ import {
   type EnsembleConfig,
   type ServerSpec,
 } from '../../protocol/config.ts';
-import type { Channel } from '../../protocol/host.ts';
+import type { Channel, ClientProcess } from '../../protocol/host.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../protocol/membership.ts';
 import type { QuorumPeerDetails } from '../../protocol/quorum-peer-view.ts';
@@ -15,7 +15,7 @@ import type { DataAmount } from '../../protocol/storage/data-amount.ts';
 import type { StorageView } from '../../protocol/storage/storage-view.ts';
 import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { Device, DeviceInit } from '../disk/device.ts';
-import { type Distribution, sample } from '../kernel/distributions.ts';
+import type { Distribution } from '../kernel/distributions.ts';
 import type { Scheduled } from '../kernel/event-queue.ts';
 import type { KeyedDraws } from '../kernel/keyed-draws.ts';
 import type { Random } from '../kernel/random.ts';
@@ -66,7 +66,7 @@ const BOOT = -1;
  * A server's machine, whether its process is simulated or a real JVM. Its disk outlives the process, which can crash
  * and be started again.
  */
-export abstract class Server extends SimulatedProcess {
+export abstract class Server<Code extends ClientProcess = ClientProcess> extends SimulatedProcess<Code> {
   readonly sid: Sid;
   readonly name: string;
   protected readonly init: ServerInit;
@@ -218,10 +218,7 @@ export abstract class Server extends SimulatedProcess {
   }
 
   protected draw(distribution: Distribution, key: number): number {
-    const { now } = this.context.queue;
-    const u1 = this.draws.draw(this.sid, key, now, this.incarnation, 0);
-    const u2 = usesTwoDraws(distribution) ? this.draws.draw(this.sid, key, now, this.incarnation, 1) : 0;
-    return sample(distribution, u1, u2);
+    return this.draws.time(distribution, this.sid, key, this.context.queue.now, this.incarnation);
   }
 }
 
@@ -249,5 +246,3 @@ function withMembers({ groups, ...config }: EnsembleConfig, members: readonly Si
     ...(groups && { groups: new Map(left.filter(([, sids]) => sids.length > 0)) }),
   };
 }
-
-const usesTwoDraws = ({ kind }: Distribution): boolean => kind === 'logNormal' || kind === 'bimodal';

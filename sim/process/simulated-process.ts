@@ -4,7 +4,7 @@ import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
 import type { EventQueue } from '../kernel/event-queue.ts';
-import { toMs, toWholeMs, type Micros } from '../kernel/time.ts';
+import { toMs, type Micros } from '../kernel/time.ts';
 import type { Ip } from '../network/dns.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
@@ -50,7 +50,7 @@ export const WALL_START_MS = 1_767_225_600_000;
  * - paused: steps wait until the process resumes.
  * - down: steps are dropped, also those that were scheduled before it died. A lost process stays down.
  */
-export abstract class SimulatedProcess implements Endpoint {
+export abstract class SimulatedProcess<Code extends ClientProcess = ClientProcess> implements Endpoint {
   readonly party: Party;
   readonly host: string;
   protected readonly context: ProcessContext;
@@ -78,13 +78,13 @@ export abstract class SimulatedProcess implements Endpoint {
     this.host = init.host;
     this.clock = init.clock;
     this.#timers = new MachineTimers(init.context.queue, init.clock, (timer) => {
-      this.step(() => this.process?.onTimer(timer));
+      this.stepWith(onTimer, timer, undefined);
     });
     init.context.network.attach(this, init.addresses);
   }
 
   /** The protocol code; undefined while the process is down. */
-  protected abstract get process(): ClientProcess | undefined;
+  protected abstract get process(): Code | undefined;
 
   get isUp(): boolean {
     return this.process !== undefined;
@@ -92,30 +92,40 @@ export abstract class SimulatedProcess implements Endpoint {
 
   /** Runs protocol code as one step, now or after the pause. */
   protected step(run: () => void): void {
-    if (this.process === undefined) return;
-    if (this.isPaused) {
-      this.#waiting.push(run);
-      return;
-    }
+    this.stepWith(onStep, run, undefined);
+  }
+
+  /** PERF: the frequent steps pass a constant function and its arguments, so that they need no closure. */
+  protected stepWith<A, B>(run: (process: Code, a: A, b: B) => void, a: A, b: B): void {
+    const { process } = this;
+    if (process === undefined) return;
+    if (this.isPaused) return this.#wait(run, a, b);
     this.readClocks();
-    run();
+    run(process, a, b);
     this.#carryOut();
+  }
+
+  #wait<A, B>(run: (process: Code, a: A, b: B) => void, a: A, b: B): void {
+    this.#waiting.push(() => {
+      if (this.process !== undefined) run(this.process, a, b);
+    });
   }
 
   /** Sets the time that the protocol code sees. */
   protected readClocks(): void {
     const { now } = this.context.queue;
-    this.recorder.elapsedMs = toWholeMs(this.clock.elapsed(now));
-    this.recorder.wallMs = WALL_START_MS + toWholeMs(this.clock.wall(now));
+    this.recorder.elapsedMs = this.clock.elapsedMs(now);
+    this.recorder.wallMs = WALL_START_MS + this.clock.wallMs(now);
   }
 
   /** Schedules a step. It is dropped if the process dies first. */
   protected scheduleStep(at: Micros, run: () => void): void {
-    const deaths = this.#deaths;
-    this.context.queue.schedule(at, () => {
-      if (this.#deaths === deaths) this.step(run);
-    });
+    this.context.queue.schedule(at, this.#onDue, { run, deaths: this.#deaths });
   }
+
+  readonly #onDue = ({ run, deaths }: { readonly run: () => void; readonly deaths: number }): void => {
+    if (this.#deaths === deaths) this.step(run);
+  };
 
   /** If the process dies between two effects, the remaining ones are dropped. */
   #carryOut(): void {
@@ -257,7 +267,7 @@ export abstract class SimulatedProcess implements Endpoint {
   // -------------------------------------------------------------------------------------------- from the network
 
   onConnected(connection: ConnectionId): void {
-    this.step(() => this.process?.onConnected(connection));
+    this.stepWith(onConnected, connection, undefined);
   }
 
   onConnectFailed(connection: ConnectionId): void {
@@ -265,10 +275,17 @@ export abstract class SimulatedProcess implements Endpoint {
   }
 
   onPacket(connection: ConnectionId, packet: Packet): void {
-    this.step(() => this.process?.onPacket(connection, packet));
+    this.stepWith(onPacket, connection, packet);
   }
 
   onClosed(connection: ConnectionId): void {
     this.step(() => this.process?.onClosed(connection));
   }
 }
+
+const onStep = (_: ClientProcess, run: () => void): void => run();
+const onTimer = (process: ClientProcess, timer: string): void => process.onTimer(timer);
+const onConnected = (process: ClientProcess, connection: ConnectionId): void =>
+  process.onConnected(connection);
+const onPacket = (process: ClientProcess, connection: ConnectionId, packet: Packet): void =>
+  process.onPacket(connection, packet);

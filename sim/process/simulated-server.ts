@@ -1,4 +1,3 @@
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import { assert, unreachable } from '../../protocol/assert.ts';
 import { UNABLE_TO_BIND_QUORUM_PORT } from '../../protocol/election/quorum-cnx-manager.ts';
 import type { Channel, DiskWrite, ExitCode, Stage } from '../../protocol/host.ts';
@@ -30,6 +29,7 @@ const READ_TXN: Micros = 7;
 
 /** The thread that runs a stage. */
 interface Thread {
+  readonly stage: Stage;
   /** This is a part of the key of the thread's draws. */
   readonly key: number;
   lastRun: Micros;
@@ -38,7 +38,7 @@ interface Thread {
 }
 
 /** A server that runs the code of `protocol/`. */
-export class SimulatedServer extends Server {
+export class SimulatedServer extends Server<ServerMain> {
   override readonly disk: Disk;
   readonly #threads = new Map<Stage, Thread>();
   override peer: ServerMain | undefined = undefined;
@@ -51,10 +51,10 @@ export class SimulatedServer extends Server {
     super(init);
     this.#stageDelay = init.processes.stage;
     this.disk = new Disk({
-      ...this.deviceInit,
       client: this,
       config: init.config,
       statedData: init.statedData,
+      ...this.deviceInit,
     });
   }
 
@@ -188,18 +188,20 @@ export class SimulatedServer extends Server {
 
   /** Runs the stage after a drawn delay, so the seed decides in which order ZooKeeper's threads run. */
   #wake(stage: Stage): void {
-    const thread = this.#threadOf(stage);
+    const thread = this.#threads.get(stage) ?? this.#addThread(stage);
     if (thread.woken !== undefined) return;
     const { queue } = this.context;
     const delay = this.draw(this.#stageDelay, thread.key) + (stage === 'Shutdown' ? this.#shutdownTime : 0);
     // The delay depends only on the current time. A stage that wakes itself with a delay of 0 would do so for ever.
     const isRepeated = delay === 0 && thread.lastRun === queue.now;
-    thread.woken = queue.schedule(queue.now + (isRepeated ? 1 : delay), () => {
-      thread.woken = undefined;
-      thread.lastRun = queue.now;
-      this.step(() => this.peer?.onStage(stage));
-    });
+    thread.woken = queue.schedule(queue.now + (isRepeated ? 1 : delay), this.#run, thread);
   }
+
+  readonly #run = (thread: Thread): void => {
+    thread.woken = undefined;
+    thread.lastRun = this.context.queue.now;
+    this.stepWith(onStage, thread.stage, undefined);
+  };
 
   /**
    * FileTxnIterator reads the newest log file from its beginning to find the txns that were not applied. So a server
@@ -209,8 +211,10 @@ export class SimulatedServer extends Server {
     return this.draw(this.init.processes.shutdown, SHUTDOWN) + this.disk.files.logs.end.records * READ_TXN;
   }
 
-  #threadOf(stage: Stage): Thread {
-    return getOrAdd(this.#threads, stage, () => ({ key: textKey(stage), lastRun: -1, woken: undefined }));
+  #addThread(stage: Stage): Thread {
+    const thread = { stage, key: textKey(stage), lastRun: -1, woken: undefined };
+    this.#threads.set(stage, thread);
+    return thread;
   }
 
   // -------------------------------------------------------------------------------------------- callbacks of
@@ -225,11 +229,11 @@ export class SimulatedServer extends Server {
   }
 
   onWritable(connection: ConnectionId): void {
-    this.step(() => this.peer?.onWritable(connection));
+    this.stepWith(onWritable, connection, undefined);
   }
 
   onWritten(write: DiskWrite): void {
-    this.step(() => this.peer?.onWritten(write));
+    this.stepWith(onWritten, write, undefined);
   }
 
   onWriteFailed(write: DiskWrite): void {
@@ -240,6 +244,10 @@ export class SimulatedServer extends Server {
     });
   }
 }
+
+const onStage = (peer: ServerMain, stage: Stage): void => peer.onStage(stage);
+const onWritable = (peer: ServerMain, connection: ConnectionId): void => peer.onWritable(connection);
+const onWritten = (peer: ServerMain, write: DiskWrite): void => peer.onWritten(write);
 
 /** For code that only runs with simulated servers. */
 export function simulated(server: Server): SimulatedServer {

@@ -190,7 +190,7 @@ function createServers(
   return config.servers.map((spec) => {
     const clock = clocks.find(({ sid }) => sid === spec.sid);
     const release = releaseOfServer(plan, spec.sid);
-    const init = { ...shared, spec, config, release, disks, processes, clock, supervisor };
+    const init = { spec, config, release, disks, processes, clock, supervisor, ...shared };
     if (plan.real === undefined) return new SimulatedServer(init);
     const releaseName = plan.serverReleases?.find(({ sid }) => sid === spec.sid)?.release;
     return new RealServer({ ...init, jvm: jvmOf(spec.sid), proposals, releaseName });
@@ -213,7 +213,6 @@ function createClients(
     const code = client.code && (codeOf?.get(client.name) ?? recordedCode(client.code));
     const release = observed(releaseOfClient(plan, client), context.asked);
     const shared = { context, random, addressOf, juteMaxBuffer, setWatchesLength, release, onCodeAwaited };
-    // PERF: on Node 20, `{ ...shared, index }` gives each object a shape of its own, which slows all its readers.
     return new SimulatedClient({ index, plan: client, servers, code, ...shared });
   });
 }

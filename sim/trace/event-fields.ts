@@ -29,8 +29,10 @@ export function matchesFields(event: TraceEvent, fields: FieldValues): boolean {
   return hasFields(event, stored) && isSelected(event.body, operation?.toString(), path?.toString());
 }
 
-const hasFields = (event: TraceEvent, fields: FieldValues): boolean =>
-  Object.entries(fields).every(([name, wanted]) => comparable(fieldOf(event, name)) === wanted);
+function hasFields(event: TraceEvent, fields: FieldValues): boolean {
+  for (const name in fields) if (comparable(fieldOf(event, name)) !== fields[name]) return false;
+  return true;
+}
 
 const fieldOf = (event: TraceEvent, name: string): unknown =>
   (event as unknown as Readonly<Record<string, unknown>>)[name];

@@ -1,6 +1,7 @@
 import { assert } from '../../protocol/assert.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import type { Data } from '../../protocol/database/txn.ts';
+import { encodeUtf8, utf8Length } from '../../protocol/wire/utf8.ts';
 import type { DataPlan, OperationPlan } from '../plan/client-plan.ts';
 import { definitionOf, type OperationKind, PARTS } from '../plan/operations.ts';
 import type { Parameter } from '../plan/parameters.ts';
@@ -28,7 +29,11 @@ function compile(plan: OperationPlan, client: string): RequestTemplate {
     const text = compileValue(parameters[name], value, client);
     return text === undefined ? [] : [[name, text] as const];
   });
-  return (n) => build({ ...fields, ...Object.fromEntries(texts.map(([name, text]) => [name, text(n)])) });
+  return (n) => {
+    const values: Record<string, unknown> = { ...fields };
+    for (const [name, text] of texts) values[name] = text(n);
+    return build(values);
+  };
 }
 
 const sameFields =
@@ -70,24 +75,41 @@ function compileData(plan: DataPlan, client: string): (n: number) => Data {
       return () => null;
     case 'text': {
       const text = compileText(plan.text, client);
-      const encoder = new TextEncoder();
-      return (n) => encoder.encode(text(n));
+      return (n) => utf8Of(text(n));
     }
     case 'size': {
-      const letters =
-        LETTERS.get(plan) ?? Uint8Array.from({ length: plan.bytes }, (_, index) => LETTER_A + (index % 26));
+      const letters = LETTERS.get(plan) ?? lettersOf(plan.bytes);
       LETTERS.set(plan, letters);
       return () => letters;
     }
   }
 }
 
+const ENCODER = new TextEncoder();
+/** V8 keeps arrays up to this size in its own heap. */
+const SHORT = 64;
+
+/** PERF: TextEncoder takes a microsecond for the shortest text, because its result is outside of V8's heap. */
+function utf8Of(text: string): Uint8Array {
+  if (text.length > SHORT || utf8Length(text) > text.length) return ENCODER.encode(text);
+  const bytes = new Uint8Array(text.length);
+  encodeUtf8(text, bytes, 0);
+  return bytes;
+}
+
 /** The clients of a group share their plan, and so the data, which may have many megabytes. */
 const LETTERS = new WeakMap<DataPlan, Uint8Array>();
 const LETTER_A = 'a'.charCodeAt(0);
 
+function lettersOf(length: number): Uint8Array {
+  const letters = new Uint8Array(length);
+  for (let i = 0; i < length; i++) letters[i] = LETTER_A + (i % 26);
+  return letters;
+}
+
 /** Replaces `{client}` by the client's name, and `{n}` by the number of the repetition. */
 function compileText(source: string, client: string): (n: number) => string {
+  if (!source.includes('{')) return () => source;
   const pieces = source.split('{n}').map((piece) => piece.replaceAll('{client}', () => client));
   return (n) => pieces.join(String(n));
 }

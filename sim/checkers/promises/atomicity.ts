@@ -164,10 +164,12 @@ export class Atomicity extends PromiseChecker {
    * request was made.
    */
   #checkTxn(operation: Operation, txn: Txn, expected: Outcome): void {
-    this.expect(txn.zxid > operation.ackedBefore, () => [
-      { zxids: [txn.zxid, operation.ackedBefore], operations: [operation] },
-      rules.txnBeforeAnsweredWrite.with({ operation, txn }),
-    ]);
+    if (txn.zxid > operation.ackedBefore) this.pass();
+    else
+      this.fail(
+        { zxids: [txn.zxid, operation.ackedBefore], operations: [operation] },
+        rules.txnBeforeAnsweredWrite.with({ operation, txn }),
+      );
     const objection = settingsObjection(operation.body, txn.body, this.context.plan.ensemble);
     if (objection !== undefined)
       this.fail(
@@ -265,9 +267,11 @@ class RequestIndex {
   }
 
   #requests(session: SessionId): SessionRequests {
-    return getOrAdd(this.#sessions, session, () => new SessionRequests());
+    return getOrAdd(this.#sessions, session, noRequests);
   }
 }
+
+const noRequests = (): SessionRequests => new SessionRequests();
 
 /** The requests of one session, by xid. */
 class SessionRequests {

@@ -153,21 +153,23 @@ export class CommittedLogsAgree extends PromiseChecker {
     if (position < this.#digests.first) return this.#sameOldDigest(party, position, zxid, digest);
     const first = this.#digests.get(position);
     if (first === undefined) return this.#digests.set(position, { digest, reporter: party });
-    this.expect(first.digest === digest, () => [
+    if (first.digest === digest) return this.pass();
+    this.fail(
       { zxids: [zxid], parties: [party, first.reporter] },
       rules.digestsDiffer.with({ server: party, zxid, digest, first }),
       ...this.#explain(party, first.reporter),
-    ]);
+    );
   }
 
   /** The digest must also be the one that the leader worked out when it prepared the txn. */
   #isExpectedDigest(party: Party, txn: Txn, digest: number): void {
     const expected = txn.digest ?? digest;
-    this.expect(expected === digest, () => [
+    if (expected === digest) return this.pass();
+    this.fail(
       { zxids: [txn.zxid], parties: [party] },
       rules.digestUnlikeTxn.with({ server: party, txn, digest, expected }),
       ...this.#explain(party),
-    ]);
+    );
   }
 
   #sameOldDigest(party: Party, position: number, zxid: Zxid, digest: number): void {

@@ -5,8 +5,6 @@ import { isWritten } from '../../plan/probe-plan.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import { PromiseChecker, type TraceScope, type EventHandlers } from '../checker.ts';
 import type { Absence, FinalServer, FinalState } from '../state/final-state.ts';
-import { Stalls } from './stalls/stalls.ts';
-import { allOf } from '../trace-reader.ts';
 import * as rules from '../rules/liveness.ts';
 import type { Violation } from '../rule.ts';
 
@@ -26,8 +24,7 @@ import type { Violation } from '../rule.ts';
  */
 export class Liveness extends PromiseChecker {
   readonly name = 'liveness';
-  readonly #stalls = new Stalls(this.context);
-  readonly handlers: EventHandlers = allOf(this.#stalls.handlers, {
+  readonly handlers: EventHandlers = {
     answered: (party, event) => {
       if (party === this.context.probe && isWritten(event)) this.#writtenAt ??= this.now;
     },
@@ -53,7 +50,7 @@ export class Liveness extends PromiseChecker {
     exited: (party, { reason }) => {
       if (this.#settlingBegan !== undefined && this.#starting.has(party)) this.#exits.set(party, reason);
     },
-  });
+  };
   #settlingBegan: Micros | undefined;
   /** When the probe's first write was answered. */
   #writtenAt: Micros | undefined;
@@ -86,7 +83,7 @@ export class Liveness extends PromiseChecker {
         exemption === undefined
           ? rules.exemptionMissing.with({ available })
           : rules.exemptQuorum.with({ exemption, available }),
-        ...(isQuorum ? this.#stalls.ofServers(servers) : []),
+        ...(isQuorum ? this.context.stalls.ofServers(servers) : []),
       );
     else if (!isQuorum) this.pass();
     const givenMs = lastedMs ?? this.context.plan.settlingMs;
@@ -117,8 +114,8 @@ export class Liveness extends PromiseChecker {
     this.expect(writtenAt !== undefined && hasLeader, () => [
       atEnd(available),
       writtenAt === undefined ? rules.noWrite.with(facts) : rules.noLeader.with({ ...facts, writtenAt }),
-      ...this.#stalls.ofServers(servers),
-      ...(hasLeader ? [this.#stalls.ofProbe()] : []),
+      ...this.context.stalls.ofServers(servers),
+      ...(hasLeader ? [this.context.stalls.ofProbe()] : []),
     ]);
   }
 }

@@ -45,6 +45,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
       this.#neverFalls(this.#led, party, epoch, 'established');
       this.#hasCurrentEpochs(party, epoch, acks);
     },
+    packets: ['LEADERINFO', 'notification'],
     delivered: (party, { from, packet }) => {
       if (packet.type === 'LEADERINFO') this.#toldBy.set(party, from);
       else if (packet.type === 'notification' && packet.state === 'LEADING')

@@ -41,6 +41,7 @@ import * as rules from '../rules/requests-answered.ts';
 export class RequestsAnswered extends PromiseChecker {
   readonly name = 'requests-answered';
   readonly handlers: EventHandlers = {
+    packets: ['request', 'reply'],
     delivered: (party, { from, packet }) => {
       if (packet.type === 'reply') {
         if (packet.err === ErrorCode.SESSIONEXPIRED) this.#refusedAt.set(party, this.now);

@@ -7,7 +7,6 @@ import { serversInTouch, type FinalServer, type FinalState } from '../state/fina
 import type { Inspection, MemoryInspection } from '../state/inspection.ts';
 import { CONFIG_NODE } from '../state/model/argument-rules.ts';
 import type { Difference } from '../state/model/differences.ts';
-import { Stalls } from './stalls/stalls.ts';
 import { Timeliness } from '../state/timeliness.ts';
 import { allOf } from '../trace-reader.ts';
 import * as rules from '../rules/servers-equal.ts';
@@ -35,8 +34,7 @@ import * as rules from '../rules/servers-equal.ts';
 export class ServersEqual extends PromiseChecker {
   readonly name = 'servers-equal';
   readonly #timeliness = new Timeliness(this.context, this.expect);
-  readonly #stalls = new Stalls(this.context);
-  readonly handlers: EventHandlers = allOf(this.#timeliness.handlers, this.#stalls.handlers, {
+  readonly handlers: EventHandlers = allOf(this.#timeliness.handlers, {
     settlingBegan: () => {
       this.#settlingBegan = this.now;
     },
@@ -87,7 +85,7 @@ export class ServersEqual extends PromiseChecker {
     this.expect(server.serving, () => [
       { until: Infinity, parties: [serverParty(server.sid)] },
       rules.notServing.with({ server, settling: this.#settling }),
-      ...this.#stalls.ofServers(servers.filter(({ serving }) => !serving)),
+      ...this.context.stalls.ofServers(servers.filter(({ serving }) => !serving)),
     ]);
   }
 
@@ -110,7 +108,7 @@ export class ServersEqual extends PromiseChecker {
       ...(first.digest === other.digest
         ? []
         : this.context.states.explainDigests(serverParty(first.sid), serverParty(other.sid))),
-      ...this.#stalls.ofServers([first, other]),
+      ...this.context.stalls.ofServers([first, other]),
     ]);
   }
 

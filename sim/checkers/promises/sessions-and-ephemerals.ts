@@ -68,6 +68,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
     this.#states.handlers,
     this.#expiries.handlers,
     {
+      packets: ['connectRequest', 'connectResponse', 'reply'],
       delivered: (party, { from, packet }) => {
         if (packet.type === 'connectResponse') this.#isNotRevived(party, from, packet);
         else if (packet.type === 'connectRequest') this.#onAskedFor(from, packet.sessionId);

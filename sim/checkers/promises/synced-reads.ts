@@ -67,10 +67,12 @@ export class SyncedReads extends PromiseChecker {
 
   /** The answers only add to the evidence. An answer stays if a past sync or an open operation needs it. */
   forgetBefore(zxid: Zxid): void {
-    const old = [...this.#answers.keys()].filter((write) => write < zxid).slice(0, -1);
+    const until = Math.min(zxid, this.context.clients.oldestAckedBefore);
     const needed = new Set(Array.from(this.#syncs.values(), ({ sync }) => sync.ackedBefore));
-    for (const { operation } of this.context.clients.unanswered()) needed.add(operation.ackedBefore);
-    for (const write of old) if (!needed.has(write)) this.#answers.delete(write);
+    for (const write of this.#answers.keys()) {
+      if (write >= until) return;
+      if (!needed.has(write)) this.#answers.delete(write);
+    }
   }
 
   #onWrite({ client, op }: Operation, zxid: Zxid): void {

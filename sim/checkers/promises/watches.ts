@@ -80,6 +80,7 @@ export class Watches extends PromiseChecker {
       this.#table.removeType(client, body);
       this.#persistent.removeType(client, body);
     },
+    packets: ['reply', 'connectResponse', 'request'],
     delivered: (party, { from, connection, packet }) => {
       if (packet.type === 'reply') this.#onReplyPacket(party, packet);
       else if (packet.type === 'connectResponse') this.#restored.onConnected(party, connection);

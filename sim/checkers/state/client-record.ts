@@ -129,6 +129,14 @@ export class ClientRecord extends TraceReader {
     return oldest;
   }
 
+  /** The `ackedBefore` of the oldest operation that may still be answered. No open operation has an older one. */
+  get oldestAckedBefore(): Zxid {
+    let oldest = this.acked;
+    for (const [first] of this.#open.values())
+      if (first !== undefined && first[1].ackedBefore < oldest) oldest = first[1].ackedBefore;
+    return oldest;
+  }
+
   /** How many of the operations that a client had invoked by this turn it still waits for. */
   waitingSince(turn: number, client: Party): number {
     return this.#waiting(client).filter(({ operation }) => operation.turn <= turn).length;
@@ -201,10 +209,12 @@ export class ClientIdentities {
   }
 
   #identities(client: Party): Identities {
-    return getOrAdd(this.#clients, client, () => ({
-      ids: [{ scheme: 'ip', id: this.#hostOf(client) }],
-      pending: 0,
-    }));
+    let identities = this.#clients.get(client);
+    if (identities === undefined) {
+      identities = { ids: [{ scheme: 'ip', id: this.#hostOf(client) }], pending: 0 };
+      this.#clients.set(client, identities);
+    }
+    return identities;
   }
 
   #hostOf(client: Party): string {

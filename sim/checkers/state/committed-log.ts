@@ -28,6 +28,8 @@ export type LogChange =
   /** A second txn was proposed with the same zxid. */
   | 'zxidReused';
 
+const NO_NEW_TXNS: readonly Txn[] = [];
+
 /**
  * The one sequence of committed txns (G in the Zab paper), built only from what leaders report. A txn is committed
  * when its leader says so, or when it is in the initial history of an established leader.
@@ -165,7 +167,7 @@ export class CommittedLog extends TraceReader {
 
   #set(change: LogChange): void {
     this.change = change;
-    this.added = this.#txns.slice(this.#length);
+    this.added = this.#length === this.#txns.length ? NO_NEW_TXNS : this.#txns.slice(this.#length);
     this.#length = this.#txns.length;
     if (change !== 'extended' && change !== 'unchanged') this.isForked = true;
   }

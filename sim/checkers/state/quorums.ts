@@ -87,13 +87,15 @@ export class Quorums extends TraceReader {
     return voters.concat(this.#nextOnDisk.get(server)?.voters ?? []);
   }
 
-  /** Whether the voters for which `has` is true are a quorum. */
+  /** Whether the voters for which `has` is true have more than half of the weight in more than half of the groups. */
   isQuorum(has: (sid: Sid) => boolean, { groups, voters, weightOf } = this.#newest): boolean {
-    return isMajority(
-      groups,
-      () => 1,
-      (group) => isMajority(group, weightOf, (sid) => voters.includes(sid) && has(sid)),
-    );
+    let difference = 0;
+    for (const group of groups) {
+      let weight = 0;
+      for (const sid of group) weight += voters.includes(sid) && has(sid) ? weightOf(sid) : -weightOf(sid);
+      difference += weight > 0 ? 1 : -1;
+    }
+    return difference > 0;
   }
 
   /** `party`: the server whose configuration counts. By default the newest one does. */
@@ -172,15 +174,4 @@ function electorate(
     .map((sids) => sids.filter((sid) => weightOf(sid) > 0))
     .filter((sids) => sids.length > 0);
   return { version, voters, groups: counted, weightOf };
-}
-
-/** Whether the items for which `has` is true have more than half of the weight. */
-function isMajority<Item>(
-  items: readonly Item[],
-  weightOf: (item: Item) => number,
-  has: (item: Item) => boolean,
-): boolean {
-  let difference = 0;
-  for (const item of items) difference += has(item) ? weightOf(item) : -weightOf(item);
-  return difference > 0;
 }

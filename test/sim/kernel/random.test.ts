@@ -122,7 +122,7 @@ describe('keyed draws', () => {
 
 describe('the counter for things at the same instant', () => {
   it('starts at 0 for each kind and each instant', () => {
-    const nth = new SameInstantCounter(2);
+    const nth = new SameInstantCounter();
     expect([nth.next(0, 5), nth.next(0, 5), nth.next(1, 5), nth.next(0, 6), nth.next(0, 6)]).toEqual([
       0, 1, 0, 0, 1,
     ]);

@@ -251,15 +251,29 @@ function isOnTree(body: RequestBody): body is TreeRequest {
  * The leader deletes containers and nodes with a TTL. No client knows when, so these operations come from the
  * log. They need not take effect.
  */
-const deletedContainers = (txns: readonly Txn[]): readonly ClientOperation[] =>
-  txns.flatMap(({ body, zxid }) => {
-    if (body.type !== 'deleteContainer') return [];
+function deletedContainers(txns: readonly Txn[]): readonly ClientOperation[] {
+  const deletions: ClientOperation[] = [];
+  for (const { body, zxid } of txns) {
+    if (body.type !== 'deleteContainer') continue;
     const request = { op: body.type, path: body.path };
-    return [{ request, session: NO_SESSION, invocation: undefined, xid: 0, invoked: 0, zxid, ...UNANSWERED }];
-  });
+    deletions.push({
+      request,
+      session: NO_SESSION,
+      invocation: undefined,
+      xid: 0,
+      invoked: 0,
+      zxid,
+      ...UNANSWERED,
+    });
+  }
+  return deletions;
+}
 
 export const asksForEphemeral = ({ request }: TreeOperation): boolean =>
-  operationsOf(request).some((op) => isCreate(op) && isEphemeral(op));
+  request.op === 'multi' ? request.ops.some(createsEphemeral) : createsEphemeral(request);
+
+const createsEphemeral = (op: Exclude<TreeRequest, MultiRequest> | MultiOp): boolean =>
+  isCreate(op) && isEphemeral(op);
 
 /** A session may have ended long before its client noticed, so its end has no lower time limit. */
 const endOf = (session: SessionId): ClientOperation => ({

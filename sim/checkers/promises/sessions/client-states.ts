@@ -32,6 +32,7 @@ interface Client {
  */
 export class ClientStates extends CheckerPart {
   readonly handlers: EventHandlers = {
+    packets: ['connectResponse', 'isroAnswer', 'reply', 'watcherEvent'],
     delivered: (party, { from, packet }, at) => {
       if (!isClient(party)) return;
       const client = this.#client(party);

@@ -48,6 +48,7 @@ interface Knowledge {
  */
 export class Expiries extends CheckerPart {
   readonly handlers: EventHandlers = {
+    packets: ['connectRequest', 'connectResponse', 'request', 'UPTODATE', 'PING', 'REVALIDATE', 'REQUEST'],
     delivered: (party, event) => {
       const { connection, packet } = event;
       if (isServer(party)) this.#onPacket(party, event);

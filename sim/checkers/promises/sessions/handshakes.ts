@@ -39,6 +39,7 @@ export interface KnownSession {
 /** Compares each connect response with the request on its connection (ZooKeeperServer.processConnectRequest). */
 export class Handshakes extends CheckerPart {
   readonly handlers: EventHandlers = {
+    packets: ['connectRequest', 'connectResponse'],
     delivered: (party, { from, connection, packet }, at) => {
       if (packet.type === 'connectRequest')
         this.#onRequest(party, from, connection, {

@@ -75,6 +75,7 @@ export class Stalls extends TraceReader {
       state: (party, { to, reason }, at) => {
         if (to === 'LOOKING') this.#onSetback(party, reason, at);
       },
+      packets: ['connectRequest', 'request'],
       delivered: (party, { from, packet }, at) => {
         if (from !== context.probe) return;
         if (packet.type === 'connectRequest') this.#request = { server: party, at, isWrite: false };

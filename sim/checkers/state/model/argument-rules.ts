@@ -17,13 +17,10 @@ export const CONFIG_NODE = '/zookeeper/config';
 
 export function isValidPath(path: string): boolean {
   if (path === '/') return true;
-  if (!path.startsWith('/')) return false;
-  for (const name of path.slice(1).split('/')) {
-    if (name === '' || name === '.' || name === '..' || FORBIDDEN_CHARACTER.test(name)) return false;
-  }
-  return true;
+  return path.startsWith('/') && !EMPTY_OR_RELATIVE_NAME.test(path) && !FORBIDDEN_CHARACTER.test(path);
 }
 
+const EMPTY_OR_RELATIVE_NAME = /\/\.{0,2}(\/|$)/;
 const FORBIDDEN_CHARACTER = /[\u0000-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/;
 
 /** A create and a delete check this before they look up the parent. */

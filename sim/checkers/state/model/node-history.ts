@@ -34,9 +34,9 @@ export const CHILD_WATCH_CHANGES = Change.DELETED | Change.CHILDREN;
 
 /** The states that a path has had, with the zxid that caused each. Looking one up is a binary search. */
 export class NodeHistory {
-  #zxids: Zxid[] = [];
-  #states: (NodeState | undefined)[] = [];
-  #changes: number[] = [];
+  readonly #zxids: Zxid[] = [];
+  readonly #states: (NodeState | undefined)[] = [];
+  readonly #changes: number[] = [];
 
   /** A node has one state after a txn: a second record with the same zxid replaces the first. */
   record(zxid: Zxid, state: NodeState | undefined, changes: number): void {
@@ -93,13 +93,15 @@ export class NodeHistory {
   forgetBefore(zxid: Zxid): void {
     const last = this.#indexAfter(previousZxid(zxid)) - 1;
     if (last < 1) return;
-    const kept = new Set([last]);
-    for (const kind of Object.values(Change))
-      kept.add(this.#changes.findLastIndex((changes, index) => index <= last && (changes & kind) !== 0));
-    const isKept = (_: unknown, index: number): boolean => index > last || kept.has(index);
-    this.#zxids = this.#zxids.filter(isKept);
-    this.#states = this.#states.filter(isKept);
-    this.#changes = this.#changes.filter(isKept);
+    const kept = [last];
+    let seen = this.#changes[last] ?? 0;
+    for (let index = last - 1; index >= 0; index--) {
+      const changes = this.#changes[index] ?? 0;
+      if ((changes & ~seen) !== 0) kept.unshift(index);
+      seen |= changes;
+    }
+    for (const list of [this.#zxids, this.#states, this.#changes] as unknown[][])
+      list.splice(0, last + 1, ...kept.map((index) => list[index]));
   }
 
   /**

@@ -59,12 +59,16 @@ export class WorkingTree {
       numChildren: 0,
     };
     this.#put(path, node, Change.CREATED);
-    const parent = this.get(parentOf(path));
+    const above = parentOf(path);
+    const parent = this.get(above);
     if (parent !== undefined) {
-      const numChildren = parent.numChildren + 1;
-      const rises = parentCVersion > parent.cversion;
-      const counted = rises ? { cversion: parentCVersion, pzxid: zxid } : {};
-      this.#put(parentOf(path), { ...parent, numChildren, ...counted }, Change.CHILDREN);
+      const state = copyOf(parent);
+      state.numChildren++;
+      if (parentCVersion > parent.cversion) {
+        state.cversion = parentCVersion;
+        state.pzxid = zxid;
+      }
+      this.#put(above, state, Change.CHILDREN);
     }
     return node;
   }
@@ -72,35 +76,29 @@ export class WorkingTree {
   /** `changes`: bits of Change to record at the parent in addition to CHILDREN. */
   remove(path: string, changes: number): void {
     this.#put(path, undefined, Change.DELETED);
-    const parent = this.get(parentOf(path));
+    const above = parentOf(path);
+    const parent = this.get(above);
     if (parent === undefined) return;
-    const state = { ...parent, numChildren: parent.numChildren - 1, pzxid: this.zxid };
-    this.#put(parentOf(path), state, Change.CHILDREN | changes);
+    const state = copyOf(parent);
+    state.numChildren--;
+    state.pzxid = this.zxid;
+    this.#put(above, state, Change.CHILDREN | changes);
   }
 
   setData(path: string, node: NodeState, data: Data, version: number): NodeState {
-    // PERF: without spread, which took a sixth of all checkers' time.
-    const { acl, czxid, ctime, cversion, aversion, pzxid, ephemeralOwner, numChildren } = node;
-    const state = {
-      data,
-      acl,
-      czxid,
-      ctime,
-      mzxid: this.zxid,
-      mtime: this.#time,
-      version,
-      cversion,
-      aversion,
-      pzxid,
-      ephemeralOwner,
-      numChildren,
-    };
+    const state = copyOf(node);
+    state.data = data;
+    state.mzxid = this.zxid;
+    state.mtime = this.#time;
+    state.version = version;
     this.#put(path, state, Change.DATA);
     return state;
   }
 
   setAcl(path: string, node: NodeState, acl: readonly Acl[], aversion: number): NodeState {
-    const state = { ...node, acl, aversion };
+    const state = copyOf(node);
+    state.acl = acl;
+    state.aversion = aversion;
     this.#put(path, state, 0);
     return state;
   }
@@ -115,3 +113,19 @@ export class WorkingTree {
     this.changes.set(path, { state, changes: earlier | changes });
   }
 }
+
+/** PERF: without spread, which took a sixth of all checkers' time. */
+const copyOf = (node: NodeState): { -readonly [Field in keyof NodeState]: NodeState[Field] } => ({
+  data: node.data,
+  acl: node.acl,
+  czxid: node.czxid,
+  ctime: node.ctime,
+  mzxid: node.mzxid,
+  mtime: node.mtime,
+  version: node.version,
+  cversion: node.cversion,
+  aversion: node.aversion,
+  pzxid: node.pzxid,
+  ephemeralOwner: node.ephemeralOwner,
+  numChildren: node.numChildren,
+});
