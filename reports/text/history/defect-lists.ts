@@ -18,7 +18,7 @@ export const listText = (defects: readonly KnownDefect[], style: TableStyle): st
 
 /** The output of `zabsim history --release`. */
 export function releaseText(
-  { release, present, conditional, absent, others }: ReleaseDefects,
+  { release, present, conditional, absent, others, unsimulated }: ReleaseDefects,
   { columns, palette }: TableStyle,
 ): string {
   const text = (sentence: string): string[] => wrap(sentence, columns ?? 100);
@@ -36,6 +36,8 @@ export function releaseText(
         ]),
     ...(others.length === 0 ? [] : ['', ...text('It also differs in behaviours that no scenario shows:')]),
     ...tableLines(others, columns),
+    ...(unsimulated.length === 0 ? [] : ['', ...text('It also has defects that Zabsim does not simulate:')]),
+    ...tableLines(unsimulated, columns),
     '',
     ...(present.length === 0 ? [] : text('These are the defects that Zabsim knows, not all that there are.')),
     ...(absent.length === 0 ? [] : text(`It does not have ${listed(absent.map(({ id }) => id))}.`)),

@@ -7,6 +7,7 @@ import {
   versionIn,
   versionsWith,
 } from '../../../protocol/release/release.ts';
+import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defects.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { toProblem } from '../../yaml/problem.ts';
 import { type KnownDefect, knownDefectOf } from '../known-defect.ts';
@@ -70,6 +71,8 @@ export interface ReleaseDefects {
   readonly absent: readonly KnownDefect[];
   /** Behaviours of the release that no scenario shows, with their issues. */
   readonly others: readonly (readonly [issue: string, does: string])[];
+  /** Defects of the release that no simulated server has. */
+  readonly unsimulated: ReleaseDefects['others'];
 }
 
 /**
@@ -100,5 +103,9 @@ export function defectsOfRelease(defects: readonly KnownDefect[], name: string):
     conditional: missing.filter(isPossible),
     absent: missing.filter((defect) => !isPossible(defect)),
     others: behaviours.flatMap(({ issue, does }) => (isShown(issue) ? [] : [[issue, does] as const])),
+    unsimulated: UNSIMULATED_DEFECTS.filter(({ issue }) => releaseHas(name, issue)).map(({ issue, does }) => [
+      issue,
+      does,
+    ]),
   };
 }

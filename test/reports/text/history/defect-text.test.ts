@@ -80,6 +80,8 @@ describe('the list of known defects', () => {
     expect(newer).toContain('Of 3 known defects, 3.5.3 has 1:');
     expect(newer).toContain('It does not have ZOOKEEPER-1419 and ZOOKEEPER-1277.');
     expect(newer).toMatch(/that no scenario shows:[^]*^ZOOKEEPER-2845 +A server keeps its tree/m);
+    expect(newer).toMatch(/does not simulate:[^]*^ZOOKEEPER-2901 +The ephemeral znodes/m);
+    expect(older).not.toContain('ZOOKEEPER-2901');
   });
 });
 
