@@ -3,7 +3,7 @@ import type { WatchView } from './database/watch-manager.ts';
 import type { ElectionView } from './election/fast-leader-election.ts';
 import type { Vote } from './election/vote.ts';
 import type { SessionId } from './ids.ts';
-import type { LeaderView } from './leader/leader.ts';
+import type { LeaderView } from './leader/leader-view.ts';
 import type { ServerState, ZabState } from './packets.ts';
 import type { StorageView } from './storage/storage-view.ts';
 import type { Zxid } from './zxid.ts';

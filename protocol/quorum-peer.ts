@@ -44,6 +44,9 @@ export class QuorumPeer extends ServerMain implements RoleOwner {
       peer: this,
       manager: this.#manager,
       onElected: (vote, state) => this.#onElected(vote, state),
+      onLookingVoter: (sid) => {
+        if (this.#role instanceof Leader) this.#role.reportLookingSid(sid);
+      },
       onNewerConfiguration: (config) => this.#adoptConfiguration(config),
     });
     this.context.stages.register('QuorumPeer', () => this.#election.step());

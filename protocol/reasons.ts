@@ -9,6 +9,8 @@ export const Reason = {
   TOO_FEW_FOLLOWERS: 'not sufficient followers synced',
   /** The beginning of the reason of a leader that has waited for a quorum for initLimit. */
   LEADER_TIMEOUT: 'timeout while waiting for',
+  /** Of a leader that has waited for a quorum for maxTimeToWaitForEpoch. */
+  VOTER_CHANGED_MIND: 'a voter has changed its mind',
   /** Of a learner whose read timeout has ended. */
   LEADER_SILENT: 'the leader is silent',
   /** Of a learner to which a reconfiguration gives another role or leader. */

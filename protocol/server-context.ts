@@ -22,12 +22,13 @@ import { SessionIds } from './server/session-id.ts';
 import { Stages } from './stages.ts';
 import { type DataAmount, NO_DATA } from './storage/data-amount.ts';
 import type { DurableState } from './storage/durable-state.ts';
-import type { History } from './storage/history.ts';
+import { hasLostData, type History } from './storage/history.ts';
 import { Loading } from './storage/loading.ts';
 import { loadDataBase } from './storage/recovery.ts';
 import { SnapshotThread } from './storage/snapshot-thread.ts';
 import { Storage } from './storage/storage.ts';
 import { Timers } from './timers.ts';
+import { LOST_DATA } from './zxid.ts';
 
 export interface ServerInit {
   readonly sid: Sid;
@@ -76,6 +77,8 @@ export class ServerContext {
   readonly loading = new Loading(this);
   /** Set when a TRUNC could not be done. Then the next leader has to send its whole history. */
   needsWholeHistory = false;
+  /** Whether an empty disk means that data are lost. A standalone server serves all the same. */
+  readonly #lacksMarker: boolean;
 
   constructor(init: ServerInit) {
     const { sid, config, durable, host, random, release = DEFAULT_RELEASE } = init;
@@ -94,6 +97,7 @@ export class ServerContext {
       `server.${sid}`,
     );
     this.self = serverIn(this.membership.current, spec);
+    this.#lacksMarker = !config.dbAutocreate && durable.lacksMarker === true && !this.isStandalone;
     this.random = random;
     this.release = release;
     this.statedData = init.statedData ?? NO_DATA;
@@ -142,6 +146,7 @@ export class ServerContext {
       this.host.exit(UNEXPECTED_ERROR, history.refusal);
       return undefined;
     }
+    if (hasLostData(this.#lacksMarker, history)) this.database.lastProcessedZxid = LOST_DATA;
     this.initConfig();
     return history;
   }

@@ -14,7 +14,7 @@ import type { QuorumPeerDetails, QuorumPeerView } from './quorum-peer-view.ts';
 import { ServerContext, UNEXPECTED_ERROR, type ServerInit } from './server-context.ts';
 import type { History } from './storage/history.ts';
 import type { Epochs } from './storage/recovery.ts';
-import { NO_TXNS } from './zxid.ts';
+import { LOST_DATA, NO_TXNS } from './zxid.ts';
 
 export type RoleDetails = Pick<QuorumPeerDetails, 'currentVote' | 'election' | 'leader'>;
 
@@ -116,10 +116,12 @@ export abstract class ServerMain implements ServerProcess {
    * deletes it but leaves log entries.
    */
   protected repairDisk({ snapshot, lastZxid, behindHole }: History): void {
-    const { storage, snapshots, release } = this.context;
+    const { storage, snapshots, database, release } = this.context;
     const nothing = (): void => undefined;
     this.hasRecovered = true;
     if (behindHole > 0) storage.truncate(lastZxid, nothing, () => this.exitOverWrite('the log'));
+    // A snapshot would tell the next start that the empty tree is right.
+    if (database.lastProcessedZxid === LOST_DATA) return;
     if (snapshot === undefined && !release.youngServersHaveNoSnapshot)
       snapshots.take({ fsync: true, exitCode: UNEXPECTED_ERROR }, nothing);
   }

@@ -61,6 +61,9 @@ export interface Source {
   readonly off?: string;
 }
 
+/** Stands for the numbers with which ZooKeeper turns a limit off. */
+const NO_LIMIT = 2 ** 31 - 1;
+
 const SETTINGS = {
   // The defaults of the first three are those of zoo_sample.cfg. A zoo.cfg must have the two limits.
   tickTime: {
@@ -82,6 +85,16 @@ const SETTINGS = {
     value: { type: 'ticks', default: 0, min: 0 },
     inZooKeeper: { key: 'connectToLearnerMasterLimit', since: '3.6.0' },
     description: 'Ticks that a learner tries to connect; 0: as many as initLimit.',
+  },
+  maxTimeToWaitForEpoch: {
+    value: { type: 'ms', default: NO_LIMIT, min: 0 },
+    inZooKeeper: {
+      property: 'zookeeper.leader.maxTimeToWaitForEpoch',
+      reader: 'getInteger',
+      since: '3.6.0',
+      below: NO_LIMIT,
+    },
+    description: 'After this time, a new leader without a quorum gives up if a voter still looks for one.',
   },
   minSessionTimeout: {
     value: { type: 'ms', default: ({ tickTime }) => 2 * tickTime, min: 1 },
@@ -176,6 +189,11 @@ const SETTINGS = {
     inZooKeeper: { property: 'zookeeper.snapshot.trust.empty', since: '3.5.6' },
     description: 'Whether a server starts from a log without a snapshot.',
   },
+  dbAutocreate: {
+    value: { type: 'flag', default: true },
+    inZooKeeper: { property: 'zookeeper.db.autocreate', since: '3.6.0' },
+    description: 'Whether a server that has lost its data votes before a leader has sent it the tree.',
+  },
   snapRetainCount: {
     value: { type: 'count', default: 3, min: 3 },
     inZooKeeper: { key: 'autopurge.snapRetainCount', since: '3.4.0' },
@@ -193,7 +211,7 @@ const SETTINGS = {
   },
   maxBatchSize: {
     value: { type: 'count', default: 1000, min: 1 },
-    inZooKeeper: { property: 'zookeeper.maxBatchSize', since: '3.6.0', below: 2 ** 31 - 1 },
+    inZooKeeper: { property: 'zookeeper.maxBatchSize', since: '3.6.0', below: NO_LIMIT },
     description: 'Txns that a server flushes together at most.',
   },
   flushDelay: {
@@ -271,6 +289,11 @@ const SETTINGS = {
     value: { type: 'count', default: 10_000, min: 1 },
     inZooKeeper: { property: 'znode.container.maxPerMinute', since: '3.5.1' },
     description: 'How many of them the leader deletes in a minute at most.',
+  },
+  containerMaxNeverUsedIntervalMs: {
+    value: { type: 'ms', default: 0, min: 0 },
+    inZooKeeper: { property: 'znode.container.maxNeverUsedIntervalMs', reader: 'getLong', since: '3.6.0' },
+    description: 'How long a container stays that has never had a child; 0s: for ever.',
   },
   initialCounter: {
     value: { type: 'count', default: 0, min: 0, max: 2 ** 32 - 1 },

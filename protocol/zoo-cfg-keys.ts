@@ -59,7 +59,6 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   electionAlg: NO_EFFECT, // Only one value is valid.
   quorumCnxnTimeoutMs: unless('-1', 'election connections have a timeout of syncLimit ticks'),
   'quorum.cnxn.threads.size': int(NO_EFFECT),
-  'leader.maxTimeToWaitForEpoch': unless('-1', 'a new leader waits for a quorum for initLimit ticks'),
   maxTimeToWaitForEpoch: write('leader.maxTimeToWaitForEpoch'),
   'observer.reconnectDelayMs': unless('0', 'an observer connects to the leader at once'),
   tcpKeepAlive: only('true', 'connections between servers are not probed'),
@@ -71,7 +70,6 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   dataLogDir: NO_EFFECT,
   'snapshot.compression.method': unless('', 'snapshots are not compressed'),
   'serializeLastProcessedZxid.enabled': NO_EFFECT,
-  'db.autocreate': only('false', 'a server without data starts with an empty tree'),
   'datadir.autocreate': NO_EFFECT,
   syncEnabled: boolean(only('false', 'observers write a log and snapshots')),
   'observer.syncEnabled': only('false', 'observers write a log and snapshots'),
@@ -115,9 +113,6 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'closeSessionTxn.enabled': only('false', 'the txn that closes a session lists its ephemeral znodes'),
   'digest.enabled': NO_EFFECT,
   emulate353TTLNodes: only('true', 'znodes with a ttl are as in 3.5.4 and later'),
-  'znode.container.maxNeverUsedIntervalMs': write(
-    '-Dznode.container.maxNeverUsedIntervalMs=…, an option of the JVM',
-  ),
   'test.allowDiscontinuousProposals': only('true', 'a server accepts no txns behind a gap'),
 
   // clients

@@ -12,6 +12,9 @@ export const MAX_COUNTER = COUNTERS - 1;
 
 export const NO_TXNS = 0 as Zxid;
 
+/** The last zxid of a server that has lost its data, and knows that (zookeeper.db.autocreate=false). */
+export const LOST_DATA = -1 as Zxid;
+
 /** The zxid in the vote of a server that may not lead (Java: Long.MIN_VALUE). It is lower than any other. */
 export const UNKNOWN_ZXID = Number.MIN_SAFE_INTEGER as Zxid;
 

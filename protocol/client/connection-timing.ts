@@ -80,6 +80,10 @@ export class ConnectionTiming {
     return this.connectTimeoutMs - this.idleSendMs(nowMs);
   }
 
+  idleRecvMs(nowMs: number): number {
+    return nowMs - this.#lastHeardMs;
+  }
+
   readLeftMs(nowMs: number): number {
     return this.readTimeoutMs - (nowMs - this.#lastHeardMs);
   }

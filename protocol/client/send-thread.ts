@@ -18,8 +18,20 @@ import { Reason } from '../reasons.ts';
 
 const PING: ClientPacket = { type: 'request', xid: PING_XID, body: { op: 'ping' } };
 
+export interface SendThreadInit {
+  readonly host: ClientHost;
+  /** The addresses in the connect string. */
+  readonly servers: readonly string[];
+  /** The timeout that the client asks for, ms. The server limits it. */
+  readonly sessionTimeoutMs: number;
+  /** ZooKeeperBuilder.withNewSessionTimeout: how long the client tries to get a session, ms. For ever if absent. */
+  readonly newSessionTimeoutMs?: number | undefined;
+  /** Shuffles the servers, and delays reconnection by a random time. */
+  readonly random: RandomSource;
+}
+
 export interface SendThreadUser {
-  /** Only a client with a session can expire. Without one, the thread tries to connect forever. */
+  /** Only a client with a session can expire. Without one, the thread tries to connect until newSessionTimeout. */
   hasSession(): boolean;
   /** primeConnection: the client is connected to a server, and must send its connect request. */
   onReached(connection: ConnectionId): void;
@@ -57,6 +69,7 @@ export class SendThread {
   readonly #user: SendThreadUser;
   readonly #library: ClientLibrary;
   readonly #release: Release;
+  readonly #newSessionTimeoutMs: number | undefined;
   #hostProvider: HostProvider;
   readonly #timing: ConnectionTiming;
   readonly #timer: WakeTimer;
@@ -77,14 +90,7 @@ export class SendThread {
   #readWriteServer: string | undefined;
 
   constructor(
-    init: {
-      readonly host: ClientHost;
-      readonly servers: readonly string[];
-      readonly sessionTimeoutMs: number;
-      readonly random: RandomSource;
-      readonly library: ClientLibrary;
-      readonly release: Release;
-    },
+    init: SendThreadInit & { readonly library: ClientLibrary; readonly release: Release },
     user: SendThreadUser,
   ) {
     this.#host = init.host;
@@ -92,6 +98,7 @@ export class SendThread {
     this.#user = user;
     this.#library = init.library;
     this.#release = init.release;
+    this.#newSessionTimeoutMs = init.newSessionTimeoutMs;
     this.#hostProvider = init.library.hosts(init.servers, init.random);
     this.#timing = init.library.timing(init.sessionTimeoutMs, this.#hostProvider.size, init.random);
     this.#timer = new WakeTimer(init.host);
@@ -274,6 +281,10 @@ export class SendThread {
   /** A TCP connection to a server counts as having heard from it, even if the server refuses the client afterwards. */
   #hasExpired(): boolean {
     const { clientsNeverGiveUp, clientsGiveUpBeforeTheyBegin } = this.#release;
+    const newMs = this.#user.hasSession() ? undefined : this.#newSessionTimeoutMs;
+    // 0 stands for the limit of a client that has a session (ZOOKEEPER-4923).
+    if (newMs === 0) return this.#timing.expirationLeftMs(this.#host.elapsedMs) <= 0;
+    if (newMs !== undefined) return this.#timing.idleRecvMs(this.#host.elapsedMs) >= newMs;
     if (this.#library.givesUp === 'never' || clientsNeverGiveUp) return false;
     if (!this.#user.hasSession() && !clientsGiveUpBeforeTheyBegin) return false;
     return this.#timing.expirationLeftMs(this.#host.elapsedMs) <= 0;

@@ -18,7 +18,7 @@ import {
 import type { KeeperState } from '../client-events.ts';
 import { DEFAULT_CONFIG } from '../config.ts';
 import { ErrorCode } from '../errors.ts';
-import type { ClientHost, ClientProcess, RandomSource } from '../host.ts';
+import type { ClientHost, ClientProcess } from '../host.ts';
 import { type ConnectionId, NO_SESSION, type SessionId } from '../ids.ts';
 import type { Packet } from '../packets.ts';
 import { DEFAULT_RELEASE, type Release } from '../release/release.ts';
@@ -28,18 +28,11 @@ import { CONNECTION_STATE_MANAGER, ConnectionStateManager } from './connection-s
 import { type ClientLibrary, longestReply } from './libraries/client-library.ts';
 import { java } from './libraries/java.ts';
 import { NO_OPERATION, QueuedRequest, RequestQueues } from './request-queues.ts';
-import { SendThread, type SendThreadUser } from './send-thread.ts';
+import { SendThread, type SendThreadInit, type SendThreadUser } from './send-thread.ts';
 import { WatchRegistrations } from './watch-registrations.ts';
 import { Reason } from '../reasons.ts';
 
-export interface ZooKeeperClientInit {
-  readonly host: ClientHost;
-  /** The addresses in the connect string. */
-  readonly servers: readonly string[];
-  /** The timeout that the client asks for, ms. The server limits it. */
-  readonly sessionTimeoutMs: number;
-  /** Shuffles the servers, and delays reconnection by a random time. */
-  readonly random: RandomSource;
+export interface ZooKeeperClientInit extends SendThreadInit {
   /**
    * `synced`: the client sends a sync before each read. The server answers the sync when it has applied every txn
    * that the leader had committed before. So the read shows the result of every write that was answered before the

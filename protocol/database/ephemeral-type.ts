@@ -36,8 +36,14 @@ export function ephemeralOwnerOf(txn: AnyCreateTxn, session: SessionId): Session
 /**
  * Whether the leader may delete a node without children: a container that has had children, or a node whose
  * TTL has passed since its data were last set.
+ * @param neverUsedMs a container that has never had a child may go after this time too; 0: never
  */
-export function isUnused({ ephemeralOwner, cversion, mtime }: StatPersisted, wallMs: number): boolean {
-  if (ephemeralOwner === CONTAINER_EPHEMERAL_OWNER) return cversion > 0;
+export function isUnused(
+  { ephemeralOwner, cversion, mtime }: StatPersisted,
+  wallMs: number,
+  neverUsedMs: number,
+): boolean {
+  if (ephemeralOwner === CONTAINER_EPHEMERAL_OWNER)
+    return cversion > 0 || (neverUsedMs > 0 && wallMs - mtime > neverUsedMs);
   return isTtlNode(ephemeralOwner) && wallMs - mtime > Number.parseInt(ephemeralOwner.slice(8), 16);
 }

@@ -9,6 +9,7 @@ import type { Configuration } from '../membership.ts';
 import type { Notification, ServerState } from '../packets.ts';
 import { AckTracker } from '../quorum.ts';
 import type { ServerContext } from '../server-context.ts';
+import { LOST_DATA } from '../zxid.ts';
 import type { QuorumCnxManager } from './quorum-cnx-manager.ts';
 import { beats, lookingVote, NO_CANDIDATE, sameVote, voteIn, type Candidate, type Vote } from './vote.ts';
 
@@ -17,6 +18,8 @@ export interface FastLeaderElectionInit {
   readonly peer: { readonly serverState: ServerState; readonly currentVote: Vote };
   readonly manager: Pick<QuorumCnxManager, 'toSend' | 'haveDelivered' | 'connectAll'>;
   readonly onElected: (vote: Vote, state: ServerState) => void;
+  /** A voter looks for a leader, and this server does not. */
+  readonly onLookingVoter?: (sid: Sid) => void;
   /** A server has a newer configuration. Returns whether the members are different. */
   readonly onNewerConfiguration: (config: Configuration) => boolean;
 }
@@ -191,6 +194,7 @@ export class FastLeaderElection {
       }
     } else if (notification.state === 'LOOKING') {
       this.#reply(from, currentVote, currentVote.electionEpoch);
+      this.#init.onLookingVoter?.(from);
     }
   }
 
@@ -272,7 +276,9 @@ export class FastLeaderElection {
     return this.#context.membership.isVoter(sid);
   }
 
+  /** A server that has lost its data neither counts nor is counted. It only joins an established leader. */
   #onLooking(from: Sid, n: Notification): void {
+    if (n.zxid === LOST_DATA || this.#proposal.zxid === LOST_DATA) return;
     if (n.electionEpoch < this.#logicalclock) return;
     if (n.electionEpoch > this.#logicalclock) this.#joinRound(n.electionEpoch, n);
     else if (this.#beats(n, this.#proposal)) {

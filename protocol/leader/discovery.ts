@@ -4,7 +4,7 @@
  */
 import type { Sid } from '../ids.ts';
 import { AckTracker, type QuorumVerifier } from '../quorum.ts';
-import type { Zxid } from '../zxid.ts';
+import { LOST_DATA, type Zxid } from '../zxid.ts';
 
 /** quorum/StateSummary: the end of a server's history. */
 export interface StateSummary {
@@ -76,7 +76,7 @@ export class Discovery {
   acknowledge(sid: Sid, learner: StateSummary): string | undefined {
     if (learner.currentEpoch === -1) return undefined;
     if (this.#isBehind(learner)) return 'it is ahead of the leader';
-    this.#electingFollowers.add(sid);
+    if (learner.zxid !== LOST_DATA) this.#electingFollowers.add(sid);
     return undefined;
   }
 

@@ -13,29 +13,17 @@ import type { RoleOwner } from '../role-owner.ts';
 import type { ServerContext } from '../server-context.ts';
 import { epochOf, formatZxid, makeZxid, NO_TXNS, type Zxid } from '../zxid.ts';
 import { Discovery, type StateSummary } from './discovery.ts';
-import type { TrackedSessionView } from '../server/session-tracker.ts';
 import { OWNER_LEADER } from '../server/primary-zookeeper-server.ts';
+import { type LeaderView, type Phase, PHASES } from './leader-view.ts';
 import { LeaderZooKeeperServer } from './leader-zookeeper-server.ts';
 import { LeadershipProof } from './leadership-proof.ts';
-import { LearnerHandler, type LearnerView } from './learner-handler.ts';
-import { Proposals, type ProposalView } from './proposals.ts';
+import { LearnerHandler } from './learner-handler.ts';
+import { Proposals } from './proposals.ts';
 import type { LeaderHistory } from './sync-follower.ts';
 import { TickLoop } from './tick-loop.ts';
 import { Reason } from '../reasons.ts';
 
 const WAIT_TIMER = 'leader/wait';
-
-/** What the leader waits for, in this order. In broadcast it is established, and serves clients. */
-const PHASES = ['loadData', 'epoch', 'epoch acks', 'currentEpoch', 'NEWLEADER acks', 'broadcast'] as const;
-type Phase = (typeof PHASES)[number];
-
-export interface LeaderView {
-  readonly phase: Phase | 'ended';
-  readonly learners: readonly LearnerView[];
-  readonly outstandingProposals: readonly ProposalView[];
-  /** `owner`: the server to which the client was last connected. */
-  readonly sessions: readonly (Omit<TrackedSessionView, 'owner'> & { readonly owner: Sid | undefined })[];
-}
 
 export class Leader {
   readonly #context: ServerContext;
@@ -51,6 +39,8 @@ export class Leader {
   #newLeaderAcks: AckTracker;
   #proposals: Proposals | undefined = undefined;
   #zk: LeaderZooKeeperServer | undefined = undefined;
+  /** timeStartWaitForEpoch. Undefined while the leader does not wait for a quorum to connect. */
+  #waitsForEpochSinceMs: number | undefined = undefined;
 
   constructor(context: ServerContext, owner: RoleOwner) {
     this.#context = context;
@@ -112,6 +102,7 @@ export class Leader {
     if (release.leaderRaisesZxidBeforeQuorum)
       database.lastProcessedZxid = makeZxid(epochOf(database.lastProcessedZxid) + 1, 0);
     this.#wait('epoch');
+    this.#waitsForEpochSinceMs = this.#context.host.elapsedMs;
     this.onLearnerInfo(this.#sid, storage.acceptedEpoch ?? 0);
   }
 
@@ -133,8 +124,21 @@ export class Leader {
     }
     if (!this.#discovery.connect(sid, lastAcceptedEpoch)) return;
     this.#endWait();
+    this.#waitsForEpochSinceMs = undefined;
     host.emit({ type: 'epochFixed', epoch: this.epoch, connecting: this.#discovery.connecting });
     this.#writeEpoch('acceptedEpoch', () => this.#onAcceptedEpochDurable());
+  }
+
+  /**
+   * Leader.reportLookingSid: a server looks for a leader. If it is a voter, the quorum that has elected this leader
+   * may never connect, so the leader waits only for maxTimeToWaitForEpoch (ZOOKEEPER-3109).
+   */
+  reportLookingSid(sid: Sid): void {
+    const { host, config, membership } = this.#context;
+    const sinceMs = this.#waitsForEpochSinceMs;
+    if (sinceMs === undefined || host.elapsedMs - sinceMs <= config.maxTimeToWaitForEpoch) return;
+    if (membership.verifiers.every(({ votingMembers }) => votingMembers.has(sid)))
+      this.shutdown(Reason.VOTER_CHANGED_MIND);
   }
 
   #onAcceptedEpochDurable(): void {

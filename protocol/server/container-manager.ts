@@ -1,6 +1,7 @@
 /**
  * server/ContainerManager: a leader or a standalone server regularly deletes containers that have become empty, and
- * nodes without children whose TTL has passed. Left out: znode.container.maxNeverUsedIntervalMs.
+ * nodes without children whose TTL has passed. With maxNeverUsedIntervalMs it also deletes containers that have never
+ * had a child.
  */
 import { isUnused } from '../database/ephemeral-type.ts';
 import { hashSetOrder } from '../processors/prep/hash-set-order.ts';
@@ -41,10 +42,10 @@ export class ContainerManager {
   }
 
   #checkContainers(): void {
-    const { database, host } = this.#context;
+    const { config, database, host } = this.#context;
     const unused = [...database.tree.containers].filter((path) => {
       const node = database.tree.getNode(path);
-      return node?.numChildren === 0 && isUnused(node, host.wallMs);
+      return node?.numChildren === 0 && isUnused(node, host.wallMs, config.containerMaxNeverUsedIntervalMs);
     });
     this.#candidates = hashSetOrder(unused);
     this.#deleteNext();

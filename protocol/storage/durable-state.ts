@@ -18,6 +18,8 @@ export interface DurableState {
   readonly emptyEpochFile?: EpochFile | undefined;
   /** Undefined if the server has only the configuration of its zoo.cfg. */
   readonly configuration?: ConfigurationFiles | undefined;
+  /** Only with db.autocreate=false: the file `initialize`, with which a new server begins, has been used up. */
+  readonly lacksMarker?: true;
   /** log.<zxid> files, oldest first. */
   readonly logs: readonly LogFile[];
   /** snapshot.<zxid> files, oldest first. */

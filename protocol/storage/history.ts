@@ -34,6 +34,10 @@ export interface Refusal {
 
 export type HistoryConfig = Pick<EnsembleConfig, 'initialCounter' | 'trustEmptySnapshot'>;
 
+/** FileTxnSnapLog.restore: the disk is empty, and nothing says that it should be (ZOOKEEPER-261). */
+export const hasLostData = (lacksMarker: boolean | undefined, { snapshot, txns }: History): boolean =>
+  lacksMarker === true && snapshot === undefined && txns.length === 0;
+
 export function readHistory(
   snapshotFiles: readonly Snapshot[],
   logs: readonly LogFile[],

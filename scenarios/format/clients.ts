@@ -47,6 +47,12 @@ const OPTIONS: Fields<Options> = {
     default: DEFAULT_SESSION_MS,
     description: 'The session timeout that the client asks for; 10s if absent.',
   },
+  newSessionTimeoutMs: {
+    key: 'newSessionTimeout',
+    type: 'time',
+    description:
+      'A client without a session gives up if it reaches no server for this time; never if absent.',
+  },
   library: {
     type: library,
     description: "The client library that it uses; ZooKeeper's Java client if absent.",
@@ -220,7 +226,7 @@ function readServers(written: WrittenClient['servers'], names: Names, client: So
 
 /** A library that opens a new session by itself cannot stop, and not every library has every option. */
 function checkLibrary(
-  { library, afterExpiry, canBeReadOnly, juteMaxBuffer }: Omit<Options, 'count'>,
+  { library, afterExpiry, canBeReadOnly, juteMaxBuffer, newSessionTimeoutMs }: Omit<Options, 'count'>,
   client: SourceLocation,
 ): void {
   const name = library?.name ?? 'java';
@@ -228,6 +234,8 @@ function checkLibrary(
     client.at('afterExpiry').keyProblem(`${name} opens a new session by itself`, '`java` or `c`');
   if (canBeReadOnly === true && !CLIENT_LIBRARIES[name].canBeReadOnly)
     client.at('canBeReadOnly').keyProblem(`${name} never uses read-only servers`, 'another library');
+  if (newSessionTimeoutMs !== undefined && name !== 'java')
+    client.at('newSessionTimeout').keyProblem(`${name} has no timeout for a new session`, '`java`');
   if (juteMaxBuffer !== undefined && !CLIENT_LIBRARIES[name].limitsReplies)
     client.at('juteMaxBuffer').keyProblem(`${name} has no jute.maxbuffer`, '`java` or `curator`');
 }

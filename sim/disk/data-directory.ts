@@ -19,6 +19,8 @@ export interface EpochWrite {
   readonly isInPlace: boolean;
 }
 
+type DirectoryConfig = HistoryConfig & { readonly dbAutocreate?: boolean };
+
 /** The files in `<dataDir>/version-2/` of one server: what is written, and how much of it is durable. */
 export class DataDirectory {
   readonly logs: LogFiles;
@@ -29,11 +31,11 @@ export class DataDirectory {
   configuration: ConfigurationFiles | undefined;
   /** The proposed members that the last write of the configuration has committed, and the time of that write. */
   #committedNext: { readonly next: Configuration; readonly at: Micros } | undefined;
-  readonly #config: HistoryConfig;
+  readonly #config: DirectoryConfig;
   readonly #keepsHalfWritten: boolean;
 
   /** With `original`, this is a copy of that directory. */
-  constructor(config: HistoryConfig = DEFAULT_CONFIG, keepsHalfWritten = false, original?: DataDirectory) {
+  constructor(config: DirectoryConfig = DEFAULT_CONFIG, keepsHalfWritten = false, original?: DataDirectory) {
     this.#config = config;
     this.#keepsHalfWritten = keepsHalfWritten;
     this.logs = original?.logs.copy() ?? new LogFiles();
@@ -83,6 +85,7 @@ export class DataDirectory {
       ...(this.#unrenamedEpoch !== undefined && { unrenamedEpoch: this.#unrenamedEpoch }),
       ...(this.#emptyEpochFile !== undefined && { emptyEpochFile: this.#emptyEpochFile }),
       ...(this.configuration !== undefined && { configuration: this.configuration }),
+      ...(this.#config.dbAutocreate === false && this.snapshots.wasUsed && { lacksMarker: true }),
       logs: this.logs.durable(),
       snapshots: this.snapshots.withHalfWritten(now),
     };
@@ -106,7 +109,8 @@ export class DataDirectory {
 
   /** QuorumPeer.setQuorumVerifier replaces each file atomically, and deletes zoo.cfg.dynamic.next last. */
   #interruptConfiguration(now: Micros, draw: CrashDraw): void {
-    if (!this.#keepsHalfWritten || this.#committedNext?.at !== now || this.configuration === undefined) return;
+    if (!this.#keepsHalfWritten || this.#committedNext?.at !== now || this.configuration === undefined)
+      return;
     if (draw('rename', RENAME_DRAWS.nextConfiguration) < HALF_WRITTEN_SHARE)
       this.configuration = { ...this.configuration, next: this.#committedNext.next };
   }
@@ -153,6 +157,8 @@ export class SnapshotFiles {
   #files: SnapshotOnDisk[] = [];
   /** The names of the files that are being written, or were never finished. */
   #halfWritten: readonly Zxid[] = [];
+  /** False until the server has written its first snapshot, or somebody has replaced the files. */
+  wasUsed = false;
   readonly #keepsHalfWritten: boolean;
 
   constructor(keepsHalfWritten = false) {
@@ -162,13 +168,15 @@ export class SnapshotFiles {
   copy(): SnapshotFiles {
     const copy = new SnapshotFiles(this.#keepsHalfWritten);
     copy.#files = [...this.#files];
+    copy.wasUsed = this.wasUsed;
     copy.#halfWritten = this.#halfWritten;
     return copy;
   }
 
   /** The file exists from now on, and lacks its end until `add`. */
   open(zxid: Zxid): void {
-    if (this.#keepsHalfWritten && !this.#halfWritten.includes(zxid)) this.#halfWritten = [...this.#halfWritten, zxid];
+    if (this.#keepsHalfWritten && !this.#halfWritten.includes(zxid))
+      this.#halfWritten = [...this.#halfWritten, zxid];
   }
 
   deleteHalfWritten(zxid: Zxid): void {
@@ -176,6 +184,7 @@ export class SnapshotFiles {
   }
 
   add(snapshot: Snapshot, now: Micros, durableAt: Micros): void {
+    this.wasUsed = true;
     this.deleteHalfWritten(snapshot.zxid);
     const fallback = this.#files.findLast(
       (old) => old.snapshot.zxid === snapshot.zxid && old.durableAt <= now,
@@ -246,9 +255,15 @@ export class SnapshotFiles {
 
   /** Replaces all files with these, which are durable. */
   replace(snapshots: readonly Snapshot[], now: Micros): void {
+    this.wasUsed = true;
     this.#files = validSnapshots(snapshots).map((snapshot) => ({ snapshot, durableAt: now }));
     this.#halfWritten = snapshots.filter(({ isHalfWritten }) => isHalfWritten).map(({ zxid }) => zxid);
   }
 }
 
-const halfWrittenSnapshot = (zxid: Zxid): Snapshot => ({ zxid, sessions: new Map(), nodes: [], isHalfWritten: true });
+const halfWrittenSnapshot = (zxid: Zxid): Snapshot => ({
+  zxid,
+  sessions: new Map(),
+  nodes: [],
+  isHalfWritten: true,
+});

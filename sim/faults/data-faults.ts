@@ -2,10 +2,15 @@ import type { WatchSink } from '../../protocol/database/watch-manager.ts';
 import { ZKDatabase } from '../../protocol/database/zk-database.ts';
 import { type DurableState, EMPTY_DISK } from '../../protocol/storage/durable-state.ts';
 import type { Release } from '../../protocol/release/release.ts';
-import { type History, type HistoryConfig, readHistory } from '../../protocol/storage/history.ts';
+import {
+  hasLostData,
+  type History,
+  type HistoryConfig,
+  readHistory,
+} from '../../protocol/storage/history.ts';
 import { stateAfterRestart } from '../../protocol/storage/recovery.ts';
 import type { EventOf } from '../trace/trace-events.ts';
-import { NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
+import { LOST_DATA, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { DataDirectory } from '../disk/data-directory.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { DataFaultKind } from '../plan/fault-kinds.ts';
@@ -140,8 +145,9 @@ export function recoverableOf(durable: DurableState, config: HistoryConfig, rele
   const history = readHistory(durable.snapshots, durable.logs, config, release);
   if ('refusal' in found || 'refusal' in history)
     return { lastZxid: NO_TXNS, epoch: 0, refuses: true, contents: '' };
-  const { lastZxid, acceptedEpoch } = found;
-  return { lastZxid, epoch: acceptedEpoch, refuses: false, contents: contentsOf(history) };
+  // A voter that no longer votes has lost something, even if it had no txn yet.
+  const lastZxid = hasLostData(durable.lacksMarker, history) ? LOST_DATA : found.lastZxid;
+  return { lastZxid, epoch: found.acceptedEpoch, refuses: false, contents: contentsOf(history) };
 }
 
 function contentsOf({ snapshot, txns }: History): string {

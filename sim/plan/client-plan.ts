@@ -12,6 +12,8 @@ export interface ClientPlan {
   /** The connect string. The client shuffles it. */
   readonly servers: readonly Sid[];
   readonly sessionTimeoutMs: number;
+  /** A client without a session gives up if it reaches no server for this time. If absent, it never does. */
+  readonly newSessionTimeoutMs?: number | undefined;
   /** ZooKeeper's Java client if absent. */
   readonly library?: LibraryPlan | undefined;
   /** `synced`: the server catches up with the leader before it answers a read. */

@@ -332,6 +332,7 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
       host,
       servers: settings?.servers ?? servers,
       sessionTimeoutMs: (settings ?? plan).sessionTimeoutMs,
+      newSessionTimeoutMs: plan.newSessionTimeoutMs,
       random: settings?.keepsOrder === true ? NO_SHUFFLE : random.stream(stream),
       reads: plan.reads,
       autoWatchReset: plan.autoWatchReset ?? true,

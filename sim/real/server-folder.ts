@@ -46,6 +46,8 @@ export class ServerFolder implements Jvm {
     this.#files = new DataFiles((of) => join(folderOf(folder, of), DATA_DIR, 'version-2'), sid);
     mkdirSync(join(this.#folder, DATA_DIR, 'version-2'), { recursive: true });
     writeFileSync(join(this.#folder, DATA_DIR, 'myid'), `${sid}\n`);
+    // zkServer-initialize.sh writes this file, so that the servers of a new ensemble vote.
+    if (!plan.ensemble.dbAutocreate) writeFileSync(join(this.#folder, DATA_DIR, 'initialize'), '');
     writeFileSync(join(this.#folder, 'hosts'), hostsFile(hostsOf(plan)));
   }
 

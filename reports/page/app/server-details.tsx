@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { SessionId, Sid } from '../../../protocol/ids.ts';
-import type { LeaderView } from '../../../protocol/leader/leader.ts';
+import type { LeaderView } from '../../../protocol/leader/leader-view.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { EnsembleState, MomentServer } from '../engine/moment.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';

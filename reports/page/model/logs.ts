@@ -1,4 +1,4 @@
-import type { LeaderView } from '../../../protocol/leader/leader.ts';
+import type { LeaderView } from '../../../protocol/leader/leader-view.ts';
 import type { StorageView } from '../../../protocol/storage/storage-view.ts';
 import { epochOf, type Zxid } from '../../../protocol/zxid.ts';
 

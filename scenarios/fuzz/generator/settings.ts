@@ -80,6 +80,7 @@ function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: numbe
     maxNotificationInterval: random.oneOf([2000, 60_000]),
     initialCounter: random.chance(draft.lastZxids / 100) ? LAST_COUNTER - random.int(5, MOST_ZXIDS_LEFT) : 0,
     ...drawRareSettings(randomFor('rare settings', draft.subSeed)),
+    ...drawGivingUp(randomFor('giving up', draft.subSeed), initLimit * tickTime),
     ...drawFlushing(randomFor('flushing', draft.subSeed)),
     ...drawThrottling(randomFor('throttling', draft.subSeed)),
   };
@@ -104,6 +105,13 @@ function drawFlushing(random: RandomSource): Partial<EnsembleSettings> {
   const byDefault = Math.floor(flushDelay / 3);
   return { flushDelay, maxWriteQueuePollTime: random.oneOf([byDefault, byDefault, 0, flushDelay]) };
 }
+
+/** Half of initLimit is still more than a voter needs to connect to its leader. */
+const drawGivingUp = (random: RandomSource, initLimitMs: number): Partial<EnsembleSettings> => ({
+  ...(random.chance(RARE) && { maxTimeToWaitForEpoch: Math.floor(initLimitMs / 2) }),
+  ...(random.chance(RARE) && { containerMaxNeverUsedIntervalMs: random.oneOf([1, 500, 3000]) }),
+  ...(random.chance(RARE) && { dbAutocreate: false }),
+});
 
 const drawThrottling = (random: RandomSource): Partial<EnsembleSettings> =>
   random.chance(RARE) ? drawOutstandingLimit(random) : {};

@@ -93,13 +93,16 @@ export class Atomicity extends PromiseChecker {
     if (model.tree.historyOf(path)?.firstChange(Change.DELETED, NO_TXNS, node.czxid) !== NO_TXNS)
       return this.pass();
     const ttlMs = ttlMsOf(node.ephemeralOwner);
+    // A container that has never had a child may have a time to live too.
+    const neverUsedMs = plan.ensemble.containerMaxNeverUsedIntervalMs;
+    const limitMs = ttlMs ?? (node.cversion === 0 && neverUsedMs > 0 ? neverUsedMs : undefined);
     if (
-      ttlMs !== undefined &&
+      limitMs !== undefined &&
       (node.version > 0 || allFaults(plan).some(({ fault }) => fault.kind === 'clock'))
     )
       return this.pass();
     const ageMs = txn.time - node.mtime;
-    this.expect(ttlMs === undefined ? node.cversion > 0 : ageMs > ttlMs, () => [
+    this.expect(limitMs === undefined ? node.cversion > 0 : ageMs > limitMs, () => [
       { zxids: [node.czxid, txn.zxid], paths: [path] },
       ttlMs === undefined
         ? rules.newContainerDeleted.with({ path, zxid: txn.zxid })

@@ -1,4 +1,4 @@
-import type { LeaderView } from '../../../protocol/leader/leader.ts';
+import type { LeaderView } from '../../../protocol/leader/leader-view.ts';
 import { addTo, type Multimap } from '../../../protocol/multimap.ts';
 import type { ConnectionStats } from '../../process/external/connection-stats.ts';
 import type { ServingServer } from './monitored-server.ts';

@@ -1,5 +1,5 @@
 import { NO_SESSION, type Sid } from '../../../protocol/ids.ts';
-import type { LeaderView } from '../../../protocol/leader/leader.ts';
+import type { LeaderView } from '../../../protocol/leader/leader-view.ts';
 import type { LearnerType } from '../../../protocol/packets.ts';
 import type { Latencies, Sizes } from '../../process/external/server-stats.ts';
 import { toWholeMs } from '../../kernel/time.ts';

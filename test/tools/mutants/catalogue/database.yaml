@@ -80,9 +80,9 @@
   mistake: A container is deleted before it has had a child.
   file: protocol/database/ephemeral-type.ts
   from: |-
-    return cversion > 0;
+    return cversion > 0 ||
   to: |-
-    return cversion >= 0;
+    return cversion >= 0 ||
 
 - name: quota-one-too-small
   mistake: A change that reaches a hard limit exactly is refused.
