@@ -63,6 +63,8 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     elected: (party, event) => this.#onElected(party, event),
     voteChanged: (party, vote) => this.#onVote(party, vote),
     epochWritten: (party, { file, epoch }) => {
+      // A real server that knows that it has lost its data begins with the epoch −1 (db.autocreate=false).
+      if (epoch < 0) return;
       if (file === 'acceptedEpoch' && epoch > (this.#accepted.get(party) ?? 0))
         getOrAdd(this.#acceptances, epoch, () => []).push({ server: party, from: this.#toldBy.get(party) });
       const epochs = file === 'acceptedEpoch' ? this.#accepted : this.#current;

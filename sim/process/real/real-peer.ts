@@ -166,7 +166,11 @@ export class RealPeer implements ObservedPeer {
         if (this.#isStandalone) this.#epochs ??= { acceptedEpoch: 0, currentEpoch: 0 };
         return this.#emitRecovered();
       case 'recover':
-        this.#epochs = { acceptedEpoch: report.acceptedEpoch, currentEpoch: report.currentEpoch };
+        // A server that has lost its data may have the epoch −1, which like 0 means that it has accepted none.
+        this.#epochs = {
+          acceptedEpoch: Math.max(0, report.acceptedEpoch),
+          currentEpoch: Math.max(0, report.currentEpoch),
+        };
         return this.#emitRecovered();
       case 'apply':
         return this.#onApply(report);
