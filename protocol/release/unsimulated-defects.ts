@@ -152,11 +152,6 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     '3.4.5',
   ]),
   defect(
-    1427,
-    'An epoch file is overwritten in place. A crash or a full disk can leave it empty, and the server does not start.',
-    ['3.4.0', '3.4.3'],
-  ),
-  defect(
     1489,
     'After a TRUNC, txns go to the old place in the open log file, where no restart finds them.',
     [OLDEST, '3.3.5'],

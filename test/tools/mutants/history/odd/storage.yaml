@@ -161,3 +161,50 @@
     if (snapshot === undefined && !release.youngServersHaveNoSnapshot)
   to: |-
     if (snapshot === undefined && lastZxid === NO_TXNS && !release.youngServersHaveNoSnapshot)
+
+- name: 1427-epoch-file-is-overwritten
+  mistake: An epoch file is overwritten in place, so a crash can leave it empty.
+  issue: ZOOKEEPER-1427
+  fix: 'e2ad10535'
+  file: protocol/storage/storage.ts
+  from: |-
+    this.#release.epochFilesAreOverwritten
+  to: |-
+    true
+
+- name: 3127-zxid-advances-inside-a-multi
+  mistake: >-
+    The last zxid advances with the first operation of a multi, so a snapshot that begins then lacks the others for
+    good.
+  issue: ZOOKEEPER-3127
+  fix: 'e501d9cc6'
+  file: protocol/database/data-tree.ts
+  from: |-
+    return multiResult(txns.map((sub) => this.#apply(txn, sub)));
+  to: |-
+    const results = txns.map((sub) => {
+      const result = this.#apply(txn, sub);
+      if (txn.zxid > this.lastProcessedZxid) this.lastProcessedZxid = txn.zxid;
+      return result;
+    });
+    return multiResult(results);
+
+- name: 3231-purge-counts-half-written-snapshots
+  mistake: A purge counts half-written snapshots among those that it keeps.
+  issue: ZOOKEEPER-3231
+  fix: '2abdfbc26'
+  file: protocol/storage/storage.ts
+  from: |-
+    const candidates = this.snapshots;
+  to: |-
+    const candidates = this.#snapshots;
+
+- name: 4269-unrenamed-epoch-is-ignored
+  mistake: A server does not start if its new currentEpoch was written, but not yet renamed.
+  issue: ZOOKEEPER-4269
+  fix: 'cdddda4c5'
+  file: protocol/storage/recovery.ts
+  from: |-
+    release.unrenamedEpochIsIgnored
+  to: |-
+    true
