@@ -10,13 +10,17 @@ import type { TraceEvent, TraceSink } from '../../sim/trace/trace-events.ts';
 export interface RequestTrigger {
   readonly when: When;
   readonly client: Target;
+  readonly op: string;
 }
+
+/** Such a name is probably one of many, with a sequence number or a random id. */
+const NAME_WITH_DIGIT = /\/[^/\d]*\d[^/]*/g;
 
 /** What the program did in the baseline round. Faults are aimed at this activity, because a round takes real time. */
 export class ProgramActivity implements TraceSink {
   /** The clients that had a session, in the order in which they first connected. */
   readonly clients = new Map<Party, Target>();
-  /** The requests of each operation, oldest first. */
+  /** The requests of each kind, oldest first. A kind is an operation on paths that differ only in their numbers. */
   readonly requests = new Map<string, RequestTrigger[]>();
   /** A trigger for each time that the program entered a section. */
   readonly entries: When[] = [];
@@ -26,12 +30,18 @@ export class ProgramActivity implements TraceSink {
   untilMs = 0;
   /** The longest session timeout that the servers granted. */
   sessionMs = 0;
+  #shortestSessionMs: number | undefined = undefined;
   readonly #plan: RunPlan;
   readonly #counts = new Map<string, number>();
   #isOver = false;
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
+  }
+
+  /** The shortest session timeout that the servers granted, or else the shortest that they would grant. */
+  get shortestSessionMs(): number {
+    return this.#shortestSessionMs ?? this.#plan.ensemble.minSessionTimeout;
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
@@ -41,14 +51,20 @@ export class ProgramActivity implements TraceSink {
     const client = this.clients.get(party);
     if (event.type === 'keeperState' && event.state === 'SyncConnected') this.#onSession(party);
     else if ('txn' in event && event.txn.body.type === 'createSession')
-      this.sessionMs = Math.max(this.sessionMs, event.txn.body.timeOut);
+      this.#onTimeout(event.txn.body.timeOut);
     else if (event.type === 'invoked' && client !== undefined) {
       const { op } = event.body;
       this.hasEphemerals ||= 'flags' in event.body && isEphemeral(event.body.flags);
       const when = this.#next({ event: event.type, fields: { body: op }, on: client });
-      getOrAdd(this.requests, op, () => []).push({ when, client });
+      const shape = 'path' in event.body ? event.body.path.replace(NAME_WITH_DIGIT, '/*') : '';
+      getOrAdd(this.requests, `${op} ${shape}`, () => []).push({ when, client, op });
     } else if (event.type === 'entered')
       this.entries.push(this.#next({ event: event.type, fields: {}, on: undefined }));
+  }
+
+  #onTimeout(ms: number): void {
+    this.sessionMs = Math.max(this.sessionMs, ms);
+    this.#shortestSessionMs = Math.min(this.#shortestSessionMs ?? ms, ms);
   }
 
   #onSession(party: Party): void {

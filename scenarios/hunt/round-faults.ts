@@ -1,8 +1,9 @@
 import { defined } from '../../protocol/assert.ts';
+import type { EnsembleConfig } from '../../protocol/config.ts';
 import { asTimeline } from '../../sim/plan/chain.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { Random } from '../../sim/kernel/random.ts';
-import type { Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
+import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { withExternalClients } from '../serve/served-plan.ts';
@@ -13,6 +14,15 @@ import {
   SERVER_FAULTS,
   type FaultBuilder,
 } from '../fuzz/generator/client-faults.ts';
+import {
+  heldLearner,
+  learnerRoles,
+  maxDelayMs,
+  maxHeldMs,
+  slowDisks,
+  slowLinks,
+  STALLED_DISKS,
+} from '../fuzz/generator/client-lag.ts';
 import type { RequestTrigger, ProgramActivity } from './program-activity.ts';
 
 /** The most concurrent sessions. Each round allocates a client for every one of them, so this is kept small. */
@@ -21,6 +31,8 @@ const MAX_SESSIONS = 1000;
 const LATENCY_MS = 0.1;
 /** This long after a request was sent, the server has it, and the client has no answer yet. */
 const BEFORE_ANSWER_MS = 0.15;
+/** Every fourth round has lag, and no other faults. */
+const LAG_EVERY = 4;
 /** In varied rounds, this share of the faults ignores the target or the time that is most likely to show a defect. */
 const UNAIMED_SHARE = 0.3;
 /** A varied round has at most this many faults beside its first. More would take too many rounds to shrink. */
@@ -49,18 +61,20 @@ export const huntedPlan = (plan: RunPlan): RunPlan => ({
 interface Drawing {
   readonly random: RandomSource;
   readonly activity: ProgramActivity;
+  readonly ensemble: EnsembleConfig;
   /** Every session expires if its client is silent for this long. */
   readonly expiryMs: number;
   /** False in the first rounds, which try the faults that make programs fail most often. */
   readonly isVaried: boolean;
 }
 
-type Draw = (drawing: Drawing) => Omit<TimelineEntry, 'text'>;
+type DrawnFault = Omit<TimelineEntry, 'text'>;
+type Draw = (drawing: Drawing) => DrawnFault;
 
 /**
- * Draws the faults of a search round; `round` counts from 1. The kind of the first fault rotates through `IN_TURN`,
- * because a hunt has too few rounds to leave it to chance. No fault is `expire`, because that gives the client no
- * warning, so that correct locks fail too.
+ * Draws the faults of a search round; `round` counts from 1. The kind of the first fault rotates through `IN_TURN`, and
+ * that of a round with lag through `LAGS`, because a hunt has too few rounds to leave it to chance. No fault is
+ * `expire`, because that gives the client no warning, so that correct locks fail too.
  */
 export function drawFaults(
   plan: RunPlan,
@@ -69,28 +83,38 @@ export function drawFaults(
   round: number,
 ): readonly TimelineEntry[] {
   const { tickTime, minSessionTimeout, servers } = plan.ensemble;
-  const random = new RandomSource(new Random(seed).stream(`hunt/${round}`));
+  const lagRounds = Math.floor(round / LAG_EVERY);
+  const hasLag = round % LAG_EVERY === 0;
+  const number = hasLag ? lagRounds : round - lagRounds;
+  const random = new RandomSource(new Random(seed).stream(`hunt/${hasLag ? 'lag/' : ''}${number}`));
   // Servers round the end of a session up to the next tick (ExpiryQueue.roundToNextInterval).
   const drawing = {
     random,
     activity,
-    isVaried: round > IN_TURN.length,
+    ensemble: plan.ensemble,
+    isVaried: number > IN_TURN.length,
     expiryMs: Math.max(activity.sessionMs, minSessionTimeout) + tickTime,
   };
-  const first = defined(IN_TURN[(round - 1) % IN_TURN.length], 'a kind of fault');
-  const further = !drawing.isVaried
-    ? [random.oneOf(SHORT)]
-    : Array.from({ length: random.int(0, MAX_EXTRA_FAULTS) }, () =>
-        random.oneOf([...SHORT, ...SHORT, ...IN_TURN]),
-      );
-  const faults = [first, ...further].map((draw) => draw(drawing));
   return asTimeline(
-    faults,
+    hasLag ? inTurn(LAGS, number)(drawing) : withFurtherFaults(inTurn(IN_TURN, number), drawing),
     scenarioNames(
       servers,
       plan.clients.map(({ name }) => name),
     ),
   );
+}
+
+const inTurn = <T>(kinds: readonly T[], number: number): T =>
+  defined(kinds[(number - 1) % kinds.length], 'a kind of fault');
+
+function withFurtherFaults(first: Draw, drawing: Drawing): readonly DrawnFault[] {
+  const { random, isVaried } = drawing;
+  const further = !isVaried
+    ? [random.oneOf(SHORT)]
+    : Array.from({ length: random.int(0, MAX_EXTRA_FAULTS) }, () =>
+        random.oneOf([...SHORT, ...SHORT, ...IN_TURN]),
+      );
+  return [first, ...further].map((draw) => draw(drawing));
 }
 
 /** The time for which these faults last, added up. */
@@ -116,17 +140,28 @@ const lostSession: Draw = (drawing) => {
   );
 };
 
-/** A connection breaks just before or after the server gets a request. Rare operations are hit as often as others. */
+/** Draws a request with one of these operations. Rare kinds of requests are drawn as often as others. */
+function anyRequest({ random, activity }: Drawing, operations: RegExp): RequestTrigger | undefined {
+  const kinds = [...activity.requests.values()].filter(([first]) => operations.test(first?.op ?? ''));
+  return random.anyOf(random.anyOf(kinds) ?? []);
+}
+
+/** A connection breaks just before or after the server gets a request. */
 const brokenRequest =
   (operations: RegExp, delays: readonly number[]): Draw =>
-  (drawing) => {
-    const { random, activity } = drawing;
-    const [, triggers = []] =
-      random.anyOf([...activity.requests].filter(([op]) => operations.test(op))) ?? [];
-    return atClient(drawing, CLIENT_FAULTS.disconnect, random.anyOf(triggers), random.oneOf(delays), 0);
-  };
+  (drawing) =>
+    atClient(
+      drawing,
+      CLIENT_FAULTS.disconnect,
+      anyRequest(drawing, operations),
+      drawing.random.oneOf(delays),
+      0,
+    );
 
-const lostCreateAnswer = brokenRequest(/^create|^multi$/, [BEFORE_ANSWER_MS]);
+const CREATES = /^create|^multi$/;
+const WRITES = /^create|^(delete|setData|multi)$/;
+
+const lostCreateAnswer = brokenRequest(CREATES, [BEFORE_ANSWER_MS]);
 const brokenWrite = brokenRequest(/^(delete|setData|multi)$/, [0, BEFORE_ANSWER_MS]);
 const brokenAnyRequest = brokenRequest(/^(?!closeSession)/, [0, BEFORE_ANSWER_MS]);
 
@@ -172,6 +207,56 @@ const SHORT: readonly Draw[] = [
   (drawing) => atClient(drawing, CLIENT_FAULTS.isolate, undefined, 0, short(drawing)),
 ];
 
+type LagDraw = (drawing: Drawing) => readonly DrawnFault[];
+
+const lasting = (fault: Fault, trigger: Trigger, ms: number): DrawnFault => ({
+  trigger,
+  fault,
+  ending: { kind: 'for', ms },
+  source: 'hunt',
+});
+
+/**
+ * A write waits for slow servers, and its client loses the connection meanwhile. Its next read may miss the write. Both
+ * faults have the request as their trigger, so that either can be left out. The lag lasts for half a session, because
+ * some libraries pause before they connect again.
+ */
+const slowLostAnswer =
+  (operations: RegExp, slowness: (drawing: Drawing) => Fault): LagDraw =>
+  (drawing) => {
+    const request = anyRequest(drawing, operations) ?? anyRequest(drawing, WRITES);
+    const [fault, ms] = [slowness(drawing), Math.ceil(drawing.activity.shortestSessionMs / 2)];
+    if (request === undefined) return [lasting(fault, anyTrigger(drawing), ms)];
+    return [
+      lasting(fault, after(request.when, 0), ms),
+      atClient(drawing, CLIENT_FAULTS.disconnect, request, BEFORE_ANSWER_MS, 0),
+    ];
+  };
+
+/** A learner misses a write for a while, so its clients read what another client has already replaced. */
+const learnerBehind: LagDraw = (drawing) => {
+  const { random, activity, ensemble } = drawing;
+  const request = anyRequest(drawing, WRITES);
+  return [
+    lasting(
+      heldLearner(random.oneOf(learnerRoles(ensemble))),
+      request === undefined ? anyTrigger(drawing) : after(request.when, 0),
+      maxHeldMs(ensemble, activity.shortestSessionMs),
+    ),
+  ];
+};
+
+const LAGS: readonly LagDraw[] = [
+  slowLostAnswer(CREATES, () => STALLED_DISKS),
+  learnerBehind,
+  slowLostAnswer(WRITES, () => STALLED_DISKS),
+  learnerBehind,
+  slowLostAnswer(WRITES, ({ random, ensemble }) =>
+    random.oneOf([slowDisks, slowLinks])(maxDelayMs(ensemble)),
+  ),
+  learnerBehind,
+];
+
 /** A fault for the client of `request`, `delayMs` after it. Without a request, client and trigger are drawn. */
 function atClient(
   drawing: Drawing,
@@ -179,7 +264,7 @@ function atClient(
   request: RequestTrigger | undefined,
   delayMs: number,
   ms: number,
-): ReturnType<Draw> {
+): DrawnFault {
   if (request === undefined)
     return entry(
       build,
@@ -190,7 +275,7 @@ function atClient(
   return entry(build, request.client, after(request.when, delayMs), ms);
 }
 
-function entry(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): ReturnType<Draw> {
+function entry(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): DrawnFault {
   const fault = build([target], ms);
   return { trigger, fault, ending: hasLength(fault) ? { kind: 'for', ms } : undefined, source: 'hunt' };
 }

@@ -52,7 +52,7 @@ function writeLoop({ facts, until, nameOf }: ClueContext, party: Party): Clue | 
   };
 }
 
-/** Finds a client whose last read is out of date, because another client has changed the znode since. */
+/** Finds a client whose last read is out of date, because another client has changed the znode. */
 function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | undefined {
   const reads = readsOf(facts, party);
   const last = reads.at(-1);
@@ -71,6 +71,11 @@ function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | unde
       isOfChildren ? verb !== 'changed' && read.paths.includes(parentOf(path)) : read.paths.includes(path),
     );
   if (change === undefined) return undefined;
+  if (change.at < read.call.invokedAt)
+    return {
+      text: `${changeSentence(change, nameOf)}, but ${nameOf(party)}'s ${outcomeName(read)} ${whenAndWhere(read)} does not show that, because its server was behind. Only a \`sync\` makes a read wait for the writes of others`,
+      facts: [change, read],
+    };
   const watch = setsWatch(read.call) ? 'with a watch that fires only once' : 'without a watch';
   return {
     text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its last read${read === last ? '' : ' of the data'} was ${outcomeName(read)} ${whenAndWhere(read)}, ${watch}`,

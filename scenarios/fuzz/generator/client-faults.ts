@@ -6,6 +6,8 @@ import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
 import { described, type ScenarioRun } from './scenarios.ts';
 import { ALL_SERVERS, crashOf, type TimedFault } from './builders.ts';
+import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
+import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 
 /** More faults in one run hide each other more often than they add something. */
 const MAX_FAULTS = 5;
@@ -49,7 +51,7 @@ export function clientFaults(
   const sessionMs = Math.max(...plan.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
   const longestMs = Math.min(3 * sessionMs, Math.floor((2 * lastMs) / 3));
   const latestMs = calmMs === 0 ? lastMs : lastMs - longestMs;
-  const phase = { clients, calmMs, longestMs, latestMs };
+  const phase = { clients, calmFromMs: calmMs === 0 ? undefined : lastMs, longestMs, latestMs };
   const names = plan.clients.map(({ name }) => name);
   const nameOf = scenarioNames(plan.ensemble.servers, names);
   return fc
@@ -61,27 +63,27 @@ export function clientFaults(
         size: 'max',
       }),
       // A new part belongs at the end, so that a seed of fast-check keeps drawing the parts before it.
-      lag: fc.oneof(
-        { withCrossShrink: true },
-        { weight: 5, arbitrary: fc.constant(undefined) },
-        { weight: 3, arbitrary: lagOf(plan, phase) },
-      ),
+      slow: inEighths(3, slowServers(plan, phase)),
+      lost: inEighths(3, lostAnswers(phase)),
+      behind: inEighths(1, learnerBehind(plan, phase)),
     })
-    .map(({ seed, faults, lag }) => {
-      const all = [...(lag?.isAlone === true ? [] : faults), ...(lag?.faults ?? [])];
+    .map(({ seed, faults, slow, lost, behind }) => {
+      const lags = [slow ?? [], lost ?? []].flat();
+      const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults;
+      const all = behind === undefined ? [...usual, ...lags.flatMap((lag) => lag.faults)] : [behind];
       const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
       return described({ plan: { ...plan, timeline }, seed: String(seed) });
     });
 }
 
-interface FaultPhase {
-  readonly clients: readonly string[];
-  /** A fault with a drawn time comes before this time. */
-  readonly latestMs: number;
-  readonly calmMs: number;
-  readonly longestMs: number;
-}
+/** A part that this many of eight runs have. It shrinks to nothing. */
+const inEighths = <Part>(weight: number, arbitrary: fc.Arbitrary<Part>): fc.Arbitrary<Part | undefined> =>
+  fc.oneof(
+    { withCrossShrink: true },
+    { weight: 8 - weight, arbitrary: fc.constant(undefined) },
+    { weight, arbitrary },
+  );
 
 function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
   const server = fc.constantFrom<Target>(
@@ -104,12 +106,11 @@ function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
     },
   );
   return fc
-    .record({ injection, trigger: triggerOf(phase), length: lengthOf(phase) })
-    .map(({ injection: { target, kind }, trigger, length }) => {
-      const ms = beforeCalm(length, trigger, phase);
+    .record({ injection, trigger: triggerOf(phase), ms: lengthOf(phase) })
+    .map(({ injection: { target, kind }, trigger, ms }) => {
       const fault = kind([target], ms);
       const ending: Ending | undefined = hasLength(fault) ? { kind: 'for', ms } : undefined;
-      return { fault, trigger, ending };
+      return { fault, trigger: beforeCalm(trigger, ms, phase), ending };
     });
 }
 
@@ -134,95 +135,3 @@ function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
 /** Half of them last for long, because a session has to expire before most recipes go wrong. */
 const lengthOf = ({ longestMs }: FaultPhase): fc.Arbitrary<number> =>
   fc.oneof(fc.integer({ min: 1, max: longestMs }), fc.integer({ min: 1, max: SHORT_MS }));
-
-/** With `calm`, a fault that waits for an event is short, because the event may come just before that period. */
-const beforeCalm = (ms: number, trigger: Trigger, { calmMs }: FaultPhase): number =>
-  calmMs > 0 && trigger.kind === 'when' ? Math.min(ms, SHORT_MS) : ms;
-
-const timeOf = ({ latestMs }: FaultPhase): fc.Arbitrary<number> => fc.noBias(fc.nat({ max: latestMs - 1 }));
-
-const clientOf = ({ clients }: FaultPhase): fc.Arbitrary<Target> =>
-  fc.constantFrom(...clients).map((name): Target => ({ kind: 'client', name }));
-
-/** Servers fall behind, so a read without a `sync` may miss a write. */
-interface Lag {
-  readonly faults: readonly TimedFault[];
-  /** Whether the run has no other drawn faults. A lag shrinks to this. */
-  readonly isAlone: boolean;
-}
-
-/**
- * The longest time that an fsync or a packet takes on a slow disk or link. What is under way when the fault ends is
- * still slow, and counts against the deadlines of the code, so this has to be little.
- */
-const MAX_DELAY_MS = 100;
-
-const FOLLOWERS: readonly Target[] = [{ kind: 'followers' }];
-
-/**
- * No link is held: a follower that hears nothing of its leader keeps its clients connected while their sessions expire.
- * Right code would then stay in a section for longer than the `overlap` that is enough for all other faults.
- */
-function lagOf({ ensemble, clients }: RunPlan, phase: FaultPhase): fc.Arbitrary<Lag> {
-  const maxDelayMs = Math.min(MAX_DELAY_MS, Math.ceil(ensemble.tickTime / 4));
-  const delay = fc
-    .noBias(fc.integer({ min: Math.ceil(maxDelayMs / 5), max: maxDelayMs }))
-    .map((ms) => ({ kind: 'constant', ms }) as const);
-  const slowness = fc.oneof<fc.Arbitrary<Fault>[]>(
-    delay.map((fsync) => ({ kind: 'slowDisk', target: ALL_SERVERS, fsync })),
-    delay.map((latency) => ({ kind: 'link', between: [FOLLOWERS, ALL_SERVERS], oneWay: false, latency })),
-    fc.constant({ kind: 'stallDisk', target: ALL_SERVERS }),
-  );
-  const halfSessionMs = Math.min(...clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs)) / 2;
-  return fc
-    .record({
-      isAlone: fc.oneof({ withCrossShrink: true }, fc.constant(true), {
-        weight: 9,
-        arbitrary: fc.constant(false),
-      }),
-      fault: slowness,
-      start: fc.oneof(
-        timeOf(phase).map((atMs): LagStart => ({ trigger: { kind: 'at', atMs }, after: [] })),
-        { weight: 2, arbitrary: lostAnswer(phase) },
-      ),
-      length: fc.noBias(fc.integer({ min: 1, max: phase.longestMs })),
-    })
-    .map(({ isAlone, fault, start: { trigger, after }, length }) => {
-      const longestMs = fault.kind === 'stallDisk' ? Math.ceil(halfSessionMs) : Infinity;
-      const ms = beforeCalm(Math.min(length, longestMs), trigger, phase);
-      return { isAlone, faults: [{ trigger, fault, ending: { kind: 'for', ms } }, ...after] };
-    });
-}
-
-interface LagStart {
-  readonly trigger: Trigger;
-  readonly after: readonly TimedFault[];
-}
-
-/** Any request, or a write. Recipes create most, and a create does the most harm if it is repeated. */
-const REQUESTS = [
-  { body: 'create' },
-  { body: 'create' },
-  { body: 'create' },
-  { body: 'setData' },
-  { body: 'delete' },
-  {},
-] as const;
-
-/** The lag begins with a request, and the client loses its connection before the answer can come. */
-const lostAnswer = (phase: FaultPhase): fc.Arbitrary<LagStart> =>
-  fc
-    .record({
-      on: clientOf(phase),
-      fields: fc.constantFrom(...REQUESTS),
-      count: fc.integer({ min: 1, max: 3 }),
-      // Some code writes only when it starts.
-      afterMs: fc.oneof(fc.constant(0), timeOf(phase)),
-      delayMs: fc.constantFrom(1, 2, 5),
-    })
-    .map(({ delayMs, ...when }) => ({
-      trigger: { kind: 'when', event: 'invoked', delayMs: 0, afterPrevious: false, ...when },
-      after: [
-        { trigger: { kind: 'then', delayMs }, fault: CLIENT_FAULTS.disconnect([when.on]), ending: undefined },
-      ],
-    }));
