@@ -23,6 +23,14 @@ const EXAMPLE_TESTS = [...new Set(USER_PAGES.flatMap((page) => [...exampleFiles(
 );
 const ALL_TESTS_PASSED = `${EXAMPLE_TESTS.length} passed (${EXAMPLE_TESTS.length})`;
 
+const CODE_FOR_PACKAGE = `
+  import type Package from 'zookeeper';
+  import { type ClientFunction, ZooKeeper } from 'zabsim';
+  const register = (zk: Package): Promise<string> => zk.create('/a', '', 1);
+  const open = (Client: typeof Package): Package => new Client({ connect: 'zk1:2181' });
+  export const alice: ClientFunction = (zk) => [register(zk), register(open(ZooKeeper))];
+  export const isNotAny: 'multi' extends keyof ZooKeeper ? false : true = true;`;
+
 /** What GitHub fills in. */
 const withWorkflowValues = (command: string): string =>
   command.replaceAll('${{ github.run_number }}', '7').replaceAll('${{ matrix.shard }}', '2');
@@ -128,6 +136,17 @@ describe('the packed package', () => {
         expect(await succeed(folder, `node ${file}`)).toBe('kept\n');
       },
     );
+  });
+
+  it("has types that fit the declarations of npm's zookeeper", async () => {
+    // Without its install script, the package has its declarations but not its addon.
+    const folder = await project(
+      'module',
+      `npm install --ignore-scripts zookeeper@7.3.0 ${TYPESCRIPT} ${NODE_TYPES}`,
+    );
+    writeFileSync(join(folder, 'typed.ts'), CODE_FOR_PACKAGE);
+    for (const module of ['nodenext', 'esnext --moduleResolution bundler'])
+      await succeed(folder, `npx tsc --noEmit --strict --types node --module ${module} typed.ts`);
   });
 
   it('works with pnpm and Vitest 5', async () => {

@@ -12,7 +12,15 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
-import { markedAsDrawn, REPEAT, shrinking } from './matchers/property.ts';
+import {
+  explained,
+  markedAsDrawn,
+  noteTimeLimit,
+  REPEAT,
+  runningTask,
+  shrinking,
+} from './matchers/property.ts';
+import { repetition, runningTest } from './matchers/reproduction.ts';
 import { planAt, warnOnce } from './simulate.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
@@ -60,29 +68,48 @@ function drawnRuns(
     saved !== undefined && isOwn(saved)
       ? fc.constant({ plan: saved, seed: saved.recorded?.seed ?? ZABSIM_SEED })
       : runs;
-  return new ShrinkingInTime(chosen.map(({ plan, seed }) => described({ plan: markedAsDrawn(plan), seed })));
+  return new PropertyRuns(chosen);
 }
 
-/** Stops shrinking before the test runs into its time limit, because the runner would then show no failure. */
-class ShrinkingInTime<T> extends fc.Arbitrary<T> {
-  readonly #values: fc.Arbitrary<T>;
+/**
+ * The runs of a property. They stop shrinking before the test runs into its time limit, because the runner would then
+ * show no failure. If no matcher has said how to repeat the run that failed, its text as a counterexample does.
+ */
+class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
+  readonly #runs: fc.Arbitrary<ScenarioRun>;
+  /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
+  #last: ScenarioRun | undefined = undefined;
 
-  constructor(values: fc.Arbitrary<T>) {
+  constructor(runs: fc.Arbitrary<ScenarioRun>) {
     super();
-    this.#values = values;
+    this.#runs = runs.map(({ plan, seed }) => {
+      const run = { plan: markedAsDrawn(plan), seed };
+      return Object.defineProperty(run, fc.toStringMethod, { value: () => this.#textOf(run) });
+    });
   }
 
-  generate(random: fc.Random, bias: number | undefined): fc.Value<T> {
+  generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
     shrinking.endsAtMs = Infinity;
-    return this.#values.generate(random, bias);
+    const drawn = this.#runs.generate(random, bias);
+    this.#last = drawn.value;
+    return drawn;
   }
 
-  canShrinkWithoutContext(value: unknown): value is T {
-    return this.#values.canShrinkWithoutContext(value);
+  canShrinkWithoutContext(value: unknown): value is ScenarioRun {
+    return this.#runs.canShrinkWithoutContext(value);
   }
 
-  shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
+  shrink(value: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
+    this.#last = value;
+    if (shrinking.endsAtMs === Infinity) noteTimeLimit(runningTask());
     const { endsAtMs } = shrinking;
-    return this.#values.shrink(value, context).takeWhile(() => Date.now() < endsAtMs);
+    return this.#runs.shrink(value, context).takeWhile(() => Date.now() < endsAtMs);
+  }
+
+  #textOf(run: ScenarioRun): string {
+    const { plan, seed } = run;
+    const text = fc.stringify(described({ plan, seed }));
+    if (run !== this.#last || explained.has(plan.timeline)) return text;
+    return `${text}\n${repetition(plan, seed, runningTest())}\n`;
   }
 }

@@ -17,6 +17,7 @@ export type { ClientContext } from '../../sim/user-code/context.ts';
 export type { Time } from '../../sim/user-code/time.ts';
 export { type ClientFunction, withOwnLibrary } from '../../sim/user-code/client-function.ts';
 export type { OwnCheck, OwnChecks, Report } from '../../sim/user-code/reports.ts';
+export type { EndCheck, EndChecks, Znode } from '../../sim/user-code/end-checks.ts';
 export type { WatchCallback } from '../../sim/user-code/npm-client/watchers.ts';
 export type {
   Acl,

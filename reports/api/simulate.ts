@@ -11,6 +11,7 @@ import { runCode } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
+import type { EndChecks } from '../../sim/user-code/end-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
 
 export interface SimulateOptions {
@@ -44,6 +45,8 @@ export interface SimulateCodeOptions extends Omit<SimulateOptions, 'clients' | '
   readonly clients: Readonly<Record<string, ClientFunction>>;
   /** Checks of your own for what the code reports, by name. */
   readonly checks?: OwnChecks | undefined;
+  /** Checks of your own that run once, at the end, on all reports and the znodes. */
+  readonly endChecks?: EndChecks | undefined;
   /**
    * How much processor time the code of a client may use without waiting; `3s` by default. After that the run stops,
    * because the code may be in an endless loop. `Infinity` means no limit.
@@ -78,6 +81,9 @@ export function simulate(
   const { plan, seed, origin } = requestedRun(scenario, options);
   const startedMs = performance.now();
   if (options.clients === undefined) {
+    // The checks would not run, so the test would pass whatever they say.
+    if ('endChecks' in options && options.endChecks !== undefined)
+      throw new TypeError('endChecks: expected `clients` too; write `clients: {}` for a run without code');
     options.signal?.throwIfAborted();
     const result = runSimulation(plan, seed);
     return finished(
@@ -86,14 +92,16 @@ export function simulate(
       origin,
     );
   }
-  const { clients, checks = {}, busyLimit = DEFAULT_BUSY_LIMIT, signal } = options;
+  const { clients, checks = {}, endChecks = {}, busyLimit = DEFAULT_BUSY_LIMIT, signal } = options;
   const running = runCode({
-    plan: withCode(plan, { clients, checks, onWarning: warnOnce }),
+    plan: withCode(plan, { clients, checks, endChecks, onWarning: warnOnce }),
     seed,
     clients,
     checks,
+    endChecks,
     busyLimitMs: toMilliseconds(busyLimit),
     signal,
+    onWarning: warnOnce,
     // The message is printed at once, because the test may reach its time limit before it can report the error.
     onBusy: ({ message }) => process.stderr.write(`${message} (seed ${seed})\n`),
   }).then(({ result, recordedPlan }) =>

@@ -143,6 +143,10 @@ export const scenarioSchema = z
       .optional()
       .describe('The run that this file was written for. `zabsim replay` compares its run with it.'),
     checks: z.array(z.string()).optional().describe('The names of checks that a test has for its code.'),
+    endChecks: z
+      .array(z.strictObject({ check: z.string(), because: z.string().optional() }))
+      .optional()
+      .describe('The checks that a test has run at the end, and what they have found. Programs write this.'),
     code: z
       .record(z.string(), z.array(z.string()))
       .optional()
@@ -199,6 +203,7 @@ export function readScenario(
       file.at('code'),
     ),
     ownChecks: written.checks,
+    endChecks: written.endChecks,
     places: written.places,
     timeline: readTimeline(timeline, names, durationMs, file.at('timeline'), environment.startLater),
     expectations: readExpectations(written.expect ?? [], names, file.at('expect')),
@@ -291,6 +296,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     ...expectationLines(expectations, nameOf),
     ...captionLines(plan.captions ?? [], nameOf),
     ...pairs({ checks: plan.ownChecks?.length === 0 ? undefined : plan.ownChecks }),
+    ...pairs({ endChecks: plan.endChecks?.map(({ check, because }) => ({ check, because })) }),
     ...block(
       'code',
       clients.flatMap(({ name, code }) => codeLines(name, code)),

@@ -8,7 +8,13 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-event
 import { eventOfProcess } from '../trace/trace.ts';
 import { Atomicity } from './promises/atomicity.ts';
 import type { PromiseChecker } from './checker.ts';
-import { CodeSurvives, MutualExclusion, OwnCheck, RisingTokens } from './user-code/code-promises.ts';
+import {
+  CodeSurvives,
+  MutualExclusion,
+  OwnCheck,
+  OwnEndCheck,
+  RisingTokens,
+} from './user-code/code-promises.ts';
 import { CommittedLogsAgree } from './promises/committed-logs-agree.ts';
 import { CheckerContext } from './context.ts';
 import { CrashRecovery } from './promises/crash-recovery.ts';
@@ -140,13 +146,16 @@ export class CheckerSuite implements TraceSink {
     this.#context = context;
     const hasCode = plan.clients.some(({ code }) => code !== undefined);
     const ofClients = hasCode ? CODE_PROMISES : reporterNames(plan).length > 0 ? STATED : [];
-    const { ownChecks = [] } = plan;
+    const { ownChecks = [], endChecks = [] } = plan;
     const builtIn = [
       ...PROMISES.map((name) => new CHECKERS[name](context)),
       ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),
       ...ofClients.map((name) => new CODE_CHECKERS[name](context)),
     ];
-    const own = ownChecks.map((name) => new OwnCheck(name, context));
+    const own = [
+      ...ownChecks.map((name) => new OwnCheck(name, context)),
+      ...endChecks.map(({ check }) => new OwnEndCheck(check, context)),
+    ];
     const isReplaced = (name: string): boolean =>
       REPLACEABLE_PROMISES.includes(name) && ownChecks.includes(name);
     this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];

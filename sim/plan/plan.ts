@@ -74,6 +74,8 @@ export interface RunPlan {
   readonly inspections?: number | undefined;
   /** The names of checks that the user has written for what the code of clients reports. */
   readonly ownChecks?: readonly string[] | undefined;
+  /** The checks that a test runs at the end. A run without the test repeats what they have found. */
+  readonly endChecks?: readonly EndCheckPlan[] | undefined;
   /** Only in the recorded plan of a run with code that was not kept. It has no influence on the run. */
   readonly places?: OperationLocations | undefined;
   readonly history?: HistoryPlan | undefined;
@@ -210,4 +212,10 @@ export interface CaptionEvent {
   readonly server: Sid | undefined;
   readonly count: number;
   readonly sinceMs: number;
+}
+
+export interface EndCheckPlan {
+  readonly check: string;
+  /** What the check has found wrong in the recorded run. */
+  readonly because?: string | undefined;
 }

@@ -1,4 +1,5 @@
 import { AssertionFailure } from '../../protocol/assert.ts';
+import type { ZnodeView } from '../../protocol/database/data-tree.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
 import type { Checker, TraceScope } from '../checkers/checker.ts';
 import { CheckerSuite } from '../checkers/index.ts';
@@ -10,9 +11,10 @@ import { type DrawListener, RecordingRandom } from '../kernel/recording-random.t
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { MessageSink } from '../network/messages.ts';
 import { ASKED_BY_CHECKERS } from '../plan/plan-release.ts';
-import type { RunPlan } from '../plan/plan.ts';
+import type { EndCheckPlan, RunPlan } from '../plan/plan.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { Jvm } from '../process/real/jvm.ts';
+import { ENVIRONMENT } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import { formatTraceEvent } from '../trace/trace-format.ts';
 import { Trace } from '../trace/trace.ts';
@@ -38,6 +40,8 @@ export interface RunOptions {
   /** The code of clients, by name. The caller runs it, and then calls `finishTurn`. */
   readonly code?: ReadonlyMap<string, ClientCode>;
   readonly codeView?: CodeView;
+  /** Runs the checks of the end on the leader's tree. Without it, the run repeats the verdicts in the plan. */
+  readonly checkEnd?: (tree: readonly ZnodeView[]) => readonly EndCheckPlan[];
   /** The JVMs of real servers, while their round is being recorded. */
   readonly jvmOf?: (sid: Sid) => Jvm;
 }
@@ -76,6 +80,9 @@ export class JudgedRun {
   readonly checkers: CheckerSuite | undefined;
   readonly model: FaultModel;
   readonly settling: Settling;
+  /** The checks of the end. They have their verdicts once the run is judged. */
+  endChecks: RunPlan['endChecks'];
+  readonly #checkEnd: RunOptions['checkEnd'];
   readonly #seed: string;
   readonly #inspector: Inspector | undefined;
 
@@ -86,6 +93,8 @@ export class JudgedRun {
     trace = new Trace({ hashes: false }),
   ) {
     this.#seed = seed;
+    this.endChecks = plan.endChecks;
+    this.#checkEnd = options.checkEnd;
     const { redraw, onDraw, asked } = options;
     for (const behaviour of ASKED_BY_CHECKERS) asked?.add(behaviour);
     const random = onDraw === undefined ? new Random(seed) : new RecordingRandom(seed, onDraw);
@@ -148,11 +157,23 @@ export class JudgedRun {
 
   /** To be called once, when the run is over. */
   judge(excerptOf?: (promise: string, scope: TraceScope) => Excerpt): readonly PromiseResult[] {
+    this.#recordEndChecks();
     const suite = this.checkers;
     if (suite === undefined) return [];
     this.#inspector?.finish();
     suite.finish(this.settling.finalState);
     return suite.checkers.map((checker) => this.#promiseResult(checker, excerptOf));
+  }
+
+  /**
+   * A write has completed after the last fault, so the leader has applied every earlier write that will take effect.
+   */
+  #recordEndChecks(): void {
+    if (this.endChecks === undefined || !this.settling.liveness.live) return;
+    const { processes, trace, queue } = this.cluster;
+    this.endChecks = this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.endChecks;
+    for (const { check, because } of this.endChecks)
+      trace.record(queue.now, ENVIRONMENT, { type: 'endChecked', check, because });
   }
 
   /** Whatever `run` throws is a bug of Zabsim. */

@@ -12,7 +12,7 @@ import { type ProcessContext, SimulatedProcess } from '../process/simulated-proc
 import type { TraceEvent } from '../trace/trace-events.ts';
 
 /** The znode that the probe creates. Its name is a part of every run's fingerprint. */
-const PROBE_PATH = '/zabsim-settling';
+export const PROBE_PATH = '/zabsim-settling';
 
 /**
  * The client that tests whether writes complete after the fault phase. It opens a session with any server, and repeats

@@ -155,12 +155,17 @@ export class Simulation {
   /** The plan with what the code of clients has done so far. It repeats the run without the code. */
   get recordedPlan(): RunPlan {
     const { clients } = this.#plan;
-    if (clients.every(({ code }) => code === undefined)) return this.#plan;
+    const { endChecks } = this.#run;
+    if (endChecks === undefined && clients.every(({ code }) => code === undefined)) return this.#plan;
     const codeOf = (name: string): ClientPlan['code'] => {
       const client = this.cluster.processes.clientNamed(name);
       return client instanceof SimulatedClient ? client.recordedCode : undefined;
     };
-    return { ...this.#plan, clients: clients.map((client) => ({ ...client, code: codeOf(client.name) })) };
+    return {
+      ...this.#plan,
+      endChecks,
+      clients: clients.map((client) => ({ ...client, code: codeOf(client.name) })),
+    };
   }
 
   #excerptOf(promise: string, scope: TraceScope): Excerpt {

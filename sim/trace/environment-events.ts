@@ -293,6 +293,15 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     isNarrated: true,
     sentence: () => 'All running servers of the ensemble serve the same tree.',
   },
+  endChecked: {
+    fields: { check: text, because: optional(text) },
+    kind: 'clients',
+    isNarrated: true,
+    sentence: ({ check, because }) =>
+      because === undefined
+        ? `The end of the run passes \`${check}\`.`
+        : `The end of the run breaks \`${check}\`: ${because}`,
+  },
 };
 
 export const CODE_EVENTS: Definitions<CodeEvent> = {

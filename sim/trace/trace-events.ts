@@ -110,7 +110,9 @@ export type EnvironmentEvent =
   /** The fault phase is over: clients stop, and all faults end. */
   | { readonly type: 'settlingBegan' }
   /** After the fault phase a write has completed, and all servers that can be up serve the same tree. */
-  | { readonly type: 'settlingReached' };
+  | { readonly type: 'settlingReached' }
+  /** A check of the user's own has judged the end of the run. `because` says what is wrong, if anything. */
+  | { readonly type: 'endChecked'; readonly check: string; readonly because: string | undefined };
 
 /** The wait state of a client's code between two turns. */
 export type WaitState =

@@ -4,11 +4,13 @@ import type { ClientPlan } from '../plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../plan/new-client.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
+import type { EndChecks } from './end-checks.ts';
 import type { OwnChecks } from './reports.ts';
 
 export interface UserCode {
   readonly clients: Readonly<Record<string, ClientFunction>>;
   readonly checks?: OwnChecks;
+  readonly endChecks?: EndChecks;
   /** Called for each name of a client that may be misspelt. */
   readonly onWarning: (message: string) => void;
 }
@@ -17,7 +19,10 @@ export interface UserCode {
  * Returns the plan with these clients marked as running code. A client that the plan already has keeps its settings,
  * and the other clients are added. Throws TypeError if the name of a client or of a check cannot be used.
  */
-export function withCode(plan: RunPlan, { clients: codes, checks = {}, onWarning }: UserCode): RunPlan {
+export function withCode(
+  plan: RunPlan,
+  { clients: codes, checks = {}, endChecks = {}, onWarning }: UserCode,
+): RunPlan {
   const names = Object.keys(codes);
   for (const name of names) {
     checkClientName(name, plan);
@@ -29,8 +34,17 @@ export function withCode(plan: RunPlan, { clients: codes, checks = {}, onWarning
       );
   }
   for (const name of Object.keys(checks).filter((own) => !REPLACEABLE_PROMISES.includes(own)))
-    if (isPromise(name) || CODE_PROMISES.some((promise) => promise === name))
+    if (isBuiltIn(name))
       throw new TypeError(`checks: Zabsim has a promise \`${name}\` itself; expected another name`);
+  const atEnd = Object.keys(endChecks);
+  for (const name of atEnd) {
+    if (isBuiltIn(name) || REPLACEABLE_PROMISES.includes(name) || Object.hasOwn(checks, name))
+      throw new TypeError(
+        `endChecks: there is another promise or check \`${name}\`; expected a name of its own`,
+      );
+    if (typeof endChecks[name] !== 'function')
+      throw new TypeError(`endChecks: \`${name}\` is not a function; expected (reports, znodes) => { … }`);
+  }
   const known = new Set(plan.clients.map(({ name }) => name));
   return {
     ...plan,
@@ -39,8 +53,12 @@ export function withCode(plan: RunPlan, { clients: codes, checks = {}, onWarning
       ...names.filter((name) => !known.has(name)).map((name) => newClient(name, plan)),
     ].map((client) => runningCode(client, codes[client.name])),
     ownChecks: Object.keys(checks),
+    endChecks: atEnd.length === 0 ? undefined : atEnd.map((check) => ({ check })),
   };
 }
+
+const isBuiltIn = (name: string): boolean =>
+  isPromise(name) || CODE_PROMISES.some((promise) => promise === name);
 
 function checkClientName(name: string, { ensemble }: RunPlan): void {
   const isServer = ensemble.servers.some(({ host }) => host === name);

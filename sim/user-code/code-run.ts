@@ -14,6 +14,7 @@ import type { RunResult } from '../trace/result.ts';
 import type { CodeView } from '../workload/client-code.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
+import { type EndChecks, EndOfRun } from './end-checks.ts';
 import { FunctionCode } from './function-code.ts';
 import { Corrections } from './npm-client/corrections.ts';
 import { type OwnChecks, Reports } from './reports.ts';
@@ -37,12 +38,15 @@ export interface CodeRunOptions {
   readonly seed: string;
   readonly clients: Readonly<Record<string, ClientFunction>>;
   readonly checks: OwnChecks;
+  readonly endChecks?: EndChecks | undefined;
   /** How much processor time one turn may use. */
   readonly busyLimitMs: number;
   /** Ends the run before its next turn. */
   readonly signal?: AbortSignal | undefined;
   /** Called at the moment when busy code is stopped. The run rejects with the same error a little later. */
   readonly onBusy?: (error: ClientCodeError) => void;
+  /** Called after a run in which code has used something that a module has kept from a process that has ended. */
+  readonly onWarning?: (message: string) => void;
 }
 
 interface CodeRunResult {
@@ -65,6 +69,7 @@ export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
     throw error;
   });
   options.signal?.throwIfAborted();
+  if (run.keptState !== undefined) options.onWarning?.(new ClientCodeError(run.keptState).message);
   const result = defined(ended, 'the result of a run that was not aborted');
   return {
     result: corrections.addTo(withFailureLocation(result, run.failureLocation)),
@@ -81,6 +86,9 @@ const OUT_OF_TURN = "has waited for another client's code, which no message of t
 
 const SHARED_STATE =
   'All clients and all runs share the variables of modules, so your code or a library may have kept a client, a Promise or a callback of another client or of an earlier run. Create these inside the function of the client, or load the library anew for each client';
+
+const KEPT_STATE =
+  'has used a client or a context of an earlier run or of a process that has ended, which has no effect';
 
 const NO_DEADLINES =
   'checks: your check `deadlines-met` replaces the promise that judges `within`; expected another name for it';
@@ -126,12 +134,14 @@ class CodeRun {
   /** The code that has its turn. Undefined while the simulation runs. */
   #current: FunctionCode | undefined = undefined;
   #failure: { readonly location: string | undefined } | undefined = undefined;
+  /** The first use of something that a module has kept. It is only a warning, because the code may not depend on it. */
+  keptState: CodeProblem | undefined = undefined;
   #isOver = false;
   #debuggerSteps = 0;
   #undo: readonly (() => void)[] = [];
 
   constructor(options: CodeRunOptions, corrections: Corrections) {
-    const { plan, seed, clients, checks } = options;
+    const { plan, seed, clients, checks, endChecks = {} } = options;
     this.#options = options;
     const random = new Random(seed);
     this.#codes = new Map(
@@ -144,10 +154,12 @@ class CodeRun {
         }),
       ]),
     );
-    this.#reports = new Reports(checks);
+    this.#reports = new Reports(checks, { keepsAll: plan.endChecks !== undefined });
+    const end = new EndOfRun(plan, endChecks);
     this.#simulation = new Simulation(plan, seed, {
       code: this.#codes,
-      sinks: [this.#calls],
+      sinks: [this.#calls, end],
+      checkEnd: (tree) => end.judge(this.#reports.all, tree),
       places: () => this.#calls.locations(partyNames(plan)),
       codeView: viewOf(this.#codes),
     });
@@ -250,6 +262,7 @@ class CodeRun {
     });
     if (code.process.isDead && code.error instanceof TypeError) waits.onTypeError();
     if (code.hasFailed) this.#failure ??= { location: locateFailure(code) };
+    this.keptState ??= keptStateOf(code, this.#nowMs);
     const problem = this.#callOutOfTurn() ?? this.#problemOf(code);
     if (problem !== undefined) return settlers.reject(new ClientCodeError({ ...problem, atMs: this.#nowMs }));
     try {
@@ -279,12 +292,14 @@ class CodeRun {
   #problemOf(code: FunctionCode): Omit<CodeProblem, 'atMs'> | undefined {
     const { client, process } = code;
     if (code.isStuck && process.waits.waitsOutside)
-      return {
-        client,
-        place: process.waits.waitLocation,
-        what: `has waited since ${this.#nowText} for something outside of the simulation`,
-        advice: `Files, sockets and other processes have no virtual time: read what you need before the run. ${SHARED_STATE}`,
-      };
+      return (
+        keptStateOf(code, this.#nowMs) ?? {
+          client,
+          place: process.waits.waitLocation,
+          what: `has waited since ${this.#nowText} for something outside of the simulation`,
+          advice: `Files, sockets and other processes have no virtual time: read what you need before the run. ${SHARED_STATE}`,
+        }
+      );
     if (code.countTurn(Math.floor(this.#nowMs / 1000)) <= MAX_TURNS_PER_SECOND) return undefined;
     const what = `repeats something that takes no time, again and again until ${this.#nowText}`;
     return { client, place: process.waits.waitLocation, what };
@@ -315,6 +330,12 @@ class CodeRun {
     return clockTime(fromMs(this.#nowMs));
   }
 }
+
+const keptStateOf = (
+  { client, process: { callOfEndedProcess: call } }: FunctionCode,
+  atMs: number,
+): CodeProblem | undefined =>
+  call && { client, atMs, place: userOrLibraryLocation(call), what: KEPT_STATE, advice: SHARED_STATE };
 
 /** Where the code has thrown its error, or else where it waits forever. */
 const locateFailure = ({ error, process }: FunctionCode): string | undefined =>

@@ -23,9 +23,16 @@ export type OwnChecks = Readonly<Record<string, OwnCheck>>;
 export class Reports {
   readonly #checks: Map<string, OwnCheck>;
   readonly #all: Report[] = [];
+  readonly #keepsAll: boolean;
 
-  constructor(checks: OwnChecks) {
+  /** `keepsAll`: the reports are collected even if no check is left that reads them one by one. */
+  constructor(checks: OwnChecks, { keepsAll = false } = {}) {
+    this.#keepsAll = keepsAll;
     this.#checks = new Map(Object.entries(checks));
+  }
+
+  get all(): readonly Report[] {
+    return this.#all;
   }
 
   /**
@@ -33,7 +40,7 @@ export class Reports {
    * failed is not called again.
    */
   judged(client: string, atMs: number, actions: readonly CodeAction[]): readonly CodeAction[] {
-    if (this.#checks.size === 0) return actions;
+    if (this.#checks.size === 0 && !this.#keepsAll) return actions;
     return actions.flatMap((action) => {
       if (action.do !== 'emit' || action.event.type !== 'reported') return [action];
       const { name, value } = action.event;

@@ -18,6 +18,9 @@ export const markedAsDrawn = (plan: RunPlan): RunPlan => Object.assign({ [DRAWN]
 /** Whether fast-check has drawn the plan, so that the test would draw another one next time. */
 export const isDrawn = (plan: RunPlan): boolean => DRAWN in plan;
 
+/** The runs whose failures have been shown with a command that repeats them. Copies of a plan share its timeline. */
+export const explained = new WeakSet<RunPlan['timeline']>();
+
 /** The test that Vitest passes to a matcher. */
 export interface VitestTask {
   /** The time limit in ms, or 0 if there is none. */
@@ -31,7 +34,11 @@ export const shrinking = { endsAtMs: Infinity };
 /** Shrinking stops after this share of the test's time limit. The rest is for the current run and for the report. */
 const SHARE_OF_TIME_LIMIT = 0.7;
 
-/** A failing matcher calls this function, because only a matcher gets the time limit of its test from Vitest. */
+/** The test that Vitest runs now. Vitest does not promise this global, so a matcher's own task comes first. */
+export const runningTask = (): VitestTask | undefined =>
+  (Reflect.get(globalThis, '__vitest_worker__') as { readonly current?: VitestTask } | undefined)?.current;
+
+/** Is called when a property has failed. */
 export function noteTimeLimit({ timeout = 0, result }: VitestTask = {}): void {
   const startMs = result?.startTime ?? Infinity;
   shrinking.endsAtMs = timeout > 0 ? startMs + SHARE_OF_TIME_LIMIT * timeout : Infinity;

@@ -13,7 +13,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import { originOf } from '../simulate.ts';
-import { isDrawn, noteTimeLimit, REPEAT, type VitestTask } from './property.ts';
+import { explained, isDrawn, noteTimeLimit, REPEAT, type VitestTask } from './property.ts';
 
 const FAILURES = '.zabsim/failures';
 
@@ -46,15 +46,21 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
   if (origin === undefined) return `  again  ${reproduceCommand(result)}`;
   if (origin.isFile && !origin.hasCode)
     return `  again  ${reproduceCommand({ scenario, config, seed, release: origin.release })}`;
+  explained.add(origin.plan.timeline);
   // The file repeats what the code of the test did. Only the test itself can run the code again.
-  const file = { scenario: failureFilePath(result, test, promise), seed };
+  const file = { scenario: failureFilePath(result.fingerprint, test, promise), seed };
   const command = origin.hasCode ? commandOfTest(test) : undefined;
   // Without a broken promise, the file records no seed.
   const variables = { [REPEAT]: file.scenario, ...(promise === undefined && { ZABSIM_SEED: seed }) };
   const testAgain =
     command !== undefined && isDrawn(origin.plan) ? withVariables(variables, command) : command;
   try {
-    save(origin.plan, result, { path: file.scenario, test, promise, command: testAgain });
+    const { version, build, fingerprint } = result;
+    const recorded =
+      promise === undefined
+        ? {}
+        : { recorded: { seed, promise, version, build, fingerprint, test: testAgain } };
+    save({ ...origin.plan, ...recorded }, file, test);
     const view = promise === undefined ? viewCommand(file) : viewFileCommand(file.scenario);
     return [
       `  saved  ${file.scenario}`,
@@ -62,10 +68,30 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
       ...(origin.hasCode ? [`  view   ${view}`] : []),
     ].join('\n');
   } catch (error) {
-    // A folder that cannot be written must not hide the evidence.
-    if (!(error instanceof CannotWrite)) throw error;
-    return `  the run with the seed ${seed} was not saved: ${error.message}`;
+    return notSaved(seed, error);
   }
+}
+
+/**
+ * Saves a drawn run whose property has failed over something other than a promise, such as an assertion of the test.
+ * Returns the line that says how to repeat the run.
+ */
+export function repetition(plan: RunPlan, seed: string, test: RunningTest): string {
+  const file = { scenario: failureFilePath(`${seed} ${plan.name}`, test), seed };
+  const command = commandOfTest(test);
+  try {
+    save({ ...plan, recorded: undefined }, file, test);
+    if (command === undefined) return `  saved  ${file.scenario}`;
+    return `  again  ${withVariables({ [REPEAT]: file.scenario, ZABSIM_SEED: seed }, command)}`;
+  } catch (error) {
+    return notSaved(seed, error);
+  }
+}
+
+/** A folder that cannot be written must not hide the evidence. */
+function notSaved(seed: string, error: unknown): string {
+  if (!(error instanceof CannotWrite)) throw error;
+  return `  the run with the seed ${seed} was not saved: ${error.message}`;
 }
 
 /** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
@@ -110,28 +136,21 @@ function commandOfTest({ testPath, currentTestName }: RunningTest): string | und
  * last failure, which remains, is the smallest. Tests without a name get one file per run, so that they do not
  * replace each other's.
  */
-function failureFilePath(result: RunResult, test: RunningTest, promise = 'test'): string {
+function failureFilePath(run: string, test: RunningTest, promise = 'test'): string {
   const hash = createHash('sha256')
-    .update(JSON.stringify([test.testPath ?? process.argv[1], test.currentTestName ?? result.fingerprint]))
+    .update(JSON.stringify([test.testPath ?? process.argv[1], test.currentTestName ?? run]))
     .digest('hex');
   return join(test.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
 }
 
-function save(plan: RunPlan, result: RunResult, { path, test, promise, command }: FailureFile): void {
-  const { seed, version, build, fingerprint } = result;
-  const recorded =
-    promise === undefined ? {} : { recorded: { seed, promise, version, build, fingerprint, test: command } };
-  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${reproduceCommand({ scenario: path, seed })}`;
-  writing(path, () => mkdirSync(dirname(path), { recursive: true }));
-  writeWhole(path, writeScenario({ ...plan, ...recorded }, header));
-}
-
-interface FailureFile {
-  readonly path: string;
-  readonly test: RunningTest;
-  readonly promise: string | undefined;
-  /** The command that runs the test. */
-  readonly command: string | undefined;
+function save(
+  plan: RunPlan,
+  file: { readonly scenario: string; readonly seed: string },
+  test: RunningTest,
+): void {
+  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${reproduceCommand(file)}`;
+  writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
+  writeWhole(file.scenario, writeScenario(plan, header));
 }
 
 /** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */

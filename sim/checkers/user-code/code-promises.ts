@@ -1,9 +1,16 @@
 import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, processOf } from '../../trace/party.ts';
-import type { EventHandlers } from '../checker.ts';
+import { type EventHandlers, PromiseChecker } from '../checker.ts';
 import type { CheckerContext } from '../context.ts';
-import { codeFailed, ownCheckFailed, sectionOverlap, tokenDoesNotRise, type TokenUse } from './rules.ts';
+import {
+  codeFailed,
+  endCheckFailed,
+  ownCheckFailed,
+  sectionOverlap,
+  tokenDoesNotRise,
+  type TokenUse,
+} from './rules.ts';
 import { CodeChecker } from './waits.ts';
 
 /** The stay of one client in a section. */
@@ -179,5 +186,30 @@ export class OwnCheck extends CodeChecker {
   constructor(name: string, context: CheckerContext) {
     super(context);
     this.name = name;
+  }
+}
+
+/**
+ * Shows a check of the end as a promise of the same name. The run records the verdict as the event `endChecked`.
+ * Without a leader that has applied every write there is no tree to judge, and the outcome is unknown.
+ */
+export class OwnEndCheck extends PromiseChecker {
+  readonly name: string;
+  readonly handlers: EventHandlers = {
+    endChecked: (_party, { check, because }) => {
+      if (check !== this.name) return;
+      if (because === undefined) this.pass();
+      else this.fail({}, endCheckFailed.with({ because }));
+    },
+  };
+
+  constructor(name: string, context: CheckerContext) {
+    super(context);
+    this.name = name;
+  }
+
+  override finish(): void {
+    if (this.checked === 0)
+      this.undecided = 'the ensemble completed no write at the end, so the check did not run';
   }
 }

@@ -102,6 +102,12 @@ export const ownCheckFailed = rule<{ readonly party: Party; readonly because: st
   ({ because }) => ({ because: withoutValues(because) }),
 );
 
+export const endCheckFailed = rule<{ readonly because: string }>(
+  'end-check-failed',
+  ({ because }, { when }) => [`the run ended ${when()}`, because],
+  ({ because }) => ({ because: withoutValues(because) }),
+);
+
 // ------------------------------------------------------------------------------------------------ code-progresses
 
 /** A client that hangs, and the znode that it waits for. */

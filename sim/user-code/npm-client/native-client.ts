@@ -190,6 +190,7 @@ export class NativeClient implements ProcessHandle {
 
   /** Returns an error code if the request is refused at once. `completion` is then never called. */
   request(asked: RequestBody, completion: Completion, watcher?: Watcher): number {
+    this.process.noteUse();
     if (this.process.isDead) return constants.ZOK;
     if (typeof watcher === 'function')
       this.process.watchers.set(watcher, { client: this, call: captureCall() });

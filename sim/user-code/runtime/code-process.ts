@@ -67,6 +67,8 @@ export class CodeProcess {
   hasTurn = false;
   /** The first call that the code has made although nothing in the simulation had woken it. */
   callOutOfTurn: Error | undefined = undefined;
+  /** The first call in which the code has used a client, a socket or the context of a process that has ended. */
+  callOfEndedProcess: Error | undefined = undefined;
   /** The process has crashed or exited, or the run is over. Its code is never woken again. */
   isDead = false;
   /** The path of a `mkdirp` that a closed client has refused. Unlike other methods, `mkdirp` does not report that. */
@@ -118,10 +120,21 @@ export class CodeProcess {
   }
 
   do(action: CodeAction): void {
+    if (action.do === 'setTimer' || action.do === 'emit') this.noteUse();
     if (this.isDead) return;
     if (!this.hasTurn) this.callOutOfTurn ??= captureCall();
     this.waits.onAction(action, this.#caller);
     this.#actions.push(action);
+  }
+
+  /**
+   * Is called when code asks this process for more than to close something. If the process has ended and another one
+   * has its turn, a module has kept something of this process, and the call has no effect.
+   */
+  noteUse(): void {
+    const { running } = CodeProcess;
+    if (this.isDead && running !== undefined && running !== this)
+      running.callOfEndedProcess ??= captureCall();
   }
 
   emit(event: CodeEvent): void {

@@ -179,6 +179,7 @@ class VirtualSocket implements ProcessSocket {
     if (!('frame' in input)) return this.#process.disconnect(this.#connection);
     // The frame is copied into a plain Uint8Array, because JSON has a special form for a Buffer.
     this.#lastSent = Uint8Array.from(input.frame);
+    if (this.#process.isDead && !this.isLeaving) this.#process.noteUse();
     this.#process.do({ do: 'send', connection: this.#connection, frame: this.#lastSent });
   }
 

@@ -80,6 +80,7 @@ it.each([
     'SimulationOptions',
     'ClientContext',
     'Report',
+    'Znode',
     'ZooKeeperConfig',
     'StartOptions',
     'RunningEnsemble',

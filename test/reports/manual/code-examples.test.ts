@@ -24,9 +24,21 @@ const USE_OF_REOPEN = `
   const alice = async (zk) => console.log(zk.client_id !== (await reopen(zk)).client_id);
   await simulate('my-cluster.yaml', { clients: { alice } });`;
 
+/** CommonJS that requires the package. The file in `node_modules` stands for the package, and must not be loaded. */
+const USE_OF_CACHE = `
+  import './replace-zookeeper.mjs';
+  import { createRequire } from 'node:module';
+  import { ZooKeeper } from 'zabsim';
+  console.log(createRequire(import.meta.url)('zookeeper') === ZooKeeper);`;
+
 let folder = '';
 beforeAll(() => {
-  folder = exampleProject([...FILES, ['use-reopen.js', USE_OF_REOPEN]]);
+  folder = exampleProject([
+    ...FILES,
+    ['use-reopen.js', USE_OF_REOPEN],
+    ['use-cache.js', USE_OF_CACHE],
+    ['node_modules/zookeeper.js', 'throw new Error("the real package");'],
+  ]);
   expect(compileIn(folder, filesEndingIn('.ts'))).toBe('');
 });
 
@@ -34,6 +46,7 @@ it.each([
   ['leaders.js', /^kept \d+\n$/],
   ['count-events.js', /^[1-9]\d*\n$/],
   ['use-reopen.js', /^true\n$/],
+  ['use-cache.js', /^true\n$/],
   ['lock-test.mjs', /pass 1$/m],
 ])('the example %s does what its page says', (file, prints) => {
   const { status, output } = nodeIn(folder, file);
@@ -41,9 +54,15 @@ it.each([
   expect(status).toBe(0);
 });
 
-it('the tests with node-zookeeper-client pass', () => {
+it('the tests with client libraries pass', () => {
   const tests = filesEndingIn('.test.mjs');
-  const { status, output } = nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', ...tests);
-  expect(output).toContain('2 passed (2)');
+  const { status, output } = nodeIn(
+    folder,
+    resolve('node_modules/vitest/vitest.mjs'),
+    'run',
+    '--testTimeout=0',
+    ...tests,
+  );
+  expect(output).toContain('3 passed (3)');
   expect(status).toBe(0);
 });

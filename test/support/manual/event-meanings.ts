@@ -275,5 +275,10 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'A check of your own has found a contradiction.',
     { check: 'the name of the check', because: 'its message' },
   ],
+  endChecked: [
+    'simulator',
+    'A check of your own has judged the end of the run.',
+    { check: 'the name of the check' },
+  ],
   codeEnded: ['code', "The client's function has returned or thrown."],
 };

@@ -333,6 +333,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   rested: { type: 'rested', rest: 'awaits' },
   tokenUsed: { type: 'tokenUsed', resource: 'ledger', token: 17 },
   reported: { type: 'reported', name: 'config', value: '{"version":3}' },
+  endChecked: { type: 'endChecked', check: 'no lock is left', because: 'alice has /lock' },
   contradicted: { type: 'contradicted', check: 'the config is new', because: 'version 2 after version 3' },
   codeEnded: { type: 'codeEnded', error: 'ZooKeeperError: -4 connection loss' },
 };

@@ -1,0 +1,69 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import {
+  type ClientFunction,
+  type EndCheck,
+  explain,
+  type RunResult,
+  simulate,
+} from '../../../reports/api/index.ts';
+import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
+
+const STORY = HEAD.replace('20s', '3s');
+const PLAN = planOf(STORY);
+
+const alice: ClientFunction = async (zk, { report }) => {
+  await zk.create('/locks', 'für alle', 0);
+  report('locked', await zk.create('/locks/n-', '', 3));
+};
+
+const checkedBy = (end: EndCheck, plan = PLAN): Promise<RunResult> =>
+  simulate(plan, { clients: { alice }, endChecks: { end } });
+
+it('a check of the end runs once, with all reports and the znodes of the clients', async () => {
+  const calls: Parameters<EndCheck>[] = [];
+  const { verdict, promises } = await checkedBy((...given) => void calls.push(given));
+  expect([verdict, promises.at(-1)]).toEqual(['kept', { name: 'end', kept: true, checked: 1 }]);
+  expect(calls).toHaveLength(1);
+  const [reports, znodes] = defined(calls[0], 'a call');
+  expect(reports).toMatchObject([{ client: 'alice', value: '/locks/n-0000000000' }]);
+  expect(znodes.get('/')?.children).toEqual(['locks', 'zookeeper']);
+  expect(znodes.get('/locks')).toEqual({ data: 'für alle', version: 0, children: ['n-0000000000'] });
+  expect(znodes.get('/locks/n-0000000000')?.owner).toBe('alice');
+});
+
+it('a check that fails has evidence, and its failure file repeats the verdict without the test', async () => {
+  const result = await checkedBy(() => 'a lock is left:\n"n-0"');
+  const text = explain(result, { folder: mkdtempSync(join(tmpdir(), 'zabsim-')) });
+  expect(text).toMatch(/^end is broken\n {2}the run ended at .*a lock is left.*alice +creates \/locks\/n-0/s);
+  const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
+  expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });
+  expect((await simulate(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict).toBe(
+    'kept',
+  );
+});
+
+it.each<[string, () => unknown]>([
+  ['expected 1 to be 2', () => expect(1).toBe(2)],
+  ['the check has returned false', () => false],
+  ['the check has returned a Promise', () => Promise.reject(new Error('too late'))],
+])('a check fails with "%s"', async (text, check) => {
+  const { promises } = await checkedBy(check as EndCheck);
+  expect(promises.at(-1)?.evidence?.join()).toContain(text);
+});
+
+it('the outcome is unknown if no quorum is left', async () => {
+  const plan = planOf(`${STORY}timeline: [{ at: 2s, crash: majority, forGood: true }]`);
+  const { verdict, promises } = await checkedBy(() => 'it has run', plan);
+  expect([verdict, promises.at(-1)?.unknown]).toEqual(['failed', expect.stringContaining('did not run')]);
+});
+
+it('a check needs a name of its own, and `clients`', () => {
+  const check = (): undefined => undefined;
+  expect(() => simulate(PLAN, { clients: {}, endChecks: { liveness: check } })).toThrow('another promise');
+  expect(() => simulate(PLAN, { clients: {}, checks: { a: check }, endChecks: { a: check } })).toThrow('`a`');
+  expect(() => simulate(PLAN, { endChecks: { a: check } } as object)).toThrow('`clients: {}`');
+});
