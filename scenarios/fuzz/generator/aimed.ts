@@ -8,6 +8,7 @@ import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
 import { drawDelay } from './moments.ts';
 import { drawOperation } from './operations.ts';
 import { type Cause, type Phase, PHASES } from './phases.ts';
+import { DATA_FAULTS } from './profiles.ts';
 import type { RandomSource } from './random-source.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import type { EnsembleSettings } from './settings.ts';
@@ -23,11 +24,13 @@ const RECOVERY_MS = 1100;
 const QUIET_ROUND_MS = 500;
 
 const OPERATIONS = OPERATION_KINDS.filter((kind) => !definitionOf(kind).isPart);
+/** Most ensembles have no observer, so the faults that destroy data are drawn more often. */
+const FAULTS = SINGLE_FAULTS.map((kind) => [kind in DATA_FAULTS ? 3 : 1, kind] as const);
 const THAT_PROCESS: Target = { kind: 'thatProcess' };
 
 /**
  * Each round brings a server into a phase of the catalogue. When the phase begins, drawn operations reach the ensemble,
- * and mostly a drawn fault strikes that server. All kinds of both are equally likely, so every pair has its turn.
+ * and mostly a drawn fault strikes that server. Both are of any kind, so every pair has its turn.
  */
 export function aimed(random: RandomSource, setup: RunSetup): Schedule {
   const subtree = drawSubtree(random, true);
@@ -91,13 +94,15 @@ function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
     delayMs: 0,
   };
   const guest = `guest${aim.number}`;
-  const strike = random.chance(0.75) ? drawStrike(random, setup, beginning, guest) : [];
+  const strike = Array.from({ length: random.oneOf([0, 1, 1, 2]) }, () =>
+    drawStrike(random, setup, beginning, guest),
+  ).flat();
   // Faults that destroy data may strike only some servers, so one of these has to get into the phase.
   const named = strike
     .flatMap(({ fault }) => ('target' in fault ? fault.target : []))
     .find(({ kind }) => kind === 'server');
   const server = named ?? { kind: 'anyFollower' };
-  const cause = phase.cause({ values, server, path });
+  const cause = phase.cause({ values, server, guest, path });
   const visit = drawVisit(values, setup, aim, cause, beginning);
   const causes = (cause.faults ?? []).map(([afterMs, fault, ms]) => lasting(at(atMs + afterMs, fault), ms));
   const downMs = Math.max(
@@ -135,7 +140,7 @@ function drawStrike(
   };
   for (;;) {
     const length = { kind: 'scale', share: random.int(0, 70) } as const;
-    const action = { kind: random.oneOf(SINGLE_FAULTS), length, subSeed: random.int(0, 2 ** 31 - 1) };
+    const action = { kind: random.weighted(FAULTS), length, subSeed: random.int(0, 2 ** 31 - 1) };
     const faults = faultsOfAction(action, beginning, context);
     // An ensemble without observers has no target for some kinds.
     if (faults.length > 0) return faults;
@@ -181,12 +186,14 @@ function drawVisit(
     ),
     startMs,
     afterExpiry: 'stop',
+    ...(phase.guest === 'shortest session' && { sessionTimeoutMs: setup.settings.minSessionTimeout }),
     ...(setup.settings.readOnlyModeEnabled && { canBeReadOnly: true }),
   });
   const isOneClient = phase.shares === 'session' || (phase.shares !== undefined && random.chance(0.5));
   if (isOneClient) return { clients: [client('guest', [...causes, ...visits])], faults: [] };
   const hosts = causes.length === 0 ? [] : [client('host', causes)];
-  if (random.chance(0.3)) return { clients: [...hosts, client('guest', visits)], faults: [] };
+  if (phase.guest === 'no wait' || (phase.guest === undefined && random.chance(0.3)))
+    return { clients: [...hosts, client('guest', visits)], faults: [] };
   // A client that starts now has no session yet. It gets one during the phase, or just after it.
   const guest = client(
     'guest',

@@ -5,7 +5,7 @@
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
-import { ALL_SERVERS, crashOf } from './builders.ts';
+import { ALL_SERVERS, crashOf, dropOf } from './builders.ts';
 import { create, remove } from './clients.ts';
 import { drawCreate, drawOperation, EMPTY_RECONFIG } from './operations.ts';
 import type { EnsembleSettings } from './settings.ts';
@@ -18,6 +18,8 @@ export interface Phase {
   /** An operation meets it only if it has this in common with the txn with which it begins. */
   readonly shares?: 'path' | 'parent' | 'session';
   readonly settings?: Partial<EnsembleSettings>;
+  /** What the client needs that should meet it. */
+  readonly guest?: 'shortest session' | 'no wait';
   readonly cause: (occasion: Occasion) => Cause;
 }
 
@@ -25,6 +27,8 @@ export interface Occasion {
   readonly values: Values;
   /** The server that should get into the phase, unless only a leader has it. */
   readonly server: Target;
+  /** The name of the client whose operations should meet the phase. */
+  readonly guest: string;
   /** The znode that the operations are about which should meet the phase. */
   readonly path: string;
 }
@@ -170,6 +174,31 @@ const CATALOGUE = {
     begins: on('proposed', { txn: 'closeSession' }),
     ends: TXN_ENDS,
     cause: ({ path }) => ({ operations: [remove(path), create(path, { ephemeral: true }), { op: 'close' }] }),
+  },
+  'expiry of a session': {
+    begins: on('sessionExpired'),
+    ends: ['applied', 'stoppedServing'],
+    guest: 'shortest session',
+    // The guest is silent while it waits for the phase.
+    cause: () => ({}),
+  },
+  'move of a session': {
+    begins: on('sessionMoved'),
+    ends: ['applied', 'stoppedServing'],
+    guest: 'no wait',
+    cause: ({ guest }) => ({ faults: [[2, dropOf(guest)]] }),
+  },
+  'deletion of a container': {
+    begins: on('proposed', { txn: 'deleteContainer' }),
+    ends: TXN_ENDS,
+    cause: ({ values: { random }, path }) => ({
+      operations: [
+        remove(path),
+        ...(random.chance(0.5)
+          ? [{ ...create(path), ttlMs: 1 }]
+          : [{ ...create(path), container: true }, create(`${path}/y`), remove(`${path}/y`)]),
+      ],
+    }),
   },
   'write to the znode': {
     begins: on('proposed'),

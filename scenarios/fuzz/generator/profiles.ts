@@ -114,14 +114,14 @@ const NETWORK = {
 } as const;
 const DISKS = { slowDisk: 3, stallDisk: 3, fullDisk: 2, failWrites: 2, flipBit: 2 } as const;
 /** These faults destroy data, so they target observers only. */
-const DATA = { loseSnapshot: 1, wipe: 1, copyData: 1, backup: 1, restore: 1 } as const;
+export const DATA_FAULTS = { loseSnapshot: 1, wipe: 1, copyData: 1, backup: 1, restore: 1 } as const;
 const CLIENTS = { flood: 1, expire: 2, dropClient: 3, standstill: 2, handover: 2 } as const;
 const ALL_FAULTS = {
   ...PROCESSES,
   ...NETWORK,
   ...DISKS,
   powerCutDuringFlush: 2,
-  ...DATA,
+  ...DATA_FAULTS,
   ...CLIENTS,
   clock: 2,
 } as const satisfies Readonly<Record<ActionKind, number>>;
@@ -219,7 +219,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     core: { crash: 3, powerCut: 4, powerCutDuringFlush: 3, overthrow: 1 },
     faults: {
       ...DISKS,
-      ...DATA,
+      ...DATA_FAULTS,
       crash: 4,
       powerCut: 2,
       overthrow: 2,
