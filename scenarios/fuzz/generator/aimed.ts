@@ -2,7 +2,7 @@ import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts
 import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { definitionOf, OPERATION_KINDS } from '../../../sim/plan/operations.ts';
 import { ALL_SERVERS, at, type TimedFault, when } from './builders.ts';
-import { once } from './clients.ts';
+import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';
 import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
 import { drawDelay } from './moments.ts';
@@ -37,7 +37,7 @@ export function aimed(random: RandomSource, setup: RunSetup): Schedule {
   const phases = Array.from({ length: 3 }, () => random.oneOf([...PHASES.values()]));
   const settings = phases.reduce(withSettingsOf, { ...setup.settings, ...subtree.settings });
   const outline = { ...setup, settings };
-  const planter = extraClient('xavier', outline, plantingOf(random, subtree, setup.durationMs));
+  const planter = extraClient('xavier', outline, plantingOf(random, subtree));
   const rounds: Round[] = [];
   for (let atMs = FIRST_ROUND_MS; atMs < setup.durationMs - QUIET_ROUND_MS && rounds.length < MOST_ROUNDS;) {
     const round = drawRound(random, outline, {
@@ -165,44 +165,57 @@ function drawStretch(random: RandomSource, beginning: Trigger): TimedFault {
 function drawVisit(
   values: Values,
   setup: RunSetup,
-  { phase, atMs, number }: Aim,
+  aim: Aim,
   { operations: causes = [] }: Cause,
   { event, fields, on, count, afterMs }: Beginning,
 ): Omit<Round, 'ms'> {
   const { random } = values;
-  const kinds = Array.from({ length: random.int(2, 5) }, () => random.oneOf(OPERATIONS));
-  const visits = kinds
-    .toSorted((a, b) => Number(a === 'close') - Number(b === 'close'))
-    .map((kind) => drawOperation(kind, values));
-  const client = (
-    name: string,
-    operations: readonly OperationPlan[],
-    startMs = atMs - CONNECT_MS,
-  ): ClientPlan => ({
-    ...extraClient(
-      `${name}${number}`,
-      setup,
-      operations.map((one) => once(Math.max(startMs, atMs + 1), one)),
-    ),
-    startMs,
-    afterExpiry: 'stop',
-    ...(phase.guest === 'shortest session' && { sessionTimeoutMs: setup.settings.minSessionTimeout }),
-    ...(setup.settings.readOnlyModeEnabled && { canBeReadOnly: true }),
-  });
-  const isOneClient = phase.shares === 'session' || (phase.shares !== undefined && random.chance(0.5));
-  if (isOneClient) return { clients: [client('guest', [...causes, ...visits])], faults: [] };
-  const hosts = causes.length === 0 ? [] : [client('host', causes)];
-  if (phase.guest === 'no wait' || (phase.guest === undefined && random.chance(0.3)))
-    return { clients: [...hosts, client('guest', visits)], faults: [] };
-  // A client that starts now has no session yet. It gets one during the phase, or just after it.
-  const guest = client(
-    'guest',
-    visits,
-    phase.settings?.readOnlyModeEnabled || random.chance(0.15) ? atMs + 1 : undefined,
+  const { phase, atMs } = aim;
+  const visits = drawVisits(values);
+  if (phase.shares === 'session')
+    return { clients: [clientOf('guest', setup, aim, [...causes, ...visits])], faults: [] };
+  const isOneClient = phase.shares !== undefined && random.chance(0.5);
+  const hosts = isOneClient || causes.length === 0 ? [] : [clientOf('host', setup, aim, causes)];
+  const guest = drawArrival(
+    values,
+    clientOf('guest', setup, aim, [...(isOneClient ? causes : []), ...visits]),
+    atMs,
   );
   const pause: TimedFault = {
     ...at(atMs, { kind: 'pause', target: [{ kind: 'client', name: guest.name }] }),
     ending: { kind: 'untilEvent', event, fields, on, count, afterMs },
   };
-  return { clients: [...hosts, guest], faults: [pause] };
+  const waits = phase.guest === undefined ? !isOneClient && random.chance(0.7) : phase.guest !== 'no wait';
+  return { clients: [...hosts, guest], faults: waits ? [pause] : [] };
+}
+
+/** A client sends nothing after a close, so that comes last. */
+const drawVisits = (values: Values): readonly OperationPlan[] =>
+  Array.from({ length: values.random.int(2, 5) }, () => values.random.oneOf(OPERATIONS))
+    .toSorted((a, b) => Number(a === 'close') - Number(b === 'close'))
+    .map((kind) => drawOperation(kind, values));
+
+function clientOf(
+  role: string,
+  setup: RunSetup,
+  { phase, atMs, number }: Aim,
+  operations: readonly OperationPlan[],
+): ClientPlan {
+  const activities = operations.map((operation) => once(atMs + 1, operation));
+  return {
+    ...extraClient(`${role}${number}`, setup, activities),
+    startMs: atMs - CONNECT_MS,
+    afterExpiry: 'stop',
+    ...(phase.guest === 'shortest session' && { sessionTimeoutMs: setup.settings.minSessionTimeout }),
+    ...(setup.settings.readOnlyModeEnabled && { canBeReadOnly: true }),
+  };
+}
+
+/** Mostly the guest has a session before the round, with an ephemeral znode or watches. Otherwise it has none yet. */
+function drawArrival(values: Values, guest: ClientPlan, atMs: number): ClientPlan {
+  const { random } = values;
+  if (random.chance(0.2)) return { ...guest, startMs: atMs + 1 };
+  const watch = drawOperation(random.oneOf(['exists', 'getData', 'getChildren', 'addWatch']), values);
+  const before = random.some([create(values.path(), { ephemeral: true }), watch], 0.5);
+  return { ...guest, activities: [...before.map((one) => once(guest.startMs, one)), ...guest.activities] };
 }

@@ -93,6 +93,7 @@ export function clientOf(
       ...TOP.map((path) => once(startMs, create(path))),
       ...all.map((one) => ({ ...one, startMs: Math.min(one.startMs + lateMs, durationMs - 1) })),
     ],
+    ...(late.chance(0.04) && { autoWatchReset: false }),
     ...(firstXid !== undefined && { firstXid }),
   };
 }

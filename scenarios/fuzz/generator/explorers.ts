@@ -8,14 +8,14 @@ import {
 import { create, once, remove } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
-import { CREDENTIALS, drawCreate, drawOperation } from './operations.ts';
+import { CREDENTIALS, drawCreate, drawOperation, drawSetData } from './operations.ts';
 import { type RandomSource, randomFor, type Weights } from './random-source.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { drawQuotaOperations, drawSubtree, plantingOf, type Subtree } from './subtree.ts';
 import { Values } from './values.ts';
 
 /** Scripts begin at multiples of this, so that those of two clients are often under way together. */
-const GRID_MS = 250;
+const GRID_MS = 500;
 
 /** Two clients that use every operation with every option, and the settings that they need. */
 export function explorersOf(
@@ -28,12 +28,12 @@ export function explorersOf(
   const menu = drawMenu(new Values(random, subtree), subtree);
   const { durationMs } = outline;
   const clients = ['xavier', 'yvonne'].map((name, index): ClientPlan => {
-    const scripts = Array.from({ length: random.int(2, 4) }, () => drawScript(random, menu, durationMs));
+    const scripts = Array.from({ length: random.int(3, 8) }, () => drawScript(random, menu, durationMs));
     const closeMs =
       GRID_MS * random.int(Math.floor(durationMs / GRID_MS / 2), Math.ceil(durationMs / GRID_MS) - 1);
     const client = extraClient(name, outline, [
       ...drawIdentities(random),
-      ...plantingOf(random, index === 0 ? subtree : { ...subtree, quota: undefined }, durationMs),
+      ...(index === 0 ? plantingOf(random, subtree) : []),
       ...scripts.flat(),
       ...(random.chance(0.3) ? [once(closeMs, { op: 'close' })] : []),
     ]);
@@ -43,19 +43,18 @@ export function explorersOf(
 }
 
 const drawIdentities = (random: RandomSource): readonly Activity[] =>
-  random
-    .some(CREDENTIALS, 0.3)
-    .map((credentials) => ({
-      ...once(0, { op: 'auth', scheme: 'digest', credentials }),
-      everySession: true,
-    }));
+  random.some(CREDENTIALS, 0.3).map((credentials) => ({
+    ...once(0, { op: 'auth', scheme: 'digest', credentials }),
+    everySession: true,
+  }));
 
 type Menu = Weights<() => readonly OperationPlan[]>;
 
-/** Requests that are sent together, again and again. The leader prepares each before the earlier ones are committed. */
+/** Requests that are sent together, so the leader prepares each before the earlier ones are committed. */
 function drawScript(random: RandomSource, menu: Menu, untilMs: number): readonly Activity[] {
-  const timing = { startMs: GRID_MS * random.int(2, 10), everyMs: GRID_MS * random.int(1, 6), untilMs };
-  const times = random.int(2, 3);
+  const startMs = GRID_MS * random.int(2, Math.ceil(untilMs / GRID_MS) - 1);
+  const timing = { startMs, everyMs: GRID_MS * random.int(1, 3), untilMs };
+  const times = random.oneOf([1, 1, 1, 2]);
   return Array.from({ length: random.int(2, 5) }, () => random.weighted(menu)())
     .flat()
     .map((operation) => repeated(operation, timing, times));
@@ -96,7 +95,7 @@ function drawIdiom(values: Values, path: string): readonly OperationPlan[] {
     [create(path), create(child)],
     [remove(child), remove(path)],
   ];
-  const set: OperationPlan = { op: 'setData', path, data: values.data(), version: -1 };
+  const set = drawSetData(values, path);
   const watch = (): OperationPlan =>
     random.chance(0.7)
       ? { op: random.oneOf(['getData', 'exists', 'getChildren'] as const), path, watch: true }
@@ -113,6 +112,8 @@ function drawIdiom(values: Values, path: string): readonly OperationPlan[] {
     [...removal, drawCreate(values, path), create(child)],
     [...removal, drawCreate(values, path), ...random.some([set, create(child), remove(child)], 0.6)],
     [create(path), watch(), watch(), unwatch, ...random.some([unwatch, set, create(child)], 0.5), ...removal],
+    [create(path), set, { op: 'getData', path, watch: false }],
+    [create(path), ...[child, `${path}/y`].map((one) => create(one, { ephemeral: true }))],
     [...removal, { ...create(path), acl: values.acl() }, { op: 'getACL', path }, remove(path)],
     [{ op: 'multi', ops: [...ops, ...random.some([set, drawOperation('check', values)], 0.3)] }],
   ]);

@@ -54,7 +54,7 @@ function drawLoader(random: RandomSource, outline: RunOutline): ClientPlan {
   const set = (data: typeof TEXT): OperationPlan => ({ op: 'setData', path: '/', data, version: -1 });
   const [operation, times, inFlight] = random.oneOf<readonly [OperationPlan, number, number]>([
     [{ op: 'multi', ops: Array.from({ length: 10 }, () => sequential) }, random.int(8, 25), 2],
-    [set(TEXT), random.int(520, 700), random.int(20, 80)],
+    [set(TEXT), random.oneOf([520, 520, 1350]) + random.int(0, 150), random.int(20, 80)],
     [set({ kind: 'size', bytes: random.ms(20_000, 100_000) }), random.int(3, 8), 2],
   ]);
   const startMs = random.int(500, Math.floor(untilMs / 2));

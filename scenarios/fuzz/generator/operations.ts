@@ -48,12 +48,7 @@ const anyPath = (values: Values): string => (values.random.chance(0.7) ? values.
 /** How the fuzzer draws each operation of the catalogue. None of them changes the members of the ensemble. */
 const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => OperationPlan>> = {
   create: (values) => drawCreate(values, values.path()),
-  setData: (values) => ({
-    op: 'setData',
-    path: values.path(),
-    data: values.data(),
-    version: values.version(),
-  }),
+  setData: (values) => drawSetData(values, values.path(), values.version()),
   delete: (values) => ({ op: 'delete', path: values.path(), version: values.version() }),
   check: (values) => ({ op: 'check', path: values.path(), version: values.version() }),
   multi: (values) => ({
@@ -100,6 +95,13 @@ const orRoot = (values: Values): string => (values.random.chance(0.25) ? ROOT : 
 const part = (values: Values): OperationPlan =>
   drawOperation(values.random.oneOf(['create', 'create', 'delete', 'setData', 'check']), values);
 
+export const drawSetData = (values: Values, path: string, version = -1): OperationPlan => ({
+  op: 'setData',
+  path,
+  data: values.data(path),
+  version,
+});
+
 export function drawCreate(values: Values, path: string): OperationPlan {
   const { random } = values;
   const mode = random.weighted<object>([
@@ -113,7 +115,15 @@ export function drawCreate(values: Values, path: string): OperationPlan {
     [2, { ttlMs: values.ttlMs(), sequential: random.chance(0.25) }],
   ]);
   const acl = random.chance(0.15) && { acl: values.acl() };
-  return { op: 'create', path, data: values.data(), ephemeral: false, sequential: false, ...mode, ...acl };
+  return {
+    op: 'create',
+    path,
+    data: values.data(path),
+    ephemeral: false,
+    sequential: false,
+    ...mode,
+    ...acl,
+  };
 }
 
 /** All clients need the root and the znodes of the system, so everybody keeps all permissions there. */

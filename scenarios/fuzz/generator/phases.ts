@@ -7,7 +7,7 @@ import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import { ALL_SERVERS, crashOf, dropOf } from './builders.ts';
 import { create, remove } from './clients.ts';
-import { drawCreate, drawOperation, EMPTY_RECONFIG } from './operations.ts';
+import { drawCreate, drawOperation, drawSetData, EMPTY_RECONFIG } from './operations.ts';
 import type { EnsembleSettings } from './settings.ts';
 import { TEXT, type Values } from './values.ts';
 
@@ -99,7 +99,7 @@ const writeTo = (values: Values, path: string): Cause => ({
     [drawCreate(values, path)],
     [remove(path), drawCreate(values, path)],
     [create(path), remove(path)],
-    [create(path), { op: 'setData', path, data: values.data(), version: -1 }],
+    [create(path), drawSetData(values, path)],
     [{ op: 'setACL', path, acl: values.acl(), version: -1 }],
     [drawOperation('multi', values)],
   ]),

@@ -1,8 +1,8 @@
 /** The subtree `/e`, in which clients use every operation. Other clients stay out, as an ACL may lock everybody out. */
 import { QUOTA_NODE } from '../../../protocol/database/path.ts';
 import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { create, remove } from './clients.ts';
-import { CONTAINER_CHECK_MS, repeated } from './extra-clients.ts';
+import { create, once, remove } from './clients.ts';
+import { CONTAINER_CHECK_MS } from './extra-clients.ts';
 import { SUPER_DIGEST } from './operations.ts';
 import type { RandomSource } from './random-source.ts';
 import type { EnsembleSettings } from './settings.ts';
@@ -27,29 +27,30 @@ export interface Subtree extends Ground {
 export function drawSubtree(random: RandomSource, mayOverflow: boolean): Subtree {
   const favourite = random.oneOf(LEAVES);
   const quota = random.chance(0.35) ? random.oneOf(['/e', '/e', '/e/a', favourite]) : undefined;
-  const longestPacket = mayOverflow && random.chance(0.1) ? SMALL_PACKET : undefined;
+  const longestPacket = mayOverflow && random.chance(0.15) ? SMALL_PACKET : undefined;
   const child = `${favourite}/x`;
   return {
     favourite,
     parents: PARENTS,
     paths: [...Array<string>(6).fill(favourite), child, child, child, ...PARENTS, ...LEAVES],
-    edges: random.oneOf([0, 0, 0.1, 0.3]),
+    edges: random.oneOf([0, 0.1, 0.3]),
     longestPacket,
     quota,
     settings: {
       extendedTypesEnabled: random.chance(0.9),
       containerCheckIntervalMs: random.oneOf([CONTAINER_CHECK_MS, 250]),
       superDigest: SUPER_DIGEST,
+      ...(random.chance(0.1) && { skipACL: true }),
       ...(quota !== undefined && random.chance(0.85) && { enforceQuota: true }),
       ...(longestPacket !== undefined && { juteMaxBuffer: longestPacket }),
     },
   };
 }
 
-/** These create the parents and the quota. They do so twice, because the first attempt may find no server. */
-export function plantingOf(random: RandomSource, { quota }: Subtree, untilMs: number): readonly Activity[] {
+/** These create the parents and the quota, as soon as their client has a server. */
+export function plantingOf(random: RandomSource, { quota }: Subtree): readonly Activity[] {
   const operations = [...PARENTS.map((path) => create(path)), ...(quota ? setQuota(random, quota) : [])];
-  return operations.map((operation) => repeated(operation, { startMs: 500, everyMs: 1500, untilMs }, 2));
+  return operations.map((operation) => ({ ...once(0, operation), everySession: true }));
 }
 
 const limitsOf = (quota: string): string => `${QUOTA_NODE}${quota}/zookeeper_limits`;

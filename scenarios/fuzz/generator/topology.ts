@@ -50,7 +50,7 @@ const server = (n: number, votes: boolean): ServerSpec => ({
   learnerType: votes ? 'PARTICIPANT' : 'OBSERVER',
 });
 
-/** Every participant is in one group. Each group has at least one member whose weight is not 0. */
+/** Every participant is in one group. A group whose weights are all 0 does not count, and the first one never is such. */
 function drawGroups(
   random: RandomSource,
   participants: readonly ServerSpec[],
@@ -60,9 +60,8 @@ function drawGroups(
   const weights = new Map<Sid, number>();
   for (const [index, { sid }] of participants.entries()) {
     const group = 1 + (index % count);
-    const isFirst = !groups.has(group);
     groups.set(group, [...(groups.get(group) ?? []), sid]);
-    weights.set(sid, random.int(isFirst ? 1 : 0, 3));
+    weights.set(sid, random.int(index === 0 ? 1 : 0, 3));
   }
   return { groups, weights };
 }

@@ -21,6 +21,14 @@ const MAX_INT = 2 ** 31 - 1;
 /** EphemeralType.TTL.maxValue. */
 const MAX_TTL_MS = 2 ** 40 - 1;
 
+/** The bytes beside path and data: in a setData, in a create with the open ACL, and in the reply to a getData. */
+const SET_BYTES = 20;
+const CREATE_BYTES = 47;
+const REPLY_BYTES = 88;
+
+/** Few operations have a TTL or an ACL, so these are edges more often, and in every run. */
+const RARE_ARGUMENT_EDGES = 0.3;
+
 const SYSTEM_PATHS = [ROOT, ROOT, PROC_NODE, QUOTA_NODE, CONFIG_NODE, `${PROC_NODE}/x`, `${PROC_NODE}x`];
 
 /** Valid paths that begin like this one, or that have characters next to the forbidden ones. */
@@ -64,7 +72,7 @@ export class Values {
     this.#ground = ground;
   }
 
-  isEdge(): boolean {
+  #isEdge(): boolean {
     return this.random.chance(this.#ground.edges);
   }
 
@@ -77,21 +85,27 @@ export class Values {
   }
 
   #orEdge(path: string): string {
-    if (!this.isEdge()) return path;
+    if (!this.#isEdge()) return path;
     return this.random.oneOf(this.random.oneOf([SYSTEM_PATHS, oddPaths(path), invalidPaths(path)]));
   }
 
   version(): number {
-    return this.random.oneOf(this.isEdge() ? [0, MAX_INT] : [-1, -1, -1, 0, 1, 2]);
+    return this.random.oneOf(this.#isEdge() ? [0, MAX_INT] : [-1, -1, -1, 0, 1, 2]);
   }
 
-  data(): DataPlan {
+  data(path: string): DataPlan {
     const { random } = this;
     const { longestPacket } = this.#ground;
-    // Headers, path, ACL and Stat take between 20 and 90 bytes.
-    if (longestPacket !== undefined && random.chance(0.25))
-      return { kind: 'size', bytes: longestPacket - random.int(15, 95) };
-    if (this.isEdge())
+    if (longestPacket !== undefined && random.chance(0.3)) {
+      const around = random.oneOf([
+        SET_BYTES + path.length,
+        CREATE_BYTES + path.length,
+        REPLY_BYTES,
+        REPLY_BYTES,
+      ]);
+      return { kind: 'size', bytes: longestPacket - around + random.oneOf([-1, 0, 0, 1]) };
+    }
+    if (this.#isEdge())
       return random.oneOf<DataPlan>([
         { kind: 'none' },
         { kind: 'text', text: '' },
@@ -105,7 +119,9 @@ export class Values {
   }
 
   ttlMs(): number {
-    return this.isEdge() ? this.random.oneOf([1, MAX_TTL_MS, MAX_TTL_MS + 1]) : this.random.ms(100, 2000);
+    return this.random.chance(RARE_ARGUMENT_EDGES)
+      ? this.random.oneOf([1, MAX_TTL_MS, MAX_TTL_MS + 1])
+      : this.random.ms(100, 2000);
   }
 
   /** Any permissions. Mostly somebody may change them again. */
@@ -113,7 +129,7 @@ export class Values {
     const { random } = this;
     const own = authenticated(random.oneOf([ALL_PERMS, random.int(1, ALL_PERMS)]));
     const others = anyone(random.int(0, 15) + (random.chance(0.8) ? ADMIN : 0));
-    if (!this.isEdge() && random.chance(0.85))
+    if (!random.chance(RARE_ARGUMENT_EDGES))
       return random.oneOf([[anyone(ALL_PERMS)], [others], [own, others], [own, anyone(ADMIN)]]);
     const entry = (scheme: string, id: string): Acl => ({ perms: own.perms, scheme, id });
     return random.oneOf([
