@@ -9,7 +9,8 @@
  *    both nodes.
  * 2. The replay deletes /p, but not /p/c, and creates /p without children.
  * 3. The replay of create /p/c fails with NODEEXISTS. getChildren never returns c. After a create2, /p also keeps
- *    an old cversion, because ZooKeeper corrects it only for create.
+ *    an old cversion, because ZooKeeper corrects it only for create. If the replay has counted the usage of a quota
+ *    meanwhile, that lacks c too.
  */
 import { defined } from '../assert.ts';
 import { ErrorCode } from '../errors.ts';
@@ -224,7 +225,9 @@ export class DataTree {
     const isLost = existing !== undefined && this.#release.replayedCreateLosesItsNode;
     if (!isLost || body.type === 'create') this.#raiseCversion(parent, body.parentCVersion, txn.zxid);
     if (existing !== undefined) {
+      const wasDetached = !parent.children.has(childName(body.path));
       if (!isLost) parent.addChild(childName(body.path));
+      if (wasDetached && !isLost) this.quotas.onAttached(body.path);
       existing.acl = body.acl;
       return failed(body.type, ErrorCode.NODEEXISTS, body.path);
     }

@@ -25,6 +25,11 @@ export class FuzzySnapshot {
     this.#sessions = new Map(sessions);
   }
 
+  /** The path that is read next; undefined if the snapshot is complete. */
+  get next(): string | undefined {
+    return this.#stack.at(-1);
+  }
+
   /** Reads up to this many nodes. Returns true if the snapshot is complete. */
   step(nodes: number): boolean {
     for (let left = nodes; left > 0; left--) {

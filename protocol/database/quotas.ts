@@ -53,6 +53,12 @@ export class Quotas {
     this.#use(path, { count: 1, bytes: lengthOf(data) });
   }
 
+  /** A replay has given this node back to its parent. If it has counted the nodes before, it has missed this one. */
+  onAttached(path: string): void {
+    const quota = this.#maxPrefix(path);
+    if (quota !== undefined) this.#measure(quota);
+  }
+
   /** The end of DataTree.deleteNode. */
   onDeleted(path: string, data: Data): void {
     if (isQuotaNode(path, LIMIT_NODE)) this.#paths.delete(quotaOf(path));

@@ -21,7 +21,8 @@ import type { Rule } from '../rule.ts';
  * Not looked at:
  * - What logs and snapshots contain. Only zxids are compared. committed-logs-agree notices wrong contents when a
  *   server loads them, and crash-recovery in runs with `inspections`.
- * - Whether older snapshots and logs are still usable, as long as the newest ones give the whole history.
+ * - Whether older snapshots and logs are still usable, as long as the newest ones give the whole history. With
+ *   `inspections`, crash-recovery tries the snapshot before the newest.
  * Planted defects: 'fsync that lies', 'log not replayed'.
  */
 export class NothingCommittedLost extends PromiseChecker {

@@ -39,9 +39,10 @@ export class TrialRecoveries extends CheckerPart {
   }
 
   judgeDisk(inspection: DiskInspection): void {
-    const { server, lose, outcome } = inspection;
+    const { server, crash, outcome } = inspection;
     const parties = [server];
-    if ('refusal' in outcome) return this.#judge({ parties }, rules.wouldRefuse.with({ server, lose, ...outcome }));
+    if ('refusal' in outcome)
+      return this.#judge({ parties }, rules.wouldRefuse.with({ server, crash, ...outcome }));
     const { recovered } = outcome;
     this.#judge(
       { parties, zxids: [recovered.snapshotZxid, recovered.lastZxid] },
@@ -61,23 +62,29 @@ export class TrialRecoveries extends CheckerPart {
   }
 
   /** A restart finds all committed txns that the disk has reported as durable. */
-  #lostTxns({ server, lose, isRemovingTxns }: DiskInspection, { lastZxid }: Recovered): Violation | undefined {
+  #lostTxns(
+    { server, crash, isRemovingTxns }: DiskInspection,
+    { lastZxid }: Recovered,
+  ): Violation | undefined {
     const { log, disks } = this.context;
     const committed = log.lastCommittedIn(disks.of(server));
     if (isRemovingTxns || log.isForked || log.isPrefix(committed, lastZxid)) return undefined;
-    return rules.wouldLose.with({ server, lose, lastZxid, committed });
+    return rules.wouldLose.with({ server, crash, lastZxid, committed });
   }
 
   /**
    * A server must not go back behind an epoch that it has written. It must not claim a currentEpoch that neither its
    * files nor its txns have, because its votes would then beat those of servers with more txns.
    */
-  #wrongEpochs({ server, lose, newestEpochOnDisk }: DiskInspection, recovered: Recovered): Violation | undefined {
+  #wrongEpochs(
+    { server, crash, newestEpochOnDisk }: DiskInspection,
+    recovered: Recovered,
+  ): Violation | undefined {
     const written = this.#epochs.get(server);
     if (written === undefined || recovered.standalone === true) return undefined;
     const { acceptedEpoch, currentEpoch, lastZxid } = recovered;
     const wrong = (file: 'acceptedEpoch' | 'currentEpoch', expected: number): Violation =>
-      rules.wouldHaveOtherEpoch.with({ server, lose, file, seen: recovered[file], expected });
+      rules.wouldHaveOtherEpoch.with({ server, crash, file, seen: recovered[file], expected });
     const accepted = Math.max(written.acceptedEpoch, currentEpoch);
     const newest = Math.max(newestEpochOnDisk, epochOf(lastZxid));
     if (currentEpoch < written.currentEpoch) return wrong('currentEpoch', written.currentEpoch);
@@ -85,17 +92,21 @@ export class TrialRecoveries extends CheckerPart {
     return acceptedEpoch < accepted ? wrong('acceptedEpoch', accepted) : undefined;
   }
 
-  #wrongContents(inspection: DiskInspection, restored: Restored, recovered: Recovered): Violation | undefined {
-    const { server, lose, membersVersion: seen } = inspection;
+  #wrongContents(
+    inspection: DiskInspection,
+    restored: Restored,
+    recovered: Recovered,
+  ): Violation | undefined {
+    const { server, crash, membersVersion: seen } = inspection;
     const { snapshotZxid, lastZxid } = recovered;
     const history = this.context.states.historyOf(snapshotZxid, restored.replayed);
     if (history === undefined) return undefined;
     const difference = this.#differs(restored, history);
     if (difference !== undefined)
-      return rules.wouldRestoreOtherState.with({ server, lose, snapshotZxid, lastZxid, difference });
+      return rules.wouldRestoreOtherState.with({ server, crash, snapshotZxid, lastZxid, difference });
     const reconfig = this.#hasDamage ? NO_TXNS : this.#lastReconfigIn(history);
     if (seen === undefined || seen >= reconfig) return undefined;
-    return rules.wouldHaveOldMembers.with({ server, lose, seen, reconfig });
+    return rules.wouldHaveOldMembers.with({ server, crash, seen, reconfig });
   }
 
   /** A server writes the proposed members before it logs their txn. */

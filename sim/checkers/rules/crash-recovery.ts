@@ -1,10 +1,9 @@
 import type { EpochFile } from '../../../protocol/host.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
-import type { Loss } from '../../plan/fault-plan.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule, withoutValues } from '../rule.ts';
-import type { TrialSnapshot } from '../state/inspection.ts';
+import type { TrialSnapshot, TriedCrash } from '../state/inspection.ts';
 import { type Difference, differenceText } from '../state/model/differences.ts';
 import { type Words, zxidAndText } from '../words.ts';
 
@@ -33,32 +32,36 @@ export const refusedToStart = rule<{ server: Party; reason: string; end: Process
 
 interface OfCrash {
   readonly server: Party;
-  readonly lose: Loss;
+  readonly crash: TriedCrash;
 }
 
-const CRASHES: Readonly<Record<Loss, string>> = {
+const CRASHES: Readonly<Record<TriedCrash, string>> = {
   none: 'been killed',
   all: 'lost power and all unflushed writes',
   some: 'lost power and some unflushed writes',
   torn: 'lost power in the middle of a record',
+  damaged: 'been killed, with its newest snapshot damaged,',
 };
 
-const hadCrashed = ({ server, lose }: OfCrash, { who, when }: Words): string =>
-  `if ${who(server)} had ${CRASHES[lose]} ${when()}`;
+const hadCrashed = ({ server, crash }: OfCrash, { who, when }: Words): string =>
+  `if ${who(server)} had ${CRASHES[crash]} ${when()}`;
 
 export const wouldRefuse = rule<OfCrash & { refusal: string }>(
   'would-refuse-to-start',
   (facts, words) => [
     `${hadCrashed(facts, words)}, it would have refused to start: ${facts.refusal}`,
-    'but no fault has changed its data',
+    facts.crash === 'damaged' ? 'but it has an older snapshot' : 'but no fault has changed its data',
   ],
   ({ refusal }) => ({ reason: withoutValues(refusal) }),
 );
 
-export const wouldLose = rule<OfCrash & { lastZxid: Zxid; committed: Zxid }>('would-lose-txns', (facts, words) => [
-  `${hadCrashed(facts, words)}, it would have recovered the txns up to ${formatZxid(facts.lastZxid)}`,
-  `but it had the committed txn ${formatZxid(facts.committed)} on its disk`,
-]);
+export const wouldLose = rule<OfCrash & { lastZxid: Zxid; committed: Zxid }>(
+  'would-lose-txns',
+  (facts, words) => [
+    `${hadCrashed(facts, words)}, it would have recovered the txns up to ${formatZxid(facts.lastZxid)}`,
+    `but it had the committed txn ${formatZxid(facts.committed)} on its disk`,
+  ],
+);
 
 export const wouldHaveOtherEpoch = rule<OfCrash & { file: EpochFile; seen: number; expected: number }>(
   'would-have-other-epoch',
@@ -71,13 +74,15 @@ export const wouldHaveOtherEpoch = rule<OfCrash & { file: EpochFile; seen: numbe
   ({ file, seen, expected }) => ({ file, older: seen < expected }),
 );
 
-export const wouldRestoreOtherState = rule<OfCrash & { snapshotZxid: Zxid; lastZxid: Zxid; difference: Difference }>(
+export const wouldRestoreOtherState = rule<
+  OfCrash & { snapshotZxid: Zxid; lastZxid: Zxid; difference: Difference }
+>(
   'would-restore-other-state',
   ({ snapshotZxid, lastZxid, difference, ...facts }, words) => [
     `${hadCrashed(facts, words)}, it would have loaded snapshot ${formatZxid(snapshotZxid)} and its log up to ${formatZxid(lastZxid)}`,
     `but that does not give the state after these txns: ${differenceText(difference, words)}`,
   ],
-  ({ difference }) => ({ difference }),
+  ({ difference }) => ({ state: difference }),
 );
 
 export const wouldHaveOldMembers = rule<OfCrash & { seen: Zxid; reconfig: Zxid }>(
@@ -97,7 +102,10 @@ function snapshotText({ zxid, first, last }: OfTrial): string {
 
 export const snapshotRefused = rule<OfTrial & { refusal: string }>(
   'trial-snapshot-refused',
-  (facts) => [snapshotText(facts), `but it would refuse to start with that snapshot and its log: ${facts.refusal}`],
+  (facts) => [
+    snapshotText(facts),
+    `but it would refuse to start with that snapshot and its log: ${facts.refusal}`,
+  ],
   ({ refusal }) => ({ reason: withoutValues(refusal) }),
 );
 
@@ -107,5 +115,5 @@ export const snapshotRestoresOtherState = rule<OfTrial & { difference: Differenc
     snapshotText(facts),
     `but that snapshot and its log do not give the state after these txns: ${differenceText(facts.difference, words)}`,
   ],
-  ({ difference }) => ({ difference }),
+  ({ difference }) => ({ state: difference }),
 );

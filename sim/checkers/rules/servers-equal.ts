@@ -67,5 +67,5 @@ export const servesOtherState = rule<{ server: Party; zxid: Zxid; difference: Di
     `${words.who(server)} served the state at ${formatZxid(zxid)} ${words.when()}`,
     `but it differs from the committed log: ${differenceText(difference, words)}`,
   ],
-  ({ difference }) => ({ difference }),
+  ({ difference }) => ({ state: difference }),
 );

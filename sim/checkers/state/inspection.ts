@@ -23,11 +23,14 @@ export interface MemoryInspection {
   readonly configuration: Configuration;
 }
 
+/** What a crash loses. With `damaged`, it loses nothing, but the newest snapshot is unreadable and an older one is not. */
+export type TriedCrash = Loss | 'damaged';
+
 /** A second process has started with what a crash would leave on the disk of a server. */
 export interface DiskInspection {
   readonly kind: 'disk';
   readonly server: Party;
-  readonly lose: Loss;
+  readonly crash: TriedCrash;
   /** The server is cutting or deleting its log. */
   readonly isRemovingTxns: boolean;
   /** The version of the newest members on the disk. Undefined if some server could not write its members. */

@@ -1,4 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
+import type { DurableState } from '../../../protocol/storage/durable-state.ts';
+import { filesFrom } from '../../../protocol/storage/history.ts';
+import { validSnapshots } from '../../../protocol/storage/snapshot.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
 import type { CheckerSuite } from '../../checkers/index.ts';
 import { Random, type RandomStream } from '../../kernel/random.ts';
@@ -35,7 +38,7 @@ const WORK_PER_EVENT = { disk: 0.03, memory: 0.008 };
 /** An inspection takes as long as this many znodes, however little there is to read. */
 const FIXED_WORK = { disk: 40, memory: 8 };
 
-const LOSSES: readonly Loss[] = ['none', 'none', 'all', 'all', 'some', 'torn'];
+const LOSSES: readonly Loss[] = ['none', 'none', 'none', 'all', 'all', 'some', 'torn'];
 
 /**
  * Looks at the state of servers before it matters, and shows the checkers what it finds: the memory of a server that
@@ -63,6 +66,9 @@ export class Inspector implements TraceSink {
     this.#servers = cluster.processes.servers.map(simulated);
     this.#effort = effort;
     this.#random = new Random(seed).stream('inspections');
+    // Otherwise each run would spend its first inspections on empty servers.
+    for (const kind of ['disk', 'memory'] as const)
+      this.#paidAt[kind] = this.#random.unit() * this.#eventsFor(kind, 0);
     this.#trials = new TrialSnapshots(
       this.#random,
       effort,
@@ -94,7 +100,7 @@ export class Inspector implements TraceSink {
   finish(): void {
     this.#trials.finish();
     for (const server of this.#servers) this.#inspectMemory(server);
-    this.#inspectDisk(this.#oneOf(this.#servers));
+    if (this.#isDue('disk', 1)) this.#inspectDisk(this.#oneOf(this.#servers));
   }
 
   #isDue(kind: 'disk' | 'memory', chance: number): boolean {
@@ -102,7 +108,11 @@ export class Inspector implements TraceSink {
   }
 
   #charge(kind: 'disk' | 'memory', work: number): void {
-    this.#paidAt[kind] += (FIXED_WORK[kind] + work) / (WORK_PER_EVENT[kind] * this.#effort);
+    this.#paidAt[kind] += this.#eventsFor(kind, work);
+  }
+
+  #eventsFor(kind: 'disk' | 'memory', work: number): number {
+    return (FIXED_WORK[kind] + work) / (WORK_PER_EVENT[kind] * this.#effort);
   }
 
   #inspectMemory({ party, peer }: SimulatedServer): void {
@@ -122,7 +132,9 @@ export class Inspector implements TraceSink {
     const { sid, config, release, disk, peer } = server;
     if (peer?.hasRecovered !== true) return;
     const lose = config.forceSync ? this.#oneOf(LOSSES) : 'none';
-    const durable = disk.stateAfterCrash(lose, () => this.#random.unit());
+    const left = disk.stateAfterCrash(lose, () => this.#random.unit());
+    const damaged = lose === 'none' && this.#random.chance(0.5) ? withDamagedSnapshot(left) : undefined;
+    const durable = damaged ?? left;
     const outcome = startAside({ sid, config, durable, release });
     const read = 'refusal' in outcome ? 0 : outcome.database.tree.nodeCount + outcome.replayed.length;
     this.#charge('disk', read + durable.logs.length + durable.snapshots.length);
@@ -131,7 +143,7 @@ export class Inspector implements TraceSink {
     this.#checkers.inspect(this.#cluster.queue.now, {
       kind: 'disk',
       server: server.party,
-      lose,
+      crash: damaged === undefined ? lose : 'damaged',
       isRemovingTxns: disk.isRemovingTxns,
       membersVersion: config.reconfigEnabled && isWritten ? (next?.version ?? NO_TXNS) : undefined,
       newestEpochOnDisk: Math.max(durable.currentEpoch ?? 0, durable.unrenamedEpoch ?? 0),
@@ -146,4 +158,19 @@ export class Inspector implements TraceSink {
   #oneOf<Item>(items: readonly Item[]): Item {
     return defined(items[this.#random.int(items.length)], 'an item');
   }
+}
+
+/**
+ * The same files with a flipped bit in the newest snapshot. Undefined if the server cannot do without that snapshot:
+ * it has no other, or the log lacks its last txn, because it has come from a leader.
+ */
+function withDamagedSnapshot(files: DurableState): DurableState | undefined {
+  const valid = validSnapshots(files.snapshots);
+  const newest = valid.at(-1);
+  if (newest === undefined || valid.length < 2) return undefined;
+  const isLogged = filesFrom(files.logs, newest.zxid).some(({ records }) =>
+    records.some(({ zxid }) => zxid === newest.zxid),
+  );
+  const snapshots = files.snapshots.map((one) => (one === newest ? { ...one, isDamaged: true } : one));
+  return isLogged ? { ...files, snapshots } : undefined;
 }

@@ -1,4 +1,5 @@
 import type { FuzzySnapshot } from '../../../protocol/database/fuzzy-snapshot.ts';
+import { parentPath, ROOT } from '../../../protocol/database/path.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import type { ZKDatabase } from '../../../protocol/database/zk-database.ts';
 import type { Release } from '../../../protocol/release/release.ts';
@@ -6,8 +7,10 @@ import type { TrialSnapshot } from '../../checkers/state/inspection.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import { emptyDatabase, restoreAside } from './recover-aside.ts';
 
-/** The work for one txn of weight 1, in znodes of a trial. */
-const ZNODES_PER_TXN = 0.75;
+/** The work that each txn pays for, in znodes of a trial. */
+const WORK_PER_TXN = 0.5;
+/** The first txn of its kind pays for this much more, the second for half of that, and so on. So rare kinds are met. */
+const WORK_FOR_FIRST = 8;
 /** A trial takes as long as this many znodes, however small the tree is. */
 const FIXED_WORK = 16;
 /** A snapshot spans up to 2 to the power of this many txns. Short ones are as likely as long ones. */
@@ -19,6 +22,8 @@ const POINTS_PER_TXN = 3;
 interface Trial {
   /** Undefined until it has begun. */
   snapshot: FuzzySnapshot | undefined;
+  /** The snapshot first reads up to this znode. Undefined: it reads a drawn number of them. */
+  readonly stop: string | undefined;
   /** How many points pass before the snapshot begins, or reads again. */
   wait: number;
   /** The most points between two reads. */
@@ -42,6 +47,8 @@ export class TrialSnapshots {
   readonly #onTrial: (trial: TrialSnapshot) => void;
   readonly #database: ZKDatabase;
   #trials: Trial[] = [];
+  /** How many txns of each kind there were. */
+  readonly #counts = new Map<string, number>();
 
   /** `release` gives the release of some server. */
   constructor(
@@ -74,31 +81,50 @@ export class TrialSnapshots {
   }
 
   #addTrials(body: TxnBody): void {
-    const work = this.#effort * weightOf(body) * ZNODES_PER_TXN;
-    const mean = work / (FIXED_WORK + this.#database.tree.nodeCount);
+    if (hasFailed(body)) return;
+    const parts = partsOf(body);
+    const kind = parts > 0 ? `${body.type} with changes` : body.type;
+    const earlier = this.#counts.get(kind) ?? 0;
+    this.#counts.set(kind, earlier + 1);
+    const work = WORK_PER_TXN + (WORK_FOR_FIRST * (1 + Math.min(parts, 2))) / (1 + earlier);
+    const mean = (this.#effort * work) / (FIXED_WORK + this.#database.tree.nodeCount);
     for (let count = Math.floor(mean + this.#random.unit()); count > 0; count--)
       this.#trials.push({
         snapshot: undefined,
-        wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + partsOf(body)),
+        stop: this.#random.chance(0.5) ? this.#drawStop(body) : undefined,
+        wait: this.#random.chance(0.5) ? 0 : this.#random.int(POINTS_PER_TXN + parts),
         longestWait: POINTS_PER_TXN << this.#random.int(MOST_DOUBLINGS),
         isComplete: false,
         txns: [],
       });
   }
 
-  /** A snapshot reads the tree in two or three goes on average. The first may read nothing but zxid and sessions. */
+  /** A znode that the txn changes. A snapshot that stops before it has read its parent, and not the znode itself. */
+  #drawStop(body: TxnBody): string | undefined {
+    const paths = pathsOf(body);
+    const path = paths[this.#random.int(Math.max(1, paths.length))];
+    return path === undefined || this.#database.tree.getNode(path) !== undefined ? path : parentPath(path);
+  }
+
+  /** A snapshot reads the tree in three goes on average. */
   #read(trial: Trial): void {
-    const isFirst = trial.snapshot === undefined;
-    const { nodeCount } = this.#database.tree;
-    const isLast = !isFirst && this.#random.chance(0.5);
-    const nodes = isLast
-      ? Infinity
-      : isFirst && this.#random.chance(0.25)
-        ? 0
-        : this.#random.int(nodeCount - 1);
-    trial.snapshot ??= this.#database.startSnapshot();
-    trial.isComplete = trial.snapshot.step(nodes);
+    if (trial.snapshot === undefined) trial.snapshot = this.#begin(trial.stop);
+    else trial.snapshot.step(this.#random.chance(0.5) ? Infinity : this.#someNodes());
+    trial.isComplete = trial.snapshot.next === undefined;
     trial.wait = trial.isComplete ? -1 : this.#random.int(trial.longestWait);
+  }
+
+  /** The first go may read nothing but the zxid and the sessions. */
+  #begin(stop: string | undefined): FuzzySnapshot {
+    const snapshot = this.#database.startSnapshot();
+    if (stop === undefined) snapshot.step(this.#random.chance(0.25) ? 0 : this.#someNodes());
+    // The parent of a znode below the root is `''`.
+    else while (snapshot.next !== undefined && snapshot.next !== (stop || ROOT)) snapshot.step(1);
+    return snapshot;
+  }
+
+  #someNodes(): number {
+    return this.#random.int(this.#database.tree.nodeCount - 1);
   }
 
   #restoreComplete(): void {
@@ -123,9 +149,8 @@ function partsOf(body: TxnBody): number {
   return body.type === 'closeSession' ? body.paths.length : 0;
 }
 
-/** The more znodes a txn changes, the more a snapshot can show of it in part. */
-function weightOf(body: TxnBody): number {
-  if (hasFailed(body)) return 0;
-  if (body.type === 'setData') return 1;
-  return partsOf(body) > 0 ? 16 : 4;
+function pathsOf(body: TxnBody): readonly string[] {
+  if (body.type === 'multi') return body.txns.flatMap(pathsOf);
+  if (body.type === 'closeSession') return body.paths;
+  return 'path' in body ? [body.path] : [];
 }
