@@ -23,7 +23,9 @@ export interface MemoryInspection {
   readonly configuration: Configuration;
 }
 
-/** What a crash loses. With `damaged`, it loses nothing, but the newest snapshot is unreadable and an older one is not. */
+/**
+ * What a crash loses. With `damaged`, it loses nothing, but the newest snapshot is unreadable and an older one is not.
+ */
 export type TriedCrash = Loss | 'damaged';
 
 /** A second process has started with what a crash would leave on the disk of a server. */

@@ -24,6 +24,27 @@ describe('a snapshot in the background', () => {
     expect(host.events.map((event) => event.type)).toEqual(['snapshotStarted', 'snapshotTaken']);
   });
 
+  it.each([
+    [3, 0, ['/a']],
+    [5, 1, ['/a', '/b']],
+  ])(
+    'that begins at point %i of a multi has the counter %i in its name, and shows %j',
+    (point, counter, paths) => {
+      const { context, host } = new ServerBench({
+        durable: diskWith([], 1),
+        config: { constants: { snapshotInsideTxn: point } },
+        release: releaseWithIssue('ZABSIM-7'),
+      });
+      context.snapshots.start();
+      context.database.apply(txnAt(1, 1, { type: 'multi', txns: [create('/a', 1), create('/b', 2)] }));
+      context.stages.onStage('SnapshotThread');
+      context.storage.onWritten('snapshot');
+      const snapshot = context.storage.snapshots.at(-1);
+      expect(host.events[0]).toEqual({ type: 'snapshotStarted', zxid: counter === 0 ? 0 : z(1, counter) });
+      expect(snapshot?.nodes.map(({ path }) => path).filter((path) => /^\/.$/.test(path))).toEqual(paths);
+    },
+  );
+
   it('is written when the log has all txns that it may show', () => {
     const server = bench();
     const { context } = server;

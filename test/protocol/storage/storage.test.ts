@@ -342,6 +342,12 @@ describe('a purge', () => {
     expect(storage.log.files).toHaveLength(2);
   });
 
+  it('does not count half-written snapshots, and deletes the old ones among them', () => {
+    const snapshots = disk.snapshots.map((one) => ({ ...one, isHalfWritten: one.zxid !== z(1, 3) }));
+    storageOf({ ...disk, snapshots }).purge(3);
+    expect(stepsOf(host.effects)).toEqual([['deleteSnapshot', NO_TXNS]]);
+  });
+
   it('deletes nothing if there are not more snapshots', () => {
     const storage = storageOf(disk);
     storage.purge(5);

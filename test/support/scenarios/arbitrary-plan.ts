@@ -41,7 +41,11 @@ function planOf(servers: readonly ServerSpec[], clients: readonly string[]): fc.
       network: fc.oneof(fc.constant(QUIET_NETWORK), fc.record({ ...linkQuality, pairOffset: distribution })),
       disks: fc.oneof(
         fc.constant(QUIET_DISKS),
-        fc.record({ fsync: distribution, throughput: fc.option(bytes, { nil: undefined }) }),
+        fc.record({
+          fsync: distribution,
+          throughput: fc.option(bytes, { nil: undefined }),
+          halfWrittenFiles: fc.option(fc.constant(true), { nil: undefined }),
+        }),
       ),
       clocks: arbitraryClocks(servers),
       processes: fc.oneof(
@@ -75,7 +79,7 @@ const fromFree = (entries: readonly TimelineEntry[]): readonly TimelineEntry[] =
 const arbitraryPast = (
   servers: readonly ServerSpec[],
 ): fc.Arbitrary<
-  Pick<RunPlan, 'release' | 'serverReleases' | 'gaps' | 'healthy' | 'history' | 'recorded'>
+  Pick<RunPlan, 'release' | 'serverReleases' | 'gaps' | 'healthy' | 'inspections' | 'history' | 'recorded'>
 > => {
   const release = fc.constantFrom('3.4.13', '3.9.4', 'default', 'ZOOKEEPER-1419', '3.5.5,ZOOKEEPER-1419');
   const sids = fc.subarray(
@@ -90,6 +94,7 @@ const arbitraryPast = (
         .map(([some, one]) => some.map((sid) => ({ sid, release: one }))),
       gaps: fc.constant('broken' as const),
       healthy: fc.record({ answersWithinMs: fc.integer({ min: 1, max: 100_000 }) }),
+      inspections: fc.integer({ min: 1, max: 100 }),
       history: fc.record({
         issue: fc.constantFrom(...ISSUES),
         title: fc.string({ minLength: 1 }),

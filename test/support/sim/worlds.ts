@@ -170,7 +170,10 @@ export class DiskWorld extends World implements DiskClient {
   readonly disk: Disk;
   readonly notes: string[] = [];
 
-  constructor(seed = 'test', plan: { fsyncMs?: number; throughput?: number; forceSync?: boolean } = {}) {
+  constructor(
+    seed = 'test',
+    plan: { fsyncMs?: number; throughput?: number; forceSync?: boolean; halfWrittenFiles?: boolean } = {},
+  ) {
     super();
     const { queue, trace } = this;
     this.disk = new Disk({
@@ -178,7 +181,11 @@ export class DiskWorld extends World implements DiskClient {
       random: new Random(seed),
       trace,
       sid: sid(3),
-      plan: { fsync: { kind: 'constant', ms: plan.fsyncMs ?? 10 }, throughput: plan.throughput },
+      plan: {
+        fsync: { kind: 'constant', ms: plan.fsyncMs ?? 10 },
+        throughput: plan.throughput,
+        halfWrittenFiles: plan.halfWrittenFiles,
+      },
       forceSync: plan.forceSync ?? true,
       client: this,
     });
