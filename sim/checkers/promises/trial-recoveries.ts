@@ -1,3 +1,4 @@
+import { defined } from '../../../protocol/assert.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Party } from '../../trace/party.ts';
@@ -53,7 +54,7 @@ export class TrialRecoveries extends CheckerPart {
   }
 
   #judge(scope: Scope, violation: Violation | undefined): void {
-    this.expect(violation === undefined, () => [scope, violation as Violation]);
+    this.expect(violation === undefined, () => [scope, defined(violation, 'a violation')]);
   }
 
   #differs({ database, digestMismatch: zxid }: Restored, history: KnownHistory): Difference | undefined {
