@@ -183,11 +183,16 @@ const refuse = (problems: readonly Problem[]): ProfileResult => ({
 /** A file with one of these keys gets no extra clients and only `mixed` runs, unless it asks for others. */
 const OWN_WORKLOAD = ['duration', 'clients', 'requests', 'workloads', 'actions', 'core', 'faults'] as const;
 
-/** A file that names faults and no core draws the core from these faults. */
+/**
+ * A file that names faults and no core draws the core from these faults. One without `reconfigs` has no `reshuffle`,
+ * unless it asks for that.
+ */
 function profileOf({ extends: base, ...changes }: WrittenProfile): Profile {
   const isOwn = OWN_WORKLOAD.some((key) => key in changes);
+  const { reshuffle: _reshuffle, ...withoutReconfigs } = PROFILE[base].stories;
   return {
     ...PROFILE[base],
+    ...(changes.reconfigs === 0 && { stories: withoutReconfigs }),
     ...(isOwn && NO_ADDITIONS),
     ...(changes.faults && { core: changes.faults }),
     ...changes,

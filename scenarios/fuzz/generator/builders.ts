@@ -1,4 +1,5 @@
 /** Short forms for the faults, triggers and endings that the generators put into timelines. */
+import type { Sid } from '../../../protocol/ids.ts';
 import type { Ending, Fault, FaultOf, Target, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 
@@ -6,6 +7,26 @@ import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 export type TimedFault = Pick<TimelineEntry, 'trigger' | 'fault' | 'ending'>;
 
 export const ALL_SERVERS: readonly Target[] = [{ kind: 'allServers' }];
+
+export const LEADER: readonly Target[] = [{ kind: 'leader' }];
+
+export const named = (sids: readonly Sid[]): readonly Target[] => sids.map((sid) => ({ kind: 'server', sid }));
+
+export const lasting = (ms: number, fault: TimedFault): TimedFault => ({ ...fault, ending: { kind: 'for', ms } });
+
+/** These servers reach nobody else, and nobody is told. */
+export const cutOff = (target: readonly Target[]): Fault => ({
+  kind: 'partition',
+  groups: [target, [{ kind: 'rest' }]],
+  oneWay: false,
+});
+
+/** These servers lose their connections to all others, and both ends know it. */
+export const disconnectOf = (target: readonly Target[]): Fault => ({
+  kind: 'disconnect',
+  between: [target, ALL_SERVERS],
+  told: 'both',
+});
 
 export const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
 
@@ -25,11 +46,7 @@ export const crashOf = (target: readonly Target[], how: Partial<FaultOf<'crash'>
 });
 
 /** The client loses its connection, and both ends know it. */
-export const dropOf = (name: string): Fault => ({
-  kind: 'disconnect',
-  between: [[{ kind: 'client', name }], ALL_SERVERS],
-  told: 'both',
-});
+export const dropOf = (name: string): Fault => disconnectOf([{ kind: 'client', name }]);
 
 export const until = (
   event: TraceEventType,

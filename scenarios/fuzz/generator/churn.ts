@@ -6,7 +6,7 @@ import { until, type TimedFault } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { at, crashOf, later, when } from './builders.ts';
+import { at, crashOf, disconnectOf, later, when } from './builders.ts';
 
 /** A busy server has these all the time. */
 const DURABLE_STEPS = moments(
@@ -66,7 +66,7 @@ function drawRound(random: RandomSource, victim: Target): readonly TimedFault[] 
   const step = { ...after(random.weighted(DURABLE_STEPS), random.int(1, 5), drawDelay(random)), on: victim };
   const lose = random.oneOf(['some', 'some', 'some', 'all', 'torn', 'none'] as const);
   const cut = (target: Target): Fault => crashOf([target], { power: 'lost', lose, restartAfterMs: 0 });
-  const disconnect = disconnectOf(victim);
+  const disconnect = disconnectOf([victim]);
   return random.weighted<readonly TimedFault[]>([
     [6, [when(step, cut(victim))]],
     [1, [when(step, cut({ kind: 'allServers' }))]],
@@ -76,18 +76,12 @@ function drawRound(random: RandomSource, victim: Target): readonly TimedFault[] 
   ]);
 }
 
-const disconnectOf = (victim: Target): Fault => ({
-  kind: 'disconnect',
-  between: [[victim], [{ kind: 'allServers' }]],
-  told: 'both',
-});
-
 /** The server loses its leader right after a SNAP or a TRUNC. Many runs have neither, so nothing waits for this. */
 const breaksOf = (random: RandomSource, victim: Target): readonly TimedFault[] =>
   random
     .some(['snapshotInstalled', 'truncated'] as const, 0.6)
     .map((event) =>
-      when({ ...after({ event }, 1, 0), on: victim, afterPrevious: false }, disconnectOf(victim)),
+      when({ ...after({ event }, 1, 0), on: victim, afterPrevious: false }, disconnectOf([victim])),
     );
 
 /** The tree stays small, and a subtree is built anew all the time. A snapshot then shows parts of several. */

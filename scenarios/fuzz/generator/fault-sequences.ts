@@ -1,5 +1,5 @@
 import type { Ending, Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, crashOf, later, type TimedFault, until, when } from './builders.ts';
+import { ALL_SERVERS, crashOf, later, LEADER, type TimedFault, until, when } from './builders.ts';
 import type { RandomSource } from './random-source.ts';
 import type { FaultContext } from './faults.ts';
 
@@ -13,7 +13,6 @@ export const SEQUENCES = { overthrow, standstill, handover, powerCutDuringFlush 
 export type SequenceName = keyof typeof SEQUENCES;
 export const isSequence = (name: string): name is SequenceName => name in SEQUENCES;
 
-const LEADER: readonly Target[] = [{ kind: 'leader' }];
 const FOLLOWERS: readonly Target[] = [{ kind: 'followers' }];
 
 /**

@@ -1,82 +1,154 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
-import { create } from './clients.ts';
+import { create, once, remove } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
 import { at, crashOf } from './builders.ts';
 
-/** Features of ZooKeeper that only few ensembles turn on. */
-const FEATURES = ['localSessions', 'quotas', 'readOnlyMode'] as const;
-type Feature = (typeof FEATURES)[number];
-
-export function featureOf({ feature }: RunDraft): Feature | undefined {
-  return feature === undefined ? undefined : randomFor('features', feature).oneOf(FEATURES);
+/** What a run has because of a feature. */
+export interface FeatureUse {
+  readonly settings: Partial<EnsembleConfig>;
+  /** The drawn clients, and those that use the feature. */
+  readonly clients: readonly ClientPlan[];
+  readonly faults?: readonly TimedFault[];
 }
 
-export function settingsFor(feature: Feature | undefined, { seed }: RunDraft): Partial<EnsembleConfig> {
-  const random = randomFor('settings', seed);
-  if (feature === 'quotas') return { enforceQuota: true };
-  if (feature === undefined) return {};
-  return {
-    localSessionsEnabled: true,
-    localSessionsUpgradingEnabled: random.chance(0.8),
-    readOnlyModeEnabled: feature === 'readOnlyMode',
-  };
+interface FeatureContext extends RunOutline {
+  readonly clients: readonly ClientPlan[];
+  readonly draft: RunDraft;
 }
 
-/** The clients make use of the feature. */
-export function withFeature(
-  clients: readonly ClientPlan[],
-  feature: Feature | undefined,
-  { seed }: RunDraft,
-  outline: RunOutline,
-): readonly ClientPlan[] {
-  const random = randomFor('feature', seed);
-  const regularly = (operations: readonly OperationPlan[]): readonly Activity[] =>
-    operations.map((operation) =>
-      repeated(operation, { startMs: 600, everyMs: 900, untilMs: outline.durationMs }, 12),
-    );
-  if (feature === 'quotas')
-    return [...clients, extraClient('quentin', outline, regularly(quotaOperations(random)))];
-  if (feature !== 'readOnlyMode') return clients;
-  const reader = extraClient(
-    'rita',
-    outline,
-    regularly([{ op: 'sync', path: '/' }, { op: 'getChildren', path: '/', watch: false }, create('/rita')]),
-  );
-  return [...clients, reader].map((client) =>
-    client === reader || random.chance(0.7) ? { ...client, canBeReadOnly: true } : client,
-  );
+/** Features of ZooKeeper that only few ensembles turn on, or that only few applications use. */
+const FEATURES = [localSessions, quotas, readOnlyMode, expiringZnodes, smallBuffer];
+
+export function featureOf(draft: RunDraft, clients: readonly ClientPlan[], outline: RunOutline): FeatureUse {
+  if (draft.feature === undefined) return { settings: {}, clients };
+  const random = randomFor('features', draft.feature);
+  return random.oneOf(FEATURES)(random, { ...outline, clients, draft });
+}
+
+const regularly = (operations: readonly OperationPlan[], { durationMs }: RunOutline): readonly Activity[] =>
+  operations.map((operation) => repeated(operation, { startMs: 600, everyMs: 900, untilMs: durationMs }, 12));
+
+const drawLocalSessions = (random: RandomSource): Partial<EnsembleConfig> => ({
+  localSessionsEnabled: true,
+  localSessionsUpgradingEnabled: random.chance(0.8),
+});
+
+/** Visitors close their sessions while their first ephemeral znode still makes these global, or soon afterwards. */
+function localSessions(random: RandomSource, context: FeatureContext): FeatureUse {
+  const visitors = ['vera', 'victor'].map((name) => {
+    const atMs = random.int(0, context.durationMs - 100);
+    const closeMs = atMs + random.oneOf([0, 0, 1, 5, 50]);
+    const activities = [once(atMs, create('/{client}', { ephemeral: true })), once(closeMs, { op: 'close' })];
+    return extraClient(name, context, activities);
+  });
+  return { settings: drawLocalSessions(random), clients: [...context.clients, ...visitors] };
 }
 
 /** A server answers reads alone when it has had no leader for two seconds. */
-export function faultsFor(
-  feature: Feature | undefined,
-  { seed, schedule, durationMs }: RunDraft,
-): readonly TimedFault[] {
-  if (feature !== 'readOnlyMode' || schedule.kind !== 'mixed') return [];
-  const atMs = Math.min(randomFor('no quorum', seed).int(800, 2000), durationMs - 1);
-  return [at(atMs, crashOf([{ kind: 'majority' }], { restartAfterMs: 5500 }))];
+function readOnlyMode(random: RandomSource, context: FeatureContext): FeatureUse {
+  const looks = [{ op: 'sync', path: '/' }, { op: 'getChildren', path: '/', watch: false }, create('/rita')] as const;
+  const reader = extraClient('rita', context, regularly(looks, context));
+  const atMs = Math.min(random.int(800, 2000), context.durationMs - 1);
+  const noQuorum = at(atMs, crashOf([{ kind: 'majority' }], { restartAfterMs: 5500 }));
+  return {
+    settings: { ...drawLocalSessions(random), readOnlyModeEnabled: true },
+    clients: [...context.clients, reader].map((client) =>
+      client === reader || random.chance(0.7) ? { ...client, canBeReadOnly: true } : client,
+    ),
+    faults: context.draft.schedule.kind === 'mixed' ? [noQuorum] : [],
+  };
 }
 
-/** These operations set a quota for one of the znodes that all clients use, come near it, and look at the usage. */
-function quotaOperations(random: RandomSource): readonly OperationPlan[] {
-  const path = random.oneOf(['/a', '/b', '/c']);
+/**
+ * A client sets a quota for one of the znodes that all clients use, comes near it, and looks at the usage. Now and then
+ * the quota is for the root, which ZooKeeper does not support.
+ */
+function quotas(random: RandomSource, context: FeatureContext): FeatureUse {
+  const path = random.chance(0.15) ? '' : random.oneOf(['/a', '/b', '/c']);
   const quota = `/zookeeper/quota${path}`;
-  const withText = (path: string, text = ''): OperationPlan => ({
-    ...create(path),
-    data: { kind: 'text', text },
+  const withText = (path: string, text = ''): OperationPlan => ({ ...create(path), data: { kind: 'text', text } });
+  const set = (path: string): OperationPlan => ({
+    op: 'setData',
+    path,
+    data: { kind: 'size', bytes: random.int(1, 60) },
+    version: -1,
   });
-  const settings = `count=-1,bytes=-1=;byteHardLimit=${random.ms(20, 400)};countHardLimit=${random.int(1, 8)}`;
-  return [
-    create(path),
+  const limits = `count=-1,bytes=-1=;byteHardLimit=${random.ms(20, 400)};countHardLimit=${random.int(1, 8)}`;
+  const operations: readonly OperationPlan[] = [
+    create(path || '/'),
     withText(quota),
-    withText(`${quota}/zookeeper_limits`, settings),
+    withText(`${quota}/zookeeper_limits`, limits),
     withText(`${quota}/zookeeper_stats`),
     { op: 'getData', path: `${quota}/zookeeper_stats`, watch: false },
+    // The leader counts a znode for the quota before its create is applied.
+    ...(random.chance(0.6) ? [create(`${path}/q`), set(`${path}/q`), remove(`${path}/q`)] : []),
     create(`${path}/q-`, { sequential: true }),
-    { op: 'setData', path, data: { kind: 'size', bytes: random.int(1, 60) }, version: -1 },
+    set(path || '/'),
   ];
+  const client = extraClient('quentin', context, regularly(operations, context));
+  return { settings: { enforceQuota: true }, clients: [...context.clients, client] };
+}
+
+/**
+ * The leader looks for unused containers and znodes with a `ttl` very often. A client lets one become unused again and
+ * again, and uses or replaces it at about the time at which the leader deletes it.
+ */
+function expiringZnodes(random: RandomSource, context: FeatureContext): FeatureUse {
+  const checkMs = random.int(100, 300);
+  const [path, child] = ['/jobs', '/jobs/job'];
+  const expiring = (): OperationPlan => ({
+    ...create(path),
+    ...(random.chance(0.6) ? { container: true } : { ttlMs: random.ms(1, checkMs) }),
+  });
+  const reuse = random.oneOf<readonly OperationPlan[]>([
+    [remove(path), create(path, { ephemeral: random.chance(0.3) })],
+    [remove(path), expiring()],
+    [create(child)],
+    [{ op: 'setData', path, data: { kind: 'none' }, version: -1 }],
+  ]);
+  const timing = { startMs: 600, everyMs: random.int(400, 900), untilMs: context.durationMs };
+  const unused = [remove(child), remove(path), expiring(), create(child), remove(child)];
+  const client = extraClient('tina', context, [
+    ...unused.map((operation) => repeated(operation, timing, 8)),
+    ...reuse.map((operation) => repeated(operation, { ...timing, startMs: 600 + Math.floor(checkMs / 2) }, 8)),
+  ]);
+  const settings = { extendedTypesEnabled: true, containerCheckIntervalMs: checkMs };
+  return { settings, clients: [...context.clients, client] };
+}
+
+/**
+ * jute.maxbuffer is small. With small requests, a client creates ephemeral znodes whose paths together take about one
+ * or two buffers. That makes the list of their parent's children, its watches and the txn that closes its session long.
+ */
+function smallBuffer(random: RandomSource, context: FeatureContext): FeatureUse {
+  const { clients, durationMs, draft } = context;
+  // A packet that is too long ends its connection, and a calm run gives nothing up.
+  if (draft.schedule.kind === 'calm') return { settings: {}, clients };
+  const juteMaxBuffer = random.oneOf([2048, 4096]);
+  const path = `/many/${'x'.repeat(juteMaxBuffer / 8)}-{n}`;
+  const times = random.oneOf([7, 8, 15, 16, 20]);
+  const startMs = random.int(0, Math.floor(durationMs / 2));
+  const many = (operation: OperationPlan): Activity => ({
+    startMs,
+    repeat: { kind: 'backToBack', inFlight: times, untilMs: durationMs, times },
+    operation,
+  });
+  const drawLaterMs = (): number => random.int(startMs, durationMs - 1);
+  const client = extraClient('molly', context, [
+    once(startMs, create('/many')),
+    many(create(path, { ephemeral: true })),
+    ...random.some(
+      [
+        many({ op: 'exists', path, watch: true }),
+        once(drawLaterMs(), { op: 'getChildren', path: '/many', watch: false }),
+        once(drawLaterMs(), { op: 'close' }),
+      ],
+      0.5,
+    ),
+  ]);
+  return { settings: { juteMaxBuffer }, clients: [...clients, client] };
 }

@@ -3,7 +3,7 @@ import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource, Weights } from './random-source.ts';
 
 /** A dangerous moment: a server has just written something durable, or has just acted as if it had. */
-interface Moment {
+export interface Moment {
   readonly event: TraceEventType;
   readonly fields?: When['fields'];
 }
@@ -30,3 +30,10 @@ export const after = (
 
 /** A fault follows its event at once, or within milliseconds. */
 export const drawDelay = (random: RandomSource): number => random.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
+
+/** The first such moment since this time, whatever the faults above do. */
+export const firstSince = (afterMs: number, moment: Moment, delayMs: number): Extract<Trigger, { kind: 'when' }> => ({
+  ...after(moment, 1, delayMs),
+  afterMs,
+  afterPrevious: false,
+});

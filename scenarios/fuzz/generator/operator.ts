@@ -7,17 +7,24 @@ import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
 import type { FaultContext } from './faults.ts';
-import { hasReconfigs, type Members, type Reconfig } from './reconfigs.ts';
+import {
+  FIRST_RECONFIG_MS,
+  hasReconfigs,
+  likelyLeader,
+  type Members,
+  type PlannedReconfig,
+} from './reconfigs.ts';
 import { faultsOfAction } from './timeline.ts';
 
 const CONFIG_NODE = '/zookeeper/config';
 /** The version of the members until the first reconfiguration, if the first leader is established in epoch 1. */
 const FIRST_VERSION = '100000000';
-const FIRST_MS = 800;
+/** What a server that is moved adds to its quorum port. */
+const PORT_STEP = 100;
 
 interface OperatorContext {
   readonly servers: readonly ServerSpec[];
-  readonly reconfigs: readonly Reconfig[];
+  readonly reconfigs: readonly PlannedReconfig[];
   readonly tickTime: number;
 }
 
@@ -28,20 +35,21 @@ interface OperatorContext {
 export function withOperator(
   clients: readonly ClientPlan[],
   { servers, reconfigs, tickTime }: OperatorContext,
-  { reconfigs: subSeed = 0, durationMs }: RunDraft,
+  { reconfigs: subSeed = 0, durationMs, schedule }: RunDraft,
 ): readonly ClientPlan[] {
-  if (reconfigs.length === 0) return clients;
+  const [first] = reconfigs;
+  if (first === undefined) return clients;
   const random = randomFor('operator', subSeed);
-  const requests = reconfigs.map((one) =>
-    requestOf(one, servers, random.chance(0.2) ? FIRST_VERSION : undefined),
-  );
+  const requests = reconfigs.map((one) => drawRequest(random, one, servers, durationMs));
+  const isAtLeader = schedule.kind === 'reshuffle' && random.chance(0.8);
   const operator: ClientPlan = {
     name: 'operator',
-    servers: servers.map(({ sid }) => sid),
+    // The faults of a `reshuffle` often cut followers off, and the request would be lost with them.
+    servers: isAtLeader ? [likelyLeader(first.from)] : servers.map(({ sid }) => sid),
     sessionTimeoutMs: 20 * tickTime,
     reads: 'local',
     startMs: 0,
-    activities: [...drawTimes(requests, random, durationMs), lookAtMembers(random, durationMs)],
+    activities: [...requests, lookAtMembers(random, durationMs)],
   };
   const looking = clients.map((client) =>
     random.chance(0.7)
@@ -51,20 +59,17 @@ export function withOperator(
   return [...looking, operator];
 }
 
-/** Requests are seconds or milliseconds apart. Faults make many of them fail, so the operator tries again. */
-function drawTimes(
-  requests: readonly OperationPlan[],
+/** Faults make many requests fail, so the operator tries again. */
+function drawRequest(
   random: RandomSource,
-  durationMs: number,
-): readonly Activity[] {
-  let atMs = random.int(FIRST_MS, Math.floor(durationMs / 3));
-  return requests.map((operation) => {
-    const startMs = Math.min(atMs, durationMs - 1);
-    atMs += random.chance(0.35) ? random.ms(1, 100) : random.ms(200, Math.floor(durationMs / 4));
-    const interval = { kind: 'constant', ms: random.int(100, 1000) } as const;
-    const times = random.int(1, 6);
-    return { startMs, repeat: { kind: 'every', interval, untilMs: durationMs, times }, operation };
-  });
+  reconfig: PlannedReconfig,
+  servers: readonly ServerSpec[],
+  untilMs: number,
+): Activity {
+  const operation = requestOf(reconfig, servers, random.chance(0.15) ? FIRST_VERSION : undefined);
+  const interval = { kind: 'constant', ms: random.int(100, 1000) } as const;
+  const times = random.oneOf([1, 1, 2, 3, 6]);
+  return { startMs: reconfig.atMs, repeat: { kind: 'every', interval, untilMs, times }, operation };
 }
 
 function lookAtMembers(random: RandomSource, durationMs: number): Activity {
@@ -78,10 +83,13 @@ function lookAtMembers(random: RandomSource, durationMs: number): Activity {
 }
 
 function requestOf(
-  { changes, members }: Reconfig,
-  servers: readonly ServerSpec[],
+  { changes, members, movedServer }: PlannedReconfig,
+  first: readonly ServerSpec[],
   version: string | undefined,
 ): OperationPlan {
+  const servers = first.map((one) =>
+    one.sid === movedServer ? { ...one, quorumPort: one.quorumPort + PORT_STEP } : one,
+  );
   const condition = version === undefined ? {} : { version };
   if (members !== undefined) return { op: 'reconfig', members: linesOf(members, servers), ...condition };
   const stays = ([, role]: readonly [Sid, LearnerType | undefined]): boolean => role !== undefined;
@@ -106,12 +114,12 @@ const linesOf = (members: Members, servers: readonly ServerSpec[]): string =>
     .join(',');
 
 /**
- * Up to three faults that come when a server learns of a reconfiguration, or of its commit. They are of the kinds
- * that the run has anyway.
+ * In a `mixed` run, up to three faults that come when a server learns of a reconfiguration, or of its commit. They are
+ * of the kinds that the run has anyway.
  */
 export function faultsAtReconfigs(draft: RunDraft, context: FaultContext): readonly TimedFault[] {
   const { actions } = draft;
-  if (!hasReconfigs(draft) || actions.length === 0) return [];
+  if (!hasReconfigs(draft) || actions.length === 0 || draft.schedule.kind !== 'mixed') return [];
   const random = randomFor('faults at reconfigs', draft.reconfigs ?? 0);
   return Array.from({ length: random.int(0, 3) }, () => {
     const trigger: Trigger = {
@@ -121,7 +129,7 @@ export function faultsAtReconfigs(draft: RunDraft, context: FaultContext): reado
       on: undefined,
       count: random.int(1, 6),
       // The first leader gives the configuration its version.
-      afterMs: random.int(FIRST_MS, Math.floor(draft.durationMs / 2)),
+      afterMs: random.int(FIRST_RECONFIG_MS, Math.floor(draft.durationMs / 2)),
       delayMs: random.oneOf([0, 0, 0, 1, 5, 20]),
       afterPrevious: false,
     };

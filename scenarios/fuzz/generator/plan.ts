@@ -12,7 +12,7 @@ import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
-import { faultsFor, featureOf, settingsFor, withFeature } from './features.ts';
+import { featureOf } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
 import { explorersOf } from './explorers.ts';
 import { loadersOf } from './extra-clients.ts';
@@ -23,6 +23,11 @@ import { prioritiesOf } from './priorities.ts';
 import { possibleConfigurations, reconfigsOf } from './reconfigs.ts';
 import type { RunKind } from './profiles.ts';
 import { relay } from './relay.ts';
+import { reshuffle } from './reshuffle.ts';
+import { rolling } from './rolling.ts';
+import { stutter } from './stutter.ts';
+import { wanderer } from './wanderer.ts';
+import { deposed } from './deposed.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import { ALL_SERVERS, at, crashOf } from './builders.ts';
 import { faultsOf } from './timeline.ts';
@@ -41,7 +46,6 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   const topology = topologyOf(draft);
   const { servers } = topology;
   const environment = environmentOf(draft, servers);
-  const feature = featureOf(draft);
   const reconfigs = reconfigsOf(draft, servers);
   const configurations = possibleConfigurations(topology, reconfigs);
   const outline = {
@@ -51,9 +55,10 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   };
   const { tickTime } = outline.settings;
   const regulars = draft.clients.map((client, index) => clientOf(client, index, { ...outline, tickTime }));
+  const feature = featureOf(draft, regulars, outline);
   const explorers = explorersOf(draft, outline);
   const everybody = [
-    ...withOperator(withFeature(regulars, feature, draft, outline), { servers, reconfigs, tickTime }, draft),
+    ...withOperator(feature.clients, { servers, reconfigs, tickTime }, draft),
     ...explorers.clients,
     ...loadersOf(draft, outline),
   ];
@@ -71,6 +76,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     settings: { ...outline.settings, ...explorers.settings },
     environment,
     clients: everybody,
+    reconfigs,
   });
   const { settings, clients, durationMs, healthy } = schedule;
   const context: FaultContext = {
@@ -87,19 +93,20 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     schedule.faults,
     faultsOf(draft.actions, context),
     faultsAtReconfigs(draft, context),
-    faultsFor(feature, draft),
+    feature.faults ?? [],
     quorumLoss(draft, servers, context.expendable),
     lastRestart(draft),
   ];
   const clientNames = clients.map((client) => client.name);
-  const nameOf = scenarioNames(servers, clientNames);
+  const nameOf = scenarioNames(schedule.servers ?? servers, clientNames);
   return {
     name: DRAWN_NAME,
     description: `Drawn by the fuzzer from the seed ${JSON.stringify(seed)}.`,
     ensemble: {
       ...settings,
       ...topology,
-      ...settingsFor(feature, draft),
+      servers: schedule.servers ?? servers,
+      ...feature.settings,
       ...(reconfigs.length > 0 && { reconfigEnabled: true, skipACL: true }),
     },
     ...lateStart.plan,
@@ -130,6 +137,11 @@ const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup
   laggard,
   churn,
   aimed,
+  reshuffle,
+  rolling,
+  deposed,
+  stutter,
+  wanderer,
 };
 
 /** The draft without the parts that would spoil its run kind. */
@@ -151,6 +163,7 @@ export function fitted(draft: RunDraft): RunDraft {
   const few = randomFor('few actions', schedule.subSeed).oneOf([0, 0, 1, 3]);
   return {
     ...plain,
+    ...(schedule.kind === 'reshuffle' && { reconfigs: schedule.subSeed }),
     groups: undefined,
     actions: actions.slice(0, few),
     clients: clients.slice(0, schedule.kind === 'laggard' ? 3 : 1),

@@ -12,6 +12,8 @@ export const PROFILES = [
   'sessions',
   'elections',
   'recovery',
+  'reconfig',
+  'features',
   'swarm',
 ] as const;
 export type ProfileName = (typeof PROFILES)[number];
@@ -20,7 +22,7 @@ export type ActionKind = SingleFaultName | SequenceName;
 export const ACTION_KINDS = [...SINGLE_FAULTS, ...Object.keys(SEQUENCES)] as readonly ActionKind[];
 
 /** `mixed` has drawn actions only. Each of the others has a file of its name. */
-export const RUN_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn', 'aimed'] as const;
+export const RUN_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn', 'aimed', 'reshuffle', 'rolling', 'deposed', 'stutter', 'wanderer'] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
 type KindWeights = Readonly<Partial<Record<ActionKind, number>>>;
@@ -202,7 +204,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     reconfigs: 10,
     features: 25,
     explorers: 30,
-    stories: { mixed: 40, calm: 12, relay: 15, laggard: 6, churn: 7, aimed: 20 },
+    stories: { mixed: 31, calm: 11, relay: 12, laggard: 5, churn: 7, aimed: 18, reshuffle: 7, rolling: 1, deposed: 5, stutter: 1, wanderer: 2 },
   },
   quick: {
     ...DEFAULT,
@@ -280,7 +282,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     maxSessionTicks: [20, 4, 2],
     lastXids: 10,
     lastRestarts: 0,
-    stories: { mixed: 89, calm: 3, laggard: 8 },
+    stories: { mixed: 77, calm: 3, laggard: 8, wanderer: 12 },
   },
   elections: {
     ...DEFAULT,
@@ -303,7 +305,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     lastRestarts: 0,
     explorers: 0,
     load: 0,
-    stories: { mixed: 92, calm: 2, relay: 6 },
+    stories: { mixed: 74, calm: 2, relay: 6, deposed: 8, stutter: 10 },
   },
   recovery: {
     ...DEFAULT,
@@ -334,8 +336,29 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     world: 80,
     lastRestarts: 70,
     explorers: 10,
-    stories: { mixed: 60, relay: 33, churn: 7 },
+    stories: { mixed: 40, relay: 28, churn: 10, deposed: 22 },
   },
+  reconfig: {
+    ...DEFAULT,
+    participants: [
+      [12, 3],
+      [1, 2],
+      [1, 4],
+      [2, 5],
+    ],
+    observers: [
+      [2, 0],
+      [3, 1],
+      [2, 2],
+    ],
+    clients: 2,
+    lastRestarts: 15,
+    reconfigs: 100,
+    explorers: 0,
+    load: 0,
+    stories: { mixed: 15, reshuffle: 80, rolling: 5 },
+  },
+  features: { ...DEFAULT, clients: 2, lastRestarts: 50, features: 100, explorers: 40 },
   /**
    * A little of everything, and more of it: large ensembles, long runs, many clients. `zabsim run --swarm` draws
    * these.

@@ -15,9 +15,22 @@ export interface Reconfig {
   readonly members?: Members | undefined;
 }
 
+/** A reconfiguration as the operator has planned it. */
+export interface PlannedReconfig extends Reconfig {
+  /** When the operator first asks for it. */
+  readonly atMs: number;
+  /** The members before and after it, if all earlier ones have succeeded. */
+  readonly from: Members;
+  readonly to: Members;
+  /** This server gets another quorum port. If it leads, it has to hand over to another one. */
+  readonly movedServer: Sid | undefined;
+}
+
 /** ZooKeeper refuses a configuration with fewer voters, because these ensembles keep standaloneEnabled=true. */
 const FEWEST_VOTERS = 2;
 const MOST_RECONFIGS = 5;
+/** The first leader needs this long to give the configuration its version. */
+export const FIRST_RECONFIG_MS = 800;
 
 /** An ensemble of one server has no configuration that could change. */
 export const hasReconfigs = ({ reconfigs, participants }: RunDraft): boolean =>
@@ -26,7 +39,7 @@ export const hasReconfigs = ({ reconfigs, participants }: RunDraft): boolean =>
 /** Servers that are no members at first. `first`: the number of the first one. */
 export function joiningServers({ reconfigs = 0 }: RunDraft, first: number): readonly ServerSpec[] {
   const random = randomFor('joining servers', reconfigs);
-  return Array.from({ length: random.int(1, 2) }, (_, i) => ({
+  return Array.from({ length: random.oneOf([1, 2, 2]) }, (_, i) => ({
     sid: toSid(first + i),
     host: `zk${first + i}`,
     quorumPort: 2888,
@@ -40,20 +53,43 @@ export function joiningServers({ reconfigs = 0 }: RunDraft, first: number): read
 const drawRole = (random: RandomSource): LearnerType => (random.chance(0.8) ? 'PARTICIPANT' : 'OBSERVER');
 
 /** Each reconfiguration makes sense if all before it succeed. */
-export function reconfigsOf(draft: RunDraft, servers: readonly ServerSpec[]): readonly Reconfig[] {
+export function reconfigsOf(draft: RunDraft, servers: readonly ServerSpec[]): readonly PlannedReconfig[] {
   if (!hasReconfigs(draft)) return [];
   const random = randomFor('reconfigs', draft.reconfigs ?? 0);
-  const reconfigs: Reconfig[] = [];
-  let members = firstMembers(servers);
-  for (let left = random.int(1, MOST_RECONFIGS); left > 0; left--) {
-    const changes = drawChanges(random, members, servers);
-    members = after({ changes }, members);
-    reconfigs.push({ changes, ...(random.chance(0.25) && { members }) });
-  }
-  return reconfigs;
+  const drawTimes = draft.schedule.kind === 'reshuffle' ? drawSpacedTimes : drawAnyTimes;
+  let to = firstMembers(servers);
+  return drawTimes(random, draft.durationMs).map((atMs) => {
+    const from = to;
+    const onlyMoves = random.chance(0.15);
+    const changes = new Map(onlyMoves ? [] : (random.chance(0.5) ? drawNewRoles : drawChanges)(random, from, servers));
+    to = after({ changes }, from);
+    const movedServer = onlyMoves || random.chance(0.1) ? drawMovedServer(random, to) : undefined;
+    if (movedServer !== undefined) changes.set(movedServer, 'PARTICIPANT');
+    return { changes, ...(random.chance(0.25) && { members: to }), atMs, from, to, movedServer };
+  });
 }
 
-const firstMembers = (servers: readonly ServerSpec[]): Members =>
+const drawMovedServer = (random: RandomSource, members: Members): Sid =>
+  random.chance(0.7) ? likelyLeader(members) : random.oneOf(withRole(members, 'PARTICIPANT'));
+
+/** Requests are seconds or milliseconds apart. */
+function drawAnyTimes(random: RandomSource, durationMs: number): readonly number[] {
+  let nextMs = random.int(FIRST_RECONFIG_MS, Math.max(FIRST_RECONFIG_MS, Math.floor(durationMs / 3)));
+  return Array.from({ length: random.int(1, MOST_RECONFIGS) }, () => {
+    const atMs = Math.min(nextMs, durationMs - 1);
+    nextMs += random.chance(0.35) ? random.ms(1, 100) : random.ms(200, Math.floor(durationMs / 4));
+    return atMs;
+  });
+}
+
+/** One request or two, with time for faults before and after each. */
+const drawSpacedTimes = (random: RandomSource, durationMs: number): readonly number[] =>
+  [0.35, ...random.some([0.7], 0.2)].map((share) => Math.floor(share * durationMs));
+
+/** Of voters with the same history, the one with the highest id is elected. */
+export const likelyLeader = (members: Members): Sid => toSid(Math.max(...withRole(members, 'PARTICIPANT')));
+
+export const firstMembers = (servers: readonly ServerSpec[]): Members =>
   new Map(servers.filter(({ joins }) => joins !== true).map((one) => [one.sid, one.learnerType]));
 
 function after({ changes, members }: Reconfig, before: Members): Members {
@@ -64,8 +100,24 @@ function after({ changes, members }: Reconfig, before: Members): Members {
   return new Map(changed as readonly (readonly [Sid, LearnerType])[]);
 }
 
-const withRole = (members: Members, role: LearnerType): readonly Sid[] =>
+export const withRole = (members: Members, role: LearnerType): readonly Sid[] =>
   [...members].flatMap(([sid, one]) => (one === role ? [sid] : []));
+
+/**
+ * Many servers change at once, so that a quorum of the old members and one of the new members need not overlap. Mostly
+ * the others get a vote, and the leader keeps its own.
+ */
+function drawNewRoles(random: RandomSource, members: Members, servers: readonly ServerSpec[]): Reconfig['changes'] {
+  const [leader, share] = [likelyLeader(members), random.oneOf([0, 0.5, 1])];
+  const drawNewRole = (sid: Sid): LearnerType | undefined => {
+    const losesVote = members.get(sid) === 'PARTICIPANT' && sid !== leader ? share : 0.15;
+    return random.chance(losesVote) ? random.oneOf(['OBSERVER', 'OBSERVER', undefined] as const) : 'PARTICIPANT';
+  };
+  const roles = servers.map(({ sid }) => [sid, drawNewRole(sid)] as const);
+  const changes = new Map(roles.filter(([sid, role]) => members.get(sid) !== role));
+  const isAllowed = withRole(after({ changes }, members), 'PARTICIPANT').length >= FEWEST_VOTERS;
+  return changes.size > 0 && isAllowed ? changes : drawChanges(random, members, servers);
+}
 
 /** A server joins, leaves, takes the place of another one, or gets or loses its vote. */
 function drawChanges(
@@ -93,7 +145,7 @@ function drawChanges(
     ],
     [canLeave ? 3 : 0, () => [[random.oneOf([...members.keys()]), undefined]]],
     [canLeave ? 2 : 0, () => [[random.oneOf(voters), 'OBSERVER']]],
-    [canRise ? 3 : 0, () => [[random.oneOf(observers), 'PARTICIPANT']]],
+    [canRise ? 8 : 0, () => [[random.oneOf(observers), 'PARTICIPANT']]],
     // All stay what they are, and only the version is new.
     [1, () => [[random.oneOf(voters), 'PARTICIPANT']]],
   ];

@@ -7,10 +7,10 @@ import type { TimedFault } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { at, crashOf, later, when } from './builders.ts';
+import { at, crashOf, later, named, when } from './builders.ts';
 
 /** Every server that joins has these. */
-const JOINING = moments(
+export const JOINING = moments(
   [1, 'syncDecision'],
   [1, 'delivered', { packet: 'NEWLEADER' }],
   [4, 'epochWritten', { file: 'currentEpoch' }],
@@ -20,7 +20,7 @@ const JOINING = moments(
 );
 const OF_ALL: ReadonlySet<TraceEventType> = new Set(['epochWritten', 'serving']);
 /** Every new leader has these. */
-const LEADING = moments(
+export const LEADING = moments(
   [1, 'elected'],
   [1, 'epochFixed'],
   [2, 'epochWritten', { file: 'acceptedEpoch' }],
@@ -28,7 +28,7 @@ const LEADING = moments(
   [3, 'established'],
 );
 /** Every write has these. */
-const WRITING = moments(
+export const WRITING = moments(
   [4, 'proposed'],
   [2, 'logFlushed'],
   [1, 'delivered', { packet: 'ACK' }],
@@ -106,8 +106,6 @@ function drawQuorum(
   return all.filter((sid) => (voters.includes(sid) ? quorum.includes(sid) : random.chance(0.5)));
 }
 
-const named = (sids: readonly Sid[]): readonly Target[] => sids.map((sid) => ({ kind: 'server', sid }));
-
 interface Change extends Leg {
   readonly faults: readonly TimedFault[];
 }
@@ -145,7 +143,7 @@ const without = (all: readonly Sid[], some: readonly Sid[]): readonly Sid[] =>
   all.filter((sid) => !some.includes(sid));
 const restartOf = (sids: readonly Sid[]): Fault => ({ kind: 'restart', target: named(sids) });
 
-const drawLoss = (random: RandomSource): Partial<FaultOf<'crash'>> =>
+export const drawLoss = (random: RandomSource): Partial<FaultOf<'crash'>> =>
   random.chance(0.65) ? { power: 'lost', lose: random.oneOf(['all', 'all', 'some', 'torn'] as const) } : {};
 
 function drawMoment(random: RandomSource, { up, coming, hasElection }: Leg): Trigger {
@@ -192,7 +190,7 @@ const drawSlowDisk = (random: RandomSource, all: readonly Sid[]): TimedFault =>
   });
 
 /** A client needs up to a second to find a server. With several, one of them writes soon after each election. */
-const writers = (random: RandomSource, setup: RunSetup): Schedule['clients'] =>
+export const writers = (random: RandomSource, setup: RunSetup): Schedule['clients'] =>
   ['walter', 'wendy'].map((name) => {
     const timing = {
       startMs: random.int(300, 500),

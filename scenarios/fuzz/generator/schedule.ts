@@ -1,8 +1,10 @@
+import type { ServerSpec } from '../../../protocol/config.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { HealthyPlan } from '../../../sim/plan/plan.ts';
 import type { TimedFault } from './builders.ts';
 import type { RunOutline } from './extra-clients.ts';
 import type { FaultContext } from './faults.ts';
+import type { PlannedReconfig } from './reconfigs.ts';
 import type { EnsembleSettings } from './settings.ts';
 import type { DrawnEnvironment } from './environment.ts';
 
@@ -10,6 +12,7 @@ import type { DrawnEnvironment } from './environment.ts';
 export interface RunSetup extends RunOutline, Pick<FaultContext, 'observers' | 'expendable'> {
   readonly environment: DrawnEnvironment;
   readonly clients: readonly ClientPlan[];
+  readonly reconfigs: readonly PlannedReconfig[];
 }
 
 /** Faults that have one purpose, with the settings and clients that they need. */
@@ -18,5 +21,7 @@ export interface Schedule {
   readonly settings: EnsembleSettings;
   readonly clients: readonly ClientPlan[];
   readonly durationMs: number;
+  /** All servers, if the run kind adds one. */
+  readonly servers?: readonly ServerSpec[];
   readonly healthy?: HealthyPlan;
 }

@@ -4,7 +4,7 @@ import { type Sid, sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
-import { hasReconfigs, joiningServers } from './reconfigs.ts';
+import { firstMembers, hasReconfigs, joiningServers, likelyLeader } from './reconfigs.ts';
 
 /** The servers, and how they form quorums if a plain majority is not enough. */
 export type Topology = Pick<EnsembleConfig, 'servers' | 'groups' | 'weights'>;
@@ -78,7 +78,10 @@ export function drawExpendable(
   const verifiers = configurations.map((one) => createVerifier({ ...DEFAULT_CONFIG, ...one }));
   const voters = servers.filter(({ sid }) => verifiers.some(({ votingMembers }) => votingMembers.has(sid)));
   const expendable: ServerSpec[] = [];
-  for (const candidate of random.shuffled(voters)) {
+  // The loss of the leader is the hardest one, so the server that leads first is often tried first.
+  const leader = random.chance(0.3) ? likelyLeader(firstMembers(servers)) : undefined;
+  const candidates = random.shuffled(voters).toSorted((a, b) => Number(b.sid === leader) - Number(a.sid === leader));
+  for (const candidate of candidates) {
     const left = voters.filter((server) => server !== candidate && !expendable.includes(server));
     const sids = new Set(left.map(({ sid }) => sid));
     if (verifiers.every((verifier) => verifier.containsQuorum(sids))) expendable.push(candidate);

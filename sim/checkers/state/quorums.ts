@@ -31,7 +31,7 @@ export class Quorums extends TraceReader {
     reconfigured: (party, { version, voters }) =>
       this.#apply(party, this.#proposed.get(version) ?? electorate(version, voters, this.#config)),
     started: (party) => {
-      this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#first);
+      this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#firstAt(party));
       this.#withoutTxn.delete(party);
     },
     voteChanged: (party, { zxid }) => {
@@ -137,6 +137,15 @@ export class Quorums extends TraceReader {
   isEnoughForNext(zxid: Zxid, has: (sid: Sid) => boolean): boolean {
     const next = this.#next.get(epochOf(zxid));
     return next === undefined || zxid < next.version || this.isQuorum(has, next);
+  }
+
+  /** Without reconfigurations, a server that joins keeps to its own zoo.cfg, which also names itself. */
+  #firstAt(party: Party): Electorate {
+    const { reconfigEnabled, servers } = this.#config;
+    const joining = servers.find(({ sid, joins }) => joins === true && serverParty(sid) === party);
+    return reconfigEnabled || joining === undefined
+      ? this.#first
+      : electorateOf(initialConfiguration(this.#config, joining.sid));
   }
 
   #apply(party: Party, electorate: Electorate): void {

@@ -130,6 +130,12 @@ describe('a profile file', () => {
     expect(both).toMatchObject({ core: { crash: 2 }, faults: { clock: 1 } });
   });
 
+  it('has no reshuffle without reconfigs, unless it asks for one', () => {
+    expect(PROFILE.default.stories).toHaveProperty('reshuffle');
+    expect(profileOf('reconfigs: 0%').stories).not.toHaveProperty('reshuffle');
+    expect(profileOf('{ reconfigs: 0%, stories: { reshuffle: 1 } }').stories).toEqual({ reshuffle: 1 });
+  });
+
   it('has further clients and stories only if it asks for them, once it describes its own', () => {
     expect(profileOf('clients: 2')).toMatchObject({ stories: { mixed: 1 }, explorers: 0, load: 0 });
     expect(profileOf('{ clients: 2, stories: { calm: 1 } }').stories).toEqual({ calm: 1 });

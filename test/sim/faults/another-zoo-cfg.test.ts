@@ -51,6 +51,20 @@ describe('a restart with another zoo.cfg', () => {
     );
   });
 
+  it('judges a server that joins by its own zoo.cfg if it leads before the others have theirs', () => {
+    const { broken, unmet } = run(`name: early
+description: zk3 and zk1 are a quorum of three servers, but not of the first two.
+ensemble: { servers: [zk1, zk2, { name: zk3, joins: true }] }
+timeline:
+  - { at: 5s, crash: zk2 }
+  - { at: 5s, restart: zk1, members: [zk1, zk2, zk3] }
+  - { at: 15s, restart: zk2, members: [zk1, zk2, zk3] }
+duration: 20s
+expect: [{ event: established, on: zk3, from: 5s, until: 15s }]
+`);
+    expect({ broken, unmet }).toEqual({ broken: [], unmet: [] });
+  });
+
   const disaster = (before: string): string => `name: disaster
 description: Site A burns down, and the operator goes on with site B.
 ensemble: { servers: [a1, a2, a3, b1, b2] }

@@ -4,7 +4,7 @@ import { markdownTable, replaceMarked } from '../../support/manual/markdown.ts';
 import { DETECTION_TARGETS, type DetectionTarget } from './detection-targets.ts';
 import { foundIn, runsOf, runsPerFind, type Detections, type Results } from './results.ts';
 
-/** The summary counts the defects that a campaign of a few seconds is expected to find. */
+/** The summary counts the defects that a campaign of a few seconds has found. */
 const FEW_RUNS = 250;
 
 function detectionTable(results: Results, promises: ReadonlyMap<string, string>): string {
@@ -36,7 +36,7 @@ const publishedTable = (results: Results): string =>
   ]);
 
 function row(
-  { issue, profile, but, isNeverDrawn }: DetectionTarget,
+  { issue, profile, isNeverDrawn }: DetectionTarget,
   strategies: readonly StrategyName[],
   results: Results,
   promises: ReadonlyMap<string, string>,
@@ -44,7 +44,7 @@ function row(
   return [
     issue,
     promises.get(issue) ?? '?',
-    but === undefined ? profile : `${profile}, ${but.text}`,
+    profile,
     ...strategies.map((strategy) => (isNeverDrawn ? 'not drawn' : cell(results[issue]?.[strategy] ?? {}))),
   ];
 }

@@ -4,22 +4,14 @@ import { PROFILE, type Profile, type ProfileName } from '../../../scenarios/fuzz
 export interface DetectionTarget {
   readonly issue: string;
   readonly profile: ProfileName;
-  /** A change to the profile, with its description. */
-  readonly but?: { readonly text: string; readonly change: Partial<Profile> };
   /** The best published results, and those of a random search: executions until the defect was found, unless stated. */
   readonly published?: string;
-  /** It needs host names that come and go, which the fuzzer does not draw. */
+  /** It needs a special set-up: a name service whose names come and go, or change their addresses. */
   readonly isNeverDrawn?: true;
 }
 
-const nearLastZxid = {
-  text: 'zxids near their last',
-  change: { lastZxids: 100, limits: 100 } satisfies Partial<Profile>,
-};
-const nearLastXid = { text: 'xids near their last', change: { lastXids: 100 } satisfies Partial<Profile> };
-
 /**
- * Each defect has the profile for the component in which its issue was filed. No profile was made for one defect.
+ * Each defect has the built-in profile for the component or feature in which it lies.
  * Sources of published results: SAMC (OSDI '14, table 2), FlyMC (EuroSys '19, table 1), MET (random traces of a
  * specification), Remix and SandTable (states).
  */
@@ -37,7 +29,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   },
   { issue: 'ZOOKEEPER-1154', profile: 'recovery' },
   { issue: 'ZOOKEEPER-1208', profile: 'sessions' },
-  { issue: 'ZOOKEEPER-1277', profile: 'default', but: nearLastZxid },
+  { issue: 'ZOOKEEPER-1277', profile: 'default' },
   { issue: 'ZOOKEEPER-1294', profile: 'elections', published: 'SAMC 576, FlyMC 13; random 200' },
   { issue: 'ZOOKEEPER-1366', profile: 'clocks' },
   { issue: 'ZOOKEEPER-1412', profile: 'sessions' },
@@ -60,13 +52,13 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZOOKEEPER-2872', profile: 'disk' },
   { issue: 'ZOOKEEPER-2886', profile: 'sessions' },
   { issue: 'ZOOKEEPER-3056', profile: 'recovery' },
-  { issue: 'ZOOKEEPER-3253', profile: 'sessions', but: nearLastXid },
+  { issue: 'ZOOKEEPER-3253', profile: 'sessions' },
   { issue: 'ZOOKEEPER-3320', profile: 'elections', isNeverDrawn: true },
-  { issue: 'ZOOKEEPER-3829', profile: 'elections' },
+  { issue: 'ZOOKEEPER-3829', profile: 'reconfig' },
   { issue: 'ZOOKEEPER-3911', profile: 'recovery', published: 'MET 198 random traces (mean)' },
   { issue: 'ZOOKEEPER-3991', profile: 'elections', isNeverDrawn: true },
   { issue: 'ZOOKEEPER-4269', profile: 'recovery' },
-  { issue: 'ZOOKEEPER-4306', profile: 'sessions' },
+  { issue: 'ZOOKEEPER-4306', profile: 'features' },
   { issue: 'ZOOKEEPER-4394', profile: 'recovery', published: 'Remix 14,264 states' },
   { issue: 'ZOOKEEPER-4537', profile: 'default' },
   { issue: 'ZOOKEEPER-4466', profile: 'sessions' },
@@ -94,23 +86,20 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-9', profile: 'disk' },
   { issue: 'ZABSIM-10', profile: 'recovery' },
   { issue: 'ZABSIM-11', profile: 'sessions' },
-  { issue: 'ZABSIM-12', profile: 'sessions' },
+  { issue: 'ZABSIM-12', profile: 'features' },
   { issue: 'ZABSIM-13', profile: 'recovery' },
-  { issue: 'ZABSIM-14', profile: 'elections' },
-  { issue: 'ZABSIM-15', profile: 'elections' },
-  { issue: 'ZABSIM-16', profile: 'elections' },
-  { issue: 'ZABSIM-17', profile: 'elections' },
-  { issue: 'ZABSIM-18', profile: 'elections' },
-  { issue: 'ZABSIM-19', profile: 'elections' },
-  { issue: 'ZABSIM-20', profile: 'elections' },
+  { issue: 'ZABSIM-14', profile: 'reconfig' },
+  { issue: 'ZABSIM-15', profile: 'reconfig' },
+  { issue: 'ZABSIM-16', profile: 'reconfig' },
+  { issue: 'ZABSIM-17', profile: 'reconfig' },
+  { issue: 'ZABSIM-18', profile: 'reconfig' },
+  { issue: 'ZABSIM-19', profile: 'reconfig' },
+  { issue: 'ZABSIM-20', profile: 'reconfig' },
   { issue: 'ZABSIM-24', profile: 'disk' },
-  { issue: 'ZABSIM-25', profile: 'default' },
+  { issue: 'ZABSIM-25', profile: 'features' },
 ];
 
 /** `3911` is ZOOKEEPER-3911. */
 export const issueNamed = (name: string): string => (/^\d+$/.test(name) ? `ZOOKEEPER-${name}` : name);
 
-export const profileOf = ({ profile, but }: DetectionTarget): Profile => ({
-  ...PROFILE[profile],
-  ...but?.change,
-});
+export const profileOf = ({ profile }: DetectionTarget): Profile => PROFILE[profile];

@@ -6,6 +6,7 @@ import { defectNames } from '../../../scenarios/format/library.ts';
 import { detect } from './detect.ts';
 import { DETECTION_TARGETS } from './detection-targets.ts';
 import {
+  foundIn,
   runsPerFind,
   typicalOf,
   withDetection,
@@ -35,11 +36,12 @@ describe('what was measured of the fuzzer', () => {
   });
 
   /**
-   * Only defects that are found soon, so that this takes a moment. Any change of a draw gives other runs, so the test
+   * Only defects that were found soon and several times, so that this takes a moment. Any change of a draw gives other runs, so the test
    * allows ten times the measured mean, which chance alone hardly ever exceeds. If it fails, the fuzzer has become
    * worse, or the defect has to be measured again: `npm run tool -- detection ISSUE… --fresh`.
    */
   const cheap = Object.entries(RESULTS)
+    .filter(([, { random = {} }]) => foundIn(random) >= 5)
     .map(([issue, { random = {} }]) => [issue, Math.ceil(10 * runsPerFind(random))] as const)
     .filter(([, cap]) => cap <= 100);
 

@@ -2,10 +2,13 @@
  * `npm run tool -- detection [ISSUE…]`: how many runs the fuzzer needs to find each known defect. One base seed after
  * the other searches until it has found the defect.
  *
- * - `--finds 10 --runs 600`: a defect is measured until it was found so often, or has had so many runs in all.
+ * - `--runs 5000`: the most runs for one defect.
+ * - `--finds 8 --again 40`: a defect that was found is searched again, until it was found so often or has had so many
+ *   runs in all. So by default only those that are found at once get more than one search.
+ * - `--seed 1`: the first base seed.
  * - `--strategy priorities`: instead of `random`.
  * - `--fresh`: measures these defects again. Otherwise the measurement goes on from the stored results.
- * - `--jobs 2`: the number of threads.
+ * - `--jobs 1`: the number of threads.
  *
  * Results are written to test/tools/detection/results.json after each base seed, and to the table in
  * reports/manual/measurements.md at the end.
@@ -30,9 +33,11 @@ const printRow = rowPrinter(-15, -10, -7);
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    finds: { type: 'string', default: '10' },
-    runs: { type: 'string', default: '600' },
-    jobs: { type: 'string', default: '2' },
+    finds: { type: 'string', default: '8' },
+    runs: { type: 'string', default: '5000' },
+    again: { type: 'string', default: '40' },
+    seed: { type: 'string', default: '1' },
+    jobs: { type: 'string', default: '1' },
     strategy: { type: 'string', default: DEFAULT_STRATEGY },
     fresh: { type: 'boolean', default: false },
   },
@@ -56,9 +61,11 @@ let results = JSON.parse(readFileSync(RESULTS_FILE, 'utf8')) as Results;
 /** The next base seed, if the defect needs another one. */
 function nextTask(issue: string): Task | undefined {
   const known = results[issue]?.[strategy] ?? {};
-  const cap = Number(values.runs) - runsOf(known);
+  const most = Math.min(Number(values.runs), foundIn(known) > 0 ? Number(values.again) : Infinity);
+  const cap = most - runsOf(known);
   if (cap <= 0 || foundIn(known) >= Number(values.finds)) return undefined;
-  return { issue, promise: promises.get(issue) ?? '', strategy, base: Object.keys(known).length + 1, cap };
+  const base = Math.max(Number(values.seed), ...Object.keys(known).map((used) => Number(used) + 1));
+  return { issue, promise: promises.get(issue) ?? '', strategy, base, cap };
 }
 
 function record(task: Task, detection: Detection): void {

@@ -6,7 +6,7 @@ export const RESULTS_FILE = 'test/tools/detection/results.json';
 /** The number of runs until the defect was found. `atLeast`: it was not found in this many. */
 export type Detection = number | { readonly atLeast: number };
 
-/** By base seed, from 1. */
+/** By base seed. */
 export type Detections = Readonly<Record<number, Detection>>;
 
 /**

@@ -33,6 +33,7 @@ export const isQuotaStats = (path: string): boolean => path.startsWith(`${QUOTAS
  * - the stats are older than the limits, so changes in between were missed
  * - a client has written the stats itself
  * - there was a quota further down, whose nodes do not count here
+ * - the quota is for the root, for which no change is counted
  */
 export function quotaStats(tree: ReferenceTree, path: string, zxid: Zxid): string | undefined {
   const usage = usageOf(tree, path.slice(QUOTAS.length, -STATS.length), zxid);
@@ -41,6 +42,7 @@ export function quotaStats(tree: ReferenceTree, path: string, zxid: Zxid): strin
 
 /** This function looks at every path that the tree knows. */
 function usageOf(tree: ReferenceTree, quota: string, zxid: Zxid): Usage | undefined {
+  if (quota === '') return undefined;
   const limits = tree.at(QUOTAS + quota + LIMITS, zxid);
   const stats = tree.at(QUOTAS + quota + STATS, zxid);
   if (limits === undefined || stats === undefined || limits.czxid >= stats.czxid || stats.version !== 0)

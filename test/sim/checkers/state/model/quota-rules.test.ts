@@ -45,6 +45,12 @@ describe('what the stats node of a quota should contain', () => {
   ])('is unknown if %s', (_, bodies) => {
     expect(quotaStats(after(...SETUP, ...bodies), STATS, NOW)).toBeUndefined();
   });
+
+  it('is unknown for the root, for which servers count no changes', () => {
+    const root = '/zookeeper/quota/zookeeper_stats';
+    const tree = after(create('/zookeeper/quota/zookeeper_limits', 1), create(root, 2));
+    expect(quotaStats(tree, root, NOW)).toBeUndefined();
+  });
 });
 
 describe('a quota', () => {

@@ -1,0 +1,111 @@
+import type { Sid } from '../../../protocol/ids.ts';
+import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import { at, crashOf, disconnectOf, lasting, later, LEADER, named, until, when } from './builders.ts';
+import type { TimedFault } from './builders.ts';
+import { create, once, TEXT } from './clients.ts';
+import { extraClient, repeated } from './extra-clients.ts';
+import { after, drawDelay, firstSince, moments } from './moments.ts';
+import type { RandomSource } from './random-source.ts';
+import { firstMembers, likelyLeader } from './reconfigs.ts';
+import { drawLoss } from './relay.ts';
+import type { RunSetup, Schedule } from './schedule.ts';
+
+/** The old leader replaces a part of its history at these. Either may come first. */
+const RETURNING = moments([2, 'newLeaderAcked'], [2, 'epochWritten', { file: 'currentEpoch' }], [1, 'serving']);
+
+/** The others need this long to elect a leader and to answer a client. */
+const TAKEOVER_MS = 1200;
+const CUT_MS = 1500;
+/** A leader may be only a second late with the expiry of a session, so its threads must not wait much longer. */
+const SLOWEST_STAGE_MS = 400;
+/** Clients write quickly from this long before the cut until this long after it. */
+const BUSY_MS = 300;
+
+/**
+ * The leader is cut off from the other servers, but not from its clients. It does not notice that, and goes on while
+ * the others elect another leader and answer their own clients. Then it comes back with what it has logged meanwhile.
+ * It may fail while it synchronizes, and may have to lead again, also for a server that has missed all this.
+ */
+export function deposed(random: RandomSource, setup: RunSetup): Schedule {
+  const sids = setup.servers.map(({ sid }) => sid);
+  const leader = likelyLeader(firstMembers(setup.servers));
+  const others = sids.filter((sid) => sid !== leader);
+  if (others.length === 0) return { ...setup, faults: [] };
+  const { tickTime, syncLimit } = setup.settings;
+  const settings = {
+    ...setup.settings,
+    syncLimit: Math.max(syncLimit, Math.ceil(TAKEOVER_MS / tickTime)),
+  };
+  const awayMs = random.int(TAKEOVER_MS, TAKEOVER_MS + Math.min(settings.syncLimit * tickTime, 2000));
+  const durationMs = Math.max(setup.durationMs, CUT_MS + awayMs + 3 * TAKEOVER_MS);
+  const old = named([leader]);
+  const sides = [named(others), old] as const;
+  const observers = setup.servers.filter(({ learnerType }) => learnerType === 'OBSERVER');
+  const absent = named(random.some([...observers, ...setup.expendable.slice(1)], 0.7).map(({ sid }) => sid));
+  const faults = [
+    ...random.some([drawSlowDisk(random, random.oneOf(others)), slowSnapshot(old)], 0.5),
+    ...(absent.length > 0 ? [at(CUT_MS - random.int(1, BUSY_MS), crashOf(absent))] : []),
+    // The followers notice the cut at once, the leader only by its timeouts.
+    at(CUT_MS, { kind: 'disconnect', between: sides, told: 'first' }),
+    lasting(awayMs, later(0, { kind: 'partition', groups: sides, oneWay: false })),
+    ...drawReturn(random, old, CUT_MS + awayMs),
+    ...(absent.length > 0 ? [when(after({ event: 'serving' }, 2, 0), { kind: 'restart', target: absent })] : []),
+  ];
+  const outline = { ...setup, settings, durationMs };
+  const clients = [...setup.clients, loyalist(random, outline, leader), newcomer(random, outline, others, awayMs)];
+  return { settings, durationMs, clients, faults };
+}
+
+/** This server has applied more than it has logged when it loses its leader. */
+function drawSlowDisk(random: RandomSource, sid: Sid): TimedFault {
+  const fsync = { kind: 'constant', ms: random.ms(50, 400) } as const;
+  const fault: Fault = { kind: 'slowDisk', target: named([sid]), fsync, throughput: undefined };
+  return lasting(2 * BUSY_MS, at(CUT_MS - BUSY_MS, fault));
+}
+
+/** A snapshot that the old leader begins after the cut is still under way when it steps down. */
+const slowSnapshot = (old: readonly Target[]): TimedFault => ({
+  trigger: { ...firstSince(CUT_MS, { event: 'snapshotStarted' }, 0), on: old[0] },
+  fault: { kind: 'slowCpu', target: old, stage: { kind: 'constant', ms: SLOWEST_STAGE_MS } },
+  ending: until('stoppedServing', old[0]),
+});
+
+/** The old leader may fail while it synchronizes. A little later, its successor may fail too. */
+function drawReturn(random: RandomSource, old: readonly Target[], afterMs: number): readonly TimedFault[] {
+  const step = { ...firstSince(afterMs, random.weighted(RETURNING), drawDelay(random)), on: old[0] };
+  const failure = random.chance(0.7) ? crashOf(old, { ...drawLoss(random), restartAfterMs: 0 }) : disconnectOf(old);
+  const hasCaughtUp = { ...firstSince(afterMs, { event: 'serving' }, random.int(1, 600)), on: old[0] };
+  const succession = crashOf(LEADER, { restartAfterMs: random.ms(100, 2000) });
+  return [...random.some([when(step, failure)], 0.6), ...random.some([when(hasCaughtUp, succession)], 0.7)];
+}
+
+const SET: OperationPlan = { op: 'setData', path: '/', data: TEXT, version: -1 };
+
+/** This client knows only the old leader. Either it goes on writing, or it syncs and reads. */
+function loyalist(random: RandomSource, outline: RunSetup, leader: Sid): ClientPlan {
+  const untilMs = outline.durationMs;
+  const busy = { startMs: CUT_MS - BUSY_MS, everyMs: random.ms(15, 100), untilMs };
+  const reads = random.chance(0.35);
+  const writes = Math.floor(((reads ? 0.7 : 2) * BUSY_MS) / busy.everyMs);
+  const read = { op: 'getData', path: '/', watch: false } as const;
+  // A leader sends txns from its log only if they take less space than a part of its snapshot.
+  const ballast = once(600, { ...create('/ballast'), data: { kind: 'size', bytes: 40_000 } });
+  const client = extraClient('loyalist', outline, [
+    ...random.some([ballast], 0.5),
+    repeated(create('/{client}-{n}', { ephemeral: random.chance(0.2) }), busy, writes),
+    ...(reads ? [repeated(read, { startMs: CUT_MS, everyMs: 300, untilMs }, 10)] : []),
+  ]);
+  return { ...client, servers: [leader], reads: reads ? 'synced' : 'local', startMs: 500 };
+}
+
+/**
+ * This client starts when the others have a new leader, because one that has lost its server pauses for a while. In
+ * some runs it waits until the old leader is back, which gets a TRUNC only as long as the new epoch has no txn.
+ */
+function newcomer(random: RandomSource, outline: RunSetup, servers: readonly Sid[], awayMs: number): ClientPlan {
+  const startMs = CUT_MS + random.int(300, 600) + (random.chance(0.35) ? awayMs + TAKEOVER_MS : 0);
+  const timing = { startMs, everyMs: random.int(150, 400), untilMs: outline.durationMs };
+  const write = random.oneOf([SET, create('/{client}-{n}')]);
+  return { ...extraClient('newcomer', outline, [repeated(write, timing)]), servers, startMs };
+}
