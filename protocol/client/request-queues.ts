@@ -95,7 +95,7 @@ export class RequestQueues {
       host.send(connection, { type: 'request', xid: request.xid, body });
       (isAuth ? this.#pendingAuths : this.#pending).push(request);
     }
-    this.#outgoing.length = 0;
+    this.#outgoing = [];
     return true;
   }
 

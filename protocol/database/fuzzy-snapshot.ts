@@ -57,6 +57,7 @@ export class FuzzySnapshot {
     const node = this.#tree.getNode(path);
     if (node === undefined) return;
     this.#nodes.push({ path, data: node.data, acl: node.acl, stat: node.persisted() });
+    if (node.numChildren === 0) return;
     const prefix = path === ROOT ? ROOT : `${path}/`;
     const names = [...node.children];
     for (const name of names.reverse()) this.#stack.push(prefix + name);

@@ -77,8 +77,11 @@ export class TickLoop {
   #hasSyncedQuorum(): boolean {
     const { self, verifier, membership, config, release } = this.#context;
     const learners = [...this.#learners].filter((learner) => learner.isSynced(this.#tick));
-    const withSelf = (synced: readonly LearnerHandler[]): ReadonlySet<Sid> =>
-      new Set([self.sid, ...synced.flatMap(({ sid }) => sid ?? [])]);
+    const withSelf = (synced: readonly LearnerHandler[]): ReadonlySet<Sid> => {
+      const sids = new Set<Sid>().add(self.sid);
+      for (const { sid } of synced) if (sid !== undefined) sids.add(sid);
+      return sids;
+    };
     // ZOOKEEPER-1294: QuorumMaj compared the number of servers, and did not check whether they vote.
     // QuorumHierarchical did.
     if (release.observersCountAsFollowers && config.groups === undefined)

@@ -11,6 +11,7 @@ import { ErrorCode } from '../errors.ts';
 import type { SessionStepName } from '../events.ts';
 import type { ConnectionId, SessionId } from '../ids.ts';
 import { FinalRequestProcessor } from '../processors/final-request-processor.ts';
+import { packetOf } from '../processors/final/reply.ts';
 import { isEphemeral } from '../create-mode.ts';
 import { Request, txnOf, type SessionOwner } from '../processors/request.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -210,7 +211,7 @@ export abstract class ZooKeeperServer {
       return;
     }
     const xid = body.op === 'ping' ? PING_XID : cxid;
-    cnxns.send(connection, { type: 'reply', xid, zxid: this.#replyZxid(request), ...reply });
+    cnxns.send(connection, packetOf(reply, xid, this.#replyZxid(request)));
     if (body.op === 'closeSession') cnxns.close(connection);
   }
 

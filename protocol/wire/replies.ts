@@ -56,9 +56,9 @@ export function writeReplyBody(to: JuteWriter, body: AnyReplyBody): void {
 
 export function replyBodyLength(body: AnyReplyBody): number {
   let sum = 0;
-  for (const [name, codec] of FIELDS_IN_ORDER) {
+  for (const name of Object.keys(body) as FieldName[]) {
     const value = body[name];
-    if (value !== undefined) sum += lengthOf(codec, value);
+    if (value !== undefined) sum += lengthOf(FIELDS[name] as Codec<unknown>, value);
   }
   return sum;
 }

@@ -87,14 +87,13 @@ const CODE_CHECKERS: { readonly [Name in CodePromiseName]: CheckerClass<Name> } 
 const STATED: readonly CodePromiseName[] = ['mutual-exclusion', 'rising-tokens', 'deadlines-met'];
 
 /** The handlers of all readers, by the type of their event, and for `delivered` by the type of the packet. */
-class Routes {
+class Handlers {
   readonly #byEvent = new Map<string, EventHandler[]>();
-  readonly #byPacket = new Map<PacketType, readonly EventHandler[]>();
   readonly #ofPackets: { readonly table: EventHandlers; readonly handler: EventHandler }[] = [];
 
   add(reader: TraceReader, isOfCode: boolean): void {
     for (const table of tablesIn(reader.handlers))
-      for (const type in table) {
+      for (const type of Object.keys(table)) {
         const own = table[type as TraceEventType] as EventHandler | undefined;
         if (typeof own !== 'function') continue;
         const handler = isOfCode ? perProcess(own) : own;
@@ -103,19 +102,26 @@ class Routes {
       }
   }
 
-  ofType(type: TraceEventType): readonly EventHandler[] | undefined {
-    return this.#byEvent.get(type);
+  of(type: TraceEventType, packet: PacketType | undefined): readonly EventHandler[] {
+    if (packet === undefined) return this.#byEvent.get(type) ?? [];
+    return this.#ofPackets.filter(({ table }) => readsPacket(table, packet)).map(({ handler }) => handler);
+  }
+}
+
+/** The checkers as a sink for one type of event. */
+class Route implements TraceSink {
+  readonly knowsSeats = true;
+  readonly #context: CheckerContext;
+  readonly #handlers: readonly EventHandler[];
+
+  constructor(context: CheckerContext, handlers: readonly EventHandler[]) {
+    this.#context = context;
+    this.#handlers = handlers;
   }
 
-  ofPacket(type: PacketType): readonly EventHandler[] {
-    return this.#byPacket.get(type) ?? this.#addPacket(type);
-  }
-
-  #addPacket(type: PacketType): readonly EventHandler[] {
-    const handlers = noHandlers();
-    for (const { table, handler } of this.#ofPackets) if (readsPacket(table, type)) handlers.push(handler);
-    this.#byPacket.set(type, handlers);
-    return handlers;
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    this.#context.now = at;
+    for (const handler of this.#handlers) handler(party, event, at);
   }
 }
 
@@ -136,7 +142,7 @@ const perProcess =
 export class CheckerSuite implements TraceSink {
   readonly knowsSeats = true;
   readonly checkers: readonly PromiseChecker[];
-  readonly #routes = new Routes();
+  readonly #handlers = new Handlers();
 
   readonly #context: CheckerContext;
   readonly #progress: CodeProgresses | undefined;
@@ -162,18 +168,23 @@ export class CheckerSuite implements TraceSink {
     // This checker lists the waiting clients even if a check has replaced its promise.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);
     for (const reader of [...context.readers, ...builtIn, ...own, context.servers])
-      this.#routes.add(reader, ofClients.length > 0 && judgesCode(reader));
+      this.#handlers.add(reader, ofClients.length > 0 && judgesCode(reader));
   }
 
   reads(type: TraceEventType): boolean {
-    return this.#routes.ofType(type) !== undefined;
+    return this.#handlers.of(type, undefined).length > 0;
+  }
+
+  only(type: TraceEventType, packet?: PacketType): TraceSink {
+    return new Route(this.#context, this.#handlers.of(type, packet));
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    this.#context.now = at;
-    const handlers =
-      event.type === 'delivered' ? this.#routes.ofPacket(event.packet.type) : this.#routes.ofType(event.type);
-    if (handlers !== undefined) for (const handler of handlers) handler(party, event, at);
+    this.only(event.type, event.type === 'delivered' ? event.packet.type : undefined).onEvent(
+      at,
+      party,
+      event,
+    );
   }
 
   inspect(at: Micros, inspection: Inspection): void {

@@ -4,7 +4,8 @@ import type { Party } from '../trace/party.ts';
 import type { TimelineEntry, Trigger, When } from '../plan/fault-plan.ts';
 import type { Random } from '../kernel/random.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
-import type { TraceEvent, TraceSink } from '../trace/trace-events.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
+import type { Trace } from '../trace/trace.ts';
 import type { Processes } from '../process/processes.ts';
 import { isChained } from '../plan/chain.ts';
 import type { ActiveFault, FaultRunner } from './fault-runner.ts';
@@ -35,6 +36,7 @@ type Every = Extract<Trigger, { readonly kind: 'every' }>;
 
 interface TimelineInit {
   readonly queue: EventQueue;
+  readonly trace: Pick<Trace, 'askAgain'>;
   readonly runner: FaultRunner;
   readonly processes: Processes;
   readonly random: Random;
@@ -61,10 +63,13 @@ export class Timeline implements TraceSink {
   /** The faults that end when the entry below them is injected, by the index of their entry. */
   readonly #untilNext = new Map<number, readonly ActiveFault[]>();
   #isOver = false;
+  /** The types of events that the entries wait for. Undefined once an entry has been added from outside. */
+  #awaited: ReadonlySet<TraceEventType> | undefined;
 
   constructor(init: TimelineInit) {
     this.#init = init;
     this.#draws = init.random.key('timeline');
+    this.#awaited = awaitedEvents(init.entries);
   }
 
   start(): void {
@@ -74,6 +79,8 @@ export class Timeline implements TraceSink {
 
   /** Appends an entry from outside, and injects its fault at once, whatever its trigger says. */
   injectNow(entry: TimelineEntry): void {
+    this.#awaited = undefined;
+    this.#init.trace.askAgain();
     this.#addressed = withAddresses([...this.#addressed.map((one) => one.entry), entry]);
     const added = this.#addressed.at(-1);
     if (added !== undefined) this.#inject(added, 0, 'on request');
@@ -103,6 +110,10 @@ export class Timeline implements TraceSink {
   stop(): void {
     this.#isOver = true;
     this.#waiting = [];
+  }
+
+  reads(type: TraceEventType): boolean {
+    return this.#awaited === undefined || this.#awaited.has(type);
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
@@ -211,6 +222,15 @@ export class Timeline implements TraceSink {
         this.#await(ending, now, () => this.#init.runner.end(active, causeOf(ending)), emitter);
     }
   }
+}
+
+function awaitedEvents(entries: readonly TimelineEntry[]): ReadonlySet<TraceEventType> {
+  const types = new Set<TraceEventType>();
+  for (const { trigger, ending } of entries) {
+    if (trigger.kind === 'when') types.add(trigger.event);
+    if (ending?.kind === 'untilEvent') types.add(ending.event);
+  }
+  return types;
 }
 
 const drawNothing = (): number => 0;

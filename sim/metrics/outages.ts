@@ -1,3 +1,4 @@
+import type { PacketType } from '../../protocol/packets.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { Cause } from '../trace/causes.ts';
@@ -56,8 +57,8 @@ export class Outages implements TraceSink {
     }));
   }
 
-  reads(type: TraceEventType): boolean {
-    return CHANGES.has(type) || type === 'settlingBegan' || this.#suspects.reads(type);
+  reads(type: TraceEventType, packet?: PacketType): boolean {
+    return CHANGES.has(type) || type === 'settlingBegan' || this.#suspects.reads(type, packet);
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

@@ -39,7 +39,12 @@ export const kindOf = (content: Content): SegmentKind => (isMessage(content) ? c
 
 /** Part of the key of a segment's draws, so that segments of different kinds do not affect each other. */
 export const KIND_CODES: Readonly<Record<SegmentKind, number>> = {
-  ...{ syn: 0, synAck: 1, ack: 2, fin: 3, reset: 4, windowUpdate: 5 },
+  syn: 0,
+  synAck: 1,
+  ack: 2,
+  fin: 3,
+  reset: 4,
+  windowUpdate: 5,
   ...PACKET_CODES,
 };
 

@@ -52,8 +52,9 @@ export type ServerEffect =
 
 /** Carries out what the server has requested. */
 export function changeDisk(disk: ServerDisk, change: DiskChange): void {
-  // PERF: every server does this for every txn.
+  // PERF: every server does these two for every txn.
   if (change[0] === 'appendTxn') disk.appendTxn(change[1]);
+  else if (change[0] === 'flushLog') disk.flushLog();
   else Reflect.apply(disk[change[0]], disk, change.slice(1));
 }
 

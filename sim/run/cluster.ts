@@ -100,6 +100,7 @@ export class Cluster {
     );
     this.#timeline = new Timeline({
       queue,
+      trace,
       runner: this.faults,
       processes: this.processes,
       random,

@@ -30,7 +30,7 @@ export function matchesFields(event: TraceEvent, fields: FieldValues): boolean {
 }
 
 function hasFields(event: TraceEvent, fields: FieldValues): boolean {
-  for (const name in fields) if (comparable(fieldOf(event, name)) !== fields[name]) return false;
+  for (const name of Object.keys(fields)) if (comparable(fieldOf(event, name)) !== fields[name]) return false;
   return true;
 }
 

@@ -92,12 +92,17 @@ export function record<T>(fields: Fields<T>): FieldType<T> {
 }
 
 /** A union whose members are distinguished by their property `key`. Scenarios write the value of that property. */
-export function union<Union extends Readonly<Record<Key, string>>, Key extends string>(
+export function union<Union extends Readonly<Record<Key, string>>, Key extends 'type' | 'op'>(
   key: Key,
   members: { readonly [Name in Union[Key]]: Fields<Member<Union, Key, Name>> },
 ): FieldType<Union> & { readonly kind: TypeNames } {
   const hasherOf = hashersOf<Union>(members as never);
-  return { hash: (into, value) => hasherOf(value[key])(into, value), kind: { types: Object.keys(members) } };
+  // PERF: `value[key]` would be a slower look-up, because all unions share this code.
+  const hash: Hasher<Union> =
+    key === 'op'
+      ? (into, value) => hasherOf((value as object as { op: string }).op)(into, value)
+      : (into, value) => hasherOf((value as object as { type: string }).type)(into, value);
+  return { hash, kind: { types: Object.keys(members) } };
 }
 
 /** Returns the hasher of each member of a union. Each is made when it is first needed: most runs need few of them. */

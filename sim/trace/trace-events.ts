@@ -2,7 +2,7 @@ import type { ClientEvent } from '../../protocol/client-events.ts';
 import type { ServerEvent } from '../../protocol/events.ts';
 import type { DiskWrite, EpochFile, ExitCode } from '../../protocol/host.ts';
 import type { ConfigurationFiles } from '../../protocol/membership.ts';
-import type { Packet } from '../../protocol/packets.ts';
+import type { Packet, PacketType } from '../../protocol/packets.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { FaultKind } from '../plan/fault-plan.ts';
@@ -161,9 +161,11 @@ export interface TraceSink {
    */
   readonly knowsSeats?: boolean;
   /**
-   * Whether the sink needs the events of this type; by default it gets all. The answer must never change. PERF: the
-   * trace asks once, and then leaves the sink out.
+   * Whether the sink needs the events of this type, and for `delivered` those with this packet; by default it gets
+   * all. The answer must never change. PERF: the trace asks once, and then leaves the sink out.
    */
-  reads?(type: TraceEventType): boolean;
+  reads?(type: TraceEventType, packet?: PacketType): boolean;
+  /** A sink that takes the place of this one for events of this type. PERF: it need not look at their type. */
+  only?(type: TraceEventType, packet?: PacketType): TraceSink;
   onEvent(at: Micros, party: Party, event: TraceEvent): void;
 }

@@ -1,5 +1,6 @@
 import { defined } from '../../protocol/assert.ts';
 import type { ServerNote } from '../../protocol/events.ts';
+import type { PacketType } from '../../protocol/packets.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { DetailSink } from './detail-events.ts';
 import { hashEvent, hasherOf, isHashed } from './event-fields.ts';
@@ -22,6 +23,8 @@ interface Route {
 
 /** The number of events that an assertion failure can show. */
 const RECENT = 50;
+/** The next power of two. */
+const SLOTS = 64;
 
 /**
  * Receives all events of a run, in order. It adds each event to the fingerprint and passes it on to every sink
@@ -39,9 +42,10 @@ export class Trace {
   readonly #sinks: TraceSink[] = [];
   /** PERF: one look-up for an event, instead of one in each sink. */
   readonly #routes = new Map<TraceEventType, Route>();
-  /** The last events: event n is at n mod RECENT. Three arrays, so that no object is allocated for an event. */
-  readonly #at = new Float64Array(RECENT);
-  readonly #party = new Int32Array(RECENT);
+  readonly #packetRoutes = new Map<PacketType, Route>();
+  /** The last events: event n is at n mod SLOTS. Three arrays, so that no object is allocated for an event. */
+  readonly #at = new Float64Array(SLOTS);
+  readonly #party = new Int32Array(SLOTS);
   readonly #event: TraceEvent[] = [];
 
   /** `hashes`: false if nobody will ask for the fingerprint. */
@@ -52,15 +56,21 @@ export class Trace {
   /** Adds a sink, which gets all events from the next one on. */
   addSink(sink: TraceSink): void {
     this.#sinks.push(sink);
+    this.askAgain();
+  }
+
+  /** Must be called when a sink has changed the types that it `reads`. */
+  askAgain(): void {
     this.#routes.clear();
+    this.#packetRoutes.clear();
   }
 
   record(at: Micros, party: Party, event: TraceEvent): void {
-    const slot = this.count++ % RECENT;
+    const slot = this.count++ & (SLOTS - 1);
     this.#at[slot] = at;
     this.#party[slot] = party;
     this.#event[slot] = event;
-    const { hash, sinks } = this.#routes.get(event.type) ?? this.#addRoute(event.type);
+    const { hash, sinks } = this.#routeOf(event);
     if (this.#fingerprint !== undefined && hash !== undefined)
       hashEvent(this.#fingerprint, at, party, event, hash);
     if (!this.hasExtraSlots) {
@@ -79,13 +89,22 @@ export class Trace {
     else this.details?.onDetail(at, party, note);
   }
 
-  #addRoute(type: TraceEventType): Route {
-    const sinks = this.#sinks.filter((sink) => sink.reads?.(type) ?? true);
+  #routeOf(event: TraceEvent): Route {
+    const { type } = event;
+    if (type !== 'delivered') return this.#routes.get(type) ?? this.#addRoute(type);
+    return this.#packetRoutes.get(event.packet.type) ?? this.#addRoute(type, event.packet.type);
+  }
+
+  #addRoute(type: TraceEventType, packet?: PacketType): Route {
+    const sinks = this.#sinks
+      .filter((sink) => sink.reads?.(type, packet) ?? true)
+      .map((sink) => sink.only?.(type, packet) ?? sink);
     const route = {
       hash: this.#fingerprint !== undefined && isHashed(type) ? hasherOf(type) : undefined,
       sinks,
     };
-    this.#routes.set(type, route);
+    if (packet === undefined) this.#routes.set(type, route);
+    else this.#packetRoutes.set(packet, route);
     return route;
   }
 
@@ -98,7 +117,7 @@ export class Trace {
   get recent(): readonly TraceRecord[] {
     const records: TraceRecord[] = [];
     for (let n = Math.max(0, this.count - RECENT); n < this.count; n++) {
-      const slot = n % RECENT;
+      const slot = n & (SLOTS - 1);
       const event = this.#event[slot];
       if (event !== undefined)
         records.push({ at: this.#at[slot] ?? 0, party: this.#party[slot] ?? 0, event });

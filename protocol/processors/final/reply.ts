@@ -1,5 +1,6 @@
-import type { ReplyBody } from '../../client-packets.ts';
+import type { ReplyBody, ServerPacket } from '../../client-packets.ts';
 import { ErrorCode } from '../../errors.ts';
+import type { Zxid } from '../../zxid.ts';
 
 /**
  * SESSIONMOVED is never sent. The server closes the connection instead, because otherwise the client and the leader
@@ -13,3 +14,7 @@ export interface Reply {
 
 export const ONLY_HEADER: Reply = { err: ErrorCode.OK };
 export const ok = (body: ReplyBody): Reply => ({ err: ErrorCode.OK, body });
+
+/** PERF: without spread. */
+export const packetOf = ({ err, body }: Reply, xid: number, zxid: Zxid): ServerPacket =>
+  body === undefined ? { type: 'reply', xid, zxid, err } : { type: 'reply', xid, zxid, err, body };

@@ -16,7 +16,7 @@ import * as rules from '../rules/synced-reads.ts';
  * Promise: a read after a sync shows every write that had been answered to any client when the sync was invoked.
  * Source: the documentation of sync, as most people understand it.
  * Reads: answers to clients.
- * Cost: one comparison per sync and per read after it, one map entry per write until the horizon has passed it.
+ * Cost: one comparison per sync and per read after it, one entry per write until the horizon has passed it.
  * Allowed:
  * - A session that never synced gets old data.
  * - A read does not show a write that was answered after the sync was invoked.
@@ -57,7 +57,7 @@ export class SyncedReads extends PromiseChecker {
   /** For each client, the sync of its session that was invoked after the newest write. */
   readonly #syncs = new Map<Party, { readonly sessionId: SessionId; readonly sync: Operation }>();
   /** To which operation, and when, each write was answered that was the newest at that time. */
-  readonly #answers = new Map<Zxid, { readonly client: Party; readonly op: number; readonly at: Micros }>();
+  #answers: { readonly zxid: Zxid; readonly client: Party; readonly op: number; readonly at: Micros }[] = [];
   readonly #isGap = isSyncGapKnown(this.context.plan);
 
   constructor(context: CheckerContext) {
@@ -69,15 +69,12 @@ export class SyncedReads extends PromiseChecker {
   forgetBefore(zxid: Zxid): void {
     const until = Math.min(zxid, this.context.clients.oldestAckedBefore);
     const needed = new Set(Array.from(this.#syncs.values(), ({ sync }) => sync.ackedBefore));
-    for (const write of this.#answers.keys()) {
-      if (write >= until) return;
-      if (!needed.has(write)) this.#answers.delete(write);
-    }
+    this.#answers = this.#answers.filter((write) => write.zxid >= until || needed.has(write.zxid));
   }
 
   #onWrite({ client, op }: Operation, zxid: Zxid): void {
-    if (zxid === this.context.clients.acked && !this.#answers.has(zxid))
-      this.#answers.set(zxid, { client, op, at: this.now });
+    if (zxid === this.context.clients.acked && zxid !== this.#answers.at(-1)?.zxid)
+      this.#answers.push({ zxid, client, op, at: this.now });
   }
 
   /** ReadOnlyRequestProcessor refuses a sync. */
@@ -109,7 +106,7 @@ export class SyncedReads extends PromiseChecker {
   #showsWritesBefore(sync: Operation, operation: Operation, { zxid }: EventOf<'answered'>): void {
     const write = sync.ackedBefore;
     if (zxid >= write) return this.pass();
-    const answer = this.#answers.get(write);
+    const answer = this.#answers.findLast((one) => one.zxid === write);
     const scope = {
       from: answer?.at ?? sync.invokedAt,
       zxids: [write],

@@ -33,7 +33,7 @@ function checksumOf(value: unknown): number {
   if (value instanceof Uint8Array) return checksumOfData(value);
   if (typeof value !== 'object' || value === null) return checksumOfText(String(value));
   let sum = 0;
-  for (const name in value) {
+  for (const name of Object.keys(value)) {
     const field: unknown = value[name as keyof object];
     if (field !== undefined) sum = (sum + mix(checksumOfText(name), checksumOf(field))) | 0;
   }

@@ -22,7 +22,7 @@ export interface HistoryUser {
 /** The horizon first moves after this many commits and answers. So the evidence of shorter runs is complete. */
 const FIRST_MOVE = 10_000;
 /** The horizon moves this often, so that most entries are dropped while they are in V8's young generation. */
-const BETWEEN_MOVES = 200;
+const BETWEEN_MOVES = 500;
 
 interface Sources {
   readonly plan: RunPlan;
@@ -120,10 +120,12 @@ export class Horizon extends TraceReader {
   /** The last committed txn that all these histories contain. */
   #oldestOf(histories: Iterable<Zxid>): Zxid {
     const { log } = this.#sources;
-    return Math.min(log.last, ...Array.from(histories, (zxid) => log.lastCommittedIn(zxid))) as Zxid;
+    let oldest: number = log.last;
+    for (const zxid of histories) oldest = Math.min(oldest, log.lastCommittedIn(zxid));
+    return oldest as Zxid;
   }
 
   #servedTrees(): readonly Zxid[] {
-    return Array.from(this.#sources.servers.serving.values(), ({ lastZxid }) => lastZxid);
+    return [...this.#sources.servers.serving.values()].map(({ lastZxid }) => lastZxid);
   }
 }

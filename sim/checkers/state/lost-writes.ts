@@ -44,7 +44,7 @@ export class LostWrites extends TraceReader {
 
   #add(zxid: Zxid): void {
     const block = Math.floor(zxid / BITS);
-    this.#acknowledged.set(block, (this.#acknowledged.get(block) ?? 0) | (1 << (zxid % BITS)));
+    this.#acknowledged.set(block, (this.#acknowledged.get(block) ?? 0) | (1 << (zxid - block * BITS)));
   }
 
   #keepOnly(history: Zxid): void {

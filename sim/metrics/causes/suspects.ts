@@ -1,3 +1,4 @@
+import type { PacketType } from '../../../protocol/packets.ts';
 import type { Injection } from '../../faults/fault-runner.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
@@ -9,6 +10,8 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../../trace/trace-ev
 import { CLIENT_EVENTS, ClientCauses } from './client-causes.ts';
 import { distinct, FaultLog } from './fault-log.ts';
 import { SERVER_EVENTS, ServerCauses } from './server-causes.ts';
+
+const PACKETS: readonly PacketType[] = ['connectRequest', 'connectResponse', 'request', 'reply'];
 
 const READ: ReadonlySet<TraceEventType> = new Set(['fault', ...SERVER_EVENTS, ...CLIENT_EVENTS] as const);
 
@@ -52,8 +55,8 @@ export class Suspects implements TraceSink {
     );
   }
 
-  reads(type: TraceEventType): boolean {
-    return READ.has(type);
+  reads(type: TraceEventType, packet?: PacketType): boolean {
+    return READ.has(type) && (packet === undefined || PACKETS.includes(packet));
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

@@ -98,7 +98,7 @@ export class Histogram {
 function bucketOf(value: number): number {
   if (value < EXACT) return value;
   const shift = bitLength(value) - EXACT_BITS;
-  return shift * PER_DOUBLING + Math.floor(value / 2 ** shift);
+  return shift * PER_DOUBLING + (value < 2 ** 31 ? value >> shift : Math.floor(value / 2 ** shift));
 }
 
 function lastValueIn(bucket: number): number {

@@ -179,7 +179,8 @@ export class ClientOperations {
    * zxid.
    */
   #positionOf({ zxid }: Recorded): Zxid {
-    const last = isEpochStart(zxid) ? this.#log.lastCommittedIn(zxid) : zxid;
+    if (!isEpochStart(zxid)) return zxid;
+    const last = this.#log.lastCommittedIn(zxid);
     return last > NO_TXNS ? last : zxid;
   }
 

@@ -1,5 +1,4 @@
 import type { SessionId } from '../../../../protocol/ids.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { ProcessClock } from '../../state/process-clocks.ts';
 
@@ -62,8 +61,12 @@ export class ExpectedSessionTracker {
   }
 
   #signsOf(session: SessionId): SignsOfLife {
-    const start = this.#start;
-    return getOrAdd(this.#signs, session, () => ({ latest: start, touched: start, touchedBefore: start }));
+    let signs = this.#signs.get(session);
+    if (signs === undefined) {
+      signs = { latest: this.#start, touched: this.#start, touchedBefore: this.#start };
+      this.#signs.set(session, signs);
+    }
+    return signs;
   }
 }
 
