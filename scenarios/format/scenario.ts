@@ -75,6 +75,12 @@ export const scenarioSchema = z
       .describe(
         'Guarantees that many expect of ZooKeeper, but that it does not give, are judged like promises.',
       ),
+    steps: z
+      .literal('judged', { error: '`judged`' })
+      .optional()
+      .describe(
+        'Each decision of a server or client must be right, even if a wrong one does no harm in this run.',
+      ),
     healthy: z
       .strictObject(
         {
@@ -213,6 +219,7 @@ export function readScenario(
     release: written.release,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
+    steps: written.steps,
     healthy: written.healthy && { answersWithinMs: written.healthy.answersWithin },
     inspections: written.inspections,
     history: written.history,
@@ -277,7 +284,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   if (plan.tape !== undefined)
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
   const { name, description, ensemble, clients, expectations, durationMs, settlingMs } = plan;
-  const { release, gaps } = plan;
+  const { release, gaps, steps } = plan;
   const healthy = plan.healthy && { answersWithin: timeText(plan.healthy.answersWithinMs) };
   const history = plan.history && { ...plan.history };
   const recorded = plan.recorded && { ...plan.recorded };
@@ -287,7 +294,18 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   );
   const lines = [
     ...comment(header),
-    ...pairs({ name, description, release, gaps, healthy, inspections: plan.inspections, history, recorded, generated: true }),
+    ...pairs({
+      name,
+      description,
+      release,
+      gaps,
+      steps,
+      healthy,
+      inspections: plan.inspections,
+      history,
+      recorded,
+      generated: true,
+    }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),
     ...clientLines(plan, nameOf),

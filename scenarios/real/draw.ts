@@ -57,6 +57,7 @@ export async function drawRealPlan(
       healthy: undefined,
       inspections: undefined,
       disks: { ...drawn.disks, halfWrittenFiles: undefined },
+      steps: undefined,
       clocks: [],
       settlingMs: SETTLING_MS,
     };

@@ -95,8 +95,8 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
     this.checked++;
   }
 
-  /** A checker passes this function to its parts. */
-  protected readonly expect: Expect = (isKept, contradiction) => {
+  /** The parts of a checker, and its step rules, get this function. */
+  readonly expect: Expect = (isKept, contradiction) => {
     if (isKept) this.pass();
     else this.fail(...contradiction());
   };

@@ -2,6 +2,7 @@ import type { Txn } from '../../protocol/database/txn.ts';
 import type { PacketType } from '../../protocol/packets.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
+import type { DetailSink } from '../trace/detail-events.ts';
 import { reporterNames } from '../trace/party-names.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -40,6 +41,7 @@ import { RequestsAnswered } from './promises/requests-answered.ts';
 import { ServersEqual } from './promises/servers-equal.ts';
 import { SessionReads } from './promises/session-reads.ts';
 import { SessionsAndEphemerals } from './promises/sessions-and-ephemerals.ts';
+import { Steps } from './steps/index.ts';
 import { SyncedReads } from './promises/synced-reads.ts';
 import {
   type EventHandler,
@@ -145,6 +147,7 @@ export class CheckerSuite implements TraceSink {
   readonly #handlers = new Handlers();
 
   readonly #context: CheckerContext;
+  readonly #steps: Steps | undefined;
   readonly #progress: CodeProgresses | undefined;
 
   constructor(plan: RunPlan, codeView?: CodeView) {
@@ -167,8 +170,19 @@ export class CheckerSuite implements TraceSink {
     this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
     // This checker lists the waiting clients even if a check has replaced its promise.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);
-    for (const reader of [...context.readers, ...builtIn, ...own, context.servers])
+    // Real servers do not report the details that the step rules need.
+    const judgesSteps = plan.steps === 'judged' && plan.real === undefined;
+    const steps = judgesSteps
+      ? [new Steps(context, new Map(builtIn.map((checker) => [checker.name, checker])))]
+      : [];
+    this.#steps = steps[0];
+    for (const reader of [...context.readers, ...builtIn, ...own, ...steps, context.servers])
       this.#handlers.add(reader, ofClients.length > 0 && judgesCode(reader));
+  }
+
+  /** Undefined unless the steps of the run are judged. */
+  get details(): DetailSink | undefined {
+    return this.#steps;
   }
 
   reads(type: TraceEventType): boolean {
@@ -216,5 +230,6 @@ export class CheckerSuite implements TraceSink {
   finish(final: FinalState): void {
     this.#context.now = final.at;
     for (const checker of this.checkers) checker.finish?.(final);
+    this.#steps?.finish();
   }
 }

@@ -87,8 +87,67 @@ const WOULD_RECOVER_WRONGLY: Consequence = {
   text: 'After a crash at the wrong moment, a server would recover other data than it had. That crash did not happen in this run.',
 };
 
+const GAVE_UP: Consequence = {
+  text: 'A server gave up a leader or learner that had kept its limits, so they had to synchronize again.',
+  interrupts: true,
+};
+
+const WAITED: Consequence = {
+  text: 'A server waited for longer than its limits allow, which delays the recovery from a failure.',
+  interrupts: true,
+};
+
+const LOST_VOTES: Consequence = {
+  text: 'Votes may have been lost, which delays an election.',
+  interrupts: true,
+};
+
+const NEEDLESS_LOSS: Consequence = {
+  text: 'A client lost a connection that it could have kept.',
+  interrupts: true,
+};
+
+const CLIENT_TIMING: Consequence = { text: 'A client did not keep the times or the steps of its library.' };
+
+const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
+  'gave-up-early': GAVE_UP,
+  'quorum-given-up': GAVE_UP,
+  'gave-up-late': WAITED,
+  'leads-without-quorum': WAITED,
+  'role-outlives-log': WAITED,
+  'vote-not-repeated': LOST_VOTES,
+  'old-election-connection-kept': LOST_VOTES,
+  'sync-without-proof': {
+    text: 'A leader answered a sync without knowing that it still led, so reads may be stale.',
+  },
+  'wrong-synchronization': {
+    text: 'A leader chose the wrong way to synchronize a learner, which costs time or txns.',
+  },
+  'wrong-packet': { text: 'A leader sent a packet that its learner should not get.' },
+  'packet-ignored': { text: 'A server got a packet that it had no use for.' },
+  'connection-closed-without-cause': NEEDLESS_LOSS,
+  'refused-without-move': NEEDLESS_LOSS,
+  'server-left-early': NEEDLESS_LOSS,
+  'connection-kept': { text: 'A server kept a connection that it must not serve any more.' },
+  'local-session-kept': { text: 'A local session outlived its timeout.' },
+  'read-only-server-took-session': {
+    text: 'A client had a session that the leader may expire without telling it.',
+  },
+  'not-throttled': {
+    text: 'A server took more requests than its limit allows, so it may run out of memory.',
+  },
+  'moved-request-proposed': {
+    text: 'A request of an old connection was accepted, so it may overtake newer ones.',
+  },
+  'pinged-late': CLIENT_TIMING,
+  'pinged-early': CLIENT_TIMING,
+  'session-given-up-late': CLIENT_TIMING,
+  'closing-client-reconnected': CLIENT_TIMING,
+};
+
 /** The rules that mean something else than the others of their promise, by their ids. */
 export const OF_RULES: Readonly<Record<string, Consequence>> = {
+  ...OF_STEP_RULES,
   'leader-lacks-txn': LOST_BY_LEADER,
   'leader-has-unproposed': DATA_DIFFER,
   'log-not-durable': {

@@ -40,7 +40,14 @@ export function observed(release: Release, asked: Set<BehaviourName> | undefined
 }
 
 /** Whether any server runs a release with this behaviour, at the start or after a restart. */
-export function someServerHas(plan: RunPlan, behaviour: (typeof ASKED_BY_CHECKERS)[number]): boolean {
+export const someServerHas = (plan: RunPlan, behaviour: (typeof ASKED_BY_CHECKERS)[number]): boolean =>
+  hasBehaviour(plan, behaviour);
+
+/**
+ * The same for a rule that only allows what servers with the behaviour do. Its verdict does not depend on the behaviour
+ * unless a server has asked for it.
+ */
+export function hasBehaviour(plan: RunPlan, behaviour: BehaviourName): boolean {
   const begun = plan.ensemble.servers.map(({ sid }) => releaseOfServer(plan, sid));
   const restarted = plan.timeline.flatMap(({ fault }) =>
     fault.kind === 'restart' && fault.release !== undefined ? [knownRelease(fault.release)] : [],

@@ -65,6 +65,8 @@ export interface RunPlan {
    * Otherwise it is only reported.
    */
   readonly gaps?: 'broken' | undefined;
+  /** `judged`: each decision of a server or client must be right, even if a wrong one does no harm in this run. */
+  readonly steps?: 'judged' | undefined;
   /** Network, disks and load stay well within ZooKeeper's limits, so the promise `nothing-given-up` applies. */
   readonly healthy?: HealthyPlan | undefined;
   /**

@@ -119,6 +119,7 @@ export class JudgedRun {
       this.#inspector = new Inspector(this.cluster, this.checkers, plan.inspections, seed);
       trace.addSink(this.#inspector);
     }
+    trace.details = this.checkers?.details;
     if (FaultModel.concerns(plan)) trace.addSink(this.model);
     for (const sink of options.sinks ?? []) trace.addSink(sink);
     this.cluster.start();

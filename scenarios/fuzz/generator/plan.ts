@@ -125,6 +125,7 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     expectations: [],
     durationMs: durationMs + (draft.lastRestart === undefined ? 0 : UNTIL_RESTART_MS),
     settlingMs: settlingMsFor(settings),
+    steps: 'judged',
     ...(healthy && { healthy }),
     inspections: 1,
   };

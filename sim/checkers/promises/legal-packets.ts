@@ -22,8 +22,10 @@ const PACKET_EXIT_CODES: readonly ExitCode[] = [12, 13];
  * Cost: a few map operations per synchronization.
  * Allowed: refusals (an old epoch, a learner that is ahead of its leader), silence, broken connections, and an exit
  * because the disk failed to truncate the log.
- * Not looked at: packets that their receiver ignores; a wrong packet that its receiver accepts; whether DIFF, TRUNC or
- * SNAP was the cheapest choice; the bytes on the wire.
+ * Not looked at:
+ * - Without step rules: packets that their receiver ignores or wrongly accepts; whether DIFF, TRUNC or SNAP was due.
+ * - Whether a learner that is behind the leader's committed log gets the log on disk or a SNAP.
+ * - The bytes on the wire.
  * Planted defects: 'no DIFF', 'COMMIT without its PROPOSAL'.
  */
 export class LegalPackets extends PromiseChecker {

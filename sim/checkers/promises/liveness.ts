@@ -18,8 +18,10 @@ import type { Violation } from '../rule.ts';
  * Allowed: only an exemption that the trace confirms. A server may be down if a crash for good took it, or if
  * ZooKeeper refused to start with the data that it found. If the other servers are not a quorum, the ensemble need
  * not serve.
- * Not looked at: anything before the settling phase; how soon within it the write completes; a leader that is lost
- * again after the probe's write.
+ * Not looked at:
+ * - Without step rules: anything before the settling phase, and a leader that is lost again after the probe's write.
+ * - How soon within the settling phase the write completes, and how long a thread takes for its work.
+ * - The read timeout of a learner that may be waiting for its disk, and why a role ends after a failed write.
  * Planted defects: 'quorum of all', 'election without end', 'votes not sent'.
  */
 export class Liveness extends PromiseChecker {

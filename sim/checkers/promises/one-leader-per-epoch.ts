@@ -17,8 +17,12 @@ import * as rules from '../rules/one-leader-per-epoch.ts';
  * - A leader learns that it is established after its successor was (see CommittedLog).
  * - A fault changes an epoch file.
  * - A standalone server has no epochs, whatever zxids it gives out.
- * Not looked at: which of two servers with the same zxid wins; the zxid that a server votes with; whether
- * a quorum had voted for a server that tries to lead; the time that an election takes.
+ * Not looked at:
+ * - Without step rules: which of two servers with the same zxid wins; the zxid that a server votes with; whether a
+ *   quorum had voted for a server that tries to lead.
+ * - The pauses between repeated votes, and whether a server ends its election as soon as it could.
+ * - Whether a vote of an earlier election is still counted when a server joins an ensemble.
+ * - The quorum of an election if the zoo.cfg files differ, or if a disk may have refused a configuration.
  * Planted defects: 'epoch used again', 'epoch goes back', 'quorum of half'.
  */
 export class OneLeaderPerEpoch extends PromiseChecker {

@@ -23,6 +23,7 @@ import type { Violation } from '../rule.ts';
  *   server says it has recovered.
  * - Whether a txn that has its quorum is ever committed (liveness), and whether a COMMIT reaches every learner
  *   (committed-logs-agree, servers-equal).
+ * - Without step rules, or while the members change: whether a quorum has confirmed a leader that answers a sync.
  * Planted defects: 'acknowledged before the flush', 'vote counted twice', 'proposal left out',
  * 'quorum of the old members'.
  */

@@ -43,10 +43,14 @@ interface ClosedSession {
  *   it knew that (ReadOnlyZooKeeperServer.validateSession).
  * - A local session cannot move. Another server says that it has expired, even if its upgrade is on its way.
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
- * Not looked at: an expiry that is up to two ticks and a second late; a local session that never expires, or whose
- * client is told so too early; a client that gives up its session too late; whether a server that says that it has too
- * many requests has them; maxClientCnxns; the expiry of idle connections; how ids and passwords are computed;
- * whether a server accepts a closing or closed session after it has left an earlier request for it unanswered.
+ * Not looked at:
+ * - Without step rules: a local session that never expires; why a server closes a connection; throttling; when a
+ *   client pings; a client that gives up its session too late.
+ * - The expiry of a global session that is up to two ticks and a second late; a client that is told too early that its
+ *   local session has expired.
+ * - Whether a server that says that it has too many requests has them; maxClientCnxns; idle connections that stay.
+ * - The times of other libraries than the Java client and Curator; how ids and passwords are computed.
+ * - Whether a server accepts a closing or closed session after it has left an earlier request for it unanswered.
  * Planted defects: 'expiry a tick early', 'session never expires', 'ephemeral kept', 'password not checked',
  * 'ephemeral of a local session', 'timeout without a maximum', 'learner reports silent sessions',
  * 'learner reports no sessions'.

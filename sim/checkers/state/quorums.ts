@@ -158,7 +158,7 @@ export class Quorums extends TraceReader {
 }
 
 /** The voters of a configuration, and the way in which their votes are counted. */
-interface Electorate {
+export interface Electorate {
   readonly version: Zxid;
   readonly voters: readonly Sid[];
   /** The members of each group that have a weight. Without groups, all voters are one group. */
@@ -166,7 +166,7 @@ interface Electorate {
   readonly weightOf: (sid: Sid) => number;
 }
 
-const electorateOf = (configuration: Configuration): Electorate =>
+export const electorateOf = (configuration: Configuration): Electorate =>
   electorate(
     configuration.version,
     configuration.servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').map(({ sid }) => sid),

@@ -29,6 +29,7 @@ import { wordedEvidence } from '../../../sim/evidence/evidence-lines.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { DetailEvent } from '../../../sim/trace/detail-events.ts';
 import { clientParty, type Party } from '../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
@@ -76,6 +77,12 @@ export class TraceBuilder {
     const at = fromMs(this.#nowMs);
     this.records.push({ at, party, event });
     this.suite.onEvent(at, party, event);
+    return this;
+  }
+
+  /** A detail happens at the same time as the event before it. */
+  detail(party: Party, detail: DetailEvent): this {
+    this.suite.details?.onDetail(fromMs(this.#nowMs), party, detail);
     return this;
   }
 

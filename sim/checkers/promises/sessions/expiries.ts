@@ -67,6 +67,10 @@ export class Expiries extends CheckerPart {
     applied: (party, { txn: { body, sessionId } }) => {
       if (body.type === 'createSession') this.#learnerMayTouch(party, sessionId);
     },
+    // A server with slow threads may expire a new session before it has proposed it.
+    sessionStep: (party, { sessionId, step }) => {
+      if (step === 'created' || step === 'upgraded') this.#mayTouch(party, sessionId);
+    },
     sessionExpired: (party, event) => this.#onExpired(party, event),
     sessionAttached: (party, { sessionId, isNew }, at) => {
       removeFrom(this.#throttled, sessionId, party);

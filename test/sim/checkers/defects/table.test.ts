@@ -9,7 +9,11 @@ import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { PLANTED } from '../../../support/sim/planted/index.ts';
 import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/sim/planted/planted.ts';
 import { code, line, withTables, wrapped } from '../../../support/manual/readme-table.ts';
-import { RULES_BY_PROMISE, USER_CODE_RULES } from '../../../support/sim/planted/rules.ts';
+import {
+  RULES_BY_PROMISE,
+  STEP_RULES_BY_PROMISE,
+  USER_CODE_RULES,
+} from '../../../support/sim/planted/rules.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
 
 /** `npm run tool -- defects` updates the tables in these pages: the checkers, their defects, and the promises. */
@@ -79,7 +83,13 @@ const promiseSection = (name: string): string =>
     labelled('Allowed', partOf(name, 'Allowed')),
     labelled('Not checked', partOf(name, 'Not looked at')),
     labelled('Rules', `${brokenRulesOf(name).map(code).join(', ')}.`),
+    ...stepRulesOf(name),
   ].join('\n\n') + '\n';
+
+function stepRulesOf(promise: string): readonly string[] {
+  const ids = STEP_RULES_BY_PROMISE.get(promise)?.map(({ id }) => code(id));
+  return ids === undefined ? [] : [labelled('[Step rules](#step-rules)', `${ids.toSorted().join(', ')}.`)];
+}
 
 /** The rules of known gaps begin with `library-`. They break no promise. */
 const brokenRulesOf = (promise: string): readonly string[] =>

@@ -14,6 +14,11 @@ import * as requestsAnswered from '../../../../sim/checkers/rules/requests-answe
 import * as serversEqual from '../../../../sim/checkers/rules/servers-equal.ts';
 import * as sessionReads from '../../../../sim/checkers/rules/session-reads.ts';
 import * as sessionsAndEphemerals from '../../../../sim/checkers/rules/sessions-and-ephemerals.ts';
+import * as legalPacketsSteps from '../../../../sim/checkers/rules/steps/legal-packets.ts';
+import * as livenessSteps from '../../../../sim/checkers/rules/steps/liveness.ts';
+import * as oneLeaderPerEpochSteps from '../../../../sim/checkers/rules/steps/one-leader-per-epoch.ts';
+import * as quorumCommitsSteps from '../../../../sim/checkers/rules/steps/quorum-commits.ts';
+import * as sessionsSteps from '../../../../sim/checkers/rules/steps/sessions-and-ephemerals.ts';
 import * as syncedReads from '../../../../sim/checkers/rules/synced-reads.ts';
 import * as watches from '../../../../sim/checkers/rules/watches.ts';
 import * as differences from '../../../../sim/checkers/state/model/differences.ts';
@@ -45,10 +50,22 @@ export const RULES_BY_PROMISE: ReadonlyMap<string, readonly Rule[]> = new Map(
   }).map(([promise, module]) => [promise, rulesIn(module)]),
 );
 
+/** The rules that these promises have in addition with `steps: judged`. */
+export const STEP_RULES_BY_PROMISE: ReadonlyMap<string, readonly Rule[]> = new Map(
+  Object.entries({
+    'legal-packets': legalPacketsSteps,
+    liveness: livenessSteps,
+    'one-leader-per-epoch': oneLeaderPerEpochSteps,
+    'quorum-commits': quorumCommitsSteps,
+    'sessions-and-ephemerals': sessionsSteps,
+  }).map(([promise, module]) => [promise, rulesIn(module)]),
+);
+
 export const USER_CODE_RULES = rulesIn(userCode);
 
 export const ALL_RULES: readonly Rule[] = [
   ...RULES_BY_PROMISE.values(),
+  ...STEP_RULES_BY_PROMISE.values(),
   rulesIn(differences),
   rulesIn(stateDifferences),
   USER_CODE_RULES,

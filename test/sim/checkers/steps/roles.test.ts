@@ -1,0 +1,229 @@
+import { describe, expect, it } from 'vitest';
+import { NO_SESSION, sid } from '../../../../protocol/ids.ts';
+import type { Packet } from '../../../../protocol/packets.ts';
+import { makeZxid, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
+import { serverSpecs } from '../../../support/sim/plans.ts';
+import { EPOCH_1, INIT_LIMIT, StepTrace, SYNC_LIMIT, TICK } from '../../../support/sim/step-trace.ts';
+import { setDataTxn } from '../../../support/sim/trace-builder.ts';
+
+const leader = (): StepTrace => new StepTrace().lead();
+const txn = { zxid: makeZxid(1, 1), sessionId: NO_SESSION, cxid: 0, time: 0, body: setDataTxn('/a', 1) };
+const PING: Packet = { type: 'PING', zxid: EPOCH_1, touched: [] };
+const LOG_FAILS = { type: 'writeFailed', write: 'log' } as const;
+const BOTH = [sid(1), sid(2)];
+
+describe('a new leader', () => {
+  it('is established by the answers of a quorum', () => {
+    expect(leader().broken).toEqual([]);
+  });
+
+  it('chooses an epoch above those that its learners have accepted', () => {
+    const steps = new StepTrace()
+      .win()
+      .open(1, 'quorum')
+      .read({ type: 'FOLLOWERINFO', zxid: EPOCH_1, sid: sid(1) });
+    expect(steps.emit({ type: 'epochFixed', epoch: 1, connecting: BOTH }).broken).toEqual(['epoch-not-new']);
+  });
+
+  it('counts neither a server that has not answered, nor one that is ahead of it', () => {
+    const silent = new StepTrace().win().emit({ type: 'epochFixed', epoch: 1, connecting: BOTH });
+    expect(silent.broken).toEqual(['counted-without-answer']);
+    expect(new StepTrace().synchronize(txn.zxid).evidence).toContain(
+      'it had no ACKEPOCH of that server that counts',
+    );
+  });
+
+  it.each([
+    [SYNC_LIMIT, ['gave-up-early']],
+    [INIT_LIMIT, []],
+    [INIT_LIMIT + TICK, ['gave-up-late']],
+  ])('that gives up after %d ms without a quorum breaks %j', (ms, broken) => {
+    expect(new StepTrace().win().wait(ms).endRole().broken).toEqual(broken);
+  });
+
+  it('does not give up if a quorum has answered', () => {
+    expect(
+      new StepTrace()
+        .discover()
+        .wait(INIT_LIMIT - 2)
+        .endRole().broken,
+    ).toEqual(['quorum-given-up']);
+  });
+});
+
+describe('a leader', () => {
+  const decides = (mode: 'DIFF' | 'TRUNC' | 'SNAP', peerLastZxid: Zxid): readonly string[] => {
+    const [minCommittedLog, last] = [makeZxid(1, 501), makeZxid(1, 1000)];
+    const window = { minCommittedLog, maxCommittedLog: last, lastProcessedZxid: last };
+    return leader().emit({ type: 'syncDecision', learner: sid(3), mode, peerLastZxid, queued: 0, ...window })
+      .broken;
+  };
+
+  it.each([
+    ['DIFF', 1000],
+    ['DIFF', 501],
+    ['TRUNC', 1001],
+  ] as const)('sends %s and no SNAP to a learner at the txn %d of 1000', (mode, counter) => {
+    expect(decides(mode, makeZxid(1, counter))).toEqual([]);
+    expect(decides('SNAP', makeZxid(1, counter))).toEqual(['wrong-synchronization']);
+  });
+
+  it('may send a SNAP to a learner that is behind its committed log', () => {
+    expect(decides('SNAP', makeZxid(1, 500))).toEqual([]);
+  });
+
+  it.each<Packet>([
+    { type: 'INFORM', txn },
+    { ...PING, zxid: NO_TXNS },
+  ])('does not send its follower this $type', (packet) => {
+    expect(leader().send(packet).broken).toEqual(['wrong-packet']);
+  });
+
+  it('answers a sync only after the answer to a later PING', () => {
+    const sync: Packet = {
+      type: 'REQUEST',
+      sessionId: NO_SESSION,
+      cxid: 1,
+      body: { op: 'sync', path: '/' },
+      authInfo: [],
+    };
+    expect(leader().read(sync).send(PING).read(PING).send({ type: 'SYNC' }).broken).toEqual([]);
+    const early = (steps: StepTrace): StepTrace =>
+      steps.send(PING).read(sync).send(PING).read(PING).send({ type: 'SYNC' });
+    expect(early(leader()).broken).toEqual(['sync-without-proof']);
+    expect(early(new StepTrace({ release: '3.9.4' }).lead()).broken).toEqual([]);
+  });
+
+  it.each([
+    [SYNC_LIMIT - TICK, ['gave-up-early']],
+    [SYNC_LIMIT, []],
+    [SYNC_LIMIT + TICK, ['gave-up-late']],
+  ])('that drops a silent follower after %d ms breaks %j', (ms, broken) => {
+    expect(leader().wait(ms).close().broken).toEqual(broken);
+  });
+
+  it('gives a learner that synchronizes initLimit', () => {
+    expect(new StepTrace().synchronize().wait(INIT_LIMIT).close().broken).toEqual([]);
+    expect(new StepTrace().synchronize().wait(SYNC_LIMIT).close().evidence).toContain(
+      'initLimit is 10000 ms',
+    );
+  });
+
+  it('is judged by its own clock, and is not late while it is paused', () => {
+    const fast = { type: 'clockChanged', elapsedMs: 0, wallMs: 0, elapsedRate: 2, wallRate: 2 } as const;
+    expect(
+      leader()
+        .emit(fast)
+        .wait(SYNC_LIMIT / 2)
+        .close().broken,
+    ).toEqual([]);
+    expect(leader().emit({ type: 'paused' }).wait(60_000).emit({ type: 'resumed' }).close().broken).toEqual(
+      [],
+    );
+  });
+
+  it('drops a follower that answers PINGs but acknowledges nothing', () => {
+    const proposed = (): StepTrace => leader().send({ type: 'PROPOSAL', txn });
+    expect(proposed().ping(SYNC_LIMIT).close().broken).toEqual([]);
+    expect(proposed().read({ type: 'ACK', zxid: txn.zxid }).ping(INIT_LIMIT).broken).toEqual([]);
+    expect(proposed().ping(SYNC_LIMIT + TICK).evidence).toMatch(/had waited \d+ ms for an ACK of server 1/);
+  });
+
+  it('steps down within a tick when its quorum is gone, and not before', () => {
+    expect(leader().ping(TICK).close('lost').wait(TICK).endRole().broken).toEqual([]);
+    expect(
+      leader()
+        .ping(TICK)
+        .close('lost')
+        .wait(2 * TICK).broken,
+    ).toEqual(['leads-without-quorum']);
+    expect(leader().ping(TICK).endRole().broken).toEqual(['quorum-given-up']);
+  });
+
+  it('steps down without a quorum of the proposed members', () => {
+    const servers = serverSpecs(5);
+    const current = { version: EPOCH_1, servers: servers.slice(0, 3) };
+    const steps = new StepTrace({ reconfigEnabled: true, servers: current.servers }).lead();
+    steps.emit({ type: 'configurationWritten', current, next: { version: txn.zxid, servers } });
+    expect(steps.ping(2 * TICK).broken).toContain('leads-without-quorum');
+  });
+
+  it('steps down within half a tick when its log fails', () => {
+    expect(
+      leader()
+        .emit(LOG_FAILS)
+        .wait(TICK / 2)
+        .endRole().broken,
+    ).toEqual([]);
+    expect(leader().emit(LOG_FAILS).ping(TICK).broken).toEqual(['role-outlives-log']);
+  });
+});
+
+describe('a learner', () => {
+  const connected = (): StepTrace => new StepTrace().lose().open(3, 'quorum');
+  const serving = (): StepTrace => connected().emit({ type: 'newLeaderAcked', epoch: 1 }).serve();
+
+  it('tries five times to connect, within initLimit', () => {
+    const tried = (attempts: number, ms: number): readonly string[] => {
+      const steps = new StepTrace().lose();
+      for (let n = 0; n < attempts; n++)
+        steps.wait(ms).trace.detail(2, { type: 'dialFailed', channel: 'quorum' });
+      return steps.endRole().broken;
+    };
+    expect([tried(5, 100), tried(1, INIT_LIMIT - 1)]).toEqual([[], []]);
+    expect([tried(4, 100), tried(5, SYNC_LIMIT)]).toEqual([['gave-up-early'], ['gave-up-late']]);
+  });
+
+  it('reports its own epochs and history', () => {
+    const info = { type: 'FOLLOWERINFO', zxid: NO_TXNS, sid: sid(2) } as const;
+    const told = (): StepTrace => connected().send(info).read({ type: 'LEADERINFO', zxid: EPOCH_1 });
+    const written = (): StepTrace => told().emit({ type: 'epochWritten', file: 'acceptedEpoch', epoch: 1 });
+    const ack = { type: 'ACKEPOCH', zxid: NO_TXNS, currentEpoch: 0 } as const;
+    expect(written().send(ack).broken).toEqual([]);
+    const wrong = [
+      connected().send({ ...info, zxid: EPOCH_1 }),
+      told().send(ack),
+      written().send({ ...ack, currentEpoch: -1 }),
+      written().send({ ...ack, zxid: txn.zxid }),
+    ];
+    for (const steps of wrong) expect(steps.broken).toEqual(['wrong-report-to-leader']);
+  });
+
+  it('waits initLimit for its synchronization, and any time for its disk', () => {
+    expect(connected().wait(SYNC_LIMIT).endRole().broken).toEqual(['gave-up-early']);
+    expect(connected().wait(INIT_LIMIT).endRole().broken).toEqual([]);
+    expect(connected().read({ type: 'NEWLEADER', zxid: EPOCH_1 }).wait(60_000).broken).toEqual([]);
+  });
+
+  it.each([
+    [SYNC_LIMIT - TICK, ['gave-up-early']],
+    [SYNC_LIMIT, []],
+    [SYNC_LIMIT + TICK, ['gave-up-late']],
+  ])('that leaves a silent leader after %d ms breaks %j', (ms, broken) => {
+    expect(serving().read(PING).wait(ms).endRole().broken).toEqual(broken);
+  });
+
+  it('hears the parts of a large packet, and leaves at once when the connection is lost', () => {
+    const steps = serving().wait(SYNC_LIMIT - TICK);
+    steps.trace.detail(2, { type: 'partRead', connection: 2 });
+    expect(
+      steps
+        .wait(SYNC_LIMIT - TICK)
+        .close('lost')
+        .endRole().broken,
+    ).toEqual([]);
+  });
+
+  it('leaves with the next packet when its log fails', () => {
+    const failed = (): StepTrace => serving().emit(LOG_FAILS).wait(100).read(PING);
+    expect(failed().endRole().broken).toEqual([]);
+    expect(failed().read(PING).broken).toEqual(['role-outlives-log']);
+  });
+
+  it('has to ignore no packet but a PING', () => {
+    expect(connected().emit({ type: 'ignored', what: 'PING', reason: '' }).broken).toEqual([]);
+    expect(serving().emit({ type: 'ignored', what: 'COMMIT', reason: '' }).broken).toEqual([
+      'packet-ignored',
+    ]);
+  });
+});
