@@ -43,7 +43,7 @@ describe('a server', () => {
         .read({ ...REQUEST, lastZxidSeen })
         .close();
     expect(refused(makeZxid(1, 1)).broken).toEqual([]);
-    expect(refused(makeZxid(1, 0)).evidence).toContain('server 2 (zk2) refused client alice');
+    expect(refused(makeZxid(1, 0)).evidence).toContain('server 2 (server2) refused client alice');
   });
 
   it.each([
