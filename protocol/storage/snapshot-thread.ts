@@ -59,9 +59,10 @@ export class SnapshotThread {
   #beginInsideTxn(point: number): void {
     let left = point;
     this.#isDue = true;
-    this.#context.database.tree.betweenChanges = () => {
+    const countDown = (): void => {
       if (--left === 0) this.#begin().step(this.#nodesPerStep);
     };
+    this.#context.database.tree.betweenChanges = countDown;
   }
 
   #endWait(): void {

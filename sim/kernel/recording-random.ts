@@ -22,7 +22,8 @@ export class RecordingRandom extends Random {
 
   constructor(seed: string, onDraw: DrawListener) {
     super(seed);
-    this.#onDraw = (draw) => onDraw(this.clock.now, draw);
+    const withTime = (draw: RecordedDraw): void => onDraw(this.clock.now, draw);
+    this.#onDraw = withTime;
   }
 
   protected override newStream(name: string, generator: Generator): RandomStream {

@@ -61,7 +61,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: script('tools/fingerprints', 'nodes'),
   },
   bench: {
-    does: 'measures CPU time beside the first release',
+    does: 'measures CPU time beside the last release',
     usage: '[--help]',
     command: script('tools/bench/main'),
   },

@@ -62,10 +62,12 @@ export class TrialSnapshots {
     this.#release = release;
     this.#onTrial = onTrial;
     this.#database = emptyDatabase(release());
-    this.#database.tree.betweenChanges = () => {
-      for (const trial of this.#trials) if (trial.wait-- === 0) this.#read(trial);
-    };
+    this.#database.tree.betweenChanges = this.#countDown;
   }
+
+  readonly #countDown = (): void => {
+    for (const trial of this.#trials) if (trial.wait-- === 0) this.#read(trial);
+  };
 
   apply(txn: Txn): void {
     this.#addTrials(txn.body);

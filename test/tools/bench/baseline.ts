@@ -3,8 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The commit that today's speed is compared with. */
-export const BASELINE = '457be05';
+/** The commits of the releases. Today's speed is compared with one of them, by default with the last. */
+export const RELEASES = ['457be05', '9105d272'] as const;
+export const BASELINE: string = RELEASES[1];
 
 /** Git and all tools ignore this folder, and what is built in it finds today's dependencies. */
 const CACHE = 'node_modules/.cache/zabsim';

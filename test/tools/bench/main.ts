@@ -5,10 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Argument, Command, InvalidArgumentError } from 'commander';
+import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import type * as Workers from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { rowPrinter } from '../print.ts';
-import { BASELINE, builtBaseline, load, MissingCommit } from './baseline.ts';
+import { BASELINE, builtBaseline, load, MissingCommit, RELEASES } from './baseline.ts';
 import { compare, figureText, type Pair } from './comparison.ts';
 import { Measured } from './measure.ts';
 import { cpuMs, type Figure, type MeasurementName, MEASUREMENTS } from './measurements.ts';
@@ -36,11 +36,15 @@ function measure(name: MeasurementName, { root, workerFlags }: Checkout): readon
   return JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' })) as readonly Figure[];
 }
 
-async function printComparison(names: readonly MeasurementName[], processes: number): Promise<void> {
-  const [old, own] = [await checkoutAt(builtBaseline()), await checkoutAt(resolve())];
+async function printComparison(
+  names: readonly MeasurementName[],
+  processes: number,
+  baseline: string,
+): Promise<void> {
+  const [old, own] = [await checkoutAt(builtBaseline(baseline)), await checkoutAt(resolve())];
   print([
     `CPU time, Node ${process.versions.node}, median of ${processes}`,
-    BASELINE,
+    baseline,
     'today',
     'times as fast',
     'range',
@@ -76,12 +80,19 @@ function countOf(text: string): number {
 const program = new Command('npm run tool -- bench')
   .addArgument(new Argument('[measurement...]', 'by default all').choices(NAMES))
   .option('--processes <count>', 'new processes for each figure and each commit', countOf, 5)
+  .addOption(
+    new Option('--baseline <commit>', 'the release to compare with').choices(RELEASES).default(BASELINE),
+  )
   .option('--long', 'adds the cost per event from 10⁵ to 10⁷ events, which takes minutes')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
-const { processes, long } = program.opts<{ processes: number; long?: true }>();
+const { processes, baseline, long } = program.opts<{ processes: number; baseline: string; long?: true }>();
 try {
-  await printComparison(program.args.length > 0 ? (program.args as MeasurementName[]) : NAMES, processes);
+  await printComparison(
+    program.args.length > 0 ? (program.args as MeasurementName[]) : NAMES,
+    processes,
+    baseline,
+  );
 } catch (error) {
   if (!(error instanceof MissingCommit)) throw error;
   process.stderr.write(`${error.message}\n`);

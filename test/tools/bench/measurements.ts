@@ -64,18 +64,22 @@ const runs: Measurement = async (root) => {
   const { PROFILE } = await load<typeof Profiles>(root, 'scenarios/fuzz/generator/profiles.js');
   const { runOne } = await load<typeof RunOne>(root, 'scenarios/fuzz/run-one.js');
   let events = 0;
-  const rateFrom = (first: number): Figure => {
-    const startMs = cpuMs();
+  const ratesFrom = (first: number): readonly Figure[] => {
+    const [startMs, eventsBefore] = [cpuMs(), events];
     for (let index = first; index < first + RUNS; index++) {
       const seed = `bench/${index}`;
       const outcome = runOne(index, seed, planOf(drawDraft(PROFILE.default, seed), seed));
       if (outcome.error !== undefined) throw new Error(`the run ${seed} threw: ${outcome.error}`);
       events += outcome.events;
     }
-    const value = (RUNS * 1000) / (cpuMs() - startMs);
-    return { title: `random runs ${first} to ${first + RUNS - 1}, runs/s`, value, better: 'more' };
+    const seconds = (cpuMs() - startMs) / 1000;
+    const title = `random runs ${first} to ${first + RUNS - 1}`;
+    return [
+      { title: `${title}, events/s`, value: (events - eventsBefore) / seconds, better: 'more' },
+      { title: `${title}, runs/s`, value: RUNS / seconds, better: 'more' },
+    ];
   };
-  const rates = [rateFrom(1), rateFrom(RUNS + 1)];
+  const rates = [...ratesFrom(1), ...ratesFrom(RUNS + 1)];
   return [...rates, { title: 'events in a random run', value: events / (2 * RUNS) }];
 };
 
