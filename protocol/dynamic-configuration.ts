@@ -24,7 +24,7 @@ export class ConfigException extends Error {
 const badArguments = (): ConfigException => new ConfigException(ErrorCode.BADARGUMENTS);
 
 /** Throws a ConfigException. */
-export function parseDynamicConfig(text: string): Configuration {
+export function parseDynamicConfig(text: string, standaloneEnabled = false): Configuration {
   const properties = propertiesIn(text);
   const valuesOf = (prefix: string): readonly Entry[] =>
     [...properties]
@@ -42,7 +42,8 @@ export function parseDynamicConfig(text: string): Configuration {
   const hierarchy =
     groups.length === 0 && weights.length === 0 ? undefined : parseHierarchy(groups, weights, voters);
   // Observers without a quorum.
-  if (voters.length < 2 && servers.length > voters.length) throw new ConfigException();
+  if (voters.length < (standaloneEnabled ? 2 : 1) && servers.length > voters.length)
+    throw new ConfigException();
   return { version: Number.parseInt(version, 16) as Zxid, servers, ...hierarchy };
 }
 

@@ -6,7 +6,7 @@ import { fromHex, VECTORS } from '../support/protocol/wire.ts';
 /** The text of the configuration, or the error that a client gets. */
 function resultOf(members: string): string {
   try {
-    return configText(parseDynamicConfig(members.replaceAll(',', '\n')));
+    return configText(parseDynamicConfig(members.replaceAll(',', '\n'), true));
   } catch (error) {
     if (error instanceof ConfigException) return error.message;
     throw error;
@@ -22,5 +22,11 @@ describe('a configuration is read as in ZooKeeper:', () => {
 
   it.each(cases)('%s', (members, expected) => {
     expect(resultOf(members)).toBe(expected);
+  });
+
+  it('one voter may have observers only with standaloneEnabled=false', () => {
+    const text = 'server.1=a:2888:3888\nserver.2=b:2888:3888:observer';
+    expect(parseDynamicConfig(text, false).servers).toHaveLength(2);
+    expect(() => parseDynamicConfig(text, true)).toThrow(ConfigException);
   });
 });

@@ -8,7 +8,6 @@ import { ErrorCode } from '../../errors.ts';
 import { sid } from '../../ids.ts';
 import type { Configuration, Membership } from '../../membership.ts';
 import { createVerifier, type QuorumVerifier } from '../../quorum.ts';
-import type { Zxid } from '../../zxid.ts';
 import { errorTxn, type OpContext } from './prepare-op.ts';
 
 /** What the leader knows about the ensemble. */
@@ -27,7 +26,7 @@ export function prepareReconfig(op: ReconfigRequest, context: ReconfigContext): 
   const { current, lastSeen } = membership;
   if (lastSeen.version !== current.version) return errorTxn(ErrorCode.RECONFIGINPROGRESS);
   if (op.curConfigId !== -1 && op.curConfigId !== lastSeen.version) return errorTxn(ErrorCode.BADVERSION);
-  const config = newConfiguration(op, lastSeen, zxid);
+  const config = newConfiguration(op, lastSeen, context);
   if (config instanceof ConfigException) return errorTxn(config.code);
   const verifier = createVerifier(config);
   // A single voter would come back as a standalone server after its next start.
@@ -47,10 +46,11 @@ export function prepareReconfig(op: ReconfigRequest, context: ReconfigContext): 
 function newConfiguration(
   { newMembers, joiningServers, leavingServers }: ReconfigRequest,
   lastSeen: Configuration,
-  version: Zxid,
+  { zxid: version, standaloneEnabled }: ReconfigContext,
 ): Configuration | ConfigException {
   try {
-    if (newMembers !== null) return { ...parseDynamicConfig(newMembers.replaceAll(',', '\n')), version };
+    if (newMembers !== null)
+      return { ...parseDynamicConfig(newMembers.replaceAll(',', '\n'), standaloneEnabled), version };
     // Groups can only be changed as a whole.
     if (lastSeen.groups !== undefined) return new ConfigException(ErrorCode.BADARGUMENTS);
     return { version, servers: nextServers(lastSeen, items(joiningServers), items(leavingServers)) };

@@ -46,7 +46,7 @@ export async function runCampaign(
     options.resume === true ? readEarlierCampaign(files, journalPath(options), onNotice) : undefined;
   const given = await checkSettings(only === undefined ? options : { ...options, length: { runs: 1 } });
   const settings = earlier
-    ? resumedSettings(earlier.settings, given)
+    ? resumedSettings(earlier.settings, given, earlier.isOfOtherBuild)
     : newSettings(given, callbacks.chooseSeed);
   const queue =
     options.queue &&

@@ -13,6 +13,7 @@ import { settingsForThisBuild, type CampaignLength, type CampaignSettings } from
 /** The content of a journal, as far as this build can use it. */
 export interface EarlierCampaign {
   readonly settings: CampaignSettings;
+  readonly isOfOtherBuild: boolean;
   /** Undefined if the campaign ended before all regressions had run. */
   readonly regressions: readonly Regression[] | undefined;
   readonly ended: EndedRuns;
@@ -50,7 +51,12 @@ export function readEarlierCampaign(
       kept: runs.ended.count,
       discarded,
     });
-  return { ...outline, ...runs, settings: settingsForThisBuild(settings) };
+  return {
+    ...outline,
+    ...runs,
+    settings: settingsForThisBuild(settings),
+    isOfOtherBuild: build !== BUILD_ID,
+  };
 }
 
 /** No line of a journal comes near this length. A longer line is damage, and must not fill the memory. */

@@ -114,17 +114,25 @@ export const settingsForThisBuild = (stored: CampaignSettings): CampaignSettings
 
 const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as const;
 
-/** Throws UsageError if a given setting differs from the one that the campaign was started with. */
-export function resumedSettings(started: CampaignSettings, given: CheckedSettings): CampaignSettings {
+/**
+ * Throws UsageError if a given setting differs from the one that the campaign was started with. Another build may have
+ * filled the same profile file with other defaults, so its profile is not compared but replaced.
+ */
+export function resumedSettings(
+  started: CampaignSettings,
+  given: CheckedSettings,
+  isOfOtherBuild = false,
+): CampaignSettings {
+  const { profileContent = started.profileContent } = given;
   for (const key of SAME_WHEN_RESUMED)
     if (given[key] !== undefined && !isSame(given[key], started[key]))
       throw differentSetting(key, started[key], given[key]);
-  if (given.profileContent !== undefined && !isSame(given.profileContent, started.profileContent))
+  if (!isOfOtherBuild && !isSame(profileContent, started.profileContent))
     throw new UsageError(`--resume: the profile ${started.profile} has changed since the campaign started`);
   const { length = started.length } = given;
   if (!isAtLeast(length, started.length))
     throw differentSetting('length', lengthOption(started.length), lengthOption(length));
-  return { ...started, length };
+  return { ...started, profileContent, length };
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);

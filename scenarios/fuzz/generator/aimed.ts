@@ -1,7 +1,7 @@
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { definitionOf, OPERATION_KINDS } from '../../../sim/plan/operations.ts';
-import { ALL_SERVERS, at, type TimedFault, when } from './builders.ts';
+import { ALL_SERVERS, at, lasting, type TimedFault, when } from './builders.ts';
 import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';
 import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
@@ -104,7 +104,9 @@ function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
   const server = named ?? { kind: 'anyFollower' };
   const cause = phase.cause({ values, server, guest, path });
   const visit = drawVisit(values, setup, aim, cause, beginning);
-  const causes = (cause.faults ?? []).map(([afterMs, fault, ms]) => lasting(at(atMs + afterMs, fault), ms));
+  const causes = (cause.faults ?? []).map(([afterMs, fault, ms]) =>
+    ms === undefined ? at(atMs + afterMs, fault) : lasting(ms, at(atMs + afterMs, fault)),
+  );
   const downMs = Math.max(
     0,
     ...causes.map(({ fault }) => (fault.kind === 'crash' ? (fault.restartAfterMs ?? 0) : 0)),
@@ -121,9 +123,6 @@ function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
     ms: causes.length + strike.length > 0 ? RECOVERY_MS + downMs : QUIET_ROUND_MS,
   };
 }
-
-const lasting = (fault: TimedFault, ms: number | undefined): TimedFault =>
-  ms === undefined ? fault : { ...fault, ending: { kind: 'for', ms } };
 
 /** A fault of any kind at the server that begins the phase, or at the client that meets it. */
 function drawStrike(
@@ -155,7 +154,7 @@ function drawStretch(random: RandomSource, beginning: Trigger): TimedFault {
     { kind: 'hold', between: [[THAT_PROCESS], ALL_SERVERS], oneWay: true },
     { kind: 'slowCpu', target: [THAT_PROCESS], stage: { kind: 'uniform', minMs: 0, maxMs: 20 } },
   ]);
-  return lasting(when(beginning, obstacle), random.ms(20, 400));
+  return lasting(random.ms(20, 400), when(beginning, obstacle));
 }
 
 /**

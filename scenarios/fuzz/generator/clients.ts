@@ -114,7 +114,7 @@ const RARE_OPERATIONS = [
 function withRareOperations(operations: readonly OperationPlan[], subSeed: number): readonly OperationPlan[] {
   const random = randomFor('rare operations', subSeed);
   if (!random.chance(0.12)) return operations;
-  const values = new Values(random, { parents: TOP, paths: PATHS, edges: 0 });
+  const values = new Values(random, { parents: TOP, paths: PATHS, edges: 0, acls: 0 });
   return operations.map((one) =>
     random.chance(0.5) ? drawOperation(random.oneOf(RARE_OPERATIONS), values) : one,
   );

@@ -28,7 +28,9 @@ export function explorersOf(
   const menu = drawMenu(new Values(random, subtree), subtree);
   const { durationMs } = outline;
   const clients = ['xavier', 'yvonne'].map((name, index): ClientPlan => {
-    const scripts = Array.from({ length: random.int(3, 8) }, () => drawScript(random, menu, durationMs));
+    const scripts = Array.from({ length: random.int(3, 8) * (schedule.kind === 'tour' ? 2 : 1) }, () =>
+      drawScript(random, menu, durationMs),
+    );
     const closeMs =
       GRID_MS * random.int(Math.floor(durationMs / GRID_MS / 2), Math.ceil(durationMs / GRID_MS) - 1);
     const client = extraClient(name, outline, [
@@ -43,21 +45,29 @@ export function explorersOf(
 }
 
 const drawIdentities = (random: RandomSource): readonly Activity[] =>
-  random.some(CREDENTIALS, 0.3).map((credentials) => ({
+  random.some(random.chance(0.3) ? CREDENTIALS : CREDENTIALS.slice(0, -1), 0.4).map((credentials) => ({
     ...once(0, { op: 'auth', scheme: 'digest', credentials }),
     everySession: true,
   }));
 
 type Menu = Weights<() => readonly OperationPlan[]>;
 
-/** Requests that are sent together, so the leader prepares each before the earlier ones are committed. */
+/**
+ * Requests that are mostly sent together, so the leader prepares each before the earlier ones are committed. With gaps
+ * between them, a watch is registered and a change is applied before the next request comes.
+ */
 function drawScript(random: RandomSource, menu: Menu, untilMs: number): readonly Activity[] {
-  const startMs = GRID_MS * random.int(2, Math.ceil(untilMs / GRID_MS) - 1);
-  const timing = { startMs, everyMs: GRID_MS * random.int(1, 3), untilMs };
-  const times = random.oneOf([1, 1, 1, 2]);
-  return Array.from({ length: random.int(2, 5) }, () => random.weighted(menu)())
+  const firstMs = GRID_MS * random.int(2, Math.ceil(untilMs / GRID_MS) - 1);
+  const [everyMs, times, gapMs] = [
+    GRID_MS * random.int(1, 3),
+    random.oneOf([1, 1, 1, 2]),
+    random.oneOf([0, 0, 3, 30]),
+  ];
+  return Array.from({ length: random.int(2, 4) }, () => random.weighted(menu)())
     .flat()
-    .map((operation) => repeated(operation, timing, times));
+    .map((operation, at) =>
+      repeated(operation, { startMs: Math.min(firstMs + at * gapMs, untilMs - 1), everyMs, untilMs }, times),
+    );
 }
 
 const USUAL: Weights<OperationKind> = [
@@ -77,13 +87,33 @@ const RARE = OPERATION_KINDS.filter(
 );
 
 /** A run has few of the rare operations, and has them often. They do little alone. */
-function drawMenu(values: Values, { favourite, quota }: Subtree): Menu {
+function drawMenu(values: Values, subtree: Subtree): Menu {
+  const { favourite, quota } = subtree;
   const { random } = values;
   const rare = random.some(RARE, 0.35).map((kind) => [kind === 'setACL' ? 10 : 4, kind] as const);
   return [
     ...[...USUAL, ...rare].map(([weight, kind]) => [weight, () => [drawOperation(kind, values)]] as const),
     [9, () => drawIdiom(values, favourite)],
+    [subtree.acls > 0.5 ? 12 : 3, () => drawProbe(random, subtree)],
+    [subtree.longestPacket === undefined ? 0 : 4, () => drawLongData(values)],
     ...(quota === undefined ? [] : [[4, () => drawQuotaOperations(random, quota)] as const]),
+  ];
+}
+
+const drawLongData = (values: Values, path = '/e'): readonly OperationPlan[] => [
+  { op: 'setData', path, data: values.data(path, 1), version: -1 },
+  { op: 'getData', path, watch: false },
+];
+
+const PROBES = [...USUAL.map(([, kind]) => kind), ...RARE];
+
+/** A new znode of any kind, and operations of any kind on it and below it. */
+function drawProbe(random: RandomSource, subtree: Subtree): readonly OperationPlan[] {
+  const path = `/e/p${random.int(1, 30)}`;
+  const values = new Values(random, { ...subtree, parents: [path], paths: [path, path, `${path}/x`] });
+  return [
+    drawCreate(values, path),
+    ...Array.from({ length: 3 }, () => drawOperation(random.oneOf(PROBES), values)),
   ];
 }
 
@@ -101,7 +131,12 @@ function drawIdiom(values: Values, path: string): readonly OperationPlan[] {
       ? { op: random.oneOf(['getData', 'exists', 'getChildren'] as const), path, watch: true }
       : { op: 'addWatch', path, recursive: random.chance(0.5) };
   const op = random.oneOf(['removeWatches', 'checkWatches'] as const);
-  const unwatch: OperationPlan = { op, path, type: random.oneOf([...WATCHER_TYPES, 'any']), local: false };
+  const unwatch: OperationPlan = {
+    op,
+    path,
+    type: random.chance(0.4) ? 'any' : random.oneOf(WATCHER_TYPES),
+    local: false,
+  };
   // Most drawn multis fail somewhere. Those that put a subtree there and take it away again succeed.
   const ops = random.oneOf([
     build,

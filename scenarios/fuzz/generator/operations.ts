@@ -114,7 +114,7 @@ export function drawCreate(values: Values, path: string): OperationPlan {
     [2, { container: true }],
     [2, { ttlMs: values.ttlMs(), sequential: random.chance(0.25) }],
   ]);
-  const acl = random.chance(0.15) && { acl: values.acl() };
+  const acl = values.aclOfCreate();
   return {
     op: 'create',
     path,

@@ -1,11 +1,11 @@
 /**
- * The catalogue of the phases of a server: how a trace shows each, and how a run brings it about. `aimed` runs let every
- * operation and fault meet every phase, and `npm run tool -- reach` counts the pairs that have met.
+ * The catalogue of the phases of a server: how a trace shows each, and how a run brings it about. `aimed` runs let
+ * every operation and fault meet every phase, and `npm run tool -- reach` counts the pairs that have met.
  */
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
-import { ALL_SERVERS, crashOf, dropOf } from './builders.ts';
+import { crashOf, cutOff, disconnectOf, dropOf, LEADER } from './builders.ts';
 import { create, remove } from './clients.ts';
 import { drawCreate, drawOperation, drawSetData, EMPTY_RECONFIG } from './operations.ts';
 import type { EnsembleSettings } from './settings.ts';
@@ -39,7 +39,6 @@ export interface Cause {
   readonly operations?: readonly OperationPlan[];
 }
 
-const LEADER: readonly Target[] = [{ kind: 'leader' }];
 const on = (event: TraceEventType, fields: When['fields'] = {}): Phase['begins'] => ({ event, fields });
 
 const writes = (count: number): readonly OperationPlan[] =>
@@ -73,7 +72,7 @@ const replaceLeader = ({ values: { random } }: Occasion): Cause => ({
   faults: random.chance(0.5)
     ? [[0, crashOf(LEADER, { restartAfterMs: random.oneOf([0, 100, 600]) })]]
     : [
-        [0, { kind: 'partition', groups: [LEADER, [{ kind: 'rest' }]], oneWay: false }, 800],
+        [0, cutOff(LEADER), 800],
         [0, { kind: 'disconnect', between: [[{ kind: 'followers' }], LEADER], told: 'first' }],
       ],
   operations: writes(1),
@@ -153,7 +152,7 @@ const CATALOGUE = {
     begins: on('stoppedServing'),
     ends: ['roundStarted'],
     cause: ({ server }) => ({
-      faults: [[2, { kind: 'disconnect', between: [[server], ALL_SERVERS], told: 'both' }]],
+      faults: [[2, disconnectOf([server])]],
       operations: writes(2),
     }),
   },

@@ -131,13 +131,16 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
   };
 }
 
+const withoutFaults = (_random: RandomSource, setup: RunSetup): Schedule => ({ ...setup, faults: [] });
+
 const SCHEDULES: Readonly<Record<RunKind, (random: RandomSource, setup: RunSetup) => Schedule>> = {
-  mixed: (_dice, setup) => ({ ...setup, faults: [] }),
+  mixed: withoutFaults,
   calm,
   relay,
   laggard,
   churn,
   aimed,
+  tour: withoutFaults,
   reshuffle,
   rolling,
   deposed,
@@ -162,6 +165,14 @@ export function fitted(draft: RunDraft): RunDraft {
   if (schedule.kind === 'aimed')
     return { ...plain, actions: [], clients: clients.slice(0, 1), explorers: undefined, load: undefined };
   const few = randomFor('few actions', schedule.subSeed).oneOf([0, 0, 1, 3]);
+  // Among many faults, most requests of explorers find no server.
+  if (schedule.kind === 'tour')
+    return {
+      ...plain,
+      actions: actions.slice(0, few),
+      clients: clients.slice(0, 1),
+      explorers: schedule.subSeed,
+    };
   return {
     ...plain,
     ...(schedule.kind === 'reshuffle' && { reconfigs: schedule.subSeed }),

@@ -21,8 +21,21 @@ export type ProfileName = (typeof PROFILES)[number];
 export type ActionKind = SingleFaultName | SequenceName;
 export const ACTION_KINDS = [...SINGLE_FAULTS, ...Object.keys(SEQUENCES)] as readonly ActionKind[];
 
-/** `mixed` has drawn actions only. Each of the others has a file of its name. */
-export const RUN_KINDS = ['mixed', 'calm', 'relay', 'laggard', 'churn', 'aimed', 'reshuffle', 'rolling', 'deposed', 'stutter', 'wanderer'] as const;
+/** `mixed` has drawn actions only, and `tour` few of them and explorers. Each of the others has a file of its name. */
+export const RUN_KINDS = [
+  'mixed',
+  'calm',
+  'relay',
+  'laggard',
+  'churn',
+  'aimed',
+  'tour',
+  'reshuffle',
+  'rolling',
+  'deposed',
+  'stutter',
+  'wanderer',
+] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
 type KindWeights = Readonly<Partial<Record<ActionKind, number>>>;
@@ -203,8 +216,21 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     lateStarts: 8,
     reconfigs: 10,
     features: 25,
-    explorers: 30,
-    stories: { mixed: 31, calm: 11, relay: 12, laggard: 5, churn: 7, aimed: 18, reshuffle: 7, rolling: 1, deposed: 5, stutter: 1, wanderer: 2 },
+    explorers: 15,
+    stories: {
+      mixed: 26,
+      calm: 10,
+      relay: 11,
+      laggard: 4,
+      churn: 7,
+      aimed: 16,
+      tour: 10,
+      reshuffle: 7,
+      rolling: 1,
+      deposed: 5,
+      stutter: 1,
+      wanderer: 2,
+    },
   },
   quick: {
     ...DEFAULT,

@@ -34,6 +34,7 @@ export function drawSubtree(random: RandomSource, mayOverflow: boolean): Subtree
     parents: PARENTS,
     paths: [...Array<string>(6).fill(favourite), child, child, child, ...PARENTS, ...LEAVES],
     edges: random.oneOf([0, 0.1, 0.3]),
+    acls: random.oneOf([0.1, 0.1, 0.8]),
     longestPacket,
     quota,
     settings: {

@@ -50,7 +50,9 @@ const server = (n: number, votes: boolean): ServerSpec => ({
   learnerType: votes ? 'PARTICIPANT' : 'OBSERVER',
 });
 
-/** Every participant is in one group. A group whose weights are all 0 does not count, and the first one never is such. */
+/**
+ * Every participant is in one group. A group whose weights are all 0 does not count, and the first one never is such.
+ */
 function drawGroups(
   random: RandomSource,
   participants: readonly ServerSpec[],
@@ -80,7 +82,9 @@ export function drawExpendable(
   const expendable: ServerSpec[] = [];
   // The loss of the leader is the hardest one, so the server that leads first is often tried first.
   const leader = random.chance(0.3) ? likelyLeader(firstMembers(servers)) : undefined;
-  const candidates = random.shuffled(voters).toSorted((a, b) => Number(b.sid === leader) - Number(a.sid === leader));
+  const candidates = random
+    .shuffled(voters)
+    .toSorted((a, b) => Number(b.sid === leader) - Number(a.sid === leader));
   for (const candidate of candidates) {
     const left = voters.filter((server) => server !== candidate && !expendable.includes(server));
     const sids = new Set(left.map(({ sid }) => sid));

@@ -11,7 +11,9 @@ export interface Ground {
   readonly paths: readonly string[];
   /** The probability that an argument is an edge of its values. */
   readonly edges: number;
-  /** With it, data are often so long that a request or its reply just fits into this many bytes, or just does not. */
+  /** The probability that a znode is created with a drawn ACL. */
+  readonly acls: number;
+  /** With it, data may be so long that a request or its reply just fits into this many bytes, or just does not. */
   readonly longestPacket?: number | undefined;
 }
 
@@ -93,10 +95,11 @@ export class Values {
     return this.random.oneOf(this.#isEdge() ? [0, MAX_INT] : [-1, -1, -1, 0, 1, 2]);
   }
 
-  data(path: string): DataPlan {
+  /** A request that is too long costs the connection and all requests behind it, so `long` is mostly small. */
+  data(path: string, long = 0.05): DataPlan {
     const { random } = this;
     const { longestPacket } = this.#ground;
-    if (longestPacket !== undefined && random.chance(0.3)) {
+    if (longestPacket !== undefined && random.chance(long)) {
       const around = random.oneOf([
         SET_BYTES + path.length,
         CREATE_BYTES + path.length,
@@ -124,13 +127,17 @@ export class Values {
       : this.random.ms(100, 2000);
   }
 
+  aclOfCreate(): { readonly acl?: readonly Acl[] } {
+    return this.random.chance(this.#ground.acls) ? { acl: this.acl() } : {};
+  }
+
   /** Any permissions. Mostly somebody may change them again. */
   acl(): readonly Acl[] {
     const { random } = this;
-    const own = authenticated(random.oneOf([ALL_PERMS, random.int(1, ALL_PERMS)]));
+    const own = authenticated(random.int(1, ALL_PERMS));
     const others = anyone(random.int(0, 15) + (random.chance(0.8) ? ADMIN : 0));
     if (!random.chance(RARE_ARGUMENT_EDGES))
-      return random.oneOf([[anyone(ALL_PERMS)], [others], [own, others], [own, anyone(ADMIN)]]);
+      return random.oneOf([[others], [others], [own, others], [own, anyone(ADMIN)]]);
     const entry = (scheme: string, id: string): Acl => ({ perms: own.perms, scheme, id });
     return random.oneOf([
       [],

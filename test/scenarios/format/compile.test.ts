@@ -292,6 +292,9 @@ describe('a client', () => {
     ['get: /a', { op: 'getData', path: '/a', watch: false }],
     ['exists: /a, watch: true', { op: 'exists', path: '/a', watch: true }],
     ['children: /, watch: true', { op: 'getChildren', path: '/', watch: true }],
+    ["set: { unchecked: '' }", { op: 'setData', path: '', data: { kind: 'none' }, version: -1 }],
+    ['delete: { unchecked: / }', { op: 'delete', path: '/', version: -1 }],
+    ['children: /, withStat: true', { op: 'getChildren', path: '/', watch: false, withStat: true }],
     ['sync: /', { op: 'sync', path: '/' }],
     ['close: session', { op: 'close' }],
     [

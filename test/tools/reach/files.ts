@@ -12,12 +12,18 @@ export interface LocatedBranch extends Branch {
   readonly sourceLine: number;
 }
 
-/** The branches of all files of protocol/ in the repository `root`, which must be built. */
-export function protocolBranches(root: string, coverage: readonly Profiler.ScriptCoverage[]): readonly LocatedBranch[] {
-  const files = readdirSync(join(root, 'protocol'), { recursive: true, encoding: 'utf8' })
+const protocolFiles = (root: string): readonly string[] =>
+  readdirSync(join(root, 'protocol'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => name.replaceAll(sep, '/'))
     .sort((a, b) => (a < b ? -1 : 1));
+
+/** The branches of files of protocol/ in the repository `root`, which must be built. */
+export function protocolBranches(
+  root: string,
+  coverage: readonly Profiler.ScriptCoverage[],
+  files = protocolFiles(root),
+): readonly LocatedBranch[] {
   return files.flatMap((file) => {
     const compiled = join(root, 'dist/protocol', file.replace(/ts$/, 'js'));
     const source = readFileSync(compiled, 'utf8');
@@ -26,7 +32,10 @@ export function protocolBranches(root: string, coverage: readonly Profiler.Scrip
     const functions = coverage.find(({ url }) => url === pathToFileURL(compiled).href)?.functions ?? [];
     return branchesOf(source, counterOf(functions, source.length)).map((branch) => {
       const entry = map.findEntry(branch.line, branch.column);
-      return Object.assign(branch, { file, sourceLine: 'originalLine' in entry ? entry.originalLine + 1 : 0 });
+      return Object.assign(branch, {
+        file,
+        sourceLine: 'originalLine' in entry ? entry.originalLine + 1 : 0,
+      });
     });
   });
 }

@@ -25,6 +25,11 @@ describe('a resumed campaign', () => {
     expect(resumedSettings(STARTED, given)).toEqual(STARTED);
   });
 
+  it('takes its profile file as this build reads it, if another build has started it', () => {
+    const given = { profile: 'mine.yaml', profileContent: PROFILE.clocks };
+    expect(resumedSettings(STARTED, given, true)).toEqual({ ...STARTED, ...given });
+  });
+
   it('accepts more runs or more time', () => {
     expect(resumedSettings(STARTED, { length: { runs: 401 } }).length).toEqual({ runs: 401 });
     const timed = { ...STARTED, length: { timeMs: 1000 } };

@@ -69,9 +69,34 @@ describe('Drawn runs', () => {
     ).toBe(true);
   });
 
-  it('with explorers have every operation that a fault can influence, containers and znodes with a ttl', () => {
+  it('that are aimed let most faults and operations come when their phase begins', () => {
+    const plans = plansOf({ stories: { aimed: 1 } }, 12);
+    const waiting = plans.flatMap(({ timeline }) =>
+      timeline.filter(({ trigger, ending }) => trigger.kind === 'when' || ending?.kind === 'untilEvent'),
+    );
+    const come = eventsOf(plans).filter(
+      (event) => (event.type === 'fault' || event.type === 'faultEnded') && event.cause.startsWith('when'),
+    );
+    expect(waiting.length).toBeGreaterThan(50);
+    expect(come.length / waiting.length).toBeGreaterThan(0.6);
+  });
+
+  it('have server ids from 0 to 254, and observers with lower ones than voters', () => {
+    const ensembles = plansOf({ serverIds: 100, observers: [[1, 1]] }, 30).map(
+      ({ ensemble }) => ensemble.servers,
+    );
+    const sids = ensembles.flatMap((servers) => servers.map(({ sid }) => sid));
+    expect(sids).toEqual(expect.arrayContaining([0, 127, 128, 254]));
+    expect(
+      ensembles.some((servers) =>
+        servers.some((one) => one.learnerType === 'OBSERVER' && servers.every(({ sid }) => sid >= one.sid)),
+      ),
+    ).toBe(true);
+  });
+
+  it('with explorers have every operation, containers and znodes with a ttl', () => {
     const text = JSON.stringify(plansOf({ explorers: 100, reconfigs: 30 }, 60).map(({ clients }) => clients));
-    expect(OPERATION_KINDS.filter((kind) => !text.includes(`"op":"${kind}"`))).toEqual(['whoAmI']);
+    expect(OPERATION_KINDS.filter((kind) => !text.includes(`"op":"${kind}"`))).toEqual([]);
     expect(text).toContain('"container":true');
     expect(text).toContain('"ttlMs"');
   });
