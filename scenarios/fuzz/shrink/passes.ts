@@ -36,8 +36,8 @@ export type Pass = (plan: () => RunPlan, attempt: Attempt, course: () => Course 
 
 /** First what needs no search. Then servers, clients and faults, as fewer of them make every later attempt faster. */
 export const PASSES: readonly Pass[] = [
-  inspections,
   unusedParts,
+  inspections,
   threeServers,
   majority,
   servers,

@@ -25,12 +25,15 @@ const firstRuns = new Map<string, readonly PromiseResult[]>();
 const firstFailuresOf = (issue: string) => getOrAdd(firstRuns, issue, () => failuresOf(issue, '1'));
 const shapesIn = (failures: readonly Pick<PromiseResult, 'shape'>[]) => failures.map(({ shape }) => shape);
 
+/** No run of Zabsim 0.1.0 could fail as these defects do. */
+const NEVER_STORED = ['ZOOKEEPER-1427'];
+
 describe('the shape of a known defect', () => {
   it.each(defectNames())('does not depend on the seed, and is that of stored failures: %s', (issue) => {
     const failures = [...firstFailuresOf(issue), ...failuresOf(issue, '2'), ...failuresOf(issue, 'three')];
     const shapes = [...new Set(shapesIn(failures))];
     expect(shapes).toHaveLength(1);
-    expect(shapesIn(STORED_EVIDENCE)).toContain(shapes[0]);
+    expect(shapesIn(STORED_EVIDENCE).includes(shapes[0])).toBe(!NEVER_STORED.includes(issue));
   });
 
   it('differs between defects with different evidence', () => {
