@@ -9,7 +9,6 @@ import * as rules from '../rules/crash-recovery.ts';
 import type { KnownHistory } from '../state/expected-states.ts';
 import type { DiskInspection, Restored, TrialSnapshot } from '../state/inspection.ts';
 import { CONFIG_NODE } from '../state/model/argument-rules.ts';
-import type { Difference } from '../state/model/differences.ts';
 import { digestReported } from '../state/model/state-differences.ts';
 
 type Recovered = EventOf<'recovered'>;
@@ -35,7 +34,10 @@ export class TrialRecoveries extends CheckerPart {
     if ('refusal' in outcome) return this.#judge(scope, rules.snapshotRefused.with({ ...trial, ...outcome }));
     const history = this.context.states.historyOf(last.zxid);
     if (history === undefined) return;
-    const difference = this.#differs(outcome, history);
+    const { database, digestMismatch } = outcome;
+    const difference =
+      this.context.states.differs(database, history) ??
+      (digestMismatch === undefined ? undefined : digestReported.with({ zxid: digestMismatch }));
     this.#judge(scope, difference && rules.snapshotRestoresOtherState.with({ ...trial, difference }));
   }
 
@@ -55,11 +57,6 @@ export class TrialRecoveries extends CheckerPart {
 
   #judge(scope: Scope, violation: Violation | undefined): void {
     this.expect(violation === undefined, () => [scope, defined(violation, 'a violation')]);
-  }
-
-  #differs({ database, digestMismatch: zxid }: Restored, history: KnownHistory): Difference | undefined {
-    const difference = this.context.states.differs(database, history);
-    return difference ?? (zxid === undefined ? undefined : digestReported.with({ zxid }));
   }
 
   /** A restart finds all committed txns that the disk has reported as durable. */
@@ -102,7 +99,7 @@ export class TrialRecoveries extends CheckerPart {
     const { snapshotZxid, lastZxid } = recovered;
     const history = this.context.states.historyOf(snapshotZxid, restored.replayed);
     if (history === undefined) return undefined;
-    const difference = this.#differs(restored, history);
+    const difference = this.context.states.differs(restored.database, history);
     if (difference !== undefined)
       return rules.wouldRestoreOtherState.with({ server, crash, snapshotZxid, lastZxid, difference });
     const reconfig = this.#hasDamage ? NO_TXNS : this.#lastReconfigIn(history);
