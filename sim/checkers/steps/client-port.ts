@@ -243,7 +243,8 @@ class ClientConnection implements End {
     this.#isAccepted = true;
     this.#touch();
     if (!this.#isResumed) return;
-    if (this.#isForeign)
+    // Without local sessions, ZooKeeper accepts any session that its tree does not have.
+    if (this.#isForeign && server.context.plan.ensemble.localSessionsEnabled)
       server.fail(PROMISE, rules.readOnlyTookSession.with({ server: server.party, sessionId }), {
         sessions: [sessionId],
       });

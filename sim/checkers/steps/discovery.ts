@@ -1,5 +1,5 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import { epochOf, makeZxid, type Zxid } from '../../../protocol/zxid.ts';
+import { epochOf, LOST_DATA, makeZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from '../rules/steps/one-leader-per-epoch.ts';
 import type { History, Server } from './roles.ts';
@@ -51,7 +51,7 @@ export class Discovery {
     if (currentEpoch === -1) return false;
     const own = this.#history;
     const isAhead = own && (currentEpoch - own.peerEpoch || zxid - own.zxid) > 0;
-    if (isAhead !== true) this.#add('ACKEPOCH', learner, isAhead === false);
+    if (isAhead !== true && zxid !== LOST_DATA) this.#add('ACKEPOCH', learner, isAhead === false);
     return isAhead !== false;
   }
 

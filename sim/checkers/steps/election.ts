@@ -1,4 +1,5 @@
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
+import { LOST_DATA } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -27,6 +28,8 @@ interface Heard extends rules.Vote {
 export class Election {
   /** The first vote of its last election. */
   ownVote: rules.Vote | undefined;
+  /** After a SNAP, the disk may still have the end of a history that the server has given up. */
+  hasInstalledSnapshot = false;
   readonly #server: Server;
   #state: ServerState = 'LOOKING';
   /** What its notifications have to say. Undefined between two elections if that is not known. */
@@ -85,16 +88,18 @@ export class Election {
   /** A server that hides a part of its history may elect a leader that lacks committed txns. */
   #coversItsDisk(vote: rules.Vote): void {
     const server = this.#server;
-    if (vote.leader !== server.party) return;
+    if (vote.leader !== server.party || vote.zxid === LOST_DATA || this.hasInstalledSnapshot) return;
     const { disks, log } = server.context;
     const onDisk = disks.of(server.party);
     const isCovered =
+      vote.zxid >= onDisk ||
       !log.isPrefix(vote.zxid, onDisk) ||
       log.isPrefix(onDisk, vote.zxid) ||
       !server.context.plan.ensemble.forceSync ||
       log.isForked ||
       server.mayHave('treeStaysBehindItsLog') ||
       server.mayHave('syncedTxnsAreAppliedLate') ||
+      server.mayHave('pendingTxnsForgottenAtNewLeader') ||
       server.mayHave('logOutlivesItsRole');
     server.expect(PROMISE, isCovered, () =>
       rules.voteBehindDisk.with({ server: server.party, vote, onDisk }),
@@ -267,5 +272,6 @@ const isSame = (a: rules.Vote, b: rules.Vote): boolean =>
 const isBetter = (a: rules.Vote, b: rules.Vote): boolean =>
   (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
 
-const isEligible = ({ leader }: rules.Vote, members: Members): boolean =>
-  members.isVoter(leader) && members.committed.weightOf(leader) > 0;
+/** A server that has lost its data may only join an established leader. */
+const isEligible = ({ leader, zxid }: rules.Vote, members: Members): boolean =>
+  zxid !== LOST_DATA && members.isVoter(leader) && members.committed.weightOf(leader) > 0;

@@ -125,6 +125,10 @@ export class Steps extends TraceReader implements DetailSink {
 
   #ofElections(): EventHandlers {
     return {
+      snapshotInstalled: (party) => {
+        const election = this.#servers.get(party)?.election;
+        if (election !== undefined) election.hasInstalledSnapshot = true;
+      },
       roundStarted: (party) => this.#servers.get(party)?.election.onRoundStarted(),
       voteChanged: (party, vote) => this.#servers.get(party)?.election.onVoteChanged(vote),
       elected: (party, event) => this.#servers.get(party)?.onElected(event),
@@ -214,7 +218,8 @@ export class Steps extends TraceReader implements DetailSink {
       },
       sessionMovedRefused: (party, { sessionId }) => {
         this.#servers.get(party)?.clientPort.mayClose(sessionId);
-        this.#leaderOf(party)?.owners.onRefused(sessionId, party);
+        // With two clients, a server may take the other one's refusal for that of its own request.
+        if (!this.#users.isShared(sessionId)) this.#leaderOf(party)?.owners.onRefused(sessionId, party);
       },
     };
   }

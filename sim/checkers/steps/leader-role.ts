@@ -165,13 +165,20 @@ export class LeaderRole implements Role, LinkOwner {
     this.isOver = true;
     if (this.#hasOtherReason) return;
     if (established === undefined) {
-      server.hasWaited('quorum', this.#phaseBegan, server.initLimit, reason);
+      server.hasWaited('quorum', this.#phaseBegan, this.#shortestWait, reason);
       this.#endPhase();
     }
     const followers = established === undefined ? this.discovery.answered : this.#synced(established);
     server.expect('liveness', server.members?.isQuorum(followers) !== true, () =>
       rules.quorumGivenUp.with({ server: server.party, followers: followers.map(partySid), reason }),
     );
+  }
+
+  /** A voter that looks for a leader again may end the wait for the epoch early (Leader.reportLookingSid). */
+  get #shortestWait(): Micros {
+    const { initLimit, context } = this.server;
+    if (this.discovery.epoch !== undefined) return initLimit;
+    return Math.min(initLimit, fromMs(context.plan.ensemble.maxTimeToWaitForEpoch));
   }
 
   /** With `dns`, its own name may not resolve. */

@@ -6,7 +6,7 @@ import { roundedMs, setText, votersText, type Words } from '../../words.ts';
 
 /** What a server waits for, and the name of its limit. */
 const WAITS = {
-  quorum: ['a quorum of learners', 'initLimit'],
+  quorum: ['a quorum of learners', 'its limit'],
   joiningLearner: ['a packet of the synchronizing', 'initLimit'],
   learner: ['a packet of', 'syncLimit'],
   ack: ['an ACK of', 'syncLimit and half a tick'],

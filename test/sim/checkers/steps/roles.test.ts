@@ -41,6 +41,12 @@ describe('a new leader', () => {
     expect(new StepTrace().win().wait(ms).endRole().broken).toEqual(broken);
   });
 
+  it('may give up after maxTimeToWaitForEpoch', () => {
+    const waits = (ms: number): StepTrace =>
+      new StepTrace({ maxTimeToWaitForEpoch: TICK }).win().wait(ms).endRole();
+    expect([waits(TICK).broken, waits(TICK / 2).broken]).toEqual([[], ['gave-up-early']]);
+  });
+
   it('does not give up if a quorum has answered', () => {
     expect(
       new StepTrace()

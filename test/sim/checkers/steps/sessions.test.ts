@@ -28,7 +28,8 @@ const accept = (steps: StepTrace): StepTrace => steps.open(ALICE, 'client').read
 
 describe('a server', () => {
   const serving = (): StepTrace => new StepTrace().serve();
-  const readOnly = (): StepTrace => new StepTrace().emit({ type: 'servingReadOnly', lastZxid: NO_TXNS });
+  const readOnly = (): StepTrace =>
+    new StepTrace({ localSessionsEnabled: true }).emit({ type: 'servingReadOnly', lastZxid: NO_TXNS });
   const create = (steps: StepTrace): StepTrace =>
     steps
       .open(ALICE, 'client')
