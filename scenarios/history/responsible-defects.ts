@@ -120,13 +120,32 @@ class DefectSearch {
     for (const defect of suspects)
       if ((yield* this.#brokenWithout([defect], promise)) === undefined) needed.push(defect);
     if (needed.length === 0) return { defects: yield* this.#smallestRepair(suspects, promise), how: 'each' };
-    if (needed.length === 1) return { defects: needed };
+    if (needed.length === 1) return yield* this.#aloneOrOthers(needed, suspects, promise);
     const sufficient: string[] = [];
     for (const defect of needed)
       if (yield* this.#breaksAlone(defect, suspects, promise)) sufficient.push(defect);
     const defects =
       sufficient.length === 1 ? sufficient : yield* this.#neededByAllSeeds(needed, suspects, promise);
     return defects.length === 1 ? { defects } : { defects, how: 'together' };
+  }
+
+  /**
+   * The run needs only this one of the suspects. It may still have only shifted the timing, for several others of which
+   * each does the harm. Then it does not break the promise alone, and other seeds break it without this defect.
+   */
+  *#aloneOrOthers(
+    needed: readonly string[],
+    suspects: readonly string[],
+    promise: PromiseResult,
+  ): Reruns<BrokenBy> {
+    const others = suspects.filter((suspect) => !needed.includes(suspect));
+    const isInnocent =
+      others.length > 1 &&
+      (yield* this.#brokenWithout(others, promise)) === undefined &&
+      (yield* this.#recursWithout(needed, promise));
+    return isInnocent
+      ? { defects: yield* this.#smallestRepair(others, promise), how: 'each' }
+      : { defects: needed };
   }
 
   /** A defect has only shifted the timing of this seed if the others fail in the same way with another seed. */

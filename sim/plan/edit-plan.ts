@@ -1,24 +1,25 @@
-import type { ServerSpec } from '../../protocol/config.ts';
+import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
+import { fieldsOfEvent } from '../trace/event-fields.ts';
+import { isServer, partySid } from '../trace/party.ts';
 import { asTimeline } from './chain.ts';
 import type { Activity, ClientPlan, OperationPlan } from './client-plan.ts';
-import type { Ending, Fault, Target, TimelineEntry, Trigger } from './fault-plan.ts';
+import type { Ending, Fault, Target, TimelineEntry, Trigger, When } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
 import { scenarioNames } from './text/names.ts';
 
 /**
  * The plan with only these servers. Faults that aim at a removed server are removed too, and so is what
- * reconfigurations say about it. A client that knew only removed servers now knows all. Undefined if the result would
- * be no ensemble: it has no participant, or a group has lost one.
+ * groups, reconfigurations and other zoo.cfg files say about it. A client that knew only removed servers now knows all.
+ * Undefined if the result would be no ensemble, because no participant with a weight is left.
  */
 export function withServers(plan: RunPlan, servers: readonly ServerSpec[]): RunPlan | undefined {
   const { ensemble, serverReleases, sites, startLater } = plan;
   const left = servers.map(({ sid }) => sid);
   const isRemoved = ({ sid }: { readonly sid: Sid }): boolean => !left.includes(sid);
-  const losesVoters = ensemble.servers.some((one) => one.learnerType === 'PARTICIPANT' && isRemoved(one));
-  const breaksGroup = ensemble.groups !== undefined && losesVoters;
-  const isVoter = ({ learnerType, joins }: ServerSpec): boolean => learnerType === 'PARTICIPANT' && !joins;
-  if (breaksGroup || !servers.some(isVoter)) return undefined;
+  const isVoter = ({ sid, learnerType, joins }: ServerSpec): boolean =>
+    learnerType === 'PARTICIPANT' && !joins && ensemble.weights?.get(sid) !== 0;
+  if (!servers.some(isVoter)) return undefined;
   const clients = plan.clients.map((client) => {
     const known = client.servers.filter((sid) => left.includes(sid));
     const activities = client.activities.flatMap((activity) => {
@@ -29,8 +30,9 @@ export function withServers(plan: RunPlan, servers: readonly ServerSpec[]): RunP
   });
   const smaller = {
     ...plan,
-    ensemble: { ...ensemble, servers },
+    ensemble: { ...ensemble, servers, ...groupsWith(ensemble, left) },
     clients,
+    timeline: plan.timeline.map((entry) => ({ ...entry, fault: withMembers(entry.fault, left) })),
     clocks: plan.clocks.filter((clock) => !isRemoved(clock)),
     ...(sites && {
       sites: sites.map((site) => ({ ...site, servers: site.servers.filter((sid) => left.includes(sid)) })),
@@ -40,6 +42,25 @@ export function withServers(plan: RunPlan, servers: readonly ServerSpec[]): RunP
   };
   return withoutTargets(smaller, (target) => target.kind === 'server' && isRemoved(target));
 }
+
+/** The groups and weights of only these servers. A group that has lost all its servers is gone. */
+function groupsWith(
+  { groups, weights }: EnsembleConfig,
+  left: readonly Sid[],
+): Pick<EnsembleConfig, 'groups' | 'weights'> {
+  const smaller = [...(groups ?? [])].map(
+    ([group, sids]) => [group, sids.filter((sid) => left.includes(sid))] as const,
+  );
+  return {
+    ...(groups && { groups: new Map(smaller.filter(([, sids]) => sids.length > 0)) }),
+    ...(weights && { weights: new Map([...weights].filter(([sid]) => left.includes(sid))) }),
+  };
+}
+
+const withMembers = (fault: Fault, left: readonly Sid[]): Fault =>
+  fault.kind === 'restart' && fault.members !== undefined
+    ? { ...fault, members: fault.members.filter((sid) => left.includes(sid)) }
+    : fault;
 
 /** Undefined for a reconfiguration that is only about removed servers. `left`: those that are not removed. */
 function withoutMembers(operation: OperationPlan, left: readonly Sid[]): OperationPlan | undefined {
@@ -111,6 +132,29 @@ export function mapTargets(
   if ('between' in fault)
     return { ...fault, between: [change(fault.between[0], 0), change(fault.between[1], 1)] };
   return { ...fault, target: change(fault.target, 0) };
+}
+
+/** The entry with other servers in its targets, and in the events that it waits for. */
+export function withSubstitutes(entry: TimelineEntry, substituteOf: (sid: Sid) => Sid): TimelineEntry {
+  const target = (one: Target): Target =>
+    one.kind === 'server' ? { ...one, sid: substituteOf(one.sid) } : one;
+  const when = ({ event, fields, on }: When): Pick<When, 'fields' | 'on'> => {
+    const kinds = fieldsOfEvent(event);
+    const substituted = Object.entries(fields).map(([name, value]) => {
+      const isOfServer = kinds.get(name) === 'server' || kinds.get(name) === 'party';
+      return [name, isOfServer && isServer(Number(value)) ? substituteOf(partySid(Number(value))) : value];
+    });
+    return { fields: Object.fromEntries(substituted) as When['fields'], on: on && target(on) };
+  };
+  const moment = <Moment extends Trigger | Ending | undefined>(one: Moment): Moment =>
+    one !== undefined && 'event' in one ? { ...one, ...when(one) } : one;
+  const fault = mapTargets(entry.fault, (targets) => targets.map(target));
+  return {
+    ...entry,
+    trigger: moment(entry.trigger),
+    ending: moment(entry.ending),
+    fault: fault.kind === 'copyData' ? { ...fault, source: target(fault.source) } : fault,
+  };
 }
 
 type IsRemoved = (target: Target) => boolean;

@@ -3,14 +3,12 @@ import type { Sid } from '../../../protocol/ids.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Ending, Fault, Target, TimelineEntry, Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
-import { fieldsOfEvent } from '../../../sim/trace/event-fields.ts';
-import { isServer, partySid } from '../../../sim/trace/party.ts';
 import { withShortHosts } from '../names.ts';
 import { defaultSettlingMs } from '../scenario.ts';
-import { mapTargets, withTimeline } from '../../../sim/plan/edit-plan.ts';
+import { withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
 import { withTimes } from '../distribution.ts';
@@ -42,7 +40,7 @@ export function replaceEnsemble(
     return substitutes.get(sid) ?? sid;
   };
   const stretched = stretchTimes(plan, stretchFactor(plan, ensemble));
-  const timeline = stretched.timeline.map((entry) => withServers(entry, substituteOf));
+  const timeline = stretched.timeline.map((entry) => withSubstitutes(entry, substituteOf));
   const missing = own.servers.findLast(
     ({ sid, learnerType }) => !substitutes.has(sid) && (needed.has(sid) || learnerType === 'OBSERVER'),
   );
@@ -136,28 +134,6 @@ function serversOf(
     .filter((sid) => reachable.includes(sid));
   const isChosen = client.servers.length < own.length && known.length > 0;
   return isChosen ? known : reachable;
-}
-
-function withServers(entry: TimelineEntry, substituteOf: (sid: Sid) => Sid): TimelineEntry {
-  const target = (one: Target): Target =>
-    one.kind === 'server' ? { ...one, sid: substituteOf(one.sid) } : one;
-  const when = ({ event, fields, on }: When): Pick<When, 'fields' | 'on'> => {
-    const kinds = fieldsOfEvent(event);
-    const substituted = Object.entries(fields).map(([name, value]) => {
-      const isOfServer = kinds.get(name) === 'server' || kinds.get(name) === 'party';
-      return [name, isOfServer && isServer(Number(value)) ? substituteOf(partySid(Number(value))) : value];
-    });
-    return { fields: Object.fromEntries(substituted) as When['fields'], on: on && target(on) };
-  };
-  const moment = <Moment extends Trigger | Ending | undefined>(one: Moment): Moment =>
-    one !== undefined && 'event' in one ? { ...one, ...when(one) } : one;
-  const fault = mapTargets(entry.fault, (targets) => targets.map(target));
-  return {
-    ...entry,
-    trigger: moment(entry.trigger),
-    ending: moment(entry.ending),
-    fault: fault.kind === 'copyData' ? { ...fault, source: target(fault.source) } : fault,
-  };
 }
 
 /** The server of another ensemble that takes the place of each server of a scenario, if there is one. */

@@ -362,7 +362,7 @@ export const PROFILE: Readonly<Record<ProfileName, Profile>> = {
     world: 80,
     lastRestarts: 70,
     explorers: 10,
-    stories: { mixed: 40, relay: 28, churn: 10, deposed: 22 },
+    stories: { mixed: 30, relay: 28, churn: 10, deposed: 32 },
   },
   reconfig: {
     ...DEFAULT,

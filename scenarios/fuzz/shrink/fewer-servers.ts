@@ -1,8 +1,9 @@
+import type { Sid } from '../../../protocol/ids.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import type { Fault, Target, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { RandomSource } from '../generator/random-source.ts';
-import { mapTargets, withServers, withTimeline } from '../../../sim/plan/edit-plan.ts';
+import { mapTargets, withServers, withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { minimizeList } from './minimize.ts';
 import type { Attempt } from './passes.ts';
 import { withoutGroups } from './defaults.ts';
@@ -14,43 +15,75 @@ export const FEW_SERVERS = 3;
 
 type Servers = RunPlan['ensemble']['servers'];
 
-/** Tries every three participants. */
-export function threeServers(plan: () => RunPlan, attempt: Attempt): void {
-  if (plan().ensemble.servers.length <= FEW_SERVERS) return;
-  for (const three of triples(plan().ensemble.servers.filter(isVoter)))
-    if (attemptWith(plan(), three, attempt)) return;
+/** All that five voters have. Nine have 84, and each attempt with a plan that is still whole takes long. */
+const MOST_TRIPLES = 10;
+
+/**
+ * Tries three voters, first those that lead first. Then it tries all voters, without observers and servers that join.
+ */
+export function onlyVoters(plan: () => RunPlan, attempt: Attempt): void {
+  const { servers: all } = plan().ensemble;
+  if (all.length <= FEW_SERVERS) return;
+  const voters = all.filter(isVoter);
+  for (const left of [...triples(voters).toReversed().slice(0, MOST_TRIPLES), voters])
+    if (left.length < all.length && attemptWith(plan(), left, attempt)) return;
 }
 
-/** Removes adjacent servers, then any two: quorums often stay the same only if two servers are removed. */
+/** Removes adjacent servers, then any two voters: quorums often stay the same only if two are removed. */
 export function servers(plan: () => RunPlan, attempt: Attempt): void {
   minimizeList(plan().ensemble.servers, (left) => attemptWith(plan(), left, attempt));
-  for (const first of plan().ensemble.servers)
-    for (const second of plan().ensemble.servers) {
+  const voters = plan().ensemble.servers.filter(isVoter);
+  for (const [index, first] of voters.entries())
+    for (const second of voters.slice(index + 1)) {
       const left = plan().ensemble.servers.filter((one) => one !== first && one !== second);
-      if (first.sid < second.sid && left.length === plan().ensemble.servers.length - 2)
-        attemptWith(plan(), left, attempt);
+      if (left.length === plan().ensemble.servers.length - 2) attemptWith(plan(), left, attempt);
     }
 }
 
-const MAX_VARIANTS = 300;
+/** So many variants in a row may keep the promise before the search gives up. */
+const MAX_VARIANTS = 150;
 
 /**
- * Tries random variants of the plan on three servers. With fewer servers another one becomes leader, faults that
- * aim at roles hit other servers, and fewer messages are sent, so the plan as it is often no longer fails
- * although the defect needs only three servers. A variant may aim faults at other servers, connect clients to
- * another server, count other events, and wait longer.
+ * Tries random variants of the plan with fewer servers. With fewer servers another one becomes leader, faults that aim
+ * at roles hit other servers, and fewer messages are sent, so the plan as it is often no longer fails although the
+ * defect does not need these servers. In a variant, servers that stay may take the parts of those that go. It may also
+ * aim faults at other servers, connect clients to another server, count other events, and wait longer.
  */
-export function threeServersVaried(plan: () => RunPlan, attempt: Attempt): void {
-  const { servers: all } = plan().ensemble;
-  if (all.length <= FEW_SERVERS) return;
+export function serversVaried(plan: () => RunPlan, attempt: Attempt): void {
   const streams = new Random('shrink');
-  for (let variant = 0; variant < MAX_VARIANTS; variant++) {
+  for (let variant = 0; variant < MAX_VARIANTS && plan().ensemble.servers.length > FEW_SERVERS; variant++) {
     const random = new RandomSource(streams.stream(`telling/${variant}`));
-    const three = random.shuffled(all).slice(0, FEW_SERVERS);
-    const inOrder = all.filter((server) => three.includes(server));
-    const smaller = withServers(withoutGroups(plan()), inOrder);
-    if (smaller !== undefined && attempt(varied(smaller, random))) return;
+    const left = drawServers(plan(), random);
+    const recast = random.chance(0.5) ? withUnderstudies(plan(), left, random) : plan();
+    const smaller = withServers(random.chance(0.5) ? withoutGroups(recast) : recast, left);
+    if (smaller !== undefined && attempt(varied(smaller, random))) variant = -1;
   }
+}
+
+/** Three servers, or all but one or two: a defect may need an observer, a server that joins, or five voters. */
+function drawServers({ ensemble: { servers: all } }: RunPlan, random: RandomSource): Servers {
+  const count = Math.max(FEW_SERVERS, random.oneOf([0, all.length - 2, all.length - 1]));
+  const left = random.shuffled(all).slice(0, count);
+  return all.filter((server) => left.includes(server));
+}
+
+/** Faults and clients that name a server which goes name one of these instead, of the same kind if there is one. */
+function withUnderstudies(plan: RunPlan, left: Servers, random: RandomSource): RunPlan {
+  const understudies = new Map(
+    plan.ensemble.servers.map((server) => {
+      const alike = left.filter((one) => isVoter(one) === isVoter(server));
+      return [
+        server.sid,
+        left.includes(server) ? server.sid : (random.anyOf(alike) ?? random.oneOf(left)).sid,
+      ];
+    }),
+  );
+  const substituteOf = (sid: Sid): Sid => understudies.get(sid) ?? sid;
+  return {
+    ...plan,
+    clients: plan.clients.map((one) => ({ ...one, servers: [...new Set(one.servers.map(substituteOf))] })),
+    timeline: plan.timeline.map((entry) => withSubstitutes(entry, substituteOf)),
+  };
 }
 
 /** Changes each part with a probability of one half. */
@@ -105,12 +138,14 @@ function withLongerWait(plan: RunPlan, random: RandomSource): RunPlan {
   return moved(plan, (ms) => (ms < fromMs ? ms : ms + byMs));
 }
 
-const isVoter = ({ learnerType }: Servers[number]): boolean => learnerType === 'PARTICIPANT';
+const isVoter = ({ learnerType, joins }: Servers[number]): boolean => learnerType === 'PARTICIPANT' && !joins;
 
-function attemptWith(plan: RunPlan, left: Servers, attempt: Attempt): boolean {
-  const smaller = withServers(left.length <= FEW_SERVERS ? withoutGroups(plan) : plan, left);
-  return smaller !== undefined && attempt(smaller);
-}
+/** Tries plain majorities first, as groups of few servers seldom matter. */
+const attemptWith = (plan: RunPlan, left: Servers, attempt: Attempt): boolean =>
+  [withoutGroups(plan), plan].some((base) => {
+    const smaller = withServers(base, left);
+    return smaller !== undefined && attempt(smaller);
+  });
 
 const triples = (servers: Servers): readonly Servers[] =>
   servers.flatMap((one, first) =>

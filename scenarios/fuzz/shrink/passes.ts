@@ -10,7 +10,8 @@ import {
   withEntry,
   withTimeline,
 } from '../../../sim/plan/edit-plan.ts';
-import { servers, threeServers, threeServersVaried } from './fewer-servers.ts';
+import { onlyVoters, servers, serversVaried } from './fewer-servers.ts';
+import { usualIds } from './usual-ids.ts';
 import { minimizeList } from './minimize.ts';
 import { duration, endings, repetitions, times, triggers, unusedParts, waits } from './times.ts';
 import { sample } from '../../../sim/kernel/distributions.ts';
@@ -34,19 +35,23 @@ export interface Course {
  */
 export type Pass = (plan: () => RunPlan, attempt: Attempt, course: () => Course | undefined) => void;
 
-/** First what needs no search. Then servers, clients and faults, as fewer of them make every later attempt faster. */
+/**
+ * First what needs no search. Then clients, faults and servers, as fewer of them make every later attempt faster. A
+ * failure with few faults depends on fewer coincidences, so it more often survives the loss of a server.
+ */
 export const PASSES: readonly Pass[] = [
   unusedParts,
   inspections,
-  threeServers,
+  onlyVoters,
   majority,
-  servers,
   clients,
+  timelineEntries,
+  servers,
   activities,
   operations,
-  timelineEntries,
   drawnTargets,
-  threeServersVaried,
+  serversVaried,
+  joinedClients,
   duration,
   waits,
   repetitions,
@@ -57,6 +62,7 @@ export const PASSES: readonly Pass[] = [
   settings,
   constants,
   clientSettings,
+  usualIds,
 ];
 
 /** These passes nearly always find a little more to gain. */
@@ -74,6 +80,30 @@ function timelineEntries(plan: () => RunPlan, attempt: Attempt): void {
 
 function clients(plan: () => RunPlan, attempt: Attempt): void {
   minimizeList(plan().clients, (left) => attempt(withClients(plan(), left)));
+}
+
+/** One client does the work of two. A failure often needs the requests of a client, but not its session. */
+function joinedClients(plan: () => RunPlan, attempt: Attempt): void {
+  for (const { name } of plan().clients.toReversed()) {
+    const gone = plan().clients.find((one) => one.name === name);
+    const others = plan().clients.filter((one) => one !== gone);
+    if (gone === undefined || gone.activities.length === 0) continue;
+    const joined = (heir: ClientPlan): ClientPlan => ({
+      ...heir,
+      startMs: Math.min(heir.startMs, gone.startMs),
+      activities: [...heir.activities, ...gone.activities],
+    });
+    for (const heir of others)
+      if (
+        attempt(
+          withClients(
+            plan(),
+            others.map((one) => (one === heir ? joined(one) : one)),
+          ),
+        )
+      )
+        break;
+  }
 }
 
 /** A named server instead of a drawn one: a draw among fewer servers would choose another one. */

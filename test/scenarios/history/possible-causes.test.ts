@@ -30,15 +30,19 @@ it('allows each defect to break the promise that its scenario breaks', () => {
   expect(histories.filter(({ issue, breaks }) => !canBreak(issue, breaks))).toEqual([]);
 });
 
-/** What is blamed if the promise is broken exactly in the runs that have all of the defects that their seed needs. */
-function blameFor(name: string, needed: readonly string[], byOtherSeeds = needed): BrokenBy | undefined {
+/** A defect, or several of which any one will do. */
+type Need = string | readonly string[];
+
+/** What is blamed if the promise is broken exactly in the runs that have all that their seed needs. */
+function blameFor(name: string, needed: readonly Need[], byOtherSeeds = needed): BrokenBy | undefined {
   const promise = (kept: boolean): PromiseResult => ({ name, kept, checked: 1, evidence: ['it is broken'] });
   const search = explainBrokenPromises(planOf({ release: '3.4.13' }), [promise(false)]);
   let step = search.next();
   while (step.done !== true) {
     const defects = knownDefectsOf(step.value);
     const ofSeed = seedFor(step.value, '1') === '1' ? needed : byOtherSeeds;
-    step = search.next({ promises: [promise(!ofSeed.every((defect) => defects.includes(defect)))] });
+    const isMet = (need: Need): boolean => [need].flat().some((defect) => defects.includes(defect));
+    step = search.next({ promises: [promise(!ofSeed.every(isMet))] });
   }
   return step.value[0]?.brokenBy;
 }
@@ -60,4 +64,10 @@ it('does not blame a defect that may damage data, if other seeds fail in the sam
   const [cause, other] = ['ZOOKEEPER-3911', 'ZOOKEEPER-4712'];
   expect(blameFor('quorum-commits', [cause, other], [cause])).toEqual({ defects: [cause] });
   expect(blameFor('quorum-commits', [cause, other])).toEqual({ defects: [cause, other], how: 'together' });
+});
+
+it('does not blame the only defect that a seed needs, if it has shifted the timing for either of two others', () => {
+  const [causes, shift] = [['ZOOKEEPER-3911', 'ZOOKEEPER-4643'], 'ZOOKEEPER-4712'];
+  expect(blameFor('quorum-commits', [causes, shift], [causes])).toEqual({ defects: causes, how: 'each' });
+  expect(blameFor('quorum-commits', [causes, shift])).toEqual({ defects: [shift] });
 });
