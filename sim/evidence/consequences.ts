@@ -139,6 +139,12 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   'moved-request-proposed': {
     text: 'A request of an old connection was accepted, so it may overtake newer ones.',
   },
+  'reply-refused': NEEDLESS_LOSS,
+  'session-not-upgraded': {
+    text: 'A client could not create an ephemeral znode, although the settings allow it.',
+  },
+  'absent-watch-found': { text: 'A server confirmed a watch that it did not have.' },
+  'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
   'pinged-late': CLIENT_TIMING,
   'pinged-early': CLIENT_TIMING,
   'session-given-up-late': CLIENT_TIMING,

@@ -59,8 +59,9 @@ import { when } from '../words.ts';
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
  * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost,
  *   and need not change with a txn whose reconfiguration a new leader has forgotten.
- * Not looked at: how many of an application's watches one event notifies; whether checkWatches or removeWatches
- * succeed without a watch; the order of the events of one txn; watches that stay on a server after their connection.
+ * Not looked at: whether an event notifies all of an application's watches; whether checkWatches or removeWatches
+ * succeed for a watch that has fired; the order of the events of one txn; watches that stay on a server after their
+ * connection.
  * Planted defects: 'watch event after the reply', 'watch event twice', 'watch that misses a change',
  * 'fired watch is set again'.
  */

@@ -1,4 +1,4 @@
-import type { ClientPacket, ServerPacket } from '../../../protocol/client-packets.ts';
+import type { ClientPacket, MultiOp, RequestBody, ServerPacket } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import type { Packet } from '../../../protocol/packets.ts';
@@ -7,6 +7,7 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from '../rules/steps/sessions-and-ephemerals.ts';
+import { isEphemeral } from '../state/model/argument-rules.ts';
 import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
 import { type LocalSession, LocalSessions } from './local-sessions.ts';
 import { type End, TOLERANCE } from './process.ts';
@@ -15,6 +16,12 @@ import type { Server } from './roles.ts';
 const PROMISE = 'sessions-and-ephemerals';
 
 type Request = Extract<ClientPacket, { type: 'request' }>;
+
+function createsEphemeral(body: RequestBody | MultiOp): boolean {
+  if ('malformed' in body) return false;
+  if (body.op === 'multi') return body.ops.some(createsEphemeral);
+  return (body.op === 'create' || body.op === 'create2') && isEphemeral(body);
+}
 
 /** Knows which sessions more than one client has asked for. */
 export class SessionUsers {
@@ -128,6 +135,8 @@ class ClientConnection implements End {
   #outstanding = 0;
   /** The requests that the server had when it had to stop reading from this connection. */
   #overload: number | undefined;
+  /** A request that must make the local session a global one. */
+  #upgradeXid: number | undefined;
   #sync: { readonly xid: number; readonly pending: PendingSync } | undefined;
 
   constructor(port: ClientPort, client: Party) {
@@ -192,6 +201,7 @@ class ClientConnection implements End {
       const pending = port.proofs()?.onSync();
       this.#sync = pending && { xid, pending };
     }
+    if (this.#local !== undefined && createsEphemeral(body)) this.#upgradeXid ??= xid;
     if (this.#overload !== undefined) this.#wasNotThrottled(this.#overload);
     if (!this.#isAccepted || this.#isThrottled) this.#hasHeldBack = true;
     else if (xid > 0) {
@@ -232,9 +242,23 @@ class ClientConnection implements End {
       this.#outstanding--;
       this.#port.outstanding--;
     }
+    if (xid === this.#upgradeXid) this.#wasUpgraded(err);
     if (xid !== this.#sync?.xid) return;
     if (err === ErrorCode.OK) this.#port.proofs()?.onAnswered(this.#sync.pending);
     this.#sync = undefined;
+  }
+
+  /** QuorumZooKeeperServer.checkUpgradeSession. Old releases do not know every request. */
+  #wasUpgraded(err: number): void {
+    const server = this.#server;
+    const { session: sessionId } = this;
+    const { readOnly, localSessions } = this.#port;
+    this.#upgradeXid = undefined;
+    if (!server.context.plan.ensemble.localSessionsUpgradingEnabled || readOnly !== undefined) return;
+    const isRight = localSessions.get(sessionId) === undefined || err === ErrorCode.UNIMPLEMENTED;
+    server.expect(PROMISE, isRight, () => rules.notUpgraded.with({ server: server.party, sessionId }), {
+      sessions: [sessionId],
+    });
   }
 
   #onAccepted(): void {

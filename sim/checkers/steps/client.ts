@@ -1,11 +1,14 @@
 import { isSessionOver } from '../../../protocol/client-events.ts';
+import { longestReply } from '../../../protocol/client/libraries/client-library.ts';
 import type { Packet } from '../../../protocol/packets.ts';
 import { Reason } from '../../../protocol/reasons.ts';
+import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type ClientPlan, libraryOf } from '../../plan/client-plan.ts';
 import { releaseOfClient } from '../../plan/plan-release.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from '../rules/steps/sessions-and-ephemerals.ts';
+import { ApplicationWatches, ConnectionWatches } from './client-watches.ts';
 import { type End, Process, type ProcessInit, TOLERANCE } from './process.ts';
 
 const PROMISE = 'sessions-and-ephemerals';
@@ -29,6 +32,9 @@ export class ClientProcess extends Process {
   closedAt: Micros | undefined;
   /** If it has just closed a connection that had a session: for how long the server had been silent. */
   silence: Micros | undefined;
+  /** The last reply that it has read. */
+  reply: Extract<Packet, { type: 'reply' }> | undefined;
+  readonly watches = new ApplicationWatches(this);
   readonly #plan: ClientPlan;
 
   constructor(init: ProcessInit, plan: ClientPlan) {
@@ -47,6 +53,7 @@ export class ClientProcess extends Process {
   onState({ state, reason }: EventOf<'keeperState'>): void {
     const { silence, timeOut, party: client } = this;
     this.silence = undefined;
+    if (reason === Reason.REPLY_TOO_LONG) this.#onReplyRefused();
     if (timeOut === undefined) return;
     if (state === 'Disconnected' || state === 'Expired') this.#givesUpInTime(timeOut);
     if (isSessionOver(state)) this.timeOut = this.closedAt = undefined;
@@ -54,6 +61,23 @@ export class ClientProcess extends Process {
     const limit = (timeOut * 2) / 3;
     this.expect(PROMISE, silence >= limit - TOLERANCE, () =>
       rules.serverLeftEarly.with({ client, silence, limit }),
+    );
+  }
+
+  /** ClientCnxnSocket.readLength accepts a reply that has exactly the greatest length. */
+  #onReplyRefused(): void {
+    const { plan } = this.context;
+    const own = this.#plan;
+    if (this.reply === undefined) return;
+    const length = frameLength(this.reply);
+    const limit = longestReply(
+      libraryOf(own),
+      releaseOfClient(plan, own),
+      plan.ensemble.juteMaxBuffer,
+      own.juteMaxBuffer,
+    );
+    this.expect(PROMISE, length > limit, () =>
+      rules.replyRefused.with({ client: this.party, length, limit }),
     );
   }
 
@@ -72,6 +96,7 @@ export class ClientProcess extends Process {
 
 class Connection implements End {
   readonly #client: ClientProcess;
+  readonly #watches: ConnectionWatches;
   /** A third of the session timeout. Undefined until a server has accepted the session. */
   #interval: Micros | undefined;
   #sent: Micros = 0;
@@ -80,6 +105,7 @@ class Connection implements End {
 
   constructor(client: ClientProcess) {
     this.#client = client;
+    this.#watches = new ConnectionWatches(client);
   }
 
   onRead(packet: Packet): void {
@@ -87,7 +113,10 @@ class Connection implements End {
     const { now } = client;
     this.#hasPinged(now);
     this.#heard = client.heard = now;
-    if (packet.type === 'connectResponse' && packet.timeOut > 0) {
+    if (packet.type === 'reply') {
+      client.reply = packet;
+      this.#watches.onReply(packet.xid, packet.err);
+    } else if (packet.type === 'connectResponse' && packet.timeOut > 0) {
       client.timeOut = fromMs(packet.timeOut);
       this.#interval = client.timeOut / 3;
       this.#pingDue = Math.max(now, this.#sent + this.#interval);
@@ -102,6 +131,7 @@ class Connection implements End {
     const client = this.#client;
     const { now } = client;
     this.#hasPinged(now);
+    if (packet.type === 'request') this.#watches.onRequest(packet.xid, packet.body);
     if (packet.type === 'request' && this.#interval !== undefined) {
       if (packet.body.op === 'closeSession') client.closedAt = client.context.now;
       else if (packet.body.op === 'ping') this.#wasIdle(now - this.#sent, this.#interval);

@@ -88,6 +88,11 @@ export class Steps extends TraceReader implements DetailSink {
       exited: (party) => this.#onGone(party),
       clockChanged: (party) => this.#servers.get(party)?.learning?.onClockChanged(),
       keeperState: (party, event) => this.#clients.get(party)?.onState(event),
+      answered: (party) => {
+        const body = this.#context.clients.answered?.body;
+        if (body !== undefined) this.#clients.get(party)?.watches.onAnswered(body);
+      },
+      watchEvent: (party, event) => this.#clients.get(party)?.watches.onEvent(event),
     };
   }
 

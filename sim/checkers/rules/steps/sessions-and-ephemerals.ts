@@ -84,6 +84,19 @@ export const pingedLate = rule<OfSilence>('pinged-late', ({ client, silence, lim
   `but its ping was due after ${roundedMs(limit)}`,
 ]);
 
+export const replyRefused = rule<{ client: Party; length: number; limit: number }>(
+  'reply-refused',
+  ({ client, length, limit }, { who, when }) => [
+    `${who(client)} left its server ${when()} because a reply had ${length} bytes`,
+    `but it accepts up to ${limit}`,
+  ],
+);
+
+export const notUpgraded = rule<OfSession>('session-not-upgraded', ({ server, sessionId }, { who, when }) => [
+  `${who(server)} answered a request that creates an ephemeral znode ${when()}`,
+  `but it had not made the local session ${sessionId} a global one`,
+]);
+
 export const pingedEarly = rule<OfSilence>('pinged-early', ({ client, silence, limit }, { who, when }) => [
   `${who(client)} pinged ${when()}, ${roundedMs(silence)} after its last packet`,
   `but no ping is due before ${roundedMs(limit)}`,

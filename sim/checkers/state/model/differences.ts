@@ -90,6 +90,11 @@ export const settingOff = rule<{ setting: 'extendedTypesEnabled' | 'reconfigEnab
   ({ setting }) => ({ setting }),
 );
 
+export const addressTaken = rule<{ address: string }>(
+  'address-taken',
+  ({ address }) => `it gives a joining server the address ${address}, which another member has`,
+);
+
 export const refusedWithoutReason = rule<NoFacts>(
   'refused-without-reason',
   () => 'the settings give no reason to refuse that request with this error',

@@ -1,7 +1,13 @@
-import type { MultiOp, RequestBody } from '../../../../protocol/client-packets.ts';
-import type { EnsembleConfig } from '../../../../protocol/config.ts';
-import type { TxnBody } from '../../../../protocol/database/txn.ts';
+import type { MultiOp, ReconfigRequest, RequestBody } from '../../../../protocol/client-packets.ts';
+import {
+  electionAddress,
+  type EnsembleConfig,
+  quorumAddress,
+  type ServerSpec,
+} from '../../../../protocol/config.ts';
+import type { ReconfigTxn, TxnBody } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
+import { configurationIn } from '../../../../protocol/membership.ts';
 import { asksForTtl, isEphemeral } from './argument-rules.ts';
 import { isCreate } from './expected-outcome.ts';
 import * as differences from './differences.ts';
@@ -31,9 +37,30 @@ export function settingsObjection(
     return differences.settingOff.with({ setting: 'extendedTypesEnabled' });
   if (txn.type === 'reconfig' && !settings.reconfigEnabled)
     return differences.settingOff.with({ setting: 'reconfigEnabled' });
+  if (txn.type === 'reconfig' && request.op === 'reconfig') return takenAddress(request, txn);
   return txn.type === 'error' && !mayRefuse(txn.err, request, settings)
     ? differences.refusedWithoutReason.with({})
     : undefined;
+}
+
+/** Any number of servers may have such an address. */
+const SHARED_ADDRESS = /^(0\.0\.0\.0|\[?::1?\]?|127\..*|localhost):/;
+
+/** QuorumServer.checkAddressDuplicate. The leader does not check a whole list of new members. */
+function takenAddress(
+  { joiningServers, newMembers }: ReconfigRequest,
+  txn: ReconfigTxn,
+): Difference | undefined {
+  if (newMembers !== null) return undefined;
+  const joiners = [...(joiningServers ?? '').matchAll(/\.(\d+)\s*=/g)].map(([, id]) => Number(id));
+  const { servers } = configurationIn(txn);
+  const addressesOf = (server: ServerSpec): string[] => [quorumAddress(server), electionAddress(server)];
+  for (const joiner of servers.filter(({ sid }) => joiners.includes(sid))) {
+    const taken = servers.filter((other) => other !== joiner).flatMap(addressesOf);
+    const address = addressesOf(joiner).find((one) => taken.includes(one) && !SHARED_ADDRESS.test(one));
+    if (address !== undefined) return differences.addressTaken.with({ address });
+  }
+  return undefined;
 }
 
 function mayRefuse(err: number, request: RequestBody, settings: Settings): boolean {

@@ -1,15 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import type { KeeperState } from '../../../../protocol/client-events.ts';
 import { NO_PASSWORD, PING_XID, type RequestBody } from '../../../../protocol/client-packets.ts';
+import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionStepName } from '../../../../protocol/events.ts';
 import { NO_SESSION, sessionId as idOf, sid } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { Reason } from '../../../../protocol/reasons.ts';
+import { frameLength } from '../../../../protocol/wire/frame-length.ts';
 import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { StepTrace, TICK } from '../../../support/sim/step-trace.ts';
-import { ALICE, errorTxn, setDataRequest, setDataTxn } from '../../../support/sim/trace-builder.ts';
+import {
+  ALICE,
+  createRequest,
+  EPHEMERAL,
+  errorTxn,
+  setDataRequest,
+  setDataTxn,
+} from '../../../support/sim/trace-builder.ts';
 
 const sessionId = idOf('0x1');
 const TIMEOUT = 9000;
@@ -36,6 +45,17 @@ describe('a server', () => {
       .read({ ...REQUEST, sessionId: NO_SESSION, readOnly: true })
       .emit(step('createdLocally'))
       .send(RESPONSE);
+
+  it('makes a local session a global one before it answers the create of an ephemeral znode', () => {
+    const asked = (localSessionsUpgradingEnabled = true): StepTrace =>
+      create(new StepTrace({ localSessionsUpgradingEnabled }).serve()).read(
+        request({ op: 'multi', ops: [createRequest('/a', EPHEMERAL)] }),
+      );
+    const reply = { type: 'reply', xid: 1, zxid: NO_TXNS, err: 0 } as const;
+    expect(asked().emit(step('upgraded')).send(reply).broken).toEqual([]);
+    expect(asked(false).send(reply).broken).toEqual([]);
+    expect(asked().send(reply).broken).toEqual(['session-not-upgraded']);
+  });
 
   it('refuses a client only if that has seen more than its tree has', () => {
     const refused = (lastZxidSeen = NO_TXNS): StepTrace =>
@@ -158,6 +178,49 @@ describe('a Java client', () => {
     [TIMEOUT / 2, ['pinged-late']],
   ])('that pings after %d ms of a timeout of 9 s breaks %j', (ms, broken) => {
     expect(connected().wait(ms).send(PING).broken).toEqual(broken);
+  });
+
+  it('refuses only a reply that is longer than its limit', () => {
+    const refused = (length: number): StepTrace => {
+      const reply = (bytes: number) =>
+        ({ type: 'reply', xid: 1, zxid: NO_TXNS, err: 0, body: { data: new Uint8Array(bytes) } }) as const;
+      return connected()
+        .read(reply(length - frameLength(reply(0))))
+        .emit(told('Disconnected', Reason.REPLY_TOO_LONG));
+    };
+    expect(refused(DEFAULT_CONFIG.juteMaxBuffer + 1).broken).toEqual([]);
+    expect(refused(DEFAULT_CONFIG.juteMaxBuffer).broken).toEqual(['reply-refused']);
+  });
+
+  it('can remove only a watch that it has asked for on this connection', () => {
+    const removed = (watched: string, err: number): StepTrace =>
+      connected()
+        .send(request({ op: 'exists', path: watched, watch: true }))
+        .send(request({ op: 'removeWatches', path: '/a', type: 3 }, 2))
+        .read({ type: 'reply', xid: 2, zxid: NO_TXNS, err });
+    expect(removed('/a', ErrorCode.OK).broken).toEqual([]);
+    expect(removed('/b', ErrorCode.NOWATCHER).broken).toEqual([]);
+    expect(removed('/b', ErrorCode.OK).broken).toEqual(['absent-watch-found']);
+  });
+
+  it.each([
+    ['NodeDeleted', []],
+    ['NodeChildrenChanged', ['too-many-watches-fired']],
+  ] as const)('that passes %s on to a recursive watch breaks %j', (eventType, broken) => {
+    const steps = connected()
+      .emit({ type: 'invoked', op: 1, body: { op: 'addWatch', path: '/a', mode: 1 } })
+      .emit({
+        type: 'answered',
+        op: 1,
+        xid: 1,
+        err: 0,
+        sent: true,
+        zxid: NO_TXNS,
+        sessionId,
+        body: { err: 0 },
+      })
+      .emit({ type: 'watchEvent', eventType, path: '/a/b', zxid: NO_TXNS, watches: 1 });
+    expect(steps.broken).toEqual(broken);
   });
 
   it('pings a second earlier if a late packet has woken it', () => {

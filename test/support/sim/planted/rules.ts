@@ -19,6 +19,7 @@ import * as livenessSteps from '../../../../sim/checkers/rules/steps/liveness.ts
 import * as oneLeaderPerEpochSteps from '../../../../sim/checkers/rules/steps/one-leader-per-epoch.ts';
 import * as quorumCommitsSteps from '../../../../sim/checkers/rules/steps/quorum-commits.ts';
 import * as sessionsSteps from '../../../../sim/checkers/rules/steps/sessions-and-ephemerals.ts';
+import * as watchesSteps from '../../../../sim/checkers/rules/steps/watches.ts';
 import * as syncedReads from '../../../../sim/checkers/rules/synced-reads.ts';
 import * as watches from '../../../../sim/checkers/rules/watches.ts';
 import * as differences from '../../../../sim/checkers/state/model/differences.ts';
@@ -58,6 +59,7 @@ export const STEP_RULES_BY_PROMISE: ReadonlyMap<string, readonly Rule[]> = new M
     'one-leader-per-epoch': oneLeaderPerEpochSteps,
     'quorum-commits': quorumCommitsSteps,
     'sessions-and-ephemerals': sessionsSteps,
+    watches: watchesSteps,
   }).map(([promise, module]) => [promise, rulesIn(module)]),
 );
 

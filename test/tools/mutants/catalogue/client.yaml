@@ -11,7 +11,9 @@
   file: protocol/client/request-queues.ts
   from: |-
     this.#outgoing = [];
-  to: ''
+    return lost;
+  to: |-
+    return lost;
 
 - name: reads-do-not-raise-last-zxid
   mistake: A client remembers the zxids of its writes only, so it may move to a server that is behind its reads.

@@ -58,6 +58,10 @@
     this.#host.write('writeEpoch', file, epoch);
   to: |-
     this.#host.write('writeEpoch', this.#epochs[file] === undefined ? 'currentEpoch' : file, epoch);
+  equivalent: >-
+    A missing acceptedEpoch is recovered as currentEpoch (a difference from ZooKeeper), so the mutant writes to
+    currentEpoch the value that this file has. The next start recovers the same two epochs, and a server writes
+    acceptedEpoch before currentEpoch can rise.
 
 - name: 1489-appends-after-trunc-are-lost
   mistake: After a TRUNC, txns go to the old place in the open log file, where no restart finds them.
@@ -150,6 +154,10 @@
       parent.pzxid = txn.zxid;
       this.#changed(parent);
     } else {
+  equivalent: >-
+    A snapshot shows only txns that are replayed before the server serves or votes. So the last create below the
+    parent is replayed too, and raises cversion and pzxid again, and each later delete raises pzxid. Only states in
+    the middle of the replay differ, and no client and no snapshot sees them.
 
 - name: 3781-trusted-log-gets-no-snapshot
   mistake: >-
