@@ -68,8 +68,20 @@ export class Election {
   }
 
   onNotification(from: Party, { state, leader, zxid, peerEpoch, electionEpoch: round }: Notification): void {
-    this.#heard.push({ from, state, leader, zxid, peerEpoch, round, time: this.#server.now });
+    const heard = { from, state, leader, zxid, peerEpoch, round, time: this.#server.now };
+    if (from !== this.#server.party || !this.#repeatsLast(heard)) this.#heard.push(heard);
     this.#questions.set(from, (this.#questions.get(from) ?? 0) + 1);
+  }
+
+  /** A server that has lost its vote may answer its own notification again and again. */
+  #repeatsLast(heard: Heard): boolean {
+    const last = this.#heard.at(-1);
+    return (
+      last?.from === heard.from &&
+      last.state === heard.state &&
+      last.round === heard.round &&
+      isSame(last, heard)
+    );
   }
 
   // ---------------------------------------------------------------------------------------- a new vote
