@@ -136,3 +136,5 @@
     version === -2 ? 0 : (version + 1) | 0
   to: |-
     (version + 1) | 0
+  note: >-
+    No plan can start a znode near that version, so no run gets there.

@@ -36,6 +36,9 @@
   to: |-
     if (existing === undefined || txn.body.type !== 'multi')
       this.#raiseCversion(parent, body.parentCVersion, txn.zxid);
+  note: >-
+    It needs a parent that is deleted and created again, and a multi that creates its child, all while one snapshot is
+    taken.
 
 - name: 1333-replayed-nonode-stops-the-start
   mistake: A server does not start if a replayed txn other than a create ends with NONODE.
@@ -169,6 +172,8 @@
     if (snapshot === undefined && !release.youngServersHaveNoSnapshot)
   to: |-
     if (snapshot === undefined && lastZxid === NO_TXNS && !release.youngServersHaveNoSnapshot)
+  note: >-
+    It needs trustEmptySnapshot and a disk without any snapshot, and no rule demands the snapshot.
 
 - name: 1427-epoch-file-is-overwritten
   mistake: An epoch file is overwritten in place, so a crash can leave it empty.
