@@ -175,6 +175,8 @@ export class FastLeaderElection {
    * Differs: with reconfigEnabled, a server that looks for a leader answers a server without a vote with its present
    * vote. In ZooKeeper it sends the one of the last election, as if it were new. Servers that know of a
    * reconfiguration in which the receiver votes may then elect a dead leader again and again (ZABSIM-21).
+   * Differs: a server that has lost its vote does not answer its own last notification. It would answer that answer
+   * too, without end. ZooKeeper has no such check, but makes a new election with new queues when the members change.
    */
   #workerReceive(received: Received): void {
     const { from, notification } = received;
@@ -183,6 +185,7 @@ export class FastLeaderElection {
     if (serverState === 'LOOKING' && this.#adoptConfiguration(notification)) return;
     if (serverState === 'LOOKING') this.#adoptNext(notification);
     if (!this.#isVoter(from)) {
+      if (from === this.#context.self.sid) return;
       const isNew = config.reconfigEnabled && serverState === 'LOOKING' && !release.lastVoteLooksNew;
       if (!isNew) this.#reply(from, currentVote, this.#logicalclock);
       else if (this.#isLooking) this.#reply(from, this.#proposal, this.#logicalclock);

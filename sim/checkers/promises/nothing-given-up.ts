@@ -103,7 +103,10 @@ export class NothingGivenUp extends PromiseChecker {
       this.#judge(server, this.now, [party], rules.learnerDropped.with({ leader: party, server, reason }));
     },
     delivered: (party, event) => this.#onDelivered(party, event),
-    connected: (party, { to }) => this.#setReached(party, to),
+    connected: (party, { to }) => {
+      this.#setReached(party, to);
+      this.#recoveries.onConnected(party, to);
+    },
     disconnected: (party, { from }) => {
       this.#setReached(party, undefined);
       const connection = this.#clients.get(party)?.connection;

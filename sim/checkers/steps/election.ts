@@ -73,7 +73,7 @@ export class Election {
     this.#questions.set(from, (this.#questions.get(from) ?? 0) + 1);
   }
 
-  /** A server that has lost its vote may answer its own notification again and again. */
+  /** A server that waits for votes repeats its own one, which tells nothing new. */
   #repeatsLast(heard: Heard): boolean {
     const last = this.#heard.at(-1);
     return (

@@ -32,6 +32,8 @@ export class Recoveries {
   readonly #answersWithin: Micros;
   /** By voter. */
   readonly #votes = new Map<Party, Vote>();
+  /** By voter: when it last got a new connection to its candidate. */
+  readonly #connectedAt = new Map<Party, Micros>();
   /** Since the cause: the candidates that a server has elected after finalizeWait, and those that a voter has left. */
   readonly #elected = new Set<Party>();
   readonly #left = new Set<Party>();
@@ -82,12 +84,18 @@ export class Recoveries {
     if (vote?.candidate === receiver && candidate === receiver) vote.isTold = true;
   }
 
+  /** Two servers that dial each other at once replace their connection several times, and a vote waits for that. */
+  onConnected(voter: Party, to: Party): void {
+    if (this.#votes.get(voter)?.candidate === to) this.#connectedAt.set(voter, this.#context.now);
+  }
+
   /** The time of the server's vote, if this candidate should have got it by now, and has not. */
   untoldVoteAt(voter: Party, candidate: Party): Micros | undefined {
     const vote = this.#votes.get(voter);
     if (vote?.candidate !== candidate || vote.isTold || this.#cause === undefined) return undefined;
     // An answer takes at least two trips, and a vote one.
-    const isOverdue = vote.at >= this.#cause.at && this.#context.now - vote.at > this.#answersWithin / 2;
+    const sentAt = Math.max(vote.at, this.#connectedAt.get(voter) ?? 0);
+    const isOverdue = vote.at >= this.#cause.at && this.#context.now - sentAt > this.#answersWithin / 2;
     return isOverdue && this.#context.servers.up.has(vote.candidate) ? vote.at : undefined;
   }
 
