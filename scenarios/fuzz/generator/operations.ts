@@ -1,4 +1,4 @@
-import { PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
+import { CONFIG_NODE, PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type OperationKind, WATCHER_TYPES } from '../../../sim/plan/operations.ts';
 import { ALL_PERMS, anyone, type Values } from './values.ts';
@@ -8,7 +8,7 @@ export const CREDENTIALS = ['ann:secret', 'ann:guessed', 'ben:secret', 'super:te
 export const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 
 /** No drawn ensemble has a server with this number. */
-export const UNUSED_SID = 99;
+const UNUSED_SID = 99;
 
 /** This changes only the version of the configuration, whatever the members are. */
 export const EMPTY_RECONFIG: OperationPlan = { op: 'reconfig', remove: String(UNUSED_SID) };
@@ -48,7 +48,7 @@ const anyPath = (values: Values): string => (values.random.chance(0.7) ? values.
 /** How the fuzzer draws each operation of the catalogue. None of them changes the members of the ensemble. */
 const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => OperationPlan>> = {
   create: (values) => drawCreate(values, values.path()),
-  setData: (values) => drawSetData(values, values.path(), values.version()),
+  setData: (values) => drawSetData(values, replicated(values.path()), values.version()),
   delete: (values) => ({ op: 'delete', path: values.path(), version: values.version() }),
   check: (values) => ({ op: 'check', path: values.path(), version: values.version() }),
   multi: (values) => ({
@@ -90,6 +90,9 @@ const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => Operati
 export const drawOperation = (kind: OperationKind, values: Values): OperationPlan =>
   DRAW_OPERATION[kind](values);
 
+/** Each server writes its own configuration into /zookeeper/config, so nothing is promised for a client's change. */
+const replicated = (path: string): string => (path === CONFIG_NODE ? PROC_NODE : path);
+
 const orRoot = (values: Values): string => (values.random.chance(0.25) ? ROOT : anyPath(values));
 
 const part = (values: Values): OperationPlan =>
@@ -128,7 +131,7 @@ export function drawCreate(values: Values, path: string): OperationPlan {
 
 /** All clients need the root and the znodes of the system, so everybody keeps all permissions there. */
 function drawSetAcl(values: Values): OperationPlan {
-  const path = anyPath(values);
+  const path = replicated(anyPath(values));
   const isShared = path === ROOT || path.startsWith(PROC_NODE);
   const acl = [...values.acl(), ...(isShared ? [anyone(ALL_PERMS)] : [])];
   return { op: 'setACL', path, acl, version: values.version() };

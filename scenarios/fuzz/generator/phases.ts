@@ -23,7 +23,7 @@ export interface Phase {
   readonly cause: (occasion: Occasion) => Cause;
 }
 
-export interface Occasion {
+interface Occasion {
   readonly values: Values;
   /** The server that should get into the phase, unless only a leader has it. */
   readonly server: Target;

@@ -28,7 +28,7 @@ export const LEADING = moments(
   [3, 'established'],
 );
 /** Every write has these. */
-export const WRITING = moments(
+const WRITING = moments(
   [4, 'proposed'],
   [2, 'logFlushed'],
   [1, 'delivered', { packet: 'ACK' }],

@@ -100,13 +100,15 @@ describe('a profile file', () => {
         'constants',
         'explorers',
         'load',
-        'stories',
+        'serverIds',
+        'lateStarts',
       ].includes(key),
     );
-    expect(named).toHaveLength(20);
+    expect(named).toHaveLength(21);
     const profile = profileOf(named.map(([key, value]) => `${key}: ${value}`).join('\n'));
     const sorted = (one: Profile): unknown => ({ ...one, participants: new Set(one.participants) });
-    expect(sorted(profile)).toEqual(sorted(PROFILE.default));
+    // A file that names its clients gets only `mixed` runs.
+    expect(sorted(profile)).toEqual(sorted({ ...PROFILE.default, stories: { mixed: 1 } }));
     for (const mix of WORKLOAD_NAMES) expect(MANUAL).toContain(`\`${mix}\``);
   });
 

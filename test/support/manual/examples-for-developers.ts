@@ -41,10 +41,10 @@ export const FOR_DEVELOPERS: Expectations = {
     },
     'npx zabsim run --swarm --seed 7': { prints: /^Promises +\d+ tested/m },
     'npx zabsim replay .zabsim/failures/*-requests-answered.yaml --release 3.9.5': {
-      before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 4 --release 3.4.13; test $? = 1',
+      before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 6 --release 3.4.13; test $? = 1',
       prints: /^fixed: requests-answered/m,
     },
-    'npx zabsim fuzz --runs 4 --seed 1 --release 3.5.9,-ZABSIM-24': {
+    'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9,-ZABSIM-24': {
       prints: /^✔ Every promise was kept in all 4 runs/m,
     },
     'npx zabsim replay found.yaml': { prints: /✘/, status: 1 },

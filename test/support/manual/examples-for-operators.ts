@@ -16,7 +16,7 @@ export const FOR_OPERATORS: Expectations = {
     'npm pack': INSTALLATION,
     'npm install --save-dev ../zabsim/zabsim-0.2.0.tgz': INSTALLATION,
     'npx zabsim run first --seed 1': { prints: /^Expectations +✔ 16 of 16 met/m },
-    'npx zabsim fuzz --runs 4 --seed 1 --release 3.5.9 --junit zabsim.xml': {
+    'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9 --junit zabsim.xml': {
       prints: /^npx zabsim replay .zabsim\/failures/m,
       status: 1,
     },

@@ -3,7 +3,7 @@ import type { Acl, AnyCreateTxn, Data, TxnBody } from '../../../../protocol/data
 import type { Stat } from '../../../../protocol/database/stat.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId } from '../../../../protocol/ids.ts';
-import { isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
+import { CONFIG_NODE, isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
 import type { MultiOutcome, OperationOutcome, Outcome } from './expected-outcome.ts';
 import { NO_LOG, type NodeState } from './node-history.ts';
 import * as differences from './differences.ts';
@@ -119,7 +119,8 @@ const isRefusedLocalSession = (err: number, ofTxn: number): boolean =>
   err === ErrorCode.EPHEMERALONLOCALSESSION && ofTxn === ErrorCode.SESSIONEXPIRED;
 
 function okReplyDiffers(body: ReplyBody | undefined, outcome: Outcome): Difference | undefined {
-  if (outcome.kind === 'dataSet' || outcome.kind === 'aclSet') return statDiffers(body?.stat, outcome.state);
+  if (outcome.kind === 'dataSet' || outcome.kind === 'aclSet')
+    return outcome.path === CONFIG_NODE ? undefined : statDiffers(body?.stat, outcome.state);
   if (outcome.kind !== 'created') return undefined;
   if (body?.path !== outcome.path)
     return differences.otherPath.with({ seen: body?.path, expected: outcome.path });

@@ -81,6 +81,7 @@ describe('a journal', () => {
       events: 200,
       truncs: 3,
       failures: [expect.objectContaining({ promise: GROUP.promise, index: 1, evidence: ['lost 0x7'] })],
+      isOfOtherBuild: false,
       isTorn: false,
       saved: new Map([[groupKey(GROUP), SAVED]]),
       spentMs: 300,

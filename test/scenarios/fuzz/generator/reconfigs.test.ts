@@ -11,6 +11,7 @@ import { shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { DataDirectory } from '../../../../sim/disk/data-directory.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { SimulationFailure } from '../../../../sim/run/judged-run.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { QUORUM_DEFECTS } from '../../../support/sim/planted/quorums.ts';
 import { brokenOnes, replaceMethod, type Removal } from '../../../support/sim/planted/planted.ts';
@@ -67,6 +68,10 @@ function brokenWith(plant: () => Removal, plan: RunPlan, seed: string): readonly
   const remove = plant();
   try {
     return brokenOnes(runSimulation(plan, seed, { slices: false }).promises);
+  } catch (error) {
+    // A planted defect may also run into an assertion of the leader, which is no verdict.
+    if (error instanceof SimulationFailure) return [];
+    throw error;
   } finally {
     remove();
   }

@@ -39,6 +39,10 @@ function judgeTwice(plan: RunPlan, seed: string) {
   });
   try {
     const run = new JudgedRun(plan, seed, { sinks: [sink] });
+    // The details for the step rules are no events, so they do not pass the sinks.
+    const { trace } = run.cluster;
+    const readers = [trace.details, eager.details];
+    trace.details = { onDetail: (...detail) => readers.forEach((reader) => reader?.onDetail(...detail)) };
     const { promises } = defined(run.runToEnd(), 'the end of a run');
     eager.finish(run.settling.finalState);
     const remembering = resultsOf(defined(run.checkers, 'checkers'));
