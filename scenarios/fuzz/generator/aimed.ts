@@ -8,7 +8,7 @@ import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
 import { drawDelay } from './moments.ts';
 import { drawOperation } from './operations.ts';
 import { type Cause, type Phase, PHASES } from './phases.ts';
-import { DATA_FAULTS } from './profiles.ts';
+import { DATA_FAULTS } from './fault-weights.ts';
 import type { RandomSource } from './random-source.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 import type { EnsembleSettings } from './settings.ts';

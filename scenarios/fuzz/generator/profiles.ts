@@ -1,6 +1,7 @@
 import type { Weights } from './random-source.ts';
 import type { WorkloadName } from './clients.ts';
 import { SEQUENCES, type SequenceName } from './fault-sequences.ts';
+import { ALL_FAULTS, DATA_FAULTS, DISKS, NETWORK, PROCESSES } from './fault-weights.ts';
 import { SINGLE_FAULTS, type SingleFaultName } from './faults.ts';
 
 /** Names for what fuzzed runs may be like. */
@@ -100,46 +101,6 @@ export interface Profile {
   readonly load: number;
   readonly stories: Readonly<Partial<Record<RunKind, number>>>;
 }
-
-const PROCESSES = {
-  crash: 4,
-  powerCut: 3,
-  overthrow: 3,
-  restart: 1,
-  pause: 3,
-  resume: 1,
-  slowCpu: 1,
-  lossForGood: 1,
-} as const;
-const NETWORK = {
-  partition: 3,
-  bridge: 1,
-  ring: 1,
-  isolate: 3,
-  flap: 1,
-  hold: 2,
-  release: 1,
-  clog: 2,
-  swizzle: 1,
-  link: 2,
-  disconnect: 3,
-  refuse: 1,
-  fullBacklog: 1,
-  heal: 1,
-} as const;
-const DISKS = { slowDisk: 3, stallDisk: 3, fullDisk: 2, failWrites: 2, flipBit: 2 } as const;
-/** These faults destroy data, so they target observers only. */
-export const DATA_FAULTS = { loseSnapshot: 1, wipe: 1, copyData: 1, backup: 1, restore: 1 } as const;
-const CLIENTS = { flood: 1, expire: 2, dropClient: 3, standstill: 2, handover: 2 } as const;
-const ALL_FAULTS = {
-  ...PROCESSES,
-  ...NETWORK,
-  ...DISKS,
-  powerCutDuringFlush: 2,
-  ...DATA_FAULTS,
-  ...CLIENTS,
-  clock: 2,
-} as const satisfies Readonly<Record<ActionKind, number>>;
 
 const DEFAULT: Profile = {
   participants: [

@@ -55,7 +55,8 @@ function judgeTwice(plan: RunPlan, seed: string) {
 /** table.test.ts does the same with the runs of all planted and known defects. */
 describe('checkers that forget as early as they can have the same verdicts', () => {
   it.each(Array.from({ length: 100 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
-    const { plan } = drawSwarm(seed);
+    // Only the checkers of the run itself get the results of inspections.
+    const plan = { ...drawSwarm(seed).plan, inspections: undefined };
     const { promises, remembering, forgetting, moves } = judgeTwice(plan, seed);
     expect(moves).toBeGreaterThan(0);
     if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(remembering);
