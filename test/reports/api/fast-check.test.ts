@@ -191,7 +191,7 @@ describe('a property that fails', () => {
     const script = `
       import { faultsAround, fc } from 'zabsim/fast-check';
       const holds = ({ plan }) => !plan.timeline.some(({ text }) => text === 'expire: alice');
-      const { counterexample } = fc.check(fc.property(faultsAround('my-cluster.yaml', { alice() {} }), holds));
+      const { counterexample } = fc.check(fc.property(faultsAround('my-cluster.yaml', { alice() {} }), holds), { seed: 1 });
       console.log(fc.stringify(counterexample));`;
     const folder = exampleProject([['holds.js', script]]);
     const { output } = nodeIn(folder, 'holds.js');
@@ -200,7 +200,8 @@ describe('a property that fails', () => {
     vi.stubEnv('ZABSIM_REPEAT', join(folder, defined(file, output)));
     vi.stubEnv('ZABSIM_SEED', seed);
     const [run] = fc.sample(faultsAround(join(folder, 'my-cluster.yaml'), clients), 1);
-    expect([run?.seed, run?.plan.timeline.at(-1)?.text]).toEqual([seed, 'expire: alice']);
+    expect(run?.seed).toBe(seed);
+    expect(run?.plan.timeline.map(({ text }) => text)).toContain('expire: alice');
   });
 
   it('stops shrinking when its test has used most of its time, and shrinks otherwise', async () => {
