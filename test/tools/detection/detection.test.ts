@@ -36,9 +36,9 @@ describe('what was measured of the fuzzer', () => {
   });
 
   /**
-   * Only defects that were found soon and several times, so that this takes a moment. Any change of a draw gives other runs, so the test
-   * allows ten times the measured mean, which chance alone hardly ever exceeds. If it fails, the fuzzer has become
-   * worse, or the defect has to be measured again: `npm run tool -- detection ISSUE… --fresh`.
+   * Only defects that were found soon and several times, so that this takes a moment. Any change of a draw gives other
+   * runs, so the test allows ten times the measured mean, which chance alone hardly ever exceeds. If it fails, the
+   * fuzzer has become worse, or the defect has to be measured again: `npm run tool -- detection ISSUE… --fresh`.
    */
   const cheap = Object.entries(RESULTS)
     .filter(([, { random = {} }]) => foundIn(random) >= 5)
