@@ -107,7 +107,6 @@
       - '#sendPackets: written === 0 → true'
       - 'end: this.#phase → true'
     learner/learner.ts:
-      - 'shutdown: this.#isEnded → true'
       - '#ackEpoch: this.#isEnded → true'
       - 'writePacket: this.#connection → false'
 
@@ -212,3 +211,85 @@
       - write to its parent
       - deletion of a container
       - reconfig
+
+- kind: old release
+  why: Only an older release overwrites an epoch file in place, or refuses data that are newer than its epoch.
+  branches:
+    storage/recovery.ts:
+      - 'recoverEpochs: files.emptyEpochFile → true'
+      - 'recoverEpochs: isBehind && isRefused → true'
+      - "stateAfterRestart: 'refusal' in epochs → true"
+
+- kind: old release
+  why: Only an older release sends its members although reconfigEnabled is off.
+  branches:
+    leader/leader.ts: ['newLeaderPacket: config.reconfigEnabled → false']
+
+- kind: rare
+  why: >-
+    A reconfiguration has to be outstanding or just committed when a server joins or an election begins, and certain
+    servers have to know of it.
+  branches:
+    election/fast-leader-election.ts: ['#adoptNext', '#notification', '#standIfAhead']
+    election/quorum-cnx-manager.ts: ['#addressOf: spec → false']
+    leader/learner-handler.ts: ['#onLearnerInfo: (packet.configVersion → true']
+    leader/proposals.ts: ['getDesignatedLeader: quorumAddressIn → absent']
+    learner/learner-sync.ts: ['processPacket: !this.#activate → false']
+
+- kind: rare
+  why: A TRUNC has to go back behind the oldest snapshot, or meet a damaged file, a snapshot or a flush.
+  branches:
+    learner/learner-sync.ts:
+      - '#onFirstPacket: this.#context.needsWholeHistory → true'
+      - '#onFirstPacket: isComplete → false'
+      - '#startAnew: this.#context.needsWholeHistory → true'
+    learner/learner.ts: ['#ackEpoch: needsWholeHistory → true']
+    learner/truncate-log.ts: ['truncateLog: release.truncationKeepsNewerSnapshots || → false']
+    storage/snapshot-thread.ts: ['whenIdle: this.#isBusy → true']
+    storage/storage.ts:
+      ['truncate: oldest > zxid → true', 'truncate: this.#flushedZxid > zxid → false', reaches]
+
+- kind: rare
+  why: A learner has to be ahead of the leader that it joins, or to have logged txns that this leader has not committed.
+  branches:
+    leader/discovery.ts: ['#isBehind: learner.currentEpoch > currentEpoch → true']
+    leader/proposals.ts: ['startForwarding: txn.zxid > lastSeen → false']
+    leader/sync-follower.ts: ['#decide: epochOf(zxid) !== → false']
+    learner/learner.ts: ['#onLeaderInfo: newEpoch < acceptedEpoch → true']
+
+- kind: rare
+  why: It takes a rare setting or kind of ensemble, together with a certain fault or request.
+  branches:
+    election/fast-leader-election.ts: ['#onLooking: n.zxid === LOST_DATA → true']
+    leader/discovery.ts: ['acknowledge: learner.zxid !== LOST_DATA → false']
+    leader/leader.ts: [reportLookingSid]
+    processors/prep-request-processor.ts: ['#bodyOf: this.#ensemble === undefined → true']
+    processors/prep/prepare-reconfig.ts: ['newConfiguration: lastSeen.groups → true']
+    storage/storage.ts: ['proposalsFrom: newest === undefined → true']
+    storage/txn-log.ts: ['proposalsFrom: sizeLimit > 0 → false', 'proposalsFrom: bad < 0 → false']
+
+- kind: rare
+  why: Two things have to happen within one short wait of a thread, a connection or a disk.
+  branches:
+    election/fast-leader-election.ts:
+      - 'onNotification: this.#managerQueue.length → true'
+      - '#workerReceive: from === this.#context.self.sid → true'
+    leader/leader.ts: ['endEarlierConnections: handler.sid → false']
+    leader/learner-handler.ts: ['end: this.#sid !== undefined → false']
+    learner/learner.ts: ['#connectToLeader: leftMs <= 0 → true', 'shutdown: this.#isEnded → true']
+    processors/final-request-processor.ts: ['#multiReply: hasMoved → true']
+    processors/prep-request-processor.ts: ['#prepareCreateSession: this.#sessions.checkGlobalSession → true']
+    processors/sync-request-processor.ts: ['#onFlushFailed: !this.#isStopped → false']
+    storage/storage.ts: ['#loseUnflushed: this.log.lastZxid <= → true']
+
+- kind: rare
+  why: Only a log file with more than a thousand txns is packed, and few runs have one.
+  branches:
+    storage/packed-txns.ts: ['*']
+    storage/records.ts: ['*']
+
+- kind: rare
+  why: These faults may strike only certain servers, and one of those has to be in the phase.
+  pairs:
+    visitors: [loseSnapshot, wipe, copyData, backup, restore, flipBit]
+    phases: [TRUNC, SNAP of a learner, read-only mode, expiry of a session, move of a session]
