@@ -25,11 +25,11 @@ const someOf = <T>(options: readonly fc.Arbitrary<T>[]): fc.Arbitrary<readonly T
 /** Removes combinations of parameters that are not allowed. */
 function possible(plan: OperationPlan): OperationPlan {
   // A flag that is false is absent after loading.
-  if (plan.op === 'getChildren') return { ...plan, withStat: plan.withStat || undefined };
+  if (plan.op === 'getChildren') return { ...plan, withStat: plan.withStat === true || undefined };
   if (plan.op !== 'create') return plan;
   const { ephemeral, sequential, container, ttlMs, ...node } = {
     ...plan,
-    withoutStat: plan.withoutStat || undefined,
+    withoutStat: plan.withoutStat === true || undefined,
   };
   return container === true
     ? { ...node, ephemeral: false, sequential: false, container }
