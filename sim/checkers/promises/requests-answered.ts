@@ -33,7 +33,8 @@ import * as rules from '../rules/requests-answered.ts';
  * Allowed: when a connection ends, the server does not answer its outstanding requests. After a client restarts or
  * opens another session, its replies are not checked if its xids start again, because old requests may still arrive.
  * A client that is being closed refuses new operations at once, and so does the C client while it reports a lost
- * connection. The answer to auth overtakes others.
+ * connection. The answer to auth overtakes others, and so does UNIMPLEMENTED, after which the server closes the
+ * connection (ZooKeeperServer.submitRequestNow).
  * Not looked at: how long an answer takes; a ping without a reply; a connect request without a response; why a server
  * closes a connection; when and in which order a client tries the servers; what sync and whoAmI answer.
  * Planted defects: 'lost reply', 'operation forgotten', 'unsent operations fail first'.
@@ -46,7 +47,8 @@ export class RequestsAnswered extends PromiseChecker {
       if (packet.type === 'reply') {
         if (packet.err === ErrorCode.SESSIONEXPIRED) this.#refusedAt.set(party, this.now);
         const requests = this.#connected.get(party);
-        if (requests !== undefined) this.#onReply(party, requests, packet.xid);
+        if (requests !== undefined && packet.err !== ErrorCode.UNIMPLEMENTED)
+          this.#onReply(party, requests, packet.xid);
       } else if (packet.type === 'request' && this.#isExpected(from, packet.body)) {
         this.#connected.get(from)?.onRequest(this.now, party, packet.xid, packet.body);
       }

@@ -57,6 +57,7 @@ import { when } from '../words.ts';
  * - If not everyone may read a node, its changes need not cause events, because the client may have got the identity
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
+ * - The empty path is another name of the root, but no change fires its watches. Nothing is promised for them.
  * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost,
  *   and need not change with a txn whose reconfiguration a new leader has forgotten.
  * Not looked at: whether an event notifies all of an application's watches; whether checkWatches or removeWatches
@@ -90,7 +91,7 @@ export class Watches extends PromiseChecker {
     },
     watchEvent: (client, event) => {
       if (this.#hasWatches(client)) this.#stopIfForgotten(client, event.zxid);
-      if (!this.#hasStopped) this.#onWatchEvent(client, event);
+      if (!this.#hasStopped && event.path !== '') this.#onWatchEvent(client, event);
     },
     keeperState: (client, { state }) => {
       this.#lastEvent.delete(client);
@@ -216,7 +217,7 @@ export class Watches extends PromiseChecker {
     const missed = this.#withOwnLibrary.has(client) ? this.#table.leftBehind(client, event.zxid) : undefined;
     if (missed !== undefined) this.noteGap(rules.libraryDroppedWatch.with({ client, path: missed.path }));
     const kind = watchSetBy(body, event.err);
-    if (kind === undefined || !('path' in body)) return;
+    if (kind === undefined || !('path' in body) || body.path === '') return;
     // The Stat of /zookeeper/config has the version of the members, which a server without any txn knows too.
     const since = body.path === CONFIG_NODE && event.zxid === NO_TXNS ? NO_TXNS : zxidShownBy(event);
     const last = since === NO_TXNS ? NO_TXNS : this.context.log.last;

@@ -40,9 +40,9 @@ export const FOR_DEVELOPERS: Expectations = {
       status: 1,
     },
     'npx zabsim run --swarm --seed 7': { prints: /^Promises +\d+ tested/m },
-    'npx zabsim replay .zabsim/failures/*-requests-answered.yaml --release 3.9.5': {
-      before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 6 --release 3.4.13; test $? = 1',
-      prints: /^fixed: requests-answered/m,
+    'npx zabsim replay .zabsim/failures/*-crash-recovery.yaml --release 3.9.5': {
+      before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 116 --release 3.4.13; test $? = 1',
+      prints: /^fixed: crash-recovery/m,
     },
     'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9,-ZABSIM-24': {
       prints: /^✔ Every promise was kept in all 4 runs/m,

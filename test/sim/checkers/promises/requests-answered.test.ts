@@ -48,8 +48,8 @@ class Connection {
   }
 
   /** A reply reaches Alice's client library. */
-  reply(xid: number): this {
-    const packet = { type: 'reply', xid, zxid: ZXID, err: 0 } as const;
+  reply(xid: number, err = 0): this {
+    const packet = { type: 'reply', xid, zxid: ZXID, err } as const;
     this.trace.emit(ALICE, { type: 'delivered', from: SERVER, connection: 1, packet });
     return this;
   }
@@ -94,6 +94,16 @@ describe(`${NAME} is kept`, () => {
     expect(alice.end()).toBe('');
     expect(alice.trace.broken).toEqual([]);
     expect(alice.trace.checker(NAME).checked).toBeGreaterThan(5);
+  });
+
+  it.each([
+    [ErrorCode.UNIMPLEMENTED, true],
+    [ErrorCode.NONODE, false],
+  ])('when the error %i overtakes the reply to an earlier request: %s', (err, isKept) => {
+    const alice = new Connection();
+    for (const op of [alice.invoke(), alice.invoke()]) alice.request(op);
+    alice.reply(2, err);
+    expect(alice.trace.broken.includes(NAME)).toBe(!isKept);
   });
 
   it('when the xids start again at 1 before the last one is answered', () => {

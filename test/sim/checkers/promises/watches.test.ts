@@ -574,3 +574,13 @@ describe(`${NAME} beyond answers to reads`, () => {
     expect(alice.isBroken).toBe(isBroken);
   });
 });
+
+describe('a watch on the empty path', () => {
+  it.each([
+    ['', false],
+    ['/', true],
+  ])('of %j misses a change of the root, and breaks the promise: %s', (path, isBroken) => {
+    const alice = new Alice().watch('getChildren', path, z(2)).commit(createTxn('/b', 2)).reply(z(3));
+    expect(alice.isBroken).toBe(isBroken);
+  });
+});
