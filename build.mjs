@@ -92,17 +92,15 @@ async function writePage(buildId) {
   const { toBase85 } = await compiled('reports/text/base85.js');
   // Zstandard needs a sixth less than gzip, and Node has it only since version 22.
   const zstd = await Zstd.load();
-  /** @param {string} script */
-  const packed = (script) => toBase85(zstd.compress(Buffer.from(script), 19));
+  const scripts = { engine: await pageScript('engine/worker.ts'), main: await pageScript('app/main.tsx') };
   /** @type {Readonly<Record<string, string>>} */
   const parts = {
     version: `${VERSION}, build ${buildId}`,
     style: read(join(PAGE, 'style.css')),
-    engine: packed(await pageScript('engine/worker.ts')),
-    main: packed(await pageScript('app/main.tsx')),
+    scripts: toBase85(zstd.compress(Buffer.from(JSON.stringify(scripts)), 19)),
     loader: await pageScript('app/loader.ts'),
   };
-  const placeholder = /\/\* (version|style|engine|main|loader) \*\//g;
+  const placeholder = /\/\* (version|style|scripts|loader) \*\//g;
   writeFileSync(
     'dist/page.html',
     read(join(PAGE, 'page.html')).replace(placeholder, (_, name) => parts[name] ?? ''),

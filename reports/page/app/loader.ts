@@ -1,6 +1,12 @@
-/** This script unpacks and starts `main.tsx`. All other scripts of the page are stored packed. */
-import { unpackScript } from './contents.ts';
+/**
+ * This script unpacks the engine and `main.tsx`, and starts the second. The build writes them with Zstandard and
+ * Base85, which leaves a third of their size. They are packed together, because they share much code.
+ */
+import { decompress } from 'fzstd';
+import { fromBase85 } from '../../text/base85.ts';
+import { contentOf } from './contents.ts';
 
-const script = document.createElement('script');
-script.textContent = unpackScript('main');
-document.body.append(script);
+const unpacked = new TextDecoder().decode(decompress(fromBase85(contentOf('scripts'))));
+const { engine, main } = JSON.parse(unpacked) as { readonly engine: string; readonly main: string };
+const scripts = [{ id: 'engine', type: 'text/plain', textContent: engine }, { textContent: main }];
+for (const script of scripts) document.body.append(Object.assign(document.createElement('script'), script));

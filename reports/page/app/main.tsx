@@ -4,14 +4,14 @@ import type { LogsPage } from '../logs-page.ts';
 import type { RunRequest } from '../run-request.ts';
 import { keepAddress, openAddress } from './address.ts';
 import { App } from './app.tsx';
-import { contentOf, unpackScript } from './contents.ts';
+import { contentOf } from './contents.ts';
 import { Page } from './page.ts';
 import { playAlong } from './player.ts';
 
 const FIRST: RunRequest = { scenario: 'first', seed: '1', faults: [] };
 
 async function start(): Promise<void> {
-  const page = new Page(new EngineClient(new Blob([unpackScript('engine')], { type: 'text/javascript' })));
+  const page = new Page(new EngineClient(new Blob([contentOf('engine')], { type: 'text/javascript' })));
   page.set({ isDark: matchMedia('(prefers-color-scheme: dark)').matches });
   const contents = JSON.parse(contentOf('runs')) as readonly RunRequest[] | LogsPage;
   const attached = 'records' in contents ? [] : contents;

@@ -50,7 +50,7 @@ describe('the id of the build', () => {
     expect(built).toMatchObject({ BUILD_ID });
     const page = readFileSync('dist/page.html', 'utf8');
     expect(page).toContain(`build ${BUILD_ID}`);
-    const [, simulator = ''] = /id="engine">\s*(\d+ [^\s<]+)/.exec(page) ?? [];
+    const [, simulator = ''] = /id="scripts">\s*(\d+ [^\s<]+)/.exec(page) ?? [];
     expect(Buffer.from(decompress(fromBase85(simulator))).toString()).toContain(BUILD_ID);
   });
 });
