@@ -15,6 +15,8 @@ export class ElectionPort {
   readonly told = new Set<Party>();
   /** By server with a lower sid: the connection that this server has opened. */
   readonly dialled = new Map<Party, End>();
+  /** The connections without a packet so far. The Listener reads no later one while it waits for such a one. */
+  readonly silent = new Set<End>();
 
   constructor(server: Process, election: Election) {
     this.server = server;
@@ -33,20 +35,31 @@ class ElectionConnection implements End {
   #openedAt: Micros | undefined;
   /** The peer has a lower sid, and asks for a new connection with this one. */
   #isRequest = false;
+  /** The connections that were silent when this one was opened. */
+  readonly #ahead: readonly End[];
 
   constructor(port: ElectionPort, peer: Party) {
     this.#port = port;
     this.#peer = peer;
+    this.#ahead = [...port.silent];
+    port.silent.add(this);
   }
 
   onRead(packet: Packet): void {
+    const { election, silent } = this.#port;
+    silent.delete(this);
     this.#hasRepeated();
-    if (packet.type === 'notification') this.#port.election.onNotification(this.#peer, packet);
+    if (packet.type === 'notification') election.onNotification(this.#peer, packet, this.#mayWait);
     else this.#isRequest = this.#peer < this.#port.server.party;
   }
 
+  get #mayWait(): boolean {
+    return this.#ahead.some((earlier) => this.#port.silent.has(earlier));
+  }
+
   onSent({ type }: Packet): void {
-    const { server, told, dialled } = this.#port;
+    const { server, told, dialled, silent } = this.#port;
+    silent.delete(this);
     if (type === 'notification') {
       if (this.#openedAt === server.context.now) this.#openedAt = undefined;
       this.#hasRepeated();
@@ -59,7 +72,8 @@ class ElectionConnection implements End {
 
   /** QuorumCnxManager.handleConnection ends the old connection before it closes the one with the request. */
   onClosed(isOwn: boolean): void {
-    const { server, dialled } = this.#port;
+    const { server, dialled, silent } = this.#port;
+    silent.delete(this);
     const peer = this.#peer;
     this.#hasRepeated();
     if (dialled.get(peer) === this) dialled.delete(peer);

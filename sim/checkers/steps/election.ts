@@ -19,6 +19,8 @@ interface Heard extends rules.Vote {
   readonly from: Party;
   readonly state: ServerState;
   readonly time: Micros;
+  /** Its connection may still wait for the Listener, so later notifications may overtake it. */
+  readonly mayWait: boolean;
 }
 
 /**
@@ -67,8 +69,12 @@ export class Election {
     if (this.#state !== 'LOOKING') this.#vote = undefined;
   }
 
-  onNotification(from: Party, { state, leader, zxid, peerEpoch, electionEpoch: round }: Notification): void {
-    const heard = { from, state, leader, zxid, peerEpoch, round, time: this.#server.now };
+  onNotification(
+    from: Party,
+    { state, leader, zxid, peerEpoch, electionEpoch: round }: Notification,
+    mayWait = false,
+  ): void {
+    const heard = { from, state, leader, zxid, peerEpoch, round, time: this.#server.now, mayWait };
     if (from !== this.#server.party || !this.#repeatsLast(heard)) this.#heard.push(heard);
     this.#questions.set(from, (this.#questions.get(from) ?? 0) + 1);
   }
@@ -232,6 +238,7 @@ export class Election {
     const server = this.#server;
     const better = handled.find(
       (one) =>
+        !one.mayWait &&
         one.state === 'LOOKING' &&
         one.round === vote.round &&
         isBetter(one, vote) &&

@@ -122,6 +122,14 @@ describe('an election', () => {
     ]);
   });
 
+  it('may miss a better vote on a connection that waits behind a silent one', () => {
+    const brokenAfter = (steps: StepTrace) =>
+      steps.hear(3, vote(3)).read(vote(2), 1).wait(200).elect(2).broken;
+    const behindSilent = (): StepTrace => looking().hear(1, vote(1)).open(3, 'election');
+    expect(brokenAfter(behindSilent())).toEqual([]);
+    expect(brokenAfter(behindSilent().close())).toEqual(['better-vote-ignored']);
+  });
+
   it('ends with an established leader if a quorum names it, and it says that it leads', () => {
     expect(looking().hear(1, follows).hear(3, leads).elect(3, 'outofelection').broken).toEqual([]);
     expect(looking().hear(3, leads).elect(3, 'outofelection').broken).toEqual(['elected-without-quorum']);
