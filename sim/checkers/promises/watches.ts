@@ -278,14 +278,17 @@ export class Watches extends PromiseChecker {
 
   /**
    * For an `exists` watch: the node was created and deleted during a disconnection. setWatches finds it missing and
-   * keeps the watch.
+   * keeps the watch. But if setWatches came first and the client may not read the node, the watch has ended silently.
    */
   #mayStaySet(watch: Watch, shown: Zxid): boolean {
     if (watch.kind !== 'exists' || !this.#reconnecting.has(watch.client)) return false;
     const history = this.context.model.tree.historyOf(watch.path);
-    while (watch.due !== NO_TXNS && watch.due <= shown) {
+    while (watch.isRequired && watch.due !== NO_TXNS && watch.due <= shown) {
+      this.#stopIfForgotten(watch.client, watch.due);
+      if (this.#hasStopped) break;
       const deleted = history?.firstChange(Change.DELETED, previousZxid(watch.due), shown) ?? NO_TXNS;
       if (deleted === NO_TXNS) return false;
+      if (!this.#permissions.isForEveryone(watch.path, watch.due)) watch.isRequired = false;
       this.#table.postpone(watch, deleted, this.context.log.last);
     }
     return true;

@@ -584,3 +584,14 @@ describe('a watch on the empty path', () => {
     expect(alice.isBroken).toBe(isBroken);
   });
 });
+
+describe('an exists watch whose node is created, deleted and created again after a reconnection', () => {
+  it.each<[string, readonly Acl[], boolean]>([
+    ['may have ended silently if not everyone may read the first node', [], false],
+    ['must trigger otherwise', OPEN_ACL_UNSAFE, true],
+  ])('%s', (_, acl, isBroken) => {
+    const alice = new Alice().watch('exists', '/b', z(2), NONODE).reconnect();
+    alice.commit({ ...createTxn('/b', 2), acl }).commit({ type: 'delete', path: '/b' });
+    expect(alice.commit(createTxn('/b', 3)).reply(z(5)).isBroken).toBe(isBroken);
+  });
+});
