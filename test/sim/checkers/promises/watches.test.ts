@@ -587,7 +587,11 @@ describe('a watch on the empty path', () => {
 
 describe('an exists watch whose node is created, deleted and created again after a reconnection', () => {
   it.each<[string, readonly Acl[], boolean]>([
-    ['may have ended silently if not everyone may read the first node', [], false],
+    [
+      'may have ended silently if not everyone may read the first node',
+      [{ perms: 31, scheme: 'ip', id: '10.0.0.2' }],
+      false,
+    ],
     ['must trigger otherwise', OPEN_ACL_UNSAFE, true],
   ])('%s', (_, acl, isBroken) => {
     const alice = new Alice().watch('exists', '/b', z(2), NONODE).reconnect();
