@@ -1,5 +1,4 @@
 import { isSessionOver } from '../../../protocol/client-events.ts';
-import { longestReply } from '../../../protocol/client/libraries/client-library.ts';
 import type { Packet } from '../../../protocol/packets.ts';
 import { Reason } from '../../../protocol/reasons.ts';
 import { frameLength } from '../../../protocol/wire/frame-length.ts';
@@ -70,12 +69,8 @@ export class ClientProcess extends Process {
     const own = this.#plan;
     if (this.reply === undefined) return;
     const length = frameLength(this.reply);
-    const limit = longestReply(
-      libraryOf(own),
-      releaseOfClient(plan, own),
-      plan.ensemble.juteMaxBuffer,
-      own.juteMaxBuffer,
-    );
+    const factor = releaseOfClient(plan, own).clientsAcceptLongReplies ? 4 : 1;
+    const limit = own.juteMaxBuffer ?? factor * plan.ensemble.juteMaxBuffer;
     this.expect(PROMISE, length > limit, () =>
       rules.replyRefused.with({ client: this.party, length, limit }),
     );
