@@ -16,8 +16,8 @@ import { containerOf } from './manifests.ts';
 
 const RUNS = 24;
 const PLAIN = `--runs ${RUNS} --seed 6 --profile quick`;
-// The defect shows in many runs and is quickly shrunk.
-const FAILING = `--runs ${RUNS} --seed 6 --profile mine.yaml --release ZOOKEEPER-4685 --shrink-time 10m`;
+// The defect shows in several runs and is quickly shrunk.
+const FAILING = `--runs ${RUNS} --seed 8 --profile mine.yaml --release ZOOKEEPER-4685 --shrink-time 10m`;
 
 function fuzz(words: string, { folder = newFolder(), ...options }: StartOptions = {}): Started {
   writeFileSync(join(folder, 'mine.yaml'), 'extends: quick\nactions: 10\n');
