@@ -108,6 +108,9 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
   #shouldFlush(): boolean {
     const { flushDelay, maxBatchSize } = this.#context.config;
     if (this.#toFlush.length === 0) return false;
+    const { first } = this.#queued;
+    const next = first && txnOf(first);
+    if (next !== undefined && this.#context.storage.needsFlushBefore(next)) return true;
     return this.#toFlush.length >= maxBatchSize || (flushDelay > 0 && this.#remainingDelayMs === 0);
   }
 

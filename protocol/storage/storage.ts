@@ -146,6 +146,16 @@ export class Storage {
     return this.#completedLength + this.log.currentLength;
   }
 
+  /**
+   * Differs: the first txn of an epoch begins a new file only when the earlier files are flushed. A power loss could
+   * otherwise destroy the end of the last epoch and keep this txn, and the zxids would not show the hole (ZABSIM-3).
+   */
+  needsFlushBefore({ zxid }: Txn): boolean {
+    const { lastZxid, currentLength } = this.log;
+    if (currentLength > 0 || this.#flushedZxid >= lastZxid || this.#release.replayCrossesHoles) return false;
+    return epochOf(zxid) > epochOf(lastZxid);
+  }
+
   append(txn: Txn): void {
     this.#txnCount++;
     this.log.append(txn);
@@ -288,9 +298,7 @@ export class Storage {
 
   #newestOnDisk(snapshots: readonly Snapshot[]): Snapshot | undefined {
     const writtenBefore = this.#host.elapsedMs - WRITE_BACK_MS;
-    return snapshots.findLast(
-      ({ zxid }) => (this.#unsyncedSince.get(zxid) ?? -Infinity) < writtenBefore,
-    );
+    return snapshots.findLast(({ zxid }) => (this.#unsyncedSince.get(zxid) ?? -Infinity) < writtenBefore);
   }
 
   #deleteSnapshots(snapshots: readonly Snapshot[]): void {

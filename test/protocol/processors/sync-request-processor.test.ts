@@ -72,6 +72,18 @@ describe('a txn', () => {
     expect(bench.next).toEqual([1, 2, 3]);
   });
 
+  it.each([
+    ['only after a flush if it is the first one of its epoch', z(2, 1), false],
+    ['at once otherwise', z(1, 4), true],
+  ])('begins a new log file %s', (_, zxid, isAppended) => {
+    const bench = new Bench({ snapCount: 4 });
+    bench.submit(3);
+    bench.processor.processRequest({ ...txnAt(1, 4), zxid });
+    bench.runStages();
+    expect(bench.rolledAt).toEqual([3]);
+    expect(bench.steps.some(([, appended]) => appended === zxid)).toBe(isAppended);
+  });
+
   it('is flushed with the next batch if the current one is full', () => {
     const bench = new Bench({ maxBatchSize: 2 });
     bench.submit(3);
