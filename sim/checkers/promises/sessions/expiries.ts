@@ -69,7 +69,8 @@ export class Expiries extends CheckerPart {
     },
     // A server with slow threads may expire a new session before it has proposed it.
     sessionStep: (party, { sessionId, step }) => {
-      if (step === 'created' || step === 'upgraded') this.#mayTouch(party, sessionId);
+      if (step === 'created' || step === 'createdLocally' || step === 'upgraded')
+        this.#mayTouch(party, sessionId);
     },
     sessionExpired: (party, event) => this.#onExpired(party, event),
     sessionAttached: (party, { sessionId, isNew }, at) => {
