@@ -12,7 +12,11 @@ import type { DurableState } from './durable-state.ts';
 import { readHistory, type History, type HistoryConfig, type Refusal } from './history.ts';
 import type { Storage } from './storage.ts';
 
-export function loadDataBase(host: ServerHost, storage: Pick<Storage, 'history'>, database: ZKDatabase): History | Refusal {
+export function loadDataBase(
+  host: ServerHost,
+  storage: Pick<Storage, 'history'>,
+  database: ZKDatabase,
+): History | Refusal {
   const { history } = storage;
   if ('refusal' in history) return history;
   if (history.snapshot === undefined) database.clear();
@@ -62,7 +66,8 @@ export function recoverEpochs(
   const ofHistory = epochOf(lastZxid);
   const isBehind = ofHistory > (files.currentEpoch ?? ofHistory);
   const unrenamed = isBehind ? files.unrenamedEpoch : undefined;
-  const isRefused = unrenamed === undefined ? release.dataNewerThanEpochIsRefused : release.unrenamedEpochIsIgnored;
+  const isRefused =
+    unrenamed === undefined ? release.dataNewerThanEpochIsRefused : release.unrenamedEpochIsIgnored;
   if (isBehind && isRefused)
     return {
       refusal: `currentEpoch ${String(files.currentEpoch)} is older than zxid ${formatZxid(lastZxid)}`,

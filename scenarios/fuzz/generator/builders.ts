@@ -10,9 +10,13 @@ export const ALL_SERVERS: readonly Target[] = [{ kind: 'allServers' }];
 
 export const LEADER: readonly Target[] = [{ kind: 'leader' }];
 
-export const named = (sids: readonly Sid[]): readonly Target[] => sids.map((sid) => ({ kind: 'server', sid }));
+export const named = (sids: readonly Sid[]): readonly Target[] =>
+  sids.map((sid) => ({ kind: 'server', sid }));
 
-export const lasting = (ms: number, fault: TimedFault): TimedFault => ({ ...fault, ending: { kind: 'for', ms } });
+export const lasting = (ms: number, fault: TimedFault): TimedFault => ({
+  ...fault,
+  ending: { kind: 'for', ms },
+});
 
 /** These servers reach nobody else, and nobody is told. */
 export const cutOff = (target: readonly Target[]): Fault => ({

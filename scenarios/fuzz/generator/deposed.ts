@@ -12,7 +12,11 @@ import { drawLoss } from './relay.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 
 /** The old leader replaces a part of its history at these. Either may come first. */
-const RETURNING = moments([2, 'newLeaderAcked'], [2, 'epochWritten', { file: 'currentEpoch' }], [1, 'serving']);
+const RETURNING = moments(
+  [2, 'newLeaderAcked'],
+  [2, 'epochWritten', { file: 'currentEpoch' }],
+  [1, 'serving'],
+);
 
 /** The others need this long to elect a leader and to answer a client. */
 const TAKEOVER_MS = 1200;
@@ -50,10 +54,16 @@ export function deposed(random: RandomSource, setup: RunSetup): Schedule {
     at(CUT_MS, { kind: 'disconnect', between: sides, told: 'first' }),
     lasting(awayMs, later(0, { kind: 'partition', groups: sides, oneWay: false })),
     ...drawReturn(random, old, CUT_MS + awayMs),
-    ...(absent.length > 0 ? [when(after({ event: 'serving' }, 2, 0), { kind: 'restart', target: absent })] : []),
+    ...(absent.length > 0
+      ? [when(after({ event: 'serving' }, 2, 0), { kind: 'restart', target: absent })]
+      : []),
   ];
   const outline = { ...setup, settings, durationMs };
-  const clients = [...setup.clients, loyalist(random, outline, leader), newcomer(random, outline, others, awayMs)];
+  const clients = [
+    ...setup.clients,
+    loyalist(random, outline, leader),
+    newcomer(random, outline, others, awayMs),
+  ];
   return { settings, durationMs, clients, faults };
 }
 
@@ -74,7 +84,9 @@ const slowSnapshot = (old: readonly Target[]): TimedFault => ({
 /** The old leader may fail while it synchronizes. A little later, its successor may fail too. */
 function drawReturn(random: RandomSource, old: readonly Target[], afterMs: number): readonly TimedFault[] {
   const step = { ...firstSince(afterMs, random.weighted(RETURNING), drawDelay(random)), on: old[0] };
-  const failure = random.chance(0.7) ? crashOf(old, { ...drawLoss(random), restartAfterMs: 0 }) : disconnectOf(old);
+  const failure = random.chance(0.7)
+    ? crashOf(old, { ...drawLoss(random), restartAfterMs: 0 })
+    : disconnectOf(old);
   const hasCaughtUp = { ...firstSince(afterMs, { event: 'serving' }, random.int(1, 600)), on: old[0] };
   const succession = crashOf(LEADER, { restartAfterMs: random.ms(100, 2000) });
   return [...random.some([when(step, failure)], 0.6), ...random.some([when(hasCaughtUp, succession)], 0.7)];
@@ -103,7 +115,12 @@ function loyalist(random: RandomSource, outline: RunSetup, leader: Sid): ClientP
  * This client starts when the others have a new leader, because one that has lost its server pauses for a while. In
  * some runs it waits until the old leader is back, which gets a TRUNC only as long as the new epoch has no txn.
  */
-function newcomer(random: RandomSource, outline: RunSetup, servers: readonly Sid[], awayMs: number): ClientPlan {
+function newcomer(
+  random: RandomSource,
+  outline: RunSetup,
+  servers: readonly Sid[],
+  awayMs: number,
+): ClientPlan {
   const startMs = CUT_MS + random.int(300, 600) + (random.chance(0.35) ? awayMs + TAKEOVER_MS : 0);
   const timing = { startMs, everyMs: random.int(150, 400), untilMs: outline.durationMs };
   const write = random.oneOf([SET, create('/{client}-{n}')]);

@@ -50,7 +50,11 @@ function localSessions(random: RandomSource, context: FeatureContext): FeatureUs
 
 /** A server answers reads alone when it has had no leader for two seconds. */
 function readOnlyMode(random: RandomSource, context: FeatureContext): FeatureUse {
-  const looks = [{ op: 'sync', path: '/' }, { op: 'getChildren', path: '/', watch: false }, create('/rita')] as const;
+  const looks = [
+    { op: 'sync', path: '/' },
+    { op: 'getChildren', path: '/', watch: false },
+    create('/rita'),
+  ] as const;
   const reader = extraClient('rita', context, regularly(looks, context));
   const atMs = Math.min(random.int(800, 2000), context.durationMs - 1);
   const noQuorum = at(atMs, crashOf([{ kind: 'majority' }], { restartAfterMs: 5500 }));
@@ -70,7 +74,10 @@ function readOnlyMode(random: RandomSource, context: FeatureContext): FeatureUse
 function quotas(random: RandomSource, context: FeatureContext): FeatureUse {
   const path = random.chance(0.15) ? '' : random.oneOf(['/a', '/b', '/c']);
   const quota = `/zookeeper/quota${path}`;
-  const withText = (path: string, text = ''): OperationPlan => ({ ...create(path), data: { kind: 'text', text } });
+  const withText = (path: string, text = ''): OperationPlan => ({
+    ...create(path),
+    data: { kind: 'text', text },
+  });
   const set = (path: string): OperationPlan => ({
     op: 'setData',
     path,
@@ -114,7 +121,9 @@ function expiringZnodes(random: RandomSource, context: FeatureContext): FeatureU
   const unused = [remove(child), remove(path), expiring(), create(child), remove(child)];
   const client = extraClient('tina', context, [
     ...unused.map((operation) => repeated(operation, timing, 8)),
-    ...reuse.map((operation) => repeated(operation, { ...timing, startMs: 600 + Math.floor(checkMs / 2) }, 8)),
+    ...reuse.map((operation) =>
+      repeated(operation, { ...timing, startMs: 600 + Math.floor(checkMs / 2) }, 8),
+    ),
   ]);
   const settings = { extendedTypesEnabled: true, containerCheckIntervalMs: checkMs };
   return { settings, clients: [...context.clients, client] };

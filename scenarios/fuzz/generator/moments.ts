@@ -32,7 +32,11 @@ export const after = (
 export const drawDelay = (random: RandomSource): number => random.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
 
 /** The first such moment since this time, whatever the faults above do. */
-export const firstSince = (afterMs: number, moment: Moment, delayMs: number): Extract<Trigger, { kind: 'when' }> => ({
+export const firstSince = (
+  afterMs: number,
+  moment: Moment,
+  delayMs: number,
+): Extract<Trigger, { kind: 'when' }> => ({
   ...after(moment, 1, delayMs),
   afterMs,
   afterPrevious: false,

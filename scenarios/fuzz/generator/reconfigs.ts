@@ -61,7 +61,9 @@ export function reconfigsOf(draft: RunDraft, servers: readonly ServerSpec[]): re
   return drawTimes(random, draft.durationMs).map((atMs) => {
     const from = to;
     const onlyMoves = random.chance(0.15);
-    const changes = new Map(onlyMoves ? [] : (random.chance(0.5) ? drawNewRoles : drawChanges)(random, from, servers));
+    const changes = new Map(
+      onlyMoves ? [] : (random.chance(0.5) ? drawNewRoles : drawChanges)(random, from, servers),
+    );
     to = after({ changes }, from);
     const movedServer = onlyMoves || random.chance(0.1) ? drawMovedServer(random, to) : undefined;
     if (movedServer !== undefined) changes.set(movedServer, 'PARTICIPANT');
@@ -107,11 +109,17 @@ export const withRole = (members: Members, role: LearnerType): readonly Sid[] =>
  * Many servers change at once, so that a quorum of the old members and one of the new members need not overlap. Mostly
  * the others get a vote, and the leader keeps its own.
  */
-function drawNewRoles(random: RandomSource, members: Members, servers: readonly ServerSpec[]): Reconfig['changes'] {
+function drawNewRoles(
+  random: RandomSource,
+  members: Members,
+  servers: readonly ServerSpec[],
+): Reconfig['changes'] {
   const [leader, share] = [likelyLeader(members), random.oneOf([0, 0.5, 1])];
   const drawNewRole = (sid: Sid): LearnerType | undefined => {
     const losesVote = members.get(sid) === 'PARTICIPANT' && sid !== leader ? share : 0.15;
-    return random.chance(losesVote) ? random.oneOf(['OBSERVER', 'OBSERVER', undefined] as const) : 'PARTICIPANT';
+    return random.chance(losesVote)
+      ? random.oneOf(['OBSERVER', 'OBSERVER', undefined] as const)
+      : 'PARTICIPANT';
   };
   const roles = servers.map(({ sid }) => [sid, drawNewRole(sid)] as const);
   const changes = new Map(roles.filter(([sid, role]) => members.get(sid) !== role));

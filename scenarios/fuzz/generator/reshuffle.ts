@@ -1,6 +1,17 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, at, crashOf, cutOff, disconnectOf, lasting, later, LEADER, named, when } from './builders.ts';
+import {
+  ALL_SERVERS,
+  at,
+  crashOf,
+  cutOff,
+  disconnectOf,
+  lasting,
+  later,
+  LEADER,
+  named,
+  when,
+} from './builders.ts';
 import type { TimedFault } from './builders.ts';
 import { create } from './clients.ts';
 import { extraClient, repeated } from './extra-clients.ts';
@@ -40,7 +51,13 @@ export function reshuffle(random: RandomSource, setup: RunSetup): Schedule {
   const election = at(Math.floor(0.4 * first.atMs), crashOf(LEADER, { restartAfterMs: 0 }));
   const expendable = named(setup.expendable.map(({ sid }) => sid));
   const episodes = reconfigs.flatMap((reconfig) => {
-    const scene = { ...groupsOf(reconfig), atMs: reconfig.atMs, syncMs, tickTime: settings.tickTime, expendable };
+    const scene = {
+      ...groupsOf(reconfig),
+      atMs: reconfig.atMs,
+      syncMs,
+      tickTime: settings.tickTime,
+      expendable,
+    };
     const moment = firstSince(scene.atMs, random.weighted(PROGRESS), drawDelay(random));
     const more = when(moment, drawFailure(random, random.chance(0.6) ? LEADER : drawGroup(random, scene)));
     return [...random.weighted(SITUATIONS)(random, scene), ...random.some([more], 0.25)];
@@ -157,11 +174,14 @@ function slowAcks(random: RandomSource, scene: Scene): readonly TimedFault[] {
   const ms = random.int(100, Math.max(100, Math.min(AHEAD_MS, Math.floor(scene.syncMs / 2))));
   return [
     lasting(ms, when(proposal(scene), holdOf(named(late)))),
-    ...(others.length > 0 ? [lasting(ms, later(Math.floor(ms / 2), { kind: 'stallDisk', target: others }))] : []),
+    ...(others.length > 0
+      ? [lasting(ms, later(Math.floor(ms / 2), { kind: 'stallDisk', target: others }))]
+      : []),
   ];
 }
 
-const proposal = (scene: Scene): Trigger => firstSince(scene.atMs, { event: 'proposed', fields: { txn: 'reconfig' } }, 0);
+const proposal = (scene: Scene): Trigger =>
+  firstSince(scene.atMs, { event: 'proposed', fields: { txn: 'reconfig' } }, 0);
 
 const othersThan = (sids: readonly Sid[], { old, next }: Groups): readonly Target[] =>
   named([...new Set([...old, ...next])].filter((sid) => !sids.includes(sid)));
@@ -172,7 +192,11 @@ function drawGroup(random: RandomSource, { old, next }: Groups): readonly Target
 }
 
 /** The leader hears nothing from these servers. */
-const holdOf = (target: readonly Target[]): Fault => ({ kind: 'hold', between: [target, LEADER], oneWay: true });
+const holdOf = (target: readonly Target[]): Fault => ({
+  kind: 'hold',
+  between: [target, LEADER],
+  oneWay: true,
+});
 
 const drawCrash = (random: RandomSource, target: readonly Target[]): Fault =>
   crashOf(target, { ...drawLoss(random), restartAfterMs: random.ms(10, 1000) });

@@ -41,7 +41,15 @@ export function rolling(random: RandomSource, setup: RunSetup): Schedule {
 /** Its id follows the highest one that has a free successor, so it wins most elections. */
 function furtherVoter(servers: readonly ServerSpec[]): ServerSpec {
   const sids = servers.map(({ sid }): number => sid);
-  const sid = Math.max(...sids.map((one) => one + 1).filter((next) => next <= LAST_SID && !sids.includes(next)));
+  const sid = Math.max(
+    ...sids.map((one) => one + 1).filter((next) => next <= LAST_SID && !sids.includes(next)),
+  );
   const like = defined(servers[0], 'a server');
-  return { ...like, sid: toSid(sid), host: `zk${servers.length + 1}`, learnerType: 'PARTICIPANT', joins: true };
+  return {
+    ...like,
+    sid: toSid(sid),
+    host: `zk${servers.length + 1}`,
+    learnerType: 'PARTICIPANT',
+    joins: true,
+  };
 }

@@ -65,7 +65,8 @@ const MANY_INSPECTIONS = 20;
  */
 export function inspections(plan: () => RunPlan, attempt: Attempt): void {
   const { inspections: rate, ...without } = plan();
-  if (rate !== undefined && !attempt(without)) attemptChange(plan, attempt, { inspections: Math.max(rate, MANY_INSPECTIONS) });
+  if (rate !== undefined && !attempt(without))
+    attemptChange(plan, attempt, { inspections: Math.max(rate, MANY_INSPECTIONS) });
 }
 
 /** Plain majorities instead of groups and weights. */

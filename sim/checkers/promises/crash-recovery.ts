@@ -57,7 +57,8 @@ export class CrashRecovery extends PromiseChecker {
 
   override inspect(inspection: Inspection): void {
     if (inspection.kind === 'snapshot') this.#trials.judgeSnapshot(inspection);
-    else if (inspection.kind === 'disk' && !this.#isExcused(inspection.server)) this.#trials.judgeDisk(inspection);
+    else if (inspection.kind === 'disk' && !this.#isExcused(inspection.server))
+      this.#trials.judgeDisk(inspection);
   }
 
   #isExcused(party: Party): boolean {

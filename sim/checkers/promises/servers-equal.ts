@@ -68,7 +68,11 @@ export class ServersEqual extends PromiseChecker {
     const difference =
       this.context.states.differs(database, history) ?? this.#membersDiffer(inspection, history.committed);
     if (difference === undefined) this.pass();
-    else this.fail({ zxids: [zxid], parties: [server] }, rules.servesOtherState.with({ server, zxid, difference }));
+    else
+      this.fail(
+        { zxids: [zxid], parties: [server] },
+        rules.servesOtherState.with({ server, zxid, difference }),
+      );
   }
 
   /** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone shows none. */

@@ -75,7 +75,8 @@ export class ExpectedStates extends TraceReader {
   historyOf(from: Zxid, txns: readonly Txn[] = []): KnownHistory | undefined {
     const { log, horizon } = this.#sources;
     const last = txns.at(-1)?.zxid ?? from;
-    if (log.isForked || log.positionOf(from) === undefined || log.abandoned(last).length > 0) return undefined;
+    if (log.isForked || log.positionOf(from) === undefined || log.abandoned(last).length > 0)
+      return undefined;
     const committed = log.lastCommittedIn(last);
     if (horizon.hasForgotten(committed)) return undefined;
     return { committed, uncommitted: txns.slice(txns.findLastIndex(({ zxid }) => zxid <= committed) + 1) };
@@ -130,7 +131,8 @@ function sessionsDiffer(
   open: ReadonlyMap<SessionId, number>,
 ): Difference | undefined {
   for (const id of (table.size > open.size ? table : open).keys())
-    if (table.get(id) !== open.get(id)) return sessionEntry.with({ id, seen: table.get(id), expected: open.get(id) });
+    if (table.get(id) !== open.get(id))
+      return sessionEntry.with({ id, seen: table.get(id), expected: open.get(id) });
   return undefined;
 }
 

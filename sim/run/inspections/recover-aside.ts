@@ -33,8 +33,10 @@ export function restoreAside(snapshot: Snapshot, txns: readonly Txn[], release: 
   return outcomeOf(host, database);
 }
 
-export const emptyDatabase = (release: Release, onDigestMismatch: (zxid: Zxid) => void = ignore): ZKDatabase =>
-  new ZKDatabase({ commitLogCount: 0, watches: NO_WATCHES, release, onDigestMismatch });
+export const emptyDatabase = (
+  release: Release,
+  onDigestMismatch: (zxid: Zxid) => void = ignore,
+): ZKDatabase => new ZKDatabase({ commitLogCount: 0, watches: NO_WATCHES, release, onDigestMismatch });
 
 function outcomeOf(
   host: EffectRecorder,

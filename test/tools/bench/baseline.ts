@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -31,6 +31,8 @@ export function builtBaseline(commit = BASELINE): string {
     execFileSync('tar', ['-x', '-f', '-', '-C', unfinished], { input: archive });
     const project = join(unfinished, 'tsconfig.build.json');
     execFileSync(process.execPath, [COMPILER, '-p', project, '--noCheck'], { stdio: 'inherit' });
+    // The release's own build replaces this module, which would hash the sources at each start of a worker.
+    writeFileSync(join(unfinished, 'dist/reports/build-id.js'), `export const BUILD_ID = '${commit}';\n`);
     if (!existsSync(folder)) renameSync(unfinished, folder);
   } finally {
     rmSync(unfinished, { recursive: true, force: true });

@@ -36,12 +36,16 @@ const command = new Command('npm run tool -- reach')
   .option('--all', 'also list what was reached once, and every branch that was not taken')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? ExitStatus.PASSED : ExitStatus.USAGE));
 
-export async function measure(takeCoverage: () => Promise<readonly Profiler.ScriptCoverage[]>): Promise<ExitStatus> {
+export async function measure(
+  takeCoverage: () => Promise<readonly Profiler.ScriptCoverage[]>,
+): Promise<ExitStatus> {
   const options = command.parse().opts<Options>();
   const reasons = readReasons(join(ROOT, 'test/tools/reach/reasons.yaml'));
   const { pairs, events, failures } = makeRuns(options);
   const reach = { branches: protocolBranches(ROOT, await takeCoverage()), pairs, reasons };
-  const problems = [{ title: 'Failed runs', lines: failures }, ...disagreements(reach)].filter(({ lines }) => lines.length > 0);
+  const problems = [{ title: 'Failed runs', lines: failures }, ...disagreements(reach)].filter(
+    ({ lines }) => lines.length > 0,
+  );
   print(
     `${grouped(options.runs)} runs of the profile ${options.profile} with the seed ${options.seed}, ` +
       `of ${grouped(Math.round(events / options.runs))} events on average.`,
@@ -75,7 +79,8 @@ function makeRun(options: Options, index: number, campaign: Campaign): void {
   const { seed, draft } = drawRunSpec(PROFILE[options.profile], 'random', options.seed, index);
   const sink = new Pairs();
   try {
-    const { events = 0, promises = [] } = new JudgedRun(planOf(draft, seed), seed, { sinks: [sink] }).runToEnd() ?? {};
+    const { events = 0, promises = [] } =
+      new JudgedRun(planOf(draft, seed), seed, { sinks: [sink] }).runToEnd() ?? {};
     campaign.events += events;
     campaign.failures.push(...promises.filter(isBroken).map(({ name }) => `${seed}: ${name} is broken`));
   } catch (error) {

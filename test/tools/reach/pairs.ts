@@ -12,7 +12,9 @@ import { isServer, type Party } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 
 const OPERATIONS = OPERATION_KINDS.filter((kind) => !definitionOf(kind).isPart);
-const KIND_OF = new Map(OPERATIONS.flatMap((kind) => definitionOf(kind).requests.map((op) => [op, kind] as const)));
+const KIND_OF = new Map(
+  OPERATIONS.flatMap((kind) => definitionOf(kind).requests.map((op) => [op, kind] as const)),
+);
 
 /** The operations, and the faults inside the fault model. */
 export const VISITORS: readonly string[] = [
@@ -70,7 +72,8 @@ export class Pairs implements TraceSink {
 
   #onServerEvent(server: Party, event: TraceEvent): void {
     if (event.type === 'sessionAttached') this.#attached.add(event.sessionId);
-    if (event.type === 'delivered' && event.packet.type === 'request') this.#onRequest(event.from, event.packet);
+    if (event.type === 'delivered' && event.packet.type === 'request')
+      this.#onRequest(event.from, event.packet);
     const isOver = (open: OpenPhase): boolean => open.server === server && ends(open, event);
     if (this.#phases.some(isOver)) this.#phases = this.#phases.filter((open) => !isOver(open));
     for (const [name, phase] of PHASES) {

@@ -18,7 +18,8 @@ const reason = z.strictObject({
 });
 export type Reason = z.output<typeof reason>;
 
-export const readReasons = (path: string): readonly Reason[] => z.array(reason).parse(parse(readFileSync(path, 'utf8')));
+export const readReasons = (path: string): readonly Reason[] =>
+  z.array(reason).parse(parse(readFileSync(path, 'utf8')));
 
 const OLD_RELEASE: Reason = {
   kind: 'old release',
@@ -27,7 +28,8 @@ const OLD_RELEASE: Reason = {
 };
 
 /** A branch as the list names it. */
-export const textOf = ({ functions, code, outcome }: Branch): string => `${functions.at(-1) ?? ''}: ${code} → ${outcome}`;
+export const textOf = ({ functions, code, outcome }: Branch): string =>
+  `${functions.at(-1) ?? ''}: ${code} → ${outcome}`;
 
 function names(entry: string, { functions, code, outcome }: Branch): boolean {
   const [, name = entry, beginning, wanted] = /^(\S+): (.*) → (\w+)$/.exec(entry) ?? [];
@@ -46,7 +48,10 @@ export const pairsOf = ({ pairs }: Reason): readonly string[] =>
   pairs?.visitors.flatMap((visitor) => pairs.phases.map((phase) => pairOf(visitor, phase))) ?? [];
 
 /** The entries that name none of these branches, as `file: entry`. */
-export const entriesWithout = (reasons: readonly Reason[], branches: readonly LocatedBranch[]): readonly string[] =>
+export const entriesWithout = (
+  reasons: readonly Reason[],
+  branches: readonly LocatedBranch[],
+): readonly string[] =>
   reasons.flatMap((one) =>
     Object.entries(one.branches).flatMap(([file, entries]) =>
       entries

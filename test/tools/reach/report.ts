@@ -19,13 +19,16 @@ export interface Section {
   readonly lines: readonly string[];
 }
 
-const folderOf = ({ file }: LocatedBranch): string => (file.includes('/') ? file.slice(0, file.indexOf('/')) : 'root');
+const folderOf = ({ file }: LocatedBranch): string =>
+  file.includes('/') ? file.slice(0, file.indexOf('/')) : 'root';
 const isCore = (branch: LocatedBranch): boolean => CORE.includes(folderOf(branch));
 const isMissed = ({ times }: LocatedBranch): boolean => times === 0;
 const percent = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(1)} %`;
 const lineOf = (branch: LocatedBranch): string => `${branch.file}:${branch.sourceLine}  ${textOf(branch)}`;
 
-export const ALL_PAIRS = VISITORS.flatMap((visitor) => [...PHASES.keys()].map((phase) => pairOf(visitor, phase)));
+export const ALL_PAIRS = VISITORS.flatMap((visitor) =>
+  [...PHASES.keys()].map((phase) => pairOf(visitor, phase)),
+);
 
 /** A table of Markdown, so that the manual can have it as it is. The first column is aligned to the left. */
 function tableOf([head = [], ...rows]: readonly (readonly string[])[]): readonly string[] {
@@ -50,7 +53,11 @@ export function branchTable({ branches, reasons }: Reach): readonly string[] {
       ...[...KINDS, undefined].map((kind) => String(count(kind))),
     ];
   };
-  const ofFolder = (folder: string): readonly string[] => row(folder, branches.filter((one) => folderOf(one) === folder));
+  const ofFolder = (folder: string): readonly string[] =>
+    row(
+      folder,
+      branches.filter((one) => folderOf(one) === folder),
+    );
   return tableOf([
     ['folder', 'branches', 'taken', 'without old', 'once', ...KINDS, 'no reason'],
     ...CORE.map(ofFolder),
@@ -79,10 +86,16 @@ export function disagreements({ branches, pairs, reasons }: Reach): readonly Sec
   const strict = reasons.filter(({ kind }) => kind !== 'rare');
   return [
     { title: 'Never taken, without a reason', lines: outermost(unexplained).map(lineOf) },
-    { title: 'Never met, without a reason', lines: ALL_PAIRS.filter((pair) => !pairs.has(pair) && !listed.has(pair)) },
+    {
+      title: 'Never met, without a reason',
+      lines: ALL_PAIRS.filter((pair) => !pairs.has(pair) && !listed.has(pair)),
+    },
     {
       title: 'Reached, although the list has a reason',
-      lines: [...entriesWithout(strict, missed), ...strict.flatMap(pairsOf).filter((pair) => pairs.has(pair))],
+      lines: [
+        ...entriesWithout(strict, missed),
+        ...strict.flatMap(pairsOf).filter((pair) => pairs.has(pair)),
+      ],
     },
   ];
 }

@@ -39,7 +39,9 @@ export function treeDiffers(tree: DataTree, expected: ExpectedTree): Difference 
     for (const name of node.children) paths.push(path === '/' ? `/${name}` : `${path}/${name}`);
   }
   // The root counts twice.
-  return (tree.nodeCount > paths.length + 1 ? orphan(tree, paths, expected) : undefined) ?? wronglyListed(tree);
+  return (
+    (tree.nodeCount > paths.length + 1 ? orphan(tree, paths, expected) : undefined) ?? wronglyListed(tree)
+  );
 }
 
 /** Compares only what a digest covers, and reads all paths of both trees. */
@@ -59,18 +61,32 @@ export function digestedPartDiffers(tree: Znodes, expected: ExpectedTree): Diffe
   return ofField;
 }
 
-function nodeDiffers(path: string, node: DataNode, state: NodeState, tree: ExpectedTree): Difference | undefined {
-  if (!sameAcl(node.acl, state.acl)) return differences.znodeAcl.with({ path, seen: node.acl, expected: state.acl });
+function nodeDiffers(
+  path: string,
+  node: DataNode,
+  state: NodeState,
+  tree: ExpectedTree,
+): Difference | undefined {
+  if (!sameAcl(node.acl, state.acl))
+    return differences.znodeAcl.with({ path, seen: node.acl, expected: state.acl });
   // Each server writes the members into its own tree, with a Stat of its own.
   if (path === CONFIG_NODE) return undefined;
-  const ofData = isQuotaStats(path) ? usageDiffers(path, node, tree.usage(path)) : dataDiffer(path, node, state);
+  const ofData = isQuotaStats(path)
+    ? usageDiffers(path, node, tree.usage(path))
+    : dataDiffer(path, node, state);
   return ofData ?? fieldsDiffer(path, node, state);
 }
 
 const dataDiffer = (path: string, { data }: DataNode, state: NodeState): Difference | undefined =>
-  sameData(data, state.data) ? undefined : differences.znodeData.with({ path, seen: data, expected: state.data });
+  sameData(data, state.data)
+    ? undefined
+    : differences.znodeData.with({ path, seen: data, expected: state.data });
 
-function usageDiffers(path: string, { data }: DataNode, expected: string | undefined): Difference | undefined {
+function usageDiffers(
+  path: string,
+  { data }: DataNode,
+  expected: string | undefined,
+): Difference | undefined {
   const seen = new TextDecoder().decode(data ?? undefined);
   return expected === undefined || seen === expected
     ? undefined
@@ -104,7 +120,9 @@ function missingChild(tree: DataTree, parent: string, expected: ExpectedTree): D
     names?.has(path.slice(path.lastIndexOf('/') + 1)) !== true;
   const path = expected.paths().find(isMissing);
   if (path === undefined) return undefined;
-  return (tree.getNode(path) === undefined ? differences.znodeMissing : differences.childUnlisted).with({ path });
+  return (tree.getNode(path) === undefined ? differences.znodeMissing : differences.childUnlisted).with({
+    path,
+  });
 }
 
 /** A node that cannot be reached from the root. */
@@ -112,7 +130,9 @@ function orphan(tree: DataTree, reached: readonly string[], expected: ExpectedTr
   const known = new Set(reached);
   const path = tree.view.find((node) => !known.has(node.path))?.path;
   if (path === undefined) return undefined;
-  return (expected.get(path) === undefined ? differences.znodeExtra : differences.childUnlisted).with({ path });
+  return (expected.get(path) === undefined ? differences.znodeExtra : differences.childUnlisted).with({
+    path,
+  });
 }
 
 /** Nobody would delete an ephemeral, a container or a TTL node that is not in its list. */

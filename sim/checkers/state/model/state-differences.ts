@@ -49,7 +49,9 @@ function dataText(data: Data): string {
 
 export const znodeData = rule<OfPath & Values<Data>>('znode-data', ({ path, seen, expected }) => {
   const [has, should] = [dataText(seen), dataText(expected)];
-  return has === should ? `${path} has other data ${has}` : `${path} has the data ${has} instead of those ${should}`;
+  return has === should
+    ? `${path} has other data ${has}`
+    : `${path} has the data ${has} instead of those ${should}`;
 });
 
 const aclText = (acl: readonly Acl[]): string =>
