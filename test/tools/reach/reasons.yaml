@@ -266,7 +266,12 @@
     processors/prep-request-processor.ts: ['#bodyOf: this.#ensemble === undefined → true']
     processors/prep/prepare-reconfig.ts: ['newConfiguration: lastSeen.groups → true']
     storage/storage.ts: ['proposalsFrom: newest === undefined → true']
-    storage/txn-log.ts: ['proposalsFrom: sizeLimit > 0 → false', 'proposalsFrom: bad < 0 → false']
+    storage/txn-log.ts:
+      [
+        'proposalsFrom: sizeLimit > 0 → false',
+        'proposalsFrom: bad < 0 → false',
+        'proposalsFrom: files[bad] → present',
+      ]
 
 - kind: rare
   why: Two things have to happen within one short wait of a thread, a connection or a disk.
