@@ -15,6 +15,7 @@ import type { SessionId } from '../../../../protocol/ids.ts';
 import { epochOf, makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import { Perms, storedAcl } from './acl-rules.ts';
 import {
+  CONFIG_NODE,
   hasKnownFlags,
   hasParentPath,
   hasValidTtl,
@@ -240,6 +241,9 @@ function expectedCheck(
   const node = context.working.get(path);
   if (node === undefined) return failed(ErrorCode.NONODE);
   if (isForbidden(node, Perms.READ, told, context)) return failed(ErrorCode.NOAUTH);
+  // A standalone server writes no configuration into that znode, which then keeps the version 0.
+  if (path === CONFIG_NODE && version === 0 && told !== ErrorCode.BADVERSION)
+    return { kind: 'checked', path };
   return matchesVersion(version, node.version) ? { kind: 'checked', path } : failed(ErrorCode.BADVERSION);
 }
 
