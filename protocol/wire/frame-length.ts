@@ -24,7 +24,7 @@ export function frameLength(packet: ClientPacket | ServerPacket): number {
   }
 }
 
-/** Its value makes no difference to the length. */
+/** The length always includes the flag `readOnly`, also if the packet has none. */
 const withReadOnly = <Connect extends object>(packet: Connect): Connect & { readonly readOnly: boolean } => ({
   readOnly: false,
   ...packet,

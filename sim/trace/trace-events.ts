@@ -162,7 +162,7 @@ export interface TraceSink {
   readonly knowsSeats?: boolean;
   /**
    * Whether the sink needs the events of this type, and for `delivered` those with this packet; by default it gets
-   * all. The answer must never change. PERF: the trace asks once, and then leaves the sink out.
+   * all. PERF: the trace asks once and keeps the answer, so a sink whose answer changes must call `Trace.askAgain`.
    */
   reads?(type: TraceEventType, packet?: PacketType): boolean;
   /** A sink that takes the place of this one for events of this type. PERF: it need not look at their type. */

@@ -23,7 +23,7 @@ interface Route {
 
 /** The number of events that an assertion failure can show. */
 const RECENT = 50;
-/** The next power of two. */
+/** The size of the ring that keeps them. It is a power of two, so that a mask finds the slot. */
 const SLOTS = 64;
 
 /**
