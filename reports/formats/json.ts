@@ -35,7 +35,7 @@ export function runJson(
       ...fields(promise, 'atMs', 'brokenBy', 'story', 'rule', 'harm', 'meaning'),
     })),
     expectations: result.expectations.map((one) => fields(one, 'text', 'met', 'atMs', 'seen')),
-    liveness: fields(result.liveness, 'live', 'atMs', 'excuse'),
+    liveness: fields(result.liveness, 'live', 'atMs', 'excuse', 'late'),
     faults: result.faults.map((one) =>
       fields(one, 'text', 'kind', 'cause', 'atMs', 'endedAtMs', 'struck', 'stopped', 'leftRunning'),
     ),

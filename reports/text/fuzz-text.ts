@@ -31,6 +31,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     verbose ? coverageLines(report, style) : [],
     ...findings.map((finding) => findingText(finding, style)),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
+    notJudgedLines(report, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
@@ -47,6 +48,13 @@ function coverageLines({ coverage }: CampaignReport, { palette }: TextStyle): st
     return times === 0 ? palette.warning(line) : line;
   });
   return [palette.strong('How often runs reached each situation'), ...lines];
+}
+
+function notJudgedLines({ notJudged, ...report }: CampaignReport, { columns, palette }: TextStyle): string[] {
+  if (notJudged === undefined) return [];
+  const { runs, seed, why, index } = notJudged;
+  const text = `${UNKNOWN} A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}: ${why}.`;
+  return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index })];
 }
 
 const INDENT = '    ';
@@ -200,9 +208,9 @@ export function campaignVerdictText(report: CampaignReport): string {
   ];
   if (counts.length > 0)
     return `${counts.join(', ')}${names.size === 0 ? '' : `: ${[...names].join(', ')}`}.`;
-  return runs === 0
-    ? 'Nothing is proven.'
-    : `Every promise was kept in ${runs === 1 ? 'the run' : `all ${grouped(runs)} runs`}.`;
+  if (runs === 0) return 'Nothing is proven.';
+  const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
+  return report.notJudged === undefined ? `Every promise was kept in ${all}.` : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 
 /** `quorum-commits (data lost; ZOOKEEPER-3911)` */

@@ -5,6 +5,7 @@ import { VERSIONS } from '../../protocol/release/versions.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { MOST_INSPECTIONS, type RunPlan } from '../../sim/plan/plan.ts';
+import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { type Harm, HARMS } from '../../sim/trace/harm.ts';
@@ -264,16 +265,17 @@ function readServerReleases(
 }
 
 /**
- * Enough for what may have to happen in sequence: a dead connection is given up after syncLimit, an election whose
- * notifications have backed off takes up to a minute, and a first attempt to synchronize runs into initLimit before
- * the next one succeeds.
+ * The timers that may have to ring one after the other: a dead connection is given up after syncLimit, an attempt to
+ * connect after cnxTimeout, votes are repeated after maxNotificationInterval, an attempt to synchronize ends after
+ * initLimit, and the probe tries all servers. All this may happen twice, because the first votes may go into a
+ * connection whose other end has restarted.
  */
-export const defaultSettlingMs = ({
-  tickTime,
-  initLimit,
-  syncLimit,
-  maxNotificationInterval,
-}: EnsembleConfig): number => maxNotificationInterval + 2 * (initLimit + syncLimit) * tickTime;
+export function defaultSettlingMs(config: Omit<EnsembleConfig, 'servers'>): number {
+  const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval } = config;
+  const restsMs = config.observerElectionDelayMs + config.leaderConnectDelayDuringRetryMs;
+  const electionMs = cnxTimeout + maxNotificationInterval + restsMs;
+  return 2 * (electionMs + (initLimit + syncLimit) * tickTime + PROBE_TIMEOUT_MS);
+}
 
 /**
  * Writes a plan as a scenario file that a person can read and change. Loading the file gives the same plan again,

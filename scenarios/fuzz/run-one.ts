@@ -1,4 +1,4 @@
-import { isBroken, type BrokenBy } from '../../sim/trace/result.ts';
+import { isBroken, outcomeOfPromise, type BrokenBy } from '../../sim/trace/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -26,6 +26,8 @@ export interface FuzzOutcome {
   readonly kind: 'kept' | 'broken' | 'threw' | 'hung' | 'outOfMemory';
   /** A promise that a fault has voided cannot be broken. */
   readonly broken: readonly BrokenPromise[];
+  /** Only if a promise was not judged: why. The run is no failure for that. */
+  readonly notJudged?: string;
   /** How often the run reached each named situation, without zeros. */
   readonly coverage: Readonly<Record<string, number>>;
   readonly events: number;
@@ -50,7 +52,9 @@ export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOut
     }));
     const kind = broken.length > 0 ? 'broken' : 'kept';
     const { events, virtualMs } = result;
-    return { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs };
+    const notJudged = result.promises.find((promise) => outcomeOfPromise(promise) === 'unknown')?.unknown;
+    const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
+    return notJudged === undefined ? outcome : { ...outcome, notJudged };
   } catch (error) {
     const atMs = error instanceof SimulationFailure ? error.atMs : 0;
     const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };

@@ -3,7 +3,7 @@ import type { Zxid } from '../../protocol/zxid.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
-import type { CheckerContext } from './context.ts';
+import type { CheckerContext } from './state/context.ts';
 import type { FinalState } from './state/final-state.ts';
 import type { Inspection } from './state/inspection.ts';
 import { innermostRule, type Note, type Violation } from './rule.ts';

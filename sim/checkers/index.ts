@@ -17,15 +17,20 @@ import {
   RisingTokens,
 } from './user-code/code-promises.ts';
 import { CommittedLogsAgree } from './promises/committed-logs-agree.ts';
-import { CheckerContext } from './context.ts';
+import { CheckerContext } from './state/context.ts';
 import { CrashRecovery } from './promises/crash-recovery.ts';
 import type { FinalState } from './state/final-state.ts';
 import type { Inspection, Znodes } from './state/inspection.ts';
 import { LegalPackets } from './promises/legal-packets.ts';
 import { LinearizableWrites } from './promises/linearizable-writes.ts';
-import { Liveness } from './promises/liveness.ts';
+import { Liveness } from './recovery/liveness.ts';
 import { NothingCommittedLost } from './promises/nothing-committed-lost.ts';
-import { NothingGivenUp } from './promises/nothing-given-up.ts';
+import { ClientTimeouts } from './limits/client-timeouts.ts';
+import { Expiries } from './limits/expiries.ts';
+import { ProcessClocks } from './limits/process-clocks.ts';
+import { SilentPeers } from './limits/silent-peers.ts';
+import { Stalls } from './recovery/stalls/stalls.ts';
+import { NothingGivenUp } from './limits/nothing-given-up.ts';
 import { OneLeaderPerEpoch } from './promises/one-leader-per-epoch.ts';
 import { CodeProgresses } from './user-code/code-progresses.ts';
 import { DeadlinesMet } from './user-code/deadlines.ts';
@@ -38,10 +43,10 @@ import {
 } from './promise-names.ts';
 import { QuorumCommits } from './promises/quorum-commits.ts';
 import { RequestsAnswered } from './promises/requests-answered.ts';
-import { ServersEqual } from './promises/servers-equal.ts';
+import { ServersEqual } from './recovery/servers-equal.ts';
 import { SessionReads } from './promises/session-reads.ts';
 import { SessionsAndEphemerals } from './promises/sessions-and-ephemerals.ts';
-import { Steps } from './steps/index.ts';
+import { Steps } from './conformance/index.ts';
 import { SyncedReads } from './promises/synced-reads.ts';
 import {
   type EventHandler,
@@ -57,6 +62,7 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
 
 type CheckerClass<Name extends PromiseName | CodePromiseName> = new (
   context: CheckerContext,
+  stalls: Stalls,
 ) => PromiseChecker & { readonly name: Name };
 
 const CHECKERS: { readonly [Name in PromiseName]: CheckerClass<Name> } = {
@@ -140,6 +146,16 @@ const perProcess =
     if (ofProcess !== undefined) handler(processOf(party), ofProcess, at);
   };
 
+function limitsOf(
+  checker: PromiseChecker,
+  context: CheckerContext,
+  clocks: ProcessClocks,
+): readonly (ClientTimeouts | Expiries | SilentPeers)[] {
+  if (checker instanceof ServersEqual) return [new SilentPeers(context, checker.expect, clocks)];
+  if (!(checker instanceof SessionsAndEphemerals)) return [];
+  return [new ClientTimeouts(context, checker, clocks), new Expiries(context, checker, clocks)];
+}
+
 /** All checkers of a run as one trace sink. */
 export class CheckerSuite implements TraceSink {
   readonly knowsSeats = true;
@@ -147,6 +163,8 @@ export class CheckerSuite implements TraceSink {
   readonly #handlers = new Handlers();
 
   readonly #context: CheckerContext;
+  /** These judge by the timers of processes, and report to the checkers of the promises. */
+  readonly #limits: readonly (TraceReader & { finish(): void })[];
   readonly #steps: Steps | undefined;
   readonly #progress: CodeProgresses | undefined;
 
@@ -156,10 +174,11 @@ export class CheckerSuite implements TraceSink {
     const hasCode = plan.clients.some(({ code }) => code !== undefined);
     const ofClients = hasCode ? CODE_PROMISES : reporterNames(plan).length > 0 ? STATED : [];
     const { ownChecks = [], endChecks = [] } = plan;
+    const [stalls, clocks] = [new Stalls(context), new ProcessClocks()];
     const builtIn = [
-      ...PROMISES.map((name) => new CHECKERS[name](context)),
+      ...PROMISES.map((name) => new CHECKERS[name](context, stalls)),
       ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),
-      ...ofClients.map((name) => new CODE_CHECKERS[name](context)),
+      ...ofClients.map((name) => new CODE_CHECKERS[name](context, stalls)),
     ];
     const own = [
       ...ownChecks.map((name) => new OwnCheck(name, context)),
@@ -170,13 +189,16 @@ export class CheckerSuite implements TraceSink {
     this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
     // This checker lists the waiting clients even if a check has replaced its promise.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);
+    this.#limits = builtIn.flatMap((checker) => limitsOf(checker, context, clocks));
     // Real servers do not report the details that the step rules need.
     const judgesSteps = plan.steps === 'judged' && plan.real === undefined;
     const steps = judgesSteps
-      ? [new Steps(context, new Map(builtIn.map((checker) => [checker.name, checker])))]
+      ? [new Steps(context, new Map(builtIn.map((checker) => [checker.name, checker])), clocks)]
       : [];
     this.#steps = steps[0];
-    for (const reader of [...context.readers, ...builtIn, ...own, ...steps, context.servers])
+    // The clocks and the states of servers come last, so that a judge still sees them as they were before a crash.
+    const judges = [...this.#limits, ...builtIn, ...own, ...steps];
+    for (const reader of [...context.readers, stalls, ...judges, clocks, context.servers])
       this.#handlers.add(reader, ofClients.length > 0 && judgesCode(reader));
   }
 
@@ -229,6 +251,7 @@ export class CheckerSuite implements TraceSink {
   /** Called once, after the last event. */
   finish(final: FinalState): void {
     this.#context.now = final.at;
+    for (const limit of this.#limits) limit.finish();
     for (const checker of this.checkers) checker.finish?.(final);
     this.#steps?.finish();
   }

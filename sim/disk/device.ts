@@ -218,7 +218,7 @@ export abstract class Device {
   }
 
   #schedule(at: Micros, run: () => void): void {
-    const scheduled = this.#init.queue.schedule(at, () => {
+    const scheduled = this.#init.queue.scheduleWork('disk', at, () => {
       this.#inProgress.delete(scheduled);
       if (this.#isStalled) this.#held.push(run);
       else run();

@@ -2,6 +2,18 @@ import { AssertionFailure } from '../../protocol/assert.ts';
 import type { Micros } from './time.ts';
 
 /**
+ * What the simulated world may owe the ensemble, unlike a timer, which a process has set itself. `votes` are packets on
+ * election connections, `retransmission` is a packet that TCP has to send again, and `start` the start of a process.
+ */
+export type Work = 'network' | 'votes' | 'retransmission' | 'disk' | 'thread' | 'start';
+
+export interface WorkWatcher {
+  onOwed(work: Work): void;
+  /** Work that is not done was cancelled. */
+  onEnded(work: Work, isDone: boolean): void;
+}
+
+/**
  * The virtual clock and all pending events, ordered by time. Events of the same time run in the order in which
  * they were scheduled. A cancelled entry stays in the heap until its time comes. When cancelled entries are the
  * majority, the heap is rebuilt without them, so that timers which are set and cancelled again and again do not
@@ -20,6 +32,8 @@ export class EventQueue {
   #heap: Scheduled[] = [];
   #sequence = 0;
   #cancelled = 0;
+  #watcher: WorkWatcher | undefined = undefined;
+  #hurry: { readonly from: Micros; readonly longest: Micros } | undefined = undefined;
 
   /** Entries that will still run. */
   get size(): number {
@@ -44,8 +58,37 @@ export class EventQueue {
   schedule(at: Micros, run: () => void): Scheduled;
   schedule<Subject>(at: Micros, run: (subject: Subject) => void, subject: Subject): Scheduled;
   schedule(at: Micros, run: (subject: never) => void, subject?: unknown): Scheduled {
-    if (!(at >= this.now)) throw new AssertionFailure(`scheduled in the past: ${at} at ${this.now}`);
-    const entry = new Scheduled(at, this.#sequence++, run as Run, subject);
+    return this.#add(new Scheduled(at, this.#sequence++, run as Run, subject, undefined));
+  }
+
+  /** Like `schedule`, for the end of some work. Undefined is work for which the ensemble does not wait. */
+  scheduleWork(work: Work | undefined, at: Micros, run: () => void): Scheduled;
+  scheduleWork<Subject>(work: Work, at: Micros, run: (subject: Subject) => void, subject: Subject): Scheduled;
+  scheduleWork(work: Work | undefined, at: Micros, run: (subject: never) => void, subject?: unknown): Scheduled {
+    const hurry = work === undefined ? undefined : this.#hurry;
+    const end = hurry === undefined ? at : Math.min(at, Math.max(this.now, hurry.from) + hurry.longest);
+    if (work !== undefined) this.#watcher?.onOwed(work);
+    return this.#add(new Scheduled(end, this.#sequence++, run as Run, subject, work));
+  }
+
+  /** The watcher hears of all work that is owed now or later. */
+  watch(watcher: WorkWatcher): void {
+    this.#watcher = watcher;
+    for (const { work, run } of this.#heap) if (work !== undefined && run !== undefined) watcher.onOwed(work);
+  }
+
+  /** Once the work that is owed now is done, no work takes longer than this. All work keeps its order. */
+  hurry(longest: Micros): void {
+    const owed = this.#heap.filter(({ work, run }) => work !== undefined && run !== undefined);
+    this.#hurry = { from: owed.reduce((latest, { at }) => Math.max(latest, at), this.now), longest };
+  }
+
+  get isHurried(): boolean {
+    return this.#hurry !== undefined;
+  }
+
+  #add(entry: Scheduled): Scheduled {
+    if (!(entry.at >= this.now)) throw new AssertionFailure(`scheduled in the past: ${entry.at} at ${this.now}`);
     this.#heap.push(entry);
     this.#siftUp(this.#heap.length - 1, entry);
     return entry;
@@ -55,6 +98,7 @@ export class EventQueue {
   cancel(scheduled: Scheduled): void {
     if (scheduled.run === undefined) return;
     scheduled.run = undefined;
+    if (scheduled.work !== undefined) this.#watcher?.onEnded(scheduled.work, false);
     this.#cancelled++;
     if (this.#cancelled > 64 && this.#cancelled * 2 > this.#heap.length) this.#compact();
   }
@@ -69,6 +113,7 @@ export class EventQueue {
     this.processed++;
     const run = entry.run;
     entry.run = undefined;
+    if (entry.work !== undefined) this.#watcher?.onEnded(entry.work, true);
     run(entry.subject);
     return true;
   }
@@ -140,12 +185,14 @@ export class Scheduled {
   /** Undefined after it has run or was cancelled. */
   run: Run | undefined;
   readonly subject: unknown;
+  readonly work: Work | undefined;
 
-  constructor(at: Micros, sequence: number, run: Run, subject: unknown) {
+  constructor(at: Micros, sequence: number, run: Run, subject: unknown, work: Work | undefined) {
     this.at = at;
     this.sequence = sequence;
     this.run = run;
     this.subject = subject;
+    this.work = work;
   }
 }
 

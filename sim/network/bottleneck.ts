@@ -90,7 +90,8 @@ export class Bottleneck {
     const { bytesLeft, pace } = defined(unsent.first, 'something to send');
     const rate = Math.min(this.#bandwidth ?? Infinity, pace);
     const bytes = Math.min(bytesLeft, Math.max(MAX_SEGMENT, Math.floor((rate * TURN) / MICROS_PER_SECOND)));
-    this.#departure = this.#queue.schedule(
+    this.#departure = this.#queue.scheduleWork(
+      'network',
       this.#queue.now + Math.ceil((bytes * MICROS_PER_SECOND) / rate),
       () => {
         // The connection may have ended in the meantime.

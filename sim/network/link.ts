@@ -50,6 +50,7 @@ export class Link {
   /** The number of segments on their way. */
   inFlight = 0;
 
+  readonly #queue: EventQueue;
   readonly #plan: NetworkPlan;
   readonly #draws: KeyedDraws;
   readonly #nth = new SameInstantCounter();
@@ -65,6 +66,7 @@ export class Link {
     this.snapCosts = snapCosts;
     this.from = from;
     this.to = to;
+    this.#queue = queue;
     this.#plan = plan;
     this.#draws = draws;
     this.#quality = plan;
@@ -165,6 +167,7 @@ export class Link {
   /** Whether the transmission of a segment that would arrive now is lost. `transmission` counts from 0. */
   loses(sentAt: Micros, address: number, transmission: number, now: Micros): boolean {
     if (this.isCut) return true;
+    if (this.#queue.isHurried) return false;
     const { lossUntilMs } = this.#plan;
     if (lossUntilMs !== undefined && now >= fromMs(lossUntilMs)) return false;
     const { loss, bursts } = this.#quality;

@@ -15,6 +15,8 @@ export interface Endpoint {
   readonly party: Party;
   /** The host part of its addresses. Endpoints with the same host are still separate machines. */
   readonly host: string;
+  /** Whether the ensemble may need its packets to recover. That holds for a server, unless it is lost for good. */
+  readonly isNeeded?: boolean;
   /** A peer has connected to one of its ports. The id is negative and never used again at this endpoint. */
   onAccept?(connection: ConnectionId, channel: Channel, remoteAddress: string): void;
   onConnected(connection: ConnectionId): void;

@@ -83,15 +83,6 @@ export class Network {
     return socket.peer.machine.party;
   }
 
-  /**
-   * Whether a connection still suffers from a fault that may be over. TCP doubles its wait after each loss, so it may
-   * send the next packet only when as much time has passed again as the fault lasted.
-   */
-  get isRecovering(): boolean {
-    const sockets = [...this.#machines.values()].flatMap((machine) => [...machine.sockets.values()]);
-    return sockets.some(({ outgoing, peer }) => outgoing.isBackingOff || peer.outgoing.isBackingOff);
-  }
-
   /** Whether a fault refuses or drops new connections to this port. */
   isBlocked(party: Party, port: Channel): boolean {
     return this.#ports.isBlocked(this.#machine(party), port);
@@ -296,7 +287,7 @@ export class Network {
 
   #segmentQueue(from: Socket, to: Socket): SegmentQueue {
     const link = this.link(processOf(from.machine.party), processOf(to.machine.party));
-    return new SegmentQueue(this.#queue, link, this.#messages, () => this.#transport.onArrival(from));
+    return new SegmentQueue(this.#queue, link, this.#messages, from, () => this.#transport.onArrival(from));
   }
 
   #machineOf(endpoint: Endpoint): Machine {

@@ -1,6 +1,6 @@
 import { defined } from '../../protocol/assert.ts';
 import { Queue } from '../../protocol/queue.ts';
-import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
+import type { EventQueue, Scheduled, Work } from '../kernel/event-queue.ts';
 import { type Micros, MICROS_PER_MS } from '../kernel/time.ts';
 import type { Sender } from './bottleneck.ts';
 import type { HeldArrival, Link } from './link.ts';
@@ -24,10 +24,12 @@ const FIRST_TIMEOUT_OPENING: Micros = SECOND;
 const LONGEST_TIMEOUT: Micros = 120 * SECOND;
 /** The number of later segments whose arrival tells the sender that an earlier one was lost (RFC 5681). */
 const DUPLICATE_ACKS = 3;
-/** After so many retransmissions a segment has waited for 3 s. */
-const LONG_LOSS = 4;
 /** The most packets in one segment: about as many small ones as fit into 1448 bytes. */
 const MOST_CONTENTS = 16;
+
+interface Connection {
+  readonly work: Work | undefined;
+}
 
 /**
  * The segments that one end of a connection has sent and that have not arrived. They arrive in the order of
@@ -46,6 +48,7 @@ export class SegmentQueue implements HeldArrival, Sender {
 
   readonly #queue: EventQueue;
   readonly #messages: MessageReporter;
+  readonly #connection: Connection;
   readonly #onArrival: () => void;
   readonly #segments = new Queue<Segment>();
   #arrival: Scheduled | undefined = undefined;
@@ -53,10 +56,11 @@ export class SegmentQueue implements HeldArrival, Sender {
   retransmissions = 0;
 
   /** `onArrival` is called when the first segment should arrive. It decides whether the segment does. */
-  constructor(queue: EventQueue, link: Link, messages: MessageReporter, onArrival: () => void) {
+  constructor(queue: EventQueue, link: Link, messages: MessageReporter, connection: Connection, onArrival: () => void) {
     this.#queue = queue;
     this.#messages = messages;
     this.link = link;
+    this.#connection = connection;
     this.#onArrival = onArrival;
   }
 
@@ -79,11 +83,6 @@ export class SegmentQueue implements HeldArrival, Sender {
 
   get first(): Segment {
     return defined(this.#segments.first, 'a segment in flight');
-  }
-
-  /** More packets in a row were lost than by bad luck. */
-  get isBackingOff(): boolean {
-    return this.retransmissions >= LONG_LOSS;
   }
 
   /** TCP gives up: the first segment was sent again as often as is allowed. */
@@ -112,7 +111,11 @@ export class SegmentQueue implements HeldArrival, Sender {
     const arrivesAt = sentAt + this.link.latency(sentAt, address);
     this.#segments.push({ contents, sentAt, arrivesAt, address });
     this.link.inFlight++;
-    if (this.#segments.size === 1) this.#arrival = this.#queue.schedule(arrivesAt, this.#onArrival);
+    if (this.#segments.size === 1) this.#arriveAt(arrivesAt);
+  }
+
+  #arriveAt(at: Micros, work = this.#connection.work): void {
+    this.#arrival = this.#queue.scheduleWork(work, at, this.#onArrival);
   }
 
   /** Whether the current transmission of the first segment, which should arrive now, is lost. */
@@ -128,7 +131,7 @@ export class SegmentQueue implements HeldArrival, Sender {
   }
 
   onReleased(): void {
-    this.#arrival = this.#queue.schedule(this.#queue.now, this.#onArrival);
+    this.#arriveAt(this.#queue.now);
   }
 
   /** Takes out the first segment, which has arrived. */
@@ -138,7 +141,8 @@ export class SegmentQueue implements HeldArrival, Sender {
     this.link.inFlight--;
     this.retransmissions = 0;
     const next = this.#segments.first;
-    this.#arrival = next && this.#queue.schedule(Math.max(this.#queue.now, next.arrivesAt), this.#onArrival);
+    if (next === undefined) this.#arrival = undefined;
+    else this.#arriveAt(Math.max(this.#queue.now, next.arrivesAt));
     return first;
   }
 
@@ -147,7 +151,7 @@ export class SegmentQueue implements HeldArrival, Sender {
     const delay = this.#isFastRetransmit() ? this.#roundTrip() : this.#timeout();
     this.retransmissions++;
     this.#report('resent', this.first.contents);
-    this.#arrival = this.#queue.schedule(this.#queue.now + delay, this.#onArrival);
+    this.#arriveAt(this.#queue.now + delay, this.#connection.work && 'retransmission');
   }
 
   /** If enough later segments have arrived, the sender learns of the loss after one round trip. */

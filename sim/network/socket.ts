@@ -1,7 +1,7 @@
 import { defined } from '../../protocol/assert.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
-import type { Scheduled } from '../kernel/event-queue.ts';
+import type { Scheduled, Work } from '../kernel/event-queue.ts';
 import type { Machine } from './machine.ts';
 import type { SegmentQueue } from './segment-queue.ts';
 
@@ -84,6 +84,12 @@ export class Socket {
     if (this.state !== 'open' || this.isReleased || this.isForgotten || this.machine.isDown) return false;
     const { link, isSevered, retransmissions } = this.outgoing;
     return link.isOpen && !isSevered && retransmissions === 0;
+  }
+
+  /** What the network owes the ensemble while a segment of this connection is on its way. */
+  get work(): Work | undefined {
+    if (this.machine.endpoint.isNeeded !== true || this.peer.machine.endpoint.isNeeded !== true) return undefined;
+    return this.channel === 'election' ? 'votes' : 'network';
   }
 
   /** Drops all further segments in both directions. */

@@ -19,7 +19,7 @@ import type { Distribution } from '../kernel/distributions.ts';
 import type { Scheduled } from '../kernel/event-queue.ts';
 import type { KeyedDraws } from '../kernel/keyed-draws.ts';
 import type { Random } from '../kernel/random.ts';
-import { fromMs, type Micros } from '../kernel/time.ts';
+import { fromMs } from '../kernel/time.ts';
 import type { ClockPlan, DiskPlan, ProcessPlan, SupervisorPlan } from '../plan/environment-plan.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 import { observed } from '../plan/plan-release.ts';
@@ -167,7 +167,7 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     if (this.isLost || this.isUp || this.#booting !== undefined) return;
     const { queue } = this.context;
     const delay = fromMs(delayMs) + this.draw(this.init.processes.boot, BOOT);
-    this.#booting = queue.schedule(queue.now + delay, () => this.#start());
+    this.#booting = queue.scheduleWork('start', queue.now + delay, () => this.#start());
   }
 
   #start(): void {
@@ -212,9 +212,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     if (this.supervisor !== undefined) this.boot(this.supervisor.restartAfterMs);
   }
 
-  /** The time by which the server has started, and its disk is idle. Faults may delay it. */
-  get delayedUntil(): Micros {
-    return Math.max(this.disk.busyUntil, this.#booting?.at ?? 0);
+  get isNeeded(): boolean {
+    return !this.isLost;
   }
 
   protected draw(distribution: Distribution, key: number): number {

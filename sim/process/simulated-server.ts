@@ -136,12 +136,6 @@ export class SimulatedServer extends Server<ServerMain> {
     this.die(powerLost);
   }
 
-  /** The woken threads have also run by then. */
-  override get delayedUntil(): Micros {
-    const woken = [...this.#threads.values()].map((thread) => thread.woken?.at ?? 0);
-    return Math.max(super.delayedUntil, ...woken);
-  }
-
   override get configuration(): ConfigurationFiles | undefined {
     return this.disk.files.configuration;
   }
@@ -194,7 +188,7 @@ export class SimulatedServer extends Server<ServerMain> {
     const delay = this.draw(this.#stageDelay, thread.key) + (stage === 'Shutdown' ? this.#shutdownTime : 0);
     // The delay depends only on the current time. A stage that wakes itself with a delay of 0 would do so for ever.
     const isRepeated = delay === 0 && thread.lastRun === queue.now;
-    thread.woken = queue.schedule(queue.now + (isRepeated ? 1 : delay), this.#run, thread);
+    thread.woken = queue.scheduleWork('thread', queue.now + (isRepeated ? 1 : delay), this.#run, thread);
   }
 
   readonly #run = (thread: Thread): void => {

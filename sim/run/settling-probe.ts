@@ -23,6 +23,7 @@ export class SettlingProbe extends SimulatedProcess {
   readonly #plan: ClientPlan;
   readonly #servers: readonly string[];
   #client: ZooKeeperClient;
+  readonly isNeeded = true;
   /** When the write succeeded. */
   writtenAt: Micros | undefined;
 

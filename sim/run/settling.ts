@@ -1,99 +1,94 @@
-import { type DataAmount, isLittle } from '../../protocol/storage/data-amount.ts';
 import { isEpochStart, NO_TXNS } from '../../protocol/zxid.ts';
+import { Deadline } from '../checkers/recovery/deadline.ts';
 import {
   serversInTouch,
   type Absence,
   type FinalServer,
   type FinalState,
+  type NotJudged,
 } from '../checkers/state/final-state.ts';
 import type { Processes } from '../process/processes.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
-import { loadingMs } from '../plan/data-times.ts';
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import { PROBE_TIMEOUT_MS } from '../plan/probe-plan.ts';
+import type { WaitedFor } from '../trace/late-recovery.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../trace/party.ts';
-import type { TraceEvent, TraceSink } from '../trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceSink } from '../trace/trace-events.ts';
 import type { Cluster } from './cluster.ts';
 import type { Liveness } from '../trace/result.ts';
 import type { SettlingProbe } from './settling-probe.ts';
 
 /** The state is polled at this interval, so the run ends at most this long after the ensemble has settled. */
 const CHECK_INTERVAL_MS = 50;
-/** Only a delay that is longer than this extends the deadline, because `settlingMs` has room for shorter ones. */
-const LONG_DELAY: Micros = fromMs(1000);
-/** A server may have to load its data, load them again after a TRUNC, wait for a snapshot, and get a SNAP. */
-const PASSES_OVER_DATA = 4;
-/**
- * Settling gives up after this many events, because the servers then change their votes for ever (ZOOKEEPER-1419). The
- * count begins anew while TCP recovers from the faults, and if no vote has changed for `QUIET_VOTE_EVENTS`. Such events
- * are no sign of an endless election: until there is a leader, a voter and an observer in a later round answer each
- * other without a pause, while the other servers wait for the moment to repeat their votes.
- */
+/** Limits what a run costs. An ensemble that reaches it is not judged, unless its votes go round in circles. */
 const MAX_EVENTS = 500_000;
-/** If no vote has changed for this many events, the events are not those of an endless election. */
-const QUIET_VOTE_EVENTS = MAX_EVENTS / 2;
+/** When work is made fast, each piece of it takes at most this share of a tick. */
+const FAST_WORK = 1 / 1000;
 
 /**
  * The phase after the fault phase. Clients send no more requests, all faults end, and servers that are down are started
- * again. Within `settlingMs` a write must complete, and all servers that can be up and find each other must serve the
+ * again. Before the deadline a write must complete, and all servers that can be up and find each other must serve the
  * same tree.
+ *
+ * Slow work may make ZooKeeper's timeouts ring again and again, as when a SNAP takes longer than initLimit. So if work
+ * was slow and the deadline has passed, all work is made fast, and the deadline begins again. An ensemble that settles
+ * only then is overloaded. One that does not has nobody else to blame.
  *
  * Settling ends in one of these ways:
  * - reached: the write has completed, and the servers agree.
- * - time up: `settlingMs` or MAX_EVENTS are used up.
+ * - time up: the deadline has passed, or MAX_EVENTS are used up.
  * - hopeless: no quorum can start, and no server serves any more.
  */
 export class Settling implements TraceSink {
   readonly #cluster: Cluster;
   /** Servers whose process ZooKeeper has ended in this phase. */
   readonly #exited = new Set<Party>();
+  /** The votes that each server has had since it began to look for a leader. */
+  readonly #votes = new Map<Party, Set<string>>();
+  /** The servers that have come back to such a vote. Votes only get better, so their election cannot be sound. */
+  readonly #circling = new Set<Party>();
   #probe: SettlingProbe | undefined;
-  #deadline: Micros = Infinity;
-  /** The part of the time until the deadline that is for much data. */
-  #allowance: Micros = 0;
+  #deadline: Deadline | undefined;
   #lastEvent = Infinity;
   #beganAt: Micros = 0;
+  /** What the probe's write has waited for. */
+  #waitedFor: WaitedFor | undefined;
+  /** Set when work is made fast. */
+  #spedUp: NotJudged | undefined;
+  #notJudged: NotJudged | undefined;
   isOver = false;
-
-  /** How many events had been processed when a server last changed its vote. */
-  #lastVote = 0;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
   begin(): void {
-    const { queue, trace, plan, processes, statedData } = this.#cluster;
+    const { queue, trace, plan } = this.#cluster;
     trace.addSink(this);
     this.#record('settlingBegan');
     this.#beganAt = queue.now;
     this.#lastEvent = queue.processed + MAX_EVENTS;
+    this.#deadline = new Deadline(plan, queue);
+    queue.watch(this.#deadline);
     this.#probe = this.#cluster.settle();
-    // The deadline is extended by a late restart, and by work that a slow disk or CPU began during the fault phase,
-    // because ZooKeeper cannot be blamed for those.
-    const delay = Math.max(...processes.servers.map(({ delayedUntil }) => delayedUntil)) - queue.now;
-    this.#deadline = queue.now + fromMs(plan.settlingMs) + (delay > LONG_DELAY ? delay : 0);
-    for (const { party, loading } of processes.servers) {
-      const amount = loading ?? statedData.planned;
-      if (!isLittle(amount)) this.#allowFor(party, amount);
-    }
-    this.#check();
+    this.#check(this.#deadline);
   }
 
   onEvent(_at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type === 'voteChanged') this.#lastVote = this.#cluster.queue.processed;
-    if (event.type === 'loadingData') this.#allowFor(party, event);
-    if (event.type === 'exited') this.#exited.add(party);
+    if (event.type === 'voteChanged') this.#onVote(party, event);
+    else if (event.type === 'exited') this.#exited.add(party);
     else if (event.type === 'started') this.#exited.delete(party);
+    if (event.type !== 'roundStarted' && event.type !== 'elected' && event.type !== 'started') return;
+    this.#votes.delete(party);
+    this.#circling.delete(party);
   }
 
-  /** ZooKeeper cannot be blamed for the time that much data take, so the largest amount extends the deadline once. */
-  #allowFor(party: Party, amount: DataAmount): void {
-    const { processes, plan } = this.#cluster;
-    const diskTime = processes.serverOf(party)?.disk.transferTime(amount.bytes) ?? 0;
-    const networkMs = (amount.bytes * 1000) / (plan.network.bandwidth ?? Infinity);
-    const allowance = PASSES_OVER_DATA * (diskTime + fromMs(loadingMs(amount) + networkMs));
-    this.#deadline += Math.max(0, allowance - this.#allowance);
-    this.#allowance = Math.max(allowance, this.#allowance);
+  #onVote(party: Party, { round, leader, peerEpoch, zxid }: EventOf<'voteChanged'>): void {
+    const votes = getOrAdd(this.#votes, party, () => new Set<string>());
+    const vote = [round, leader, peerEpoch, zxid].join();
+    if (votes.has(vote)) this.#circling.add(party);
+    votes.add(vote);
   }
 
   /** Why a server cannot be up; undefined if it is up or could be. */
@@ -123,18 +118,16 @@ export class Settling implements TraceSink {
   get finalState(): FinalState {
     const { queue, processes } = this.#cluster;
     const servers = processes.servers.map((server) => finalServer(server, this.#absenceOf(server)));
-    const state = { at: queue.now, servers, excuse: this.#exemption };
-    const hasGivenUp = queue.processed >= this.#lastEvent && queue.now < this.#deadline;
-    const hasMoreTime = this.#deadline > this.#beganAt + fromMs(this.#cluster.plan.settlingMs);
-    return hasGivenUp || hasMoreTime ? { ...state, lastedMs: toMs(queue.now - this.#beganAt) } : state;
+    return { at: queue.now, servers, excuse: this.#exemption, notJudged: this.#notJudged };
   }
 
   get liveness(): Liveness {
     const exemption = this.#exemption;
-    const writtenAt = this.#probe?.writtenAt;
-    if (writtenAt === undefined || this.#cluster.processes.leader() === undefined)
+    const writtenAt = this.#probe?.writtenAt ?? Infinity;
+    if (writtenAt > (this.#notJudged?.at ?? this.#cluster.queue.now) || this.#cluster.processes.leader() === undefined)
       return { live: false, ...(exemption !== undefined && { excuse: exemption }) };
-    return { live: true, atMs: toMs(writtenAt) };
+    const late = this.#waitedFor && { late: { ms: toMs(writtenAt - this.#beganAt), waitedFor: this.#waitedFor } };
+    return { live: true, atMs: toMs(writtenAt), ...late };
   }
 
   /** The servers that are up or could be. */
@@ -142,28 +135,48 @@ export class Settling implements TraceSink {
     return this.#cluster.processes.servers.filter((server) => this.#absenceOf(server) === undefined);
   }
 
-  #check(): void {
+  #check(deadline: Deadline): void {
     const { queue, processes } = this.#cluster;
     // A server that exits over an earlier fault is started again. A server that was paused may only now learn of a
     // failed write, and a listener exits a second after its last attempt to bind.
     for (const server of processes.servers)
       if (server.exitedOverWrite || server.exitedOverName) server.boot();
+    this.#explainLateWrite(deadline);
     if (this.#isReached()) {
       this.#record('settlingReached');
+      this.#notJudged = this.#spedUp;
       this.isOver = true;
-    } else if (this.#isTimeUp() || this.#isHopeless()) {
+    } else if (this.#isHopeless() || !this.#goOn(deadline)) {
       this.isOver = true;
     } else {
-      queue.schedule(queue.now + fromMs(CHECK_INTERVAL_MS), () => this.#check());
+      queue.schedule(queue.now + fromMs(CHECK_INTERVAL_MS), () => this.#check(deadline));
     }
   }
 
-  #isTimeUp(): boolean {
-    const { queue, network } = this.#cluster;
+  /** Returns false if the time is up. */
+  #goOn(deadline: Deadline): boolean {
+    const { queue, plan } = this.#cluster;
     const isUsedUp = queue.processed >= this.#lastEvent;
-    const isVoting = queue.processed - this.#lastVote < QUIET_VOTE_EVENTS;
-    if (isUsedUp && (network.isRecovering || !isVoting)) this.#lastEvent = queue.processed + MAX_EVENTS;
-    return queue.now >= this.#deadline || queue.processed >= this.#lastEvent;
+    if (!isUsedUp && !deadline.hasPassed) return true;
+    if (this.#circling.size > 0 || (!isUsedUp && !deadline.wasSlow)) return false;
+    const waitsForTcp = isUsedUp && deadline.owes('retransmission');
+    const work = waitsForTcp ? 'retransmission' : (deadline.longestWork?.work ?? 'network');
+    if (isUsedUp || this.#spedUp !== undefined) {
+      this.#notJudged = { at: queue.now, work, ...this.#spedUp, end: isUsedUp ? 'limit' : 'slow' };
+      return false;
+    }
+    this.#spedUp = { at: queue.now, work, end: 'settled' };
+    queue.hurry(Math.ceil(fromMs(plan.ensemble.tickTime) * FAST_WORK));
+    deadline.restart();
+    return true;
+  }
+
+  /** A write is late if the probe could have tried all servers before. It has waited for what took half of its time. */
+  #explainLateWrite(deadline: Deadline): void {
+    const took = (this.#probe?.writtenAt ?? 0) - this.#beganAt;
+    if (took <= fromMs(PROBE_TIMEOUT_MS) || this.#waitedFor !== undefined) return;
+    const longest = deadline.longestWork;
+    this.#waitedFor = longest !== undefined && longest.waited >= took / 2 ? longest.work : 'timers';
   }
 
   #isReached(): boolean {

@@ -4,6 +4,7 @@ import type { ShownState } from '../../protocol/quorum-peer-view.ts';
 import type { FaultKind } from '../plan/fault-plan.ts';
 import type { Meaning } from './harm.ts';
 import type { Cause } from './causes.ts';
+import type { WaitedFor } from './late-recovery.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
 
@@ -107,7 +108,7 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly shape?: string;
   /** The time of the later of the two events that contradict each other. */
   readonly atMs?: number;
-  /** Why the checker could not decide: it reached a limit of its search. The verdict is then `failed`. */
+  /** Why the promise is not judged, such as a limit of a search, or an overloaded ensemble. The verdict is then `failed`. */
   readonly unknown?: string;
   /** The promise was kept, but something happened that many users wrongly believe to be ruled out. */
   readonly knownGap?: readonly string[];
@@ -189,7 +190,7 @@ export interface BrokenBy {
 
 /**
  * Whether a promise was kept. `void`: it was broken, or could not be decided, after a fault that ZooKeeper does not
- * promise to survive. `unknown`: the checker reached a limit of its search.
+ * promise to survive. `unknown`: it is not judged.
  */
 export function outcomeOfPromise({
   kept,
@@ -209,6 +210,8 @@ export interface Liveness {
   readonly live: boolean;
   /** When the write completed. */
   readonly atMs?: number;
+  /** If that was long after the faults had ended: how long, and what the ensemble waited for most of that time. */
+  readonly late?: { readonly ms: number; readonly waitedFor: WaitedFor };
   /** Why no write could complete. */
   readonly excuse?: string;
 }

@@ -32,9 +32,14 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     ],
   },
   random: {
-    does: 'makes random runs, by default with the seeds 1..1000',
-    usage: '[A..B]',
-    command: ([seeds = '1..1000', ...options]) => [...ZABSIM_RUN, '--swarm', '--seeds', seeds, ...options],
+    does: 'looks for false alarms in random runs of all profiles, by default with the seeds 1..1000',
+    usage: '[A..B [JOBS]]',
+    command: script('tools/alarms/main', 'random'),
+  },
+  files: {
+    does: "looks for false alarms in scenario files far outside the fuzzer's ranges",
+    usage: '[A..B [JOBS]]',
+    command: script('tools/alarms/main', 'files'),
   },
   causes: {
     does: 'holds the causes, remedies and sentences of random runs against further runs, by default 1..100',

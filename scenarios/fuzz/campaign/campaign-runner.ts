@@ -128,7 +128,7 @@ export class CampaignRunner {
   report(interrupted: boolean): CampaignReport {
     const { settings, options } = this.#context;
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
-    const { runs, events, virtualMs, coverage, failures, errors } = this.#totals;
+    const { runs, events, virtualMs, coverage, notJudged, failures, errors } = this.#totals;
     const seconds = this.#elapsedMs / 1000;
     return {
       version,
@@ -148,6 +148,7 @@ export class CampaignRunner {
       events,
       virtualMs,
       coverage,
+      ...(notJudged && { notJudged }),
       failures: failures.map((group) => ({ ...group, ...this.#savedFailures.get(groupKey(group)) })),
       troubles: errors.map((error) => {
         const file = this.#errorFiles.get(error.index);

@@ -23,6 +23,19 @@ export interface RunError {
   readonly error?: string;
 }
 
+/** The runs in which a promise was not judged: how many, and the one with the lowest number. */
+export interface NotJudgedRuns {
+  readonly runs: number;
+  readonly index: number;
+  readonly seed: string;
+  readonly why: string;
+}
+
+export const joinNotJudged = (before: NotJudgedRuns | undefined, more: NotJudgedRuns): NotJudgedRuns => ({
+  ...(before !== undefined && before.index <= more.index ? before : more),
+  runs: more.runs + (before?.runs ?? 0),
+});
+
 /** Adds up the outcomes of a campaign. The totals do not depend on the order in which runs end. */
 export class CampaignTotals {
   #runs = 0;
@@ -33,6 +46,7 @@ export class CampaignTotals {
   );
   readonly #groups = new FailureGroups<FailureGroup>();
   readonly #errors: RunError[] = [];
+  notJudged: NotJudgedRuns | undefined;
 
   get runs(): number {
     return this.#runs;
@@ -67,7 +81,8 @@ export class CampaignTotals {
       this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + times);
     const error = runErrorOf(outcome);
     if (error !== undefined) this.#errors.push(error);
-    const { index, seed } = outcome;
+    const { index, seed, notJudged: why } = outcome;
+    if (why !== undefined) this.notJudged = joinNotJudged(this.notJudged, { runs: 1, index, seed, why });
     for (const { promise, rule, shape, evidence } of outcome.broken)
       this.#groups.add({
         promise,

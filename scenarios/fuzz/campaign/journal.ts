@@ -143,6 +143,7 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
         kind: isText,
         broken: listOf(json.isBrokenPromise),
         coverage: json.isCoverage,
+        notJudged: json.optional(json.isText),
         events: isNumber,
         virtualMs: isNumber,
         wallMs: isNumber,

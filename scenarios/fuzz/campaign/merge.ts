@@ -4,7 +4,7 @@ import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import { listed, sum } from '../../../sim/kernel/numbers.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { Files } from '../../io/node-files.ts';
-import { FailureGroups } from './campaign-totals.ts';
+import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-totals.ts';
 import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { roundOf, WHOLE } from './shard.ts';
@@ -81,6 +81,7 @@ const isReport = objectWith({
   asked: json.isLength,
   shard: optional(json.isShard),
   coverage: json.isCoverage,
+  notJudged: optional(objectWith({ runs: isCount, index: isCount, seed: isText, why: isText })),
   runs: isCount,
   seconds: isNumber,
   events: isNumber,
@@ -141,6 +142,7 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
   const runs = total('runs');
   // The shards run at the same time, so the slowest decides how long it took.
   const seconds = Math.max(...reports.map((report) => report.seconds));
+  const notJudged = reports.flatMap((report) => report.notJudged ?? []).reduce<NotJudgedRuns | undefined>(joinNotJudged, undefined);
   return {
     version,
     ...(builds.length > 1 ? { builds } : build !== undefined && { build }),
@@ -157,6 +159,7 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
     events: total('events'),
     virtualMs: total('virtualMs'),
     coverage: mergedCoverage(reports),
+    ...(notJudged && { notJudged }),
     failures: mergedFailures(reports),
     troubles: reports.flatMap(({ troubles }) => troubles).sort((a, b) => a.index - b.index),
     // Every shard has run the same regressions.

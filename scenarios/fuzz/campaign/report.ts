@@ -3,7 +3,7 @@ import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import type { Meaning } from '../../../sim/trace/harm.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../search/strategies.ts';
-import type { FailureGroup, RunError } from './campaign-totals.ts';
+import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
 import type { Shard } from './shard.ts';
 
@@ -35,6 +35,8 @@ export interface CampaignReport {
   /** How often runs reached each named situation, including the situations that no run reached. */
   readonly coverage: Readonly<Record<string, number>>;
   readonly failures: readonly ReportedFailure[];
+  /** Missing if every promise was judged in every run. */
+  readonly notJudged?: NotJudgedRuns;
   /** The errors: runs without a verdict, because of a defect of Zabsim. */
   readonly troubles: readonly ReportedError[];
   /** The regressions: failure files of earlier campaigns, which were run again first. */

@@ -1,4 +1,4 @@
-import { toleratedDelayMs } from '../../../sim/checkers/promises/health/health.ts';
+import { toleratedDelayMs } from '../../../sim/checkers/limits/health.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
 import type { HealthyPlan } from '../../../sim/plan/plan.ts';

@@ -21,8 +21,6 @@ const RETURNING = moments(
 /** The others need this long to elect a leader and to answer a client. */
 const TAKEOVER_MS = 1200;
 const CUT_MS = 1500;
-/** A leader may be only a second late with the expiry of a session, so its threads must not wait much longer. */
-const SLOWEST_STAGE_MS = 400;
 /** Clients write quickly from this long before the cut until this long after it. */
 const BUSY_MS = 300;
 
@@ -48,7 +46,7 @@ export function deposed(random: RandomSource, setup: RunSetup): Schedule {
   const observers = setup.servers.filter(({ learnerType }) => learnerType === 'OBSERVER');
   const absent = named(random.some([...observers, ...setup.expendable.slice(1)], 0.7).map(({ sid }) => sid));
   const faults = [
-    ...random.some([drawSlowDisk(random, random.oneOf(others)), slowSnapshot(old)], 0.5),
+    ...random.some([drawSlowDisk(random, random.oneOf(others)), slowSnapshot(old, awayMs)], 0.5),
     ...(absent.length > 0 ? [at(CUT_MS - random.int(1, BUSY_MS), crashOf(absent))] : []),
     // The followers notice the cut at once, the leader only by its timeouts.
     at(CUT_MS, { kind: 'disconnect', between: sides, told: 'first' }),
@@ -74,10 +72,13 @@ function drawSlowDisk(random: RandomSource, sid: Sid): TimedFault {
   return lasting(2 * BUSY_MS, at(CUT_MS - BUSY_MS, fault));
 }
 
-/** A snapshot that the old leader begins after the cut is still under way when it steps down. */
-const slowSnapshot = (old: readonly Target[]): TimedFault => ({
+/**
+ * A snapshot that the old leader begins after the cut is still under way when it steps down, because each turn of its
+ * threads may take as long as the cut.
+ */
+const slowSnapshot = (old: readonly Target[], awayMs: number): TimedFault => ({
   trigger: { ...firstSince(CUT_MS, { event: 'snapshotStarted' }, 0), on: old[0] },
-  fault: { kind: 'slowCpu', target: old, stage: { kind: 'constant', ms: SLOWEST_STAGE_MS } },
+  fault: { kind: 'slowCpu', target: old, stage: { kind: 'uniform', minMs: 0, maxMs: awayMs } },
   ending: until('stoppedServing', old[0]),
 });
 

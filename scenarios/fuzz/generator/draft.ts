@@ -44,6 +44,7 @@ export interface RunDraft {
   /** Undefined: all servers start together. */
   readonly lateStart: number | undefined;
   readonly schedule: { readonly kind: RunKind; readonly subSeed: number };
+  readonly steps: Profile['steps'];
 }
 
 export interface SettingsDraft extends Pick<
@@ -144,6 +145,7 @@ export function drafts(profile: Profile, fewestActions = 0): fc.Arbitrary<RunDra
     feature: sometimes(profile.features),
     serverIds: sometimes(profile.serverIds),
     lateStart: sometimes(profile.lateStarts),
+    steps: fc.constant(profile.steps),
   });
 }
 

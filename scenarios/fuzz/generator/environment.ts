@@ -13,7 +13,7 @@ import type { RunDraft } from './draft.ts';
 
 /** Network, disks, threads and clocks while no fault affects them. */
 export interface DrawnEnvironment extends Pick<RunPlan, 'network' | 'disks' | 'processes' | 'clocks'> {
-  /** How long a slow message takes one way, with its retransmissions. Limits have to leave room for it. */
+  /** How long a slow message takes one way, with its retransmissions. Most limits leave room for it. */
   readonly slowWayMs: number;
   /** What was drawn, for people. */
   readonly texts: readonly (readonly [name: string, text: string])[];
@@ -49,8 +49,6 @@ const DISTANCES: Weights<Distance> = [
   ],
 ];
 
-const SLOWEST_FSYNC: Distribution = { kind: 'uniform', minMs: 20, maxMs: 150 };
-
 /**
  * Mostly slow ones: the slower a disk, the longer a write is half done, and a slow disk causes no more events than
  * a fast one.
@@ -60,10 +58,8 @@ const DISKS: Weights<readonly [text: string, fsync: Distribution]> = [
   [4, ['a good disk', { kind: 'logNormal', medianMs: 1.5, sigma: 0.5 }]],
   [2, ['a shared disk', { kind: 'exponential', minMs: 0.5, meanMs: 8 }]],
   [1, ['a turning disk', { kind: 'uniform', minMs: 2, maxMs: 15 }]],
-  [6, ['a tired disk', SLOWEST_FSYNC]],
+  [6, ['a tired disk', { kind: 'uniform', minMs: 20, maxMs: 150 }]],
 ];
-
-export const hasSlowestDisk = ({ disks }: DrawnEnvironment): boolean => disks.fsync === SLOWEST_FSYNC;
 
 /** The longest that a thread waits for its turn. */
 const STAGES_MS = [0.02, 0.05, 2, 10];

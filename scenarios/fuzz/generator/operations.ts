@@ -1,4 +1,4 @@
-import { CONFIG_NODE, PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
+import { PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { type OperationKind, WATCHER_TYPES } from '../../../sim/plan/operations.ts';
 import { ALL_PERMS, anyone, type Values } from './values.ts';
@@ -24,10 +24,9 @@ const REFUSED_RECONFIGS: readonly OperationPlan[] = [
   { op: 'reconfig', members: `server.${UNUSED_SID}=nowhere:2888:3888;2181` },
 ];
 
-/** The empty path is another name of the root, but no change fires its watches. Nothing is promised for these. */
 const withWatch = ({ random }: Values, path: string): { readonly path: string; readonly watch: boolean } => ({
   path,
-  watch: path !== '' && random.chance(0.6),
+  watch: random.chance(0.6),
 });
 
 const watched =
@@ -48,7 +47,7 @@ const anyPath = (values: Values): string => (values.random.chance(0.7) ? values.
 /** How the fuzzer draws each operation of the catalogue. None of them changes the members of the ensemble. */
 const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => OperationPlan>> = {
   create: (values) => drawCreate(values, values.path()),
-  setData: (values) => drawSetData(values, replicated(values.path()), values.version()),
+  setData: (values) => drawSetData(values, values.path(), values.version()),
   delete: (values) => ({ op: 'delete', path: values.path(), version: values.version() }),
   check: (values) => ({ op: 'check', path: values.path(), version: values.version() }),
   multi: (values) => ({
@@ -90,9 +89,6 @@ const DRAW_OPERATION: Readonly<Record<OperationKind, (values: Values) => Operati
 export const drawOperation = (kind: OperationKind, values: Values): OperationPlan =>
   DRAW_OPERATION[kind](values);
 
-/** Each server writes its own configuration into /zookeeper/config, so nothing is promised for a client's change. */
-const replicated = (path: string): string => (path === CONFIG_NODE ? PROC_NODE : path);
-
 const orRoot = (values: Values): string => (values.random.chance(0.25) ? ROOT : anyPath(values));
 
 const part = (values: Values): OperationPlan =>
@@ -131,7 +127,7 @@ export function drawCreate(values: Values, path: string): OperationPlan {
 
 /** All clients need the root and the znodes of the system, so everybody keeps all permissions there. */
 function drawSetAcl(values: Values): OperationPlan {
-  const path = replicated(anyPath(values));
+  const path = anyPath(values);
   const isShared = path === ROOT || path.startsWith(PROC_NODE);
   const acl = [...values.acl(), ...(isShared ? [anyone(ALL_PERMS)] : [])];
   return { op: 'setACL', path, acl, version: values.version() };

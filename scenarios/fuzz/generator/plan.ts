@@ -4,6 +4,7 @@ import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { Target } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
+import { defaultSettlingMs } from '../../format/scenario.ts';
 import { randomFor, type RandomSource } from './random-source.ts';
 import { aimed } from './aimed.ts';
 import { lateStartOf, statedDataOf } from './beginning.ts';
@@ -17,7 +18,7 @@ import { lossForGood, type FaultContext } from './faults.ts';
 import { explorersOf } from './explorers.ts';
 import { loadersOf } from './extra-clients.ts';
 import { laggard } from './laggard.ts';
-import { constantsOf, settingsOf, settlingMsFor } from './settings.ts';
+import { constantsOf, settingsOf } from './settings.ts';
 import { faultsAtReconfigs, withOperator } from './operator.ts';
 import { prioritiesOf } from './priorities.ts';
 import { possibleConfigurations, reconfigsOf } from './reconfigs.ts';
@@ -124,8 +125,8 @@ export function planOf(drawn: RunDraft, seed: string): RunPlan {
     ),
     expectations: [],
     durationMs: durationMs + (draft.lastRestart === undefined ? 0 : UNTIL_RESTART_MS),
-    settlingMs: settlingMsFor(settings),
-    steps: 'judged',
+    settlingMs: defaultSettlingMs(settings),
+    ...(draft.steps && { steps: draft.steps }),
     ...(healthy && { healthy }),
     inspections: 1,
   };

@@ -100,7 +100,12 @@ export interface Profile {
   /** Share of runs with a further client that writes much. */
   readonly load: number;
   readonly stories: Readonly<Partial<Record<RunKind, number>>>;
+  /** No built-in profile has step rules, because they test Zabsim's model and not ZooKeeper. */
+  readonly steps?: 'judged';
 }
+
+/** For Zabsim's own tests and tools. */
+export const withSteps = (profile: Profile): Profile => ({ ...profile, steps: 'judged' });
 
 const DEFAULT: Profile = {
   participants: [

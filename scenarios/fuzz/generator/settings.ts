@@ -2,7 +2,7 @@ import { DEFAULT_CONFIG, type Constants, type EnsembleConfig } from '../../../pr
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { SettingsDraft, RunDraft } from './draft.ts';
 import { LAST_WAY_MS } from './priorities.ts';
-import { hasSlowestDisk, type DrawnEnvironment } from './environment.ts';
+import type { DrawnEnvironment } from './environment.ts';
 
 /** The configuration of an ensemble without its servers. */
 export type EnsembleSettings = Omit<EnsembleConfig, 'servers'>;
@@ -26,11 +26,11 @@ const LAST_COUNTER = 2 ** 32 - 1;
 const MOST_ZXIDS_LEFT = 30;
 
 /**
- * ZooKeeper's defaults or drawn settings. They always leave enough time for what the run's network and disks do to
- * joining, heartbeats and sessions: an ensemble whose limits are too short fails without any defect.
+ * ZooKeeper's defaults or drawn settings. Most leave enough time for what the run's network and disks do to joining,
+ * heartbeats and sessions, because little happens in an ensemble that never serves. A few ignore the network.
  */
 export function settingsOf(
-  { settings, durationMs, clients, priorities, participants }: RunDraft,
+  { settings, durationMs, priorities, participants }: RunDraft,
   environment: DrawnEnvironment,
 ): EnsembleSettings {
   if (settings === undefined) {
@@ -41,14 +41,11 @@ export function settingsOf(
       maxSessionTimeout: SESSION_TICKS * tickTime,
     };
   }
-  const slowWayMs = environment.slowWayMs + (priorities === undefined ? 0 : LAST_WAY_MS);
+  const isTight = randomFor('tight limits', settings.subSeed).chance(RARE);
+  const slowWayMs = isTight ? 0 : environment.slowWayMs + (priorities === undefined ? 0 : LAST_WAY_MS);
   // With standaloneEnabled=false, a single server elects itself, and has epochs.
   const standaloneEnabled = participants > 1 || randomFor('standalone', settings.subSeed).chance(0.6);
-  const drawn = { ...drawSettings(settings, durationMs, slowWayMs), standaloneEnabled };
-  // Clients could open and lose sessions faster than the slowest disk flushes the txns one by one, and no session
-  // would ever live.
-  const isSwamped = clients.length > 4 && hasSlowestDisk(environment);
-  return isSwamped ? { ...drawn, maxBatchSize: Math.max(drawn.maxBatchSize, 10) } : drawn;
+  return { ...drawSettings(settings, durationMs, slowWayMs), standaloneEnabled };
 }
 
 function drawSettings(draft: SettingsDraft, durationMs: number, slowWayMs: number): EnsembleSettings {
@@ -121,9 +118,8 @@ export const drawOutstandingLimit = (random: RandomSource): Partial<EnsembleSett
   globalOutstandingLimit: random.oneOf([1, 4, 15]),
 });
 
-/** A large tree that is read znode by znode would keep learners from joining in time. */
-export function constantsOf({ constants, load }: RunDraft): Pick<EnsembleSettings, 'constants'> {
-  if (constants === undefined || load !== undefined) return {};
+export function constantsOf({ constants }: RunDraft): Pick<EnsembleSettings, 'constants'> {
+  if (constants === undefined) return {};
   const random = randomFor('constants', constants);
   const small: Constants = {
     snapshotNodes: random.oneOf([1, 2, 5]),
@@ -134,15 +130,3 @@ export function constantsOf({ constants, load }: RunDraft): Pick<EnsembleSetting
   };
   return { constants: small };
 }
-
-/** TCP's longest interval between two retransmissions, twice. A long cut leaves connections waiting that long. */
-const RETRANSMISSIONS_MS = 240_000;
-
-/** By this time after the end of the fault phase, every server that can serve does. */
-export const settlingMsFor = ({
-  maxNotificationInterval,
-  initLimit,
-  syncLimit,
-  tickTime,
-}: EnsembleSettings): number =>
-  RETRANSMISSIONS_MS + maxNotificationInterval + 2 * (initLimit + syncLimit) * tickTime;

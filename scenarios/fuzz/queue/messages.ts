@@ -14,7 +14,7 @@ import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 2;
+const FORMAT = 3;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -80,6 +80,7 @@ const outcomesSchema = z.array(
         z.string().refine((name) => SITUATION_NAMES.includes(name)),
         count,
       ),
+      notJudged: z.string().exactOptional(),
       events: count,
       virtualMs: ms,
       wallMs: ms,

@@ -1,7 +1,7 @@
 import { CONSTANTS, DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { settlingMsFor } from '../generator/settings.ts';
+import { defaultSettlingMs } from '../../format/scenario.ts';
 import type { Attempt } from './passes.ts';
 
 /** Tries a quiet environment: first as a whole, then one property after the other. */
@@ -86,7 +86,7 @@ const propertiesOf = <T extends object>(of: T, defaults: T): readonly Partial<T>
 /** The time to settle depends on the limits. */
 function attemptEnsemble(plan: () => RunPlan, attempt: Attempt, change: Partial<EnsembleConfig>): void {
   const ensemble = { ...plan().ensemble, ...change };
-  attemptChange(plan, attempt, { ensemble, settlingMs: settlingMsFor(ensemble) });
+  attemptChange(plan, attempt, { ensemble, settlingMs: defaultSettlingMs(ensemble) });
 }
 
 /** Makes no run if nothing would change. */

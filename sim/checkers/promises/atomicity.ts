@@ -14,7 +14,7 @@ import { Change } from '../state/model/node-history.ts';
 import { settingsObjection } from '../state/model/settings-rules.ts';
 import { WorkingTree } from '../state/model/working-tree.ts';
 import { expectedOutcome, type Outcome } from '../state/model/expected-outcome.ts';
-import * as rules from '../rules/atomicity.ts';
+import * as rules from './atomicity.rules.ts';
 
 /**
  * Promise: an answered write happened exactly as answered, and once. A write that was never sent did not happen. A

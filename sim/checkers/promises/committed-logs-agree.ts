@@ -3,12 +3,12 @@ import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { Checksums } from '../state/checksums.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import type { Note } from '../rule.ts';
 import { Tail } from '../state/forgetting.ts';
 import { sameTxn } from '../state/model/compare.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
-import * as rules from '../rules/committed-logs-agree.ts';
+import * as rules from './committed-logs-agree.rules.ts';
 
 /**
  * Promise: all servers deliver the same txns in the same order, each txn once, and have the same tree after each

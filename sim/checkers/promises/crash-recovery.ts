@@ -1,6 +1,6 @@
 import { serverParty, type Party } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
-import { type ProcessEnd, refusedToStart } from '../rules/crash-recovery.ts';
+import { type ProcessEnd, refusedToStart } from './crash-recovery.rules.ts';
 import type { Inspection } from '../state/inspection.ts';
 import { allOf } from '../trace-reader.ts';
 import { TrialRecoveries } from './trial-recoveries.ts';

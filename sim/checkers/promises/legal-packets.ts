@@ -7,7 +7,7 @@ import {
   type PacketError,
   type Synchronization,
   unhandledPacket,
-} from '../rules/legal-packets.ts';
+} from './legal-packets.rules.ts';
 
 /** UNMATCHED_TXN_COMMIT and QUORUM_PACKET_ERROR: the process exits because of a packet from its leader. */
 const PACKET_EXIT_CODES: readonly ExitCode[] = [12, 13];

@@ -2,14 +2,14 @@ import { isRead } from '../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { type EventHandlers, PromiseChecker, type TraceScope } from '../checker.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { type ClientOperation, ClientOperations, operationsOf } from './linearizability/client-operations.ts';
 import type { Limits, UnexplainedAnswer } from './linearizability/search.ts';
 import { SettledPast } from './linearizability/settled-past.ts';
 import { CurrentTree, type Tree } from './linearizability/trees.ts';
 import type { Outcome } from '../state/model/expected-outcome.ts';
 import { isSyncGapKnown } from './synced-reads.ts';
-import * as rules from '../rules/linearizable-writes.ts';
+import * as rules from './linearizable-writes.rules.ts';
 
 /** A search within these limits takes about a second and at most 200 MB. */
 const LIMITS: Limits = { steps: 100_000, configurations: 50_000 };

@@ -2,7 +2,7 @@ import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
-import * as rules from '../rules/nothing-committed-lost.ts';
+import * as rules from './nothing-committed-lost.rules.ts';
 import type { Rule } from '../rule.ts';
 
 /**

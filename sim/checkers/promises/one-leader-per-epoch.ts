@@ -4,7 +4,7 @@ import { type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
-import * as rules from '../rules/one-leader-per-epoch.ts';
+import * as rules from './one-leader-per-epoch.rules.ts';
 
 /**
  * Promise: an epoch has at most one leader, chosen by a quorum, and no server ever goes back to an older epoch, or

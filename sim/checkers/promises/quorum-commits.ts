@@ -2,7 +2,7 @@ import type { Sid } from '../../../protocol/ids.ts';
 import { epochOf, nextZxid, NO_TXNS, previousZxid, type Zxid } from '../../../protocol/zxid.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import { PromiseChecker, type Scope, type EventHandlers } from '../checker.ts';
-import * as rules from '../rules/quorum-commits.ts';
+import * as rules from './quorum-commits.rules.ts';
 import type { Violation } from '../rule.ts';
 
 /**

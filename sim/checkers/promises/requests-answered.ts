@@ -16,7 +16,7 @@ import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
 import { isConnected, isLaterXid, type Operation } from '../state/client-record.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
-import * as rules from '../rules/requests-answered.ts';
+import * as rules from './requests-answered.rules.ts';
 
 /**
  * Promise: every request on a living connection is answered once and in order, and a client whose session is alive

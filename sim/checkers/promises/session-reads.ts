@@ -10,7 +10,7 @@ import { PromiseChecker, type EventHandlers, type Scope } from '../checker.ts';
 import type { Operation } from '../state/client-record.ts';
 import { CONFIG_NODE } from '../state/model/argument-rules.ts';
 import { readDiffers } from '../state/model/compare-reads.ts';
-import * as rules from '../rules/session-reads.ts';
+import * as rules from './session-reads.rules.ts';
 import type { Difference } from '../state/model/differences.ts';
 
 /**

@@ -9,8 +9,8 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import type { Operation } from '../state/client-record.ts';
-import type { CheckerContext } from '../context.ts';
-import * as rules from '../rules/synced-reads.ts';
+import type { CheckerContext } from '../state/context.ts';
+import * as rules from './synced-reads.rules.ts';
 
 /**
  * Promise: a read after a sync shows every write that had been answered to any client when the sync was invoked.

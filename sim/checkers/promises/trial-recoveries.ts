@@ -5,7 +5,7 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { CheckerPart, type EventHandlers, type Scope } from '../checker.ts';
 import type { Violation } from '../rule.ts';
-import * as rules from '../rules/crash-recovery.ts';
+import * as rules from './crash-recovery.rules.ts';
 import type { KnownHistory } from '../state/expected-states.ts';
 import type { DiskInspection, Restored, TrialSnapshot } from '../state/inspection.ts';
 import { CONFIG_NODE } from '../state/model/argument-rules.ts';

@@ -14,7 +14,7 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { CONFIG_NODE } from '../state/model/argument-rules.ts';
 import { Change } from '../state/model/node-history.ts';
 import {
@@ -35,7 +35,7 @@ import {
   WatchTable,
   zxidShownBy,
 } from './watches/watch-table.ts';
-import * as rules from '../rules/watches.ts';
+import * as rules from './watches.rules.ts';
 import type { Violation } from '../rule.ts';
 import { when } from '../words.ts';
 

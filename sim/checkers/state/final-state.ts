@@ -1,6 +1,7 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ServerState, ZabState } from '../../../protocol/packets.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
+import type { Work } from '../../kernel/event-queue.ts';
 import type { Micros } from '../../kernel/time.ts';
 
 /** The state of a server at the end of the run. */
@@ -36,8 +37,20 @@ export interface FinalState {
    * liveness checker verifies this too.
    */
   readonly excuse: string | undefined;
-  /** How long the settling phase lasted, if not for the planned time. */
-  readonly lastedMs?: number;
+  readonly notJudged?: NotJudged | undefined;
+}
+
+/** The ensemble has not settled by itself, but ZooKeeper may not be to blame. */
+export interface NotJudged {
+  /** When Zabsim stopped waiting. */
+  readonly at: Micros;
+  /** What the ensemble has waited for. */
+  readonly work: Work;
+  /**
+   * `settled`: it settled when its work was made fast. `slow`: there was too much work even then. `limit`: the run
+   * reached its limit of events.
+   */
+  readonly end: 'settled' | 'slow' | 'limit';
 }
 
 /**

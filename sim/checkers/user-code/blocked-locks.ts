@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { isSession, parentOf } from '../state/model/argument-rules.ts';
 import { type Application, isWithin, lockPathOf, type Watch } from './application.ts';
 import { forgottenZnode, waitCycle, waitsForOwnZnode, type WhyForgotten } from './rules.ts';

@@ -2,7 +2,7 @@ import { sum } from '../../kernel/numbers.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, processOf } from '../../trace/party.ts';
 import { type EventHandlers, PromiseChecker } from '../checker.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import {
   codeFailed,
   endCheckFailed,

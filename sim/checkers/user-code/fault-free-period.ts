@@ -2,7 +2,7 @@ import type { Micros } from '../../kernel/time.ts';
 import { definitionOf } from '../../plan/fault-kinds.ts';
 import { clientIndex, type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
 /**

@@ -4,7 +4,7 @@ import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { note, type Note, type Violation } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
 import type { Application, Watch } from './application.ts';

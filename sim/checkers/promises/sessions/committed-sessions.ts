@@ -10,7 +10,7 @@ import type { Zxid } from '../../../../protocol/zxid.ts';
 import { isLaterXid } from '../../state/client-record.ts';
 import { ownerByTxn, parentOf } from '../../state/model/argument-rules.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
-import * as rules from '../../rules/sessions-and-ephemerals.ts';
+import * as rules from '../sessions-and-ephemerals.rules.ts';
 import type { Violation } from '../../rule.ts';
 
 /** A session that is open after the last committed txn. */

@@ -7,7 +7,7 @@ import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import { isClient, type Party } from '../../../trace/party.ts';
 import { type EventHandlers, CheckerPart } from '../../checker.ts';
-import * as rules from '../../rules/sessions-and-ephemerals.ts';
+import * as rules from '../sessions-and-ephemerals.rules.ts';
 import type { Violation } from '../../rule.ts';
 
 export type ConnectRequest = Extract<Packet, { type: 'connectRequest' }> & {

@@ -1,7 +1,7 @@
 import type { Acl, Id, TxnBody } from '../../../../protocol/database/txn.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import type { Party } from '../../../trace/party.ts';
-import type { CheckerContext } from '../../context.ts';
+import type { CheckerContext } from '../../state/context.ts';
 import { permits, Perms } from '../../state/model/acl-rules.ts';
 
 /**

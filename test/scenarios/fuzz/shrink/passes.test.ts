@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { settlingMsFor } from '../../../../scenarios/fuzz/generator/settings.ts';
+import { defaultSettlingMs } from '../../../../scenarios/format/scenario.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { drawSwarm } from '../../../../scenarios/fuzz/swarm.ts';
 import { shrinkPlan } from '../../../../scenarios/fuzz/shrink/shrink.ts';
@@ -87,7 +87,7 @@ describe('A shrunk plan', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const { plan } = drawSwarm(seed);
       const { ensemble, settlingMs } = shrunk(plan, () => true);
-      expect(settlingMs).toBe(settlingMsFor(ensemble));
+      expect(settlingMs).toBe(defaultSettlingMs(ensemble));
     }
   });
 });

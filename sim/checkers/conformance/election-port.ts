@@ -1,0 +1,93 @@
+import type { Packet } from '../../../protocol/packets.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import * as rules from './liveness.rules.ts';
+import type { Election } from './election.ts';
+import type { End, Process } from './process.ts';
+
+/**
+ * The election connections of a server. Of two servers, the one with the higher sid opens theirs (QuorumCnxManager).
+ */
+export class ElectionPort {
+  readonly server: Process;
+  readonly election: Election;
+  /** The servers to which it has sent a notification. */
+  readonly told = new Set<Party>();
+  /** By server with a lower sid: the connection that this server has opened. */
+  readonly dialled = new Map<Party, End>();
+  /** The connections without a packet so far. The Listener reads no later one while it waits for such a one. */
+  readonly silent = new Set<End>();
+
+  constructor(server: Process, election: Election) {
+    this.server = server;
+    this.election = election;
+  }
+
+  open(peer: Party): End {
+    return new ElectionConnection(this, peer);
+  }
+}
+
+class ElectionConnection implements End {
+  readonly #port: ElectionPort;
+  readonly #peer: Party;
+  /** Set until it has repeated its last notification here (SendWorker.run). */
+  #openedAt: Micros | undefined;
+  /** The peer has a lower sid, and asks for a new connection with this one. */
+  #isRequest = false;
+  /** The connections that were silent when this one was opened. */
+  readonly #ahead: readonly End[];
+
+  constructor(port: ElectionPort, peer: Party) {
+    this.#port = port;
+    this.#peer = peer;
+    this.#ahead = [...port.silent];
+    port.silent.add(this);
+  }
+
+  onRead(packet: Packet): void {
+    const { election, silent } = this.#port;
+    silent.delete(this);
+    this.#hasRepeated();
+    if (packet.type === 'notification') election.onNotification(this.#peer, packet, this.#mayWait);
+    else this.#isRequest = this.#peer < this.#port.server.party;
+  }
+
+  get #mayWait(): boolean {
+    return this.#ahead.some((earlier) => this.#port.silent.has(earlier));
+  }
+
+  onSent({ type }: Packet): void {
+    const { server, told, dialled, silent } = this.#port;
+    silent.delete(this);
+    if (type === 'notification') {
+      if (this.#openedAt === server.context.now) this.#openedAt = undefined;
+      this.#hasRepeated();
+      told.add(this.#peer);
+    } else if (this.#peer < server.party) {
+      dialled.set(this.#peer, this);
+      if (told.has(this.#peer)) this.#openedAt = server.context.now;
+    }
+  }
+
+  /** QuorumCnxManager.handleConnection ends the old connection before it closes the one with the request. */
+  onClosed(isOwn: boolean): void {
+    const { server, dialled, silent } = this.#port;
+    silent.delete(this);
+    const peer = this.#peer;
+    this.#hasRepeated();
+    if (dialled.get(peer) === this) dialled.delete(peer);
+    if (!isOwn || !this.#isRequest) return;
+    const facts = { server: server.party, peer };
+    const isEnded = !dialled.has(peer) || server.mayHave('wildcardAddressesAreDialled');
+    server.expect('liveness', isEnded, () => rules.oldElectionConnectionKept.with(facts), peer);
+  }
+
+  #hasRepeated(): void {
+    const { server } = this.#port;
+    const [openedAt, peer] = [this.#openedAt, this.#peer];
+    this.#openedAt = undefined;
+    if (openedAt === undefined || server.mayHave('wildcardAddressesAreDialled')) return;
+    server.fail('liveness', rules.voteNotRepeated.with({ server: server.party, peer, openedAt }), peer);
+  }
+}

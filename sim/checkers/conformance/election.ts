@@ -1,0 +1,296 @@
+import type { Notification, ServerState } from '../../../protocol/packets.ts';
+import { LOST_DATA } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import { type Party, partySid } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import * as rules from './one-leader-per-epoch.rules.ts';
+import type { Members } from './members.ts';
+import { TOLERANCE } from '../limits/process-clocks.ts';
+import type { Server } from './roles.ts';
+
+const PROMISE = 'one-leader-per-epoch';
+/** FastLeaderElection.finalizeWait. */
+const FINALIZE_WAIT = fromMs(200);
+/** QuorumCnxManager.RECV_CAPACITY: a server that is so far behind drops the oldest notification. */
+const RECV_CAPACITY = 100;
+
+/** A notification that has reached the server, also from itself. */
+interface Heard extends rules.Vote {
+  readonly from: Party;
+  readonly state: ServerState;
+  readonly time: Micros;
+  /** Its connection may still wait for the Listener, so later notifications may overtake it. */
+  readonly mayWait: boolean;
+}
+
+/**
+ * Judges the votes of a server by the notifications that have reached it (FastLeaderElection.lookForLeader). Its
+ * threads may handle a notification at any later time, but they handle them in order.
+ */
+export class Election {
+  /** The first vote of its last election. */
+  ownVote: rules.Vote | undefined;
+  /** After a SNAP, the disk may still have the end of a history that the server has given up. */
+  hasInstalledSnapshot = false;
+  readonly #server: Server;
+  #state: ServerState = 'LOOKING';
+  /** What its notifications have to say. Undefined between two elections if that is not known. */
+  #vote: rules.Vote | undefined;
+  #heard: Heard[] = [];
+  /** Where the notifications begin that came after the server had entered its round. */
+  #roundBegin = 0;
+  #membersAtStart: Members | undefined;
+  /** The voters to which it has not sent its vote yet. */
+  #untold: readonly Party[] = [];
+  /** By server: how many of its notifications may still get an answer. */
+  readonly #questions = new Map<Party, number>();
+
+  constructor(server: Server) {
+    this.#server = server;
+  }
+
+  onState(state: ServerState): void {
+    this.#state = state;
+    if (state === 'LOOKING') this.#vote = undefined;
+  }
+
+  onRoundStarted(): void {
+    this.#vote = this.ownVote = undefined;
+    this.#membersAtStart = this.#server.members;
+  }
+
+  /** QuorumPeer.updateElectionVote: a server that serves reports the new epoch. */
+  onServing(epoch: number): void {
+    this.#vote &&= { ...this.#vote, peerEpoch: epoch };
+  }
+
+  /** A reconfiguration may name another leader. */
+  onReconfigured(): void {
+    if (this.#state !== 'LOOKING') this.#vote = undefined;
+  }
+
+  onNotification(
+    from: Party,
+    { state, leader, zxid, peerEpoch, electionEpoch: round }: Notification,
+    mayWait = false,
+  ): void {
+    const heard = { from, state, leader, zxid, peerEpoch, round, time: this.#server.now, mayWait };
+    if (from !== this.#server.party || !this.#repeatsLast(heard)) this.#heard.push(heard);
+    this.#questions.set(from, (this.#questions.get(from) ?? 0) + 1);
+  }
+
+  /** A server that waits for votes repeats its own one, which tells nothing new. */
+  #repeatsLast(heard: Heard): boolean {
+    const last = this.#heard.at(-1);
+    return (
+      last?.from === heard.from &&
+      last.state === heard.state &&
+      last.round === heard.round &&
+      isSame(last, heard)
+    );
+  }
+
+  // ---------------------------------------------------------------------------------------- a new vote
+
+  onVoteChanged(vote: rules.Vote): void {
+    const before = this.#vote;
+    this.#hasTold();
+    if (vote.round !== before?.round) this.#roundBegin = this.#heard.length;
+    if (before === undefined) this.#coversItsDisk(vote);
+    else this.#hasCause(vote, before);
+    this.ownVote ??= vote;
+    this.#vote = vote;
+    this.#untold = this.#server.members?.voters.flat() ?? [];
+  }
+
+  /** A server that hides a part of its history may elect a leader that lacks committed txns. */
+  #coversItsDisk(vote: rules.Vote): void {
+    const server = this.#server;
+    if (vote.leader !== server.party || vote.zxid === LOST_DATA || this.hasInstalledSnapshot) return;
+    const { disks, log } = server.context;
+    const onDisk = disks.of(server.party);
+    const isCovered =
+      vote.zxid >= onDisk ||
+      !log.isPrefix(vote.zxid, onDisk) ||
+      log.isPrefix(onDisk, vote.zxid) ||
+      !server.context.plan.ensemble.forceSync ||
+      log.isForked ||
+      server.mayHave('treeStaysBehindItsLog') ||
+      server.mayHave('syncedTxnsAreAppliedLate') ||
+      server.mayHave('pendingTxnsForgottenAtNewLeader') ||
+      server.mayHave('logOutlivesItsRole');
+    server.expect(PROMISE, isCovered, () =>
+      rules.voteBehindDisk.with({ server: server.party, vote, onDisk }),
+    );
+  }
+
+  /**
+   * A vote changes to a better one of its round. In a later round it is the better of that one and the server's own.
+   */
+  #hasCause(vote: rules.Vote, before: rules.Vote): void {
+    const server = this.#server;
+    const { members, party } = server;
+    const isLater = vote.round > before.round;
+    const base = isLater ? (this.ownVote ?? before) : before;
+    const isOwn = vote.leader === party || vote.leader < 0;
+    const isCause = (one: Heard): boolean => {
+      if (one.round !== vote.round || one.state !== 'LOOKING' || members?.isVoter(one.from) === false)
+        return false;
+      if (isSame(one, vote) && isBetter(vote, base)) return members === undefined || isEligible(one, members);
+      if (!isLater) return before.leader < 0 && vote.leader === party;
+      return isOwn && (members === undefined || !isEligible(one, members) || !isBetter(one, vote));
+    };
+    server.expect(
+      PROMISE,
+      this.#heard.findLast(isCause) !== undefined || server.mayHave('voteOrderIsNotTotal'),
+      () => rules.voteWithoutCause.with({ server: party, vote, before }),
+    );
+  }
+
+  #hasTold(): void {
+    const [vote, untold] = [this.#vote, this.#untold];
+    this.#untold = [];
+    if (vote === undefined || untold.length === 0) return;
+    const { party } = this.#server;
+    this.#server.fail(PROMISE, rules.voteNotSent.with({ server: party, vote, untold: untold.map(partySid) }));
+  }
+
+  // ---------------------------------------------------------------------------------------- notifications
+
+  onQueued(to: Party, sent: Notification): void {
+    const server = this.#server;
+    const { party, members } = server;
+    if (sent.state !== 'LOOKING') this.#forgetHandled();
+    if (to === party) this.onNotification(to, sent);
+    if (this.#untold.length > 0) this.#untold = this.#untold.filter((voter) => voter !== to);
+    const isVoter = members?.isVoter(to);
+    if (isVoter === false) this.#answers(to);
+    // A server without a vote is told the result of the last election.
+    const vote = this.#vote;
+    if (vote === undefined || (this.#state === 'LOOKING' && isVoter !== true)) return;
+    const field = this.#wrongField(sent, vote, members);
+    if (field !== undefined)
+      server.fail(
+        PROMISE,
+        rules.wrongNotification.with({ server: party, vote, state: this.#state, sent, field }),
+      );
+  }
+
+  /**
+   * Only WorkerReceiver answers for a server that has a leader. It has then dropped all that other servers have sent.
+   */
+  #forgetHandled(): void {
+    const { party } = this.#server;
+    this.#heard = this.#heard.filter(({ from, state }) => from === party && state !== 'LOOKING');
+  }
+
+  #answers(to: Party): void {
+    const questions = this.#questions.get(to) ?? 0;
+    this.#questions.set(to, questions - 1);
+    if (questions <= 0)
+      this.#server.fail(PROMISE, rules.voteForNonVoter.with({ server: this.#server.party, to }), to);
+  }
+
+  #wrongField(sent: Notification, vote: rules.Vote, members?: Members): rules.NotificationField | undefined {
+    if (sent.state !== this.#state) return 'state';
+    if (sent.leader !== vote.leader) return 'leader';
+    if (sent.peerEpoch !== vote.peerEpoch) return 'peerEpoch';
+    if (sent.zxid !== vote.zxid) return 'zxid';
+    if (sent.electionEpoch !== vote.round) return 'round';
+    if (members === undefined || !this.#server.context.plan.ensemble.reconfigEnabled) return undefined;
+    return sent.config?.version === members.version ? undefined : 'members';
+  }
+
+  // ---------------------------------------------------------------------------------------- the end
+
+  onElected(vote: EventOf<'elected'>): void {
+    const { members } = this.#server;
+    this.#hasTold();
+    this.#vote = vote;
+    if (members === undefined || vote.path === 'reconfig') return;
+    if (vote.path === 'looking') this.#hasAgreed(vote, members);
+    else this.#mayJoin(vote, members);
+  }
+
+  /** New proposed members may come during the finalize wait, so they only count if they were known at the start. */
+  #hasAgreed(vote: rules.Vote, members: Members): void {
+    const server = this.#server;
+    const isSteady = members === this.#membersAtStart;
+    const supporters: Party[] = [];
+    const last = this.#heard.findIndex((one) => {
+      if (one.round !== vote.round || !isSame(one, vote) || supporters.includes(one.from)) return false;
+      supporters.push(one.from);
+      return isSteady ? members.isQuorum(supporters) : members.isCommittedQuorum(supporters);
+    });
+    const completing = this.#heard[last];
+    if (completing === undefined) return this.#lacksQuorum(vote, supporters, members, false);
+    const waited = server.now - completing.time;
+    // A timer that became due during a pause rings right after it, even if it has been set again by then.
+    const wasPaused = server.runningSince(-Infinity) < TOLERANCE;
+    server.expect(PROMISE, waited >= FINALIZE_WAIT - TOLERANCE || wasPaused, () =>
+      rules.electedTooSoon.with({ server: server.party, vote, waited, limit: FINALIZE_WAIT }),
+    );
+    if (isSteady && this.#heard.length - this.#roundBegin < RECV_CAPACITY)
+      this.#isBest(vote, this.#heard.slice(this.#roundBegin, last), members);
+  }
+
+  #isBest(vote: rules.Vote, handled: readonly Heard[], members: Members): void {
+    const server = this.#server;
+    const better = handled.find(
+      (one) =>
+        !one.mayWait &&
+        one.state === 'LOOKING' &&
+        one.round === vote.round &&
+        isBetter(one, vote) &&
+        members.isVoter(one.from) &&
+        isEligible(one, members),
+    );
+    if (better === undefined || server.mayHave('voteOrderIsNotTotal')) return;
+    const { from } = better;
+    server.fail(PROMISE, rules.betterVoteIgnored.with({ server: server.party, vote, better, from }), from);
+  }
+
+  /**
+   * A quorum names the leader, in this round or as members of its ensemble, and the leader itself says that it leads.
+   */
+  #mayJoin(vote: EventOf<'elected'>, members: Members): void {
+    const server = this.#server;
+    const isOfRound = vote.path === 'recvset';
+    const counted = this.#heard.filter((one) =>
+      isOfRound ? one.round === vote.round : one.state !== 'LOOKING',
+    );
+    const supporters = counted
+      .filter((one) => one.leader === vote.leader && (isOfRound || one.peerEpoch === vote.peerEpoch))
+      .map(({ from }) => from);
+    if (!members.isCommittedQuorum(supporters)) return this.#lacksQuorum(vote, supporters, members, true);
+    const leads =
+      vote.leader === server.party ||
+      counted.some(({ from, state }) => from === vote.leader && state === 'LEADING');
+    server.expect(
+      PROMISE,
+      leads,
+      () => rules.leaderDidNotLead.with({ server: server.party, vote }),
+      vote.leader,
+    );
+  }
+
+  #lacksQuorum(vote: rules.Vote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {
+    const { party } = this.#server;
+    const supporters = [...new Set(heardFrom)].map(partySid);
+    this.#server.fail(
+      PROMISE,
+      rules.electedWithoutQuorum.with({ server: party, vote, supporters, voters, joins }),
+    );
+  }
+}
+
+const isSame = (a: rules.Vote, b: rules.Vote): boolean =>
+  a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
+
+/** FastLeaderElection.totalOrderPredicate. */
+const isBetter = (a: rules.Vote, b: rules.Vote): boolean =>
+  (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
+
+/** A server that has lost its data may only join an established leader. */
+const isEligible = ({ leader, zxid }: rules.Vote, members: Members): boolean =>
+  zxid !== LOST_DATA && members.isVoter(leader) && members.committed.weightOf(leader) > 0;

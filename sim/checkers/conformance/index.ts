@@ -1,0 +1,237 @@
+import type { Micros } from '../../kernel/time.ts';
+import type { DetailEvent, DetailOf, DetailSink } from '../../trace/detail-events.ts';
+import { clientIndex, isClient, isServer, type Party, serverParty } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { packetIgnored } from './legal-packets.rules.ts';
+import { membersChanged } from './one-leader-per-epoch.rules.ts';
+import type { ProcessClocks } from '../limits/process-clocks.ts';
+import { allOf, type EventHandlers, TraceReader } from '../trace-reader.ts';
+import { SessionUsers } from './client-port.ts';
+import { ClientProcess, isJavaClient } from './client.ts';
+import type { LeaderRole } from './leader-role.ts';
+import { KnownMembers } from './members.ts';
+import type { End, Judges, ProcessInit } from './process.ts';
+import { ServerProcess } from './server.ts';
+import { checkSynchronization } from './synchronization.ts';
+
+/**
+ * The step rules: each decision of a server or a Java client must follow from what that process has read, and from its
+ * own clock. This class passes each event to the process, role or connection that it concerns. The README of this
+ * folder lists the rules.
+ */
+export class Steps extends TraceReader implements DetailSink {
+  readonly handlers: EventHandlers;
+  readonly #context: CheckerContext;
+  readonly #judges: Judges;
+  readonly #clocks: ProcessClocks;
+  readonly #members: KnownMembers;
+  readonly #users = new SessionUsers();
+  readonly #servers = new Map<Party, ServerProcess>();
+  readonly #clients = new Map<Party, ClientProcess>();
+
+  constructor(context: CheckerContext, judges: Judges, clocks: ProcessClocks) {
+    super();
+    this.#context = context;
+    this.#judges = judges;
+    this.#clocks = clocks;
+    this.#members = new KnownMembers(context);
+    // Deadlines are judged before the members change.
+    this.handlers = allOf(
+      this.#ofProcesses(),
+      this.#ofElections(),
+      this.#ofRoles(),
+      this.#ofSessions(),
+      this.#members.handlers,
+    );
+  }
+
+  finish(): void {
+    for (const server of this.#servers.values()) server.finish();
+  }
+
+  onDetail(at: Micros, party: Party, detail: DetailEvent): void {
+    this.#context.now = at;
+    switch (detail.type) {
+      case 'sent':
+        return this.#endOf(party, detail.connection)?.onSent(detail.packet);
+      case 'voteQueued':
+        return this.#servers.get(party)?.election.onQueued(serverParty(detail.to), detail.notification);
+      case 'opened':
+        return this.#onOpened(party, detail);
+      case 'partRead':
+        return this.#endOf(party, detail.connection)?.onPartRead?.();
+      case 'closed':
+      case 'lost':
+        this.#endOf(party, detail.connection)?.onClosed(detail.type === 'closed');
+        return void this.#processOf(party)?.ends.delete(detail.connection);
+      case 'dialFailed':
+        return detail.channel === 'quorum' ? this.#servers.get(party)?.learning?.onDialFailed() : undefined;
+      case 'roleEnded':
+        return this.#servers.get(party)?.onRoleEnded(detail.reason);
+    }
+  }
+
+  // ---------------------------------------------------------------------------------------- processes
+
+  #ofProcesses(): EventHandlers {
+    return {
+      delivered: (party, { connection, packet }) => this.#endOf(party, connection)?.onRead(packet),
+      started: (party) => {
+        if (isServer(party))
+          this.#servers.set(party, new ServerProcess(this.#init(party), this.#members, this.#users));
+      },
+      recovered: (party, { acceptedEpoch, currentEpoch }) =>
+        void Object.assign(this.#servers.get(party)?.epochs ?? {}, { acceptedEpoch, currentEpoch }),
+      paused: (party) => this.#servers.get(party)?.role?.checkDeadlines(),
+      crashed: (party) => this.#onGone(party),
+      exited: (party) => this.#onGone(party),
+      clockChanged: (party) => this.#servers.get(party)?.learning?.onClockChanged(),
+      keeperState: (party, event) => this.#clients.get(party)?.onState(event),
+      answered: (party) => {
+        const body = this.#context.clients.answered?.body;
+        if (body !== undefined) this.#clients.get(party)?.watches.onAnswered(body);
+      },
+      watchEvent: (party, event) => this.#clients.get(party)?.watches.onEvent(event),
+    };
+  }
+
+  #onGone(party: Party): void {
+    this.#servers.get(party)?.finish();
+    this.#servers.delete(party);
+    this.#clients.delete(party);
+  }
+
+  #onOpened(party: Party, { channel, peer, connection }: DetailOf<'opened'>): void {
+    const plan =
+      isClient(party) && !this.#clients.has(party)
+        ? this.#context.plan.clients[clientIndex(party)]
+        : undefined;
+    if (plan !== undefined && isJavaClient(plan))
+      this.#clients.set(party, new ClientProcess(this.#init(party), plan));
+    const process = this.#processOf(party);
+    const end = process?.open(channel, peer);
+    if (end !== undefined) process?.ends.set(connection, end);
+  }
+
+  #init(party: Party): ProcessInit {
+    return { party, context: this.#context, judges: this.#judges, clock: this.#clocks.of(party) };
+  }
+
+  #processOf(party: Party): ServerProcess | ClientProcess | undefined {
+    return isServer(party) ? this.#servers.get(party) : this.#clients.get(party);
+  }
+
+  #endOf(party: Party, connection: number): End | undefined {
+    return this.#processOf(party)?.ends.get(connection);
+  }
+
+  // ---------------------------------------------------------------------------------------- elections and roles
+
+  #ofElections(): EventHandlers {
+    return {
+      snapshotInstalled: (party) => {
+        const election = this.#servers.get(party)?.election;
+        if (election !== undefined) election.hasInstalledSnapshot = true;
+      },
+      roundStarted: (party) => this.#servers.get(party)?.election.onRoundStarted(),
+      voteChanged: (party, vote) => this.#servers.get(party)?.election.onVoteChanged(vote),
+      elected: (party, event) => this.#servers.get(party)?.onElected(event),
+      state: (party, { to }) => this.#servers.get(party)?.onState(to),
+      serving: (party, { epoch }) => {
+        this.#servers.get(party)?.election.onServing(epoch);
+        this.#servers.get(party)?.clientPort.onServing();
+      },
+      reconfigured: (party, { version }) => {
+        const server = this.#servers.get(party);
+        server?.election.onReconfigured();
+        server?.learning?.onReconfigured();
+        if (version > 0 && !this.#context.plan.ensemble.reconfigEnabled)
+          server?.fail('one-leader-per-epoch', membersChanged.with({ server: party, version }));
+      },
+    };
+  }
+
+  #ofRoles(): EventHandlers {
+    return {
+      epochWritten: (party, { file, epoch }) => {
+        Object.assign(this.#servers.get(party)?.epochs ?? {}, { [file]: epoch });
+        this.#leader(party)?.onWritten();
+      },
+      snapshotWritten: (party) => this.#leader(party)?.onWritten(),
+      epochFixed: (party, { epoch, connecting }) => this.#leader(party)?.onEpochFixed(epoch, connecting),
+      epochAcked: (party, { acks }) => this.#leader(party)?.onEpochAcked(acks),
+      established: (party, { acks }) => this.#leader(party)?.onEstablished(acks),
+      configurationWritten: (party) => this.#leader(party)?.onNewMembers(),
+      syncDecision: (party, event) => {
+        const leader = this.#leader(party);
+        if (leader !== undefined) checkSynchronization(leader.server, event, leader.discovery.epoch);
+      },
+      learnerDropped: (party, { reason }) => {
+        const leader = this.#leader(party);
+        if (leader !== undefined) leader.dropReason = reason;
+      },
+      proposed: (party, { txn }) => {
+        const leader = this.#leader(party);
+        if (leader === undefined) return;
+        leader.lastProposed = txn.zxid;
+        leader.owners.onProposed(txn, this.#users.isShared);
+      },
+      newLeaderAcked: (party) => this.#servers.get(party)?.learning?.onNewLeaderAcked(),
+      writeFailed: (party, { write }) => this.#servers.get(party)?.role?.onWriteFailed(write),
+      protocolError: (party) => this.#servers.get(party)?.role?.onProtocolError(),
+      ignored: (party, event) => this.#onIgnored(party, event),
+    };
+  }
+
+  /** The synchronization of older releases loses and repeats packets in many ways, which other rules judge. */
+  #onIgnored(party: Party, { what, reason }: EventOf<'ignored'>): void {
+    const server = this.#servers.get(party);
+    if (what === 'PING' || server === undefined || server.mayHave('acksOutliveTheirConnection')) return;
+    if (server.mayHave('pendingTxnsForgottenAtNewLeader')) return;
+    server.fail('legal-packets', packetIgnored.with({ server: party, packet: what, reason }));
+  }
+
+  #leader(party: Party): LeaderRole | undefined {
+    return this.#servers.get(party)?.leading;
+  }
+
+  // ---------------------------------------------------------------------------------------- sessions
+
+  #ofSessions(): EventHandlers {
+    return {
+      servingReadOnly: (party, { lastZxid }) => this.#servers.get(party)?.clientPort.onReadOnly(lastZxid),
+      sessionStep: (party, { sessionId, step }) => {
+        const port = this.#servers.get(party)?.clientPort;
+        if (step === 'created' || step === 'createdLocally')
+          port?.onCreated(sessionId, step === 'createdLocally');
+        else if (step === 'closed') port?.mayClose(sessionId);
+        else if (step === 'requestDropped') port?.onRequestDropped(sessionId);
+        if (step === 'upgraded' || step === 'expiring' || step === 'closed')
+          port?.localSessions.remove(sessionId);
+      },
+      applied: (party, { txn }) => {
+        if (txn.body.type === 'closeSession') this.#servers.get(party)?.clientPort.mayClose(txn.sessionId);
+      },
+      throttled: (party, { sessionId, isThrottled }) =>
+        this.#servers.get(party)?.clientPort.onThrottled(sessionId, isThrottled),
+      sessionMoved: (party, { sessionId, to }) =>
+        this.#leader(party)?.owners.onMoved(sessionId, serverParty(to)),
+      sessionAttached: (party, { sessionId, isNew }) => {
+        if (!isNew) this.#leader(party)?.owners.onMoved(sessionId, party);
+        this.#leaderOf(party)?.owners.onAttached(sessionId, party);
+      },
+      sessionMovedRefused: (party, { sessionId }) => {
+        this.#servers.get(party)?.clientPort.mayClose(sessionId);
+        // With two clients, a server may take the other one's refusal for that of its own request.
+        if (!this.#users.isShared(sessionId)) this.#leaderOf(party)?.owners.onRefused(sessionId, party);
+      },
+    };
+  }
+
+  /** The leader in whose epoch this server serves, unless that one has stepped down. */
+  #leaderOf(party: Party): LeaderRole | undefined {
+    const leader = this.#leader(this.#servers.get(party)?.learning?.leader ?? party);
+    return leader?.discovery.epoch === this.#context.servers.service(party)?.epoch ? leader : undefined;
+  }
+}

@@ -1,0 +1,189 @@
+import type { Packet, QuorumPacket } from '../../../protocol/packets.ts';
+import { Queue } from '../../../protocol/queue.ts';
+import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import { type PacketMistake, wrongPacket } from './legal-packets.rules.ts';
+import type { Discovery } from './discovery.ts';
+import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
+import { TOLERANCE } from '../limits/process-clocks.ts';
+import type { End } from './process.ts';
+import type { Server } from './roles.ts';
+import type { SessionOwners } from './session-owners.ts';
+
+/** What a link needs of its leader. */
+export interface LinkOwner {
+  readonly server: Server;
+  readonly discovery: Discovery;
+  readonly proofs: LeadershipProofs;
+  readonly owners: SessionOwners;
+  /** When the leader was established. */
+  readonly established: Micros | undefined;
+  readonly isOver: boolean;
+  /** Judges whether the leader should have stepped down before this moment. */
+  checkQuorum(): void;
+  onLinkClosed(link: LearnerLink, isOwn: boolean): void;
+}
+
+/** Judges what a leader sends to one learner, and when it drops that learner (LearnerHandler). */
+export class LearnerLink implements End {
+  readonly learner: Party;
+  readonly opened: Micros;
+  /** False for an observer, and until the learner has introduced itself. */
+  isFollower = false;
+  /** When the last packet came that followed the ACK of NEWLEADER. */
+  spoke: Micros | undefined;
+  readonly #leader: LinkOwner;
+  readonly #server: Server;
+  #hasAckedNewLeader = false;
+  #isUpToDate = false;
+  /**
+   * The earliest and the latest time at which the read timeout has begun. Without the latter, it may not be running.
+   */
+  #heard: Micros;
+  #reads: Micros | undefined;
+  /** The leader may refuse the packet that it has read at this moment. */
+  #refusableAt: Micros | undefined;
+  /** The PROPOSALs in broadcast that have no ACK yet, and when each was sent. */
+  readonly #unacked = new Queue<Zxid>();
+  readonly #sent = new Queue<Micros>();
+  #acked: Micros = -Infinity;
+  readonly #pings = new Queue<number>();
+  readonly #syncs = new Queue<PendingSync>();
+
+  constructor(leader: LinkOwner, learner: Party) {
+    this.#leader = leader;
+    this.#server = leader.server;
+    this.learner = learner;
+    this.opened = this.#heard = this.#reads = leader.server.now;
+  }
+
+  /** From then on syncLimit applies, although UPTODATE may still wait in the queue. */
+  get #isInBroadcast(): boolean {
+    return this.#hasAckedNewLeader && this.#leader.established !== undefined;
+  }
+
+  // ---------------------------------------------------------------------------------------- from the learner
+
+  onRead(packet: Packet): void {
+    if (this.#leader.isOver) return;
+    this.onPartRead();
+    if (!this.#hasAckedNewLeader) return this.#onJoining(packet);
+    const { now } = this.#server;
+    this.spoke = now;
+    if (this.#isInBroadcast) this.#heard = now;
+    if (packet.type === 'ACK') this.#onAck(packet.zxid, now);
+    else if (packet.type === 'PING') this.#leader.proofs.onAnswer(this.learner, this.#pings.shift());
+    else if (packet.type !== 'REQUEST') return;
+    else if (packet.body.op === 'sync') this.#syncs.push(this.#leader.proofs.onSync());
+    else this.#leader.owners.onRequest(this.learner, packet);
+  }
+
+  onPartRead(): void {
+    if (this.#leader.isOver) return;
+    this.checkDeadlines();
+    if (this.#reads !== undefined) this.#reads = this.#server.now;
+  }
+
+  #onJoining(packet: Packet): void {
+    const { discovery } = this.#leader;
+    this.#heard = this.#server.now;
+    this.#reads = undefined;
+    let isRefusable = false;
+    if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO') {
+      this.#leader.checkQuorum();
+      this.isFollower = packet.type === 'FOLLOWERINFO';
+      isRefusable = discovery.onLearnerInfo(this.learner, packet);
+    } else if (packet.type === 'ACKEPOCH') isRefusable = discovery.onAckEpoch(this.learner, packet);
+    else if (packet.type === 'ACK') {
+      this.#hasAckedNewLeader = true;
+      discovery.onAckNewLeader(this.learner, packet.zxid);
+    }
+    if (isRefusable) this.#refusableAt = this.#server.context.now;
+  }
+
+  #onAck(zxid: Zxid, now: Micros): void {
+    while ((this.#unacked.first ?? Infinity) <= zxid) {
+      this.#unacked.shift();
+      this.#sent.shift();
+      this.#acked = now;
+    }
+  }
+
+  // ---------------------------------------------------------------------------------------- to the learner
+
+  onSent(sent: Packet): void {
+    if (this.#leader.isOver) return;
+    const packet = sent as QuorumPacket;
+    const mistake = this.#mistakeIn(packet);
+    const { party } = this.#server;
+    if (mistake !== undefined) {
+      const { learner } = this;
+      this.#server.fail(
+        'legal-packets',
+        wrongPacket.with({ server: party, learner, packet: packet.type, mistake }),
+        learner,
+      );
+    }
+    if (packet.type === 'PROPOSAL' && this.#isInBroadcast) {
+      this.#unacked.push(packet.txn.zxid);
+      this.#sent.push(this.#server.now);
+    } else if (packet.type === 'PING' && this.#isUpToDate) this.#pings.push(this.#leader.proofs.onPing());
+    else if (packet.type === 'SYNC') this.#leader.proofs.onAnswered(this.#syncs.shift());
+    else if (packet.type === 'LEADERINFO' || packet.type === 'NEWLEADER' || packet.type === 'UPTODATE') {
+      this.#isUpToDate = packet.type === 'UPTODATE';
+      if (this.#isUpToDate || !this.#hasAckedNewLeader) this.#reads = this.#server.now;
+    }
+  }
+
+  #mistakeIn(packet: QuorumPacket): PacketMistake | undefined {
+    const { epoch = 0 } = this.#leader.discovery;
+    switch (packet.type) {
+      case 'NEWLEADER':
+        if (packet.config?.version === NO_TXNS && this.#server.context.plan.ensemble.reconfigEnabled)
+          return 'version';
+        return epochOf(packet.zxid) === epoch ? undefined : 'epoch';
+      case 'LEADERINFO':
+      case 'PING':
+        return epochOf(packet.zxid) < epoch ? 'epoch' : undefined;
+      case 'PROPOSAL':
+      case 'COMMIT':
+        return this.#isUpToDate && !this.isFollower ? 'role' : undefined;
+      case 'INFORM':
+        return this.isFollower ? 'role' : undefined;
+      default:
+        return undefined;
+    }
+  }
+
+  // ---------------------------------------------------------------------------------------- dropping it
+
+  /**
+   * SyncLimitCheck remembers only two proposals, so the time of a later one may begin when the one before it is
+   * acknowledged. The leader looks at it every half tick.
+   */
+  checkDeadlines(): void {
+    const server = this.#server;
+    const sent = this.#sent.first;
+    if (sent !== undefined)
+      server.isInTime('ack', Math.max(sent, this.#acked), server.syncLimit + server.tick / 2, this.learner);
+    if (this.#reads === undefined) return;
+    if (this.#isUpToDate) server.isInTime('learner', this.#reads, server.syncLimit, this.learner);
+    else server.isInTime('joiningLearner', this.#reads, server.initLimit, this.learner);
+  }
+
+  onClosed(isOwn: boolean): void {
+    if (this.#leader.isOver) return;
+    this.checkDeadlines();
+    this.#leader.onLinkClosed(this, isOwn);
+  }
+
+  /** The leader has dropped the learner, and had no other cause than this link. */
+  mayBeDropped(reason: string): void {
+    const server = this.#server;
+    if (this.#refusableAt === server.context.now) return;
+    if (server.now - (this.#sent.first ?? Infinity) >= server.syncLimit - TOLERANCE) return;
+    if (this.#isInBroadcast) server.hasWaited('learner', this.#heard, server.syncLimit, reason, this.learner);
+    else server.hasWaited('joiningLearner', this.#heard, server.initLimit, reason, this.learner);
+  }
+}

@@ -1,0 +1,193 @@
+import type { DiskWrite } from '../../../protocol/host.ts';
+import type { Packet } from '../../../protocol/packets.ts';
+import { epochOf, formatZxid, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import { roleOutlivesLog, type Wait } from './liveness.rules.ts';
+import { wrongReport } from './one-leader-per-epoch.rules.ts';
+import type { End } from './process.ts';
+import type { History, Role, Server } from './roles.ts';
+
+/** Learner.LeaderConnector. */
+const MAX_ATTEMPTS = 5;
+/** The pause between two attempts in releases before 3.6. */
+const OLD_RETRY_DELAY_MS = 1000;
+
+/** Judges what a learner tells its leader about itself, and when it gives that leader up (Learner). */
+export class LearnerRole implements Role, End {
+  readonly leader: Party;
+  readonly #server: Server;
+  readonly #history: History | undefined;
+  #wait: Extract<Wait, 'connection' | 'synchronization' | 'leader'> = 'connection';
+  #since: Micros;
+  /** Undefined if its clock has changed since. */
+  #beganAt: Micros | undefined;
+  #failedAttempts = 0;
+  /** Its thread may wait for the disk, and then has no read timeout. */
+  #mayBeBlocked = false;
+  /** Something other than a timeout may end the role. */
+  #hasReason = false;
+  /** Its log may not reach back to the TRUNC. */
+  #isTruncating = false;
+  #leaderEpoch = 0;
+  #hadAccepted = false;
+  #logFailure: { readonly time: Micros; readonly at: Micros; hasRead: boolean } | undefined;
+
+  constructor(server: Server, leader: Party, history: History | undefined) {
+    this.#server = server;
+    this.leader = leader;
+    this.#history = history;
+    this.#since = server.now;
+    this.#beganAt = server.context.now;
+  }
+
+  open(): End {
+    this.#begin('synchronization');
+    return this;
+  }
+
+  onDialFailed(): void {
+    this.checkDeadlines();
+    this.#failedAttempts++;
+  }
+
+  onClockChanged(): void {
+    this.#beganAt = undefined;
+  }
+
+  onNewLeaderAcked(): void {
+    this.#begin('leader');
+    this.#mayBeBlocked = this.#isTruncating = false;
+  }
+
+  #begin(wait: 'synchronization' | 'leader'): void {
+    this.checkDeadlines();
+    this.#wait = wait;
+    this.#since = this.#server.now;
+  }
+
+  // ---------------------------------------------------------------------------------------- packets
+
+  onRead(packet: Packet): void {
+    this.onPartRead();
+    if (this.#logFailure !== undefined) this.#readsWithoutLog(this.#logFailure);
+    if (this.#wait === 'leader') return;
+    if (packet.type === 'LEADERINFO') this.#onLeaderInfo(epochOf(packet.zxid));
+    this.#isTruncating ||= packet.type === 'TRUNC';
+    this.#mayBeBlocked ||=
+      packet.type === 'LEADERINFO' || packet.type === 'TRUNC' || packet.type === 'NEWLEADER';
+  }
+
+  onPartRead(): void {
+    this.checkDeadlines();
+    this.#since = this.#server.now;
+  }
+
+  #onLeaderInfo(epoch: number): void {
+    const { acceptedEpoch } = this.#server.epochs;
+    this.#leaderEpoch = epoch;
+    this.#hadAccepted = epoch === acceptedEpoch;
+    this.#hasReason ||= epoch < acceptedEpoch;
+  }
+
+  onSent(packet: Packet): void {
+    if (this.#wait === 'leader') return;
+    const { acceptedEpoch, currentEpoch } = this.#server.epochs;
+    if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
+      this.#reports('acceptedEpoch', epochOf(packet.zxid), acceptedEpoch);
+    if (packet.type !== 'ACKEPOCH') return;
+    this.#reports('acceptedEpoch', this.#leaderEpoch, acceptedEpoch);
+    this.#reports('currentEpoch', packet.currentEpoch, this.#hadAccepted ? -1 : currentEpoch);
+    this.#reportsItsHistory(packet.zxid);
+    this.#mayBeBlocked = false;
+    this.#since = this.#server.now;
+  }
+
+  #reports(field: 'acceptedEpoch' | 'currentEpoch', sent: number, due: number): void {
+    const server = this.#server;
+    server.expect('one-leader-per-epoch', sent === due || server.mayHave('epochsComeFromTheLog'), () =>
+      wrongReport.with({ server: server.party, field, sent: String(sent), due: String(due) }),
+    );
+  }
+
+  /** An observer does not vote with its zxid. A server whose TRUNC has failed asks for the whole history. */
+  #reportsItsHistory(sent: Zxid): void {
+    const server = this.#server;
+    const due = this.#history?.zxid;
+    if (due === undefined || due < NO_TXNS || sent === NO_TXNS) return;
+    server.expect('one-leader-per-epoch', sent === due, () =>
+      wrongReport.with({
+        server: server.party,
+        field: 'last zxid',
+        sent: formatZxid(sent),
+        due: formatZxid(due),
+      }),
+    );
+  }
+
+  // ---------------------------------------------------------------------------------------- giving up
+
+  onWriteFailed(write: DiskWrite): void {
+    const { now, context, party } = this.#server;
+    this.#hasReason = true;
+    if (write === 'log' && context.servers.isServing(party))
+      this.#logFailure ??= { time: now, at: context.now, hasRead: false };
+  }
+
+  /** The learner's thread notices after its next packet that the thread of the log has died. */
+  #readsWithoutLog(failure: { readonly time: Micros; readonly at: Micros; hasRead: boolean }): void {
+    const server = this.#server;
+    if (failure.hasRead && !server.mayHave('logOutlivesItsRole'))
+      server.fail(
+        'liveness',
+        roleOutlivesLog.with({ server: server.party, role: 'learner', failedAt: failure.at }),
+      );
+    failure.hasRead = server.isOverdue(failure.time, 0);
+  }
+
+  onProtocolError(): void {
+    this.#hasReason = true;
+  }
+
+  /** It may have another role or leader now. */
+  onReconfigured(): void {
+    this.#hasReason = true;
+  }
+
+  onClosed(isOwn: boolean): void {
+    this.#hasReason ||= !isOwn;
+  }
+
+  checkDeadlines(): void {
+    if (this.#mayBeBlocked) return;
+    const server = this.#server;
+    // The timeout of a single attempt is the kernel's, which does not follow a wrong clock of the process.
+    const isConnecting = this.#wait === 'connection';
+    if (isConnecting && server.context.now - (this.#beganAt ?? Infinity) <= this.#limit) return;
+    server.isInTime(this.#wait, this.#since, this.#limit, this.leader);
+  }
+
+  onEnded(reason: string): void {
+    const server = this.#server;
+    this.checkDeadlines();
+    if (this.#hasReason || this.#isTruncating) return;
+    if (this.#wait === 'connection' && this.#failedAttempts >= MAX_ATTEMPTS) return;
+    if (server.mayHave('rootQuotaIsFatal') || server.mayHave('epochsComeFromTheLog')) return;
+    const limit = this.#limit - (this.#wait === 'connection' ? this.#retryDelay : 0);
+    server.hasWaited(this.#wait, this.#since, limit, reason, this.leader);
+  }
+
+  get #limit(): Micros {
+    const { syncLimit, initLimit, tick, context } = this.#server;
+    if (this.#wait === 'leader') return syncLimit;
+    const own = this.#wait === 'connection' ? context.plan.ensemble.connectToLearnerMasterLimit : 0;
+    return own > 0 ? own * tick : initLimit;
+  }
+
+  /** It makes no further attempt if its limit would end during the pause before it. */
+  get #retryDelay(): Micros {
+    const server = this.#server;
+    const old = server.mayHave('learnersRetryAfterASecond') ? OLD_RETRY_DELAY_MS : 0;
+    return fromMs(Math.max(old, server.context.plan.ensemble.leaderConnectDelayDuringRetryMs));
+  }
+}

@@ -1,0 +1,156 @@
+import type { Sid } from '../../../protocol/ids.ts';
+import type { Notification, ServerState } from '../../../protocol/packets.ts';
+import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
+import type { Micros } from '../../kernel/time.ts';
+import { voteValues } from '../../trace/packet-kinds.ts';
+import type { Party } from '../../trace/party.ts';
+import { rule } from '../rule.ts';
+import { roundedMs, setText, votersText, type Words } from '../words.ts';
+
+export interface Vote {
+  readonly leader: Sid;
+  readonly zxid: Zxid;
+  readonly peerEpoch: number;
+  readonly round: number;
+}
+
+interface OfVote {
+  readonly server: Party;
+  readonly vote: Vote;
+}
+
+const voteText = (vote: Vote): string =>
+  vote.leader < 0 ? `nobody in round ${vote.round}` : `server ${vote.leader} ${voteValues(vote)}`;
+
+const ended = ({ server, vote }: OfVote, { who, when }: Words): string =>
+  `${who(server)} ended its election with ${voteText(vote)} ${when()}`;
+
+export const voteBehindDisk = rule<OfVote & { onDisk: Zxid }>(
+  'vote-behind-disk',
+  ({ server, vote, onDisk }, { who, when }) => [
+    `${who(server)} voted for ${voteText(vote)} ${when()}`,
+    `but the history on its disk ends at ${formatZxid(onDisk)}`,
+  ],
+);
+
+export const voteWithoutCause = rule<OfVote & { before: Vote }>(
+  'vote-without-cause',
+  ({ server, vote, before }, { who, when }) => [
+    `${who(server)} changed its vote from ${voteText(before)} to ${voteText(vote)} ${when()}`,
+    'but no vote that it had got from a voter in that round leads to this one',
+  ],
+  ({ vote, before }) => ({ laterRound: vote.round > before.round }),
+);
+
+export const voteNotSent = rule<OfVote & { untold: readonly Sid[] }>(
+  'vote-not-sent',
+  ({ server, vote, untold }, { who, when }) => [
+    `${who(server)} had voted for ${voteText(vote)}`,
+    `but it had not sent that to the voters ${setText(untold)} when it went on ${when()}`,
+  ],
+);
+
+export const voteForNonVoter = rule<{ server: Party; to: Party }>(
+  'vote-sent-to-non-voter',
+  ({ server, to }, { who, when }) => [
+    `${who(server)} sent its vote to ${who(to)} ${when()}`,
+    'but that server has no vote, and had not asked',
+  ],
+);
+
+export type NotificationField = 'state' | 'leader' | 'zxid' | 'peerEpoch' | 'round' | 'members';
+
+export const wrongNotification = rule<
+  OfVote & { state: ServerState; sent: Notification; field: NotificationField }
+>(
+  'wrong-notification',
+  ({ server, vote, state, sent, field }, { who, when }) => [
+    `${who(server)} sent the vote ${sent.state} for ${voteText({ ...sent, round: sent.electionEpoch })} ${when()}`,
+    field === 'members'
+      ? 'but that vote did not carry its committed configuration'
+      : `but it was ${state} with a vote for ${voteText(vote)}`,
+  ],
+  ({ state, field }) => ({ state, field }),
+);
+
+export const electedWithoutQuorum = rule<
+  OfVote & { supporters: readonly Sid[]; voters: readonly (readonly Sid[])[]; joins: boolean }
+>(
+  'elected-without-quorum',
+  (facts, words) => [
+    ended(facts, words),
+    `but it had that vote only from ${setText(facts.supporters)}, and needs a quorum of ${votersText(facts.voters)}`,
+  ],
+  ({ joins }) => ({ joins }),
+);
+
+export const leaderDidNotLead = rule<OfVote>('leader-did-not-lead', (facts, words) => [
+  ended(facts, words),
+  'but that server had not said among these votes that it leads',
+]);
+
+export const electedTooSoon = rule<OfVote & { waited: Micros; limit: Micros }>(
+  'elected-too-soon',
+  (facts, words) => [
+    ended(facts, words),
+    `but it had waited only ${roundedMs(facts.waited)} for a better vote, and finalizeWait is ${roundedMs(facts.limit)}`,
+  ],
+);
+
+export const betterVoteIgnored = rule<OfVote & { better: Vote; from: Party }>(
+  'better-vote-ignored',
+  (facts, words) => [
+    ended(facts, words),
+    `but before its quorum was complete, ${words.who(facts.from)} had sent it a vote for ${voteText(facts.better)}`,
+  ],
+);
+
+export const wrongRole = rule<{ server: Party; state: ServerState }>(
+  'wrong-role',
+  ({ server, state }, { who, when }) => [
+    `${who(server)} became ${state} ${when()}`,
+    `but its configuration ${state === 'OBSERVING' ? 'does not name' : 'names'} it as an observer`,
+  ],
+  ({ state }) => ({ state }),
+);
+
+export const membersChanged = rule<{ server: Party; version: Zxid }>(
+  'members-changed-without-reconfig',
+  ({ server, version }, { who, when }) => [
+    `${who(server)} applied the configuration ${formatZxid(version)} ${when()}`,
+    'but without reconfigEnabled it has to keep the members of its zoo.cfg',
+  ],
+);
+
+export const wrongReport = rule<{
+  server: Party;
+  field: 'acceptedEpoch' | 'currentEpoch' | 'last zxid';
+  sent: string;
+  due: string;
+}>(
+  'wrong-report-to-leader',
+  ({ server, field, sent, due }, { who, when }) => [
+    `${who(server)} told its leader the ${field} ${sent} ${when()}`,
+    `but by its own history and epoch files it had to say ${due}`,
+  ],
+  ({ field }) => ({ field }),
+);
+
+export const epochNotNew = rule<{ server: Party; epoch: number; accepted: number }>(
+  'epoch-not-new',
+  ({ server, epoch, accepted }, { who, when }) => [
+    `${who(server)} chose epoch ${epoch} ${when()}`,
+    `but it or one of its learners had already accepted epoch ${accepted}`,
+  ],
+);
+
+export type Answer = 'FOLLOWERINFO' | 'ACKEPOCH' | 'ACK of NEWLEADER';
+
+export const countedWithoutAnswer = rule<{ server: Party; voter: Party; answer: Answer }>(
+  'counted-without-answer',
+  ({ server, voter, answer }, { who, when }) => [
+    `${who(server)} counted ${who(voter)} for its quorum ${when()}`,
+    `but it had no ${answer} of that server that counts`,
+  ],
+  ({ answer }) => ({ answer }),
+);

@@ -1,0 +1,78 @@
+import type { Packet } from '../../../protocol/packets.ts';
+import type { BehaviourName } from '../../../protocol/release/behaviours.ts';
+import type { Micros } from '../../kernel/time.ts';
+import { hasBehaviour } from '../../plan/plan-release.ts';
+import type { Party } from '../../trace/party.ts';
+import type { Expect, Scope } from '../checker.ts';
+import type { CheckerContext } from '../state/context.ts';
+import type { PromiseName } from '../promise-names.ts';
+import type { Violation } from '../rule.ts';
+import { type ProcessClock, TOLERANCE } from '../limits/process-clocks.ts';
+
+/** The checkers of the run, by the names of their promises. */
+export type Judges = ReadonlyMap<string, { readonly expect: Expect }>;
+
+/** One end of a TCP connection. It gets what its process reads and does there. */
+export interface End {
+  onRead(packet: Packet): void;
+  onSent(packet: Packet): void;
+  onPartRead?(): void;
+  /** `isOwn`: this process has closed the connection. */
+  onClosed(isOwn: boolean): void;
+}
+
+export interface ProcessInit {
+  readonly party: Party;
+  readonly context: CheckerContext;
+  readonly judges: Judges;
+  readonly clock: ProcessClock;
+}
+
+/** A process from its start to its end. Its steps are judged by what it has read, and by its own clock. */
+export class Process {
+  readonly party: Party;
+  readonly context: CheckerContext;
+  /** By the number of the connection. */
+  readonly ends = new Map<number, End>();
+  readonly #judges: Judges;
+  readonly #clock: ProcessClock;
+
+  constructor({ party, context, judges, clock }: ProcessInit) {
+    this.party = party;
+    this.context = context;
+    this.#judges = judges;
+    this.#clock = clock;
+  }
+
+  /** The time on its own clock. All times in this folder are such times, unless their name ends in `At`. */
+  get now(): Micros {
+    return this.#clock.elapsed(this.context.now);
+  }
+
+  /** For how long it has run without a pause since then. Only that time counts when it is late. */
+  runningSince(time: Micros): Micros {
+    return this.#clock.runningSince(time, this.context.now);
+  }
+
+  isOverdue(since: Micros, limit: Micros): boolean {
+    return this.runningSince(since) > limit + TOLERANCE;
+  }
+
+  /** Whether a release of this run has the behaviour. PERF: this reads the plan, so ask only when a rule fails. */
+  mayHave(behaviour: BehaviourName): boolean {
+    return hasBehaviour(this.context.plan, behaviour);
+  }
+
+  /** Counts a comparison. The evidence shows the events of this process, and those that concern `other`. */
+  expect(promise: PromiseName, isKept: boolean, violation: () => Violation, other?: Party | Scope): void {
+    this.#judges.get(promise)?.expect(isKept, () => [this.#scope(other), violation()]);
+  }
+
+  fail(promise: PromiseName, violation: Violation, other?: Party | Scope): void {
+    this.expect(promise, false, () => violation, other);
+  }
+
+  #scope(other: Party | Scope = {}): Scope {
+    return typeof other === 'number' ? { parties: [this.party, other] } : { parties: [this.party], ...other };
+  }
+}

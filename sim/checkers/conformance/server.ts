@@ -1,0 +1,100 @@
+import type { Channel } from '../../../protocol/host.ts';
+import type { ServerState } from '../../../protocol/packets.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import { type Party, serverParty } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import { gaveUpEarly, gaveUpLate, type Wait } from './liveness.rules.ts';
+import { wrongRole } from './one-leader-per-epoch.rules.ts';
+import { ClientPort, type SessionUsers } from './client-port.ts';
+import { ElectionPort } from './election-port.ts';
+import { Election } from './election.ts';
+import { LeaderRole } from './leader-role.ts';
+import { LearnerRole } from './learner-role.ts';
+import type { KnownMembers, Members } from './members.ts';
+import { TOLERANCE } from '../limits/process-clocks.ts';
+import { type End, Process, type ProcessInit } from './process.ts';
+import type { Role, Server } from './roles.ts';
+
+/** The process of a server. It passes each step to the part that judges it. */
+export class ServerProcess extends Process implements Server {
+  readonly tick: Micros;
+  readonly initLimit: Micros;
+  readonly syncLimit: Micros;
+  readonly epochs = { acceptedEpoch: 0, currentEpoch: 0 };
+  readonly election: Election = new Election(this);
+  readonly clientPort: ClientPort;
+  /** Undefined while it looks for a leader, and after its role has ended. */
+  role: Role | undefined;
+  readonly #electionPort: ElectionPort = new ElectionPort(this, this.election);
+  readonly #known: KnownMembers;
+
+  constructor(init: ProcessInit, known: KnownMembers, users: SessionUsers) {
+    super(init);
+    const { tickTime, initLimit, syncLimit } = init.context.plan.ensemble;
+    this.tick = fromMs(tickTime);
+    this.initLimit = initLimit * this.tick;
+    this.syncLimit = syncLimit * this.tick;
+    this.#known = known;
+    this.clientPort = new ClientPort(this, users, () => this.leading?.proofs);
+  }
+
+  get members(): Members | undefined {
+    return this.#known.of(this.party);
+  }
+
+  get leading(): LeaderRole | undefined {
+    return this.role instanceof LeaderRole ? this.role : undefined;
+  }
+
+  get learning(): LearnerRole | undefined {
+    return this.role instanceof LearnerRole ? this.role : undefined;
+  }
+
+  open(channel: Channel, peer: Party): End | undefined {
+    if (channel === 'client') return this.clientPort.open(peer);
+    return channel === 'election' ? this.#electionPort.open(peer) : this.role?.open(peer);
+  }
+
+  onElected(event: EventOf<'elected'>): void {
+    const leader = serverParty(event.leader);
+    const history = event.path === 'reconfig' ? undefined : this.election.ownVote;
+    this.election.onElected(event);
+    this.clientPort.onStopped();
+    this.role =
+      leader === this.party ? new LeaderRole(this, history) : new LearnerRole(this, leader, history);
+  }
+
+  /** QuorumPeer.getLearnerType follows the configuration. */
+  onState(state: ServerState): void {
+    this.election.onState(state);
+    const isObserver = this.members?.isObserver(this.party);
+    if (state === 'LOOKING' || isObserver === undefined) return;
+    this.expect('one-leader-per-epoch', isObserver === (state === 'OBSERVING'), () =>
+      wrongRole.with({ server: this.party, state }),
+    );
+  }
+
+  onRoleEnded(reason: string): void {
+    this.role?.onEnded(reason);
+    this.role = undefined;
+    this.clientPort.onRoleEnded();
+  }
+
+  /** The process or the run has ended. */
+  finish(): void {
+    this.role?.checkDeadlines();
+    this.clientPort.localSessions.clear();
+  }
+
+  hasWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void {
+    const waited = this.now - since;
+    const facts = { server: this.party, wait, other, waited, limit, reason };
+    this.expect('liveness', waited >= limit - TOLERANCE, () => gaveUpEarly.with(facts), other);
+  }
+
+  isInTime(wait: Wait, since: Micros, limit: Micros, other?: Party): void {
+    if (!this.isOverdue(since, limit)) return;
+    const waited = this.runningSince(since);
+    this.fail('liveness', gaveUpLate.with({ server: this.party, wait, other, waited, limit }), other);
+  }
+}

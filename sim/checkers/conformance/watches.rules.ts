@@ -1,0 +1,22 @@
+import type { EventType } from '../../../protocol/client-packets.ts';
+import { counted } from '../../kernel/numbers.ts';
+import type { Party } from '../../trace/party.ts';
+import { rule } from '../rule.ts';
+
+interface OfPath {
+  readonly client: Party;
+  readonly path: string;
+}
+
+export const absentWatchFound = rule<OfPath>('absent-watch-found', ({ client, path }, { who, when }) => [
+  `a server told ${who(client)} ${when()} that it had found a watch on ${path}`,
+  'but the client had asked for none on that connection',
+]);
+
+export const tooManyWatchesFired = rule<OfPath & { eventType: EventType; fired: number; most: number }>(
+  'too-many-watches-fired',
+  ({ client, path, eventType, fired, most }, { who, when }) => [
+    `${who(client)} passed ${eventType} of ${path} on to ${counted(fired, 'watcher')} ${when()}`,
+    `but it had set at most ${most} for such an event`,
+  ],
+);

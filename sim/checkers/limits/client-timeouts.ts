@@ -1,0 +1,137 @@
+import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import { libraryOf } from '../../plan/client-plan.ts';
+import { clientIndex, isClient, type Party } from '../../trace/party.ts';
+import { CheckerPart, type EventHandlers } from '../checker.ts';
+import type { SessionsAndEphemerals } from '../promises/sessions-and-ephemerals.ts';
+import { isConnected } from '../state/client-record.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { type ProcessClocks, ROUNDING } from './process-clocks.ts';
+import * as rules from './sessions.rules.ts';
+
+interface Client {
+  /** When the client last heard from a server. Nothing changes the clocks of clients. */
+  heardAt: Micros;
+  /** The client may believe that it is connected for this long without hearing from its server. */
+  patience: Micros;
+  isConnected: boolean;
+  /** When the first request for its session reached a server, since the client was last connected. */
+  askedAt: Micros | undefined;
+  /** Whether the session was not a global one at such a request. */
+  askedWhileLocal: boolean;
+}
+
+/**
+ * A client tells its application in time that its server is silent, and not too early that its session has expired
+ * (ClientCnxn.SendThread). These rules belong to `sessions-and-ephemerals`.
+ */
+export class ClientTimeouts extends CheckerPart {
+  readonly handlers: EventHandlers = {
+    packets: ['connectRequest', 'connectResponse', 'isroAnswer', 'reply', 'watcherEvent'],
+    delivered: (party, { from, packet }, at) => {
+      if (packet.type === 'connectRequest') return this.#onAskedFor(from, packet.sessionId);
+      if (!isClient(party)) return;
+      const client = this.#client(party);
+      this.#checkSilence(party, client);
+      client.heardAt = at;
+      if (packet.type === 'connectResponse') client.patience = this.#patience(party, packet.timeOut);
+    },
+    sessionRefused: (party, { sessionId, reason }) => {
+      const { plan, servers } = this.context;
+      const isReadOnly = plan.ensemble.readOnlyModeEnabled && !servers.isServing(party);
+      if (plan.ensemble.localSessionsEnabled && isReadOnly && reason === 'expired')
+        this.#unknownWhileReadOnly.add(sessionId);
+    },
+    keeperState: (party, { state, sessionId }) => {
+      const client = this.#client(party);
+      this.#checkSilence(party, client);
+      client.isConnected = isConnected(state);
+      if (state === 'Expired') this.#checkExpiry(party, client, sessionId);
+      if (state !== 'Disconnected') Object.assign(client, { askedAt: undefined, askedWhileLocal: false });
+    },
+    crashed: (party) => void this.#clients.delete(party),
+  };
+  readonly #known: SessionsAndEphemerals;
+  readonly #clocks: ProcessClocks;
+  readonly #clients = new Map<Party, Client>();
+  /** The sessions that a read-only server did not know. */
+  readonly #unknownWhileReadOnly = new Set<SessionId>();
+  /** Curator gives up when it has been disconnected for the timeout. */
+  readonly #impatient = this.context.clientsWith(
+    (client) => libraryOf(client).givesUp === 'when it is disconnected',
+  );
+
+  constructor(context: CheckerContext, known: SessionsAndEphemerals, clocks: ProcessClocks) {
+    super(context, known.expect);
+    this.#known = known;
+    this.#clocks = clocks;
+  }
+
+  finish(): void {
+    for (const [party, client] of this.#clients) this.#checkSilence(party, client);
+  }
+
+  /**
+   * A client leaves a silent server after two thirds of its timeout, so that its application hears of that before the
+   * session can expire. kazoo may stay for ever, and the libraries of real programs are unknown.
+   */
+  #patience(party: Party, timeOut: number): Micros {
+    const plan = this.context.plan.clients[clientIndex(party)];
+    if (plan === undefined || plan.external === true || plan.library?.name === 'kazoo') return Infinity;
+    return fromMs((timeOut * 2) / 3 + libraryOf(plan).cleanupDelayMs) + 2 * ROUNDING;
+  }
+
+  #checkSilence(party: Party, { isConnected, heardAt, patience }: Client): void {
+    const { now } = this.context;
+    if (!isConnected || now - heardAt <= patience) return;
+    const silence = this.#clocks.of(party).runningSince(heardAt, now);
+    this.expect(silence <= patience, () => [
+      { from: heardAt, parties: [party] },
+      rules.silenceNotReported.with({ client: party, silence }),
+    ]);
+  }
+
+  #onAskedFor(party: Party, session: SessionId): void {
+    if (session === NO_SESSION) return;
+    const client = this.#client(party);
+    client.askedAt ??= this.context.now;
+    client.askedWhileLocal ||=
+      this.context.plan.ensemble.localSessionsEnabled && !this.#known.sessions.open.has(session);
+  }
+
+  /**
+   * A client may be told that its session has expired only if a leader is closing it, or if the client itself has
+   * been cut off for too long.
+   */
+  #checkExpiry(party: Party, { heardAt, askedAt, askedWhileLocal }: Client, told: SessionId): void {
+    const { now, log } = this.context;
+    const sessionId = told === NO_SESSION ? this.#known.sessionOf(party) : told;
+    if (sessionId === undefined || log.isForked) return;
+    const timeOut = this.#known.sessions.open.get(sessionId)?.timeOut;
+    const mayBeOver =
+      timeOut === undefined ||
+      askedWhileLocal ||
+      this.#known.closing.has(sessionId) ||
+      this.#unknownWhileReadOnly.has(sessionId) ||
+      this.#known.hadDeposedLeader(askedAt ?? now);
+    // Since 3.9.3 the Java client gives up its session after 4/3 of the timeout without a word from any server.
+    const patience = fromMs(timeOut ?? 0) * (this.#impatient.has(party) ? 1 : 4 / 3);
+    this.expect(mayBeOver || now - heardAt >= patience - ROUNDING, () => [
+      { from: heardAt, sessions: [sessionId], parties: [party] },
+      rules.falseExpiry.with({ client: party, sessionId, timeOut: timeOut ?? 0, heardAt }),
+    ]);
+  }
+
+  #client(party: Party): Client {
+    return getOrAdd(this.#clients, party, newClient);
+  }
+}
+
+const newClient = (): Client => ({
+  heardAt: 0,
+  patience: Infinity,
+  isConnected: false,
+  askedAt: undefined,
+  askedWhileLocal: false,
+});

@@ -1,0 +1,112 @@
+import type { SessionId } from '../../../protocol/ids.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { ProcessClock } from './process-clocks.ts';
+
+/**
+ * One leader's SessionTracker must know when it last heard of each session. The leader is judged
+ * by its own clock, so all results are times on that clock. A leader whose clock runs fast may expire sessions
+ * early.
+ *
+ * A sign of life is recorded when it reaches the leader's process, and a real leader handles it a little later.
+ * Therefore a sign that is younger than `grace` does not count against the leader.
+ */
+export class ExpectedSessionTracker {
+  /** Sessions that this leader has expired, or whose closeSession it has proposed. */
+  readonly closing = new Set<SessionId>();
+  readonly #clock: ProcessClock;
+  readonly #grace: Micros;
+  /** When the leader's term began: all sessions started with a fresh timeout. */
+  readonly #start: Micros;
+  /** The tracker runs from the moment when its server serves, which may have waited for the disk. */
+  #runsSince: Micros = Infinity;
+  readonly #signs = new Map<SessionId, SignsOfLife>();
+  /** When each session expired whose closeSession is not proposed yet, and when sessions were created meanwhile. */
+  readonly #expiredAt = new Map<SessionId, Micros>();
+  readonly #createdAt = new Map<SessionId, Micros>();
+
+  constructor(at: Micros, clock: ProcessClock, grace: Micros) {
+    this.#clock = clock;
+    this.#grace = grace;
+    this.#start = clock.elapsed(at);
+  }
+
+  onServing(at: Micros): void {
+    this.#runsSince = this.#clock.elapsed(at);
+  }
+
+  onExpired(session: SessionId, at: Micros): void {
+    if (!this.closing.has(session)) this.#expiredAt.set(session, at);
+    this.closing.add(session);
+  }
+
+  onCloseProposed(session: SessionId): void {
+    this.closing.add(session);
+    this.#expiredAt.delete(session);
+    if (this.#expiredAt.size === 0) this.#createdAt.clear();
+  }
+
+  /** Some server has got a request for a new session. */
+  onCreated(session: SessionId, at: Micros): void {
+    if (this.#expiredAt.size > 0) this.#createdAt.set(session, at);
+  }
+
+  /** The sessions that had expired before this one was created, and whose end is not proposed yet. */
+  overtakenBy(session: SessionId): readonly (readonly [SessionId, expiredAt: Micros])[] {
+    const createdAt = this.#createdAt.get(session);
+    return createdAt === undefined ? [] : [...this.#expiredAt].filter(([, at]) => at < createdAt);
+  }
+
+  /** The leader has certainly touched the session because of this. */
+  touch(session: SessionId, at: Micros): void {
+    const signs = this.#signsOf(session);
+    const elapsed = this.#clock.elapsed(at);
+    signs.latest = elapsed;
+    if (elapsed - signs.touched < this.#grace) return;
+    signs.touchedBefore = signs.touched;
+    signs.touched = elapsed;
+  }
+
+  /** The leader may have touched the session because of this. */
+  mayTouch(session: SessionId, at: Micros): void {
+    this.#signsOf(session).latest = this.#clock.elapsed(at);
+  }
+
+  /** The session has ended. */
+  forget(session: SessionId): void {
+    this.#signs.delete(session);
+    this.closing.delete(session);
+    this.#expiredAt.delete(session);
+  }
+
+  /** The last touch that the leader must have handled by now, or the start of its term. */
+  lastTouch(session: SessionId, at: Micros): Micros {
+    const signs = this.#signs.get(session);
+    if (signs === undefined) return this.#start;
+    return this.#clock.elapsed(at) - signs.touched >= this.#grace ? signs.touched : signs.touchedBefore;
+  }
+
+  /** For how long the leader has been running without any sign of life from the session. */
+  silence(session: SessionId, at: Micros): Micros {
+    return this.#clock.runningSince(Math.max(this.#signs.get(session)?.latest ?? 0, this.#runsSince), at);
+  }
+
+  #signsOf(session: SessionId): SignsOfLife {
+    let signs = this.#signs.get(session);
+    if (signs === undefined) {
+      signs = { latest: this.#start, touched: this.#start, touchedBefore: this.#start };
+      this.#signs.set(session, signs);
+    }
+    return signs;
+  }
+}
+
+/**
+ * Times on the leader's clock. `touchedBefore` is at least the grace period older than `touched`, so one of the two
+ * is always old enough to count against the leader, and no list of touches is needed.
+ */
+interface SignsOfLife {
+  /** Certain or possible. */
+  latest: Micros;
+  touched: Micros;
+  touchedBefore: Micros;
+}

@@ -1,0 +1,142 @@
+import { counterOf, MAX_COUNTER } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import { allFaults, type HealthyPlan, type RunPlan } from '../../plan/plan.ts';
+import { serverParty, type Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import type { CheckerContext } from '../state/context.ts';
+
+/**
+ * The longest time for which a process, a link or a disk may be paused or stalled without a timeout. Heartbeats between
+ * servers are up to a tick apart. A client pings after a third of its session timeout, and gives up after two thirds.
+ */
+export function toleratedDelayMs(
+  { ensemble, clients }: Pick<RunPlan, 'ensemble' | 'clients'>,
+  { answersWithinMs }: HealthyPlan,
+): number {
+  const { syncLimit, tickTime, minSessionTimeout, maxSessionTimeout } = ensemble;
+  const asked = Math.min(...clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
+  const granted = Math.min(Math.max(asked, minSessionTimeout), maxSessionTimeout);
+  return Math.min((syncLimit - 1) * tickTime, granted / 3) - answersWithinMs;
+}
+
+/**
+ * - `visible`: it ends a process or a client's connection, and everybody concerned is told at once.
+ * - `delay`: nothing is lost.
+ * - `other`: its consequences may come much later.
+ */
+function natureOf(fault: Fault): 'visible' | 'delay' | 'other' {
+  switch (fault.kind) {
+    case 'crash':
+      return fault.power === 'kept' ? 'visible' : 'other';
+    case 'restart':
+      return fault.members === undefined ? 'visible' : 'other';
+    case 'disconnect':
+      return fault.told === 'both' && fault.between[0].every(({ kind }) => CLIENTS.has(kind))
+        ? 'visible'
+        : 'other';
+    case 'pause':
+    case 'hold':
+    case 'clog':
+    case 'stallDisk':
+      return 'delay';
+    default:
+      return 'other';
+  }
+}
+
+const CLIENTS: ReadonlySet<string> = new Set(['client', 'anyClient', 'clients']);
+
+/** Knows which servers have no reason to give anything up. `nothing-given-up.ts` passes the events on. */
+export class Health {
+  readonly #context: CheckerContext;
+  readonly #natures: ReadonlyMap<string, ReturnType<typeof natureOf>>;
+  readonly #toleratedDelay: Micros;
+  #leader: { readonly party: Party; readonly epoch: number } | undefined;
+  #highestAcceptedEpoch = 0;
+  /** The leader steps down at the next write (ZOOKEEPER-1277). */
+  #isLastZxid: boolean;
+  /** Something has happened whose consequences this class cannot foresee. */
+  #isOver = false;
+  #delays = 0;
+  #delayBegan: Micros = 0;
+  #delayEnded: Micros = -Infinity;
+
+  constructor(context: CheckerContext, healthy: HealthyPlan) {
+    const { plan } = context;
+    this.#context = context;
+    this.#natures = new Map(allFaults(plan).map(({ text, fault }) => [text, natureOf(fault)]));
+    this.#toleratedDelay = fromMs(toleratedDelayMs(plan, healthy));
+    this.#isLastZxid = isLast(plan.ensemble.initialCounter);
+  }
+
+  /** Whether this server, its leader and a quorum have served together since this time, and nothing has failed. */
+  hasServedSince(server: Party, time: Micros): boolean {
+    const leader = this.#leader;
+    if (leader === undefined || !this.#isForeseeable) return false;
+    // A server that has accepted a later epoch makes the leader step down (ZABSIM-2).
+    if (this.#highestAcceptedEpoch > leader.epoch) return false;
+    const serves = (party: Party): boolean => {
+      const service = this.#context.servers.service(party);
+      return service?.epoch === leader.epoch && service.since <= time;
+    };
+    return (
+      serves(server) &&
+      serves(leader.party) &&
+      this.#context.quorums.isQuorum((sid) => serves(serverParty(sid)))
+    );
+  }
+
+  isLeader(server: Party): boolean {
+    return this.#leader?.party === server;
+  }
+
+  /** Whether no fault has had an effect since this time, except for crashes and dropped clients. */
+  isUndisturbedSince(time: Micros): boolean {
+    return this.#isForeseeable && this.delayedUntil < time;
+  }
+
+  get #isForeseeable(): boolean {
+    return !this.#isOver && !this.#isLastZxid && !this.#isDelayTooLong;
+  }
+
+  /** The last moment at which a fault delayed something. */
+  get delayedUntil(): Micros {
+    return this.#delays > 0 ? this.#context.now : this.#delayEnded;
+  }
+
+  get #isDelayTooLong(): boolean {
+    return this.delayedUntil - this.#delayBegan > this.#toleratedDelay;
+  }
+
+  onFault({ text, struck }: EventOf<'fault'>): void {
+    const nature = struck.length === 0 ? 'visible' : (this.#natures.get(text) ?? 'other');
+    if (nature === 'other' || this.#isDelayTooLong) this.#isOver = true;
+    if (nature !== 'delay') return;
+    const { now, plan } = this.#context;
+    // Delays add up unless a heartbeat can pass between them.
+    if (now - this.delayedUntil > fromMs(plan.ensemble.tickTime)) this.#delayBegan = now;
+    this.#delays++;
+  }
+
+  onFaultEnded({ text, struck }: EventOf<'faultEnded'>): void {
+    if (struck.length === 0 || this.#natures.get(text) !== 'delay') return;
+    this.#delays--;
+    this.#delayEnded = this.#context.now;
+  }
+
+  onEstablished(party: Party, epoch: number): void {
+    this.#leader = { party, epoch };
+  }
+
+  onEpochWritten(epoch: number): void {
+    this.#highestAcceptedEpoch = Math.max(this.#highestAcceptedEpoch, epoch);
+  }
+
+  onProposed({ txn }: EventOf<'proposed'>): void {
+    this.#isLastZxid = isLast(counterOf(txn.zxid));
+    if (txn.body.type === 'reconfig') this.#isOver = true;
+  }
+}
+
+const isLast = (counter: number): boolean => counter >= MAX_COUNTER - 1;

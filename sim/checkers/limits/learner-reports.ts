@@ -1,0 +1,78 @@
+import type { SessionId } from '../../../protocol/ids.ts';
+import type { TouchedSession } from '../../../protocol/packets.ts';
+import { Queue } from '../../../protocol/queue.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+
+/** The time between two PINGs of the leader. */
+interface Interval {
+  readonly from: Micros;
+  /** The sessions that the learner has certainly touched in it. */
+  touched: Set<SessionId> | undefined;
+}
+
+/**
+ * In its answer to each PING of its leader, a learner has to report the sessions that it has heard from since
+ * the PING before (LearnerSessionTracker.snapshot). It answers every PING that follows UPTODATE, in order.
+ */
+export class LearnerReports {
+  #leader: Party | undefined;
+  #current: Interval = { from: -Infinity, touched: undefined };
+  /** The intervals whose answers have not reached the leader. */
+  readonly #unanswered = new Queue<Interval>();
+  /** When the learner last had a reason to touch each session. */
+  readonly #sessions = new Map<SessionId, Micros>();
+
+  onUpToDate(leader: Party): void {
+    this.onStoppedServing();
+    this.#leader = leader;
+  }
+
+  onStoppedServing(): void {
+    this.#leader = undefined;
+    this.#unanswered.clear();
+    this.#current = { from: -Infinity, touched: undefined };
+  }
+
+  onPing(from: Party, at: Micros): void {
+    if (from !== this.#leader) return;
+    this.#unanswered.push(this.#current);
+    this.#current = { from: at, touched: undefined };
+  }
+
+  /** The learner certainly touches the session, and has to report it. */
+  touch(session: SessionId, at: Micros): void {
+    this.mayTouch(session, at);
+    (this.#current.touched ??= new Set()).add(session);
+  }
+
+  /** The learner may touch the session. */
+  mayTouch(session: SessionId, at: Micros): void {
+    this.#sessions.set(session, at);
+  }
+
+  forget(session: SessionId): void {
+    this.#sessions.delete(session);
+  }
+
+  /**
+   * An answer has reached the leader. Returns the sessions that it shows to be alive: those that the learner has
+   * heard from, whether or not it says so, and no others.
+   */
+  onAnswer(leader: Party, reported: readonly TouchedSession[]): Iterable<SessionId> {
+    const interval = leader === this.#leader ? this.#unanswered.shift() : undefined;
+    if (reported.length === 0) return interval?.touched ?? NO_SESSIONS;
+    const alive = interval?.touched ?? new Set<SessionId>();
+    for (const { sessionId } of reported)
+      if (!alive.has(sessionId) && this.#mayHaveHeard(sessionId, interval?.from ?? -Infinity))
+        alive.add(sessionId);
+    return alive;
+  }
+
+  #mayHaveHeard(session: SessionId, since: Micros): boolean {
+    // The server that creates a session touches it before anybody else knows its id.
+    return (this.#sessions.get(session) ?? since) >= since;
+  }
+}
+
+const NO_SESSIONS: readonly SessionId[] = [];

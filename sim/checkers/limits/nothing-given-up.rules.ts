@@ -1,0 +1,67 @@
+import { type Micros, toMs } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import { type Rule, rule, type Traits, withoutValues } from '../rule.ts';
+import { roundedMs, type Words } from '../words.ts';
+
+/** Defines a rule about something that a healthy `server` had no reason to do or to suffer. */
+const whileHealthy = <Facts>(
+  id: string,
+  text: (facts: Facts & { server: Party }, words: Words) => string,
+  traits?: (facts: Facts) => Traits,
+): Rule<Facts & { server: Party }> =>
+  rule<Facts & { server: Party }>(
+    id,
+    (facts, words) => [
+      text(facts, words),
+      `but nothing had failed: ${words.who(facts.server)}, the leader and a quorum were serving, and no delay had reached a timeout`,
+    ],
+    traits,
+  );
+
+const byReason = ({ reason }: { reason: string }): Traits => ({ reason: withoutValues(reason) });
+
+export const stoppedServing = whileHealthy<{ reason: string }>(
+  'stopped-serving',
+  ({ server, reason }, { who, when }) => `${who(server)} stopped serving ${when()}: ${reason}`,
+  byReason,
+);
+
+export const exited = whileHealthy<{ reason: string }>(
+  'server-exited',
+  ({ server, reason }, { who, when }) => `${who(server)} exited ${when()}: ${reason}`,
+  byReason,
+);
+
+export const learnerDropped = whileHealthy<{ leader: Party; reason: string }>(
+  'learner-dropped',
+  ({ leader, server, reason }, { who, when }) => `${who(leader)} dropped ${who(server)} ${when()}: ${reason}`,
+  byReason,
+);
+
+export const clientRefused = whileHealthy<{ client: Party }>(
+  'client-refused',
+  ({ server, client }, { who, when }) => `${who(server)} refused ${who(client)} ${when()}`,
+);
+
+export const connectionClosed = whileHealthy<{ client: Party }>(
+  'connection-closed',
+  ({ server, client }, { who, when }) => `${who(server)} closed the connection of ${who(client)} ${when()}`,
+);
+
+export const serverGivenUp = whileHealthy<{ client: Party; reason: string }>(
+  'server-given-up',
+  ({ server, client, reason }, { who, when }) => `${who(client)} gave up ${who(server)} ${when()}: ${reason}`,
+  byReason,
+);
+
+export const lateAnswer = whileHealthy<{ client: Party; waited: Micros; allowed: Micros }>(
+  'late-answer',
+  ({ client, waited, allowed }, { who, when }) =>
+    `${who(client)} waited ${roundedMs(waited)} for an answer, instead of at most ${toMs(allowed)} ms, and got it ${when()}`,
+);
+
+export const containerKept = whileHealthy<{ path: string; since: Micros }>(
+  'container-kept',
+  ({ path, since }, { when }) =>
+    `the container ${path} was unused ${when(since)}, and no check had deleted it ${when()}`,
+);

@@ -1,0 +1,249 @@
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import { libraryOf } from '../../plan/client-plan.ts';
+import type { HealthyPlan } from '../../plan/plan.ts';
+import { clientParty, serverParty, type Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import { PromiseChecker, type EventHandlers } from '../checker.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { Health } from './health.ts';
+import { HEALTHY_PROMISE } from '../promise-names.ts';
+import { UnusedContainers } from './unused-containers.ts';
+import * as rules from './nothing-given-up.rules.ts';
+import type { Violation } from '../rule.ts';
+
+interface Client {
+  /** The server to which the client has a TCP connection. */
+  reached: Party | undefined;
+  /** Undefined while the client has no connection, or one that it may lose. */
+  connection: Connection | undefined;
+  sessionId: SessionId;
+  /**
+   * The client's next connection may end: its session has expired, or a server that it has left may still claim the
+   * session.
+   */
+  isDoomed: boolean;
+  /** Its library rests this long before the application hears that it has given up (ClientCnxnSocketNIO.cleanup). */
+  readonly cleanup: Micros;
+  /** Operations without an answer. */
+  open: number;
+  /** The time of the client's last answer, or of its first request after it had none open. */
+  waitsSince: Micros;
+}
+
+interface Connection {
+  readonly server: Party;
+  /** When the server got the connect request. */
+  readonly since: Micros;
+  isAnswered: boolean;
+}
+
+/**
+ * Promise: while nothing fails, no leader steps down, no learner is dropped, no client is refused or disconnected, and
+ * answers come within the time that the scenario states. The leader deletes unused containers in time.
+ * Source: the meaning of syncLimit and of the session timeout in ZooKeeper's guides. Only a run that calls itself
+ * `healthy` has this promise, because a slow network or too much load is a reason to give up.
+ * Reads: the roles of servers, the connections and answers of clients, and faults.
+ * Cost: one map operation per packet, answer and applied txn.
+ * Allowed: the consequences of a crash, of a dropped client and of the last zxid of an epoch; a server refuses a client
+ * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
+ * permits only late answers.
+ * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; how long servers and
+ * clients take to come back after a crash; servers that have served for less than `answersWithin`; clients with code of their
+ * own; znodes with a TTL; the containers of a server that has no learners.
+ * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
+ * 'commit waits for the next one'. They are in the test of this file.
+ */
+export class NothingGivenUp extends PromiseChecker {
+  readonly name = HEALTHY_PROMISE;
+  readonly handlers: EventHandlers = {
+    fault: (_party, event) => {
+      this.#health.onFault(event);
+      if (event.kind === 'disconnect') for (const party of event.struck) this.#exempt(party);
+    },
+    faultEnded: (_party, event) => this.#health.onFaultEnded(event),
+    established: (party, { epoch }) => this.#health.onEstablished(party, epoch),
+    epochWritten: (_party, { epoch }) => this.#health.onEpochWritten(epoch),
+    proposed: (_party, event) => this.#health.onProposed(event),
+    serving: (party, { lastZxid }) => void this.#trees.set(party, lastZxid),
+    applied: (party, { txn }) => void this.#trees.set(party, txn.zxid),
+    stoppedServing: (party, { reason }) =>
+      this.#onStopped(party, rules.stoppedServing.with({ server: party, reason })),
+    exited: (party, { reason }) => this.#onStopped(party, rules.exited.with({ server: party, reason })),
+    crashed: (party) => {
+      this.#onGone(party);
+      this.#exempt(party);
+      const client = this.#clients.get(party);
+      if (client !== undefined) client.open = 0;
+    },
+    learnerDropped: (party, { learner, reason }) => {
+      const server = serverParty(learner);
+      this.#judge(server, this.now, [party], rules.learnerDropped.with({ leader: party, server, reason }));
+    },
+    delivered: (party, event) => this.#onDelivered(party, event),
+    connected: (party, { to }) => this.#setReached(party, to),
+    disconnected: (party, { from }) => {
+      this.#setReached(party, undefined);
+      const connection = this.#clients.get(party)?.connection;
+      if (connection?.server !== from) return;
+      const rule = connection.isAnswered ? rules.connectionClosed : rules.clientRefused;
+      this.#onLost(party, rule.with({ server: from, client: party }));
+    },
+    keeperState: (party, event) => this.#onKeeperState(party, event),
+    sessionExpired: (_party, event) => this.#onExpired(event),
+    invoked: (party, { body }) => {
+      const client = this.#clients.get(party);
+      if (client === undefined) return;
+      if (client.open++ === 0) client.waitsSince = this.now;
+      if (body.op !== 'closeSession') return;
+      client.isDoomed = true;
+      client.connection = undefined;
+    },
+    answered: (party) => this.#onAnswered(party),
+  };
+  readonly #health: Health;
+  readonly #containers: UnusedContainers;
+  readonly #answersWithin: Micros;
+  /** The last txn in the tree of each server. */
+  readonly #trees = new Map<Party, Zxid>();
+  readonly #clients = new Map<Party, Client>();
+
+  constructor(context: CheckerContext, healthy: HealthyPlan) {
+    super(context);
+    this.#health = new Health(context, healthy);
+    this.#answersWithin = fromMs(healthy.answersWithinMs);
+    this.#containers = new UnusedContainers(context, this.#answersWithin);
+    for (const [index, client] of context.plan.clients.entries())
+      if (client.code === undefined && client.external === undefined)
+        this.#clients.set(clientParty(index), {
+          reached: undefined,
+          connection: undefined,
+          sessionId: NO_SESSION,
+          isDoomed: false,
+          cleanup: fromMs(libraryOf(client).cleanupDelayMs),
+          open: 0,
+          waitsSince: 0,
+        });
+  }
+
+  #onStopped(server: Party, violation: Violation): void {
+    this.#judge(server, this.now, [], violation);
+    this.#onGone(server);
+  }
+
+  /** The clients of this server may lose their connections. A paused one may notice only when it serves again. */
+  #onGone(server: Party): void {
+    for (const [party, { connection }] of this.#clients)
+      if (connection?.server === server) this.#exempt(party);
+  }
+
+  #deletesContainers(leader: Party): void {
+    const overdue = this.#containers.overdue();
+    if (overdue === undefined || !this.#health.isUndisturbedSince(overdue.since)) return;
+    this.#judge(leader, overdue.since, [], rules.containerKept.with({ server: leader, ...overdue }));
+  }
+
+  /** A contradiction if the server has been healthy since before `from`. */
+  #judge(server: Party, from: Micros, others: readonly Party[], violation: Violation): void {
+    if (this.#health.hasServedSince(server, from - this.#answersWithin))
+      this.fail(
+        {
+          from: Math.max(0, this.now - fromMs(this.context.plan.ensemble.tickTime)),
+          parties: [server, ...others],
+        },
+        violation,
+      );
+  }
+
+  #setReached(party: Party, server: Party | undefined): void {
+    const client = this.#clients.get(party);
+    if (client !== undefined) client.reached = server;
+  }
+
+  #exempt(party: Party): void {
+    const client = this.#clients.get(party);
+    if (client === undefined) return;
+    client.reached = undefined;
+    if (client.connection?.isAnswered === false) client.isDoomed = true;
+    client.connection = undefined;
+  }
+
+  #onDelivered(party: Party, { from, packet }: EventOf<'delivered'>): void {
+    if (packet.type === 'connectRequest') {
+      const client = this.#clients.get(from);
+      if (client === undefined) return;
+      const isBehind = packet.lastZxidSeen > (this.#trees.get(party) ?? 0);
+      // A server that was paused reads the requests of connections that have ended.
+      const isLeft = client.reached !== party;
+      client.isDoomed ||= isLeft;
+      client.connection =
+        isBehind || isLeft ? undefined : { server: party, since: this.now, isAnswered: false };
+    } else if (packet.type === 'PING') {
+      if (this.#health.isLeader(party)) this.#deletesContainers(party);
+    } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
+      this.#exempt(party);
+    }
+  }
+
+  #onKeeperState(party: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
+    const client = this.#clients.get(party);
+    const connection = client?.connection;
+    if (state !== 'SyncConnected') this.#setReached(party, undefined);
+    if (client === undefined || connection === undefined) return;
+    if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);
+    // Whether a server was right to say that a session has expired is a matter of `sessions-and-ephemerals`.
+    if (
+      state === 'Disconnected' &&
+      (connection.isAnswered || this.#isLate(connection.since, this.now - client.cleanup))
+    )
+      this.#onLost(party, rules.serverGivenUp.with({ server: connection.server, client: party, reason }));
+    this.#exempt(party);
+  }
+
+  #onConnected(client: Client, connection: Connection, sessionId: SessionId): void {
+    this.pass();
+    connection.isAnswered = true;
+    if (client.isDoomed) client.connection = undefined;
+    client.isDoomed = false;
+    client.sessionId = sessionId;
+    client.waitsSince = this.now;
+  }
+
+  #onLost(party: Party, violation: Violation): void {
+    const client = this.#clients.get(party);
+    if (client?.connection === undefined) return;
+    const { server, since, isAnswered } = client.connection;
+    if (!client.isDoomed) this.#judge(server, isAnswered ? this.now : since, [party], violation);
+    this.#exempt(party);
+  }
+
+  /** A session may expire while its client is away, and the client may be back before the servers have closed it. */
+  #onExpired({ sessionId, timeOut }: EventOf<'sessionExpired'>): void {
+    for (const client of this.#clients.values()) {
+      const { connection } = client;
+      if (client.sessionId !== sessionId || this.now - (connection?.since ?? this.now) > fromMs(timeOut))
+        continue;
+      client.isDoomed = connection?.isAnswered !== true;
+      client.connection = undefined;
+    }
+  }
+
+  #onAnswered(party: Party): void {
+    const client = this.#clients.get(party);
+    if (client === undefined) return;
+    const { connection, waitsSince } = client;
+    client.open--;
+    client.waitsSince = this.now;
+    if (connection?.isAnswered !== true) return;
+    if (!this.#isLate(waitsSince)) return this.pass();
+    const { server } = connection;
+    const facts = { server, client: party, waited: this.now - waitsSince, allowed: this.#answersWithin };
+    this.#judge(server, waitsSince, [party], rules.lateAnswer.with(facts));
+  }
+
+  #isLate(since: Micros, until = this.now): boolean {
+    return until - Math.max(since, this.#health.delayedUntil) > this.#answersWithin;
+  }
+}

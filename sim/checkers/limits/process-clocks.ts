@@ -1,0 +1,66 @@
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+import type { Party } from '../../trace/party.ts';
+import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+
+/** Clocks count whole milliseconds, and a timeout may begin anywhere within one. */
+export const ROUNDING = fromMs(2);
+/** Timers ring on time, but clocks count whole milliseconds, and a socket is read once more after a pause. */
+export const TOLERANCE: Micros = fromMs(5);
+/** The trace does not show when the threads of a real server run, so the operating system gets this much time. */
+const REAL_TOLERANCE: Micros = fromMs(1000);
+
+/** By how much a server may be late with what its timer or a packet has set off. */
+export const toleranceOf = ({ real }: RunPlan): Micros => (real === undefined ? TOLERANCE : REAL_TOLERANCE);
+
+/** The monotonic clock of a process, as the trace describes it. A process is judged by its own clock. */
+export class ProcessClock {
+  #changedAt: Micros = 0;
+  #elapsedThen: Micros = 0;
+  #rate = 1;
+  #resumedAt: Micros = 0;
+  #pausedAt: Micros | undefined;
+
+  /** The time that the clock shows at a moment of virtual time. */
+  elapsed(at: Micros): Micros {
+    return this.#elapsedThen + (at - this.#changedAt) * this.#rate;
+  }
+
+  /** For how long the process has been running without a pause since its clock showed `elapsed`. */
+  runningSince(elapsed: Micros, at: Micros): Micros {
+    return (this.#pausedAt ?? this.elapsed(at)) - Math.max(elapsed, this.#resumedAt);
+  }
+
+  setRate(at: Micros, rate: number): void {
+    this.#elapsedThen = this.elapsed(at);
+    this.#changedAt = at;
+    this.#rate = rate;
+  }
+
+  pause(at: Micros): void {
+    this.#pausedAt = this.elapsed(at);
+  }
+
+  resume(at: Micros): void {
+    this.#pausedAt = undefined;
+    this.#resumedAt = this.elapsed(at);
+  }
+}
+
+/** The clocks of all processes. It must get a crash after those who ask how long the process has been running. */
+export class ProcessClocks extends TraceReader {
+  readonly handlers: EventHandlers = {
+    clockChanged: (party, { elapsedRate }, at) => this.of(party).setRate(at, elapsedRate),
+    paused: (party, _event, at) => this.of(party).pause(at),
+    resumed: (party, _event, at) => this.of(party).resume(at),
+    crashed: (party, _event, at) => this.of(party).resume(at),
+  };
+  readonly #clocks = new Map<Party, ProcessClock>();
+
+  of(party: Party): ProcessClock {
+    return getOrAdd(this.#clocks, party, newClock);
+  }
+}
+
+const newClock = (): ProcessClock => new ProcessClock();

@@ -1,0 +1,124 @@
+import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
+import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import { MAX_SEGMENT } from '../../network/segments.ts';
+import { isServer, partySid, type Party } from '../../trace/party.ts';
+import { type EventHandlers, type Expect, CheckerPart } from '../checker.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { type ProcessClocks, toleranceOf } from './process-clocks.ts';
+import * as rules from './silent-peers.rules.ts';
+
+/** The contacts of a server with the others, in its present role. Times are on its own clock. */
+interface Contacts {
+  /** When the server began to serve. Undefined before that. */
+  servingSince: Micros | undefined;
+  /** A learner's leader, and when it last heard from it. */
+  leader: Party | undefined;
+  heardAt: Micros;
+  /** The last txn that a learner has got. */
+  received: Zxid;
+  /** A leader's learners. */
+  readonly learners: Map<Party, { heardAt: Micros; isSynchronized: boolean }>;
+}
+
+/**
+ * A server that has lost touch with its ensemble stops serving, so that its clients go elsewhere: a learner after
+ * syncLimit without a packet of its leader (Learner.syncWithLeader sets the read timeout), and a leader when no quorum
+ * has answered for that long (Leader.lead). A follower that synchronizes counts for initLimit more. These rules belong to
+ * `servers-equal`.
+ */
+export class SilentPeers extends CheckerPart {
+  readonly handlers: EventHandlers = {
+      delivered: (party, { from, packet }, at) => {
+        if (!isServer(party) || !isServer(from) || packet.type === 'notification') return;
+        const contacts = this.#contacts.get(party);
+        if (contacts === undefined) return;
+        const heardAt = this.#clocks.of(party).elapsed(at);
+        if (packet.type === 'UPTODATE') contacts.leader = from;
+        if ('txn' in packet) contacts.received = packet.txn.zxid;
+        if (from === contacts.leader) contacts.heardAt = heardAt;
+        else if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
+          contacts.learners.set(from, { heardAt, isSynchronized: false });
+        else {
+          const learner = contacts.learners.get(from);
+          if (learner === undefined) return;
+          learner.heardAt = heardAt;
+          learner.isSynchronized ||= packet.type === 'PING';
+        }
+      },
+      elected: (party) =>
+        void this.#contacts.set(party, {
+          servingSince: undefined,
+          leader: undefined,
+          heardAt: 0,
+          received: NO_TXNS,
+          learners: new Map(),
+        }),
+      serving: (party, { lastZxid }, at) => {
+        const contacts = this.#contacts.get(party);
+        if (contacts === undefined) return;
+        contacts.servingSince = this.#clocks.of(party).elapsed(at);
+        if (lastZxid > contacts.received) contacts.received = lastZxid;
+      },
+      proposed: (party, { txn }) => {
+        if (sizeOfTxn(txn) > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
+      },
+      stoppedServing: (party) => this.#onEnd(party),
+      crashed: (party) => this.#onEnd(party),
+      exited: (party) => this.#onEnd(party),
+  };
+  readonly #contacts = new Map<Party, Contacts>();
+  /** The last large txn of each leader. A learner also hears the parts of its packet, which the trace does not show. */
+  readonly #lastLarge = new Map<Party, Zxid>();
+  readonly #tolerance = toleranceOf(this.context.plan);
+  readonly #clocks: ProcessClocks;
+
+  constructor(context: CheckerContext, expect: Expect, clocks: ProcessClocks) {
+    super(context, expect);
+    this.#clocks = clocks;
+  }
+
+  finish(): void {
+    for (const party of this.#contacts.keys()) this.#onEnd(party);
+  }
+
+  #onEnd(party: Party): void {
+    const contacts = this.#contacts.get(party);
+    this.#contacts.delete(party);
+    if (contacts?.servingSince === undefined) return;
+    if (contacts.leader === undefined) this.#hasQuorum(party, contacts, contacts.servingSince);
+    else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received) this.#hasLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
+  }
+
+  #hasLeader(party: Party, heardAt: Micros): void {
+    const { now, plan } = this.context;
+    const silence = this.#clocks.of(party).runningSince(heardAt, now);
+    this.expect(silence <= this.#ticks(plan.ensemble.syncLimit) + this.#tolerance, () => [
+      { parties: [party] },
+      rules.servesWithoutLeader.with({ server: party, silence }),
+    ]);
+  }
+
+  /** The leader counts in whole ticks, and looks at them once per tick. */
+  #hasQuorum(party: Party, { learners }: Contacts, servingSince: Micros): void {
+    const { now, plan, quorums } = this.context;
+    const { initLimit, syncLimit } = plan.ensemble;
+    const clock = this.#clocks.of(party);
+    const isRecent = (heardAt: Micros, ticks: number): boolean =>
+      clock.runningSince(Math.max(heardAt, servingSince), now) <= this.#ticks(ticks + 1) + this.#tolerance;
+    const inTouch = [...learners]
+      .filter(([, { heardAt, isSynchronized }]) =>
+        isRecent(heardAt, syncLimit + (isSynchronized ? 0 : initLimit)),
+      )
+      .map(([learner]) => partySid(learner));
+    const hasQuorum = quorums.containsQuorum([partySid(party), ...inTouch], party);
+    this.expect(hasQuorum || isRecent(servingSince, syncLimit), () => [
+      { parties: [party] },
+      rules.servesWithoutQuorum.with({ server: party }),
+    ]);
+  }
+
+  #ticks(count: number): Micros {
+    return fromMs(count * this.context.plan.ensemble.tickTime);
+  }
+}

@@ -1,0 +1,101 @@
+import type { EventQueue, Work, WorkWatcher } from '../../kernel/event-queue.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+
+/** FastLeaderElection.finalizeWait. */
+export const FINALIZE_WAIT = fromMs(200);
+
+/**
+ * The shortest time for which a server waits for others: from one heartbeat to the next (Leader.lead), or for a better
+ * vote. A shorter delay makes no timeout ring.
+ */
+export const shortestWait = ({ ensemble }: RunPlan): Micros => Math.min(fromMs(ensemble.tickTime / 2), FINALIZE_WAIT);
+
+interface Account {
+  /** How many pieces of this work are owed. */
+  owed: number;
+  /** For how long some have been owed since the last one was done. */
+  pending: Micros;
+  /** For how long some have been owed that were done in the end. */
+  waited: Micros;
+}
+
+/**
+ * The deadline of the settling phase. It counts only quiet time, in which network, disks and threads owe the ensemble
+ * nothing. Whatever is left to do then waits for a timer of ZooKeeper, and `settlingMs` is made of these timers.
+ */
+export class Deadline implements WorkWatcher {
+  readonly #queue: Pick<EventQueue, 'now'>;
+  readonly #length: Micros;
+  readonly #shortestWait: Micros;
+  readonly #accounts = new Map<Work, Account>();
+  #countedUntil: Micros;
+  #owed = 0;
+  #quiet: Micros = 0;
+  /** For how long something has been owed without a break. */
+  #busy: Micros = 0;
+  /**
+   * Whether the usual work has once taken so long that a timeout may have rung. What the faults have left behind comes
+   * before the first quiet moment, and does not count.
+   */
+  wasSlow = false;
+
+  constructor(plan: RunPlan, queue: Pick<EventQueue, 'now'>) {
+    const slowestClock = Math.min(1, ...plan.clocks.map(({ driftPpm }) => 1 + driftPpm / 1e6));
+    this.#length = fromMs(plan.settlingMs) / slowestClock;
+    this.#shortestWait = shortestWait(plan);
+    this.#queue = queue;
+    this.#countedUntil = queue.now;
+  }
+
+  get hasPassed(): boolean {
+    this.#count();
+    return this.#quiet >= this.#length;
+  }
+
+  restart(): void {
+    this.#quiet = 0;
+    this.wasSlow = false;
+  }
+
+  owes(work: Work): boolean {
+    return (this.#accounts.get(work)?.owed ?? 0) > 0;
+  }
+
+  /** The work that has taken the most time so far. Work that is still owed, or was cancelled, has helped nobody. */
+  get longestWork(): { readonly work: Work; readonly waited: Micros } | undefined {
+    const all = [...this.#accounts].map(([work, { waited }]) => ({ work, waited }));
+    return all.toSorted((a, b) => b.waited - a.waited)[0];
+  }
+
+  onOwed(work: Work): void {
+    this.#change(work, 1);
+  }
+
+  onEnded(work: Work, isDone: boolean): void {
+    const account = this.#change(work, -1);
+    if (isDone) account.waited += account.pending;
+    if (isDone || account.owed === 0) account.pending = 0;
+  }
+
+  #change(work: Work, by: 1 | -1): Account {
+    this.#count();
+    const account = getOrAdd(this.#accounts, work, newAccount);
+    account.owed += by;
+    this.#owed += by;
+    return account;
+  }
+
+  #count(): void {
+    const passed = this.#queue.now - this.#countedUntil;
+    if (passed === 0) return;
+    this.#countedUntil += passed;
+    if (this.#owed === 0) this.#quiet += passed;
+    this.#busy = this.#owed === 0 ? 0 : this.#busy + passed;
+    this.wasSlow ||= this.#quiet > 0 && this.#busy > this.#shortestWait;
+    for (const account of this.#accounts.values()) if (account.owed > 0) account.pending += passed;
+  }
+}
+
+const newAccount = (): Account => ({ owed: 0, pending: 0, waited: 0 });

@@ -1,0 +1,116 @@
+import type { Sid } from '../../../protocol/ids.ts';
+import { formatZxid } from '../../../protocol/zxid.ts';
+import { clockTime, type Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import { WAITED_FOR } from '../../trace/late-recovery.ts';
+import { rule, type Traits } from '../rule.ts';
+import type { Absence, FinalServer, NotJudged } from '../state/final-state.ts';
+import { roundedMs, setText, type Words } from '../words.ts';
+
+interface Exempt {
+  readonly server: Party;
+  readonly absence: Absence;
+}
+
+/** An ensemble that has a quorum, at the end of the run. */
+export interface Unsettled {
+  readonly settlingBegan: Micros;
+  /** The end of the run. */
+  readonly at: Micros;
+  /** The servers that can be up. */
+  readonly available: readonly Sid[];
+  readonly servers: readonly FinalServer[];
+  /** The last vote of each server. An observer has a negative sid here until it hears a vote. */
+  readonly votes: ReadonlyMap<Party, Vote>;
+}
+
+const exempt = ({ server, absence }: Exempt, { who }: Words): string =>
+  `${who(server)} is exempt because it ${absence.kind === 'lost' ? 'is lost for good' : `refuses to start: ${absence.reason}`}`;
+
+export interface Vote {
+  readonly leader: Sid;
+  readonly peerEpoch: number;
+}
+
+/** `1 LOOKING for 3 at 0x100000007`, `2 DOWN`, `3 LEADING in SYNCHRONIZATION at 0x100000007`. */
+function stateText({ sid, state, zabState, lastZxid, isStandalone }: FinalServer, vote?: Vote): string {
+  if (state === 'DOWN') return `${sid} DOWN`;
+  if (isStandalone === true) return `${sid} STANDALONE at ${formatZxid(lastZxid)}`;
+  const voteText =
+    vote === undefined || vote.leader < 0
+      ? 'without a vote'
+      : `for ${vote.leader} with epoch ${vote.peerEpoch}`;
+  return `${sid} ${state} ${state === 'LOOKING' ? voteText : `in ${zabState}`} at ${formatZxid(lastZxid)}`;
+}
+
+const butQuorum = ({ settlingBegan, at, available, servers, votes }: Unsettled, { when }: Words) => [
+  `but the faults had stopped ${when(settlingBegan)}, ${roundedMs(at - settlingBegan)} earlier, and ${setText(available)} are a quorum`,
+  `the servers at the end: ${servers.map((server) => stateText(server, votes.get(server.sid))).join(', ')}`,
+];
+
+/** The other states are no traits: servers that try to lead again and again are in any of them at the end. */
+const byLeader = ({ servers }: Unsettled): Traits => ({
+  hasLeader: servers.some(({ state, zabState }) => state === 'LEADING' && zabState === 'BROADCAST'),
+});
+
+export const noWrite = rule<Unsettled>(
+  'no-write',
+  (facts, words) => ['no write had been answered at the end of the run', ...butQuorum(facts, words)],
+  byLeader,
+);
+
+export const noLeader = rule<Unsettled & { writtenAt: Micros }>(
+  'no-leader',
+  (facts, words) => [
+    `there was no leader at the end of the run, although a write had been answered ${words.when(facts.writtenAt)}`,
+    ...butQuorum(facts, words),
+  ],
+  byLeader,
+);
+
+export const exemptionMissing = rule<{ available: readonly Sid[] }>('exemption-missing', ({ available }) => [
+  'the run gives no exemption for an ensemble that cannot serve',
+  `but ${setText(available)} can be up, which is not a quorum`,
+]);
+
+export const exemptQuorum = rule<{ exemption: string; available: readonly Sid[] }>(
+  'exempt-quorum',
+  ({ exemption, available }) => [
+    `the run gives an exemption: ${exemption}`,
+    `but ${setText(available)} can be up, which is a quorum`,
+  ],
+);
+
+export const exemptButUp = rule<Exempt>('exempt-but-up', (facts, words) => [
+  exempt(facts, words),
+  'but it is up',
+]);
+
+export const exemptButNotLost = rule<Exempt>('exempt-but-not-lost', (facts, words) => [
+  exempt(facts, words),
+  'but no crash for good took it',
+]);
+
+export const exemptWithoutExit = rule<Exempt>('exempt-without-exit', (facts, words) => [
+  exempt(facts, words),
+  'but it was not started in the settling phase, or has not exited since',
+]);
+
+export const exemptForOtherReason = rule<Exempt & { reason: string }>(
+  'exempt-for-other-reason',
+  (facts, words) => [exempt(facts, words), `but the reason for its exit was: ${facts.reason}`],
+);
+
+/** Why a promise of the settling phase is not judged. `what` did not happen. */
+export function notJudgedText(what: string, { at, work, end }: NotJudged, settlingBegan: Micros): string {
+  const until = `${what} within ${clockTime(at - settlingBegan)} after the faults`;
+  if (end === 'limit' && (work === 'retransmission' || work === 'votes'))
+    return `${until}, and the ensemble still waited for ${WAITED_FOR[work]} when the run reached its limit of events`;
+  return `the ensemble is overloaded: ${until}${ENDS[end]}. It had mostly waited for ${WAITED_FOR[work]}`;
+}
+
+const ENDS: Readonly<Record<NotJudged['end'], string>> = {
+  settled: ', but it settled when Zabsim made network, disks and threads fast',
+  slow: '',
+  limit: ', when the run reached its limit of events',
+};

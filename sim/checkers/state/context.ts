@@ -1,0 +1,164 @@
+import { needsTxn } from '../../../protocol/client-packets.ts';
+import type { Acl } from '../../../protocol/database/txn.ts';
+import type { Sid } from '../../../protocol/ids.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { ClientPlan } from '../../plan/client-plan.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+import { probeParty, withProbe } from '../../plan/probe-plan.ts';
+import { clientIndex, clientParty, isClient, serverParty, type Party, processOf } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import { partyNames, type PartyNames } from '../../trace/party-names.ts';
+import type { CodeView } from '../../workload/client-code.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { ClientRecord, type Operation } from './client-record.ts';
+import { CommittedLog } from './committed-log.ts';
+import { Configurations } from './configurations.ts';
+import { DurablePositions } from './durable-positions.ts';
+import { ExpectedStates } from './expected-states.ts';
+import { Horizon } from './horizon.ts';
+import { LostWrites } from './lost-writes.ts';
+import { permits } from './model/acl-rules.ts';
+import { ReferenceModel } from './model/reference-tree.ts';
+import { Applications } from '../user-code/applications.ts';
+import { Quorums } from './quorums.ts';
+import { ServerStates } from './server-states.ts';
+import { QuotaDecisions } from './model/quota-rules.ts';
+import type { TraceReader } from '../trace-reader.ts';
+import { type Naming, type Words, wordsFor } from '../words.ts';
+
+/**
+ * All checkers share this context: the plan, the names for evidence, and everything that is worked out from the trace
+ * once for all of them.
+ */
+export class CheckerContext {
+  readonly plan: RunPlan;
+  /** The time of the current event. */
+  now: Micros = 0;
+  /** The client that writes in the settling phase. */
+  readonly probe: Party;
+  readonly quorums: Quorums;
+  readonly log: Readonly<CommittedLog>;
+  readonly disks: Readonly<DurablePositions> = new DurablePositions();
+  readonly servers = new ServerStates();
+  readonly clients: Readonly<ClientRecord>;
+  readonly lostWrites: Readonly<LostWrites>;
+  readonly configurations: Configurations;
+  readonly model: Readonly<ReferenceModel>;
+  readonly quotas: QuotaDecisions;
+  readonly states: ExpectedStates;
+  readonly applications: Applications;
+  /**
+   * Long runs forget old txns and old states of the tree. A checker that looks further back than servers and open
+   * operations do, or that keeps something for each txn, calls `horizon.add({ oldestNeeded, forgetBefore })` once.
+   */
+  readonly horizon: Horizon;
+  /** Absent in a run that is repeated without its code. */
+  readonly codeView: CodeView | undefined;
+  /**
+   * These readers see each event before the checkers do, in this order: the horizon first, the model after the log.
+   * `servers` sees each event after the checkers.
+   */
+  readonly readers: readonly TraceReader[];
+  readonly #nameOf: PartyNames;
+
+  constructor(plan: RunPlan, codeView?: CodeView) {
+    this.plan = withProbe(plan);
+    this.probe = probeParty(plan);
+    this.quorums = new Quorums(plan.ensemble);
+    this.log = new CommittedLog(plan.ensemble.initialCounter);
+    this.model = new ReferenceModel(this.log);
+    this.clients = new ClientRecord(this.plan);
+    this.lostWrites = new LostWrites(this.log, this.clients);
+    this.configurations = new Configurations(this.model.tree);
+    this.quotas = new QuotaDecisions(plan, this.model.tree, this.log);
+    this.codeView = codeView;
+    this.applications = new Applications({ plan, log: this.log, clients: this.clients });
+    this.horizon = new Horizon(this);
+    for (const user of [this.log, this.model.tree, this.quotas]) this.horizon.add(user);
+    this.states = new ExpectedStates(this);
+    this.readers = [
+      this.horizon,
+      this.quorums,
+      this.log,
+      this.disks,
+      this.clients,
+      this.lostWrites,
+      this.model,
+      this.quotas,
+      this.configurations,
+      ...(plan.inspections === undefined ? [] : [this.states]),
+      ...(plan.clients.some(({ code }) => code !== undefined) ? [this.applications] : []),
+    ];
+    this.#nameOf = partyNames(plan);
+  }
+
+  /**
+   * Whether an ACL gives the client of this operation one of these permissions. Undefined if its identities are not
+   * known.
+   */
+  permits({ authInfo }: Operation, acl: readonly Acl[], perms: number): boolean | undefined {
+    if (this.plan.ensemble.skipACL) return true;
+    return authInfo === undefined ? undefined : permits(acl, perms, authInfo);
+  }
+
+  /**
+   * Whether the answer to this operation belongs to a txn. A read-only server refuses writes without one. The end of a
+   * local session has none, because only the client's own server knows that session.
+   */
+  hasTxn({ body }: Operation, { sessionId, xid, zxid, err }: EventOf<'answered'>): boolean {
+    if (err === ErrorCode.NOTREADONLY) return false;
+    if (body.op !== 'closeSession' || !this.plan.ensemble.localSessionsEnabled) return needsTxn(body);
+    // A forgotten txn is older than the operation.
+    const txn = this.log.isForgotten(zxid) ? undefined : this.log.committed(zxid);
+    return txn?.sessionId === sessionId && txn.cxid === xid;
+  }
+
+  clientsWith(property: (client: ClientPlan) => boolean): Pick<ReadonlySet<Party>, 'has'> {
+    const clients = new Set(
+      this.plan.clients.flatMap((client, index) => (property(client) ? [clientParty(index)] : [])),
+    );
+    return { has: (party) => clients.has(processOf(party)) };
+  }
+
+  /** Whether the library of a client is not simulated: it is a real program, or code that brings its own library. */
+  isExternal(party: Party): boolean {
+    return isClient(party) && this.plan.clients[clientIndex(processOf(party))]?.external === true;
+  }
+
+  /** Returns a test of whether a server has the whole history up to this zxid on disk. */
+  hasOnDisk(zxid: Zxid): (sid: Sid) => boolean {
+    return (sid) => this.log.isPrefix(zxid, this.disks.of(serverParty(sid)));
+  }
+
+  /** Whether a quorum has the whole history up to this zxid on disk. */
+  isDurable(zxid: Zxid): boolean {
+    const has = this.hasOnDisk(zxid);
+    return this.quorums.isQuorum(has) && this.quorums.isEnoughForNext(zxid, has);
+  }
+
+  // ---------------------------------------------------------------------------------------- evidence
+
+  /**
+   * The names and the time for evidence about the current event. This method copies a map, so it is not for the hot
+   * path.
+   */
+  naming(): Naming {
+    return { at: this.now, nameOf: this.#nameOf, owners: new Map(this.clients.owners) };
+  }
+
+  /** `alice`. */
+  plainNameOf(party: Party): string {
+    return this.#nameOf(party);
+  }
+
+  /** For a message that is needed at once, such as the reason why a promise is undecided. */
+  words(): Words {
+    return wordsFor(this.naming());
+  }
+
+  /** Where the durable history of each voter ends. */
+  durablePositions(): ReadonlyMap<Sid, Zxid> {
+    return new Map(this.quorums.voters.map((sid) => [sid, this.disks.of(serverParty(sid))]));
+  }
+}
