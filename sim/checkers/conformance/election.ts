@@ -1,16 +1,15 @@
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { LOST_DATA } from '../../../protocol/zxid.ts';
-import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 import type { Members } from './members.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
+import { FINALIZE_WAIT } from '../recovery/deadline.ts';
 import type { Server } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
-/** FastLeaderElection.finalizeWait. */
-const FINALIZE_WAIT = fromMs(200);
 /** QuorumCnxManager.RECV_CAPACITY: a server that is so far behind drops the oldest notification. */
 const RECV_CAPACITY = 100;
 
@@ -177,11 +176,12 @@ export class Election {
   }
 
   /**
-   * Only WorkerReceiver answers for a server that has a leader. It has then dropped all that other servers have sent.
+   * Only WorkerReceiver answers for a server that has a leader. It has then dropped all that other servers have sent,
+   * unless that still waits for the Listener.
    */
   #forgetHandled(): void {
     const { party } = this.#server;
-    this.#heard = this.#heard.filter(({ from, state }) => from === party && state !== 'LOOKING');
+    this.#heard = this.#heard.filter(({ from, state, mayWait }) => mayWait || (from === party && state !== 'LOOKING'));
   }
 
   #answers(to: Party): void {
