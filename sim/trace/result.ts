@@ -79,6 +79,8 @@ export interface WaitingClient {
   readonly place?: string;
   /** The event that would have ended the wait: `creating /ready`. */
   readonly endedBy: string;
+  /** Why the wait looks like a hang, with the id of a rule of `code-progresses`. It breaks no promise. */
+  readonly suspicion?: { readonly rule: string; readonly lines: readonly string[] };
 }
 
 export interface ServerResult {

@@ -258,7 +258,7 @@ class CodeRun {
     const actions = waits.endTurn(code.endTurn(), {
       isWaiting,
       isUnfinished: code.isUnfinished,
-      isStuck: code.isStuck,
+      isStuck: code.isBeyondWaking,
     });
     if (code.process.isDead && code.error instanceof TypeError) waits.onTypeError();
     if (code.hasFailed) this.#failure ??= { location: locateFailure(code) };

@@ -77,6 +77,16 @@ export class FunctionCode implements ClientCode, RunningCode {
     return this.isUnfinished && !this.#process.isWaiting && !this.#process.hasListeners;
   }
 
+  /**
+   * Like `isStuck`, for the proof of a hang. A closed client calls no listener any more, so its listeners do not count.
+   * A listener for a signal counts, because it could wake the code outside of the simulation.
+   */
+  get isBeyondWaking(): boolean {
+    const { isWaiting, hasListeners, hasLostSession } = this.#process;
+    if (!this.isUnfinished || isWaiting || (hasListeners && !hasLostSession)) return false;
+    return !this.#events.eventNames().some((name) => String(name).startsWith('SIG'));
+  }
+
   /** Counts the current turn. Returns how many turns the code has had in this virtual second. */
   countTurn(second: number): number {
     this.#turnsInSecond = second === this.#second ? this.#turnsInSecond + 1 : 1;

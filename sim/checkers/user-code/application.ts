@@ -36,15 +36,13 @@ export interface EndedWatch {
 class PathUse {
   /** The application has set a watch on this path again after an earlier watch had fired. */
   isRenewed = false;
-  /** The application has tried to create a child of this znode, or the znode itself as an ephemeral. */
-  hasCreated = false;
   /** The zxid and the error code of the last read that has found the znode, or has found it missing. */
   readZxid: Zxid = NO_TXNS;
   readErr: number | undefined;
   /** The last committed txn when the application last tried to delete the znode. */
   releasedZxid: Zxid = NO_TXNS;
-  /** The last successful create of an ephemeral sequential child, which is an entry in the queue of a lock. */
-  queued: AnsweredRequest | undefined;
+  /** The last acknowledged create of an ephemeral sequential child, which is an entry in the queue of a lock. */
+  queuedZxid: Zxid = NO_TXNS;
   /** The last create of this ephemeral that got NODEEXISTS. A later successful write of the path clears it. */
   refused: AnsweredRequest | undefined;
   /**
@@ -69,28 +67,19 @@ export class Application {
   isDown = false;
   /** When the client function ended. The callbacks of the code may still run after that. */
   returnedAt: Micros | undefined;
-  /** When the application last became connected, or Infinity while it is disconnected. */
-  connectedAt: Micros = Infinity;
   waitState: WaitState = 'works';
   waitStateSince: Micros;
   /** The application has been in the wait state `listens`, so it has listeners or callbacks, as a service does. */
   hasListened = false;
-  /** The sessions that are alive, as far as the application knows. */
-  readonly sessions = new Set<SessionId>();
+  /** The sessions that are connected, as far as the application knows. */
+  readonly connected = new Set<SessionId>();
   readonly sections: string[] = [];
   /** When the application last left a section. */
   leftAt: Micros = -1;
-  /** The last committed txn when the application last entered a section. */
-  enteredZxid: Zxid = NO_TXNS;
-  /** The last committed txn when the application last made a report or used a token. */
-  reportedZxid: Zxid = NO_TXNS;
   wroteAt: Micros = -1;
-  /** The error code of the application's last write. */
-  writeErr: number = ErrorCode.OK;
-  /** The application has had two creates of ephemerals open at once, so it runs several independent tasks. */
-  hasTasks = false;
   /** The path of the last watch that the application has requested, whether or not the watch was set. */
   lastWatchedPath: string | undefined;
+  isLastWatchSet = false;
   /** The time of the application's last event of any kind. */
   activeAt: Micros = -1;
   lastAnswer: AnsweredRequest | undefined;
@@ -99,18 +88,9 @@ export class Application {
   readonly endedWatches = new Map<string, EndedWatch>();
   /** The zxids of the writes whose success the application has learned. */
   readonly acknowledged = new Set<Zxid>();
-  /** The last committed txn at each moment when a request failed with CONNECTIONLOSS. */
-  readonly connectionLosses: Zxid[] = [];
-  /**
-   * The paths that the application may use as locks. For each ephemeral that it has tried to create, the lock path is
-   * the ephemeral's own path, or its parent if the ephemeral is sequential.
-   */
-  readonly lockPaths = new Set<string>();
   /** The paths that the code has passed to `mayWait`. */
   readonly exemptPaths = new Set<string>();
   readonly #uses = new Map<string, PathUse>();
-  /** The operations that create an ephemeral and have no answer yet. */
-  readonly #openEphemeralCreates = new Set<number>();
 
   constructor(party: Party, startedAt: Micros) {
     this.party = party;
@@ -136,50 +116,26 @@ export class Application {
     );
   }
 
-  /** The watches that can still fire. A watch on a missing sequential znode cannot, because the znode never returns. */
-  get liveWatches(): readonly Watch[] {
-    return [...this.watches.values()].filter(({ path, err }) => err === ErrorCode.OK || !isSequential(path));
-  }
-
-  /** The watch that the client function awaits, if no timer, request or other watch can wake the application. */
+  /**
+   * The watch that the client function awaits, if the application has no timer, no request and no other watch. An old
+   * watch on a missing sequential znode does not count, because the recipe of a lock leaves such watches behind.
+   */
   get awaitedWatch(): Watch | undefined {
-    if (this.waitState !== 'awaits' || this.liveWatches.some(({ path }) => path !== this.lastWatchedPath))
-      return undefined;
-    return [...this.watches.values()].findLast(({ path }) => path === this.lastWatchedPath);
+    const watches = [...this.watches.values()];
+    const isOther = ({ path, err }: Watch): boolean =>
+      path !== this.lastWatchedPath && (err === ErrorCode.OK || !isSequential(path));
+    if (this.waitState !== 'awaits' || watches.some(isOther)) return undefined;
+    return watches.findLast(({ path }) => path === this.lastWatchedPath);
   }
 
-  /** Whether the application has been outside of all sections since this time. */
-  isOutsideSince(time: Micros): boolean {
-    return this.sections.length === 0 && this.leftAt < time;
-  }
-
-  /** Whether the application is in a section, or has reported anything since this txn, as a holder or a leader does. */
-  isAtWorkSince(zxid: Zxid): boolean {
-    return this.sections.length > 0 || this.reportedZxid >= zxid;
-  }
-
-  /** The lock path of the last answered request. If the application enters a section now, this path is its lock. */
-  get currentLockPath(): string | undefined {
-    const path = this.lastAnswer?.path;
-    return path === undefined ? undefined : [path, parentOf(path)].find((one) => this.lockPaths.has(one));
-  }
-
-  onInvoked({ op, body }: EventOf<'invoked'>, committed: Zxid): void {
-    if (!('path' in body)) return;
-    if ('watch' in body && body.watch) this.lastWatchedPath = body.path;
+  onInvoked({ body }: EventOf<'invoked'>, committed: Zxid): void {
     if (body.op === 'delete') this.use(body.path).releasedZxid = committed;
-    if (!('flags' in body)) return;
-    this.use(parentOf(body.path)).hasCreated = true;
-    if (!isEphemeral(body)) return;
-    this.use(body.path).hasCreated = true;
-    this.lockPaths.add(createsSequential(body) ? parentOf(body.path) : body.path);
-    this.hasTasks ||= this.#openEphemeralCreates.size > 0;
-    this.#openEphemeralCreates.add(op);
+    if (!('watch' in body) || !body.watch) return;
+    this.lastWatchedPath = body.path;
+    this.isLastWatchSet = false;
   }
 
-  onAnswered(body: RequestBody, { op, err, zxid, sessionId }: EventOf<'answered'>, at: Micros): void {
-    this.#openEphemeralCreates.delete(op);
-    if (needsTxn(body)) this.writeErr = err;
+  onAnswered(body: RequestBody, { err, zxid, sessionId }: EventOf<'answered'>, at: Micros): void {
     const isWritten = err === ErrorCode.OK && needsTxn(body);
     if (isWritten) {
       this.wroteAt = at;
@@ -189,7 +145,7 @@ export class Application {
     const answer = { body, path: body.path, err, zxid, sessionId, at };
     this.lastAnswer = answer;
     if (isWritten && 'flags' in body && isEphemeral(body) && createsSequential(body))
-      this.use(parentOf(body.path)).queued = answer;
+      this.use(parentOf(body.path)).queuedZxid = zxid;
     if (isWritten) this.#onWritten(body.path);
     else if ('flags' in body && isEphemeral(body) && err === ErrorCode.NODEEXISTS)
       this.#attempt(answer).refused = answer;
@@ -229,6 +185,7 @@ export class Application {
     const key = `${watch.kind} ${watch.path}`;
     const by = this.endedWatches.get(key)?.by;
     this.use(watch.path).isRenewed ||= by !== undefined && by !== 'Expired';
+    this.isLastWatchSet ||= watch.path === this.lastWatchedPath;
     this.endedWatches.delete(key);
     this.watches.delete(key);
     this.watches.set(key, watch);
@@ -241,7 +198,6 @@ export class Application {
   }
 
   onSessionOver({ sessionId, state }: EventOf<'keeperState'>, at: Micros): void {
-    this.sessions.delete(sessionId);
     for (const [key, watch] of this.watches) {
       if (watch.sessionId !== sessionId) continue;
       if (state === 'Expired') this.#endWatch(key, { by: state, at, zxid: watch.zxid });
@@ -260,5 +216,5 @@ export class Application {
 /** The lock path of an existing znode: its parent if it is sequential, and otherwise its own path. */
 export const lockPathOf = (path: string): string => (isSequential(path) ? parentOf(path) : path);
 
-export const isWithin = (path: string, top: string): boolean =>
+const isWithin = (path: string, top: string): boolean =>
   path === top || path.startsWith(top.endsWith('/') ? top : `${top}/`);

@@ -1,5 +1,4 @@
-import { ErrorCode } from '../../../protocol/errors.ts';
-import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
@@ -27,28 +26,19 @@ export class Applications extends TraceReader {
     invoked: this.#on((application, event) => application.onInvoked(event, this.#committed)),
     answered: this.#on((application, event, at) => {
       const body = this.#sources.clients.answered?.body;
-      if (event.err === ErrorCode.CONNECTIONLOSS) application.connectionLosses.push(this.#committed);
       if (body !== undefined) application.onAnswered(body, event, at);
     }),
     watchEvent: this.#on((application, event, at) => application.onWatchEvent(event, at, this.#committed)),
     keeperState: this.#on((application, event, at) => {
-      if (!isSessionOver(event.state)) application.connectedAt = isConnected(event.state) ? at : Infinity;
-      if (isConnected(event.state)) application.sessions.add(event.sessionId);
-      else if (isSessionOver(event.state)) application.onSessionOver(event, at);
+      if (isConnected(event.state)) application.connected.add(event.sessionId);
+      else application.connected.delete(event.sessionId);
+      if (isSessionOver(event.state)) application.onSessionOver(event, at);
     }),
-    entered: this.#on((application, { section }) => {
-      application.sections.push(section);
-      application.enteredZxid = this.#committed;
-      const lockPath = application.currentLockPath;
-      if (lockPath !== undefined)
-        getOrAdd(this.locks, lockPath, () => new Set<Party>()).add(application.party);
-    }),
+    entered: this.#on((application, { section }) => void application.sections.push(section)),
     left: this.#on((application, { section }, at) => {
       application.sections.splice(application.sections.indexOf(section), 1);
       application.leftAt = at;
     }),
-    reported: this.#on((application) => void (application.reportedZxid = this.#committed)),
-    tokenUsed: this.#on((application) => void (application.reportedZxid = this.#committed)),
     waitAllowed: this.#on((application, { path }) => void application.exemptPaths.add(path)),
     rested: this.#on((application, { rest }, at) => {
       application.waitState = rest;
@@ -63,8 +53,6 @@ export class Applications extends TraceReader {
       if (this.#commits.at(-1)?.zxid !== this.#committed) this.#commits.push({ at, zxid: this.#committed });
     },
   };
-  /** The lock paths that are known to guard a section, each with the clients that have entered a section through it. */
-  readonly locks = new Map<string, Set<Party>>();
   readonly #all = new Map<Party, Application>();
   readonly #commits: { readonly at: Micros; readonly zxid: Zxid }[] = [];
   readonly #sources: Sources;
@@ -85,11 +73,6 @@ export class Applications extends TraceReader {
 
   of(party: Party): Application | undefined {
     return this.#all.get(clientParty(clientIndex(party)));
-  }
-
-  /** The last txn that had been committed at this time. */
-  committedAt(time: Micros): Zxid {
-    return this.#commits.findLast(({ at }) => at <= time)?.zxid ?? NO_TXNS;
   }
 
   /** The time at which this txn was committed. */

@@ -1,9 +1,13 @@
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventHandlers } from '../checker.ts';
+import { note, type Violation, violationLines } from '../rule.ts';
 import { FaultFreePeriod } from './fault-free-period.ts';
 import { type Deadline, deadlineMissed } from './rules.ts';
+import { Suspicions } from './suspicions.ts';
 import { CodeChecker } from './waits.ts';
+
+const suspicionNote = note<Violation>('clue', violationLines);
 
 /**
  * Promise: after `within(time, name)`, the client reports `name`, or enters a section of that name, within that time.
@@ -69,7 +73,13 @@ export class DeadlinesMet extends CodeChecker {
   #miss(deadline: Deadline, dueAt: Micros): void {
     const { party, name, since } = deadline;
     this.#open.delete(deadlineKey(party, name));
-    this.fail({ from: since, until: dueAt, parties: [party] }, deadlineMissed.with({ ...deadline, dueAt }));
+    const client = this.context.applications.of(party);
+    const hang = client && new Suspicions(this.context).of(client);
+    this.fail(
+      { from: since, until: dueAt, parties: [party] },
+      deadlineMissed.with({ ...deadline, dueAt }),
+      ...(hang === undefined ? [] : [suspicionNote(hang.violation)]),
+    );
   }
 }
 

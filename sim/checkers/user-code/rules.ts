@@ -1,4 +1,5 @@
 /** The ways in which user code can break its promises, with the wording of their evidence. */
+import { isSequential } from '../../../protocol/database/path.ts';
 import { clockTime, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule, withoutValues } from '../rule.ts';
@@ -110,7 +111,10 @@ export const endCheckFailed = rule<{ readonly because: string }>(
 
 // ------------------------------------------------------------------------------------------------ code-progresses
 
-/** A client that hangs, and the znode that it waits for. */
+// Only `nothing-can-wake` and `deleted-before-watch` can break the promise. Each rule also words a suspicion, which may
+// be about correct code, so its text states only what the client has done.
+
+/** A client, and the znode that it waits for. */
 interface WaitFor {
   readonly party: Party;
   readonly path: string;
@@ -153,7 +157,7 @@ export type WhyForgotten = keyof typeof WHY_FORGOTTEN;
 export const forgottenZnode = rule<WaitFor & { readonly createdAt: Micros; readonly why: WhyForgotten }>(
   'forgotten-znode',
   ({ party, path, createdAt, why }, { who, when }) => [
-    `${who(party)} waits behind its own znode ${path}`,
+    `${who(party)} owns ${path}, and has asked for ${isSequential(path) ? 'another place behind it' : 'it again'}`,
     `but that znode stays as long as its session: it was created ${when(createdAt)}, and ${WHY_FORGOTTEN[why]}`,
   ],
   ({ why }) => ({ why }),
@@ -186,7 +190,7 @@ export const missedChange = rule<{
 }>(
   'missed-change',
   ({ party, ended, location, changedAt }, { who, when }) => [
-    `${who(party)} still waits, and has missed a change of ${ended.watch.path} ${when(changedAt)}`,
+    `${who(party)} has not seen the change of ${ended.watch.path} ${when(changedAt)}`,
     `but ${endedWatchText(ended, location)}`,
   ],
   ({ ended }) => ({ hasExpired: ended.by === 'Expired' }),

@@ -4,10 +4,12 @@ import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
-import type { CheckerContext } from '../state/context.ts';
-import { note, type Note, type Violation } from '../rule.ts';
+import type { CheckerContext } from '../context.ts';
+import { note, type Note, type Violation, violationLines } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
-import type { Application, Watch } from './application.ts';
+import { wordsFor } from '../words.ts';
+import { type Application, lockPathOf, type Watch } from './application.ts';
+import { type Hang, Suspicions } from './suspicions.ts';
 
 interface Wait extends Pick<WaitingClient, 'for' | 'endedBy'> {
   readonly since: Micros;
@@ -16,19 +18,10 @@ interface Wait extends Pick<WaitingClient, 'for' | 'endedBy'> {
 }
 
 /** This many requests for one path in a row count as polling. Two may be a check and a single retry. */
-export const MIN_POLLS = 3;
+const MIN_POLLS = 3;
 
 /** Evidence lists at most this many waiting clients, so that it stays readable. */
 const MAX_LISTED_CLIENTS = 8;
-
-/** The proof that a wait never ends. */
-export interface Hang {
-  /** The znode that the client waits for. `mayWait` can exempt this path. */
-  readonly path: string;
-  /** When the cause of the hang arose. */
-  readonly since: Micros;
-  readonly violation: Violation;
-}
 
 /** The base class of the checkers of user code. Their evidence ends with what each client waits for at that moment. */
 export abstract class CodeChecker extends PromiseChecker {
@@ -48,11 +41,18 @@ const hintNote = note<readonly string[]>('clue', (hints) => hints);
 
 const waitNote = note<readonly WaitingClient[]>('wait', (clients) => {
   const unlisted = clients.length - MAX_LISTED_CLIENTS;
-  const listed = clients.slice(0, MAX_LISTED_CLIENTS).map(waitingText);
+  const listed = clients.slice(0, MAX_LISTED_CLIENTS).map(waitLine);
   return unlisted > 0 ? [...listed, `… and ${unlisted} more`] : listed;
 });
 
-export const waitingText = ({ client, for: what, sinceMs, place, endedBy }: WaitingClient): string =>
+export const mayWaitAdvice = (path: string): string =>
+  `if that is intended, say so in its code: mayWait('${lockPathOf(path)}')`;
+
+/** The wait of a client, and indented below it the lines of its suspicion. */
+export const waitingText = (client: WaitingClient): string =>
+  [waitLine(client), ...(client.suspicion?.lines ?? [])].join('\n  ');
+
+const waitLine = ({ client, for: what, sinceMs, place, endedBy }: WaitingClient): string =>
   `${client} has waited since ${clockTime(fromMs(sinceMs))} for ${what}${place === undefined ? '' : `, at ${place}`}; ${endedBy} would end that`;
 
 /**
@@ -68,10 +68,12 @@ export function waitingClients(context: CheckerContext): readonly WaitingClient[
   const requests = new Map(
     context.clients.unanswered().map(({ operation }) => [applications.of(operation.client), operation]),
   );
+  const suspicions = new Suspicions(context);
   return applications.running.flatMap((client) => {
     const name = context.plainNameOf(client.party);
     const awaited = codeView?.awaitedBy(name);
     const request = requests.get(client);
+    const hang = suspicions.of(client);
     const wait =
       pollingWait(client, context) ??
       (request !== undefined && request.invokedAt >= client.startedAt
@@ -79,13 +81,29 @@ export function waitingClients(context: CheckerContext): readonly WaitingClient[
         : undefined) ??
       (client.waitState === 'works' && awaited?.until !== undefined
         ? timerWait(client, { since: awaited.since, until: awaited.until }, context)
-        : idleWait(client, context));
+        : idleWait(client, context, hang !== undefined));
     if (wait === undefined) return [];
     const { since, body, ...words } = wait;
     const place = (body && codeView?.placeOf(body)) ?? awaited?.place;
-    return [{ client: name, ...words, sinceMs: toMs(since), ...(place !== undefined && { place }) }];
+    const details = {
+      ...(place !== undefined && { place }),
+      ...(hang && { suspicion: worded(hang, context) }),
+    };
+    return [{ client: name, ...words, sinceMs: toMs(since), ...details }];
   });
 }
+
+const worded = (
+  { path, violation }: Hang,
+  context: CheckerContext,
+): Required<WaitingClient>['suspicion'] => ({
+  rule: violation.rule.id,
+  lines: [
+    ...violationLines(violation, wordsFor(context.naming())),
+    "that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",
+    mayWaitAdvice(path),
+  ],
+});
 
 const answerWait = (body: RequestBody, since: Micros): Wait => ({
   for: `the answer to ${requestText(body)}`,
@@ -127,14 +145,15 @@ function pollingWait(client: Application, context: CheckerContext): Wait | undef
   };
 }
 
-function idleWait(client: Application, context: CheckerContext): Wait | undefined {
+/** A client whose function has returned, and that has no watch, counts as waiting only if it is suspected. */
+function idleWait(client: Application, context: CheckerContext, isSuspected: boolean): Wait | undefined {
   const { waitState, waitStateSince: since } = client;
   // In the state `works`, an older watch is not named. The client has a timer, which a replay without the code cannot
   // see.
   const watch =
     client.currentWatch ?? (waitState === 'works' ? undefined : [...client.watches.values()].at(-1));
   if (watch !== undefined) return watchWait(watch, context);
-  if (client.returnedAt !== undefined || waitState === 'works') return undefined;
+  if ((client.returnedAt !== undefined && !isSuspected) || waitState === 'works') return undefined;
   if (waitState === 'listens')
     return { for: 'events, with no watch set', endedBy: 'only an event that it listens to', since };
   return {

@@ -52,7 +52,7 @@ const PROMISES_OF_A_LOOP = 100;
  *
  * - `works`: a request, a timer or a socket is open.
  * - `awaits`: nothing is open, and the function awaits a `Promise` that was created with its latest watch.
- * - `stuck`: like `awaits`, but no watch and no listener of a ZooKeeper client is left.
+ * - `stuck`: like `awaits`, but no watch and no listener of an open ZooKeeper client or of a signal is left.
  * - `listens`: all other cases. The function has returned, or it stays only for its callbacks.
  */
 export class WaitTracker {

@@ -106,7 +106,8 @@ export const FOR_DEVELOPERS: Expectations = {
     ...blocks(
       'checks.md',
       'test/sim/checkers/user-code/code-progresses.test.ts',
-      'waits behind its own znode',
+      'that could wake it',
+      'that is no proof of a hang',
     ),
     ...blocks('real-clients.md', CODE_TEST, '// real-client.test.mjs'),
     ...blocks('real-clients.md', 'test/conformance/fixtures.ts', 'import pytest', 'class KeepsWritesTest'),

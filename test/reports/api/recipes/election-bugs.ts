@@ -1,7 +1,7 @@
 import type { ClientFunction, ZooKeeper } from '../../../../reports/api/index.ts';
 import { type Candidate, stand } from './leader.ts';
 import { acquire, awaitTurn, byPlace, placesIn, takePlaceOnce } from './lock.ts';
-import { type Recipe, twice, UNNOTICED } from './recipe.ts';
+import { DEADLINE, type Recipe, twice, UNNOTICED } from './recipe.ts';
 import {
   connected,
   eachSession,
@@ -120,8 +120,9 @@ const endlessReset: Recipe = {
 };
 
 /** Leads for a while, and then lets the next one lead. */
-const takingTurns: ClientFunction = (first, { sleep, enter, leave }) =>
+const takingTurns: ClientFunction = (first, { sleep, enter, leave, within }) =>
   withSessions(first, async (zk) => {
+    within(DEADLINE, 'leader');
     await ensure(zk, '/leader');
     const { path } = await acquire(zk, '/leader');
     enter('leader', UNNOTICED);
@@ -166,7 +167,7 @@ function startLatch(zk: ZooKeeper, tidiesLate: boolean): () => Promise<unknown> 
 
 const closedEarly: Recipe = {
   name: 'CURATOR-18',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: (version) => ({
     alice: takingTurns,
     bob: (first, { sleep }) =>

@@ -47,17 +47,6 @@ CURATOR-45:
   timeline:
     - { when: { event: invoked, with: { body: create }, on: bob, count: 2 }, stallDisk: all, for: 300ms }
     - { then: 2ms, disconnect: [bob, all] }
-the same, with `within`:
-  seed: '1761374722'
-  timeline:
-    - { when: { event: invoked, on: bob, count: 3, since: 112ms }, after: 1ms, expire: alice }
-    - {
-        when: { event: invoked, with: { body: create }, on: bob, count: 3, since: 696ms },
-        slowDisk: all,
-        fsync: 47ms,
-        for: 300ms,
-      }
-    - { then: 2ms, disconnect: [bob, all] }
 'zk-ruby #49':
   seed: '2105254890'
   timeline:

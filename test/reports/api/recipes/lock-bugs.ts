@@ -15,7 +15,7 @@ import {
   takePlaceAgain,
   takePlaceOnce,
 } from './lock.ts';
-import { type Recipe, twice, UNNOTICED, type Version } from './recipe.ts';
+import { DEADLINE, type Recipe, twice, UNNOTICED, type Version } from './recipe.ts';
 import { disconnected, ensure, ignoring, isLost, isMissing, remove, withSessions } from './steady.ts';
 
 /** Does the round again and again. If it fails with a lost connection, the next one begins. */
@@ -29,6 +29,13 @@ const inRounds =
         await context.sleep('2s');
       }
     });
+
+/** A client that hangs behind its own znode looks like a standby, so it says that it expects to get to work. */
+const dueInRounds: typeof inRounds = (round) =>
+  inRounds((zk, context) => {
+    context.within(DEADLINE, 'work');
+    return round(zk, context);
+  });
 
 async function work(zk: ZooKeeper, { enter, leave, sleep }: ClientContext, time = '1200ms'): Promise<void> {
   enter('work', UNNOTICED);
@@ -60,10 +67,11 @@ const LOST_CREATE = /→ \w+ created \/lock.*nobody has deleted it: the answer w
 
 const repeatedCreate: Recipe = {
   name: 'CURATOR-45',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: twice((version) =>
-    inRounds(async (zk, { sleep }) => {
+    dueInRounds(async (zk, { sleep, report }) => {
       const { path } = await acquire(zk, '/lock', version === 'wrong' ? takePlaceAgain : takePlaceOnce);
+      report('work');
       await sleep('1200ms');
       await remove(zk, path);
     }),
@@ -71,12 +79,11 @@ const repeatedCreate: Recipe = {
   culprit: LOST_CREATE,
 };
 
-const failedAttempt = (name: string, deadline?: string): Recipe => ({
-  name,
-  breaks: deadline === undefined ? 'code-progresses' : 'deadlines-met',
+const failedAttempt: Recipe = {
+  name: 'go-zookeeper #229',
+  breaks: 'deadlines-met',
   clients: twice((version) =>
-    inRounds(async (zk, context) => {
-      if (deadline !== undefined) context.within(deadline, 'work');
+    dueInRounds(async (zk, context) => {
       const { path } = await acquire(
         zk,
         '/lock',
@@ -87,13 +94,13 @@ const failedAttempt = (name: string, deadline?: string): Recipe => ({
     }),
   ),
   culprit: LOST_CREATE,
-});
+};
 
 const timedOut: Recipe = {
   name: 'zk-ruby #49',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: twice((version) =>
-    inRounds(async (zk, context) => {
+    dueInRounds(async (zk, context) => {
       const mine = await takePlaceOnce(zk, '/lock');
       let isFirst = false;
       for (let look = 0; look < 3 && !isFirst; look++) {
@@ -126,10 +133,11 @@ const cleanedParent: Recipe = {
 
 const oneZnode: Recipe = {
   name: 'lock of one znode',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: twice(
     (version) => (first, context) =>
       withSessions(first, async (zk) => {
+        context.within(DEADLINE, 'work');
         const isCreated = await zk.create('/lock', '', constants.ZOO_EPHEMERAL).then(
           () => true,
           () => false,
@@ -152,9 +160,9 @@ const oneZnode: Recipe = {
 
 const failedRelease: Recipe = {
   name: 'Curator 6584f51f',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: twice((version) =>
-    inRounds(async (zk, context) => {
+    dueInRounds(async (zk, context) => {
       const { path } = await acquire(zk, '/lock');
       await work(zk, context);
       await (version === 'wrong' ? zk.delete_(path, -1) : remove(zk, path));
@@ -166,9 +174,9 @@ const failedRelease: Recipe = {
 /** A semaphore with one lease. */
 const orphanedLease: Recipe = {
   name: 'Curator 8dc0283e',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: twice((version) =>
-    inRounds(async (zk, context) => {
+    dueInRounds(async (zk, context) => {
       const mine = await takePlaceOnce(zk, '/lock');
       try {
         while ((await zk.get_children('/lock')).sort(byPlace)[0] !== mine) await context.sleep('300ms');
@@ -201,7 +209,7 @@ const sortedByName: Recipe = {
 
 const sharing = (prefix: string, blockerOf: Blocker): ClientFunction =>
   inRounds(async (zk, { sleep, within, report }) => {
-    within('8s', 'locked');
+    within(DEADLINE, 'locked');
     const mine = await takePlaceOnce(zk, '/lock', prefix);
     await awaitTurn(zk, '/lock', mine, blockerOf);
     report('locked');
@@ -231,8 +239,7 @@ export const LOCK_BUGS: readonly Recipe[] = [
   pausedHolder,
   oneZnode,
   repeatedCreate,
-  failedAttempt('go-zookeeper #229'),
-  failedAttempt('the same, with `within`', '8s'),
+  failedAttempt,
   timedOut,
   cleanedParent,
   laterWriter,

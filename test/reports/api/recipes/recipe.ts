@@ -36,6 +36,9 @@ export const twice =
 /** A connection that is lost stays unnoticed for two thirds of the session. */
 export const UNNOTICED = { overlap: '3s' };
 
+/** Long enough for the session of a crashed holder to expire, and for one round of another client. */
+export const DEADLINE = '8s';
+
 export const BASE_PLAN = { ...planAt('test/reports/api/recipes/ensemble.yaml'), durationMs: 20_000 };
 
 /** A greater `count` only adds runs at the end. */

@@ -7,7 +7,7 @@ import {
   withOwnLibrary,
   type ZooKeeper,
 } from '../../../../reports/api/index.ts';
-import { acquire, createPlace, placesIn } from './lock.ts';
+import { acquire, createPlace, placesIn, predecessor, takePlaceAgain } from './lock.ts';
 import type { Clients } from './recipe.ts';
 import {
   changeOf,
@@ -123,6 +123,22 @@ const renewal = service(async (zk, { name, sleep, enter, leave }) => {
   }
 });
 
+/** Makes sure each second that a shared znode exists, and never waits to own it. */
+const sharedRenewal = service(async (zk, { sleep }) => {
+  for (;;) {
+    await zk.create('/master', '', ZOO_EPHEMERAL).catch(() => undefined);
+    await sleep('1s');
+  }
+});
+
+/** Watches the member before it, to notice its failure. It may be in the ring twice, and never needs to be first. */
+const ringMember: ClientFunction = (first) =>
+  withSessions(first, async (zk) => {
+    await ensure(zk, '/ring');
+    const mine = await takePlaceAgain(zk, '/ring');
+    for (;;) await changeOf(zk, `/ring/${predecessor(await placesIn(zk, '/ring'), mine) ?? mine}`);
+  });
+
 /** A lost answer leaves it in the group twice, which harms nobody. */
 const member = (look: (zk: ZooKeeper, sleep: (time: string) => Promise<void>) => Promise<unknown>) =>
   service(async (zk, { sleep }) => {
@@ -170,6 +186,17 @@ const shards = (...paths: readonly string[]): ClientFunction =>
     };
     for (const path of paths) {
       await stand(path);
+      await sleep('500ms');
+    }
+    await stay();
+  });
+
+/** Like `shards`, but its function awaits the other shard, as a client in a deadlock does. */
+const awaitingShards = (...paths: readonly string[]): ClientFunction =>
+  service(async (zk, { sleep }) => {
+    for (const path of paths) {
+      await ensure(zk, path);
+      await acquire(zk, path);
       await sleep('500ms');
     }
     await stay();
@@ -296,4 +323,10 @@ export const SERVICES: Readonly<Record<string, Clients>> = {
   'registrations with node-zookeeper-client': all(nodeRegistration),
   'standbys with node-zookeeper-client': all(nodeStandby),
   'a controller with node-zookeeper-client': all(nodeController),
+  'renewals of a shared znode': all(sharedRenewal),
+  'members of a ring': all(ringMember),
+  'leaders that await the other shard': {
+    alice: awaitingShards('/a', '/b'),
+    bob: awaitingShards('/b', '/a'),
+  },
 };

@@ -6,7 +6,7 @@ import {
   type ZooKeeper,
 } from '../../../../reports/api/index.ts';
 import { placesIn } from './lock.ts';
-import type { Recipe, Version } from './recipe.ts';
+import { DEADLINE, type Recipe, type Version } from './recipe.ts';
 import {
   connected,
   disconnected,
@@ -127,14 +127,17 @@ const producer: ClientFunction = (first, { sleep }) =>
 
 const queue: Recipe = {
   name: 'CURATOR-623',
-  breaks: 'code-progresses',
+  breaks: 'deadlines-met',
   clients: (version) => ({
     alice: producer,
-    bob: (first) =>
+    bob: (first, { within, report }) =>
       eachSession(first, (zk) => {
         const consume = async (): Promise<void> => {
-          for (const item of await insist(() => zk.w_get_children('/queue', watcher)))
+          for (const item of await insist(() => zk.w_get_children('/queue', watcher))) {
             await remove(zk, `/queue/${item}`);
+            report('consumed');
+            within(DEADLINE, 'consumed');
+          }
         };
         const watcher = onChange(consume);
         if (zk === first || version === 'right') inBackground(ensure(zk, '/queue').then(consume));

@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type ClientFunction, constants, simulate, type ZooKeeper } from '../../../../reports/api/index.ts';
+import {
+  type ClientFunction,
+  constants,
+  explain,
+  simulate,
+  type ZooKeeper,
+} from '../../../../reports/api/index.ts';
 import { originOf } from '../../../../reports/api/simulate.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
@@ -101,7 +107,7 @@ async function deferredChangeOf(zk: ZooKeeper, path: string): Promise<void> {
   const woken = new Promise<void>((resolve) => {
     wake = resolve;
   });
-  await zk.w_exists(path, wake);
+  await zk.w_exists(path, wake).catch(ignore);
   await woken;
 }
 
@@ -123,7 +129,87 @@ const listening =
   (zk, context) =>
     code(zk.on('close', ignore), context);
 
+/** Makes sure each second that `/master` exists, and never waits to own it. */
+const renewal: ClientFunction = async (zk, { sleep }) => {
+  await sleep('2s');
+  for (;;) {
+    await zk.create('/master', '', constants.ZOO_EPHEMERAL).catch(ignore);
+    await sleep('1s');
+  }
+};
+
+/** Queues, and then watches a znode before its own that has already gone. */
+const behindGone =
+  (wait = changeOf): ClientFunction =>
+  async (zk) => {
+    const gone = await zk.create('/n-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
+    await zk.create('/n-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
+    await zk.delete_(gone, -1);
+    await wait(zk, gone);
+  };
+
+/** A member of a ring watches the member before it. It may be in the ring twice, and never needs to be first. */
+const ringMember: ClientFunction = async (zk, context) => {
+  await candidate(zk, context);
+  await stay();
+};
+
+const failedRead: ClientFunction = (zk) =>
+  new Promise((resolve) => void zk.w_get('/missing', resolve).catch(ignore));
+
+const withDeadline =
+  (code: ClientFunction): ClientFunction =>
+  (zk, context) => {
+    context.within('6s', 'done');
+    return code(zk, context);
+  };
+
 describe('code-progresses', () => {
+  it.each<[string, Clients, string, string?]>([
+    [
+      'only notes that its session has ended',
+      { alice: (zk) => changeOf(zk.on('close', ignore), '/') },
+      'ended with its session',
+      '{ at: 2s, expire: alice }',
+    ],
+    [
+      'does so just before the end, during a fault',
+      { alice: (zk) => changeOf(zk.on('close', ignore), '/') },
+      'ended with its session',
+      '{ at: 1s, pause: bob }, { at: 11s, expire: alice }',
+    ],
+    ['awaits a watch that has fired', { alice: later(untilVersion3), bob: author }, 'was not set again'],
+    ['awaits a watch that a failed read has not set', { alice: failedRead }, '/missing has left no watch'],
+    ['watches a predecessor that has gone', { alice: behindGone() }, 'deleted before the watch was set'],
+    [
+      'does so just before the end',
+      {
+        alice: (zk, context) =>
+          context.sleep('13500ms').then(() => behindGone(deferredChangeOf)(zk, context)),
+      },
+      'deleted before the watch was set',
+    ],
+    [
+      'may wait only at another path',
+      {
+        alice: (zk, context) => {
+          context.mayWait('/miss');
+          return failedRead(zk, context);
+        },
+      },
+      "mayWait('/missing')",
+    ],
+  ])('is broken by a client that %s, also in the replay', async (_what, clients, evidence, faults) => {
+    const result = await run(clients, faults);
+    expect(brokenIn(result)).toEqual(['code-progresses']);
+    expect(evidenceOf(result)).toContain(evidence);
+    const recorded = originOf(result)?.plan ?? expect.unreachable();
+    const saved = planOf(writeScenario(recorded));
+    expect(saved.places).toEqual(recorded.places);
+    expect(Object.keys(saved.places?.alice ?? {})[0]).toMatch(/(code-progresses\.test|waiting-code)\.ts:/);
+    expect(brokenIn(simulate(saved))).toEqual(['code-progresses']);
+  });
+
   it.each<[string, Clients, string, string?]>([
     [
       'has won, and thinks that it has lost',
@@ -163,13 +249,13 @@ describe('code-progresses', () => {
           await herdLock(zk, '/a');
         },
       },
-      'its own znode /a/n-0000000000',
+      'owns /a/n-0000000000, and has asked for another place behind it',
       LOST_ANSWER,
     ],
     [
       'queues behind its own znode',
       { alice: candidate },
-      'behind its own znode /queue/n-0000000000',
+      'owns /queue/n-0000000000, and has asked for another place behind it',
       LOST_ANSWER,
     ],
     [
@@ -194,27 +280,14 @@ describe('code-progresses', () => {
       '{ at: 3500ms, disconnect: [alice, zk1] }',
     ],
     [
-      'only notes that its session has ended',
-      { alice: (zk) => changeOf(zk.on('close', ignore), '/') },
-      'ended with its session',
-      '{ at: 2s, expire: alice }',
-    ],
-    ['awaits a watch that has fired', { alice: later(untilVersion3), bob: author }, 'was not set again'],
-    [
-      'does so while it listens to its session',
+      'awaits a watch that has fired, while it listens to its session',
       { alice: later((zk, context) => untilVersion3(zk.on('close', ignore), context)), bob: author },
-      'has missed a change of /config',
+      'has not seen the change of /config',
     ],
     [
-      'watches a predecessor that has gone',
-      {
-        alice: async (zk) => {
-          const gone = await zk.create('/n-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
-          await zk.delete_(gone, -1);
-          await changeOf(zk, gone);
-        },
-      },
-      'deleted before the watch was set',
+      'watches a predecessor that has gone, and listens',
+      { alice: listening(behindGone()) },
+      'deleted before',
     ],
     [
       'watches a lock that has been released',
@@ -232,30 +305,100 @@ describe('code-progresses', () => {
       },
       'deleted before the watch was set',
     ],
+    ['awaits a watch that was not set, and listens', { alice: listening(failedRead) }, 'has left no watch'],
+  ])('only suspects a client that %s, until it sets a deadline', async (_what, clients, signs, faults) => {
+    const result = await run(clients, faults);
+    expect(result.verdict).toBe('kept');
+    expect(result.waiting?.find(({ client }) => client === 'alice')?.suspicion?.lines.join('\n')).toContain(
+      signs,
+    );
+    const due = await run({ ...clients, alice: withDeadline(clients.alice ?? expect.unreachable()) }, faults);
+    expect(brokenIn(due)).toEqual(['deadlines-met']);
+    expect(evidenceOf(due)).toContain(signs);
+  });
+
+  it.each<[string, string, Clients, string?]>([
     [
-      'awaits a watch that a failed read has not set',
-      { alice: (zk) => new Promise((resolve) => void zk.w_get('/missing', resolve).catch(ignore)) },
-      'its read of /missing has left no watch',
+      'forgotten-znode',
+      'a renewal whose answer was lost',
+      { alice: renewal, bob: later(renewal) },
+      LOST_ANSWER,
     ],
     [
-      'may wait only at another path',
+      'forgotten-znode',
+      'a member that is in a ring twice',
+      { alice: ringMember, bob: later(ringMember) },
+      LOST_ANSWER,
+    ],
+    [
+      'waits-for-own-znode',
+      'a registration that watches itself',
       {
-        alice: (zk, context) => {
-          context.mayWait('/own');
-          return awaitsEnd('/owned', '/owned')(zk, context);
+        alice: async (zk) => {
+          for (;;) {
+            await zk.create('/alice', '', constants.ZOO_EPHEMERAL).catch(ignore);
+            await changeOf(zk, '/alice');
+          }
         },
       },
-      "mayWait('/owned')",
     ],
-  ])('is broken by a client that %s, also in the replay', async (_what, clients, evidence, faults) => {
+    [
+      'wait-cycle',
+      'two leaders of shards, each a standby for the other',
+      { alice: nested('/shard-a', '/shard-b'), bob: nested('/shard-b', '/shard-a') },
+    ],
+    [
+      'deleted-before-watch',
+      'a deputy that awaits the next master',
+      {
+        alice: async (zk, { sleep }) => {
+          await sleep('1s');
+          await zk.create('/master', '', constants.ZOO_EPHEMERAL).catch(() => sleep('2s'));
+          await changeOf(zk, '/master');
+        },
+        bob: (zk, { sleep }) => lock(zk, '/master').then(() => sleep('2s').then(() => zk.close())),
+      },
+    ],
+    [
+      'missed-change',
+      'a service that wants one change, and stays until its session ends',
+      {
+        alice: later((zk) => {
+          let stop = (): void => undefined;
+          zk.on('close', () => stop());
+          return new Promise<void>((resolve) => {
+            stop = resolve;
+            void zk.w_get('/config', ignore);
+          });
+        }),
+        bob: author,
+      },
+    ],
+    [
+      'nothing-can-wake',
+      'a service that reads an optional znode, and stays until a signal',
+      {
+        alice: (zk) =>
+          new Promise((resolve) => {
+            process.once('SIGTERM', resolve);
+            zk.w_get('/missing', ignore).catch(ignore);
+          }),
+      },
+    ],
+  ])('is kept by correct code that looks like %s: %s', async (rule, _what, clients, faults) => {
     const result = await run(clients, faults);
-    expect(brokenIn(result)).toEqual(['code-progresses']);
-    expect(evidenceOf(result)).toContain(evidence);
-    const recorded = originOf(result)?.plan ?? expect.unreachable();
-    const saved = planOf(writeScenario(recorded));
-    expect(saved.places).toEqual(recorded.places);
-    expect(Object.keys(saved.places?.alice ?? {})[0]).toMatch(/(code-progresses\.test|waiting-code)\.ts:/);
-    expect(brokenIn(simulate(saved))).toEqual(['code-progresses']);
+    expect(result.verdict).toBe('kept');
+    expect(result.waiting?.[0]).toMatchObject({ client: 'alice', suspicion: { rule } });
+    expect(simulate(originOf(result)?.plan ?? expect.unreachable()).verdict).toBe('kept');
+  });
+
+  it('suspects no wait that `mayWait` allows', async () => {
+    const alice: ClientFunction = (zk, context) => {
+      context.mayWait('/master');
+      return renewal(zk, context);
+    };
+    const { waiting } = await run({ alice }, LOST_ANSWER);
+    expect(waiting?.map(({ client, suspicion }) => [client, suspicion])).toEqual([['alice', undefined]]);
   });
 
   it.each<[string, Clients, string?]>([
@@ -408,17 +551,30 @@ describe('code-progresses', () => {
       LOST_ANSWER,
     ],
     [
-      'a fault phase that ends just after a fault',
-      { alice: awaitsEnd('/a', '/a') },
-      '{ at: 11s, pause: zk1, for: 100ms }',
+      'a member that awaits the next member',
+      {
+        alice: async (zk) => {
+          await zk.create('/ring', '', 0);
+          await zk.create('/ring/m-', '', constants.ZOO_EPHEMERAL_SEQUENTIAL);
+          await changeOf(zk, '/ring/m-0000000001');
+        },
+      },
     ],
-    ['a fault phase that ends during a fault', { alice: awaitsEnd('/a', '/a') }, '{ at: 3s, pause: bob }'],
+    [
+      'a service that closes its client while it watches',
+      {
+        alice: (zk) => {
+          setTimeout(() => zk.close(), 1000);
+          return changeOf(zk.on('close', ignore), '/');
+        },
+      },
+    ],
     [
       'a wait that is intended',
       {
         alice: (zk, context) => {
-          context.mayWait('/a');
-          return awaitsEnd('/a', '/a')(zk, context);
+          context.mayWait('/missing');
+          return failedRead(zk, context);
         },
       },
     ],
@@ -444,15 +600,19 @@ describe('code-progresses', () => {
 
   it('is broken whatever the text of the executor says', async () => {
     const wait = (zk: ZooKeeper, path: string): Promise<void> =>
-      new Promise((...settlers) => void zk.w_exists(path, () => path !== 'zk.once(' && settlers[0]()));
-    expect(brokenIn(await run({ alice: awaitsEnd('/a', '/a', wait) }))).toEqual(['code-progresses']);
+      new Promise(
+        (...settlers) => void zk.w_exists(path, () => path !== 'zk.once(' && settlers[0]()).catch(ignore),
+      );
+    expect(brokenIn(await run({ alice: behindGone(wait) }))).toEqual(['code-progresses']);
   });
 
-  it('has the evidence that the manual shows', async () => {
-    const result = await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER);
+  it('has the texts that the manual shows', async () => {
     const manual = readFileSync(new URL('../../../../reports/manual/checks.md', import.meta.url), 'utf8');
-    expect(manual).toContain(
-      `\`\`\`text\n${evidenceOf(result).replaceAll('LINE', '/app/lock.ts:12:8')}\n\`\`\``,
-    );
+    const broken = evidenceOf(await run({ alice: later(untilVersion3), bob: author }));
+    const kept = explain(await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER));
+    for (const text of [broken, kept])
+      expect(manual).toContain(
+        `\`\`\`text\n${text.replaceAll(/LINE|\/\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8')}\n\`\`\``,
+      );
   });
 });

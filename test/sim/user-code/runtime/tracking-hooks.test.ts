@@ -29,14 +29,16 @@ it('the proxy around Promise does not change how a Promise behaves', async () =>
 
 it('writing to the console is neither outside work nor a listener', () => {
   const library = new URL('../../../../dist/reports/api/index.js', import.meta.url).href;
-  // The first write of a process creates its stream. A watch on the client's own znode is a hang only without
+  // The first write of a process creates its stream. A watch on a deleted predecessor is a hang only without
   // listeners.
   const program = `
     import { simulate } from '${library}';
     const alice = async (zk) => {
-      await zk.create('/own', '', 1);
+      const gone = await zk.create('/n-', '', 3);
+      await zk.create('/n-', '', 3);
+      await zk.delete_(gone, -1);
       await new Promise((resolve) => {
-        zk.w_exists('/own', (type) => type > 0 && resolve());
+        zk.w_exists(gone, (type) => type > 0 && resolve()).catch(() => null);
         console.log('waiting');
       });
     };
@@ -45,5 +47,5 @@ it('writing to the console is neither outside work nor a listener', () => {
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
     encoding: 'utf8',
   });
-  expect(stdout).toBe('waiting\nwaits-for-own-znode\n');
+  expect(stdout).toBe('waiting\ndeleted-before-watch\n');
 });
