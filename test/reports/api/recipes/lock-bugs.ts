@@ -96,20 +96,28 @@ const failedAttempt: Recipe = {
   culprit: LOST_CREATE,
 };
 
+/** A client that gives up may lose every attempt, so it can promise no deadline. It counts its own znodes instead. */
 const timedOut: Recipe = {
   name: 'zk-ruby #49',
-  breaks: 'deadlines-met',
+  breaks: 'one place each',
   clients: twice((version) =>
-    dueInRounds(async (zk, context) => {
-      const mine = await takePlaceOnce(zk, '/lock');
+    inRounds(async (zk, context) => {
+      const session = `${zk.client_id}-`;
+      const mine = await takePlaceOnce(zk, '/lock', session);
       let isFirst = false;
       for (let look = 0; look < 3 && !isFirst; look++) {
-        isFirst = (await placesIn(zk, '/lock'))[0] === mine;
+        const places = await placesIn(zk, '/lock');
+        context.report('places', places.filter((name) => name.startsWith(session)).length);
+        isFirst = places[0] === mine;
         await (isFirst ? work(zk, context, '1500ms') : context.sleep('350ms'));
       }
       if (isFirst || version === 'right') await remove(zk, `/lock/${mine}`);
     }),
   ),
+  checks: {
+    'one place each': (reports) =>
+      Number(reports.at(-1)?.value) > 1 ? 'a session is in the queue twice' : undefined,
+  },
   culprit: /→ (\w+) created \/lock.*nobody has deleted it: \1 went on to create/,
 };
 

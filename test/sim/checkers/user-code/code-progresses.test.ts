@@ -185,7 +185,7 @@ describe('code-progresses', () => {
       'does so just before the end',
       {
         alice: (zk, context) =>
-          context.sleep('13500ms').then(() => behindGone(deferredChangeOf)(zk, context)),
+          context.sleep('12500ms').then(() => behindGone(deferredChangeOf)(zk, context)),
       },
       'deleted before the watch was set',
     ],
