@@ -48,6 +48,12 @@ const LAYERS = {
   reports: [['text'], ['page'], ['formats'], ['cli', 'api']],
 };
 
+/** The same for the folders of sim/checkers. `index.ts` puts them together, and its other files are below all judges. */
+const CHECKERS = [
+  'sim/checkers',
+  [['state'], ['promises'], ['recovery', 'limits'], ['conformance', 'user-code']],
+];
+
 const anyOf = (floor, folders) => `^${floor}/(${folders.join('|')})/`;
 
 /** One rule for each row, against imports from the later rows. */
@@ -75,7 +81,25 @@ const everyFolderHasALayer = ([floor, rows]) =>
 
 module.exports = {
   forbidden: [
-    ...Object.entries(LAYERS).flatMap(layerRules),
+    ...[...Object.entries(LAYERS), CHECKERS].flatMap(layerRules),
+    forbid(
+      'checkers-share-no-judge',
+      'What all judges use must not need one of them.',
+      { path: '^sim/checkers/(?!index)[^/]+$' },
+      { path: '^sim/checkers/(?!state/)[^/]+/' },
+    ),
+    forbid(
+      'nothing-in-checkers-imports-the-suite',
+      'The suite is the top of sim/checkers.',
+      { path: '^sim/checkers/' },
+      { path: '^sim/checkers/index\\.ts$' },
+    ),
+    forbid(
+      'safety-knows-no-clock',
+      'A promise of safety follows from the order of events. Rules about durations belong to limits/ or recovery/.',
+      { path: '^sim/checkers/(promises|state)/' },
+      { path: '^sim/kernel/(time|event-queue)\\.ts$', dependencyTypesNot: ['type-only'] },
+    ),
     ...Object.entries(LAYERS).map(everyFolderHasALayer),
     forbid(
       'no-cycles',

@@ -32,7 +32,7 @@ export function runJson(
     ),
     promises: result.promises.map((promise) => ({
       ...fields(promise, 'name', 'kept', 'checked', 'evidence', 'voidedBy', 'unknown', 'knownGap', 'slice'),
-      ...fields(promise, 'atMs', 'brokenBy', 'story', 'rule', 'harm', 'meaning'),
+      ...fields(promise, 'atMs', 'brokenBy', 'story', 'rule', 'harm', 'meaning', 'stepRule'),
     })),
     expectations: result.expectations.map((one) => fields(one, 'text', 'met', 'atMs', 'seen')),
     liveness: fields(result.liveness, 'live', 'atMs', 'excuse', 'late'),

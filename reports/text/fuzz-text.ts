@@ -210,7 +210,9 @@ export function campaignVerdictText(report: CampaignReport): string {
     return `${counts.join(', ')}${names.size === 0 ? '' : `: ${[...names].join(', ')}`}.`;
   if (runs === 0) return 'Nothing is proven.';
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
-  return report.notJudged === undefined ? `Every promise was kept in ${all}.` : `No promise was broken in ${counted(runs, 'run')}.`;
+  return report.notJudged === undefined
+    ? `Every promise was kept in ${all}.`
+    : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 
 /** `quorum-commits (data lost; ZOOKEEPER-3911)` */

@@ -29,6 +29,8 @@ export interface Rule<Facts = unknown> {
 export interface Violation {
   readonly rule: Rule;
   readonly facts: unknown;
+  /** The rule is a step rule, so the mistake is one of Zabsim's model. */
+  readonly isOfStep?: true;
 }
 
 export function rule<Facts>(

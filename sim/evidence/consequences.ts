@@ -176,6 +176,9 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
   'exit-after-packet': serviceDown(`A server exited because of a packet from its leader. ${IS_MISSING}`),
   'requests-reordered': wrongAnswer('An older write of a client took effect after a newer one.'),
   'ephemerals-kept': wrongAnswer('An ephemeral znode outlived its session, so a lock may never be released.'),
+  'expired-session-kept': wrongAnswer(
+    'An expired session was not closed, so its locks may never be released.',
+  ),
   'expired-early': serviceDown('A session expired before its timeout, with its ephemeral znodes.'),
   'foreign-node-deleted': {
     harm: 'dataLost',

@@ -29,7 +29,9 @@ export function withHarm(
   promises: readonly PromiseResult[],
   run: RunEvidence,
 ): Pick<RunResult, 'promises' | 'harm' | 'lostWrites'> {
-  const meanings = new Map(run.checkers.map((checker) => [checker.name, meaningOf(checker, run)]));
+  const meanings = new Map(
+    run.checkers.map((checker) => [checker.name, withBlame(meaningOf(checker, run), checker)]),
+  );
   const harm = worstOf([...meanings.values()].flatMap((meaning) => meaning ?? []))?.harm;
   return {
     promises: promises.map((promise) => ({ ...promise, ...meanings.get(promise.name) })),
@@ -37,6 +39,16 @@ export function withHarm(
     ...((run.lostWrites > 0 || showsNoLoss(run)) && { lostWrites: run.lostWrites }),
   };
 }
+
+const BLAMES_MODEL = "This is a mistake in Zabsim's model of ZooKeeper, and says nothing about real servers.";
+
+const withBlame = (
+  meaning: Meaning | undefined,
+  { contradictions: [first] }: Checker,
+): Meaning | undefined =>
+  meaning !== undefined && first?.violation.isOfStep === true
+    ? { ...meaning, meaning: `${BLAMES_MODEL} ${meaning.meaning}` }
+    : meaning;
 
 const consequencesOf = ({ name, violations }: Checker): readonly Consequence[] =>
   [...violations.keys()].flatMap((rule) => consequenceOf(name, rule) ?? []);

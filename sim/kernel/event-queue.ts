@@ -64,7 +64,12 @@ export class EventQueue {
   /** Like `schedule`, for the end of some work. Undefined is work for which the ensemble does not wait. */
   scheduleWork(work: Work | undefined, at: Micros, run: () => void): Scheduled;
   scheduleWork<Subject>(work: Work, at: Micros, run: (subject: Subject) => void, subject: Subject): Scheduled;
-  scheduleWork(work: Work | undefined, at: Micros, run: (subject: never) => void, subject?: unknown): Scheduled {
+  scheduleWork(
+    work: Work | undefined,
+    at: Micros,
+    run: (subject: never) => void,
+    subject?: unknown,
+  ): Scheduled {
     const hurry = work === undefined ? undefined : this.#hurry;
     const end = hurry === undefined ? at : Math.min(at, Math.max(this.now, hurry.from) + hurry.longest);
     if (work !== undefined) this.#watcher?.onOwed(work);
@@ -88,7 +93,8 @@ export class EventQueue {
   }
 
   #add(entry: Scheduled): Scheduled {
-    if (!(entry.at >= this.now)) throw new AssertionFailure(`scheduled in the past: ${entry.at} at ${this.now}`);
+    if (!(entry.at >= this.now))
+      throw new AssertionFailure(`scheduled in the past: ${entry.at} at ${this.now}`);
     this.#heap.push(entry);
     this.#siftUp(this.#heap.length - 1, entry);
     return entry;

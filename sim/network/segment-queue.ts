@@ -56,7 +56,13 @@ export class SegmentQueue implements HeldArrival, Sender {
   retransmissions = 0;
 
   /** `onArrival` is called when the first segment should arrive. It decides whether the segment does. */
-  constructor(queue: EventQueue, link: Link, messages: MessageReporter, connection: Connection, onArrival: () => void) {
+  constructor(
+    queue: EventQueue,
+    link: Link,
+    messages: MessageReporter,
+    connection: Connection,
+    onArrival: () => void,
+  ) {
     this.#queue = queue;
     this.#messages = messages;
     this.link = link;

@@ -88,7 +88,8 @@ export class Socket {
 
   /** What the network owes the ensemble while a segment of this connection is on its way. */
   get work(): Work | undefined {
-    if (this.machine.endpoint.isNeeded !== true || this.peer.machine.endpoint.isNeeded !== true) return undefined;
+    if (this.machine.endpoint.isNeeded !== true || this.peer.machine.endpoint.isNeeded !== true)
+      return undefined;
     return this.channel === 'election' ? 'votes' : 'network';
   }
 

@@ -216,6 +216,7 @@ export class JudgedRun {
       checked,
       ...wordedEvidence(first),
       rule: violation.rule.id,
+      ...(violation.isOfStep && { stepRule: true }),
       shape: failureShape(name, violation),
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
       ...excerptOf?.(name, scope),

@@ -124,9 +124,14 @@ export class Settling implements TraceSink {
   get liveness(): Liveness {
     const exemption = this.#exemption;
     const writtenAt = this.#probe?.writtenAt ?? Infinity;
-    if (writtenAt > (this.#notJudged?.at ?? this.#cluster.queue.now) || this.#cluster.processes.leader() === undefined)
+    if (
+      writtenAt > (this.#notJudged?.at ?? this.#cluster.queue.now) ||
+      this.#cluster.processes.leader() === undefined
+    )
       return { live: false, ...(exemption !== undefined && { excuse: exemption }) };
-    const late = this.#waitedFor && { late: { ms: toMs(writtenAt - this.#beganAt), waitedFor: this.#waitedFor } };
+    const late = this.#waitedFor && {
+      late: { ms: toMs(writtenAt - this.#beganAt), waitedFor: this.#waitedFor },
+    };
     return { live: true, atMs: toMs(writtenAt), ...late };
   }
 

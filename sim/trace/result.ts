@@ -106,6 +106,8 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly lines?: readonly EvidenceLine[];
   /** The id of the rule that the first contradiction violates: one of the ways in which this promise can be broken. */
   readonly rule?: string;
+  /** That rule is a step rule, so Zabsim's model is to blame, and not ZooKeeper. */
+  readonly stepRule?: true;
   /** Failures of the same shape probably show the same defect. `--json` leaves it out. */
   readonly shape?: string;
   /** The time of the later of the two events that contradict each other. */

@@ -142,7 +142,9 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
   const runs = total('runs');
   // The shards run at the same time, so the slowest decides how long it took.
   const seconds = Math.max(...reports.map((report) => report.seconds));
-  const notJudged = reports.flatMap((report) => report.notJudged ?? []).reduce<NotJudgedRuns | undefined>(joinNotJudged, undefined);
+  const notJudged = reports
+    .flatMap((report) => report.notJudged ?? [])
+    .reduce<NotJudgedRuns | undefined>(joinNotJudged, undefined);
   return {
     version,
     ...(builds.length > 1 ? { builds } : build !== undefined && { build }),

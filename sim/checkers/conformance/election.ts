@@ -181,7 +181,9 @@ export class Election {
    */
   #forgetHandled(): void {
     const { party } = this.#server;
-    this.#heard = this.#heard.filter(({ from, state, mayWait }) => mayWait || (from === party && state !== 'LOOKING'));
+    this.#heard = this.#heard.filter(
+      ({ from, state, mayWait }) => mayWait || (from === party && state !== 'LOOKING'),
+    );
   }
 
   #answers(to: Party): void {

@@ -65,7 +65,7 @@ export class Process {
 
   /** Counts a comparison. The evidence shows the events of this process, and those that concern `other`. */
   expect(promise: PromiseName, isKept: boolean, violation: () => Violation, other?: Party | Scope): void {
-    this.#judges.get(promise)?.expect(isKept, () => [this.#scope(other), violation()]);
+    this.#judges.get(promise)?.expect(isKept, () => [this.#scope(other), { ...violation(), isOfStep: true }]);
   }
 
   fail(promise: PromiseName, violation: Violation, other?: Party | Scope): void {

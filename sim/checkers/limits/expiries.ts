@@ -84,7 +84,8 @@ export class Expiries extends CheckerPart {
       this.#trackerOf(party)?.mayTouch(sessionId, at);
     },
     serving: (party, _event, at) => {
-      if (this.#hasLocalSessions && !this.#leaders.has(party)) this.#learners.set(party, this.#newTracker(party));
+      if (this.#hasLocalSessions && !this.#leaders.has(party))
+        this.#learners.set(party, this.#newTracker(party));
       this.#trackerOf(party)?.onServing(at);
     },
     state: (party, { from }) => {
@@ -217,19 +218,16 @@ export class Expiries extends CheckerPart {
     const elapsed = this.#clocks.of(party).elapsed(now);
     const touched = tracker.lastTouch(sessionId, now);
     // SessionTrackerImpl.touchSession ignores a session that is closing, so its pings do not keep it alive.
-    this.expect(
-      tracker.closing.has(sessionId) || elapsed - touched >= fromMs(shortest) - this.#skew,
-      () => [
-        { sessions: [sessionId], parties: [party] },
-        rules.expiredEarly.with({
-          server: party,
-          sessionId,
-          timeOut: shortest,
-          touched,
-          ownClock: now === elapsed ? undefined : elapsed,
-        }),
-      ],
-    );
+    this.expect(tracker.closing.has(sessionId) || elapsed - touched >= fromMs(shortest) - this.#skew, () => [
+      { sessions: [sessionId], parties: [party] },
+      rules.expiredEarly.with({
+        server: party,
+        sessionId,
+        timeOut: shortest,
+        touched,
+        ownClock: now === elapsed ? undefined : elapsed,
+      }),
+    ]);
     this.#hasNotOutlived(party, tracker, sessionId, longest);
     if (this.#known.sessions.open.has(sessionId)) tracker.onExpired(sessionId, now);
   }

@@ -29,13 +29,15 @@ export const expiredLate = rule<OfSession & { server: Party; silence: Micros }>(
   ],
 );
 
-export const expiredSessionKept = rule<{ server: Party; sessionId: SessionId; expiredAt: Micros; later: SessionId }>(
-  'expired-session-kept',
-  ({ server, expiredAt, later, sessionId }, words) => [
-    `${words.who(server)} expired ${words.session(sessionId)} ${words.when(expiredAt)}, and has not proposed its end`,
-    `but it proposed the younger ${words.session(later)} ${words.when()}`,
-  ],
-);
+export const expiredSessionKept = rule<{
+  server: Party;
+  sessionId: SessionId;
+  expiredAt: Micros;
+  later: SessionId;
+}>('expired-session-kept', ({ server, expiredAt, later, sessionId }, words) => [
+  `${words.who(server)} expired ${words.session(sessionId)} ${words.when(expiredAt)}, and has not proposed its end`,
+  `but it proposed the younger ${words.session(later)} ${words.when()}`,
+]);
 
 export const falseExpiry = rule<OfSession & { client: Party; heardAt: Micros }>(
   'false-expiry',
@@ -52,4 +54,3 @@ export const silenceNotReported = rule<{ client: Party; silence: Micros }>(
     `but it had heard nothing from its server for ${roundedMs(silence)}, which is more than two thirds of its timeout`,
   ],
 );
-

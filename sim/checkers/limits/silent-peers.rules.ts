@@ -18,4 +18,3 @@ export const servesWithoutQuorum = rule<{ server: Party }>(
     'but it had heard from no quorum for more than syncLimit',
   ],
 );
-

@@ -29,43 +29,43 @@ interface Contacts {
  */
 export class SilentPeers extends CheckerPart {
   readonly handlers: EventHandlers = {
-      delivered: (party, { from, packet }, at) => {
-        if (!isServer(party) || !isServer(from) || packet.type === 'notification') return;
-        const contacts = this.#contacts.get(party);
-        if (contacts === undefined) return;
-        const heardAt = this.#clocks.of(party).elapsed(at);
-        if (packet.type === 'UPTODATE') contacts.leader = from;
-        if ('txn' in packet) contacts.received = packet.txn.zxid;
-        if (from === contacts.leader) contacts.heardAt = heardAt;
-        else if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
-          contacts.learners.set(from, { heardAt, isSynchronized: false });
-        else {
-          const learner = contacts.learners.get(from);
-          if (learner === undefined) return;
-          learner.heardAt = heardAt;
-          learner.isSynchronized ||= packet.type === 'PING';
-        }
-      },
-      elected: (party) =>
-        void this.#contacts.set(party, {
-          servingSince: undefined,
-          leader: undefined,
-          heardAt: 0,
-          received: NO_TXNS,
-          learners: new Map(),
-        }),
-      serving: (party, { lastZxid }, at) => {
-        const contacts = this.#contacts.get(party);
-        if (contacts === undefined) return;
-        contacts.servingSince = this.#clocks.of(party).elapsed(at);
-        if (lastZxid > contacts.received) contacts.received = lastZxid;
-      },
-      proposed: (party, { txn }) => {
-        if (sizeOfTxn(txn) > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
-      },
-      stoppedServing: (party) => this.#onEnd(party),
-      crashed: (party) => this.#onEnd(party),
-      exited: (party) => this.#onEnd(party),
+    delivered: (party, { from, packet }, at) => {
+      if (!isServer(party) || !isServer(from) || packet.type === 'notification') return;
+      const contacts = this.#contacts.get(party);
+      if (contacts === undefined) return;
+      const heardAt = this.#clocks.of(party).elapsed(at);
+      if (packet.type === 'UPTODATE') contacts.leader = from;
+      if ('txn' in packet) contacts.received = packet.txn.zxid;
+      if (from === contacts.leader) contacts.heardAt = heardAt;
+      else if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
+        contacts.learners.set(from, { heardAt, isSynchronized: false });
+      else {
+        const learner = contacts.learners.get(from);
+        if (learner === undefined) return;
+        learner.heardAt = heardAt;
+        learner.isSynchronized ||= packet.type === 'PING';
+      }
+    },
+    elected: (party) =>
+      void this.#contacts.set(party, {
+        servingSince: undefined,
+        leader: undefined,
+        heardAt: 0,
+        received: NO_TXNS,
+        learners: new Map(),
+      }),
+    serving: (party, { lastZxid }, at) => {
+      const contacts = this.#contacts.get(party);
+      if (contacts === undefined) return;
+      contacts.servingSince = this.#clocks.of(party).elapsed(at);
+      if (lastZxid > contacts.received) contacts.received = lastZxid;
+    },
+    proposed: (party, { txn }) => {
+      if (sizeOfTxn(txn) > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
+    },
+    stoppedServing: (party) => this.#onEnd(party),
+    crashed: (party) => this.#onEnd(party),
+    exited: (party) => this.#onEnd(party),
   };
   readonly #contacts = new Map<Party, Contacts>();
   /** The last large txn of each leader. A learner also hears the parts of its packet, which the trace does not show. */
@@ -87,7 +87,8 @@ export class SilentPeers extends CheckerPart {
     this.#contacts.delete(party);
     if (contacts?.servingSince === undefined) return;
     if (contacts.leader === undefined) this.#hasQuorum(party, contacts, contacts.servingSince);
-    else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received) this.#hasLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
+    else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received)
+      this.#hasLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
   }
 
   #hasLeader(party: Party, heardAt: Micros): void {

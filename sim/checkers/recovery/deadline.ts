@@ -10,7 +10,8 @@ export const FINALIZE_WAIT = fromMs(200);
  * The shortest time for which a server waits for others: from one heartbeat to the next (Leader.lead), or for a better
  * vote. A shorter delay makes no timeout ring.
  */
-export const shortestWait = ({ ensemble }: RunPlan): Micros => Math.min(fromMs(ensemble.tickTime / 2), FINALIZE_WAIT);
+export const shortestWait = ({ ensemble }: RunPlan): Micros =>
+  Math.min(fromMs(ensemble.tickTime / 2), FINALIZE_WAIT);
 
 interface Account {
   /** How many pieces of this work are owed. */

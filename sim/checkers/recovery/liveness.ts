@@ -100,9 +100,10 @@ export class Liveness extends PromiseChecker {
       );
     else if (!isQuorum) this.pass();
     if (!isQuorum) return;
-    const wasLive = (this.#writtenAt ?? Infinity) <= (notJudged?.at ?? Infinity) && hasLeader(servers);
+    const wasLive = (this.#writtenAt ?? Infinity) <= (notJudged?.at ?? at) && hasLeader(servers);
     if (wasLive) this.pass();
-    else if (notJudged !== undefined) this.undecided = rules.notJudgedText('no write completed', notJudged, settlingBegan);
+    else if (notJudged !== undefined)
+      this.undecided = rules.notJudgedText('no write completed', notJudged, settlingBegan);
     else this.#failWithoutService({ settlingBegan, at, available, servers, votes: this.#votes });
   }
 

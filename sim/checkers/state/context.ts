@@ -20,7 +20,7 @@ import { Horizon } from './horizon.ts';
 import { LostWrites } from './lost-writes.ts';
 import { permits } from './model/acl-rules.ts';
 import { ReferenceModel } from './model/reference-tree.ts';
-import { Applications } from '../user-code/applications.ts';
+import { Applications } from './applications.ts';
 import { Quorums } from './quorums.ts';
 import { ServerStates } from './server-states.ts';
 import { QuotaDecisions } from './model/quota-rules.ts';

@@ -2,7 +2,7 @@ import { sequenceOf } from '../../../protocol/database/path.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import type { EventHandlers } from '../checker.ts';
 import { note } from '../rule.ts';
-import { type Application, lockPathOf } from './application.ts';
+import { type Application, lockPathOf } from '../state/application.ts';
 import { type Hang, Suspicions, withoutWatch } from './suspicions.ts';
 import { CodeChecker, mayWaitAdvice, waitingClients } from './waits.ts';
 

@@ -3,7 +3,7 @@ import { isSequential } from '../../../protocol/database/path.ts';
 import { clockTime, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule, withoutValues } from '../rule.ts';
-import type { EndedWatch } from './application.ts';
+import type { EndedWatch } from '../state/application.ts';
 
 // ------------------------------------------------------------------------------------------------ mutual-exclusion
 

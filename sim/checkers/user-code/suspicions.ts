@@ -3,11 +3,11 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import type { Violation } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
 import { CHILD_WATCH_CHANGES, DATA_WATCH_CHANGES } from '../state/model/node-history.ts';
-import { type Application, type EndedWatch, lockPathOf } from './application.ts';
+import { type Application, type EndedWatch, lockPathOf } from '../state/application.ts';
 import {
   deletedBeforeWatch,
   forgottenZnode,

@@ -4,11 +4,11 @@ import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
-import type { CheckerContext } from '../context.ts';
+import type { CheckerContext } from '../state/context.ts';
 import { note, type Note, type Violation, violationLines } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
 import { wordsFor } from '../words.ts';
-import { type Application, lockPathOf, type Watch } from './application.ts';
+import { type Application, lockPathOf, type Watch } from '../state/application.ts';
 import { type Hang, Suspicions } from './suspicions.ts';
 
 interface Wait extends Pick<WaitingClient, 'for' | 'endedBy'> {

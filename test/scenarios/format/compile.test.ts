@@ -37,7 +37,7 @@ describe('a minimal scenario', () => {
       timeline: [],
       expectations: [],
       durationMs: 20_000,
-      settlingMs: 120_000,
+      settlingMs: 210_600,
     });
   });
 });

@@ -16,6 +16,18 @@ describe('the event queue', () => {
     expect(ran.join('')).toBe('abcdef');
   });
 
+  it('makes work fast without letting it overtake work that is owed already, and leaves timers alone', () => {
+    const queue = new EventQueue();
+    const ran: string[] = [];
+    const note = (name: string) => (): void => void ran.push(`${name} at ${queue.now}`);
+    queue.scheduleWork('disk', 100, note('old'));
+    queue.hurry(5);
+    queue.scheduleWork('disk', 900, note('new'));
+    queue.schedule(900, () => queue.scheduleWork('thread', 2000, note('later')));
+    drain(queue);
+    expect(ran).toEqual(['old at 100', 'new at 105', 'later at 905']);
+  });
+
   it('sets its clock to the time of each entry and counts the entries', () => {
     const queue = new EventQueue();
     const seen: number[] = [];

@@ -9,6 +9,8 @@ import { randomFor, type RandomSource } from '../../../scenarios/fuzz/generator/
 type Mapping = Readonly<Record<string, unknown>>;
 
 const SECOND = 1000;
+/** One fault in five may be longer than this. Long faults are most of what a campaign costs. */
+const USUAL_FAULT_MS = 180 * SECOND;
 const LONGEST_FAULT_MS = 1800 * SECOND;
 const ms = (value: number): string => `${value}ms`;
 const names = (prefix: string, count: number): readonly string[] =>
@@ -55,7 +57,11 @@ function drawSettings(random: RandomSource): Mapping {
     ...sometimes({ forceSync: false }),
     ...sometimes({ maxNotificationInterval: random.oneOf(['2s', '10s']) }),
     ...sometimes({ cnxTimeout: random.oneOf(['1s', '20s']) }),
-    ...sometimes({ localSessionsEnabled: true, localSessionsUpgradingEnabled: true, readOnlyModeEnabled: random.chance(0.5) }),
+    ...sometimes({
+      localSessionsEnabled: true,
+      localSessionsUpgradingEnabled: true,
+      readOnlyModeEnabled: random.chance(0.5),
+    }),
     ...sometimes({ reconfigEnabled: true, standaloneEnabled: false }),
   };
 }
@@ -108,18 +114,29 @@ function drawTimeline(cast: Cast): { readonly timeline: readonly Mapping[]; read
   const timeline: Mapping[] = [];
   let [atMs, endMs] = [random.ms(3 * SECOND, 30 * SECOND), 0];
   for (let left = random.int(1, 4); left > 0; left--) {
-    const forMs = random.ms(500, LONGEST_FAULT_MS);
+    const forMs = random.ms(500, random.chance(0.2) ? LONGEST_FAULT_MS : USUAL_FAULT_MS);
     timeline.push({ at: ms(atMs), ...random.oneOf(FAULTS)(cast, ms(forMs)) });
     endMs = Math.max(endMs, atMs + forMs);
     atMs += random.ms(100, 2 * forMs);
   }
   const lastMs = Math.max(...timeline.map(({ at }) => Number.parseInt(String(at), 10)));
-  const durationMs = random.chance(0.5) ? endMs + random.ms(100, 300 * SECOND) : random.int(lastMs + 1, endMs);
+  const durationMs = random.chance(0.5)
+    ? endMs + random.ms(100, USUAL_FAULT_MS)
+    : random.int(lastMs + 1, endMs);
   return { timeline, durationMs };
 }
 
 const some = ({ random }: Cast): string =>
-  random.oneOf(['leader', 'leader', 'any follower', 'any server', 'followers', 'majority', 'minority', 'all']);
+  random.oneOf([
+    'leader',
+    'leader',
+    'any follower',
+    'any server',
+    'followers',
+    'majority',
+    'minority',
+    'all',
+  ]);
 const anybody = (cast: Cast): string =>
   cast.clients.length > 0 && cast.random.chance(0.3) ? 'any client' : some(cast);
 const seconds = ({ random }: Cast): string => ms(random.ms(50, 20 * SECOND));
@@ -130,7 +147,11 @@ const FAULTS: readonly ((cast: Cast, length: string) => Mapping)[] = [
   ({ random }) => ({ crash: 'minority', power: random.oneOf(['kept', 'lost']), forGood: true }),
   (cast, length) => ({ pause: anybody(cast), for: length }),
   (cast, length) => ({ isolate: anybody(cast), for: length }),
-  ({ random }, length) => ({ partition: [['minority with leader'], 'rest'], oneWay: random.chance(0.3), for: length }),
+  ({ random }, length) => ({
+    partition: [['minority with leader'], 'rest'],
+    oneWay: random.chance(0.3),
+    for: length,
+  }),
   (_cast, length) => ({ isolate: 'all', for: length }),
   (_cast, length) => ({ bridge: 'any server', for: length }),
   (cast, length) => ({ clog: some(cast), for: length }),
@@ -138,10 +159,15 @@ const FAULTS: readonly ((cast: Cast, length: string) => Mapping)[] = [
   (cast, length) => ({ link: [some(cast), 'all'], latency: seconds(cast), for: length }),
   (cast, length) => ({ link: [some(cast), 'all'], loss: `${cast.random.int(5, 80)}%`, for: length }),
   (cast, length) => ({ disconnect: [some(cast), 'all'], told: 'nobody', for: length }),
-  (cast, length) => ({ refuse: some(cast), port: cast.random.oneOf(['election', 'quorum', 'client']), for: length }),
+  (cast, length) => ({
+    refuse: some(cast),
+    port: cast.random.oneOf(['election', 'quorum', 'client']),
+    for: length,
+  }),
   (cast, length) => ({ slowCpu: some(cast), stage: seconds(cast), for: length }),
   (cast, length) => ({ slowDisk: some(cast), fsync: seconds(cast), for: length }),
   (cast, length) => ({ stallDisk: some(cast), for: length }),
-  (cast, length) => ({ fullDisk: some(cast), for: length }),
+  // A server with a full disk joins and leaves without a pause, which costs thousands of events in each second.
+  (cast) => ({ fullDisk: some(cast), for: seconds(cast) }),
   (cast) => ({ clock: some(cast), step: `${cast.random.oneOf(['', '-'])}${cast.random.int(1, 3600)}s` }),
 ];

@@ -37,7 +37,8 @@ function randomRun(seed: number): Drawn {
 function operatorFile(seed: number): Drawn {
   const text = drawFile(seed);
   const loaded = loadText(`drawn-${seed}.yaml`, text);
-  if (!loaded.ok) throw new Error(`the file is refused: ${loaded.problems.map(({ message }) => message).join('; ')}`);
+  if (!loaded.ok)
+    throw new Error(`the file is refused: ${loaded.problems.map(({ message }) => message).join('; ')}`);
   return { plan: loaded.plan, text: () => text };
 }
 

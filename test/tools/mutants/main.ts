@@ -48,6 +48,7 @@ const command = new Command('npm run tool -- mutants')
   .option('--seconds <n>', 'the CPU time for each mutant', wholeNumber(1), 60)
   .option('--seed <text>', 'of the campaign', seed, '1')
   .addOption(new Option('--profile <name>', 'what is generated').choices(PROFILES).default('default'))
+  .option('--no-steps', 'without step rules, as in the campaigns of users')
   .option('--jobs <n>', 'how many mutants at a time', wholeNumber(1), availableParallelism())
   .option('--run-seconds <n>', 'the real time after which a run counts as hung', wholeNumber(1), 60)
   .option('--only <n>', 'print the evidence of the run with this number, from 0', wholeNumber(0))
@@ -124,7 +125,7 @@ async function tryAll(copy: string, mutants: readonly Mutant[]): Promise<MutantR
 }
 
 async function measure(copy: string, mutants: readonly Mutant[]): Promise<ExitStatus> {
-  const campaign = `profile ${options.profile}, seed ${printable(options.seed)}`;
+  const campaign = `profile ${options.profile}, seed ${printable(options.seed)}${options.steps ? '' : ', without step rules'}`;
   print(
     style.palette.strong(
       `${counted(mutants.length, 'mutant')}, ${options.seconds} s of CPU time each, ${campaign}`,

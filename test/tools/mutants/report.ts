@@ -41,8 +41,8 @@ export const meetsGoal = (score: Score, goal: number): boolean => 100 * score.fo
 
 const secondsText = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
-/** Wide enough for the name of a promise, and for the number of a run. */
-const WHAT_WIDTH = 23;
+/** Wide enough for the id of a rule, and for the number of a run. */
+const WHAT_WIDTH = 31;
 const INDEX_WIDTH = 4;
 
 /** The line for a mutant whose trial has ended. `nameWidth` is the width of the longest name. */

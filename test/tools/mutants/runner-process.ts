@@ -1,6 +1,6 @@
 /** The process that makes runs, in the normal build or in the copy with the mutants. It answers one job at a time. */
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
-import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { PROFILE, withSteps } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
 import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/search/strategies.ts';
@@ -24,14 +24,15 @@ const threw = (message: string): Outcome => ({
 });
 
 function outcomeOf({ index, wants, ...campaign }: RunnerMessage): Outcome {
-  const { draft, seed } = drawRunSpec(PROFILE[campaign.profile], DEFAULT_STRATEGY, campaign.seed, index);
+  const profile = campaign.steps ? withSteps(PROFILE[campaign.profile]) : PROFILE[campaign.profile];
+  const { draft, seed } = drawRunSpec(profile, DEFAULT_STRATEGY, campaign.seed, index);
   const plan = planOf(draft, seed);
   // The outcome of a campaign's run has no fingerprint.
   if (wants === 'fingerprint')
     return { failures: [], fingerprint: runSimulation(plan, seed, { slices: false }).fingerprint };
   const { broken, error } = runOne(index, seed, plan);
   if (error !== undefined) return threw(error);
-  return { failures: broken.map(({ promise, evidence }) => ({ what: promise, evidence })) };
+  return { failures: broken.map(({ promise, rule = promise, evidence }) => ({ what: rule, evidence })) };
 }
 
 /** The generator uses parts of protocol/ too, so a mutant may throw before the run has begun. */

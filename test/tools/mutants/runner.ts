@@ -7,6 +7,8 @@ import type { ProfileName } from '../../../scenarios/fuzz/generator/profiles.ts'
 export interface MutantCampaign {
   readonly profile: ProfileName;
   readonly seed: string;
+  /** Whether the runs have step rules. */
+  readonly steps: boolean;
   /** The real time after which a run counts as hung. */
   readonly runSeconds: number;
 }
@@ -20,7 +22,7 @@ export interface RunnerJob {
 }
 
 export interface RunFailure {
-  /** The name of a broken promise, or `threw`, `hung` or `out of memory`. */
+  /** The id of a violated rule, or `threw`, `hung` or `out of memory`. */
   readonly what: string;
   readonly evidence: readonly string[];
 }
@@ -49,7 +51,7 @@ export async function withRunner<Result>(
   use: (run: MutantRunner) => Promise<Result>,
 ): Promise<Result> {
   const entry = pathToFileURL(join(root, 'dist/test/tools/mutants/runner-process.js'));
-  const { profile, seed, runSeconds } = campaign;
+  const { profile, seed, steps, runSeconds } = campaign;
   let child: JobProcess<RunnerMessage> | undefined;
   // A process whose run hangs would not notice that the tool has ended.
   const kill = (): void => void child?.end();
@@ -58,7 +60,7 @@ export async function withRunner<Result>(
     return await use(async (job) => {
       const startedMs = performance.now();
       child ??= new JobProcess(entry, flags, HEAP_MB);
-      const reply = await child.reply<RunnerAnswer>({ ...job, profile, seed }, runSeconds * 1000);
+      const reply = await child.reply<RunnerAnswer>({ ...job, profile, seed, steps }, runSeconds * 1000);
       if ('result' in reply) return reply.result;
       await child.end();
       child = undefined;
@@ -72,7 +74,7 @@ export async function withRunner<Result>(
   }
 }
 
-export type RunnerMessage = RunnerJob & Pick<MutantCampaign, 'profile' | 'seed'>;
+export type RunnerMessage = RunnerJob & Pick<MutantCampaign, 'profile' | 'seed' | 'steps'>;
 
 /** Throws if the run is not to blame for the end of the process, because that must not count as a find. */
 function failureOfProcess({ kind, error }: ProcessError, { index }: RunnerJob): RunFailure {

@@ -263,7 +263,9 @@ export class ServerWaits {
 
   /** An ensemble is judged only if no packet took this long. So one that has not come by then was not sent. */
   #notSent(what: string, dueSince: Micros): string {
-    return this.#context.now - dueSince > shortestWait(this.#context.plan) ? `has not sent ${what}` : `${what} has not come yet`;
+    return this.#context.now - dueSince > shortestWait(this.#context.plan)
+      ? `has not sent ${what}`
+      : `${what} has not come yet`;
   }
 }
 

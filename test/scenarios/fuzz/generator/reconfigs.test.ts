@@ -18,7 +18,12 @@ import { brokenOnes, replaceMethod, type Removal } from '../../../support/sim/pl
 import { memoryFiles } from '../../../support/scenarios/scenario-text.ts';
 
 const WITHOUT = { ...PROFILE.quick, reconfigs: 0 };
-const ALWAYS = { ...PROFILE.quick, reconfigs: 100, participants: [[1, 3]] as const };
+const ALWAYS = {
+  ...PROFILE.quick,
+  steps: 'judged' as const,
+  reconfigs: 100,
+  participants: [[1, 3]] as const,
+};
 const seeds = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `4/${i}`);
 
 const draftOf = (seed: string): RunDraft => drawDraft(ALWAYS, seed);

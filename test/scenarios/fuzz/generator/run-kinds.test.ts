@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 
 const plansOf = (changes: Partial<Profile>, count: number): readonly RunPlan[] =>
   Array.from({ length: count }, (_, i) =>
-    planOf(drawDraft({ ...PROFILE.default, ...changes }, `s/${i}`), `s/${i}`),
+    planOf(drawDraft({ ...PROFILE.default, steps: 'judged', ...changes }, `s/${i}`), `s/${i}`),
   );
 
 /** The events of runs that keep every promise. */

@@ -13,7 +13,7 @@ describe('A kind of run reaches the situation that it is for', () => {
     ['stutter', 'ZABSIM-2'],
     ['wanderer', 'ZABSIM-8'],
   ])('%s finds %s', (kind, release) => {
-    const profile = { ...PROFILE.quick, stories: { [kind]: 1 } };
+    const profile = { ...PROFILE.quick, steps: 'judged' as const, stories: { [kind]: 1 } };
     const promise = defined(libraryPlan(release).history, release).breaks;
     expect(
       firstFailure({ strategy: 'random', profile, seed: '1', runs: 300, release, promise }),

@@ -56,7 +56,7 @@ function judgeTwice(plan: RunPlan, seed: string) {
 describe('checkers that forget as early as they can have the same verdicts', () => {
   it.each(Array.from({ length: 100 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
     // Only the checkers of the run itself get the results of inspections.
-    const plan = { ...drawSwarm(seed).plan, inspections: undefined };
+    const plan = { ...drawSwarm(seed).plan, inspections: undefined, steps: 'judged' as const };
     const { promises, remembering, forgetting, moves } = judgeTwice(plan, seed);
     expect(moves).toBeGreaterThan(0);
     if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(remembering);

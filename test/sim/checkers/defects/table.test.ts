@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
@@ -64,14 +64,24 @@ function labelled(label: string, text: string): string {
   return [`**${label}:**`, '', ...text.split('\n').map((item) => wrapped(item, '  '))].join('\n');
 }
 
+const folderOf = (promise: string): string =>
+  defined(
+    ['promises', 'recovery', 'limits'].find((folder) => existsSync(`sim/checkers/${folder}/${promise}.ts`)),
+    `the checker of ${promise}`,
+  );
+
 const checkerSource = (promise: string): string =>
-  readFileSync(`sim/checkers/promises/${promise}.ts`, 'utf8');
+  readFileSync(`sim/checkers/${folderOf(promise)}/${promise}.ts`, 'utf8');
 
 const checkerTable = (): readonly string[] => [
   line(['', 'checker', 'rules']),
   line(['--:', '---', '---']),
   ...PROMISES.map((name, index) =>
-    line([String(index + 1), `[${name}](promises/${name}.ts)`, `[rules](rules/${name}.ts)`]),
+    line([
+      String(index + 1),
+      `[${name}](${folderOf(name)}/${name}.ts)`,
+      `[rules](${folderOf(name)}/${name}.rules.ts)`,
+    ]),
   ),
 ];
 

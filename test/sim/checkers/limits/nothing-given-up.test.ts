@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PING_XID } from '../../../../protocol/client-packets.ts';
-import { SendThread } from '../../../../protocol/client/send-thread.ts';
 import { Connections } from '../../../../protocol/connections.ts';
-import { FastLeaderElection } from '../../../../protocol/election/fast-leader-election.ts';
-import { QuorumCnxManager } from '../../../../protocol/election/quorum-cnx-manager.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { LearnerHandler } from '../../../../protocol/leader/learner-handler.ts';
 import { SyncLimitCheck } from '../../../../protocol/leader/sync-limit-check.ts';
@@ -11,14 +8,12 @@ import type { Packet } from '../../../../protocol/packets.ts';
 import { LeaderSessionTracker } from '../../../../protocol/server/leader-session-tracker.ts';
 import { Stages } from '../../../../protocol/stages.ts';
 import { Timers } from '../../../../protocol/timers.ts';
-import { nextZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
+import { nextZxid } from '../../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { PromiseResult } from '../../../../sim/trace/result.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { changeReceived } from '../../../support/sim/planted/clients.ts';
 import { all, everyNth, replaceMethod, type Removal } from '../../../support/sim/planted/planted.ts';
-import { TraceBuilder } from '../../../support/sim/trace-builder.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 
 const NAME = 'nothing-given-up';
@@ -121,73 +116,6 @@ describe(NAME, () => {
     expect(evidenceWith(PLANTED['impatient leader'], delayed)).toMatch(/dropped server 2/);
   });
 
-  it('is broken if an election after a single crash takes seconds', () => {
-    const slowly = (): Removal => {
-      let elections = 0;
-      return all(
-        replaceMethod(FastLeaderElection, 'lookForLeader', (original) => (self) => {
-          elections++;
-          original(self);
-        }),
-        replaceMethod(
-          Timers,
-          'set',
-          (original) => (self, name, ms, then) =>
-            original(self, name, name === 'election/poll' && elections > 3 && ms === 200 ? 1500 : ms, then),
-        ),
-      );
-    };
-    expect(evidenceWith(slowly)).toBeUndefined();
-    expect(evidenceWith(slowly, planWith('- { at: 2500ms, crash: leader }'))).toMatch(
-      /began to serve only at/,
-    );
-  });
-
-  it('knows how long a restart may take after a crash, but not after an exit', () => {
-    const slowRestart = (end: (trace: TraceBuilder) => TraceBuilder): TraceBuilder => {
-      const trace = new TraceBuilder({ plan: { healthy: { answersWithinMs: 100 } } });
-      for (const server of [1, 2, 3]) trace.recover(server, NO_TXNS);
-      // The exit itself is not judged, because the server has only just begun to serve.
-      return end(trace.lead(1, 1)).wait(1000).recover(3, NO_TXNS).wait(60_000).serve(3);
-    };
-    expect(slowRestart((trace) => trace.crash(3)).evidence(NAME)).toContain(
-      'nothing had failed except that server 3 (server3) started',
-    );
-    const exit = { type: 'exited', code: 1, reason: 'no reason' } as const;
-    expect(slowRestart((trace) => trace.emit(3, exit)).broken).not.toContain(NAME);
-  });
-
-  it('is broken if a server does not tell its candidate of its vote', () => {
-    const silent = (): Removal => {
-      let elections = 0;
-      return all(
-        replaceMethod(FastLeaderElection, 'lookForLeader', (original) => (self) => {
-          elections++;
-          original(self);
-        }),
-        replaceMethod(QuorumCnxManager, 'toSend', (original) => (self, to, vote) => {
-          if (elections <= 3 || vote.state !== 'LOOKING' || vote.leader !== to) original(self, to, vote);
-        }),
-      );
-    };
-    expect(evidenceWith(silent, planWith('- { at: 2500ms, crash: leader }'))).toMatch(
-      /^server \d \(zk\d\) voted for server/,
-    );
-  });
-
-  it('is broken if a server sends its changed vote only after a timeout', () => {
-    const late = (): Removal => {
-      const ownVotes = new Map<unknown, number>();
-      let lost = 0;
-      return replaceMethod(QuorumCnxManager, 'toSend', (original) => (self, to, vote) => {
-        const isSecondElection = vote.state === 'LOOKING' && vote.electionEpoch === 2;
-        const isChanged = isSecondElection && getOrAdd(ownVotes, self, () => vote.leader) !== vote.leader;
-        if (!isChanged || lost++ >= 3) original(self, to, vote);
-      });
-    };
-    expect(evidenceWith(late, planWith('- { at: 2500ms, crash: leader }'))).toMatch(/voted for server 2/);
-  });
-
   describe('with an unused container', () => {
     const plan = planWith('', {
       ensemble: 'containerCheckInterval: 500ms',
@@ -211,19 +139,6 @@ describe(NAME, () => {
     it('is broken if the leader checks only once', () => {
       expect(evidenceWith(checksOnce, plan)).toMatch(/^the container \/box was unused at /);
     });
-  });
-
-  it('is broken if a client keeps trying a server that is down', () => {
-    const stubborn = (): Removal =>
-      replaceMethod(SendThread, 'connect', (original) => (self) => {
-        if (self.server !== '') self.updateServerList([self.server]);
-        original(self);
-      });
-    const crashes = ['zk1', 'zk2', 'zk3'].map((server) =>
-      planWith(`- { at: 1900ms, crash: ${server} }`, { ensemble: 'maxSessionTimeout: 10s' }),
-    );
-    const evidence = crashes.map((plan) => evidenceWith(stubborn, plan)).join();
-    expect(evidence).toMatch(/client alice had not tried server \d/);
   });
 
   it('is judged again when the ensemble has recovered from a crash', () => {

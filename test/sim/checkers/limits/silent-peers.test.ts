@@ -36,8 +36,8 @@ describe('a learner that hears nothing from its leader', () => {
 
   it('may serve for syncLimit, and no longer', () => {
     expect(stop(heard().wait(10_000), FOLLOWER)).toBe('');
-    expect(stop(heard().wait(11_100), FOLLOWER)).toContain(
-      'it had heard nothing from its leader for 11101 ms',
+    expect(stop(heard().wait(10_100), FOLLOWER)).toContain(
+      'it had heard nothing from its leader for 10101 ms',
     );
   });
 
@@ -51,13 +51,20 @@ describe('a learner that hears nothing from its leader', () => {
     trace.propose({ ...setDataTxn('/a', 1), data: new Uint8Array(5000) });
     expect(stop(trace.wait(60_000), FOLLOWER)).toBe('');
   });
+
+  it('is judged again when the large txn has arrived', () => {
+    const trace = heard();
+    const txn = trace.propose({ ...setDataTxn('/a', 1), data: new Uint8Array(5000) });
+    trace.emit(FOLLOWER, from(LEADER, { type: 'PROPOSAL', txn }));
+    expect(stop(trace.wait(60_000), FOLLOWER)).toContain('it had heard nothing from its leader');
+  });
 });
 
 describe('a leader that hears nothing from its followers', () => {
   it('may serve for syncLimit and a tick, and no longer', () => {
     const heard = (): TraceBuilder => serving().wait(5000).emit(LEADER, from(FOLLOWER, PING));
     expect(stop(heard().wait(12_000), LEADER)).toBe('');
-    expect(stop(heard().wait(13_100), LEADER)).toContain('it had heard from no quorum');
+    expect(stop(heard().wait(12_100), LEADER)).toContain('it had heard from no quorum');
   });
 
   it('may serve for initLimit more while a follower synchronizes', () => {

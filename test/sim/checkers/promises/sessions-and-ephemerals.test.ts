@@ -221,11 +221,11 @@ describe(`${NAME} on the leader`, () => {
     expect(trace.emit(1, expired(ALICE_SESSION)).broken).toEqual([]);
   });
 
-  it('is broken when a silent session has not expired long after its timeout', () => {
-    const trace = setUp().wait(15_500).emit(1, stopped);
+  it('is broken when a silent session has not expired a tick after its timeout', () => {
+    const trace = setUp().wait(12_100).emit(1, stopped);
     expect(trace.broken).toEqual([NAME]);
     expect(trace.evidence(NAME)).toMatch(/^session 0x1 \(of alice\) \(timeout 10000 ms\) had not expired/);
-    expect(setUp().wait(14_900).emit(1, stopped).broken).toEqual([]);
+    expect(setUp().wait(11_900).emit(1, stopped).broken).toEqual([]);
   });
 
   it('is broken when a silent session has not expired at the end of the run', () => {

@@ -8,6 +8,8 @@ import * as linearizableWrites from '../../../../sim/checkers/promises/lineariza
 import * as liveness from '../../../../sim/checkers/recovery/liveness.rules.ts';
 import * as nothingCommittedLost from '../../../../sim/checkers/promises/nothing-committed-lost.rules.ts';
 import * as nothingGivenUp from '../../../../sim/checkers/limits/nothing-given-up.rules.ts';
+import * as sessionLimits from '../../../../sim/checkers/limits/sessions.rules.ts';
+import * as silentPeers from '../../../../sim/checkers/limits/silent-peers.rules.ts';
 import * as oneLeaderPerEpoch from '../../../../sim/checkers/promises/one-leader-per-epoch.rules.ts';
 import * as quorumCommits from '../../../../sim/checkers/promises/quorum-commits.rules.ts';
 import * as requestsAnswered from '../../../../sim/checkers/promises/requests-answered.rules.ts';
@@ -43,9 +45,9 @@ export const RULES_BY_PROMISE: ReadonlyMap<string, readonly Rule[]> = new Map(
     'one-leader-per-epoch': oneLeaderPerEpoch,
     'quorum-commits': quorumCommits,
     'requests-answered': requestsAnswered,
-    'servers-equal': serversEqual,
+    'servers-equal': { ...serversEqual, ...silentPeers },
     'session-reads': sessionReads,
-    'sessions-and-ephemerals': sessionsAndEphemerals,
+    'sessions-and-ephemerals': { ...sessionsAndEphemerals, ...sessionLimits },
     'synced-reads': syncedReads,
     watches,
   }).map(([promise, module]) => [promise, rulesIn(module)]),

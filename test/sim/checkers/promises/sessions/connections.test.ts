@@ -151,8 +151,8 @@ describe('a createSession', () => {
 
 describe('a session at a learner', () => {
   it('is not alive because the learner says so', () => {
-    expect(inSession().isReported(true, 14).leaderStops().evidence).toBe('');
-    expect(inSession().isReported(true, 17).leaderStops().evidence).toContain(
+    expect(inSession().isReported(true, 12).leaderStops().evidence).toBe('');
+    expect(inSession().isReported(true, 14).leaderStops().evidence).toContain(
       'no sign of life from its client',
     );
   });
@@ -176,10 +176,30 @@ describe('a session at a learner', () => {
     expect(alice.wait(6000).expires().evidence).toBe('');
   });
 
-  it('has not ended until the leader proposes that', () => {
-    const expired = (): Alice => inSession().wait(11_000).expires();
-    expect(expired().closed().wait(20_000).leaderStops().evidence).toBe('');
-    expect(expired().wait(20_000).leaderStops().evidence).toContain('had not expired');
+  describe('that has expired', () => {
+    const YOUNGER = sessionId('0x2');
+    const created = (alice: Alice): Alice => {
+      alice.trace.emit(FOLLOWER, { type: 'sessionStep', sessionId: YOUNGER, step: 'created' });
+      return alice;
+    };
+    const proposed = (alice: Alice): string => {
+      alice.trace.propose({ type: 'createSession', timeOut: 10_000 }, { sessionId: YOUNGER });
+      return alice.evidence;
+    };
+    const silent = (): Alice => inSession().wait(11_000);
+
+    it('may wait for its end for any time', () => {
+      expect(silent().expires().wait(3_600_000).leaderStops().evidence).toBe('');
+    });
+
+    it('ends before a session that is created afterwards', () => {
+      expect(proposed(created(silent().expires()).closed())).toBe('');
+      expect(proposed(created(silent().expires()))).toContain('has not proposed its end');
+    });
+
+    it('may end after a session that was created before', () => {
+      expect(proposed(created(silent()).expires())).toBe('');
+    });
   });
 
   it('gets no replies to its pings after its end', () => {

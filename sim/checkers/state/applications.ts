@@ -3,9 +3,9 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
-import { type ClientRecord, isConnected } from '../state/client-record.ts';
+import { type ClientRecord, isConnected } from './client-record.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
-import type { CommittedLog } from '../state/committed-log.ts';
+import type { CommittedLog } from './committed-log.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 import { Application } from './application.ts';
 

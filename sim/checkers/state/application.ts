@@ -7,7 +7,7 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf, WaitState } from '../../trace/trace-events.ts';
-import { isEphemeral, isSequential as createsSequential, parentOf } from '../state/model/argument-rules.ts';
+import { isEphemeral, isSequential as createsSequential, parentOf } from './model/argument-rules.ts';
 
 /** A request for a path, with its answer. */
 interface AnsweredRequest {
