@@ -10,6 +10,7 @@ import type { Channel, DiskWrite, ServerProcess, Stage } from './host.ts';
 import { type ConnectionId, NO_SESSION, type Sid } from './ids.ts';
 import type { Configuration } from './membership.ts';
 import type { Packet, ServerState, ZabState } from './packets.ts';
+import type { QuorumVerifier } from './quorum.ts';
 import type { QuorumPeerDetails, QuorumPeerView } from './quorum-peer-view.ts';
 import { ServerContext, UNEXPECTED_ERROR, type ServerInit } from './server-context.ts';
 import type { History } from './storage/history.ts';
@@ -57,6 +58,11 @@ export abstract class ServerMain implements ServerProcess {
   /** The voters that this server asks when it looks for a leader. */
   get voters(): readonly Sid[] {
     return [...this.context.membership.voters];
+  }
+
+  /** As a leader, this server needs a quorum of each: of its members, and of those that are proposed. */
+  get verifiers(): readonly QuorumVerifier[] {
+    return this.context.membership.verifiers;
   }
 
   /** The last committed configuration (QuorumPeer.getQuorumVerifier). */

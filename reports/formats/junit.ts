@@ -1,3 +1,5 @@
+import { absentServersText } from '../text/absent-servers-text.ts';
+import { splitBrainText } from '../text/split-brain-text.ts';
 import { checkHistoryLines, UNWRAPPED } from '../text/znode-history-text.ts';
 import { meaningTexts } from '../text/harm-text.ts';
 import { causeLines } from '../text/history/broken-by-text.ts';
@@ -16,6 +18,8 @@ import { LIVENESS } from '../text/verdict-text.ts';
 export function runSuite(result: RunResult, real?: RunRecord['real']): Suite {
   const { scenario, seed, version, fingerprint, release, wallMs } = result;
   const run = { result, ...(real && { real }) };
+  const splitBrain = splitBrainText(result)?.sentence;
+  const absentServers = absentServersText(result).join(' ');
   return {
     name:
       real === undefined
@@ -27,6 +31,8 @@ export function runSuite(result: RunResult, real?: RunRecord['real']): Suite {
       version,
       fingerprint,
       ...(release !== undefined && { release }),
+      ...(splitBrain !== undefined && { splitBrain }),
+      ...(absentServers !== '' && { absentServers }),
       ...(real && realProperties(real)),
     },
     cases: [

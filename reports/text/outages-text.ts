@@ -36,7 +36,12 @@ export function outagesText(plan: RunPlan, result: RunResult): string[] {
   const all = withReturns(outages);
   const ofEnsemble = all.filter(({ outage }) => outage.ensemble);
   const ends = new Set(ofEnsemble.map(({ outage }) => outage.toMs));
-  const ofWriters = all.map(({ outage }) => outage).filter((one) => !one.ensemble && !isOfReader(one));
+  // The result counts each client that cannot write at the end, so a reader's outage is told if no other one tells it.
+  const isOnlyOpen = ({ toMs, clients: [name = ''] }: Outage): boolean =>
+    toMs === undefined && !readOutages.some((one) => one.toMs === undefined && one.clients.includes(name));
+  const ofWriters = all
+    .map(({ outage }) => outage)
+    .filter((one) => !one.ensemble && (!isOfReader(one) || isOnlyOpen(one)));
   const ofReaders = withReturns(readOutages)
     .map(({ outage }) => outage)
     .filter(isOfReader);

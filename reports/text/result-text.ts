@@ -3,9 +3,11 @@ import { isPromise } from '../../sim/checkers/promise-names.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { HARMS, worstOf } from '../../sim/trace/harm.ts';
 import { isBroken, outcomeOfPromise, type RunResult } from '../../sim/trace/result.ts';
+import { neverBack, serverNames } from './absent-servers-text.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
 import { endedWithoutService } from './outages-text.ts';
+import { splitBrainText, stepText } from './split-brain-text.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 
 /** Many clients give up after so long. A shorter outage that has ended is no reason for a warning. */
@@ -20,7 +22,7 @@ export interface ResultText {
   readonly details: readonly string[];
 }
 
-/** A run has a tick only if it passes, and no client is worse off at its end. */
+/** A run has a tick only if it passes, and no client or server is worse off at its end. */
 export function resultText(result: RunResult, clients: number): ResultText {
   const { verdict, promises } = result;
   const worst = worstOf(promises.filter(({ harm }) => harm !== undefined));
@@ -28,8 +30,12 @@ export function resultText(result: RunResult, clients: number): ResultText {
   const troubles = troubleTexts(result, clients);
   const failures = failureTexts(result, troubles.length > 0);
   // A promise that has broken without harm matters less than what has happened to clients.
-  const sentences = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
-  const details = worst?.meaning === undefined ? intactTexts(result) : [worst.meaning];
+  const rest = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
+  // A split brain explains all that follows it.
+  const split = splitBrainText(result);
+  const sentences = split === undefined ? rest : [split.sentence, ...rest];
+  const meaning = split?.details ?? worst?.meaning;
+  const details = meaning === undefined ? intactTexts(result) : [meaning];
   if (sentences.length === 0)
     return { colour: 'good', headline: [KEPT, ...details].join(' '), worst: details[0] ?? '', details: [] };
   const isUndecided = verdict === 'failed' && result.expectations.every(({ met }) => met);
@@ -51,7 +57,8 @@ function longOutageTexts({ outages }: RunResult): string[] {
 }
 
 /** Why the run does not pass, or why it passes although a promise did not hold. */
-function failureTexts({ promises, expectations, harm }: RunResult, hadTrouble: boolean): string[] {
+function failureTexts(result: RunResult, hadTrouble: boolean): string[] {
+  const { promises, expectations, harm } = result;
   const harmless = hadTrouble ? ', with no further harm' : `, with ${HARMS.none}`;
   const broken = promises.filter(isBroken).map(({ name }) => name);
   const unknown = promises.filter((promise) => outcomeOfPromise(promise) === 'unknown');
@@ -63,12 +70,15 @@ function failureTexts({ promises, expectations, harm }: RunResult, hadTrouble: b
       "The clients' code",
       broken.filter((name) => !isPromise(name)),
     ),
-    ...(fault === undefined
-      ? []
-      : [`ZooKeeper does not promise to survive this fault: ${printable(fault)}.`]),
+    ...(fault === undefined ? [] : [notPromisedText(fault, result)]),
     ...(unknown.length === 0 ? [] : [`Zabsim could not decide ${counted(unknown.length, 'promise')}.`]),
     ...(missed === 0 ? [] : [`The run missed ${counted(missed, 'expectation')} of the scenario.`]),
   ];
+}
+
+function notPromisedText(fault: string, { splitBrains: [split] = [] }: RunResult): string {
+  const isNamed = split !== undefined && stepText(split) === fault;
+  return `ZooKeeper does not promise to survive ${isNamed ? 'that step' : `this fault: ${printable(fault)}`}.`;
 }
 
 function brokeTexts(who: string, names: readonly string[], harm = ''): string[] {
@@ -95,12 +105,13 @@ export const clientsAtALimit = ({ outages }: RunResult): number =>
     ),
   ).size;
 
-/** What has happened to clients, although ZooKeeper may have kept every promise. */
+/** What has happened to clients and servers, although ZooKeeper may have kept every promise. */
 function troubleTexts(result: RunResult, clients: number): string[] {
   const share = (count: number): string =>
     clients === 1 ? 'The client' : `${grouped(count)} of ${counted(Math.max(count, clients), 'client')}`;
   const [expired, unserved] = [clientsWithLostSession(result), clientsWithoutService(result)];
   const limited = clientsAtALimit(result);
+  const away = neverBack(result);
   const ending = (): string[] => {
     if (result.liveness.excuse !== undefined) return ['The ensemble cannot recover without an operator.'];
     if (endedWithoutService(result)) return ['The clients had no service at the end of the scenario.'];
@@ -111,6 +122,7 @@ function troubleTexts(result: RunResult, clients: number): string[] {
     ...longOutageTexts(result),
     ...(limited === 0 || unserved > 0 ? [] : [`${share(limited)} ran into a limit of ZooKeeper.`]),
     ...ending(),
+    ...(away.length === 0 ? [] : [`${serverNames(away)} did not come back before the scenario ended.`]),
     ...(result.promises.some(({ knownGap }) => knownGap !== undefined)
       ? ['A client saw something that ZooKeeper allows, but that many do not expect.']
       : []),

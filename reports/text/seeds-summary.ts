@@ -1,12 +1,14 @@
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
-import { isBroken, type PromiseResult } from '../../sim/trace/result.ts';
+import { isBroken, type RunResult, type PromiseResult } from '../../sim/trace/result.ts';
+import { absentServersText, neverBack } from './absent-servers-text.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
 import { countEach, SeedsFigures } from './seeds-figures.ts';
+import { splitBrainText } from './split-brain-text.ts';
 import {
   faultsWithoutTarget,
   idleRestarts,
@@ -23,6 +25,27 @@ const MAX_FAULTS = 3;
 /** The seeds of the failed runs, by the way in which they failed. */
 type Failures = Readonly<Record<'broken' | 'unknown' | 'failed', string[]>>;
 
+/** Counts the runs in which something happened, and keeps the words of the first one. */
+class Finding {
+  runs = 0;
+  #first: string | undefined;
+
+  add(seed: string, text: string | undefined): void {
+    if (text === undefined) return;
+    this.runs += 1;
+    this.#first ??= `seed ${printable(seed)}: ${text}`;
+  }
+
+  clauses(what: string): string[] {
+    return this.runs === 0 ? [] : [`${what} in ${counted(this.runs, 'run')}`];
+  }
+
+  text(): string[] {
+    if (this.#first === undefined) return [];
+    return [`In ${counted(this.runs, 'run')}, ${this.runs === 1 ? 'with' : 'such as'} ${this.#first}`];
+  }
+}
+
 /** Adds up the runs of one scenario with many seeds. */
 export class SeedsSummary {
   readonly #scenario: string;
@@ -34,6 +57,9 @@ export class SeedsSummary {
   readonly #harms = new Map<Meaning['harm'], Meaning & { runs: number; readonly seed: string }>();
   /** In how many runs each promise was broken, and how often each known defect was responsible. */
   readonly #broken = new Map<string, { runs: number; readonly defects: Map<string, number> }>();
+  readonly #splitBrains = new Finding();
+  readonly #absences = new Finding();
+  readonly #neverBack = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
   readonly #noTarget = new Map<string, number>();
@@ -75,7 +101,8 @@ export class SeedsSummary {
     countEach(this.#untriggered, untriggeredFaults(result, plan));
     this.#options = { config: result.config, release: result.release };
     this.#figures.add(result, plan.clients.length);
-    this.#addHarm(result.promises, result.seed);
+    this.#addHarm(result);
+    this.#addServers(result);
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     if (result.verdict === 'kept') return;
     const isUnknown =
@@ -83,10 +110,23 @@ export class SeedsSummary {
     this.#failures[isUnknown ? 'unknown' : result.verdict].push(result.seed);
   }
 
-  #addHarm(promises: readonly PromiseResult[], seed: string): void {
+  #addServers(result: RunResult): void {
+    const absences = absentServersText(result).join(' ');
+    this.#splitBrains.add(result.seed, splitBrainText(result)?.sentence);
+    if (absences !== '') this.#absences.add(result.seed, absences);
+    if (neverBack(result).length > 0) this.#neverBack.add(result.seed, absences);
+  }
+
+  #addHarm(result: RunResult): void {
+    const { promises, seed } = result;
     const { harm, meaning = '' } = worstOf(promises.filter((promise) => promise.harm !== undefined)) ?? {};
     if (harm === undefined) return;
-    const count = this.#harms.get(harm) ?? { harm, meaning, seed, runs: 0 };
+    const count = this.#harms.get(harm) ?? {
+      harm,
+      meaning: splitBrainText(result)?.details ?? meaning,
+      seed,
+      runs: 0,
+    };
     count.runs += 1;
     this.#harms.set(harm, count);
   }
@@ -107,10 +147,12 @@ export class SeedsSummary {
     const faults = this.#faults.size > MAX_FAULTS ? [] : [...this.#faults].map(printable);
     return [
       ...this.headline(style),
+      ...part('Leaders', this.#splitBrains.text(), bad),
       ...part('Harm', this.#harmTexts()),
       ...part('Failures', this.#failureTexts(), bad),
       ...part('Sessions', figures.sessionsText()),
       ...part('Outages', figures.outagesText()),
+      ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),
       ...part('Faults', faults),
@@ -122,15 +164,16 @@ export class SeedsSummary {
   /** It has a tick only if all runs passed, and no client was worse off at the end of any. */
   headline({ columns, palette }: TextStyle): string[] {
     const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
-    const troubles = this.#figures.troubles();
-    const isGood = this.#runs > 0 && harms.length === 0 && troubles.length === 0;
+    const splits = this.#splitBrains.clauses('a split brain');
+    const troubles = [...this.#figures.troubles(), ...this.#neverBack.clauses('a server did not come back')];
+    const isGood = this.#runs > 0 && splits.length + harms.length + troubles.length === 0;
     const ifPassed = isGood ? ([KEPT, palette.good] as const) : ([WARNING, palette.warning] as const);
     const [mark, colour] = this.failedRuns === 0 ? ifPassed : [BROKEN, palette.bad];
     const clauses =
       this.failedRuns === 0
         ? [...harms, ...troubles, this.#passedText()]
         : [this.#failedText(harms), ...troubles];
-    const sentence = `${mark} ${printable(this.#scenario)}: ${this.#amount()}: ${clauses.join('; ')}.`;
+    const sentence = `${mark} ${printable(this.#scenario)}: ${this.#amount()}: ${[...splits, ...clauses].join('; ')}.`;
     return wrap(sentence, columns).map((line) => palette.strong(colour(line)));
   }
 

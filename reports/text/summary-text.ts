@@ -1,6 +1,7 @@
 import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { outcomeOfPromise, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
+import { absentServersText } from './absent-servers-text.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
 import { brokenByLines } from './history/broken-by-text.ts';
@@ -42,6 +43,7 @@ export function summaryText({ plan, result }: RunRecord, style: TextStyle): stri
       ...wrapped(operationsText(result)),
       ...wrapped(loadText(plan, result)).map(palette.warning),
     ]),
+    ...part('Servers', wrapped(absentServersText(result)).map(palette.warning)),
     ...part('Observers', wrapped(observersText(result))),
     ...part('Faults', wrapped(faultsText(result, plan)).map(palette.warning)),
     ...part('Promises', wrap(promisesSummary(result), room)),

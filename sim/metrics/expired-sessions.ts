@@ -16,6 +16,8 @@ interface Session {
   timeoutMs: number;
   /** Undefined if no client has learned of the session, for example because it crashed too early. */
   client: Party | undefined;
+  /** The server to which its client has last connected. */
+  server: Party | undefined;
   /** Whether the session has a createSession txn, so that only another txn ends it. A local session has none. */
   isGlobal: boolean;
   /** The sections that the client's code has entered with this session, and not left when it ended or crashed. */
@@ -26,6 +28,10 @@ interface Session {
 }
 
 interface CloseSession {
+  readonly leader: Party;
+  readonly zxid: Zxid;
+  /** No later leader has been established, so the next one may have this txn. */
+  isOfNewestLeader: boolean;
   readonly session: Session;
   readonly why: EndReason;
   readonly ephemerals: readonly string[];
@@ -40,9 +46,12 @@ const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
  * Finds out which sessions expired during the fault phase, whether or not their clients learned of it. A session ends
  * when its closeSession is committed, and not when the leader decides to expire it: if the leader dies in between, the
  * next one gives the session its whole timeout again. A session also ends if its client considers it expired earlier.
+ *
+ * After a split brain, both sides have a copy of each session. Only that on the side of its client counts.
  */
 export class ExpiredSessions implements TraceSink {
   readonly #nameOf: PartyNames;
+  readonly #areApart: (one: Party, other: Party) => boolean;
   readonly #sessions = new Map<SessionId, Session>();
   /** The sessions that have ended, oldest first. */
   readonly #ended: Session[] = [];
@@ -50,12 +59,13 @@ export class ExpiredSessions implements TraceSink {
   readonly #lastOf = new Map<Party, Session>();
   /** The sessions that a leader has decided to expire because their clients were silent, with that leader. */
   readonly #silent = new Map<SessionId, Party>();
-  /** The closeSession txns that the leader has proposed and not committed. */
-  readonly #proposed = new Map<Zxid, CloseSession>();
+  /** The closeSession txns that leaders have proposed and not committed. */
+  readonly #proposed = new Set<CloseSession>();
   #epoch = 0;
   #isOver = false;
 
-  constructor(plan: RunPlan) {
+  constructor(plan: RunPlan, areApart: (one: Party, other: Party) => boolean = () => false) {
+    this.#areApart = areApart;
     this.#nameOf = partyNames(plan);
   }
 
@@ -79,11 +89,11 @@ export class ExpiredSessions implements TraceSink {
       case 'proposed':
         return this.#onProposed(party, event);
       case 'committed':
-        return this.#onCommitted(at, event.zxid);
+        return this.#onCommitted(at, party, event.zxid);
       case 'established':
-        return this.#onEstablished(at, event);
+        return this.#onEstablished(at, party, event);
       case 'sessionAttached':
-        this.#session(event.sessionId).timeoutMs = event.timeOut;
+        Object.assign(this.#session(event.sessionId), { timeoutMs: event.timeOut, server: party });
         return;
       case 'sessionExpired':
         return this.#onSessionExpired(at, party, this.#session(event.sessionId));
@@ -105,7 +115,7 @@ export class ExpiredSessions implements TraceSink {
   }
 
   #session(id: SessionId): Session {
-    const unknown = { client: undefined, end: undefined, closed: undefined };
+    const unknown = { client: undefined, server: undefined, end: undefined, closed: undefined };
     const add = (): Session => ({ id, timeoutMs: 0, isGlobal: false, sections: [], ...unknown });
     return getOrAdd(this.#sessions, id, add);
   }
@@ -117,39 +127,50 @@ export class ExpiredSessions implements TraceSink {
 
   // ---------------------------------------------------------------------------------------- what servers do
 
+  #hasOnlyCopy(leader: Party, { server }: Session): boolean {
+    return server !== undefined && this.#areApart(leader, server);
+  }
+
   #onSessionExpired(at: Micros, server: Party, session: Session): void {
+    if (this.#hasOnlyCopy(server, session)) return;
     if (session.isGlobal) this.#silent.set(session.id, server);
     else this.#end(at, session, 'silent');
   }
 
-  /** Proposals from an older epoch are ignored, because a leader that has been replaced commits nothing more. */
   #onProposed(leader: Party, { epoch, txn: { zxid, sessionId, cxid, body } }: EventOf<'proposed'>): void {
     if (body.type === 'createSession') this.#session(sessionId).isGlobal = true;
-    if (body.type !== 'closeSession' || epoch < this.#epoch) return;
+    if (body.type !== 'closeSession' || this.#hasOnlyCopy(leader, this.#session(sessionId))) return;
     // A txn with a cxid is the client's own request, because neither a leader nor a hijacker numbers its requests.
     const imposed = this.#silent.get(sessionId) === leader ? 'silent' : 'takenOver';
     const why = cxid === 0 ? imposed : 'closed';
-    this.#proposed.set(zxid, { session: this.#session(sessionId), why, ephemerals: body.paths });
+    const txn = { leader, zxid, session: this.#session(sessionId), why, ephemerals: body.paths } as const;
+    this.#proposed.add({ ...txn, isOfNewestLeader: epoch >= this.#epoch });
   }
 
-  #onCommitted(at: Micros, zxid: Zxid): void {
-    const txn = this.#proposed.get(zxid);
-    if (txn === undefined) return;
-    this.#proposed.delete(zxid);
-    this.#close(at, txn);
+  #onCommitted(at: Micros, leader: Party, zxid: Zxid): void {
+    for (const txn of this.#proposed) if (txn.leader === leader && txn.zxid === zxid) this.#close(at, txn);
   }
 
-  /** A proposal of the previous leader is committed now if the new leader has it, and is lost otherwise. */
-  #onEstablished(at: Micros, { epoch, lastZxid, standalone }: EventOf<'established'>): void {
+  /**
+   * A proposal of the previous leader is committed now if the new leader has it. Otherwise only the previous leader can
+   * still commit it, in a split brain.
+   */
+  #onEstablished(at: Micros, leader: Party, { epoch, lastZxid, standalone }: EventOf<'established'>): void {
     if (epoch < this.#epoch && !standalone) return;
     this.#epoch = epoch;
-    for (const [zxid, txn] of this.#proposed) if (zxid <= lastZxid) this.#close(at, txn);
-    this.#proposed.clear();
+    for (const txn of this.#proposed) {
+      if (this.#areApart(leader, txn.leader)) continue;
+      if (txn.isOfNewestLeader && txn.zxid <= lastZxid) this.#close(at, txn);
+      txn.isOfNewestLeader = false;
+      if (txn.leader === leader) this.#proposed.delete(txn);
+    }
     this.#silent.clear();
   }
 
   /** If the leader expires a session while its client closes it, there are two txns. The second one changes nothing. */
-  #close(at: Micros, { session, why, ephemerals }: CloseSession): void {
+  #close(at: Micros, txn: CloseSession): void {
+    const { session, why, ephemerals } = txn;
+    this.#proposed.delete(txn);
     if (session.closed !== undefined) return;
     session.closed = { closedAtMs: toMs(at), ephemerals };
     if (session.end?.why === 'refused') session.end.why = why;

@@ -9,6 +9,7 @@ import { byLikelihood, Suspects } from './causes/suspects.ts';
 import { type Interruption, interruptionsOf, Obstacles, outsideOf, type Part } from './obstacles.ts';
 import { withCausesOfReturns } from './returns.ts';
 import { type ClientService, type ObservedCluster, ServiceState } from './service-state.ts';
+import { SplitBrains } from './split-brains.ts';
 
 /** A shorter interruption is no outage, because a request that is sent during it only takes a little longer. */
 const MIN_OUTAGE: Micros = fromMs(100);
@@ -35,6 +36,8 @@ const SUSPECTS_INTERVAL: Micros = fromMs(500);
  * have been served. It does not matter whether any request was sent.
  */
 export class Outages implements TraceSink {
+  /** The same samples show these. They go on in settling, because a server that starts only then may begin one. */
+  readonly splitBrains = new SplitBrains();
   readonly #cluster: ObservedCluster;
   readonly #state: ServiceState;
   readonly #suspects: Suspects;
@@ -73,13 +76,14 @@ export class Outages implements TraceSink {
   beforeTimePasses(next: Micros): void {
     if (next < this.#sampleAt) return;
     const { now } = this.#cluster.queue;
-    if (next === now || this.#endedAt !== undefined) return;
+    if (next === now) return;
     this.#sampleAt = now + SAMPLE_INTERVAL;
-    this.#sample(now);
+    this.#state.update();
+    this.splitBrains.set(now, this.#state.sides);
+    if (this.#endedAt === undefined) this.#sample(now);
   }
 
   #sample(now: Micros): void {
-    this.#state.update();
     const { fsyncMs = 0 } = this.#state;
     if (this.#fsyncs.at(-1)?.ms !== fsyncMs) this.#fsyncs.push({ from: now, ms: fsyncMs });
     const { clients, changes } = this.#suspects;

@@ -21,6 +21,20 @@ export interface ObservedCluster {
 /** A server whose process runs. */
 type Running = Server & { readonly peer: ObservedPeer };
 
+/** A leader that can commit writes, and the servers that serve with it. Only a split brain has several sides. */
+export interface Side {
+  readonly leader: Running;
+  readonly learners: readonly Running[];
+  /** The leader and the followers that log its proposals. */
+  readonly logging: readonly Running[];
+}
+
+/** Whether these servers are a quorum of the members that this leader knows. Other servers may know other members. */
+export function isQuorumOf({ peer }: Running, servers: readonly Server[]): boolean {
+  const sids = new Set(servers.map(({ sid }) => sid));
+  return peer.verifiers.every((verifier) => verifier.containsQuorum(sids));
+}
+
 /** Why a client cannot write, and why it cannot read. Undefined means that it can. */
 export interface ClientService {
   readonly writes: Obstacle | undefined;
@@ -43,10 +57,7 @@ export class ServiceState {
   /** Whether the plan has only a standalone server. */
   readonly #isAlone: boolean;
   readonly #serverAt: ReadonlyMap<string, Server>;
-  /** The leader that can commit writes. */
-  #leader: Running | undefined;
-  /** The voters that log the leader's proposals. */
-  #logging: readonly Running[] = [];
+  sides: readonly Side[] = [];
   /** Why no write can be committed. */
   writes: Obstacle | undefined;
   /** Why no server answers reads. */
@@ -64,24 +75,17 @@ export class ServiceState {
   update(): void {
     const running = this.#processes.servers.filter(isRunning);
     const leaders = running.filter((server) => isLeading(server) && server.peer.isServing);
-    this.#leader = undefined;
-    this.#logging = [];
-    for (const leader of leaders) {
-      const logging = this.#members(leader, running).filter(canLog);
-      if (this.#processes.isQuorum(logging)) [this.#leader, this.#logging] = [leader, logging];
-    }
-    this.writes = this.#leader === undefined ? this.#whyNoWrites(leaders, running) : undefined;
+    const all = leaders.map((leader) => this.#sideOf(leader, running));
+    this.sides = all.filter(({ leader, logging }) => isQuorumOf(leader, logging));
+    this.writes = this.sides.length === 0 ? this.#whyNoWrites(all, running) : undefined;
     this.reads = running.some((server) => server.peer.isServing && !isBlocked(server))
       ? undefined
       : this.writes;
   }
 
-  /** How long an fsync typically takes on the fastest disks that are a quorum. Undefined if nothing can be written. */
+  /** How long an fsync typically takes for a quorum, on the slowest side. Undefined if nothing can be written. */
   get fsyncMs(): number | undefined {
-    const [first] = this.#logging;
-    if (this.#logging.every(({ disk }) => disk.fsyncMs === first?.disk.fsyncMs)) return first?.disk.fsyncMs;
-    const byTime = this.#logging.toSorted((a, b) => a.disk.fsyncMs - b.disk.fsyncMs);
-    return byTime.find((_, index) => this.#processes.isQuorum(byTime.slice(0, index + 1)))?.disk.fsyncMs;
+    return this.sides.length === 0 ? undefined : Math.max(...this.sides.map(fsyncMsOf));
   }
 
   /** Returns why the client cannot write or read, or undefined if it needs no service. It has seen that zxid. */
@@ -107,15 +111,9 @@ export class ServiceState {
 
   // ------------------------------------------------------------------------------------- the ensemble
 
-  /** The voters that get the leader's proposals, and whose acknowledgements reach it. */
-  #members(leader: Running, running: readonly Running[]): readonly Running[] {
-    return running.filter((server) => server === leader || this.#follows(server, leader));
-  }
-
-  #follows(server: Running, leader: Running): boolean {
-    return (
-      server.peer.serverState === 'FOLLOWING' && server.peer.isServing && this.#leaderOf(server) === leader
-    );
+  #sideOf(leader: Running, running: readonly Running[]): Side {
+    const learners = running.filter((server) => server.peer.isServing && this.#leaderOf(server) === leader);
+    return { leader, learners, logging: votersOf({ leader, learners }).filter(canLog) };
   }
 
   /** The leader that a learner is connected to, if both hear each other. */
@@ -131,11 +129,11 @@ export class ServiceState {
   }
 
   #isLinkedToLeader(server: Running): boolean {
-    return this.#leader !== undefined && (server === this.#leader || this.#leaderOf(server) === this.#leader);
+    return this.sides.some(({ leader, learners }) => server === leader || learners.includes(server));
   }
 
-  #whyNoWrites(leaders: readonly Running[], running: readonly Running[]): Obstacle {
-    if (leaders.some((leader) => this.#processes.isQuorum(this.#members(leader, running)))) return 'disk';
+  #whyNoWrites(sides: readonly Side[], running: readonly Running[]): Obstacle {
+    if (sides.some((side) => isQuorumOf(side.leader, votersOf(side)))) return 'disk';
     const able = running.filter((server) => this.#processes.isQuorum(this.#reachableFrom(server, running)));
     if (able.length === 0) return this.#isAlone ? 'serversDown' : 'noQuorum';
     const loaded = running.filter(({ isLoading }) => !isLoading);
@@ -192,6 +190,20 @@ export class ServiceState {
       ...(servers.every((server) => isBehind(server, zxidSeen)) && { isAhead: true as const }),
     };
   }
+}
+
+/** The voters that get the leader's proposals, and whose acknowledgements reach it. */
+const votersOf = ({ leader, learners }: Omit<Side, 'logging'>): readonly Running[] => [
+  leader,
+  ...learners.filter(({ peer }) => peer.serverState === 'FOLLOWING'),
+];
+
+/** How long an fsync typically takes on the fastest disks that are a quorum. */
+function fsyncMsOf({ leader, logging }: Side): number {
+  const { fsyncMs } = leader.disk;
+  if (logging.every(({ disk }) => disk.fsyncMs === fsyncMs)) return fsyncMs;
+  const byTime = logging.toSorted((a, b) => a.disk.fsyncMs - b.disk.fsyncMs);
+  return byTime.find((_, index) => isQuorumOf(leader, byTime.slice(0, index + 1)))?.disk.fsyncMs ?? fsyncMs;
 }
 
 /** The client is connected to a server that has just stopped serving. */

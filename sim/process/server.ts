@@ -55,6 +55,7 @@ export type ObservedPeer = Pick<
   | 'leaderConnection'
   | 'isFullFor'
   | 'voters'
+  | 'verifiers'
   | 'znode'
   | 'znodes'
 >;

@@ -29,6 +29,8 @@ interface Owed {
  * promised. Its flushed data counts towards quorums, so a real ensemble too could lose a committed txn or elect two
  * leaders in one epoch.
  *
+ * Also outside: a restart with members whose quorum does not overlap with another one. `MemberChanges` judges that.
+ *
  * Inside: everything else.
  * - A crash loses only what no fsync covered.
  * - A failing disk reports its errors.
@@ -97,7 +99,7 @@ export class FaultModel implements TraceSink {
         return this.#onTruncated(party, event.zxid);
       case 'started':
         this.#running.add(party);
-        this.#unbrokenAtStart.set(party, this.#unbroken);
+        this.#unbrokenAtStart.set(party, this.unbroken);
         return;
       case 'crashed':
       case 'exited':
@@ -157,11 +159,12 @@ export class FaultModel implements TraceSink {
       this.#leave(at, fault, this.#unbrokenAtStart.get(party));
   }
 
-  #leave(at: Micros, fault: string, promises = this.#unbroken): void {
+  #leave(at: Micros, fault: string, promises = this.unbroken): void {
     this.outside.push({ fault, atMs: toMs(at), promises });
   }
 
-  get #unbroken(): readonly string[] {
+  /** The promises that a fault would void now. */
+  get unbroken(): readonly string[] {
     return this.#checkers.filter(({ contradictions }) => contradictions.length === 0).map(({ name }) => name);
   }
 

@@ -6,6 +6,7 @@ import { CheckerSuite } from '../checkers/index.ts';
 import { wordedEvidence } from '../evidence/evidence-lines.ts';
 import { failureShape } from '../evidence/failure-shape.ts';
 import { FaultModel } from './fault-model.ts';
+import { MemberChanges } from './member-changes.ts';
 import { Random } from '../kernel/random.ts';
 import { type DrawListener, RecordingRandom } from '../kernel/recording-random.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
@@ -79,6 +80,7 @@ export class JudgedRun {
   readonly cluster: Cluster;
   readonly checkers: CheckerSuite | undefined;
   readonly model: FaultModel;
+  readonly memberChanges: MemberChanges;
   readonly settling: Settling;
   /** The checks of the end. They have their verdicts once the run is judged. */
   endChecks: RunPlan['endChecks'];
@@ -112,6 +114,7 @@ export class JudgedRun {
     this.checkers = options.checkers === false ? undefined : new CheckerSuite(plan, options.codeView);
     // The model sees each event after the checkers, so a promise that is broken at a fault counts as broken before it.
     this.model = new FaultModel(plan, this.checkers?.checkers ?? []);
+    this.memberChanges = new MemberChanges(this.cluster, this.model);
     this.settling = new Settling(this.cluster);
     if (this.checkers !== undefined) trace.addSink(this.checkers);
     this.checkers?.showTrees((party) => this.cluster.processes.serverOf(party)?.peer?.znodes);
@@ -121,6 +124,7 @@ export class JudgedRun {
     }
     trace.details = this.checkers?.details;
     if (FaultModel.concerns(plan)) trace.addSink(this.model);
+    if (MemberChanges.concerns(plan)) trace.addSink(this.memberChanges);
     for (const sink of options.sinks ?? []) trace.addSink(sink);
     this.cluster.start();
     this.cluster.queue.schedule(fromMs(plan.durationMs), () => this.settling.begin());

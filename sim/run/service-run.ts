@@ -38,7 +38,9 @@ export class ServiceRun {
   constructor({ plan, withheld, untilMs = Infinity, maxEvents = Infinity }: WhatIf, seed: string) {
     this.#untilMs = Math.min(untilMs, plan.durationMs);
     this.#maxEvents = maxEvents;
-    this.#sessions = new ExpiredSessions(plan);
+    this.#sessions = new ExpiredSessions(plan, (one, other) =>
+      this.#outages.splitBrains.areApart(one, other),
+    );
     this.#summary = new RunSummary(plan);
     this.#run = new JudgedRun(plan, seed, {
       sinks: [this.#sessions, this.#summary],

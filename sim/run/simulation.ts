@@ -10,6 +10,7 @@ import { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
 import { ExpectationWatcher } from './expectations/expectation-watcher.ts';
 import { serverAtEnd } from './expectations/final-expectations.ts';
+import { AbsentServers } from '../metrics/absent-servers.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
 import { type Excerpt, JudgedRun, type RunOptions } from './judged-run.ts';
 import { ObserverLags } from '../metrics/observer-lag.ts';
@@ -72,6 +73,7 @@ export class Simulation {
   readonly #outages: Outages;
   readonly #sessions: ExpiredSessions;
   readonly #observers: ObserverLags;
+  readonly #absent: AbsentServers;
   #result: RunResult | undefined = undefined;
 
   constructor(plan: RunPlan, seed: string, options: SimulationOptions = {}) {
@@ -81,7 +83,9 @@ export class Simulation {
     this.#places = options.places ?? (() => plan.places);
     this.#expectations = new ExpectationWatcher(plan);
     this.#summary = new RunSummary(plan);
-    this.#sessions = new ExpiredSessions(plan);
+    this.#sessions = new ExpiredSessions(plan, (one, other) =>
+      this.#outages.splitBrains.areApart(one, other),
+    );
     this.#observers = new ObserverLags(plan);
     const sinks = [
       this.#expectations,
@@ -94,6 +98,8 @@ export class Simulation {
     this.cluster = this.#run.cluster;
     this.#outages = new Outages(this.cluster);
     this.cluster.trace.addSink(this.#outages);
+    this.#absent = new AbsentServers(this.cluster);
+    this.cluster.trace.addSink(this.#absent);
   }
 
   /** Runs up to `events` more events. Returns the result when the run is over, and undefined before. */
@@ -192,6 +198,8 @@ export class Simulation {
       promises.every(({ unknown }) => unknown === undefined) && expectations.every(({ met }) => met);
     const waiting = this.#run.checkers?.waiting;
     const observerLag = this.#observers.finish(queue.now);
+    const splitBrains = this.#outages.splitBrains.all.map((split) => this.#run.memberChanges.withStep(split));
+    const absentServers = this.#absent.result;
     const { release, config } = this.#plan;
     return {
       scenario: this.#plan.name,
@@ -221,6 +229,8 @@ export class Simulation {
       latency: this.#latency,
       peaks: this.#summary.load.peaks,
       ...(observerLag.length > 0 && { observerLag }),
+      ...(splitBrains.length > 0 && { splitBrains }),
+      ...(absentServers.length > 0 && { absentServers }),
       faults: this.#summary.faults.map((fault, index) => ({
         ...fault,
         key: this.cluster.faults.injections[index]?.key,

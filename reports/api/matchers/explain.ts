@@ -11,6 +11,7 @@ import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
 import { typedLinesOf, withEvidence } from '../../../sim/evidence/evidence-lines.ts';
 import { printable } from '../../text/display-width.ts';
 import { plainEvidence } from '../../text/evidence-text.ts';
+import { splitBrainText } from '../../text/split-brain-text.ts';
 import { checkHistoryLines, UNWRAPPED } from '../../text/znode-history-text.ts';
 import { FORGOTTEN_AWAIT } from '../simulate.ts';
 import { reproduction, runningTest, type RunningTest } from './reproduction.ts';
@@ -39,7 +40,7 @@ export function explain(result: RunResult, { test, folder = '' }: ExplainOptions
     );
     return [
       'kept: no promise was broken, and no expectation was missed',
-      ...indented([...voided, ...gaps, ...waiting.map(waitingText)], 2),
+      ...indented([...splitBrainLines(result), ...voided, ...gaps, ...waiting.map(waitingText)], 2),
     ]
       .map(printable)
       .join('\n');
@@ -55,10 +56,16 @@ export function failureText(result: RunResult, test: RunningTest): string {
     .filter((promise) => !isKept(promise))
     .toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
   return [
+    ...splitBrainLines(result),
     ...missed.map(promiseText),
     ...(expectations.every(({ met }) => met) ? [] : [expectationsText(expectations)]),
     reproduction(result, test, missed.find(isBroken)?.name),
   ].join('\n');
+}
+
+function splitBrainLines(result: RunResult): readonly string[] {
+  const text = splitBrainText(result);
+  return text === undefined ? [] : [text.sentence];
 }
 
 /** A void promise does not fail a test, but one with an unknown outcome does. */

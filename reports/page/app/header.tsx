@@ -5,6 +5,7 @@ import { duration, sum } from '../../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { harmWords } from '../../text/harm-text.ts';
 import { resultText } from '../../text/result-text.ts';
+import { splitBrainText } from '../../text/split-brain-text.ts';
 import { isSameRun } from '../model/compared-runs.ts';
 import type { RunRequest } from '../run-request.ts';
 import { addressOf } from './address.ts';
@@ -180,6 +181,8 @@ function verdictOf(
   verdict: RunResult['verdict'],
 ): readonly [string, string] {
   const broken = run.evidence.length;
+  const split = splitBrainText(result);
+  if (split !== undefined) return ['harmed', `${verdict === 'kept' ? '!' : '✘'} ${split.title}`];
   const harm = result.harm === undefined ? '' : `: ${harmWords(result.harm)}`;
   if (broken > 0)
     return [verdict, `✘ ${broken === 1 ? 'A promise was' : `${broken} promises were`} broken${harm}`];

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { duration, listed } from '../../../sim/kernel/numbers.ts';
+import { absentServersText } from '../../text/absent-servers-text.ts';
 import { becauseText, PHASES, remedyText } from '../../text/cause-text.ts';
 import { type OutageWithReturns, returnsText, withReturns } from '../../text/outages-text.ts';
 import { expiredText } from '../../text/sessions-text.ts';
@@ -27,7 +28,7 @@ export function Outages({ page, run }: RunProps): JSX.Element | null {
           ? 'No session expired.'
           : `Expired sessions: ${expiredSessions.length}.`}
       </p>
-      {expiredText(expiredSessions).map((text) => (
+      {[...expiredText(expiredSessions), ...absentServersText(result)].map((text) => (
         <p>{text}</p>
       ))}
     </div>

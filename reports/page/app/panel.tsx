@@ -1,7 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { splitBrainText } from '../../text/split-brain-text.ts';
 import type { Lesson as Teaching } from '../model/tour.ts';
 import { Difference } from './compared-runs.tsx';
+import { TimeLink } from './links.tsx';
 import { MomentPanel } from './moment-panel.tsx';
 import { Outages } from './outages.tsx';
 import type { Tab } from './page-state.ts';
@@ -39,6 +41,7 @@ export function Panel({ page, run }: RunProps): JSX.Element {
           </button>
         ))}
       </div>
+      <SplitBrain page={page} run={run} />
       {lesson !== undefined && <Lesson page={page} lesson={lesson} />}
       {lesson === undefined && captions !== undefined && (
         <button class="captions" onClick={() => page.teach(captions)}>
@@ -49,6 +52,24 @@ export function Panel({ page, run }: RunProps): JSX.Element {
       {shown !== 'moment' && <Heard page={page} run={run} />}
       <Shown page={page} run={run} />
     </aside>
+  );
+}
+
+/** A split brain stands above every tab, because it explains what all of them show. */
+function SplitBrain({ page, run }: RunProps): JSX.Element | null {
+  const { result } = run.drawn.run;
+  const text = result && splitBrainText(result);
+  if (text === undefined) return null;
+  return (
+    <section class="split-brain">
+      <p>
+        <b>{text.sentence}</b>
+      </p>
+      <p>
+        {text.details} It began at{' '}
+        <TimeLink page={page} at={Math.round((result?.splitBrains?.[0]?.fromMs ?? 0) * 1000)} />.
+      </p>
+    </section>
   );
 }
 

@@ -46,15 +46,18 @@ interface Outcome {
   readonly holds: (run: Observation) => boolean;
 }
 
-/** The weightiest thing that happened: the promise in question, another promise, an expectation, or nothing bad. */
+/** The weightiest thing that happened: the promise in question, another promise, a split brain, an expectation, or nothing bad. */
 function outcomeOf({ plan, rounds }: Trial): Outcome {
   const results = rounds.map(({ observed }) => observed.result);
+  const isSplit = ({ result }: Observation): boolean => result.splitBrains !== undefined;
   const broken = results
     .flatMap(({ promises }) => promises.filter(isBroken))
     .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
     .map(({ name }) => name);
   const promise = broken.find((name) => name === askedPromise(plan)) ?? broken[0];
   if (promise !== undefined) return brokenOutcome(promise, rounds);
+  if (rounds.some(({ observed }) => isSplit(observed)))
+    return { text: 'there was a split brain', holds: isSplit };
   const missed = results.flatMap(({ expectations }) => expectations).find(({ met }) => !met)?.text;
   if (missed !== undefined)
     return {

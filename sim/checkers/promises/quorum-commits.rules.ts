@@ -74,11 +74,13 @@ export const tooFewAcks = rule<Decision & { acks: readonly Sid[]; voters: readon
   ({ establishes, voters }) => ({ newLeader: establishes !== undefined, reconfiguring: voters.length > 1 }),
 );
 
-export const tooFewDisks = rule<Decision & { positions: ReadonlyMap<Sid, Zxid> }>(
+export const tooFewDisks = rule<Decision & { positions: ReadonlyMap<Sid, Zxid>; hasOwnQuorum?: boolean }>(
   'too-few-disks',
   (facts, words) => [
     decided(facts, words),
-    `but no quorum had ${formatZxid(facts.zxid)} on disk; the durable histories ended at ${positionsText(facts.positions)}`,
+    facts.hasOwnQuorum === true
+      ? `but it was on the disks of a quorum only of its own members, not of the newer members ${setText([...facts.positions.keys()])}, whose durable histories ended at ${positionsText(facts.positions)}`
+      : `but no quorum had ${formatZxid(facts.zxid)} on disk; the durable histories ended at ${positionsText(facts.positions)}`,
   ],
   ({ establishes }) => ({ newLeader: establishes !== undefined }),
 );

@@ -127,8 +127,22 @@ export class QuorumCommits extends PromiseChecker {
   #isDurable(decision: rules.Decision, isEnough = true): void {
     this.expect(isEnough && this.context.isDurable(decision.zxid), () => [
       scopeOf(decision),
-      rules.tooFewDisks.with({ ...decision, positions: this.context.durablePositions() }),
+      rules.tooFewDisks.with({
+        ...decision,
+        positions: this.context.durablePositions(),
+        hasOwnQuorum: isEnough && this.#hasOwnQuorum(decision),
+      }),
     ]);
+  }
+
+  /** Whether the leader's own members have the history. They may differ from the newest ones. */
+  #hasOwnQuorum({ server, zxid }: rules.Decision): boolean {
+    const { quorums } = this.context;
+    return quorums.canCommit(
+      zxid,
+      quorums.votersKnownTo(server).filter(this.context.hasOnDisk(zxid)),
+      server,
+    );
   }
 }
 

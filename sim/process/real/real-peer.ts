@@ -6,6 +6,7 @@ import { NO_CANDIDATE, type Vote } from '../../../protocol/election/vote.ts';
 import { Reason } from '../../../protocol/reasons.ts';
 import type { ConnectionId, SessionId, Sid } from '../../../protocol/ids.ts';
 import { type ConfigurationFiles, initialConfiguration } from '../../../protocol/membership.ts';
+import { createVerifier, type QuorumVerifier } from '../../../protocol/quorum.ts';
 import type { Packet, ServerState, ZabState } from '../../../protocol/packets.ts';
 import type { QuorumPeerDetails, QuorumPeerView } from '../../../protocol/quorum-peer-view.ts';
 import { type DataAmount, NO_DATA, together } from '../../../protocol/storage/data-amount.ts';
@@ -95,6 +96,11 @@ export class RealPeer implements ObservedPeer {
   get voters(): readonly Sid[] {
     const { current, next = current } = this.#members;
     return [...new Set([...membersOf(current).voters, ...membersOf(next).voters])];
+  }
+
+  get verifiers(): readonly QuorumVerifier[] {
+    const { current, next } = this.#members;
+    return (next === undefined ? [current] : [current, next]).map(createVerifier);
   }
 
   isFullFor(host: string): boolean {

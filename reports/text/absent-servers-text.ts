@@ -1,0 +1,81 @@
+import { counted, cutList, dataSize, duration } from '../../sim/kernel/numbers.ts';
+import type { AbsentServer, RunResult } from '../../sim/trace/result.ts';
+import { printable } from './display-width.ts';
+
+/** How many servers are described. */
+const MAX_SERVERS = 3;
+
+/**
+ * The servers that were started again in vain, or that ZooKeeper has ended. The others are away because the scenario
+ * keeps them away, which is no reason for a warning.
+ */
+export const neverBack = ({ absentServers = [] }: RunResult): readonly AbsentServer[] =>
+  absentServers.filter(({ restarts, exit }) => restarts > 0 || exit !== undefined);
+
+export const serverNames = (servers: readonly Pick<AbsentServer, 'name'>[]): string =>
+  cutList(
+    servers.map(({ name }) => printable(name)),
+    MAX_SERVERS,
+  );
+
+/** Says since when each absent server did not serve, why, and what that meant for the quorum. */
+export function absentServersText(result: RunResult): string[] {
+  const { absentServers = [] } = result;
+  const servers = [...new Set([...neverBack(result), ...absentServers])];
+  const more = servers.slice(MAX_SERVERS);
+  const quorums = Object.entries(QUORUMS).flatMap(([quorum, sentence]) => {
+    const some = absentServers.filter((one) => one.quorum === quorum);
+    return some.length === 0 ? [] : [`Without ${serverNames(some)}, ${sentence}.`];
+  });
+  return [
+    ...servers.slice(0, MAX_SERVERS).map(serverText),
+    ...(more.length === 0 ? [] : [`${serverNames(more)} did not serve at the end either.`]),
+    ...quorums,
+  ];
+}
+
+const QUORUMS: Readonly<Partial<Record<AbsentServer['quorum'], string>>> = {
+  lost: 'the others were no quorum',
+  bare: 'one more failure could have stopped the ensemble',
+  spare: 'the ensemble could still have survived one more failure',
+};
+
+const STATES: Readonly<Record<AbsentServer['state'], string>> = {
+  down: 'was down',
+  lost: 'was lost for good',
+  paused: 'was paused',
+  loading: 'was loading its data',
+  readOnly: 'had no leader, and answered only reads',
+  looking: 'ran, but had not joined a leader',
+};
+
+const times = (count: number): string => (count === 1 ? 'once' : counted(count, 'time'));
+
+function serverText(server: AbsentServer): string {
+  const { name, fromMs, state, restarts, exit, backAtMs } = server;
+  const period = fromMs === 0 ? 'at any time' : `from ${duration(fromMs)} to the end`;
+  return [
+    `${printable(name)} did not serve ${period} of the scenario.`,
+    ...(restarts === 0 ? [] : [`It was restarted ${times(restarts)}.`]),
+    ...killedText(server),
+    ...(exit === undefined ? [] : [`ZooKeeper ended its process: ${printable(exit)}.`]),
+    ...loadingText(server),
+    `At the end it ${STATES[state]}.`,
+    ...(backAtMs === undefined
+      ? []
+      : [`It served at ${duration(backAtMs)}, after Zabsim had healed all faults.`]),
+  ].join(' ');
+}
+
+function killedText({ loading }: AbsentServer): string[] {
+  const { killed = 0, killedAfterMs = 0 } = loading ?? {};
+  if (killed === 0) return [];
+  const after = `${killed === 1 ? '' : 'at most '}${duration(killedAfterMs)}`;
+  return [`It was killed ${times(killed)} while it loaded its data, after ${after}.`];
+}
+
+/** A load that has ended does not explain the absence. */
+const loadingText = ({ loading, state }: AbsentServer): string[] =>
+  loading === undefined || (loading.killed === 0 && state !== 'loading')
+    ? []
+    : [`Loading ${dataSize(loading.bytes)} takes ${duration(loading.ms)}.`];

@@ -1,0 +1,150 @@
+import type { QuorumVerifier } from '../../protocol/quorum.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
+import type { Server } from '../process/server.ts';
+import type { Party } from '../trace/party.ts';
+import type { AbsentServer } from '../trace/result.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
+import { isQuorumOf, type ObservedCluster, ServiceState } from './service-state.ts';
+
+const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
+  ...(['serving', 'stoppedServing', 'started', 'crashed', 'exited', 'paused', 'resumed'] as const),
+  ...(['loadingData', 'dataLoaded', 'established', 'reconfigured', 'settlingBegan'] as const),
+]);
+
+/** What a server has gone through since it last served. */
+class Absence {
+  readonly from: Micros;
+  /** How often its process was started again. */
+  restarts = 0;
+  /** Why ZooKeeper last ended the process. */
+  exit: string | undefined;
+  loading: AbsentServer['loading'];
+  /** Undefined unless the server is loading its data. */
+  loadsSince: Micros | undefined;
+
+  constructor(from: Micros) {
+    this.from = from;
+  }
+
+  onLoading(at: Micros, bytes: number, until: Micros): void {
+    this.loadsSince = at;
+    this.loading = { killed: 0, killedAfterMs: 0, ...this.loading, bytes, ms: toMs(until - at) };
+  }
+
+  onCrashed(at: Micros): void {
+    const { loading, loadsSince } = this;
+    this.loadsSince = undefined;
+    if (loading === undefined || loadsSince === undefined) return;
+    const killedAfterMs = Math.max(loading.killedAfterMs, toMs(at - loadsSince));
+    this.loading = { ...loading, killed: loading.killed + 1, killedAfterMs };
+  }
+}
+
+/** Finds the members of the ensemble that did not serve when the fault phase ended, and what had kept them away. */
+export class AbsentServers implements TraceSink {
+  readonly #cluster: ObservedCluster;
+  readonly #absences: Map<Party, Absence>;
+  /** The members as the last leader knew them. */
+  #verifiers: readonly QuorumVerifier[] | undefined;
+  /** Undefined until the fault phase has ended. */
+  #found: readonly AbsentServer[] | undefined;
+
+  constructor(cluster: ObservedCluster) {
+    this.#cluster = cluster;
+    this.#absences = new Map(cluster.processes.servers.map(({ party }) => [party, new Absence(0)]));
+  }
+
+  get result(): readonly AbsentServer[] {
+    return this.#found ?? [];
+  }
+
+  reads(type: TraceEventType): boolean {
+    return READ.has(type);
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'settlingBegan') return void (this.#found ??= this.#find());
+    const server = this.#cluster.processes.serverOf(party);
+    if (server === undefined) return;
+    const isBack = event.type === 'serving' || (event.type === 'resumed' && server.peer?.isServing === true);
+    if (isBack) return this.#onBack(at, server);
+    if (this.#found !== undefined) return;
+    if (event.type !== 'established' && event.type !== 'reconfigured') this.#onAway(at, server, event);
+    else if (server.peer?.serverState === 'LEADING') this.#verifiers = server.peer.verifiers;
+  }
+
+  #onBack(at: Micros, { sid, party }: Server): void {
+    this.#absences.delete(party);
+    this.#found &&= this.#found.map((one) =>
+      one.sid === sid && one.backAtMs === undefined ? { ...one, backAtMs: toMs(at) } : one,
+    );
+  }
+
+  #onAway(at: Micros, { party, disk }: Server, event: TraceEvent): void {
+    const absence = this.#absences.get(party) ?? new Absence(at);
+    this.#absences.set(party, absence);
+    if (event.type === 'started' && event.incarnation > 1) absence.restarts++;
+    if (event.type === 'loadingData') absence.onLoading(at, event.bytes, disk.busyUntil);
+    if (event.type === 'dataLoaded' || event.type === 'exited') absence.loadsSince = undefined;
+    if (event.type === 'crashed') absence.onCrashed(at);
+    if (event.type === 'exited') absence.exit = event.reason;
+  }
+
+  /** While there is no leader, the outage explains a server that only looks for one. */
+  #find(): readonly AbsentServer[] {
+    const { servers } = this.#cluster.processes;
+    const service = new ServiceState(this.#cluster);
+    service.update();
+    const hasLeader = service.sides.length > 0;
+    const absent = servers.flatMap((server) => {
+      const absence = this.#absences.get(server.party);
+      const onlyLooks = stateOf(server) === 'looking' && absence?.restarts === 0;
+      return absence === undefined || (onlyLooks && !hasLeader) ? [] : [{ server, absence }];
+    });
+    const others = servers.filter((one) => absent.every(({ server }) => server !== one));
+    return absent.flatMap(({ server, absence: { from, restarts, exit, loading } }) => {
+      const quorum = this.#quorumWithout(server, others, service);
+      if (quorum === 'noVote' && !this.#isObserver(server)) return [];
+      const { sid, name } = server;
+      const facts = { ...(exit !== undefined && { exit }), ...(loading && { loading }) };
+      return [{ sid, name, fromMs: toMs(from), state: stateOf(server), restarts, ...facts, quorum }];
+    });
+  }
+
+  #quorumWithout(
+    { sid }: Server,
+    others: readonly Server[],
+    { sides }: ServiceState,
+  ): AbsentServer['quorum'] {
+    const { processes } = this.#cluster;
+    const votesIn = (verifiers: readonly QuorumVerifier[]): boolean =>
+      verifiers.some(({ votingMembers }) => votingMembers.has(sid));
+    if (sides.length === 0) {
+      const known = this.#verifiers;
+      if (!(known ? votesIn(known) : processes.participants.some((one) => one.sid === sid))) return 'noVote';
+      return processes.isQuorum(others) ? 'noLeader' : 'lost';
+    }
+    const side = sides.find(({ leader }) => votesIn(leader.peer.verifiers));
+    if (side === undefined) return 'noVote';
+    const { leader, logging } = side;
+    const isSpare = (one: Server): boolean =>
+      isQuorumOf(
+        leader,
+        logging.filter((other) => other !== one),
+      );
+    return logging.every(isSpare) ? 'spare' : 'bare';
+  }
+
+  /** Another server without a vote was removed or was never added, so nobody waits for it. */
+  #isObserver({ sid }: Server): boolean {
+    const spec = this.#cluster.plan.ensemble.servers.find((one) => one.sid === sid);
+    return spec?.learnerType === 'OBSERVER' && spec.joins !== true;
+  }
+}
+
+function stateOf({ isLost, isUp, isPaused, isLoading, peer }: Server): AbsentServer['state'] {
+  if (!isUp) return isLost ? 'lost' : 'down';
+  if (isPaused) return 'paused';
+  if (isLoading) return 'loading';
+  return peer?.isReadOnly === true ? 'readOnly' : 'looking';
+}

@@ -1,0 +1,110 @@
+import type { Sid } from '../../protocol/ids.ts';
+import type { QuorumVerifier } from '../../protocol/quorum.ts';
+import { isEpochStart } from '../../protocol/zxid.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
+import { allFaults, type RunPlan } from '../plan/plan.ts';
+import { type Party, partySid } from '../trace/party.ts';
+import type { OutsideFault, SplitBrain } from '../trace/result.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
+import type { Cluster } from './cluster.ts';
+import type { FaultModel } from './fault-model.ts';
+
+type Step = Pick<OutsideFault, 'fault' | 'atMs'>;
+
+const READ: readonly TraceEventType[] = [
+  'fault',
+  'recovered',
+  'reconfigured',
+  'elected',
+  'epochFixed',
+  'established',
+];
+
+/**
+ * Tells the fault model when a `restart` with other members has left it. ZooKeeper relies on any two quorums to have a
+ * server in common. So the restart is outside as soon as a leader goes on with servers without which the last leader
+ * had a quorum, or another server has one. A change that keeps the overlap, such as one more voter, stays inside.
+ */
+export class MemberChanges implements TraceSink {
+  readonly #cluster: Cluster;
+  readonly #model: FaultModel;
+  /** By server: its members, also while it is down. */
+  readonly #members = new Map<Party, QuorumVerifier>();
+  /** The members with which txns were last committed. */
+  #ofLastLeader: QuorumVerifier | undefined;
+  /** By server: the restart that has given it its members. */
+  readonly #steps = new Map<Party, Step>();
+  /** By server: the promises that were unbroken before it began to lead. */
+  readonly #unbroken = new Map<Party, readonly string[]>();
+  readonly #outside: Step[] = [];
+
+  static concerns(plan: RunPlan): boolean {
+    return allFaults(plan).some(({ fault }) => fault.kind === 'restart' && fault.members !== undefined);
+  }
+
+  constructor(cluster: Cluster, model: FaultModel) {
+    this.#cluster = cluster;
+    this.#model = model;
+  }
+
+  /** Adds the last restart that has left the model before this split brain, or else the last other such fault. */
+  withStep(split: SplitBrain): SplitBrain {
+    const isBefore = ({ atMs }: Step): boolean => atMs <= split.fromMs;
+    const restart = this.#outside.findLast(isBefore);
+    const step = restart ?? this.#model.outside.findLast(isBefore);
+    if (step === undefined) return split;
+    return { ...split, step: { fault: step.fault, atMs: step.atMs, changed: restart ? 'members' : 'data' } };
+  }
+
+  reads(type: TraceEventType): boolean {
+    return READ.includes(type);
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'fault') return this.#onFault({ fault: event.text, atMs: toMs(at) }, event.struck);
+    const members = this.#cluster.processes.serverOf(party)?.peer?.verifiers[0];
+    if (members === undefined) return;
+    this.#members.set(party, members);
+    switch (event.type) {
+      case 'epochFixed':
+        return this.#onLeading(party, event.connecting);
+      case 'established':
+        this.#onLeading(party, event.acks);
+        this.#ofLastLeader = members;
+        return;
+      case 'reconfigured':
+        // ZooKeeper answers for the members that it has agreed on in a txn.
+        if (isEpochStart(event.version)) return;
+        this.#steps.delete(party);
+        this.#ofLastLeader = members;
+        return;
+      default:
+        this.#unbroken.set(party, this.#model.unbroken);
+    }
+  }
+
+  #onFault(step: Step, struck: readonly Party[]): void {
+    const fault = this.#cluster.faults.injections.at(-1)?.entry.fault;
+    if (fault?.kind !== 'restart') return;
+    for (const party of struck) if (fault.members?.includes(partySid(party))) this.#steps.set(party, step);
+  }
+
+  #onLeading(leader: Party, quorum: readonly Sid[]): void {
+    const others = this.#cluster.processes.servers.filter(
+      ({ party, sid }) => party !== leader && !quorum.includes(sid),
+    );
+    // A server votes only for one of its own members.
+    const rivals = others.filter(({ party, sid }) => {
+      const voters = others.filter((other) => this.#members.get(other.party)?.votingMembers.has(sid));
+      return this.#members.get(party)?.containsQuorum(sidsOf(voters));
+    });
+    if (rivals.length === 0 && this.#ofLastLeader?.containsQuorum(sidsOf(others)) !== true) return;
+    const [step] = [leader, ...rivals.map(({ party }) => party)].flatMap((one) => this.#steps.get(one) ?? []);
+    if (step === undefined || this.#outside.includes(step)) return;
+    this.#outside.push(step);
+    this.#model.outside.push({ ...step, promises: this.#unbroken.get(leader) ?? this.#model.unbroken });
+  }
+}
+
+const sidsOf = (servers: readonly { readonly sid: Sid }[]): ReadonlySet<Sid> =>
+  new Set(servers.map(({ sid }) => sid));
