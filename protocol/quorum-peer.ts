@@ -69,6 +69,10 @@ export class QuorumPeer extends ServerMain implements RoleOwner {
     return this.isServing && this.#role?.isStopping === false;
   }
 
+  get refusesToCommit(): boolean {
+    return this.isServing && this.#role instanceof Leader && !this.#role.proposals.allowedToCommit;
+  }
+
   get isReadOnly(): boolean {
     return this.#readOnlyServer !== undefined;
   }

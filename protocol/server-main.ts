@@ -41,6 +41,8 @@ export abstract class ServerMain implements ServerProcess {
   abstract readonly isServing: boolean;
   /** Whether it takes part in writes: not if it will leave the ensemble soon, because its log has failed. */
   abstract readonly isLogging: boolean;
+  /** Whether it leads, but commits nothing because it believes that another server should lead. */
+  abstract readonly refusesToCommit: boolean;
   /** Whether it only answers reads, because it has no leader. */
   abstract readonly isReadOnly: boolean;
   /** The connection of a learner to its leader. */

@@ -19,6 +19,7 @@ export class ZooKeeperServerMain extends ServerMain {
   readonly serverState = 'LEADING';
   protected readonly zabState = 'BROADCAST';
   readonly isReadOnly = false;
+  readonly refusesToCommit = false;
   readonly leaderConnection = undefined;
   /** Undefined until the server serves clients. */
   #zk: StandaloneZooKeeperServer | undefined = undefined;

@@ -108,6 +108,10 @@ export class Proposals {
     this.#tryToCommit(proposal);
   }
 
+  get allowedToCommit(): boolean {
+    return this.#allowedToCommit;
+  }
+
   /** The first configuration of a new leader may already name another one. */
   stopCommitting(): void {
     this.#allowedToCommit = false;

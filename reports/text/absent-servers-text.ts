@@ -52,7 +52,7 @@ const STATES: Readonly<Record<AbsentServer['state'], string>> = {
 const times = (count: number): string => (count === 1 ? 'once' : counted(count, 'time'));
 
 function serverText(server: AbsentServer): string {
-  const { name, fromMs, state, restarts, exit, backAtMs } = server;
+  const { name, fromMs, state, restarts, exit, quorum, backAtMs } = server;
   const period = fromMs === 0 ? 'at any time' : `from ${duration(fromMs)} to the end`;
   return [
     `${printable(name)} did not serve ${period} of the scenario.`,
@@ -61,6 +61,7 @@ function serverText(server: AbsentServer): string {
     ...(exit === undefined ? [] : [`ZooKeeper ended its process: ${printable(exit)}.`]),
     ...loadingText(server),
     `At the end it ${STATES[state]}.`,
+    ...(quorum === 'noVote' ? ['It was no voter of the ensemble.'] : []),
     ...(backAtMs === undefined
       ? []
       : [`It served at ${duration(backAtMs)}, after Zabsim had healed all faults.`]),

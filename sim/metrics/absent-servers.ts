@@ -16,6 +16,8 @@ class Absence {
   readonly from: Micros;
   /** How often its process was started again. */
   restarts = 0;
+  /** Whether it was started again while there was a leader to join. */
+  missedLeader = false;
   /** Why ZooKeeper last ended the process. */
   exit: string | undefined;
   loading: AbsentServer['loading'];
@@ -83,7 +85,10 @@ export class AbsentServers implements TraceSink {
   #onAway(at: Micros, { party, disk }: Server, event: TraceEvent): void {
     const absence = this.#absences.get(party) ?? new Absence(at);
     this.#absences.set(party, absence);
-    if (event.type === 'started' && event.incarnation > 1) absence.restarts++;
+    if (event.type === 'started' && event.incarnation > 1) {
+      absence.restarts++;
+      absence.missedLeader ||= this.#cluster.processes.leader() !== undefined;
+    }
     if (event.type === 'loadingData') absence.onLoading(at, event.bytes, disk.busyUntil);
     if (event.type === 'dataLoaded' || event.type === 'exited') absence.loadsSince = undefined;
     if (event.type === 'crashed') absence.onCrashed(at);
@@ -98,13 +103,13 @@ export class AbsentServers implements TraceSink {
     const hasLeader = service.sides.length > 0;
     const absent = servers.flatMap((server) => {
       const absence = this.#absences.get(server.party);
-      const onlyLooks = stateOf(server) === 'looking' && absence?.restarts === 0;
+      const onlyLooks = ['looking', 'readOnly'].includes(stateOf(server)) && absence?.missedLeader === false;
       return absence === undefined || (onlyLooks && !hasLeader) ? [] : [{ server, absence }];
     });
     const others = servers.filter((one) => absent.every(({ server }) => server !== one));
     return absent.flatMap(({ server, absence: { from, restarts, exit, loading } }) => {
       const quorum = this.#quorumWithout(server, others, service);
-      if (quorum === 'noVote' && !this.#isObserver(server)) return [];
+      if (quorum === 'noVote' && !server.isUp && !this.#isObserver(server)) return [];
       const { sid, name } = server;
       const facts = { ...(exit !== undefined && { exit }), ...(loading && { loading }) };
       return [{ sid, name, fromMs: toMs(from), state: stateOf(server), restarts, ...facts, quorum }];
@@ -135,7 +140,7 @@ export class AbsentServers implements TraceSink {
     return logging.every(isSpare) ? 'spare' : 'bare';
   }
 
-  /** Another server without a vote was removed or was never added, so nobody waits for it. */
+  /** Another server without a vote was removed or never added, so nobody misses it while it is down. */
   #isObserver({ sid }: Server): boolean {
     const spec = this.#cluster.plan.ensemble.servers.find((one) => one.sid === sid);
     return spec?.learnerType === 'OBSERVER' && spec.joins !== true;

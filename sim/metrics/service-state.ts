@@ -74,7 +74,7 @@ export class ServiceState {
   /** Samples the servers. The other members describe the moment of the last call. */
   update(): void {
     const running = this.#processes.servers.filter(isRunning);
-    const leaders = running.filter((server) => isLeading(server) && server.peer.isServing);
+    const leaders = running.filter(({ peer }) => isServingLeader(peer) && !peer.refusesToCommit);
     const all = leaders.map((leader) => this.#sideOf(leader, running));
     this.sides = all.filter(({ leader, logging }) => isQuorumOf(leader, logging));
     this.writes = this.sides.length === 0 ? this.#whyNoWrites(all, running) : undefined;

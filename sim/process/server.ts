@@ -51,6 +51,7 @@ export type ObservedPeer = Pick<
   | 'serverState'
   | 'isServing'
   | 'isLogging'
+  | 'refusesToCommit'
   | 'isReadOnly'
   | 'leaderConnection'
   | 'isFullFor'

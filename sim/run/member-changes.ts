@@ -5,11 +5,14 @@ import { type Micros, toMs } from '../kernel/time.ts';
 import { allFaults, type RunPlan } from '../plan/plan.ts';
 import { type Party, partySid } from '../trace/party.ts';
 import type { OutsideFault, SplitBrain } from '../trace/result.ts';
-import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
+import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import type { Cluster } from './cluster.ts';
 import type { FaultModel } from './fault-model.ts';
 
-type Step = Pick<OutsideFault, 'fault' | 'atMs'>;
+interface Step extends Pick<OutsideFault, 'fault' | 'atMs'> {
+  /** The restarts of a rolling change have the same members, and count once. */
+  readonly members: string;
+}
 
 const READ: readonly TraceEventType[] = [
   'fault',
@@ -49,7 +52,7 @@ export class MemberChanges implements TraceSink {
 
   /** Adds the last restart that has left the model before this split brain, or else the last other such fault. */
   withStep(split: SplitBrain): SplitBrain {
-    const isBefore = ({ atMs }: Step): boolean => atMs <= split.fromMs;
+    const isBefore = ({ atMs }: Pick<Step, 'atMs'>): boolean => atMs <= split.fromMs;
     const restart = this.#outside.findLast(isBefore);
     const step = restart ?? this.#model.outside.findLast(isBefore);
     if (step === undefined) return split;
@@ -61,7 +64,7 @@ export class MemberChanges implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type === 'fault') return this.#onFault({ fault: event.text, atMs: toMs(at) }, event.struck);
+    if (event.type === 'fault') return this.#onFault(at, event);
     const members = this.#cluster.processes.serverOf(party)?.peer?.verifiers[0];
     if (members === undefined) return;
     this.#members.set(party, members);
@@ -83,10 +86,12 @@ export class MemberChanges implements TraceSink {
     }
   }
 
-  #onFault(step: Step, struck: readonly Party[]): void {
+  #onFault(at: Micros, { text, struck }: EventOf<'fault'>): void {
     const fault = this.#cluster.faults.injections.at(-1)?.entry.fault;
     if (fault?.kind !== 'restart') return;
-    for (const party of struck) if (fault.members?.includes(partySid(party))) this.#steps.set(party, step);
+    const { members = [] } = fault;
+    const step = { fault: text, atMs: toMs(at), members: members.join() };
+    for (const party of struck) if (members.includes(partySid(party))) this.#steps.set(party, step);
   }
 
   #onLeading(leader: Party, quorum: readonly Sid[]): void {
@@ -100,9 +105,10 @@ export class MemberChanges implements TraceSink {
     });
     if (rivals.length === 0 && this.#ofLastLeader?.containsQuorum(sidsOf(others)) !== true) return;
     const [step] = [leader, ...rivals.map(({ party }) => party)].flatMap((one) => this.#steps.get(one) ?? []);
-    if (step === undefined || this.#outside.includes(step)) return;
+    if (step === undefined || this.#outside.at(-1)?.members === step.members) return;
     this.#outside.push(step);
-    this.#model.outside.push({ ...step, promises: this.#unbroken.get(leader) ?? this.#model.unbroken });
+    const promises = this.#unbroken.get(leader) ?? this.#model.unbroken;
+    this.#model.outside.push({ fault: step.fault, atMs: step.atMs, promises });
   }
 }
 

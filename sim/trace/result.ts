@@ -103,7 +103,7 @@ export interface AbsentServer {
     | undefined;
   /**
    * What was left at the end. `spare`: a quorum that survives any one failure. `bare`: one that does not. `lost`: no
-   * quorum. `noLeader`: enough servers, but no leader that could commit. `noVote`: the server is an observer.
+   * quorum. `noLeader`: enough servers, but no leader that could commit. `noVote`: the server is no voter.
    */
   readonly quorum: 'spare' | 'bare' | 'lost' | 'noLeader' | 'noVote';
   /** When it served in settling. Missing if it did not. */

@@ -50,6 +50,8 @@ export class RealPeer implements ObservedPeer {
   #zabState: ZabState = 'ELECTION';
   isServing = false;
   isReadOnly = false;
+  /** The reports of a real server do not tell. */
+  readonly refusesToCommit = false;
   #isStandalone = false;
   #members: ConfigurationFiles;
   #vote: Vote = { ...NO_CANDIDATE, electionEpoch: 0, state: 'LOOKING', version: 0 };

@@ -127,6 +127,7 @@ describe('the files of operators', () => {
   ])('grow an ensemble of %s that then commits: %s', (release, live) => {
     const { result } = run(`${read('19-grow-by-restarts.yaml')}release: ${release}`, files);
     expect([result.servers[3]?.state, result.liveness.live]).toEqual(['LEADING', live]);
+    expect(result.outages.some(({ ensemble, toMs }) => ensemble && toMs === undefined)).toBe(!live);
   });
 
   it('let site B serve again with a zoo.cfg of its own', () => {
