@@ -18,6 +18,11 @@ export const LOST_BY_LEADER: Consequence = {
   text: 'A new leader lacked committed changes.',
 };
 
+/** What `quorum-commits` means in a split brain, in which each leader has its changes on a quorum of its own. */
+export const SEPARATE_QUORUMS: Consequence = {
+  text: 'Two leaders committed with quorums that had no server in common.',
+};
+
 const DATA_DIFFER: Consequence = {
   harm: 'wrongAnswer',
   text: 'A server had other data than the ensemble had committed, so its clients can get wrong answers.',

@@ -5,7 +5,7 @@ import { counted } from '../kernel/numbers.ts';
 import { toMs } from '../kernel/time.ts';
 import { HARMS, type Meaning, worstOf } from '../trace/harm.ts';
 import type { Outage, PromiseResult, RunResult } from '../trace/result.ts';
-import { type Consequence, consequenceOf, LOST_BY_LEADER } from './consequences.ts';
+import { type Consequence, consequenceOf, LOST_BY_LEADER, SEPARATE_QUORUMS } from './consequences.ts';
 
 export interface RunEvidence {
   readonly checkers: readonly Checker[];
@@ -16,6 +16,7 @@ export interface RunEvidence {
   /** No quorum can start any more, so no leader has shown which writes are left. */
   readonly cannotRecover: boolean;
   readonly outages: readonly Outage[];
+  readonly splitBrains?: RunResult['splitBrains'];
 }
 
 /**
@@ -60,7 +61,13 @@ function meaningOf(checker: Checker, run: RunEvidence): Meaning | undefined {
   const own = directHarm([checker], run);
   if (own !== undefined) return own;
   const { harm, meaning } = indirectHarm(checker, run);
-  return { harm, meaning: `${first.text} ${meaning}` };
+  return { harm, meaning: `${(isOfSplitBrain(checker, run) ? SEPARATE_QUORUMS : first).text} ${meaning}` };
+}
+
+function isOfSplitBrain(checker: Checker, { splitBrains = [] }: RunEvidence): boolean {
+  const [atMs = 0] = timesOf(checker);
+  const isThen = splitBrains.some(({ fromMs, toMs = Infinity }) => fromMs <= atMs && atMs <= toMs);
+  return isThen && checker.name === 'quorum-commits';
 }
 
 /** The worst harm that the violations of these checkers are by themselves. */

@@ -184,9 +184,16 @@ export class Simulation {
     const judged = this.#run.judge((promise, scope) => this.#excerptOf(promise, scope));
     const { liveness } = this.#run.settling;
     const outages = this.#outages.of('writes');
+    const splitBrains = this.#outages.splitBrains.all.map((split) => this.#run.memberChanges.withStep(split));
     const { checkers = [], history = { lostWrites: 0, isForked: false } } = this.#run.checkers ?? {};
     const cannotRecover = liveness.excuse !== undefined;
-    const { promises, ...harm } = withHarm(judged, { checkers, ...history, cannotRecover, outages });
+    const { promises, ...harm } = withHarm(judged, {
+      checkers,
+      ...history,
+      cannotRecover,
+      outages,
+      splitBrains,
+    });
     const expiredSessions = this.#sessions.result;
     const expectations = this.#expectations.finish({
       servers: processes.servers.map(serverAtEnd),
@@ -198,7 +205,6 @@ export class Simulation {
       promises.every(({ unknown }) => unknown === undefined) && expectations.every(({ met }) => met);
     const waiting = this.#run.checkers?.waiting;
     const observerLag = this.#observers.finish(queue.now);
-    const splitBrains = this.#outages.splitBrains.all.map((split) => this.#run.memberChanges.withStep(split));
     const absentServers = this.#absent.result;
     const { release, config } = this.#plan;
     return {

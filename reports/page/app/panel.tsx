@@ -55,7 +55,7 @@ export function Panel({ page, run }: RunProps): JSX.Element {
   );
 }
 
-/** A split brain stands above every tab, because it explains what all of them show. */
+/** A split brain comes first in every tab, because it explains what all of them show. */
 function SplitBrain({ page, run }: RunProps): JSX.Element | null {
   const { result } = run.drawn.run;
   const text = result && splitBrainText(result);
@@ -66,7 +66,7 @@ function SplitBrain({ page, run }: RunProps): JSX.Element | null {
         <b>{text.sentence}</b>
       </p>
       <p>
-        {text.details} It began at{' '}
+        {text.details} The split began at{' '}
         <TimeLink page={page} at={Math.round((result?.splitBrains?.[0]?.fromMs ?? 0) * 1000)} />.
       </p>
     </section>

@@ -114,15 +114,15 @@ function shortened(pen: Pen, text: string, width: number): string {
   return length === text.length ? text : `${text.slice(0, length).trimEnd()}…`;
 }
 
-/** A vertical line where a promise was broken. */
+/** A vertical line where a promise did not hold. A void one has the mark that it has in the text. */
 export function drawBrokenPromises({ pen, theme, view, run, height }: Scene): void {
   let y = height - 30;
-  for (const { name, kept, atMs } of run.result?.promises ?? []) {
+  for (const { name, kept, atMs, voidedBy } of run.result?.promises ?? []) {
     if (kept || atMs === undefined) continue;
     const x = view.xOf(atMs * 1000);
     if (x < view.left - 2 || x > view.right + 2) continue;
     pen.lines({ colour: theme.bad, width: 2 }, [[x, HEAD - 6, x, height - 10]]);
-    const text = `✘ ${name}`;
+    const text = `${voidedBy === undefined ? '✘' : '~'} ${name}`;
     const width = pen.widthOf(text, FAULT_FONT) + 16;
     const left = x + width > view.right ? x - width : x;
     pen.roundBox(theme.background, [left, y, width, 20], 4, { colour: theme.bad, width: 1.5 });

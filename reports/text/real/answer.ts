@@ -46,7 +46,10 @@ interface Outcome {
   readonly holds: (run: Observation) => boolean;
 }
 
-/** The weightiest thing that happened: the promise in question, another promise, a split brain, an expectation, or nothing bad. */
+/**
+ * The weightiest thing that happened: the promise in question, another promise, a split brain, an expectation, or
+ * nothing bad.
+ */
 function outcomeOf({ plan, rounds }: Trial): Outcome {
   const results = rounds.map(({ observed }) => observed.result);
   const isSplit = ({ result }: Observation): boolean => result.splitBrains !== undefined;

@@ -11,6 +11,10 @@ import { isBroken } from '../../../sim/trace/result.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 const FIVE = 'servers: [zk1, zk2, zk3, zk4, zk5]';
+const JOINING =
+  'servers: [zk1, zk2, zk3, { name: zk4, joins: true }, { name: zk5, joins: true }], reconfigEnabled: true, skipACL: true';
+const NEW_MEMBERS = [3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888;2181`).join();
+const REPLACING = `{ admin: { servers: [zk3], does: [{ at: 3100ms, reconfig: { members: '${NEW_MEMBERS}' } }] } }`;
 const SPLIT = '{ at: 4s, restart: [zk1, zk2], members: [zk1, zk2] }';
 const WRITERS = `
   left: { servers: [zk1, zk2], does: [{ every: 500ms, from: 2s, set: /, data: l }] }
@@ -65,8 +69,9 @@ describe('two halves with different members', () => {
   });
 
   it('have evidence that does not deny the quorum of the old leader', () => {
-    const { evidence = [] } = result.promises.find(({ name }) => name === 'quorum-commits') ?? {};
+    const { evidence = [], meaning } = result.promises.find(({ name }) => name === 'quorum-commits') ?? {};
     expect(evidence[1]).toContain('a quorum only of its own members, not of the newer members {1, 2}');
+    expect(meaning).toMatch(/^Two leaders committed with quorums that had no server in common/);
   });
 
   it('are named alike by every format', () => {
@@ -104,18 +109,28 @@ describe('a split brain', () => {
   });
 
   it("is ZooKeeper's fault if a defect has caused it", () => {
-    const members = [3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888;2181`).join();
     const { headline } = run(
       `{ at: 3s, partition: [[zk3], [zk1, zk2]], for: 3s }, { at: 3200ms, disconnect: [zk3, [zk4, zk5]] },
        { at: 4500ms, crash: zk3 }, { at: 4500ms, partition: [[zk1, zk2], [zk4, zk5]] }`,
       {
-        ensemble:
-          'servers: [zk1, zk2, zk3, { name: zk4, joins: true }, { name: zk5, joins: true }], reconfigEnabled: true, skipACL: true',
-        clients: `{ admin: { servers: [zk3], does: [{ at: 3100ms, reconfig: { members: '${members}' } }] } }`,
+        ensemble: JOINING,
+        clients: REPLACING,
         more: 'release: ZABSIM-14',
       },
     );
     expect(headline).toMatch(/^✘ Split brain: zk2 and zk5 both led from [\d.]+ s on\. .*ZooKeeper broke/);
+  });
+
+  it('names the wipe after which a server has forgotten the new members', () => {
+    const commit = 'when: { event: committed, since: 3s }';
+    const { headline } = run(
+      `{ at: 2900ms, partition: [[zk1], [zk3, zk4, zk5]] }, { ${commit}, wipe: zk2, restartAfter: 1s },
+       { ${commit}, partition: [[zk2], [zk3, zk4, zk5]] }`,
+      { ensemble: JOINING, clients: REPLACING },
+    );
+    expect(headline).toMatch(
+      /^! Split brain: zk1 and zk3 both led .*, after a server had lost data \(wipe: zk2/,
+    );
   });
 
   it.each(['pause', 'isolate'])('is not a leader that was replaced during `%s`', (fault) => {

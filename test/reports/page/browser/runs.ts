@@ -24,6 +24,8 @@ interface ShownRun {
 /** A broken promise, with its evidence. */
 export const BROKEN = 'zookeeper-2845, seed 1';
 
+const SPLIT = 'zabsim-14, seed 1';
+
 /** One run from each source of plans. */
 const RUNS: readonly ShownRun[] = [
   { label: 'first, seed 1', scenario: 'first', seed: '1', plan: libraryPlan('first') },
@@ -34,6 +36,12 @@ const RUNS: readonly ShownRun[] = [
     scenario: 'half-open-connection',
     seed: '1',
     plan: libraryPlan('half-open-connection'),
+  },
+  {
+    label: SPLIT,
+    scenario: 'split.yaml',
+    seed: '1',
+    plan: { ...libraryPlan('ZABSIM-14'), release: 'ZABSIM-14' },
   },
   {
     label: BROKEN,
@@ -66,6 +74,12 @@ export function runTests(driver: PageDriver): void {
       'a promise',
     );
     await expect.poll(() => driver.page.url()).toContain(`&t=${String(Math.round(atMs * 1000) / 1_000_000)}`);
+  });
+
+  it('names a split brain in the header and in the panel', async () => {
+    await driver.choose(SPLIT);
+    await driver.click('button', '✘ Split brain: zk2 and zk5 both led');
+    expect(await driver.page.locator('.split-brain').textContent()).toContain('zk2 with zk1');
   });
 
   it('explains a scenario with captions step by step', async () => {
