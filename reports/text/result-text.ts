@@ -5,6 +5,7 @@ import { HARMS, worstOf } from '../../sim/trace/harm.ts';
 import { isBroken, outcomeOfPromise, type RunResult } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
+import { idleFaultsTexts } from './idle-faults-text.ts';
 import { endedWithoutService } from './outages-text.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 
@@ -29,6 +30,7 @@ export function resultText(result: RunResult, clients: number): ResultText {
   const failures = failureTexts(result, troubles.length > 0);
   // A promise that has broken without harm matters less than what has happened to clients.
   const sentences = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
+  sentences.push(...idleFaultsTexts(result));
   const details = worst?.meaning === undefined ? intactTexts(result) : [worst.meaning];
   if (sentences.length === 0)
     return { colour: 'good', headline: [KEPT, ...details].join(' '), worst: details[0] ?? '', details: [] };

@@ -39,6 +39,8 @@ export class SeedsSummary {
   readonly #noTarget = new Map<string, number>();
   readonly #idleRestarts = new Map<string, number>();
   readonly #untriggered = new Map<string, number>();
+  /** In how many runs each fault of a hand-written file had no effect at all. */
+  readonly #idle = new Map<string, number>();
   #expectations = 0;
   #options: { readonly config?: string | undefined; readonly release?: string | undefined } = {};
   #runs = 0;
@@ -73,6 +75,7 @@ export class SeedsSummary {
       idleRestarts(result, plan).map(({ text }) => text),
     );
     countEach(this.#untriggered, untriggeredFaults(result, plan));
+    countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
     this.#options = { config: result.config, release: result.release };
     this.#figures.add(result, plan.clients.length);
     this.#addHarm(result.promises, result.seed);
@@ -122,7 +125,7 @@ export class SeedsSummary {
   /** It has a tick only if all runs passed, and no client was worse off at the end of any. */
   headline({ columns, palette }: TextStyle): string[] {
     const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
-    const troubles = this.#figures.troubles();
+    const troubles = [...this.#figures.troubles(), ...this.#idleClauses()];
     const isGood = this.#runs > 0 && harms.length === 0 && troubles.length === 0;
     const ifPassed = isGood ? ([KEPT, palette.good] as const) : ([WARNING, palette.warning] as const);
     const [mark, colour] = this.failedRuns === 0 ? ifPassed : [BROKEN, palette.bad];
@@ -160,6 +163,11 @@ export class SeedsSummary {
         ? []
         : [`The event of \`when\` never came for ${list(this.#untriggered)}.`]),
     ];
+  }
+
+  #idleClauses(): string[] {
+    const faults = [...this.#idle].map(([text, runs]) => `\`${printable(text)}\` in ${counted(runs, 'run')}`);
+    return faults.length === 0 ? [] : [`no effect of ${cutList(faults, MAX_FAULTS)}`];
   }
 
   #amount(): string {

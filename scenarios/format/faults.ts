@@ -23,9 +23,10 @@ type Fields = Readonly<Record<string, unknown>>;
  * the schema has checked it. After a complaint the fault may have fewer targets than were written.
  */
 export function readFault(entry: WrittenEntry, names: Names, location: SourceLocation): Fault {
+  const isByHand = !location.isGenerated;
   const kind = FAULT_KINDS.find((kind) => kind in entry) ?? 'heal';
   const { targetKind, parameters = {} } = definitionOf(kind);
-  const written: Fields = entry;
+  const written: Fields = { ...(kind === 'restart' && isByHand && { onlyIfDown: false }), ...entry };
   const values = Object.entries(parameters).map(([name, parameter]) => {
     const key = fileKey(name);
     const value = written[key] ?? defaultOf(parameter, written);
@@ -36,7 +37,12 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
   const targets = readTargetFields(written[kind], targetKind, names, location.at(kind));
   const fault = { kind, ...targets, ...Object.fromEntries(values) } as Fault;
   checkChange(fault, location);
-  if (fault.kind === 'crash') checkCrash(fault, location);
+  if (fault.kind === 'crash') checkCrash(fault, 'lose' in entry, location);
+  if (fault.kind === 'restart') checkRestart(fault, names, location);
+  if (fault.kind === 'flood' && fault.sessions && fault.port !== 'client')
+    location
+      .at('sessions')
+      .pointlessKey(`the ${fault.port} port gives no sessions`, '`port: client`, or no `sessions`');
   if (fault.kind === 'copyData' && isSameProcess(fault.target, [fault.source]))
     location.at('source').pointlessKey('it is the same server', 'another server');
   return fault;
@@ -58,6 +64,8 @@ function readTargetFields(
       const [left = [], right = []] = between;
       if (isSameProcess(left, right))
         location.at(1).pointless('it is the other end as well', 'another server or client');
+      else if (left.length * right.length > 0 && between.flat().every(isOfClients))
+        location.at(1).pointless('clients send each other nothing', 'a server on one side');
       return { between };
     }
     case 'groups': {
@@ -126,7 +134,7 @@ function checkChange(fault: Fault, location: SourceLocation): void {
   location.at(fault.kind).keyProblem(`this \`${fault.kind}\` changes nothing`, listOf(changes.map(fileKey)));
 }
 
-function checkCrash(crash: FaultOf<'crash'>, location: SourceLocation): void {
+function checkCrash(crash: FaultOf<'crash'>, hasLose: boolean, location: SourceLocation): void {
   if (crash.power === 'kept' && crash.lose !== 'none')
     location
       .at('lose')
@@ -141,6 +149,28 @@ function checkCrash(crash: FaultOf<'crash'>, location: SourceLocation): void {
       .keyProblem('`afterWrites` does not go with `afterEffects`', 'one or the other');
   if (crash.afterWrites !== undefined && crash.target.every(isOfClients))
     location.at('afterWrites').pointlessKey('clients write to no disk', '`afterEffects`');
+  if (hasLose && crash.power === 'lost' && areClients(crash.target))
+    location.at('lose').pointlessKey('clients write to no disk', 'no `lose`');
+}
+
+const areClients = (targets: readonly Target[]): boolean => targets.length > 0 && targets.every(isOfClients);
+
+function checkRestart(restart: FaultOf<'restart'>, names: Names, location: SourceLocation): void {
+  const { target, release, members = [], onlyIfDown } = restart;
+  if (release === undefined && members.length === 0) return;
+  const at = location.at('restart');
+  if (target.some(isOfClients))
+    at.pointless('a restart gives a client neither another release nor a zoo.cfg', 'only servers');
+  if (onlyIfDown === true)
+    location
+      .at('onlyIfDown')
+      .pointlessKey('a server is always stopped for another release or zoo.cfg', 'no `onlyIfDown`');
+  for (const one of target)
+    if (one.kind === 'server' && members.length > 0 && !members.includes(one.sid))
+      at.pointless(
+        `${names.nameOf(one.sid)} is not among the new members, and no server starts with such a zoo.cfg`,
+        'only members; `crash` with `forGood: true` takes a server out of service',
+      );
 }
 
 /**

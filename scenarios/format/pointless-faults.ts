@@ -1,3 +1,4 @@
+import { listed } from '../../sim/kernel/numbers.ts';
 import { isChained } from '../../sim/plan/chain.ts';
 import { definitionOf } from '../../sim/plan/fault-kinds.ts';
 import type { Fault, Target, TimelineEntry, Trigger } from '../../sim/plan/fault-plan.ts';
@@ -9,7 +10,12 @@ import { targetWord } from '../../sim/plan/text/names.ts';
 
 /** Refuses faults that can have no effect, as far as the file tells: what only the run decides is never refused. */
 export function checkPointlessFaults(
-  { timeline, durationMs, startLater = [] }: Pick<RunPlan, 'timeline' | 'durationMs' | 'startLater'>,
+  {
+    timeline,
+    ensemble,
+    durationMs,
+    startLater = [],
+  }: Pick<RunPlan, 'timeline' | 'ensemble' | 'durationMs' | 'startLater'>,
   names: Names,
   location: SourceLocation,
 ): void {
@@ -24,6 +30,12 @@ export function checkPointlessFaults(
       location.at(index, trigger.kind).pointless(message, 'less to wait for, or a longer duration');
     }
     checkThatProcess(entry, location.at(index));
+    checkEnsemble(fault, ensemble, location.at(index));
+    checkRepetitions(entry, durationMs, names, location.at(index, 'every'));
+    if (entry.ending?.kind === 'untilNext' && index === timeline.length - 1)
+      location
+        .at(index, 'until')
+        .pointless('there is no entry below this one', 'a time, an event, or no `until`');
     const { needsEarlier } = definitionOf(fault.kind);
     const latestMs = trigger.kind === 'at' ? trigger.atMs : Number.POSITIVE_INFINITY;
     const isEarlier = (other: TimelineEntry, at: number): boolean =>
@@ -34,6 +46,48 @@ export function checkPointlessFaults(
     }
   }
   checkProcessStates(timeline, startLater.map(names.nameOf), names, location);
+}
+
+/** Refuses an `every` whose first interval is too long, and warns of a rolling fault that misses servers. */
+function checkRepetitions(
+  { trigger, fault }: TimelineEntry,
+  durationMs: number,
+  names: Names,
+  location: SourceLocation,
+): void {
+  if (trigger.kind !== 'every' || trigger.interval.kind !== 'constant' || location.isGenerated) return;
+  const { interval, fromMs, untilMs, times } = trigger;
+  const endMs = Math.min(untilMs, durationMs);
+  // The timeline has been refused for these already.
+  if (interval.ms === 0 || endMs <= fromMs) return;
+  const count = Math.ceil((endMs - fromMs) / interval.ms) - 1;
+  if (count === 0) {
+    const message = `it would first come at ${timeText(fromMs + interval.ms)}, but ends at ${timeText(endMs)}`;
+    return location.problem(message, 'a shorter interval, or a later end');
+  }
+  const missed = names.serverNames().slice(count, times);
+  if (
+    missed.length > 0 &&
+    untilMs >= durationMs &&
+    targetsIn(fault).some(({ kind }) => kind === 'nextServer')
+  )
+    location.warning(
+      `the fault phase ends before the turn of ${listed(missed)}`,
+      `a shorter interval, a longer duration, or \`times: ${count}\``,
+    );
+}
+
+/** Refuses a fault for which the ensemble has too few servers. */
+function checkEnsemble(fault: Fault, { servers }: RunPlan['ensemble'], location: SourceLocation): void {
+  if (fault.kind === 'bridge' && servers.length < 3)
+    location.at('bridge').pointlessKey('a bridge needs two other servers', 'three servers or more');
+  if (fault.kind === 'ring' && servers.length < 4 && fault.target.some(({ kind }) => kind === 'allServers'))
+    location
+      .at('ring')
+      .pointlessKey(
+        'in so small a ring, each server hears all others',
+        'four servers or more, or a `bridge`',
+      );
 }
 
 /** `that process` has emitted the event of `when`, so the role means nobody until that event has come. */
@@ -96,8 +150,8 @@ interface Injection {
 }
 
 /**
- * Refuses faults that need a running process where the file has crashed it, and restarts of a process that is up or
- * lost for good. Follows each server and client through the faults that name it.
+ * Refuses faults that need a running process where the file has crashed it, and restarts that cannot start
+ * their process. Follows each server and client through the faults that name it.
  */
 function checkProcessStates(
   timeline: readonly TimelineEntry[],
@@ -154,11 +208,14 @@ function complaintAbout(
   const down = state !== 'up' && atMs < state.untilMs ? state : undefined;
   const since = `since ${timeText(down?.sinceMs ?? 0)}`;
   if (fault.kind === 'restart') {
-    // With another zoo.cfg or release, the process is stopped first.
-    if (down === undefined && (fault.members ?? fault.release) !== undefined) return undefined;
-    if (down === undefined)
-      return [`${name} is not down at ${timeText(atMs)}`, 'a process that a crash left down'];
-    return down.isLost ? [`${name} is lost for good ${since}`, 'a crash without `forGood`'] : undefined;
+    if (down === undefined && fault.onlyIfDown === true)
+      return [
+        `${name} is not down at ${timeText(atMs)}`,
+        'a process that a crash left down, or no `onlyIfDown`',
+      ];
+    return down?.isLost === true
+      ? [`${name} is lost for good ${since}`, 'a crash without `forGood`']
+      : undefined;
   }
   if (down === undefined || !definitionOf(fault.kind).targetKind.startsWith('running')) return undefined;
   const until = Number.isFinite(down.untilMs) ? ` until ${timeText(down.untilMs)}` : '';

@@ -32,7 +32,7 @@ export function compileRequestedFaults(file: string, plan: RunPlan, faults: read
     new Map(plan.clients.map(({ name }) => [name, [name]])),
     plan.sites?.map(({ name }) => name),
   );
-  const compiled = readTimeline(written.timeline, names, plan.durationMs, location.at('timeline'));
+  const compiled = readTimeline(written.timeline, names, plan, location.at('timeline'));
   return location.problems.length > 0
     ? { ok: false, problems: location.problems }
     : { ok: true, faults: compiled };

@@ -165,6 +165,10 @@ export const scenarioSchema = z
       .boolean({ error: '`true` or `false`' })
       .optional()
       .describe('A program wrote this file: faults that can have no effect are not reported.'),
+    idleFaults: z
+      .literal('reported', { error: '`reported`' })
+      .optional()
+      .describe('In a generated file too, the result names the faults that had no effect in the run.'),
   })
   .meta({
     title: 'Zabsim scenario',
@@ -211,7 +215,8 @@ export function readScenario(
     ownChecks: written.checks,
     endChecks: written.endChecks,
     places: written.places,
-    timeline: readTimeline(timeline, names, durationMs, file.at('timeline'), environment.startLater),
+    timeline: readTimeline(timeline, names, { ensemble, durationMs, ...environment }, file.at('timeline')),
+    idleFaults: file.isGenerated || timeline.length === 0 ? written.idleFaults : 'reported',
     expectations: readExpectations(written.expect ?? [], names, file.at('expect')),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
@@ -305,6 +310,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
       history,
       recorded,
       generated: true,
+      idleFaults: plan.idleFaults,
     }),
     ...ensembleLines(ensemble, plan.serverReleases),
     ...environmentLines(plan, nameOf),

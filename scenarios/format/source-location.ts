@@ -15,7 +15,7 @@ export class SourceLocation implements Findings {
   readonly problems: Problem[];
   readonly warnings: Problem[];
   readonly #file: YamlSource;
-  readonly #isGenerated: boolean;
+  readonly isGenerated: boolean;
   readonly #path: Path;
 
   /** `isGenerated`: no person wrote the file. `findings`: where problems and warnings are collected. */
@@ -26,14 +26,14 @@ export class SourceLocation implements Findings {
     findings: Findings = { problems: [], warnings: [] },
   ) {
     this.#file = file;
-    this.#isGenerated = isGenerated;
+    this.isGenerated = isGenerated;
     this.#path = path;
     this.problems = findings.problems;
     this.warnings = findings.warnings;
   }
 
   at(...steps: Path): SourceLocation {
-    return new SourceLocation(this.#file, this.#isGenerated, [...this.#path, ...steps], this);
+    return new SourceLocation(this.#file, this.isGenerated, [...this.#path, ...steps], this);
   }
 
   /** `file:line:column`. */
@@ -53,12 +53,12 @@ export class SourceLocation implements Findings {
 
   /** The value has no effect. That is a mistake if a person wrote it; generated files may have such values. */
   pointless(message: string, expected: string): void {
-    if (!this.#isGenerated) this.problem(message, expected);
+    if (!this.isGenerated) this.problem(message, expected);
   }
 
   /** Like `pointless`, but for the key. */
   pointlessKey(message: string, expected: string): void {
-    if (!this.#isGenerated) this.keyProblem(message, expected);
+    if (!this.isGenerated) this.keyProblem(message, expected);
   }
 
   warning(message: string, expected: string, suggestion?: string): void {

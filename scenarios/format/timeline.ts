@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { Sid } from '../../protocol/ids.ts';
 import { assert } from '../../protocol/assert.ts';
 import { definitionOf, FAULT_KINDS, type FaultDefinition } from '../../sim/plan/fault-kinds.ts';
 import type { Ending, Fault, FaultKind, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
@@ -8,7 +7,7 @@ import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { distributionWords } from '../../sim/plan/text/distributions.ts';
 import { whenWords } from '../../sim/plan/text/events.ts';
-import { faultText } from '../../sim/plan/text/faults.ts';
+import { faultText, generatedText } from '../../sim/plan/text/faults.ts';
 import { type FlowMap, flowPairs } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
@@ -140,9 +139,8 @@ export type WrittenEntry = z.output<typeof timelineEntry>;
 export function readTimeline(
   written: readonly WrittenEntry[],
   names: Names,
-  durationMs: number,
+  { ensemble, durationMs, startLater }: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater'>,
   location: SourceLocation,
-  startLater: readonly Sid[] = [],
 ): TimelineEntry[] {
   const timeline = written.map((entry, index) => {
     const at = location.at(index);
@@ -151,7 +149,7 @@ export function readTimeline(
     const ending = readEnding(entry, fault, trigger, names, at);
     return { trigger, fault, ending, text: faultText(fault, ending, names.nameOf), source: at.source };
   });
-  checkPointlessFaults({ timeline, durationMs, startLater }, names, location);
+  checkPointlessFaults({ timeline, ensemble, durationMs, startLater }, names, location);
   return timeline;
 }
 
@@ -296,7 +294,7 @@ export function timelineEntryText(
     trigger.kind !== 'every' || (ending?.kind ?? 'for') === 'for',
     'a repeated fault can only end after a time',
   );
-  return `{ ${flowPairs(triggerWords(trigger, durationMs, nameOf))}, ${faultText(fault, ending, nameOf)} }`;
+  return `{ ${flowPairs(triggerWords(trigger, durationMs, nameOf))}, ${generatedText(fault, faultText(fault, ending, nameOf))} }`;
 }
 
 function triggerWords(trigger: Trigger, durationMs: number, nameOf: NameOf): FlowMap {

@@ -1,3 +1,5 @@
+import { defaultOf, SETTING_NAMES } from '../../protocol/settings.ts';
+import { listed } from '../../sim/kernel/numbers.ts';
 import { type EnsembleConfig, quorumAddress, type ServerSpec } from '../../protocol/config.ts';
 import { defined } from '../../protocol/assert.ts';
 import { besideFile } from '../io/files.ts';
@@ -231,11 +233,6 @@ export function readRestartFiles<Entry extends object>(
     const { config: path, ...rest } = entry as Fields;
     if (typeof path !== 'string') return entry;
     const at = location.at(index, 'config');
-    if (ensemble.reconfigEnabled)
-      at.problem(
-        'with `reconfigEnabled`, the members are not those of the zoo.cfg',
-        'a client that does `reconfig`',
-      );
     const read = readZooCfg(path, open);
     if ('reason' in read) {
       at.problem(
@@ -245,6 +242,7 @@ export function readRestartFiles<Entry extends object>(
       return { ...rest, members: [] } as unknown as Entry;
     }
     location.problems.push(...read.problems);
+    if (read.config !== undefined) warnOfSettings(read.config, ensemble, at);
     const members = read.config?.servers ?? [];
     for (const member of members) checkMember(member, servers, at);
     const added = members.filter(({ sid }) => !servers.some((server) => server.sid === sid));
@@ -254,10 +252,28 @@ export function readRestartFiles<Entry extends object>(
   return { timeline: entries, ensemble: { ...ensemble, servers } };
 }
 
-/** A machine keeps its number and its addresses. */
+/** All servers of a run have the same settings, so those of a later file cannot count. */
+function warnOfSettings(file: EnsembleConfig, ensemble: EnsembleConfig, location: SourceLocation): void {
+  const ignored = SETTING_NAMES.filter(
+    (name) => file[name] !== ensemble[name] && file[name] !== defaultOf(name, file),
+  );
+  if (ignored.length > 0)
+    location.warning(
+      `only the members of this file count, so the servers keep their ${listed(ignored)}`,
+      'the settings of the ensemble; to try others, write them under `ensemble`',
+    );
+}
+
+/** A machine keeps its number, its addresses and its role. */
 function checkMember(member: ServerSpec, servers: readonly ServerSpec[], location: SourceLocation): void {
   const known = servers.find(({ sid }) => sid === member.sid);
-  if (known === undefined || quorumAddress(known) === quorumAddress(member)) return;
+  if (known === undefined) return;
+  if (known.learnerType !== member.learnerType)
+    location.problem(
+      `server.${member.sid} has another role in this file, which a \`restart\` cannot simulate`,
+      'the same role, or a client that does `reconfig`',
+    );
+  if (quorumAddress(known) === quorumAddress(member)) return;
   const message = `server.${member.sid} is ${quorumAddress(member)} in this file, and ${quorumAddress(known)} before`;
   location.problem(message, 'the same address for the same number');
 }

@@ -87,9 +87,11 @@ export class RecordedEnsemble {
    * Throws BadInput with the problems that the fault would have in a scenario file.
    */
   inject(fault: Readonly<Record<string, unknown>>): void {
+    // The compiler also reads tapes, in which a `restart` stops nothing by default.
+    const written = 'restart' in fault ? { onlyIfDown: false, ...fault } : fault;
     // JSON is YAML, and the compiler takes the pairs of a mapping without its braces.
     const compiled = compileRequestedFaults('fault', this.ensemble.plan, [
-      JSON.stringify(fault).slice(1, -1),
+      JSON.stringify(written).slice(1, -1),
     ]);
     if (!compiled.ok) throw new BadInput(compiled.problems);
     for (const entry of compiled.faults) this.ensemble.perform({ kind: 'fault', fault: entry });

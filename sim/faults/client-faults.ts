@@ -6,7 +6,7 @@ import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
 import type { ClientFaultKind } from '../plan/fault-kinds.ts';
 import { FLOOD, processOf, SESSION_HIJACKER } from '../trace/party.ts';
-import type { FaultContext, FaultHandlers } from './prepared-fault.ts';
+import { type FaultContext, type FaultHandlers, idleIf } from './prepared-fault.ts';
 import { sessionSlotsOf } from '../process/processes.ts';
 
 /**
@@ -21,6 +21,7 @@ export function clientFaults({ processes, network }: FaultContext): FaultHandler
       const servers = targets.servers(target);
       return {
         targets: servers.map(({ party }) => party),
+        ...idleIf('down', !servers.some(({ isUp }) => isUp)),
         inject: () => {
           const machine = (flood ??= createFlood(network));
           const opened = servers.flatMap((server) =>

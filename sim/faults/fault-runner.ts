@@ -29,7 +29,7 @@ export interface ActiveFault {
 }
 
 /** A fault that has been injected. */
-export interface Injection extends Pick<PreparedFault, 'targets' | 'sides'> {
+export interface Injection extends Pick<PreparedFault, 'targets' | 'sides' | 'whyIdle'> {
   readonly entry: TimelineEntry;
   readonly key: InjectionKey;
   /** Infinity while the fault lasts. */
@@ -81,6 +81,11 @@ export class FaultRunner {
     };
   }
 
+  /** The parties that the role `last struck` means now. */
+  get lastStruck(): readonly Party[] {
+    return this.#lastStruck;
+  }
+
   /**
    * `cause` says in the trace what has triggered the fault. If that was an event, `emitter` is its party. Returns the
    * fault if it lasts.
@@ -90,8 +95,15 @@ export class FaultRunner {
     const entry = this.#isWithheld(planned, key) ? { ...planned, fault: NO_FAULT } : planned;
     const { kind } = entry.fault;
     const prepared = prepare(this.#handlers, kind, entry.fault, this.#targetsOf(key, emitter));
-    const { targets, sides } = prepared;
-    const injection = { entry, key, targets, ...(sides && { sides }), endedAt: Infinity };
+    const { targets, sides, whyIdle } = prepared;
+    const injection = {
+      entry,
+      key,
+      targets,
+      ...(sides && { sides }),
+      ...(whyIdle && { whyIdle }),
+      endedAt: Infinity,
+    };
     this.injections.push(injection);
     this.#record('fault', entry, targets, cause);
     const undo = prepared.inject();

@@ -6,6 +6,7 @@ import { isServer, type Party } from '../trace/party.ts';
 import {
   type FaultContext,
   type FaultHandlers,
+  idleIf,
   lasting,
   NO_TARGET,
   type PreparedFault,
@@ -49,6 +50,7 @@ function cutLinks({
         foremost: members[0] ?? [],
         sides: members,
         inject: () => cut(pairs),
+        ...idleWithout(pairs),
       };
     },
     /** Servers that are up are assigned first, so that both halves get as many of them. */
@@ -63,13 +65,21 @@ function cutLinks({
       const upFirst = [...others.filter(isUp), ...others.filter((party) => !isUp(party))];
       const halves: Sides = [upFirst.filter((_, i) => i % 2 === 0), upFirst.filter((_, i) => i % 2 === 1)];
       const parties = [...targets, ...halves.flat()];
-      return { targets: parties, foremost: targets, sides: halves, inject: () => cut(pairsBetween(halves)) };
+      const pairs = pairsBetween(halves);
+      return {
+        targets: parties,
+        foremost: targets,
+        sides: halves,
+        inject: () => cut(pairs),
+        ...idleWithout(pairs),
+      };
     },
     ring: ({ target }, { resolve }) => {
       const ring = resolve(target)
         .filter(isServer)
         .toSorted((a, b) => a - b);
-      return { targets: ring, inject: () => cut(pairsOffRing(ring, servers)) };
+      const pairs = pairsOffRing(ring, servers);
+      return { targets: ring, inject: () => cut(pairs), ...idleWithout(pairs) };
     },
     isolate: ({ target }, { resolve }) =>
       lasting(resolve(target), (party) => cut(pairsBetween([[party], processes.parties]))),
@@ -79,6 +89,7 @@ function cutLinks({
         targets: bothOf(sides),
         sides,
         inject: () => flap(queue, () => cut(pairsBetween(sides)), fromMs(downMs), fromMs(upMs)),
+        ...idleWithout(pairsBetween(sides)),
       };
     },
   };
@@ -142,16 +153,18 @@ function heldLinks({
           };
         },
         isUndone: () => held.pairs.length === 0,
+        ...idleWithout(held.pairs),
       };
     },
     /** Frees these links from every `hold`; other links of the same `hold` stay held. */
     release: ({ between }, targets) => {
       const sides = sidesOf(between, targets);
+      const isFreed = ([from, to]: Pair): boolean =>
+        pairsBetween(sides).some(([a, b]) => a === from && b === to);
       return {
         targets: bothOf(sides),
+        ...idleIf('notHeld', ![...holds].some(({ pairs }) => pairs.some(isFreed))),
         inject: () => {
-          const isFreed = ([from, to]: Pair): boolean =>
-            pairsBetween(sides).some(([a, b]) => a === from && b === to);
           for (const held of holds) {
             release(held.pairs.filter(isFreed));
             held.pairs = held.pairs.filter((pair) => !isFreed(pair));
@@ -228,9 +241,9 @@ function connections({
   return {
     link: ({ between, oneWay, ...change }, targets) => {
       const sides = sidesOf(between, targets);
-      const inject = (): Undo =>
-        undoAll(pairsBetween(sides, oneWay).map((pair) => network.link(...pair).change(change)));
-      return { targets: bothOf(sides), sides, inject };
+      const pairs = pairsBetween(sides, oneWay);
+      const inject = (): Undo => undoAll(pairs.map((pair) => network.link(...pair).change(change)));
+      return { targets: bothOf(sides), sides, inject, ...idleWithout(pairs) };
     },
     /** If no side gets a reset, the connections are half open until the fault ends. Then both sides get one. */
     disconnect: ({ between, told }, targets) => {
@@ -239,6 +252,7 @@ function connections({
       return {
         targets: bothOf(sides),
         sides,
+        ...idleIf('noConnection', !pairs.some((pair) => network.areConnected(...pair))),
         inject: () => {
           if (told === 'nobody') return undoAll(pairs.map((pair) => network.sever(...pair)));
           for (const pair of pairs) network.resetConnections(...pair, told);
@@ -269,6 +283,10 @@ const hasRest = (group: readonly Target[] | undefined): boolean =>
 type Pair = readonly [from: Party, to: Party];
 
 type Sides = readonly [left: readonly Party[], right: readonly Party[]];
+
+/** Clients send each other nothing, so only a link from or to a server counts. */
+const idleWithout = (pairs: readonly Pair[]): Pick<PreparedFault, 'whyIdle'> =>
+  idleIf('noLink', !pairs.some((pair) => pair.some(isServer)));
 
 const pairsFrom = (senders: readonly Party[], receivers: readonly Party[]): readonly Pair[] =>
   senders.flatMap((from) => receivers.filter((to) => to !== from).map((to) => [from, to] as const));

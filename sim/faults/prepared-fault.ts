@@ -4,6 +4,7 @@ import type { Network } from '../network/network.ts';
 import type { FaultKind, FaultOf, Target } from '../plan/fault-plan.ts';
 import type { Server } from '../process/server.ts';
 import type { Party } from '../trace/party.ts';
+import type { IdleReason } from '../trace/result.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Processes } from '../process/processes.ts';
 import type { Draw } from './targets.ts';
@@ -25,7 +26,13 @@ export interface PreparedFault {
   readonly isUndone?: () => boolean;
   /** For a fault whose undoing takes time: completes it now. */
   readonly finish?: () => void;
+  /** Is asked at the end of the run: why the fault had no effect, although it had targets. */
+  readonly whyIdle?: () => IdleReason | undefined;
 }
+
+/** For a fault of which it is known at its injection whether it has an effect. */
+export const idleIf = (reason: IdleReason, isIdle: boolean): Pick<PreparedFault, 'whyIdle'> =>
+  isIdle ? { whyIdle: () => reason } : {};
 
 /** The parts of a run on which faults work. */
 export interface FaultContext {

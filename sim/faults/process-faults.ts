@@ -1,14 +1,24 @@
 import type { Sid } from '../../protocol/ids.ts';
+import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { ProcessFaultKind } from '../plan/fault-kinds.ts';
 import type { FaultOf } from '../plan/fault-plan.ts';
 import type { Distribution } from '../kernel/distributions.ts';
 import { knownRelease } from '../plan/plan-release.ts';
 import { Server } from '../process/server.ts';
 import type { Party } from '../trace/party.ts';
-import { type FaultContext, type FaultHandlers, lasting, once, Overlay } from './prepared-fault.ts';
+import {
+  type FaultContext,
+  type FaultHandlers,
+  idleIf,
+  lasting,
+  once,
+  Overlay,
+  type PreparedFault,
+} from './prepared-fault.ts';
 import type { Client } from '../process/processes.ts';
 
 type Process = Server | Client;
+type Restart = FaultOf<'restart'>;
 
 export function processFaults({ processes }: FaultContext): FaultHandlers<ProcessFaultKind> {
   const pauses = new Overlay<true>((party, isOn) => {
@@ -21,29 +31,34 @@ export function processFaults({ processes }: FaultContext): FaultHandlers<Proces
     parties.flatMap((party) => processes.process(party) ?? []);
 
   return {
-    crash: (fault, { resolve }) =>
-      once(
-        processesOf(resolve(fault.target)).filter(({ isUp }) => isUp),
-        (process) => crash(process, fault),
+    crash: (fault, { resolve }) => {
+      let hasKilled = false;
+      const running = processesOf(resolve(fault.target)).filter(({ isUp }) => isUp);
+      return {
+        ...once(running, (process) => crash(process, fault, () => (hasKilled = true))),
+        whyIdle: () => (hasKilled ? undefined : 'neverDue'),
+      };
+    },
+    restart: (fault, { resolve }) =>
+      restart(
+        processesOf(resolve(fault.target)).filter(({ isLost }) => !isLost),
+        fault,
+        processes.servers,
       ),
-    restart: ({ target, release, members = [] }, { resolve }) =>
-      once(
-        processesOf(resolve(target)).filter(({ isLost }) => !isLost),
-        (process) => {
-          const server = processes.serverOf(process.party);
-          if (release !== undefined && server !== undefined) {
-            server.release = knownRelease(release);
-            server.releaseName = release;
-            // The operator stops a running server, because only a new process runs the new release.
-            if (server.isUp) server.crash('none', false);
-          }
-          if (server !== undefined) changeMembers(server, members);
-          process.boot();
-        },
-      ),
-    pause: ({ target }, { resolve }) => lasting(resolve(target), (party) => pauses.add(party, true)),
-    resume: ({ target }, { resolve }) =>
-      once(processesOf(resolve(target)), ({ party }) => pauses.clear(party)),
+    pause: ({ target }, { resolve }) => {
+      const parties = resolve(target);
+      return {
+        ...lasting(parties, (party) => pauses.add(party, true)),
+        ...idleIf('down', !processesOf(parties).some(({ isUp }) => isUp)),
+      };
+    },
+    resume: ({ target }, { resolve }) => {
+      const targets = processesOf(resolve(target));
+      return {
+        ...once(targets, ({ party }) => pauses.clear(party)),
+        ...idleIf('notPaused', !targets.some(({ isPaused }) => isPaused)),
+      };
+    },
     slowCpu: ({ target, stage }, { servers }) =>
       lasting(
         servers(target).map(({ party }) => party),
@@ -52,18 +67,60 @@ export function processFaults({ processes }: FaultContext): FaultHandlers<Proces
   };
 }
 
-/** The operator stops the server, and gives it another zoo.cfg. A server that is not in it keeps the old one. */
-function changeMembers(server: Server, members: readonly Sid[]): void {
-  if (!members.includes(server.sid)) return;
-  server.crash('none', false);
-  server.members = members;
+/** Stops those of the targets that have to be stopped, and starts all that are down then. */
+function restart(targets: readonly Process[], fault: Restart, servers: readonly Server[]): PreparedFault {
+  const { target, release, members, onlyIfDown = true } = fault;
+  // After a crash of some servers, `restart: all` means these.
+  const meansTheDown = target.some(({ kind }) => kind === 'allServers') && targets.some(({ isUp }) => !isUp);
+  const withNewFile = servers.filter((server) => targets.includes(server) && members?.includes(server.sid));
+  // Only a new process runs another release, or reads another zoo.cfg.
+  const isStopped = (process: Process): boolean =>
+    (members === undefined && !onlyIfDown && !meansTheDown) ||
+    (process instanceof Server && (release !== undefined || withNewFile.includes(process)));
+  const isIdle = targets.every((process) => process.isUp && !isStopped(process));
+  const newestVersion = Math.max(...servers.map(({ dynamicMembers }) => dynamicMembers?.version ?? NO_TXNS));
+  return {
+    ...once(targets, (process) => {
+      if (isStopped(process)) process.crash('none', false);
+      if (process instanceof Server) install(process, fault);
+      if (!onlyIfDown && 'cancelDelayedBoot' in process) process.cancelDelayedBoot();
+      process.boot();
+    }),
+    whyIdle: () => {
+      if (members === undefined) return isIdle ? 'running' : undefined;
+      if (withNewFile.length === 0) return isIdle ? 'noMember' : undefined;
+      return withNewFile.every((server) => isOverruled(server, members, newestVersion))
+        ? 'overruled'
+        : undefined;
+    },
+  };
+}
+
+/** A server that is not among the members keeps its old zoo.cfg. */
+function install(server: Server, { release, members }: Restart): void {
+  if (release !== undefined) {
+    server.release = knownRelease(release);
+    server.releaseName = release;
+  }
+  if (members?.includes(server.sid) === true) server.replaceZooCfg(members);
+}
+
+/**
+ * Whether the server has other members again, from a configuration that is no newer than `version`. While it looks for
+ * a leader, it takes any configuration with a higher version than its own (FastLeaderElection.WorkerReceiver).
+ */
+function isOverruled({ dynamicMembers }: Server, members: readonly Sid[], version: number): boolean {
+  if (dynamicMembers === undefined || dynamicMembers.version > version) return false;
+  const sids = dynamicMembers.servers.map(({ sid }) => sid);
+  return sids.some((sid) => !members.includes(sid)) || members.some((sid) => !sids.includes(sid));
 }
 
 /** Now, or when the process has carried out so many more effects, perhaps in the middle of a step. */
-function crash(process: Process, fault: FaultOf<'crash'>): void {
+function crash(process: Process, fault: FaultOf<'crash'>, onKilled: () => void): void {
   const { power, lose, forGood, restartAfterMs, afterEffects, afterWrites } = fault;
   const kill = (): void => {
     process.crash(lose, power === 'lost');
+    onKilled();
     if (forGood) process.isLost = true;
     else if (restartAfterMs !== undefined) process.boot(restartAfterMs);
     else if (power === 'kept' && process instanceof Server) process.superviseRestart();

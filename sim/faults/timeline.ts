@@ -181,8 +181,8 @@ export class Timeline implements TraceSink {
 
   #isOn({ when: { on }, emitter }: Waiting, party: Party): boolean {
     if (on === undefined) return true;
-    // Without a fault, nobody was struck and nothing is drawn.
-    const context = { repetition: 0, lastStruck: [], emitter, draw: drawNothing };
+    // Without a fault, nothing is drawn.
+    const context = { repetition: 0, lastStruck: this.#init.runner.lastStruck, emitter, draw: drawNothing };
     return resolveTarget(on, this.#init.processes, context).includes(party);
   }
 

@@ -252,6 +252,11 @@ export class Network {
     for (const socket of this.#socketsBetween(a, b)) this.#transport.reset(socket, notified);
   }
 
+  /** Whether the two have a connection, or are opening one. */
+  areConnected(a: Party, b: Party): boolean {
+    return this.#socketsBetween(a, b).length > 0;
+  }
+
   /**
    * A device between the two machines, such as a firewall, loses track of their open connections and drops all
    * segments of them. Neither end is notified; each retransmits until it gives up. New connections work. Returns how

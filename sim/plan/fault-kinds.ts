@@ -29,7 +29,7 @@ export interface FaultDefinition {
   /** What it does to real servers, or why a scenario with it cannot run on them. */
   readonly real: { readonly does: string } | { readonly refused: string };
   /** Without an earlier fault of this kind it has no effect. */
-  readonly needsEarlier?: 'hold' | 'backup';
+  readonly needsEarlier?: 'hold' | 'backup' | 'pause';
   /** By their names in a plan. */
   readonly parameters?: Readonly<Record<string, Parameter>>;
 }
@@ -77,20 +77,19 @@ const PROCESS_FAULTS = {
     },
   },
   restart: {
-    description: 'Starts a process that is down.',
+    description: 'Starts a process again. One that is running is stopped first.',
     real: {
-      does: 'Starts another JVM on the same data directory, with the jars of the release and the new zoo.cfg.',
+      does: 'SIGKILL if it runs. Then another JVM starts on the same data directory, with the jars of the release and the new zoo.cfg.',
     },
     cause: 'restart',
     targetKind: 'processes',
     parameters: {
-      release: optional(
-        'release',
-        'The release that the servers run from now on. A running server is stopped first.',
-      ),
-      members: optional(
-        'members',
-        'The servers in their zoo.cfg from now on. A running server is stopped first.',
+      release: optional('release', 'The release that the servers run from now on.'),
+      members: optional('members', 'The servers in their zoo.cfg from now on.'),
+      // A plan without this flag means `true`. `readFault` sets it to false where a person has left it out.
+      onlyIfDown: optional(
+        'flag',
+        'A running process is left as it is. This is the default in a generated file.',
       ),
     },
   },
@@ -107,6 +106,7 @@ const PROCESS_FAULTS = {
     real: { does: 'SIGCONT.' },
     cause: undefined,
     targetKind: 'processes',
+    needsEarlier: 'pause',
   },
   slowCpu: {
     description: 'Each thread runs only after a delay.',

@@ -54,6 +54,8 @@ export interface RunPlan {
   readonly dns?: DnsPlan | undefined;
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
+  /** A person wrote the timeline, so the result names the entries that had no effect. */
+  readonly idleFaults?: 'reported' | undefined;
   readonly expectations: readonly Expectation[];
   readonly captions?: readonly Caption[] | undefined;
   /** When the fault phase ends: clients stop, every fault ends, and the ensemble settles. */

@@ -81,7 +81,9 @@ export class Processes {
     const sids = new Set(servers.map((server) => server.sid));
     // After a restart with another zoo.cfg, the one of the leader decides, and any of them may lead.
     if (this.servers.some(({ members }) => members !== undefined))
-      return servers.some(({ config }) => createVerifier(initialConfiguration(config)).containsQuorum(sids));
+      return servers.some(({ config, dynamicMembers }) =>
+        createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(sids),
+      );
     return this.#verifiersFor(servers).every((verifier) => verifier.containsQuorum(sids));
   }
 

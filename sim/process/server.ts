@@ -7,7 +7,7 @@ import {
 } from '../../protocol/config.ts';
 import type { Channel, ClientProcess } from '../../protocol/host.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import type { ConfigurationFiles } from '../../protocol/membership.ts';
+import type { Configuration, ConfigurationFiles } from '../../protocol/membership.ts';
 import type { QuorumPeerDetails } from '../../protocol/quorum-peer-view.ts';
 import type { ServerMain } from '../../protocol/server-main.ts';
 import type { Release } from '../../protocol/release/release.ts';
@@ -83,6 +83,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   /** The servers in its zoo.cfg from its next start on, if that is not the first one. */
   members: readonly Sid[] | undefined = undefined;
   #booting: Scheduled | undefined = undefined;
+  /** While the server is booting: the end of the delay before its boot. */
+  #bootDelayedUntil: Micros = 0;
   #loading: DataAmount | undefined = undefined;
   /** If the server refused to start with the data on its disk: the reason. */
   refusal: string | undefined = undefined;
@@ -134,6 +136,9 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   /** Changes how long a woken thread waits until it runs. Undefined restores the usual delay. */
   abstract setStageDelay(delay: Distribution | undefined): void;
 
+  /** The server's zoo.cfg no longer names a dynamic file. */
+  protected abstract forgetConfiguration(): void;
+
   /** The machine is up, and the trace has the start. */
   protected abstract startProcess(): void;
 
@@ -156,6 +161,20 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     return this.members === undefined ? config : withMembers(config, this.members);
   }
 
+  /**
+   * The operator replaces the zoo.cfg of the stopped server. The new file has no `dynamicConfigFile`, so
+   * QuorumPeerConfig.parse reads neither the dynamic file nor zoo.cfg.dynamic.next, and the members have version 0.
+   */
+  replaceZooCfg(members: readonly Sid[]): void {
+    this.members = members;
+    if (this.config.reconfigEnabled) this.forgetConfiguration();
+  }
+
+  /** The dynamic configuration, if the server has one that counts instead of the members in its zoo.cfg. */
+  get dynamicMembers(): Configuration | undefined {
+    return this.init.config.reconfigEnabled ? this.configuration?.current : undefined;
+  }
+
   protected get deviceInit(): Omit<DeviceInit, 'client'> {
     const { queue, trace } = this.context;
     const { random, disks, config } = this.init;
@@ -167,7 +186,16 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     if (this.isLost || this.isUp || this.#booting !== undefined) return;
     const { queue } = this.context;
     const delay = fromMs(delayMs) + this.draw(this.init.processes.boot, BOOT);
+    this.#bootDelayedUntil = queue.now + fromMs(delayMs);
     this.#booting = queue.schedule(queue.now + delay, () => this.#start());
+  }
+
+  /** Drops a start whose delay is not over yet. */
+  cancelDelayedBoot(): void {
+    const { queue } = this.context;
+    if (this.#booting === undefined || this.#bootDelayedUntil <= queue.now) return;
+    queue.cancel(this.#booting);
+    this.#booting = undefined;
   }
 
   #start(): void {
@@ -177,7 +205,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     if (this.incarnation === 1) this.recordInitialClock();
     else this.clock.onRestart();
     this.record({ type: 'started', incarnation: this.incarnation });
-    if (this.members !== undefined) this.record({ type: 'reconfigured', ...membersOf(this.config) });
+    if (this.members !== undefined && this.dynamicMembers === undefined)
+      this.record({ type: 'reconfigured', ...membersOf(this.config) });
     this.#loading = undefined;
     this.refusal = undefined;
     this.exitedOverName = false;

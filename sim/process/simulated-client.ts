@@ -301,6 +301,14 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     this.#booting = queue.schedule(queue.now + fromMs(delayMs), () => this.#restart());
   }
 
+  /** Drops a start whose delay is not over yet. */
+  cancelDelayedBoot(): void {
+    const { queue } = this.context;
+    if (this.#booting === undefined || this.#booting.at <= queue.now) return;
+    queue.cancel(this.#booting);
+    this.#booting = undefined;
+  }
+
   #restart(): void {
     this.#booting = undefined;
     this.#incarnation++;

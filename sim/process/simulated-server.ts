@@ -146,6 +146,10 @@ export class SimulatedServer extends Server<ServerMain> {
     return this.disk.files.configuration;
   }
 
+  protected override forgetConfiguration(): void {
+    this.disk.files.configuration = undefined;
+  }
+
   override get exitedOverWrite(): boolean {
     return !this.isUp && this.#exitedOverWrite;
   }

@@ -59,7 +59,7 @@ export class ServerFolder implements Jvm {
 
   prepare(setup: JvmSetup): void {
     this.#inTurn(() => {
-      const text = zooCfg(setup.config, this.#init.sid);
+      const text = `# Edition ${setup.edition}\n${zooCfg(setup.config, this.#init.sid)}`;
       const isSame = text === this.#zooCfg && setup.release === this.#setup?.release;
       if (this.#jvm?.isWaiting === true && isSame) return undefined;
       this.#jvm?.kill();

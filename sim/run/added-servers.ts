@@ -31,11 +31,12 @@ export class AddedServers implements TraceSink {
     if (other === undefined) return;
     if (event.type === 'started') this.#waiting.delete(other.sid);
     if (event.type !== 'reconfigured') return;
-    for (const sid of [...event.voters, ...event.observers]) {
+    const members = [...event.voters, ...event.observers];
+    for (const sid of members) {
       const server = this.#waiting.delete(sid) ? this.#processes.server(sid) : undefined;
       if (server === undefined) continue;
       // The new server gets the zoo.cfg that has added it.
-      server.members = other.members;
+      server.members = other.members && members;
       server.boot();
     }
   }

@@ -1,3 +1,4 @@
+import { idleFaults } from '../faults/idle-faults.ts';
 import { defined } from '../../protocol/assert.ts';
 import type { TraceScope } from '../checkers/checker.ts';
 import { isPromise } from '../checkers/promise-names.ts';
@@ -192,7 +193,9 @@ export class Simulation {
       promises.every(({ unknown }) => unknown === undefined) && expectations.every(({ met }) => met);
     const waiting = this.#run.checkers?.waiting;
     const observerLag = this.#observers.finish(queue.now);
-    const { release, config } = this.#plan;
+    const { release, config, timeline } = this.#plan;
+    const idle =
+      this.#plan.idleFaults === undefined ? [] : idleFaults(timeline, this.cluster.faults.injections);
     return {
       scenario: this.#plan.name,
       seed: this.#seed,
@@ -225,6 +228,7 @@ export class Simulation {
         ...fault,
         key: this.cluster.faults.injections[index]?.key,
       })),
+      ...(idle.length > 0 && { idleFaults: idle }),
       outsideModel: this.#run.model.outside,
       ...(waiting !== undefined && { waiting }),
     };

@@ -63,6 +63,8 @@ export interface RunResult {
   readonly observerLag?: readonly ObserverLag[];
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
+  /** Absent if there are none, or if the plan does not ask for them. */
+  readonly idleFaults?: readonly IdleFault[];
   /** The faults that ZooKeeper does not promise to survive. */
   readonly outsideModel: readonly OutsideFault[];
   /** Only in a run with code: the clients that still waited when the fault phase ended, rightly or not. */
@@ -230,6 +232,25 @@ export interface FaultResult {
   readonly stopped?: readonly string[];
   /** The targets of a `restart` that were running, and that it has left as they were. */
   readonly leftRunning?: readonly string[];
+}
+
+/** Why a fault had no effect. `reports/text/idle-faults-text.ts` has the meaning of each. */
+export type IdleReason =
+  | 'neverDue'
+  | 'noTarget'
+  | 'down'
+  | 'running'
+  | 'notPaused'
+  | 'noLink'
+  | 'notHeld'
+  | 'noConnection'
+  | 'noMember'
+  | 'overruled';
+
+/** An entry of the timeline that had no effect in the whole run. */
+export interface IdleFault {
+  readonly text: string;
+  readonly why: IdleReason;
 }
 
 export interface OutsideFault {

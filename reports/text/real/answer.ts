@@ -5,8 +5,10 @@ import { LOST_WRITES, type Observation } from '../../../scenarios/real/observati
 import type { Round } from '../../../scenarios/real/rounds.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { isBroken } from '../../../sim/trace/result.ts';
+import { worstOf } from '../../../sim/trace/harm.ts';
+import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { harmWords } from '../harm-text.ts';
 import { realServersText, suspectsText, unknownReleaseText } from './words.ts';
 
 /** The rounds of one scenario. There is at least one. */
@@ -46,7 +48,7 @@ interface Outcome {
   readonly holds: (run: Observation) => boolean;
 }
 
-/** The weightiest thing that happened: the promise in question, another promise, an expectation, or nothing bad. */
+/** The weightiest thing that happened: the promise in question, another promise, a void one, an expectation, or nothing bad. */
 function outcomeOf({ plan, rounds }: Trial): Outcome {
   const results = rounds.map(({ observed }) => observed.result);
   const broken = results
@@ -55,6 +57,9 @@ function outcomeOf({ plan, rounds }: Trial): Outcome {
     .map(({ name }) => name);
   const promise = broken.find((name) => name === askedPromise(plan)) ?? broken[0];
   if (promise !== undefined) return brokenOutcome(promise, rounds);
+  const voided = results.flatMap(({ promises }) => promises).filter(({ voidedBy }) => voidedBy !== undefined);
+  const worst = worstOf(voided.filter(({ harm }) => harm !== undefined)) ?? voided[0];
+  if (worst !== undefined) return voidOutcome(worst);
   const missed = results.flatMap(({ expectations }) => expectations).find(({ met }) => !met)?.text;
   if (missed !== undefined)
     return {
@@ -65,7 +70,18 @@ function outcomeOf({ plan, rounds }: Trial): Outcome {
   const promises = isAllKept ? 'every promise was kept' : 'every promise that could be judged was kept';
   return {
     text: plan.expectations.length === 0 ? promises : `${promises} and every expectation met`,
-    holds: ({ result }) => !result.promises.some(isBroken) && result.expectations.every(({ met }) => met),
+    holds: ({ result }) =>
+      result.promises.every((one) => !isBroken(one) && one.voidedBy === undefined) &&
+      result.expectations.every(({ met }) => met),
+  };
+}
+
+/** A promise did not hold, after a fault that ZooKeeper does not promise to survive. */
+function voidOutcome({ name, harm }: PromiseResult): Outcome {
+  const effect = harm === undefined ? '' : ` (${harmWords(harm)})`;
+  return {
+    text: `after a fault that ZooKeeper does not promise to survive, ${name} did not hold${effect}`,
+    holds: ({ result }) => result.promises.some((one) => one.name === name && one.voidedBy !== undefined),
   };
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { generatedText } from '../../../sim/plan/text/faults.ts';
 import type { TapeEntry } from '../../../sim/plan/tape.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -94,7 +95,7 @@ function lineOf({ at, input }: TapeEntry): TapeLine {
     case 'close':
       return [at, input.kind, input.connection];
     case 'fault':
-      return [at, input.kind, input.fault.text];
+      return [at, input.kind, generatedText(input.fault.fault, input.fault.text)];
     case 'say':
       return [at, input.kind, input.client, input.event];
     case 'heal':

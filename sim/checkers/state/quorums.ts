@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { configurationIn, initialConfiguration, type Configuration } from '../../../protocol/membership.ts';
-import { epochOf, type Zxid } from '../../../protocol/zxid.ts';
+import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 
@@ -28,8 +28,11 @@ export class Quorums extends TraceReader {
       this.#apply(party, electorate);
     },
     // The disk may be full.
-    reconfigured: (party, { version, voters }) =>
-      this.#apply(party, this.#proposed.get(version) ?? electorate(version, voters, this.#config)),
+    reconfigured: (party, { version, voters }) => {
+      const applied = this.#proposed.get(version) ?? electorate(version, voters, this.#config);
+      if (version === NO_TXNS) this.#onOtherZooCfg(party, applied);
+      this.#apply(party, applied);
+    },
     started: (party) => {
       this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#firstAt(party));
       this.#withoutTxn.delete(party);
@@ -41,7 +44,8 @@ export class Quorums extends TraceReader {
       // The new leader completes the reconfiguration that is in progress, or does not know of it. Either way it ends.
       for (const older of this.#next.keys()) if (older < epoch) this.#next.delete(older);
       // Without reconfigurations, each server has its own zoo.cfg, and that of the leader decides.
-      if (this.#onDisk.size === 0) this.#newest = this.#electorateAt.get(party) ?? this.#first;
+      if (this.#onDisk.size === 0 || this.#hasOtherZooCfg)
+        this.#newest = this.#electorateAt.get(party) ?? this.#first;
     },
   };
   /** The electorate of the newest configuration that any server has applied. */
@@ -61,6 +65,8 @@ export class Quorums extends TraceReader {
   readonly #nextOnDisk = new Map<Party, Electorate>();
   /** Servers that lack the txn of that reconfiguration. They may drop it, even if they cannot write that down. */
   readonly #withoutTxn = new Set<Party>();
+  /** Whether an operator has replaced a zoo.cfg. From then on, a higher version does not tell who the members are. */
+  #hasOtherZooCfg = false;
   readonly #first: Electorate;
   readonly #config: EnsembleConfig;
 
@@ -110,7 +116,8 @@ export class Quorums extends TraceReader {
    */
   canServe(sids: readonly Sid[]): boolean {
     const parties = sids.map(serverParty);
-    if (this.#onDisk.size === 0) return parties.some((party) => this.containsQuorum(sids, party));
+    if (this.#onDisk.size === 0 || this.#hasOtherZooCfg)
+      return parties.some((party) => this.containsQuorum(sids, party));
     const newest = parties
       .flatMap((party) => this.#onDisk.get(party) ?? [])
       .reduce((a, b) => (b.version > a.version ? b : a), this.#first);
@@ -146,6 +153,13 @@ export class Quorums extends TraceReader {
     return reconfigEnabled || joining === undefined
       ? this.#first
       : electorateOf(initialConfiguration(this.#config, joining.sid));
+  }
+
+  /** The new file takes the place of the server's dynamic files. */
+  #onOtherZooCfg(party: Party, electorate: Electorate): void {
+    this.#hasOtherZooCfg = true;
+    this.#onDisk.set(party, electorate);
+    this.#nextOnDisk.delete(party);
   }
 
   #apply(party: Party, electorate: Electorate): void {

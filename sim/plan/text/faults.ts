@@ -18,6 +18,10 @@ export const faultText = (fault: Fault, ending: Ending | undefined, nameOf: Name
     ...endingWords(ending, nameOf),
   });
 
+/** The text of a fault for a generated file or a tape, where a `restart` stops nothing unless it says so. */
+export const generatedText = (fault: Fault, text: string): string =>
+  fault.kind === 'restart' && fault.onlyIfDown === false ? `${text}, onlyIfDown: false` : text;
+
 function faultTargetWords(fault: Fault, nameOf: NameOf): Flow {
   if ('groups' in fault) return fault.groups.map((group) => targetWords(group, nameOf));
   if ('between' in fault) return fault.between.map((side) => targetWords(side, nameOf));

@@ -27,6 +27,8 @@ export const NO_JVM: Jvm = {
 
 export interface JvmSetup {
   readonly config: EnsembleConfig;
+  /** Grows when the operator replaces a zoo.cfg that ZooKeeper may have edited, even by one with the same members. */
+  readonly edition: number;
   /** As a plan names it. Undefined for the release of the ensemble. */
   readonly release: string | undefined;
 }

@@ -43,6 +43,7 @@ export class RealServer extends Server {
   readonly #proposals: Proposals;
   #lastError = '';
   #hasExited = false;
+  #zooCfgEdition = 0;
   /** Set by the fault slowCpu. */
   #stageDelay: Distribution | undefined;
 
@@ -79,7 +80,13 @@ export class RealServer extends Server {
 
   /** A JVM takes longer to launch than a plan allows for a boot, so the next one is launched as early as possible. */
   #prepare(): void {
-    if (!this.isUp && !this.isLost) this.jvm.prepare({ config: this.config, release: this.releaseName });
+    if (this.isUp || this.isLost) return;
+    this.jvm.prepare({ config: this.config, edition: this.#zooCfgEdition, release: this.releaseName });
+  }
+
+  protected override forgetConfiguration(): void {
+    this.configuration = undefined;
+    this.#zooCfgEdition++;
   }
 
   protected override startProcess(): void {

@@ -1,0 +1,22 @@
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import type { TimelineEntry } from '../plan/fault-plan.ts';
+import type { IdleFault, IdleReason } from '../trace/result.ts';
+import type { Injection } from './fault-runner.ts';
+
+/**
+ * The entries of a timeline that had no effect in a run. One that repeats has had an effect if one of its injections
+ * has. A `heal` only makes sure that no fault is left, so it need not find one.
+ */
+export function idleFaults(
+  timeline: readonly TimelineEntry[],
+  injections: readonly Injection[],
+): readonly IdleFault[] {
+  const reasons = new Map<TimelineEntry, (IdleReason | undefined)[]>();
+  for (const { entry, targets, whyIdle } of injections)
+    getOrAdd(reasons, entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
+  return timeline.flatMap((entry) => {
+    const all = reasons.get(entry) ?? ['neverDue'];
+    const why = all.includes(undefined) || entry.fault.kind === 'heal' ? undefined : all[0];
+    return why === undefined ? [] : [{ text: entry.text, why }];
+  });
+}
