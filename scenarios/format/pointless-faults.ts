@@ -32,11 +32,11 @@ export function checkPointlessFaults(
     checkThatProcess(entry, location.at(index));
     checkEnsemble(fault, ensemble, location.at(index));
     checkRepetitions(entry, durationMs, names, location.at(index, 'every'));
-    if (entry.ending?.kind === 'untilNext' && index === timeline.length - 1)
+    const { needsEarlier, lasts } = definitionOf(fault.kind);
+    if (entry.ending?.kind === 'untilNext' && lasts !== 'never' && index === timeline.length - 1)
       location
         .at(index, 'until')
         .pointless('there is no entry below this one', 'a time, an event, or no `until`');
-    const { needsEarlier } = definitionOf(fault.kind);
     const latestMs = trigger.kind === 'at' ? trigger.atMs : Number.POSITIVE_INFINITY;
     const isEarlier = (other: TimelineEntry, at: number): boolean =>
       other.fault.kind === needsEarlier && (earliest[at] ?? 0) <= latestMs;

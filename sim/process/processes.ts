@@ -78,12 +78,10 @@ export class Processes {
   }
 
   isQuorum(servers: readonly Server[]): boolean {
-    const sids = new Set(servers.map((server) => server.sid));
-    // After a restart with another zoo.cfg, the one of the leader decides, and any of them may lead.
+    // After a restart with another zoo.cfg, each server needs a quorum of its own members, and any of them may lead.
     if (this.servers.some(({ members }) => members !== undefined))
-      return servers.some(({ config, dynamicMembers }) =>
-        createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(sids),
-      );
+      return withOwnQuorum(withOwnQuorum(servers)).length > 0;
+    const sids = new Set(servers.map((server) => server.sid));
     return this.#verifiersFor(servers).every((verifier) => verifier.containsQuorum(sids));
   }
 
@@ -101,6 +99,14 @@ export class Processes {
       ...proposed.filter(({ version }) => version > (newest?.version ?? NO_TXNS)).map(createVerifier),
     ];
   }
+}
+
+/** Those of the servers that find a quorum of their own members among them. */
+function withOwnQuorum(servers: readonly Server[]): readonly Server[] {
+  const sids = new Set(servers.map((server) => server.sid));
+  return servers.filter(({ config, dynamicMembers }) =>
+    createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(sids),
+  );
 }
 
 const zxidOf = (server: Server): number => server.peer?.view.lastProcessedZxid ?? 0;

@@ -76,11 +76,11 @@ function outcomeOf({ plan, rounds }: Trial): Outcome {
   };
 }
 
-/** A promise did not hold, after a fault that ZooKeeper does not promise to survive. */
+/** A void promise has a harm if it was broken, and none if it could not be decided. */
 function voidOutcome({ name, harm }: PromiseResult): Outcome {
-  const effect = harm === undefined ? '' : ` (${harmWords(harm)})`;
+  const what = harm === undefined ? 'was void' : `did not hold (${harmWords(harm)})`;
   return {
-    text: `after a fault that ZooKeeper does not promise to survive, ${name} did not hold${effect}`,
+    text: `after a fault that ZooKeeper does not promise to survive, the promise ${name} ${what}`,
     holds: ({ result }) => result.promises.some((one) => one.name === name && one.voidedBy !== undefined),
   };
 }

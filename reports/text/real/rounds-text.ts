@@ -55,8 +55,10 @@ const weightOf = ({ result, real }: RunRecord): number =>
 function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: boolean): string {
   const { columns, palette } = style;
   const { rounds } = trial;
-  const colour =
-    shown.result.verdict !== 'kept' ? 'bad' : rounds.every(({ agrees }) => agrees) ? 'good' : 'warning';
+  const isGood = rounds.every(
+    ({ agrees, observed }) => agrees && observed.result.promises.every(({ kept }) => kept),
+  );
+  const colour = shown.result.verdict !== 'kept' ? 'bad' : isGood ? 'good' : 'warning';
   const details = isBrief ? promisesText(shown.result, style) : runLines(shown, style);
   const title = `Round ${shown.real?.number ?? 1} of ${rounds.length}`;
   return joinLines([

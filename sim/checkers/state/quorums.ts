@@ -116,8 +116,11 @@ export class Quorums extends TraceReader {
    */
   canServe(sids: readonly Sid[]): boolean {
     const parties = sids.map(serverParty);
-    if (this.#onDisk.size === 0 || this.#hasOtherZooCfg)
-      return parties.some((party) => this.containsQuorum(sids, party));
+    if (this.#onDisk.size === 0 || this.#hasOtherZooCfg) {
+      // A server leads or follows only if it finds a quorum of its own members.
+      const able = sids.filter((sid) => this.containsQuorum(sids, serverParty(sid)));
+      return able.some((sid) => this.containsQuorum(able, serverParty(sid)));
+    }
     const newest = parties
       .flatMap((party) => this.#onDisk.get(party) ?? [])
       .reduce((a, b) => (b.version > a.version ? b : a), this.#first);

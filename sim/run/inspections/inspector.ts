@@ -139,7 +139,9 @@ export class Inspector implements TraceSink {
     const read = 'refusal' in outcome ? 0 : outcome.database.tree.nodeCount + outcome.replayed.length;
     this.#charge('disk', read + durable.logs.length + durable.snapshots.length);
     const { current, next = current } = durable.configuration ?? {};
-    const isWritten = !this.#servers.some((other) => other.disk.hasLostConfiguration);
+    // An operator who replaces a zoo.cfg removes the members that the server has written.
+    const isWritten =
+      server.members === undefined && !this.#servers.some((other) => other.disk.hasLostConfiguration);
     this.#checkers.inspect(this.#cluster.queue.now, {
       kind: 'disk',
       server: server.party,

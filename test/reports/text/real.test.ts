@@ -48,6 +48,18 @@ describe('the report about rounds on real servers', () => {
     expect(text).not.toContain('--seed');
   });
 
+  it('begins with the harm, also after a fault that ZooKeeper does not promise to survive', () => {
+    const wiped = observationOf({ promises: [{ ...BROKEN, voidedBy: 'wipe: zk1', harm: 'dataLost' }] });
+    expect(
+      reported(roundsOf([wiped], [QUIET]))
+        .split('\n\n')[0]
+        ?.replaceAll('\n', ' '),
+    ).toBe(
+      'Real servers, ZooKeeper 3.8.0: after a fault that ZooKeeper does not promise to survive, the promise ' +
+        'nothing-committed-lost did not hold (data lost) in 1 of 1 round, but in the simulator with 0 of 1 seed.',
+    );
+  });
+
   it('states a difference, side by side and with the moment at which the runs part', () => {
     const real = { ...LOST, milestones: [synchronization('zk1', 'SNAP', 4200)] };
     const simulated = observationOf({}, [synchronization('zk1', 'DIFF', 4100)]);

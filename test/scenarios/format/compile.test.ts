@@ -7,7 +7,8 @@ import { FILE, HEAD, planOf, memoryFiles } from '../../support/scenarios/scenari
 const FOR_EVER = Number.MAX_SAFE_INTEGER;
 
 const fault = (entry: string) =>
-  planOf(`${HEAD}clients: { alice: {} }\ntimeline:\n  - { at: 3s, ${entry} }`).timeline[0];
+  planOf(`${HEAD}clients: { alice: {} }\ntimeline:\n  - { at: 3s, ${entry} }\n  - { at: 1s, pause: zk3 }`)
+    .timeline[0];
 const activity = (entry: string) =>
   planOf(`${HEAD}clients: { alice: { start: 1s, does: [{ ${entry} }] } }`).clients[0]?.activities[0];
 const expectation = (entry: string) =>
@@ -358,7 +359,7 @@ describe('a fault', () => {
       },
     ],
     ['bridge: zk2', { kind: 'bridge', target: [{ kind: 'server', sid: 2 }] }],
-    ['ring: all', { kind: 'ring', target: [{ kind: 'allServers' }] }],
+    ['ring: followers', { kind: 'ring', target: [{ kind: 'followers' }] }],
     ['isolate: followers', { kind: 'isolate', target: [{ kind: 'followers' }] }],
     [
       'flap: [leader, [zk1, alice]], down: 2s, up: 500ms',

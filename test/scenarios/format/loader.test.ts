@@ -300,7 +300,7 @@ describe('a scenario that contradicts itself', () => {
       'slowDisk',
       'zk1 is already down since 3s until 7s',
     ],
-    ['timeline: [{ at: 3s, restart: zk1 }]', 'restart', 'zk1 is not down at 3s'],
+    ['timeline: [{ at: 3s, restart: zk1, onlyIfDown: true }]', 'restart', 'zk1 is not down at 3s'],
     ['timeline: [{ at: 20s, crash: zk1 }]', '20s, crash', '20s is after the end of the fault phase'],
     ['timeline: [{ crash: zk1 }]', '{ crash', 'this entry has no time'],
     ['captions: [{ say: Look! }]', '{ say', 'this caption has no time'],
@@ -399,7 +399,11 @@ describe('a scenario that contradicts itself', () => {
       'pause',
       'a is already down',
     ],
-    ['clients: { a: {} }\ntimeline: [{ at: 1s, restart: a }]', 'restart', 'a is not down at 1s'],
+    [
+      'clients: { a: {} }\ntimeline: [{ at: 1s, restart: a, onlyIfDown: true }]',
+      'restart',
+      'a is not down at 1s',
+    ],
     [
       'clients: { a: {} }\ntimeline: [{ at: 1s, crash: a, afterWrites: 2 }]',
       'afterWrites',

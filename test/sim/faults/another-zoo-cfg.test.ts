@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { loadText } from '../../../scenarios/format/loader.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
-import { planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
+import { FILE, memoryFiles, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
 
 const settings = 'tickTime=2000\ninitLimit=5\nsyncLimit=2\ndataDir=/zk\nclientPort=2181\n';
 const cfg = (...servers: readonly (readonly [number, string])[]): string =>
@@ -87,18 +88,78 @@ duration: 70s
     expect(broken).toContain('nothing-committed-lost');
   });
 
-  it.each([
-    ['four.cfg', 'missing.cfg', "can't read the zoo.cfg"],
-    ['three.cfg }', 'three.cfg, reconfigEnabled: true }', 'with `reconfigEnabled`'],
-  ])('is refused after the change %s → %s', (from, to, message) => {
-    const problems = problemsOf(GROW.replace(from, to), { 'three.cfg': THREE, 'four.cfg': FOUR });
-    expect(problems[0]?.message).toContain(message);
+  it('is refused if the file is missing', () => {
+    expect(problemsOf(GROW, { 'three.cfg': THREE })[0]?.message).toContain("can't read the zoo.cfg");
+  });
+
+  it('is refused if a server has got another role', () => {
+    const observer = FOUR.replace('zk2:2888:3888', 'zk2:2888:3888:observer');
+    const problems = problemsOf(GROW, { 'three.cfg': THREE, 'four.cfg': observer });
+    expect(problems[0]?.message).toContain('server.2 has another role in this file');
+  });
+
+  it('warns that the other settings of the file do not count', () => {
+    const files = memoryFiles({ 'three.cfg': THREE, 'four.cfg': FOUR.replace('syncLimit=2', 'syncLimit=3') });
+    expect(loadText(FILE, GROW, files).warnings?.map(({ message }) => message)).toContain(
+      'only the members of this file count, so the servers keep their syncLimit',
+    );
   });
 
   it('is refused if a server has got another address', () => {
     const moved = FOUR.replace('zk2', 'zk9');
     const problems = problemsOf(GROW, { 'three.cfg': THREE, 'four.cfg': moved });
     expect(problems[0]?.message).toBe('server.2 is zk9:2888 in this file, and zk2:2888 before');
+  });
+});
+
+describe.each([false, true])('new members, if reconfigEnabled is %s,', (reconfigEnabled) => {
+  const story = (timeline: string, does = '') =>
+    run(`name: members
+description: An operator edits zoo.cfg.
+ensemble: { servers: [zk1, zk2, zk3, zk4], standaloneEnabled: false, skipACL: true, reconfigEnabled: ${reconfigEnabled} }
+clients: { app: { servers: [zk1], does: [{ every: 1s, from: 2s, create: /x-, sequential: true }${does}] } }
+timeline: [${timeline}]
+inspections: 5
+steps: judged
+duration: 20s`);
+  const states = ({ result }: ReturnType<typeof run>): string =>
+    result.servers.map(({ state }) => state).join(' ');
+  const ALONE = '{ at: 6s, crash: [zk2, zk3, zk4], forGood: true }, { at: 8s, restart: zk1, members: [zk1] }';
+
+  it.each([
+    ['', '', ''],
+    [', also after another restart', ', { at: 14s, restart: zk1 }', ''],
+    [', also after a reconfig', '', ", { at: 4s, reconfig: { remove: '4' } }"],
+  ])('let the last server lead alone%s', (_, more, does) => {
+    const alone = story(ALONE + more, does);
+    expect([alone.broken, states(alone), alone.result.idleFaults]).toEqual([
+      [],
+      'LEADING DOWN DOWN DOWN',
+      undefined,
+    ]);
+  });
+
+  it('make a second ensemble of an empty server that knows only itself', () => {
+    const split = story('{ at: 6s, wipe: zk1 }, { at: 8s, restart: zk1, members: [zk1] }');
+    expect(states(split)).toBe('LEADING FOLLOWING FOLLOWING LEADING');
+    expect(split.broken).toContain('one-leader-per-epoch');
+  });
+
+  const TWO_LEFT =
+    '{ at: 6s, crash: [zk3, zk4], forGood: true }, { at: 8s, restart: zk1, members: [zk1, zk2] }';
+
+  it('need an operator if only one of two servers has got them', () => {
+    const { broken, result } = story(TWO_LEFT);
+    expect([broken, result.liveness.live]).toEqual([[], false]);
+  });
+
+  // Real servers of 3.8.0 do the same.
+  it(`${reconfigEnabled ? 'are overruled' : 'count'} if the servers get them one after the other`, () => {
+    const { broken, result } = story(`${TWO_LEFT}, { at: 12s, restart: zk2, members: [zk1, zk2] }`);
+    expect([broken, result.liveness.live]).toEqual([[], !reconfigEnabled]);
+    expect(result.idleFaults?.map(({ why }) => why)).toEqual(
+      reconfigEnabled ? ['overruled', 'overruled'] : undefined,
+    );
   });
 });
 

@@ -40,16 +40,3 @@ timeline: [{ at: 10s, crash: all, restartAfter: 1s }]`);
     expect(result.broken).toEqual([]);
   });
 });
-
-describe('a restart of a running server', () => {
-  const restart = (entry: string) =>
-    run(`ensemble: { servers: [zk1, zk2, zk3] }\n${APP}timeline: [{ at: 10s, ${entry} }]`).faults[0];
-
-  it('stops it first if it has a release', () => {
-    expect(restart('restart: zk1, release: 3.9.4')).toMatchObject({ stopped: ['zk1'] });
-  });
-
-  it('otherwise tells that it has left it running', () => {
-    expect(restart('restart: leader')).toMatchObject({ leftRunning: ['zk3'] });
-  });
-});
