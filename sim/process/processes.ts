@@ -78,9 +78,12 @@ export class Processes {
   }
 
   isQuorum(servers: readonly Server[]): boolean {
-    // After a restart with another zoo.cfg, each server needs a quorum of its own members, and any of them may lead.
-    if (this.servers.some(({ members }) => members !== undefined))
-      return withOwnQuorum(withOwnQuorum(servers)).length > 0;
+    // After a restart with another zoo.cfg, any server may lead. It needs a quorum of its own members for that, and so
+    // does a server that has to find a leader.
+    if (this.servers.some(({ members }) => members !== undefined)) {
+      const able = servers.filter((one) => one.peer?.isServing === true || hasOwnQuorum(one, servers));
+      return able.some((one) => hasOwnQuorum(one, able));
+    }
     const sids = new Set(servers.map((server) => server.sid));
     return this.#verifiersFor(servers).every((verifier) => verifier.containsQuorum(sids));
   }
@@ -101,12 +104,9 @@ export class Processes {
   }
 }
 
-/** Those of the servers that find a quorum of their own members among them. */
-function withOwnQuorum(servers: readonly Server[]): readonly Server[] {
-  const sids = new Set(servers.map((server) => server.sid));
-  return servers.filter(({ config, dynamicMembers }) =>
-    createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(sids),
+const hasOwnQuorum = ({ config, dynamicMembers }: Server, servers: readonly Server[]): boolean =>
+  createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(
+    new Set(servers.map(({ sid }) => sid)),
   );
-}
 
 const zxidOf = (server: Server): number => server.peer?.view.lastProcessedZxid ?? 0;

@@ -2,7 +2,7 @@ import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { configurationIn, initialConfiguration, type Configuration } from '../../../protocol/membership.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
-import { serverParty, type Party } from '../../trace/party.ts';
+import { partySid, serverParty, type Party } from '../../trace/party.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 
 /**
@@ -33,7 +33,10 @@ export class Quorums extends TraceReader {
       if (version === NO_TXNS) this.#onOtherZooCfg(party, applied);
       this.#apply(party, applied);
     },
+    serving: (party) => void this.#serving.add(party),
+    state: (party) => void this.#serving.delete(party),
     started: (party) => {
+      this.#serving.delete(party);
       this.#electorateAt.set(party, this.#onDisk.get(party) ?? this.#firstAt(party));
       this.#withoutTxn.delete(party);
     },
@@ -65,6 +68,8 @@ export class Quorums extends TraceReader {
   readonly #nextOnDisk = new Map<Party, Electorate>();
   /** Servers that lack the txn of that reconfiguration. They may drop it, even if they cannot write that down. */
   readonly #withoutTxn = new Set<Party>();
+  /** Servers that have served clients in their present role, or in the last one before they went down. */
+  readonly #serving = new Set<Party>();
   /** Whether an operator has replaced a zoo.cfg. From then on, a higher version does not tell who the members are. */
   #hasOtherZooCfg = false;
   readonly #first: Electorate;
@@ -117,8 +122,10 @@ export class Quorums extends TraceReader {
   canServe(sids: readonly Sid[]): boolean {
     const parties = sids.map(serverParty);
     if (this.#onDisk.size === 0 || this.#hasOtherZooCfg) {
-      // A server leads or follows only if it finds a quorum of its own members.
-      const able = sids.filter((sid) => this.containsQuorum(sids, serverParty(sid)));
+      // A leader needs a quorum of its own members, and so does a server that has to find a leader.
+      const able = parties
+        .filter((one) => this.#serving.has(one) || this.containsQuorum(sids, one))
+        .map(partySid);
       return able.some((sid) => this.containsQuorum(able, serverParty(sid)));
     }
     const newest = parties

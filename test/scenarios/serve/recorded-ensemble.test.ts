@@ -50,6 +50,13 @@ describe('real clients of a served ensemble', () => {
     return recorded.ensemble.servers[0]?.port ?? 0;
   }
 
+  it('lose their connection if their running server is restarted', async () => {
+    const client = await WireClient.open(await start());
+    recorded.inject({ restart: 'zk1' });
+    await client.closed;
+    expect((await recorded.promises()).filter(({ kept }) => !kept)).toEqual([]);
+  });
+
   it('break no promise if they do not set their watches again, like kazoo', async () => {
     const port = await start();
     const before = await WireClient.open(port);

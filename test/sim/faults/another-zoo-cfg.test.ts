@@ -66,6 +66,19 @@ expect: [{ event: established, on: zk3, from: 5s, until: 15s }]
     expect({ broken, unmet }).toEqual({ broken: [], unmet: [] });
   });
 
+  it('is no outage if a follower has no quorum of its own members, but its leader has', () => {
+    const { broken, result } = run(`name: mixed
+description: zk1 knows four servers, and follows zk3, which knows three.
+ensemble: { servers: [zk1, zk2, zk3, { name: zk4, joins: true }] }
+${APP.replace('does:', 'servers: [zk3], does:')}
+timeline:
+  - { at: 5s, restart: zk1, members: [zk1, zk2, zk3, zk4] }
+  - { at: 10s, crash: [zk2, zk4], forGood: true }
+duration: 20s
+`);
+    expect([broken, result.outages, result.liveness.live]).toEqual([[], [], true]);
+  });
+
   const disaster = (before: string): string => `name: disaster
 description: Site A burns down, and the operator goes on with site B.
 ensemble: { servers: [a1, a2, a3, b1, b2] }

@@ -11,7 +11,7 @@ import { FILE, HEAD, placeOf, planOf, problemsOf } from '../../support/scenarios
 
 const STORY = `name: effects
 description: Four servers write all the time.
-ensemble: { servers: [zk1, zk2, zk3, zk4], tickTime: 200ms, snapCount: 20, standaloneEnabled: false }
+ensemble: { servers: [zk1, zk2, zk3, zk4], tickTime: 200ms, standaloneEnabled: false }
 processes: { boot: 100ms }
 disks: { fsync: 20ms }
 clients:
@@ -27,7 +27,7 @@ function behaviour(timeline: readonly string[]): string {
     onEvent(at, party, event) {
       if (['fault', 'faultEnded', 'dataDamaged'].includes(event.type)) return;
       lines.push(
-        `${at} ${party} ${['crashed', 'recovered'].includes(event.type) ? JSON.stringify(event) : event.type}`,
+        `${at} ${party} ${['crashed', 'exited'].includes(event.type) ? JSON.stringify(event) : event.type}`,
       );
     },
   };
@@ -74,7 +74,7 @@ const EXAMPLES: Readonly<Record<FaultKind, Example>> = {
   bridge: { fault: 'zk1' },
   ring: { fault: 'all' },
   isolate: { fault: 'zk1' },
-  flap: { fault: `${SIDES}, down: 100ms, up: 100ms`, parameters: { down: '2s', up: '500ms' } },
+  flap: { fault: `${SIDES}, down: 130ms, up: 400ms`, parameters: { down: '2s', up: '2s' } },
   hold: { fault: SIDES, parameters: { oneWay: 'true' } },
   release: { fault: SIDES, with: `at: 2900ms, hold: ${SIDES}` },
   clog: { fault: 'zk1' },
@@ -97,7 +97,7 @@ const EXAMPLES: Readonly<Record<FaultKind, Example>> = {
   stallDisk: { fault: 'zk1' },
   fullDisk: { fault: 'zk1' },
   failWrites: { fault: 'zk1' },
-  flipBit: { fault: 'zk1, in: snapshot', with: 'at: 3020ms, restart: zk1', parameters: { in: 'log' } },
+  flipBit: { fault: 'zk1', with: 'at: 3020ms, restart: zk1', parameters: { in: 'snapshot' } },
   loseSnapshot: { fault: 'zk1', parameters: AGAIN },
   loseLog: { fault: 'zk1', parameters: AGAIN },
   wipe: { fault: 'zk1', parameters: AGAIN },
