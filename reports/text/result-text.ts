@@ -6,6 +6,7 @@ import { isBroken, outcomeOfPromise, type RunResult } from '../../sim/trace/resu
 import { neverBack, serverNames } from './absent-servers-text.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
+import { idleFaultsTexts } from './idle-faults-text.ts';
 import { endedWithoutService } from './outages-text.ts';
 import { splitBrainText, stepText } from './split-brain-text.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
@@ -33,7 +34,7 @@ export function resultText(result: RunResult, clients: number): ResultText {
   const rest = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
   // A split brain explains all that follows it.
   const split = splitBrainText(result);
-  const sentences = split === undefined ? rest : [split.sentence, ...rest];
+  const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...idleFaultsTexts(result)];
   const meaning = split?.details ?? worst?.meaning;
   const details = meaning === undefined ? intactTexts(result) : [meaning];
   if (sentences.length === 0)

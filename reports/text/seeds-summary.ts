@@ -65,6 +65,8 @@ export class SeedsSummary {
   readonly #noTarget = new Map<string, number>();
   readonly #idleRestarts = new Map<string, number>();
   readonly #untriggered = new Map<string, number>();
+  /** In how many runs each fault of a hand-written file had no effect at all. */
+  readonly #idle = new Map<string, number>();
   #expectations = 0;
   #options: { readonly config?: string | undefined; readonly release?: string | undefined } = {};
   #runs = 0;
@@ -99,6 +101,7 @@ export class SeedsSummary {
       idleRestarts(result, plan).map(({ text }) => text),
     );
     countEach(this.#untriggered, untriggeredFaults(result, plan));
+    countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
     this.#options = { config: result.config, release: result.release };
     this.#figures.add(result, plan.clients.length);
     this.#addHarm(result);
@@ -165,7 +168,7 @@ export class SeedsSummary {
   headline({ columns, palette }: TextStyle): string[] {
     const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
     const splits = this.#splitBrains.clauses('a split brain');
-    const troubles = [...this.#figures.troubles(), ...this.#neverBack.clauses('a server did not come back')];
+    const troubles = [...this.#figures.troubles(), ...this.#neverBack.clauses('a server did not come back'), ...this.#idleClauses()];
     const isGood = this.#runs > 0 && splits.length + harms.length + troubles.length === 0;
     const ifPassed = isGood ? ([KEPT, palette.good] as const) : ([WARNING, palette.warning] as const);
     const [mark, colour] = this.failedRuns === 0 ? ifPassed : [BROKEN, palette.bad];
@@ -203,6 +206,11 @@ export class SeedsSummary {
         ? []
         : [`The event of \`when\` never came for ${list(this.#untriggered)}.`]),
     ];
+  }
+
+  #idleClauses(): string[] {
+    const faults = [...this.#idle].map(([text, runs]) => `\`${printable(text)}\` in ${counted(runs, 'run')}`);
+    return faults.length === 0 ? [] : [`no effect of ${cutList(faults, MAX_FAULTS)}`];
   }
 
   #amount(): string {

@@ -78,10 +78,13 @@ export class Processes {
   }
 
   isQuorum(servers: readonly Server[]): boolean {
+    // After a restart with another zoo.cfg, any server may lead. It needs a quorum of its own members for that, and so
+    // does a server that has to find a leader.
+    if (this.servers.some(({ members }) => members !== undefined)) {
+      const able = servers.filter((one) => one.peer?.isServing === true || hasOwnQuorum(one, servers));
+      return able.some((one) => hasOwnQuorum(one, able));
+    }
     const sids = new Set(servers.map((server) => server.sid));
-    // After a restart with another zoo.cfg, the one of the leader decides, and any of them may lead.
-    if (this.servers.some(({ members }) => members !== undefined))
-      return servers.some(({ config }) => createVerifier(initialConfiguration(config)).containsQuorum(sids));
     return this.#verifiersFor(servers).every((verifier) => verifier.containsQuorum(sids));
   }
 
@@ -100,5 +103,10 @@ export class Processes {
     ];
   }
 }
+
+const hasOwnQuorum = ({ config, dynamicMembers }: Server, servers: readonly Server[]): boolean =>
+  createVerifier(dynamicMembers ?? initialConfiguration(config)).containsQuorum(
+    new Set(servers.map(({ sid }) => sid)),
+  );
 
 const zxidOf = (server: Server): number => server.peer?.view.lastProcessedZxid ?? 0;

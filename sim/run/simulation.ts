@@ -1,3 +1,4 @@
+import { idleFaults } from '../faults/idle-faults.ts';
 import { defined } from '../../protocol/assert.ts';
 import type { TraceScope } from '../checkers/checker.ts';
 import { isPromise } from '../checkers/promise-names.ts';
@@ -206,7 +207,9 @@ export class Simulation {
     const waiting = this.#run.checkers?.waiting;
     const observerLag = this.#observers.finish(queue.now);
     const absentServers = this.#absent.result;
-    const { release, config } = this.#plan;
+    const { release, config, timeline } = this.#plan;
+    const idle =
+      this.#plan.idleFaults === undefined ? [] : idleFaults(timeline, this.cluster.faults.injections);
     return {
       scenario: this.#plan.name,
       seed: this.#seed,
@@ -241,6 +244,7 @@ export class Simulation {
         ...fault,
         key: this.cluster.faults.injections[index]?.key,
       })),
+      ...(idle.length > 0 && { idleFaults: idle }),
       outsideModel: this.#run.model.outside,
       ...(waiting !== undefined && { waiting }),
     };
