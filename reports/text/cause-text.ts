@@ -46,8 +46,8 @@ function clauseOf(cause: Cause): string {
 const isNoFault = ({ fault }: Cause): number => Number(fault === undefined);
 
 /**
- * The end of a sentence that says who had no service, and when. A fault that no further run has tested is a guess, and
- * is worded as one.
+ * The end of a sentence that says who had no service, and when. A fault that several seeds have not confirmed is a guess,
+ * and is worded as one.
  */
 export function becauseText({ cause, otherCauses = [], tested }: Outage): string {
   if (cause === undefined) return '. The run does not tell why.';
@@ -71,6 +71,6 @@ export function phasesText({ causes: phases, ms: totalMs, cause, ensemble }: Out
 export function remedyText({ remedies: [best] = [] }: Outage): readonly string[] {
   if (best === undefined) return [];
   const { price } = REMEDIES[best.id];
-  const effect = best.ms < GONE_MS ? 'this outage does not happen' : `it lasts ${duration(best.ms)}`;
+  const effect = best.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(best.ms)}`;
   return [`${remedyAction(best)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
 }

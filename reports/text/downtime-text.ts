@@ -231,7 +231,7 @@ function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] {
       : `Medians of ${counted(seeds.count, 'seed')}; a worst run that stands out is in brackets.`,
     ...(hasRepair ? ['+: nobody can write while the fault lasts, and this time comes after its end.'] : []),
     ...(rows.some((row) => row.decidedBy.length === 0)
-      ? ['A setting is named only if runs with another value were faster, with each of three seeds.']
+      ? ['A setting is named only if runs with another value were faster, with at least three seeds.']
       : []),
     `Assumed: ${listed([`ZooKeeper ${version} (--release)`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`,
     ...(ensemble.localSessionsEnabled

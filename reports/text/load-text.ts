@@ -1,6 +1,6 @@
 import { hadSlowWrites, usualWriteMs } from '../../sim/metrics/load/slow-writes.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import type { Delay, Latency, Peak, RunResult } from '../../sim/trace/result.ts';
+import type { Delay, Latency, Peak, RunResult, Slowness } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 import { duration, grouped, latencyText, listed } from '../../sim/kernel/numbers.ts';
 
@@ -33,25 +33,21 @@ const DELAYS: Readonly<Record<Delay, string>> = {
   cpu: 'the CPU',
 };
 
-/** A delay is blamed if the writes take at most this share of their time without it. */
-const GUILTY_SHARE = 0.6;
-/** A delay is acquitted if they take at least this share. Between the two, the report says neither. */
-const INNOCENT_SHARE = 0.9;
+/** A cause of slow writes as it follows "because of", and as it follows "Without". */
+function wordsOf({ id, detail }: Slowness): readonly [because: string, without: string] {
+  if (id !== 'defect') return [DELAYS[id], `the delays of ${DELAYS[id]}`];
+  return detail === undefined
+    ? ['known defects of the release', 'them']
+    : [`the release's defect ${detail} (see \`zabsim history ${detail}\`)`, 'that defect'];
+}
 
 function slownessText(plan: RunPlan, writes: Latency): string {
-  const { p99Ms, worstMs, worstSecond, p99MsWithout } = writes;
-  const tried = Object.entries(p99MsWithout ?? {}).map(([delay, ms]) => ({
-    name: DELAYS[delay as Delay],
-    ms,
-  }));
-  const guilty = tried.filter(({ ms }) => ms <= GUILTY_SHARE * p99Ms);
-  const innocent = tried.filter(({ ms }) => ms >= INNOCENT_SHARE * p99Ms).map(({ name }) => name);
-  const because = guilty.length === 0 ? '' : ` because of ${listed(guilty.map(({ name }) => name))}`;
+  const { p99Ms, worstMs, worstSecond, causes = [] } = writes;
+  const because = causes.length === 0 ? '' : ` because of ${listed(causes.map((one) => wordsOf(one)[0]))}`;
   const usual = latencyText(usualWriteMs(plan));
   return [
     `Writes were slow${because}: 99 % took up to ${latencyText(p99Ms)}, the slowest ${latencyText(worstMs)}, instead of about ${usual}.`,
-    ...guilty.map(({ name, ms }) => `Without the delays of ${name}, 99 % take up to ${latencyText(ms)}.`),
-    ...(guilty.length > 0 ? [] : innocent.map((name) => `They are as slow without the delays of ${name}.`)),
+    ...causes.map((one) => `Without ${wordsOf(one)[1]}, 99 % take up to ${latencyText(one.p99Ms)}.`),
     `The slowest second was from ${duration(worstSecond.fromMs)} on (${latencyText(worstSecond.averageMs)} on average).`,
   ].join(' ');
 }

@@ -3,6 +3,7 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
 import { definitionOf } from '../../protocol/settings.ts';
+import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Sample } from './measure.ts';
 import { grantedMs } from './plans.ts';
@@ -93,19 +94,47 @@ export function valuesOf({ ensemble, clients, data }: RunPlan, setting: Setting)
  */
 const SHORTER = { share: 0.15, everybodyMs: 300, clientMs: 750 };
 
-/** Whether one of the waits is shorter than with the value in use, with each of the seeds. */
-export function isShorter(samples: readonly Sample[], usual: readonly Sample[]): boolean {
-  const shortens = (waitOf: (sample: Sample) => number, leastMs: number): boolean =>
-    // A seed in which nobody waited, because no client was on the struck server, tells nothing.
-    usual.some((sample) => waitOf(sample) > 0) &&
-    samples.every((sample, index) => {
-      const before = waitOf(usual[index] ?? sample);
-      return before === 0 || waitOf(sample) < Math.min(before * (1 - SHORTER.share), before - leastMs);
-    });
-  return (
-    shortens(({ everybodyMs }) => everybodyMs, SHORTER.everybodyMs) ||
-    (usual[0]?.clients ?? []).some((_, timeout) =>
-      shortens(({ clients }) => clients[timeout]?.slowestMs ?? 0, SHORTER.clientMs),
-    )
-  );
+/**
+ * What one seed says about a trial. `silent`: nobody had to wait, for example because no client was on the struck
+ * server. `unchanged`: the wait is the same to the microsecond, so the setting has no part in it.
+ */
+export type Vote = 'helps' | 'fails' | 'unchanged' | 'silent';
+
+/** The votes on the wait of everybody, and on that of the slowest client of each session timeout. */
+export function votesOnWaits(sample: Sample, usual: Sample): readonly Vote[] {
+  const vote = (ms: number, before: number, leastMs: number): Vote => {
+    if (before === 0) return 'silent';
+    if (ms === before) return 'unchanged';
+    return ms < Math.min(before * (1 - SHORTER.share), before - leastMs) ? 'helps' : 'fails';
+  };
+  return [
+    vote(sample.everybodyMs, usual.everybodyMs, SHORTER.everybodyMs),
+    ...usual.clients.map(({ slowestMs }, timeout) =>
+      vote(sample.clients[timeout]?.slowestMs ?? 0, slowestMs, SHORTER.clientMs),
+    ),
+  ];
+}
+
+export const endedIn = ({ clients }: Sample): number => sum(clients, ({ ended }) => ended);
+
+/** A longer session timeout helps if it saves at least half of the sessions that end. */
+export function votesOnSessions(sample: Sample, usual: Sample): readonly Vote[] {
+  if (endedIn(usual) === 0) return ['silent'];
+  return [endedIn(sample) <= endedIn(usual) / 2 ? 'helps' : 'fails'];
+}
+
+/** A trial gets at most so many seeds, also if the table itself has fewer or more. */
+export const TRIAL_SEEDS = 5;
+/** So many of them must show that it helps. */
+export const HELPING_SEEDS = 3;
+
+/**
+ * Whether the votes on one figure confirm a trial, or still can. No single seed decides: a client may need several
+ * attempts to connect, which hides the gain, so one seed may fail. Then all the others must help.
+ */
+export function standingOf(votes: readonly Vote[]): 'confirmed' | 'open' | 'refuted' {
+  const count = (vote: Vote): number => votes.filter((one) => one === vote).length;
+  const missing = HELPING_SEEDS + count('fails') - count('helps');
+  if (count('unchanged') > 0 || missing > TRIAL_SEEDS - votes.length) return 'refuted';
+  return missing > 0 ? 'open' : 'confirmed';
 }

@@ -1,10 +1,9 @@
 /** Simulates each failure with several seeds, and finds by further runs which settings decide the wait. */
-import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
 import {
-  isShorter,
+  endedIn, HELPING_SEEDS, standingOf, TRIAL_SEEDS, type Vote, votesOnSessions, votesOnWaits,
   longerSessions,
   type Setting,
   type Trial,
@@ -42,11 +41,9 @@ export interface TableControl {
   readonly onRun?: (failure: Failure) => void;
 }
 
-/** A trial counts only if it helps with each of so many seeds, also if the table itself has fewer. */
-const TRIAL_SEEDS = 3;
 /** If the service does not return in the usual time, a run leaves it this many times as long. */
 const MOST_PATIENCE = 4;
-/** A trial ends this long after the runs that it has to beat. Its other waits may be a little longer than theirs. */
+/** A trial ends this long after the run that it has to beat. Its other waits may be a little longer than those. */
 const TRIAL_MARGIN_MS = 10_000;
 
 /** Rejects with the reason of the signal. */
@@ -67,24 +64,17 @@ export async function simulateRow(
     if (result === undefined) throw control.signal.reason;
     return sampleOf(setup, failure, plan, result);
   };
-  const count = Math.max(seeds.count, TRIAL_SEEDS);
-  let plan = planOf(setup, failure, 1);
-  let usual = await whileTrue(count, (index) => run(plan, index, true), hasReturned);
-  if (usual === undefined) {
-    plan = planOf(setup, failure, MOST_PATIENCE);
-    usual =
-      (await whileTrue(
-        count,
-        (index) => run(plan, index, true),
-        () => true,
-      )) ?? [];
-  }
-  const baseline = { run, plan, usual: usual.slice(0, TRIAL_SEEDS) };
+  const { plan, samples } = await usualRuns(setup, failure, seeds.count, run);
+  const figures = figuresOf(samples.slice(0, seeds.count));
+  const usual = async (index: number): Promise<Sample> => (samples[index] ??= await run(plan, index));
+  const baseline = { run, plan, usual };
   const decidedBy: WhatIf[] = [];
-  for (const trials of trialsFor(plan, usual.every(hasReturned)))
+  for (const trials of trialsFor(plan, samples.every(hasReturned)))
     decidedBy.push(...(await deciders(baseline, trials)));
-  const keepsSessions = await sessionKeeper(baseline, faultMs(failure, plan.ensemble) ?? 0);
-  return { failure, plan, figures: figuresOf(usual.slice(0, seeds.count)), decidedBy, keepsSessions };
+  const keepsSessions = samples.some((sample) => endedIn(sample) > 0)
+    ? await sessionKeeper(baseline, faultMs(failure, plan.ensemble) ?? 0)
+    : undefined;
+  return { failure, plan, figures, decidedBy, keepsSessions };
 }
 
 /** Runs a plan with the seed at this index. */
@@ -94,36 +84,59 @@ type Run = (plan: RunPlan, index: number, checkers?: boolean) => Promise<Sample>
 interface Baseline {
   readonly run: Run;
   readonly plan: RunPlan;
-  readonly usual: readonly Sample[];
+  readonly usual: (index: number) => Promise<Sample>;
 }
 
-/** Makes so many runs. Returns undefined as soon as those so far fail the test. */
-async function whileTrue(
+/** Begins again with more patience as soon as the service has not returned in one run. */
+async function usualRuns(
+  setup: Setup,
+  failure: Failure,
   count: number,
-  run: (index: number) => Promise<Sample>,
-  test: (last: Sample, all: readonly Sample[]) => boolean,
+  run: Run,
+  patience = 1,
+): Promise<{ plan: RunPlan; samples: Sample[] }> {
+  const plan = planOf(setup, failure, patience);
+  const samples: Sample[] = [];
+  for (let index = 0; index < Math.max(count, HELPING_SEEDS); index++) {
+    const sample = await run(plan, index, true);
+    if (!hasReturned(sample) && patience < MOST_PATIENCE) return usualRuns(setup, failure, count, run, MOST_PATIENCE);
+    samples.push(sample);
+  }
+  return { plan, samples };
+}
+
+/** Runs a trial with one seed after another. Returns its runs as soon as one figure is confirmed. */
+async function confirmedRuns(
+  { run, usual }: Baseline,
+  planAfter: (usual: Sample) => RunPlan,
+  votesOn: (sample: Sample, usual: Sample) => readonly Vote[],
 ): Promise<readonly Sample[] | undefined> {
   const samples: Sample[] = [];
-  for (let index = 0; index < count; index++) {
-    const sample = await run(index);
-    samples.push(sample);
-    if (!test(sample, samples)) return undefined;
+  const votes: Vote[][] = [];
+  for (let index = 0; index < TRIAL_SEEDS; index++) {
+    const before = await usual(index);
+    // A seed that has nothing to improve needs no run.
+    const isSilent = votesOn(before, before).every((vote) => vote === 'silent');
+    const sample = isSilent ? before : await run(planAfter(before), index);
+    if (!isSilent) samples.push(sample);
+    for (const [figure, vote] of votesOn(sample, before).entries()) (votes[figure] ??= []).push(vote);
+    const standings = votes.map(standingOf);
+    if (standings.includes('confirmed')) return samples;
+    // A figure that has been silent so far does not keep a trial going that the others have refuted.
+    const heard = votes.filter((all) => all.some((vote) => vote !== 'silent'));
+    if (heard.length > 0 && heard.every((all) => standingOf(all) === 'refuted')) break;
   }
-  return samples;
+  return undefined;
 }
 
 /** Tries the settings together, and one by one if that shortens the wait. */
 async function deciders(baseline: Baseline, trials: readonly Trial[]): Promise<readonly WhatIf[]> {
-  const { run, plan, usual } = baseline;
-  const durationMs = Math.min(
-    plan.durationMs,
-    Math.max(...usual.map(({ overAtMs }) => overAtMs)) + TRIAL_MARGIN_MS,
-  );
-  const changed = trials.reduce(tried, { ...plan, durationMs });
-  const samples = await whileTrue(
-    TRIAL_SEEDS,
-    (index) => run(changed, index),
-    (_, all) => isShorter(all, usual),
+  const { plan } = baseline;
+  const changed = trials.reduce(tried, plan);
+  const samples = await confirmedRuns(
+    baseline,
+    ({ overAtMs }) => ({ ...changed, durationMs: Math.min(plan.durationMs, overAtMs + TRIAL_MARGIN_MS) }),
+    votesOnWaits,
   );
   if (samples === undefined) return [];
   const found: WhatIf[] = [];
@@ -133,23 +146,13 @@ async function deciders(baseline: Baseline, trials: readonly Trial[]): Promise<r
   return found;
 }
 
-/** A longer session timeout counts if it saves at least half of the sessions that end. */
-async function sessionKeeper({ run, plan, usual }: Baseline, forMs: number): Promise<WhatIf | undefined> {
-  const ended = (samples: readonly Sample[]): number =>
-    sum(samples, ({ clients }) => sum(clients, (group) => group.ended));
-  if (ended(usual) === 0) return undefined;
+async function sessionKeeper(baseline: Baseline, forMs: number): Promise<WhatIf | undefined> {
+  const { plan } = baseline;
   const trial = longerSessions(plan, forMs);
   const changed = tried(plan, trial);
   // Clients with longer sessions notice a silent server later.
-  const longer = {
-    ...changed,
-    durationMs: plan.durationMs + Math.max(...valuesOf(changed, 'sessionTimeout')),
-  };
-  const samples = await whileTrue(
-    TRIAL_SEEDS,
-    (index) => run(longer, index),
-    (_, all) => ended(all) <= ended(usual) / 2,
-  );
+  const durationMs = plan.durationMs + Math.max(...valuesOf(changed, 'sessionTimeout'));
+  const samples = await confirmedRuns(baseline, () => ({ ...changed, durationMs }), votesOnSessions);
   return samples && whatIf(trial, plan, changed, samples);
 }
 

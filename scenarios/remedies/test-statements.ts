@@ -1,30 +1,33 @@
 /**
- * Tests what a report is going to say about a run, by making the same run again with one difference: without a fault
- * that the trace suspects, with a remedy, or without a delay. What does not pass is not said.
+ * Tests what a report is going to say about a run, by making the run again with one difference: without a fault that the
+ * trace suspects, with a remedy, or without a delay. What does not hold with several seeds is not said.
  */
 import { defined } from '../../protocol/assert.ts';
-import { hadSlowWrites } from '../../sim/metrics/load/slow-writes.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { type Service, ServiceRun, type WhatIf } from '../../sim/run/service-run.ts';
+import { type Service, ServiceRun } from '../../sim/run/service-run.ts';
 import { type Cause, type CauseId, CAUSES } from '../../sim/trace/causes.ts';
 import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
-import { causesOf, type Delay, type Outage, type RunResult } from '../../sim/trace/result.ts';
-import { knownDefectsOf, repairedPlan } from '../history/responsible-defects.ts';
-import { drive, type SearchGenerator } from '../io/drive-search.ts';
+import { causesOf, type Outage, type RunResult } from '../../sim/trace/result.ts';
+import { drive } from '../io/drive-search.ts';
 import { CHANGES, timeIn, waitsFor } from './changes.ts';
 import { conditionsOf } from './conditions.ts';
-import { withoutDelay, withoutLoss } from './delays.ts';
+import { withoutLoss } from './delays.ts';
+import { type Answer, type Claim, type Difference, FurtherRuns, guiltyDefects, repairOf, type Test } from './further-runs.ts';
 import { endOf, isShorter, leftOf, SHORTER } from './lost-time.ts';
-
-type Test<Found> = SearchGenerator<WhatIf, Service, Found>;
-type Kind = 'outages' | 'readOutages';
+import { type Case, findingOf, isGraveFault, type Kind, withTimeOf } from './same-outage.ts';
+import { withSlownessTested } from './slow-writes.ts';
 
 /**
  * All further runs together may have so many events, or so many times those of the run. That takes a few seconds for a
  * usual scenario. The longest outages are tested first, and the others stay untested.
  */
-const BUDGET = { events: 1_000_000, runs: 6 };
+const BUDGET = { events: 1_000_000, runs: 12 };
+
+/** With another seed, a fault may come a little later, and a client may need another attempt to connect. */
+const LATER_MS = 2000;
+/** A client that is on one of three servers by chance is on the struck one with one of so many seeds, in 24 of 25 cases. */
+const CLIENT_SEEDS = 8;
 
 /** TCP has sent a packet four times by then, which the usual loss of a network hardly ever needs. */
 const LONGEST_LOSS_MS = 4000;
@@ -48,9 +51,6 @@ const RAISED_BY: Partial<Record<CauseId, RemedyId>> = {
   readTimeout: 'longerSession',
 };
 
-/** A further run is given up after three times the events of the run, plus a margin for short runs. */
-const maxEventsOf = ({ events }: RunResult): number => 3 * events + 200_000;
-
 /** A recording holds only what code, outside programs or real servers did in its own run. */
 const canRunAgain = ({ real, tape, clients }: RunPlan): boolean =>
   real === undefined && tape === undefined && clients.every(({ code, external }) => !code && !external);
@@ -61,8 +61,9 @@ const canRunAgain = ({ real, tape, clients }: RunPlan): boolean =>
  */
 export function* testStatements(plan: RunPlan, result: RunResult, events?: number): Test<RunResult> {
   if (!canRunAgain(plan)) return result;
-  const tester = new Tester(plan, result, events ?? Math.max(BUDGET.events, BUDGET.runs * result.events));
-  const latency = hadSlowWrites(plan, result) ? yield* withDelaysTested(plan, result) : result.latency;
+  const budget = events ?? Math.max(BUDGET.events, BUDGET.runs * result.events);
+  const tester = new Tester(plan, result, budget);
+  const latency = yield* withSlownessTested(plan, result, budget);
   const outages = yield* tester.test('outages');
   return { ...result, latency, outages, readOutages: yield* tester.test('readOutages') };
 }
@@ -73,41 +74,26 @@ export const withTestedStatements = (plan: RunPlan, result: RunResult, events?: 
     defined(new ServiceRun(whatIf, result.seed).advance(Infinity), 'the result of a whole run'),
   );
 
-function* withDelaysTested(plan: RunPlan, result: RunResult): Test<RunResult['latency']> {
-  const { latency } = result;
-  const { writes } = latency;
-  if (writes === undefined) return latency;
-  const p99Without = function* (delay: Delay): Test<number | undefined> {
-    const run = yield { plan: withoutDelay(plan, delay), maxEvents: maxEventsOf(result) };
-    // A run that was cut short still tells, if it has made more writes than the whole first run.
-    const tells = !run.isCutShort || (run.latency.writes?.replies ?? 0) > writes.replies;
-    return tells ? run.latency.writes?.p99Ms : undefined;
-  };
-  const [disks, network, cpu] = [
-    yield* p99Without('disks'),
-    yield* p99Without('network'),
-    yield* p99Without('cpu'),
-  ];
-  if (disks === undefined || network === undefined || cpu === undefined) return latency;
-  return { ...latency, writes: { ...writes, p99MsWithout: { disks, network, cpu } } };
-}
-
 class Tester {
   readonly #plan: RunPlan;
   readonly #result: RunResult;
-  #eventsLeft: number;
-  /** One run serves all outages that ask for the same difference. */
-  readonly #runs = new Map<string, Service | undefined>();
-  /** By fault: the end of the last outage of which it is a suspect. */
+  readonly #runs: FurtherRuns;
+  /** For each condition or defect that has been named: the run without it. */
+  readonly #differences = new Map<Cause, Difference>();
+  /** By fault: when the last outage of which it is a suspect has ended, also with another seed. */
   readonly #neededUntil = new Map<number | undefined, number>();
 
   constructor(plan: RunPlan, result: RunResult, events: number) {
     this.#plan = plan;
     this.#result = result;
-    this.#eventsLeft = events;
-    for (const outage of [...result.outages, ...result.readOutages])
+    let untilMs = 0;
+    for (const outage of [...result.outages, ...result.readOutages]) {
+      const latestMs = endOf(outage) + Math.max(LATER_MS, SHORTER.share * outage.ms);
+      untilMs = Math.max(untilMs, latestMs);
       for (const { fault } of causesOf(outage))
-        this.#neededUntil.set(fault, Math.max(this.#neededUntil.get(fault) ?? 0, endOf(outage)));
+        this.#neededUntil.set(fault, Math.max(this.#neededUntil.get(fault) ?? 0, latestMs));
+    }
+    this.#runs = new FurtherRuns(plan, result, { events, untilMs, tells: (run) => !run.isCutShort });
   }
 
   *test(kind: Kind): Test<readonly Outage[]> {
@@ -125,18 +111,17 @@ class Tester {
     return outages.map((outage) => tested.get(outage) ?? outage);
   }
 
-  /**
-   * For its client, the outage of the ensemble and the return are one. The causes of the former have had their runs
-   * already, so they are tried first.
-   */
+  /** The causes of the ensemble's outage have had their runs already, so they are tried first. */
   *#testedReturn(outage: Outage, before: Outage, kind: Kind): Test<Outage | undefined> {
-    const whole = { ...outage, fromMs: before.fromMs, ms: before.ms + outage.ms };
-    // The run without a condition or a defect has been made for the ensemble, and must help this client too.
-    const [cause, ...otherCauses] = causesOf(before).filter(({ id, detail = '' }) => {
-      const run = this.#runs.get(id === 'defect' ? detail : id);
-      return run === undefined || isShorter(leftIn(run, whole, kind), whole.ms);
-    });
-    const first = yield* this.#withTestedCauses({ ...whole, cause, otherCauses }, kind);
+    const whole = withTimeOf(before, outage);
+    const inherited: Cause[] = [];
+    // A condition or a defect that has prolonged the outage of the ensemble must have delayed this client too.
+    for (const cause of causesOf(before)) {
+      const difference = this.#differences.get(cause);
+      if (difference === undefined || (yield* this.#shortens(whole, kind, { difference: () => difference })) === 'confirmed')
+        inherited.push(cause);
+    }
+    const first = yield* this.#withTestedCauses(whole, kind, inherited);
     const found = first?.cause === undefined ? yield* this.#withTestedCauses(whole, kind) : first;
     return found && { ...found, fromMs: outage.fromMs, ms: outage.ms };
   }
@@ -144,16 +129,18 @@ class Tester {
   /** Undefined if the budget does not suffice. */
   *#tested(outage: Outage, kind: Kind): Test<Outage | undefined> {
     const found = yield* this.#withTestedCauses(outage, kind);
-    if (found === undefined) return undefined;
-    const more = [...(yield* this.#conditions(outage, kind)), ...(yield* this.#defects(outage, kind))];
-    const causes = [...causesOf(found), ...more];
+    if (found?.tested === undefined) return found;
+    const defects = yield* this.#defects(outage, kind);
+    // A defect comes before the network and the other conditions, under which a repaired release does well.
+    const [losses, named] = [causesOf(found).filter(isLoss), causesOf(found).filter((one) => !isLoss(one))];
+    const causes = [...named, ...defects, ...losses, ...(yield* this.#conditions(outage, kind))];
     const timeouts = causesOf(outage).filter(isSymptom);
     const remedies = yield* this.#remedies(outage, kind, [...causes, ...timeouts]);
     // A timeout is a cause too if raising it shortens the outage. It is named after the first cause.
     const met = timeouts
       .filter(({ id }) => remedies.some((remedy) => remedy.id === RAISED_BY[id]))
       .filter(({ id }) => id !== 'readTimeout' || causes.length === 0);
-    const [cause, ...otherCauses] = merged([...causes.slice(0, 1), ...met, ...causes.slice(1)]);
+    const [cause, ...otherCauses] = merged([...causes.slice(0, 1), ...defects, ...met, ...causes.slice(1)]);
     return { ...found, cause, otherCauses, remedies };
   }
 
@@ -161,39 +148,35 @@ class Tester {
     if (!waitsFor(outage, ...WORK, 'disk')) return [];
     const causes: Cause[] = [];
     for (const { id, detail, plan } of conditionsOf(this.#plan))
-      if (yield* this.#isMostlyGone(outage, kind, id, plan))
-        causes.push({ id, atMs: outage.fromMs, who: [], detail });
+      if (yield* this.#isMostlyGone(outage, kind, { key: id, plan }))
+        causes.push(this.#condition({ id, atMs: outage.fromMs, who: [], detail }, { key: id, plan }));
     return causes;
   }
 
-  /** Searches by halves for the one known defect without which most of the outage is gone. */
+  /** Finds the one known defect without which most of the outage is gone. */
   *#defects(outage: Outage, kind: Kind): Test<readonly Cause[]> {
-    let suspects = knownDefectsOf(this.#plan);
     const isOdd = waitsFor(outage, ...WORK) || causesOf(outage).some(({ id }) => id === 'cannotStart');
-    if (suspects.length === 0 || outage.ms < DEFECT_MS || !isOdd) return [];
-    if (!(yield* this.#needsOneOf(suspects, outage, kind))) return [];
-    while (suspects.length > 1) {
-      const half = suspects.slice(0, suspects.length >> 1);
-      suspects = (yield* this.#needsOneOf(half, outage, kind)) ? half : suspects.slice(half.length);
-    }
-    const isGuilty = yield* this.#needsOneOf(suspects, outage, kind);
-    return isGuilty ? [{ id: 'defect', atMs: outage.fromMs, who: [], detail: suspects[0] }] : [];
+    if (outage.ms < DEFECT_MS || !isOdd) return [];
+    const defects = yield* guiltyDefects(this.#plan, (repair) => this.#isMostlyGone(outage, kind, repair));
+    if (defects.length !== 1) return [];
+    const cause: Cause = { id: 'defect', atMs: outage.fromMs, who: [], detail: defects[0] };
+    return [this.#condition(cause, repairOf(this.#plan, defects))];
   }
 
-  #needsOneOf(defects: readonly string[], outage: Outage, kind: Kind): Test<boolean> {
-    return this.#isMostlyGone(outage, kind, defects.join(), repairedPlan(this.#plan, defects));
+  #condition(cause: Cause, without: Difference): Cause {
+    this.#differences.set(cause, without);
+    return cause;
   }
 
   /** Only the phases in which the servers work count, because the others wait for a fault or for a timeout. */
-  *#isMostlyGone(outage: Outage, kind: Kind, key: string, plan: RunPlan): Test<boolean> {
-    const run = yield* this.#run(key, { plan });
-    const workMs = timeIn(outage, ...WORK, 'disk') || outage.ms;
-    return run !== undefined && outage.ms - leftIn(run, outage, kind) >= MOST * workMs;
+  *#isMostlyGone(outage: Outage, kind: Kind, difference: Difference): Test<boolean> {
+    const holds = (run: Service, { outage: one }: Case): boolean =>
+      one.ms - leftIn(run, one, kind) >= MOST * (timeIn(one, ...WORK, 'disk') || one.ms);
+    return (yield* this.#test(outage, kind, { difference: () => difference, holds })).is === 'confirmed';
   }
 
-  *#withTestedCauses(outage: Outage, kind: Kind): Test<Outage | undefined> {
-    const suspects = causesOf(outage);
-    const guilty = yield* this.#guiltyFaults(outage, kind);
+  *#withTestedCauses(outage: Outage, kind: Kind, suspects = causesOf(outage)): Test<Outage | undefined> {
+    const guilty = yield* this.#guiltyFaults(suspects.filter(isFault), outage, kind);
     if (guilty === undefined) return undefined;
     const all = suspects.filter((one) => (isFault(one) ? guilty.faults.includes(one) : !isSymptom(one)));
     const recent = all.filter(({ id, atMs }) => !MOMENTARY.has(id) || atMs >= outage.fromMs - MOMENT_MS);
@@ -206,66 +189,73 @@ class Tester {
     return { ...outage, cause, otherCauses, tested: guilty.how };
   }
 
-  *#guiltyFaults(outage: Outage, kind: Kind): Test<Guilty | undefined> {
-    const faults = causesOf(outage).filter(isFault);
-    const needed: Cause[] = [];
+  *#guiltyFaults(faults: readonly Cause[], outage: Outage, kind: Kind): Test<Guilty | undefined> {
+    const answers = new Map<Cause, Verdict>();
+    const those = (verdict: Verdict): readonly Cause[] => faults.filter((one) => answers.get(one) === verdict);
     for (const fault of faults) {
+      const hasOne = those('refuted').length < answers.size;
       // A mild fault can prolong only the work of the servers, and not the wait for a timeout.
-      if (needed.length > 0 && CAUSES[fault.id].weight === 'mild' && !waitsFor(outage, ...WORK)) continue;
+      if (hasOne && CAUSES[fault.id].weight === 'mild' && !waitsFor(outage, ...WORK)) continue;
       // A network without loss changes the whole run, so any outage may vanish by chance. That is only the last resort.
-      if (fault.id === 'packetLoss' && (needed.length > 0 || outage.ms > LONGEST_LOSS_MS)) continue;
-      const helps = yield* this.#helpsWithout([fault], outage, kind);
-      if (helps === undefined) return undefined;
-      if (helps) needed.push(fault);
+      if (isLoss(fault) && (hasOne || outage.ms > LONGEST_LOSS_MS)) continue;
+      answers.set(fault, yield* this.#helpsWithout([fault], outage, kind));
     }
     const [likeliest] = faults;
-    if (needed.length > 0 || likeliest === undefined) return { faults: needed, how: 'each' };
-    const helpsAtAll = faults.length > 1 && (yield* this.#helpsWithout(faults, outage, kind));
-    if (helpsAtAll !== false) return helpsAtAll && (yield* this.#fewest(faults, outage, kind));
-    const loss = faults.find(({ id }) => id === 'packetLoss');
-    if (loss !== undefined && (yield* this.#helpsWithoutLoss(outage, kind)))
-      return { faults: [loss], how: 'each' };
-    const isReplaced =
-      likeliest.fault !== undefined && (yield* this.#helpsWithout([likeliest], outage, kind, true));
-    if (isReplaced === undefined) return undefined;
-    return isReplaced ? { faults: [likeliest], how: 'replaced' } : { faults: [], how: 'each' };
+    if (those('confirmed').length > 0 || likeliest === undefined) return { faults: those('confirmed'), how: 'each' };
+    if (those('unconfirmed').length > 0) return { faults: those('unconfirmed'), how: undefined };
+    if (those('untested').length > 0) return undefined;
+    const all = faults.length > 1 ? yield* this.#helpsWithout(faults, outage, kind) : 'refuted';
+    if (all === 'confirmed') return { faults: yield* this.#fewest(faults, outage, kind), how: 'together' };
+    if (all !== 'refuted') return undefined;
+    const loss = faults.find(isLoss);
+    const ofLoss = loss && guiltyIf(yield* this.#helpsWithoutLoss(outage, kind), loss, 'each');
+    if (ofLoss !== undefined) return ofLoss;
+    if (likeliest.fault === undefined) return NOBODY;
+    const replaced = yield* this.#helpsWithout([likeliest], outage, kind, true);
+    return replaced === 'refuted' ? NOBODY : guiltyIf(replaced, likeliest, 'replaced');
   }
 
   /** Finds the fewest faults that a run must do without, if each of several would cause the outage. */
-  *#fewest(faults: readonly Cause[], outage: Outage, kind: Kind): Test<Guilty> {
+  *#fewest(faults: readonly Cause[], outage: Outage, kind: Kind): Test<readonly Cause[]> {
     let together = faults;
     for (const fault of faults.toReversed()) {
       const fewer = together.filter((other) => other !== fault);
-      if (fewer.length > 1 && (yield* this.#helpsWithout(fewer, outage, kind)) === true) together = fewer;
+      if (fewer.length > 1 && (yield* this.#helpsWithout(fewer, outage, kind)) === 'confirmed') together = fewer;
     }
-    return { faults: together, how: 'together' };
+    return together;
   }
 
-  *#helpsWithout(
-    causes: readonly Cause[],
-    outage: Outage,
-    kind: Kind,
-    andLater = false,
-  ): Test<boolean | undefined> {
+  #helpsWithout(causes: readonly Cause[], outage: Outage, kind: Kind, andLater = false): Test<Verdict> {
     const indexes = causes.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => a - b);
     const withheld = indexes.map((index) => ({
       ...defined(this.#result.faults[index]?.key, 'the key of a fault'),
       andLater,
     }));
-    const untilMs =
-      Math.min(...causes.map(({ fault }) => this.#neededUntil.get(fault) ?? Infinity)) + SHORTER.ms;
-    const isLossless = causes.some(({ id }) => id === 'packetLoss');
+    const untilMs = Math.min(...causes.map(({ fault }) => this.#neededUntil.get(fault) ?? Infinity));
+    const isLossless = causes.some(isLoss);
     const plan = isLossless ? withoutLoss(this.#plan, 0) : this.#plan;
-    const run = yield* this.#run([...indexes, isLossless, andLater].join(), { plan, withheld, untilMs });
-    return run && isShorter(leftIn(run, outage, kind), leftOf(outage, this.#result[kind]));
+    const key = [...indexes, isLossless, andLater].join();
+    const isDirect = causes.some((one) => isGraveFault(one) && one.fault === outage.cause?.fault);
+    return this.#shortens(outage, kind, { difference: () => ({ key, plan, withheld, untilMs }), isDirect });
   }
 
   /** A run without any loss may have another outage at the same time. This one is the same until the outage begins. */
-  *#helpsWithoutLoss(outage: Outage, kind: Kind): Test<boolean> {
-    const plan = withoutLoss(this.#plan, outage.fromMs - LOSS_BEFORE_MS);
-    const untilMs = endOf(outage) + SHORTER.ms;
-    const run = yield* this.#run(['loss', outage.fromMs, untilMs].join(), { plan, untilMs });
-    return run !== undefined && isShorter(leftIn(run, outage, kind), leftOf(outage, this.#result[kind]));
+  #helpsWithoutLoss(outage: Outage, kind: Kind): Test<Verdict> {
+    const difference = ({ outage: one }: Case): Difference => ({
+      key: ['loss', one.fromMs, one.ms].join(),
+      plan: withoutLoss(this.#plan, one.fromMs - LOSS_BEFORE_MS),
+      untilMs: endOf(one) + SHORTER.ms,
+    });
+    return this.#shortens(outage, kind, { difference, isDirect: true });
+  }
+
+  *#shortens(outage: Outage, kind: Kind, claim: Omit<Claim<Case>, 'holds'>): Test<Verdict> {
+    const holds = (run: Service, { outage: one, usual }: Case): boolean => {
+      // With another seed, the outage may outlast the further run. The rest of it is not saved.
+      const seen = { ...one, ms: Math.min(one.ms, run.untilMs - one.fromMs) };
+      return seen.ms > 0 && isShorter(leftIn(run, seen, kind), leftOf(seen, usual[kind]));
+    };
+    return (yield* this.#test(outage, kind, { ...claim, holds })).is;
   }
 
   *#remedies(outage: Outage, kind: Kind, causes: readonly Cause[]): Test<readonly Remedy[]> {
@@ -277,10 +267,10 @@ class Tester {
     for (const [id, cause] of causeOf)
       for (const { from, to, plan } of CHANGES[id]?.({ plan: this.#plan, outage, cause, suspects }) ?? []) {
         const key = [id, from, to, id === 'restartClient' && [cause.who, cause.atMs]].join();
-        const run = yield* this.#run(key, { plan });
-        if (run === undefined || !this.#isBetter(run, outage, kind)) continue;
-        const remedy = { id, ...(from !== undefined && { from, to }), ms: leftIn(run, outage, kind) };
-        passed.push({ remedy, sessionsExpired: run.sessionsExpired });
+        const effect = yield* this.#effectOf({ key, plan }, outage, kind);
+        if (effect === undefined) continue;
+        const remedy = { id, ...(from !== undefined && { from, to }), ms: effect.ms };
+        passed.push({ remedy, sessionsExpired: effect.sessionsExpired });
         break;
       }
     // Few operators can do with less data, so that remedy comes last.
@@ -292,33 +282,64 @@ class Tester {
       .map(({ remedy }) => remedy);
   }
 
-  /** A remedy must be worth its price, must not just move the outage to another time, and must not cost sessions. */
-  #isBetter(run: Service, outage: Outage, kind: Kind): boolean {
-    const whole = { ...outage, fromMs: 0, ms: this.#plan.durationMs };
-    return (
-      leftIn(run, outage, kind) <= (1 - SHORTER.share) * outage.ms &&
-      leftOf(whole, run[kind]) < leftOf(whole, this.#result[kind]) &&
-      run.sessionsExpired <= this.#result.sessionsExpired
-    );
+  /** The most that a remedy leaves of the outage with one of the seeds. Undefined if it does not help with each. */
+  *#effectOf(remedy: Difference, outage: Outage, kind: Kind): Test<Effect | undefined> {
+    const { is, held } = yield* this.#test(outage, kind, { difference: () => remedy, holds: isBetter });
+    if (is !== 'confirmed') return undefined;
+    let ms = Math.max(...held.map(({ run, one }) => leftIn(run, one.outage, kind)));
+    // The change may have put the client on another server. So further seeds look for what is left of its outage.
+    const isByChance = !outage.ensemble && !causesOf(outage).some(isDecisive);
+    for (let variant = 1; isByChance && ms === 0 && variant < CLIENT_SEEDS; variant++) {
+      const run = yield* this.#runs.run(remedy, variant);
+      ms = run === undefined ? Infinity : leftIn(run, outage, kind);
+    }
+    const sessionsExpired = held[0]?.run.sessionsExpired ?? 0;
+    return isWorthIt(ms, outage) ? { ms, sessionsExpired } : undefined;
   }
 
-  *#run(key: string, whatIf: WhatIf): Test<Service | undefined> {
-    if (!this.#runs.has(key) && this.#eventsLeft > 0) {
-      const run = yield { ...whatIf, maxEvents: maxEventsOf(this.#result) };
-      this.#eventsLeft -= run.events;
-      this.#runs.set(key, run.isCutShort ? undefined : run);
-    }
-    return this.#runs.get(key);
+  #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
+    return this.#runs.test(findingOf(this.#plan, { outage, kind, usual: this.#result }, claim.isDirect), claim);
   }
+}
+
+type Verdict = Answer<Case>['is'];
+
+interface Effect {
+  readonly ms: number;
+  readonly sessionsExpired: number;
 }
 
 interface Guilty {
   readonly faults: readonly Cause[];
-  readonly how: NonNullable<Outage['tested']>;
+  /** Undefined if too few seeds have confirmed it. The faults then stay suspects. */
+  readonly how: Outage['tested'];
 }
 
+const NOBODY: Guilty = { faults: [], how: 'each' };
+
+function guiltyIf(verdict: Verdict, fault: Cause, how: Guilty['how']): Guilty | undefined {
+  if (verdict === 'confirmed') return { faults: [fault], how };
+  return verdict === 'unconfirmed' ? { faults: [fault], how: undefined } : undefined;
+}
+
+const isWorthIt = (leftMs: number, { ms }: Outage): boolean => leftMs <= (1 - SHORTER.share) * ms;
+
+/** A remedy must be worth its price, must not just move the outage to another time, and must not cost sessions. */
+function isBetter(run: Service, { outage, kind, usual }: Case): boolean {
+  const whole = { ...outage, fromMs: 0, ms: Infinity };
+  return (
+    isWorthIt(leftIn(run, outage, kind), outage) &&
+    leftOf(whole, run[kind]) < leftOf(whole, usual[kind]) &&
+    run.sessionsExpired <= usual.sessionsExpired
+  );
+}
+
+const isLoss = ({ id }: Cause): boolean => id === 'packetLoss';
+
+const isDecisive = ({ id }: Cause): boolean => CAUSES[id].weight === 'decisive';
+
 /** Whether a run can do without this cause. The others are limits that the trace shows. */
-const isFault = ({ fault, id }: Cause): boolean => fault !== undefined || id === 'packetLoss';
+const isFault = (cause: Cause): boolean => cause.fault !== undefined || isLoss(cause);
 
 const isSymptom = ({ id }: Cause): boolean => CAUSES[id].weight === 'symptom';
 

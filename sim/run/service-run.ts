@@ -1,15 +1,16 @@
 import type { WithheldFault } from '../faults/fault-runner.ts';
-import { fromMs } from '../kernel/time.ts';
+import { fromMs, toMs } from '../kernel/time.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
 import { Outages } from '../metrics/outages.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import type { RunResult } from '../trace/result.ts';
+import type { FaultResult, RunResult } from '../trace/result.ts';
 import { JudgedRun } from './judged-run.ts';
 import { RunSummary } from './run-summary.ts';
 
-/** A run that differs from another one in its plan, or in the faults that it withholds. */
+/** A run that differs from another one in its plan, in its seed, or in the faults that it withholds. */
 export interface WhatIf {
   readonly plan: RunPlan;
+  readonly seed?: string;
   readonly withheld?: readonly WithheldFault[];
   /** The run ends at this time, or else with its fault phase. */
   readonly untilMs?: number;
@@ -23,6 +24,9 @@ export interface Service extends Pick<
 > {
   /** An outage of another run is not gone if its time is a part of a first start in this one. */
   readonly starts: Pick<RunResult, 'outages' | 'readOutages'>;
+  readonly faults: readonly Pick<FaultResult, 'key'>[];
+  /** When the run has ended. */
+  readonly untilMs: number;
   readonly isCutShort: boolean;
 }
 
@@ -35,14 +39,14 @@ export class ServiceRun {
   readonly #untilMs: number;
   readonly #maxEvents: number;
 
-  constructor({ plan, withheld, untilMs = Infinity, maxEvents = Infinity }: WhatIf, seed: string) {
+  constructor({ plan, seed, withheld, untilMs = Infinity, maxEvents = Infinity }: WhatIf, usualSeed: string) {
     this.#untilMs = Math.min(untilMs, plan.durationMs);
     this.#maxEvents = maxEvents;
     this.#sessions = new ExpiredSessions(plan, (one, other) =>
       this.#outages.splitBrains.areApart(one, other),
     );
     this.#summary = new RunSummary(plan);
-    this.#run = new JudgedRun(plan, seed, {
+    this.#run = new JudgedRun(plan, seed ?? usualSeed, {
       sinks: [this.#sessions, this.#summary],
       checkers: false,
       withheld,
@@ -67,6 +71,8 @@ export class ServiceRun {
       starts: { outages: this.#outages.startsOf('writes'), readOutages: this.#outages.startsOf('reads') },
       sessionsExpired: this.#sessions.result.length,
       latency: this.#summary.load.latency,
+      faults: this.#run.cluster.faults.injections.map(({ key }) => ({ key })),
+      untilMs: toMs(queue.now),
       events: queue.processed,
       isCutShort,
     };

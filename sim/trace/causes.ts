@@ -34,7 +34,7 @@ interface CauseDefinition {
   readonly meaning: string;
   /** The worst that it does to users. */
   readonly harm: Harm;
-  /** What can help. A report gives a remedy only after a run with it had a shorter outage. */
+  /** What can help. A report gives a remedy only after runs with it had a shorter outage. */
   readonly helps: readonly RemedyId[];
   /**
    * Its rank among the suspects of an outage.

@@ -1,13 +1,13 @@
 /** The catalogue of remedies: what an operator can change against a cause. `scenarios/remedies` tries them in runs. */
 import { grouped } from '../kernel/numbers.ts';
 
-/** A change with which the same run had a shorter outage. */
+/** A change with which an outage was shorter, with several seeds. */
 export interface Remedy {
   readonly id: RemedyId;
   /** The value in use, and the one that was tried. Missing for a change without a number. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
-  /** How much of the outage was left. */
+  /** The most that was left of the outage with one of these seeds. */
   readonly ms: number;
 }
 

@@ -335,12 +335,12 @@ export interface Outage {
   /** Further faults and limits that have had a part in it. Until it is `tested`, they are only suspects. */
   readonly otherCauses?: readonly Cause[];
   /**
-   * Whether further runs have tested the causes. `each`: without any one of their faults, the outage is gone or
-   * shorter. `together`: it is so only without all of them. `replaced`: it is so without the cause and all later
+   * Whether runs with several seeds have confirmed the causes. `each`: without any one of their faults, the outage is
+   * gone or shorter. `together`: it is so only without all of them. `replaced`: it is so without the cause and all later
    * faults, but without the cause alone, a later fault takes its place.
    */
   readonly tested?: 'each' | 'together' | 'replaced' | undefined;
-  /** The changes with which the same run had a shorter outage, the best first. Missing if none was tried. */
+  /** The changes with which the outage was shorter with several seeds, the best first. Missing if none was tried. */
   readonly remedies?: readonly Remedy[] | undefined;
 }
 
@@ -418,6 +418,14 @@ export type Obstacle =
 /** What can make writes slow. */
 export type Delay = 'disks' | 'network' | 'cpu';
 
+export interface Slowness {
+  readonly id: Delay | 'defect';
+  /** The issue of the defect. Missing if several defects have a part in it. */
+  readonly detail?: string | undefined;
+  /** The highest `p99Ms` of the runs without this cause. */
+  readonly p99Ms: number;
+}
+
 /** Median and `p99` are exact or too large by less than 0.8 %. */
 export interface Latency {
   readonly replies: number;
@@ -431,6 +439,8 @@ export interface Latency {
   readonly worstSecond: { readonly fromMs: number; readonly averageMs: number };
   /** Only for slow writes, and only if further runs have tested it: `p99Ms` of the same run without each delay. */
   readonly p99MsWithout?: Readonly<Record<Delay, number>>;
+  /** Only for slow writes, and only if further runs have tested it: what has made them slow with several seeds. */
+  readonly causes?: readonly Slowness[];
   /** Only for writes: how long an fsync typically took on the disks of a quorum, while the slowest write waited. */
   readonly fsyncMs?: number;
 }

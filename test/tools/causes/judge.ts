@@ -22,16 +22,22 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 /** The further runs of the judge go on for longer than those of the product. */
 const MARGIN_MS = 4000;
 
+/** Other seeds judge a statement only if so many of them have its outage at the same time. */
+const LEAST_TIMES = 3;
+
 export interface Judgement {
   /** How many statements of each kind were judged. */
-  readonly counts: Record<'faults' | 'remedies' | 'sentences', number>;
+  readonly counts: Record<'faults' | 'remedies' | 'sentences' | 'with other seeds', number>;
   /** The statements that have failed. */
   readonly failures: string[];
 }
 
-/** `result` is what the product says about the run of `plan`. */
-export function judge(plan: RunPlan, result: RunResult, seen: Seen): Judgement {
-  const judgement: Judgement = { counts: { faults: 0, remedies: 0, sentences: 0 }, failures: [] };
+/**
+ * `result` is what the product says about the run of `plan`. The statements must hold with its seed, and with `seeds`
+ * others that the product has not used.
+ */
+export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): Judgement {
+  const judgement: Judgement = { counts: { faults: 0, remedies: 0, sentences: 0, 'with other seeds': 0 }, failures: [] };
   /** The outages that each change must shorten. */
   const claims = new Map<
     string,
@@ -70,12 +76,12 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen): Judgement {
       expectShorter(outage, `with ${remedy.id} ${remedy.from} ${remedy.to}`, { plan: changed });
     }
   }
+  const runsWith = (whatIf: WhatIf): readonly (readonly Outage[])[] =>
+    Array.from({ length: seeds }, (_, index) => outagesOf(whatIf, `judge ${result.seed} ${index}`));
+  const usual = claims.size === 0 ? [] : runsWith({ plan });
   for (const [what, { changed, named, periods }] of claims) {
     const untilMs = Math.max(...periods.map(({ fromMs, ms }) => fromMs + ms)) + MARGIN_MS;
-    const outagesWith = (whatIf: WhatIf): readonly Outage[] => {
-      const run = defined(new ServiceRun({ ...whatIf, untilMs }, result.seed).advance(Infinity), 'a result');
-      return [...run.outages, ...run.starts.outages];
-    };
+    const outagesWith = (whatIf: WhatIf): readonly Outage[] => outagesOf({ ...whatIf, untilMs }, result.seed);
     const isShorterIn = (others: readonly Outage[], period: Outage): boolean =>
       lostMs(period, others) < lostMs(period, result.outages);
     const outages = outagesWith(changed);
@@ -84,10 +90,29 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen): Judgement {
       if (exact === undefined || !isShorterIn(outagesWith(exact), period))
         judgement.failures.push(`${nameOf(period)} is as long ${what}`);
     }
+    const common = periods.filter((period) => timesIn(usual, period) >= LEAST_TIMES);
+    const others = common.length === 0 ? [] : runsWith({ ...(changed), untilMs });
+    judgement.counts['with other seeds'] += common.length;
+    for (const period of common.filter((one) => !savesTime(one, usual, others)))
+      judgement.failures.push(`${nameOf(period)} is as long ${what} with other seeds`);
   }
   judgeSentences(plan, result, seen, judgement);
   return judgement;
 }
+
+function outagesOf(whatIf: WhatIf, seed: string): readonly Outage[] {
+  const run = defined(new ServiceRun(whatIf, seed).advance(Infinity), 'a result');
+  return [...run.outages, ...run.starts.outages];
+}
+
+type Runs = readonly (readonly Outage[])[];
+
+/** How many runs have at least half of this outage. */
+const timesIn = (runs: Runs, period: Outage): number =>
+  runs.filter((outages) => lostMs(period, outages) >= period.ms / 2).length;
+
+const savesTime = (period: Outage, usual: Runs, changed: Runs): boolean =>
+  sum(changed, (outages) => lostMs(period, outages)) < sum(usual, (outages) => lostMs(period, outages));
 
 const nameOf = ({ ensemble, clients, fromMs, ms }: Outage): string =>
   `the outage of ${ensemble ? 'the ensemble' : clients.join()} from ${fromMs} ms for ${ms} ms`;

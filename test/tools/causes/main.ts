@@ -1,6 +1,7 @@
 /**
- * `npm run tool -- causes [A..B] [--verbose]`: makes a random run with each seed, lets the product explain its
- * outages, and holds the statements against further runs. `--verbose` lists the outages without a cause.
+ * `npm run tool -- causes [A..B] [--seeds N] [--verbose]`: makes a random run with each seed, lets the product explain its
+ * outages, and holds the statements against further runs, also with `N` other seeds. `--verbose` lists
+ * the outages without a cause.
  */
 import { parseArgs } from 'node:util';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
@@ -12,7 +13,7 @@ import { judge, observe } from './judge.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: { verbose: { type: 'boolean' } },
+  options: { seeds: { type: 'string', default: '0' }, verbose: { type: 'boolean' } },
 });
 const [first = 1, last = first] = (positionals[0] ?? '1..100').split('..').map(Number);
 const totals = new Map<string, number>();
@@ -39,7 +40,7 @@ for (let seed = first; seed <= last; seed++) {
   count('runs');
   for (const [index, outage] of result.outages.entries())
     countOutage(seed, outage, suspected.outages[index] ?? outage);
-  const { counts, failures } = judge(plan, result, seen);
+  const { counts, failures } = judge(plan, result, seen, Number(values.seeds));
   for (const [kind, number] of Object.entries(counts)) count(`statements judged: ${kind}`, number);
   count('statements that failed', failures.length);
   for (const failure of failures) print(`${seed}: ${failure}`);
