@@ -29,8 +29,8 @@ export const PHASES: Readonly<Record<Obstacle, readonly [label: string, words: s
 
 const WITHOUT: Readonly<Record<NonNullable<Outage['tested']>, string>> = {
   each: '',
-  together: ' Without just one of these faults, it lasts about as long.',
-  replaced: ' Without this fault, a later one causes an outage at the same time.',
+  together: ' Without just one of these faults, it can last about as long.',
+  replaced: ' Without this fault, a later one can cause an outage at the same time.',
 };
 
 export const isDecisive = ({ id }: Cause): boolean => CAUSES[id].weight === 'decisive';

@@ -3,7 +3,13 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { runToEnd } from '../io/run-to-end.ts';
 import type { Seeds } from '../io/seeds.ts';
 import {
-  endedIn, HELPING_SEEDS, standingOf, TRIAL_SEEDS, type Vote, votesOnSessions, votesOnWaits,
+  endedIn,
+  HELPING_SEEDS,
+  standingOf,
+  TRIAL_SEEDS,
+  type Vote,
+  votesOnSessions,
+  votesOnWaits,
   longerSessions,
   type Setting,
   type Trial,
@@ -99,7 +105,8 @@ async function usualRuns(
   const samples: Sample[] = [];
   for (let index = 0; index < Math.max(count, HELPING_SEEDS); index++) {
     const sample = await run(plan, index, true);
-    if (!hasReturned(sample) && patience < MOST_PATIENCE) return usualRuns(setup, failure, count, run, MOST_PATIENCE);
+    if (!hasReturned(sample) && patience < MOST_PATIENCE)
+      return usualRuns(setup, failure, count, run, MOST_PATIENCE);
     samples.push(sample);
   }
   return { plan, samples };

@@ -5,7 +5,6 @@
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Service, WhatIf } from '../../sim/run/service-run.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
-import { knownDefectsOf, repairedPlan } from '../history/responsible-defects.ts';
 import type { SearchGenerator } from '../io/drive-search.ts';
 
 export type Test<Found> = SearchGenerator<WhatIf, Service, Found>;
@@ -36,14 +35,21 @@ export interface Claim<Case> {
   readonly isDirect?: boolean;
 }
 
+/**
+ * `unconfirmed`: no seed has refuted the claim, but too few had the finding, or the budget has ended. `untested`: not
+ * even the seed of the run has tested it.
+ */
+export type Verdict = 'confirmed' | 'refuted' | 'unconfirmed' | 'untested';
+
+/** A run with the difference. If its seed lacks the finding, it has been compared with the `own` case. */
+interface Held<Case> {
+  readonly one: Case;
+  readonly run: Service;
+}
+
 export interface Answer<Case> {
-  /**
-   * `unconfirmed`: no seed has refuted the claim, but too few had the finding, or the budget has ended. `untested`: not
-   * even the seed of the run has tested it.
-   */
-  readonly is: 'confirmed' | 'refuted' | 'unconfirmed' | 'untested';
-  /** The runs with the difference. A seed that lacks the finding has the case of the run's own seed. */
-  readonly held: readonly { readonly one: Case; readonly run: Service }[];
+  readonly is: Verdict;
+  readonly held: readonly Held<Case>[];
 }
 
 interface Limits {
@@ -73,25 +79,37 @@ export class FurtherRuns {
    * Stops at the first seed that refutes the claim. What only some seeds have may just have moved to other seeds, so
    * the difference must not bring it to those that lacked it.
    */
-  *test<Case>({ own, again }: Finding<Case>, { difference, holds, isDirect }: Claim<Case>): Test<Answer<Case>> {
-    const held: { one: Case; run: Service }[] = [];
+  *test<Case>({ own, again }: Finding<Case>, claim: Claim<Case>): Test<Answer<Case>> {
+    const held: Held<Case>[] = [];
     const spared: number[] = [];
-    const check = function* (runs: FurtherRuns, one: Case, variant: number): Test<Answer<Case> | undefined> {
-      const run = yield* runs.run(difference(one), variant);
-      if (run === undefined) return { is: variant === 0 ? 'untested' : 'unconfirmed', held };
-      held.push({ one, run });
-      return holds(run, one) ? undefined : { is: 'refuted', held };
-    };
-    let end = yield* check(this, own, 0);
-    for (let variant = 1, last = 0; !end && held.length < (spared.length > 0 ? SEEDS_OF_CHANCE : SEEDS); variant++) {
-      const usual = variant - last > LONGEST_GAP ? undefined : yield* this.run({ key: '', plan: this.#plan }, variant);
+    let end = yield* this.#check(claim, own, 0, held);
+    for (let variant = 1, last = 0; end === undefined; variant++) {
+      if (held.length >= (spared.length > 0 ? SEEDS_OF_CHANCE : SEEDS)) break;
+      const usual =
+        variant - last > LONGEST_GAP ? undefined : yield* this.run({ key: '', plan: this.#plan }, variant);
       if (usual === undefined) return { is: 'unconfirmed', held };
       const one = again(usual);
-      if (one !== undefined) [end, last] = [yield* check(this, one, variant), variant];
-      else if (isDirect !== true && holds(usual, own)) spared.push(variant);
+      if (one !== undefined) {
+        last = variant;
+        end = yield* this.#check(claim, one, variant, held);
+      } else if (claim.isDirect !== true && claim.holds(usual, own)) spared.push(variant);
     }
-    for (const variant of spared) end ??= yield* check(this, own, variant);
-    return end ?? { is: 'confirmed', held };
+    for (const variant of spared) end ??= yield* this.#check(claim, own, variant, held);
+    return { is: end ?? 'confirmed', held };
+  }
+
+  /** Adds the run of one seed to `held`, or returns why the test ends. */
+  *#check<Case>(
+    claim: Claim<Case>,
+    one: Case,
+    variant: number,
+    held: Held<Case>[],
+  ): Test<Verdict | undefined> {
+    const run = yield* this.run(claim.difference(one), variant);
+    if (run === undefined) return variant === 0 ? 'untested' : 'unconfirmed';
+    if (!claim.holds(run, one)) return 'refuted';
+    held.push({ one, run });
+    return undefined;
   }
 
   /** The variant 0 is the seed of the run. Undefined if the budget is used up, or if the run was cut short before it could tell. */
@@ -111,24 +129,3 @@ export class FurtherRuns {
 
 /** A further run is given up after three times the events of the run, plus a margin for short runs. */
 const maxEventsAfter = (events: number): number => 3 * events + 200_000;
-
-export const repairOf = (plan: RunPlan, defects: readonly string[]): Difference => ({ key: defects.join(), plan: repairedPlan(plan, defects) });
-
-/**
- * Searches by halves for the one known defect whose repair `helps`. Returns all of them if only the repair of several
- * helps, and none if not even that does.
- */
-export function* guiltyDefects(
-  plan: RunPlan,
-  helps: (repair: Difference) => Test<boolean>,
-): Test<readonly string[]> {
-  const helpsWithout = (defects: readonly string[]): Test<boolean> => helps(repairOf(plan, defects));
-  const all = knownDefectsOf(plan);
-  if (all.length === 0 || !(yield* helpsWithout(all))) return [];
-  let suspects = all;
-  while (suspects.length > 1) {
-    const half = suspects.slice(0, suspects.length >> 1);
-    suspects = (yield* helpsWithout(half)) ? half : suspects.slice(half.length);
-  }
-  return (yield* helpsWithout(suspects)) ? suspects : all;
-}

@@ -35,11 +35,15 @@ export function findingOf(plan: RunPlan, own: Case, ofAnyLength = false): Findin
   const { outage, kind } = own;
   const suspects = new Set(causesOf(outage).map((cause) => nameOf(cause, own.usual)));
   const isOther = (one: Outage): number => Number(!one.ensemble && one.clients[0] !== outage.clients[0]);
-  const distance = ({ fromMs, ms }: Outage): number => Math.abs(fromMs - outage.fromMs) + Math.abs(ms - outage.ms);
+  const distance = ({ fromMs, ms }: Outage): number =>
+    Math.abs(fromMs - outage.fromMs) + Math.abs(ms - outage.ms);
   const again = (usual: Run): Case | undefined => {
     const isKnown = (cause: Cause): boolean => !isGraveFault(cause) || suspects.has(nameOf(cause, usual));
     const [same] = (bySort(plan, usual, kind).get(sortOf(plan, outage, own.usual)) ?? [])
-      .filter(({ ms }) => ofAnyLength || Math.abs(ms - outage.ms) <= Math.max(SIMILAR.share * outage.ms, SIMILAR.ms))
+      .filter(
+        ({ ms }) =>
+          ofAnyLength || Math.abs(ms - outage.ms) <= Math.max(SIMILAR.share * outage.ms, SIMILAR.ms),
+      )
       .filter((one) => causesOf(one).every(isKnown))
       .toSorted((a, b) => isOther(a) - isOther(b) || distance(a) - distance(b));
     return same && { outage: same, kind, usual };
@@ -47,7 +51,8 @@ export function findingOf(plan: RunPlan, own: Case, ofAnyLength = false): Findin
   return { own, again };
 }
 
-export const isGraveFault = ({ id, fault }: Cause): boolean => fault !== undefined && CAUSES[id].weight !== 'mild';
+export const isGraveFault = ({ id, fault }: Cause): boolean =>
+  fault !== undefined && CAUSES[id].weight !== 'mild';
 
 /** A fault has this name with every seed, although its time and its index may differ. */
 function nameOf({ id, fault = -1 }: Cause, { faults }: Run): string {
@@ -58,7 +63,12 @@ function nameOf({ id, fault = -1 }: Cause, { faults }: Run): string {
 /** Names the first suspect of an outage, and the settings of its client. */
 function sortOf({ clients }: RunPlan, { cause, ensemble, clients: [name] }: Outage, run: Run): string {
   const client = ensemble ? undefined : clients.find((one) => one.name === name);
-  return JSON.stringify([cause && nameOf(cause, run), client?.servers, client?.sessionTimeoutMs, client?.library]);
+  return JSON.stringify([
+    cause && nameOf(cause, run),
+    client?.servers,
+    client?.sessionTimeoutMs,
+    client?.library,
+  ]);
 }
 
 /** PERF: with thousands of clients, each search would otherwise read the outages of all. */
@@ -69,7 +79,8 @@ function bySort(plan: RunPlan, run: Run, kind: Kind): ReadonlyMap<string, readon
   if (known !== undefined) return known;
   const sorts = new Map<string, Outage[]>();
   const wholes = [...returnsIn(run[kind])].map(([one, before]) => withTimeOf(before, one));
-  for (const outage of [...run[kind], ...wholes]) getOrAdd(sorts, sortOf(plan, outage, run), () => []).push(outage);
+  for (const outage of [...run[kind], ...wholes])
+    getOrAdd(sorts, sortOf(plan, outage, run), () => []).push(outage);
   SORTS.set(run[kind], sorts);
   return sorts;
 }

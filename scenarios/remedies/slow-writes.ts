@@ -4,57 +4,77 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Service } from '../../sim/run/service-run.ts';
 import type { Delay, Latency, RunResult, Slowness } from '../../sim/trace/result.ts';
 import { withoutDelay } from './delays.ts';
-import { type Difference, FurtherRuns, guiltyDefects, type Test } from './further-runs.ts';
+import { blameDefects } from './defects.ts';
+import { type Answer, type Difference, type Finding, FurtherRuns, type Test } from './further-runs.ts';
 
 const DELAYS: readonly Delay[] = ['disks', 'network', 'cpu'];
 
 /** Something is blamed if the writes take at most this share of their time without it. */
 const GUILTY_SHARE = 0.6;
 
-/**
- * A defect is tried first, and then stands alone. It is often a race, which faster links or CPUs miss with every seed,
- * although they were not slow.
- */
-export function* withSlownessTested(plan: RunPlan, result: RunResult, events: number): Test<RunResult['latency']> {
+/** A figure of the slow writes of one run, and the time that it may have without their cause. */
+interface Case {
+  readonly figure: 'p99Ms' | 'worstMs';
+  readonly fastMs: number;
+}
+
+export function* withSlownessTested(
+  plan: RunPlan,
+  result: RunResult,
+  events: number,
+): Test<RunResult['latency']> {
   const { writes } = result.latency;
   if (writes === undefined || !hadSlowWrites(plan, result)) return result.latency;
   // A run that was cut short still tells, if it has made more writes than the whole first run.
-  const tells = (run: Service): boolean => !run.isCutShort || (run.latency.writes?.replies ?? 0) > writes.replies;
+  const tells = (run: Service): boolean =>
+    !run.isCutShort || (run.latency.writes?.replies ?? 0) > writes.replies;
   const runs = new FurtherRuns(plan, result, { events, untilMs: Infinity, tells });
-  const without = (delay: Delay): Difference => ({ key: delay, plan: withoutDelay(plan, delay) });
   const times: (number | undefined)[] = [];
-  for (const delay of DELAYS) times.push(p99Of(yield* runs.run(without(delay))));
+  for (const delay of DELAYS) times.push((yield* runs.run(without(plan, delay)))?.latency.writes?.p99Ms);
   const [disks, network, cpu] = times;
   const isComplete = disks !== undefined && network !== undefined && cpu !== undefined;
-  const causes = [...(yield* defectsOf(plan, writes, runs))];
-  for (const id of causes.length > 0 ? [] : DELAYS) {
-    const p99Ms = yield* confirmedP99(without(id), writes, runs);
-    if (p99Ms !== undefined) causes.push({ id, p99Ms });
+  const causes = yield* causesOf(plan, runs, findingOf(writes));
+  return {
+    ...result.latency,
+    writes: { ...writes, ...(isComplete && { p99MsWithout: { disks, network, cpu } }), causes },
+  };
+}
+
+const without = (plan: RunPlan, delay: Delay): Difference => ({
+  key: delay,
+  plan: withoutDelay(plan, delay),
+});
+
+/** With another seed, too few writes may be slow to show in `p99Ms`. Then the slowest counts, unless it met an outage. */
+function findingOf({ p99Ms }: Latency): Finding<Case> {
+  const fastMs = GUILTY_SHARE * p99Ms;
+  const again = ({ latency: { writes }, outages }: Service): Case | undefined => {
+    if (writes === undefined) return undefined;
+    const figure = writes.p99Ms > fastMs || outages.length > 0 ? 'p99Ms' : 'worstMs';
+    return writes[figure] > fastMs
+      ? { figure, fastMs: Math.min(fastMs, GUILTY_SHARE * writes[figure]) }
+      : undefined;
+  };
+  return { own: { figure: 'p99Ms', fastMs }, again };
+}
+
+const holds = ({ latency: { writes } }: Service, { figure, fastMs }: Case): boolean =>
+  writes !== undefined && writes[figure] <= fastMs;
+
+/**
+ * A delay is blamed only if no defect can be the cause. A defect is often a race, which faster links or CPUs miss with
+ * every seed, although they were not slow.
+ */
+function* causesOf(plan: RunPlan, runs: FurtherRuns, finding: Finding<Case>): Test<readonly Slowness[]> {
+  const blame = yield* blameDefects(plan, runs, finding, holds);
+  if (blame.is === 'confirmed') return [{ id: 'defect', detail: blame.defect, p99Ms: highestP99(blame) }];
+  const causes: Slowness[] = [];
+  for (const id of blame.is === 'refuted' ? DELAYS : []) {
+    const answer = yield* runs.test(finding, { difference: () => without(plan, id), holds });
+    if (answer.is === 'confirmed') causes.push({ id, p99Ms: highestP99(answer) });
   }
-  return { ...result.latency, writes: { ...writes, ...(isComplete && { p99MsWithout: { disks, network, cpu } }), causes } };
+  return causes;
 }
 
-function* defectsOf(plan: RunPlan, writes: Latency, runs: FurtherRuns): Test<readonly Slowness[]> {
-  const times = new Map<string, number | undefined>();
-  const defects = yield* guiltyDefects(plan, function* (repair) {
-    times.set(repair.key, yield* confirmedP99(repair, writes, runs));
-    return times.get(repair.key) !== undefined;
-  });
-  const p99Ms = times.get(defects.join());
-  return p99Ms === undefined ? [] : [{ id: 'defect', ...(defects.length === 1 && { detail: defects[0] }), p99Ms }];
-}
-
-/** The highest `p99Ms` with this difference, if it makes the writes fast with several seeds whose writes are slow. */
-function* confirmedP99(difference: Difference, writes: Latency, runs: FurtherRuns): Test<number | undefined> {
-  const fastMs = GUILTY_SHARE * writes.p99Ms;
-  const { is, held } = yield* runs.test(
-    { own: writes, again: ({ latency }) => ((latency.writes?.p99Ms ?? 0) > fastMs ? latency.writes : undefined) },
-    {
-      difference: () => difference,
-      holds: (run, usual) => (p99Of(run) ?? Infinity) <= Math.min(GUILTY_SHARE * usual.p99Ms, fastMs),
-    },
-  );
-  return is === 'confirmed' ? Math.max(...held.map(({ run }) => p99Of(run) ?? 0)) : undefined;
-}
-
-const p99Of = (run: Service | undefined): number | undefined => run?.latency.writes?.p99Ms;
+const highestP99 = ({ held }: Answer<Case>): number =>
+  Math.max(...held.map(({ run }) => run.latency.writes?.p99Ms ?? 0));

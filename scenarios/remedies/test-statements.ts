@@ -3,6 +3,7 @@
  * trace suspects, with a remedy, or without a delay. What does not hold with several seeds is not said.
  */
 import { defined } from '../../protocol/assert.ts';
+import { sum } from '../../sim/kernel/numbers.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { type Service, ServiceRun } from '../../sim/run/service-run.ts';
@@ -12,8 +13,16 @@ import { causesOf, type Outage, type RunResult } from '../../sim/trace/result.ts
 import { drive } from '../io/drive-search.ts';
 import { CHANGES, timeIn, waitsFor } from './changes.ts';
 import { conditionsOf } from './conditions.ts';
+import { blameDefects, repairOf } from './defects.ts';
 import { withoutLoss } from './delays.ts';
-import { type Answer, type Claim, type Difference, FurtherRuns, guiltyDefects, repairOf, type Test } from './further-runs.ts';
+import {
+  type Answer,
+  type Claim,
+  type Difference,
+  FurtherRuns,
+  type Test,
+  type Verdict,
+} from './further-runs.ts';
 import { endOf, isShorter, leftOf, SHORTER } from './lost-time.ts';
 import { type Case, findingOf, isGraveFault, type Kind, withTimeOf } from './same-outage.ts';
 import { withSlownessTested } from './slow-writes.ts';
@@ -118,7 +127,10 @@ class Tester {
     // A condition or a defect that has prolonged the outage of the ensemble must have delayed this client too.
     for (const cause of causesOf(before)) {
       const difference = this.#differences.get(cause);
-      if (difference === undefined || (yield* this.#shortens(whole, kind, { difference: () => difference })) === 'confirmed')
+      if (
+        difference === undefined ||
+        (yield* this.#shortens(whole, kind, { difference: () => difference })) === 'confirmed'
+      )
         inherited.push(cause);
     }
     const first = yield* this.#withTestedCauses(whole, kind, inherited);
@@ -147,9 +159,12 @@ class Tester {
   *#conditions(outage: Outage, kind: Kind): Test<readonly Cause[]> {
     if (!waitsFor(outage, ...WORK, 'disk')) return [];
     const causes: Cause[] = [];
-    for (const { id, detail, plan } of conditionsOf(this.#plan))
-      if (yield* this.#isMostlyGone(outage, kind, { key: id, plan }))
-        causes.push(this.#condition({ id, atMs: outage.fromMs, who: [], detail }, { key: id, plan }));
+    for (const { id, detail, plan } of conditionsOf(this.#plan)) {
+      const without = { key: id, plan };
+      const { is } = yield* this.#test(outage, kind, { difference: () => without, holds: isMostlyGone });
+      if (is === 'confirmed')
+        causes.push(this.#condition({ id, atMs: outage.fromMs, who: [], detail }, without));
+    }
     return causes;
   }
 
@@ -157,22 +172,16 @@ class Tester {
   *#defects(outage: Outage, kind: Kind): Test<readonly Cause[]> {
     const isOdd = waitsFor(outage, ...WORK) || causesOf(outage).some(({ id }) => id === 'cannotStart');
     if (outage.ms < DEFECT_MS || !isOdd) return [];
-    const defects = yield* guiltyDefects(this.#plan, (repair) => this.#isMostlyGone(outage, kind, repair));
-    if (defects.length !== 1) return [];
-    const cause: Cause = { id: 'defect', atMs: outage.fromMs, who: [], detail: defects[0] };
-    return [this.#condition(cause, repairOf(this.#plan, defects))];
+    const finding = findingOf(this.#plan, { outage, kind, usual: this.#result });
+    const { defect } = yield* blameDefects(this.#plan, this.#runs, finding, isMostlyGone);
+    if (defect === undefined) return [];
+    const cause: Cause = { id: 'defect', atMs: outage.fromMs, who: [], detail: defect };
+    return [this.#condition(cause, repairOf(this.#plan, [defect]))];
   }
 
   #condition(cause: Cause, without: Difference): Cause {
     this.#differences.set(cause, without);
     return cause;
-  }
-
-  /** Only the phases in which the servers work count, because the others wait for a fault or for a timeout. */
-  *#isMostlyGone(outage: Outage, kind: Kind, difference: Difference): Test<boolean> {
-    const holds = (run: Service, { outage: one }: Case): boolean =>
-      one.ms - leftIn(run, one, kind) >= MOST * (timeIn(one, ...WORK, 'disk') || one.ms);
-    return (yield* this.#test(outage, kind, { difference: () => difference, holds })).is === 'confirmed';
   }
 
   *#withTestedCauses(outage: Outage, kind: Kind, suspects = causesOf(outage)): Test<Outage | undefined> {
@@ -191,7 +200,8 @@ class Tester {
 
   *#guiltyFaults(faults: readonly Cause[], outage: Outage, kind: Kind): Test<Guilty | undefined> {
     const answers = new Map<Cause, Verdict>();
-    const those = (verdict: Verdict): readonly Cause[] => faults.filter((one) => answers.get(one) === verdict);
+    const those = (verdict: Verdict): readonly Cause[] =>
+      faults.filter((one) => answers.get(one) === verdict);
     for (const fault of faults) {
       const hasOne = those('refuted').length < answers.size;
       // A mild fault can prolong only the work of the servers, and not the wait for a timeout.
@@ -201,7 +211,8 @@ class Tester {
       answers.set(fault, yield* this.#helpsWithout([fault], outage, kind));
     }
     const [likeliest] = faults;
-    if (those('confirmed').length > 0 || likeliest === undefined) return { faults: those('confirmed'), how: 'each' };
+    if (those('confirmed').length > 0 || likeliest === undefined)
+      return { faults: those('confirmed'), how: 'each' };
     if (those('unconfirmed').length > 0) return { faults: those('unconfirmed'), how: undefined };
     if (those('untested').length > 0) return undefined;
     const all = faults.length > 1 ? yield* this.#helpsWithout(faults, outage, kind) : 'refuted';
@@ -220,7 +231,8 @@ class Tester {
     let together = faults;
     for (const fault of faults.toReversed()) {
       const fewer = together.filter((other) => other !== fault);
-      if (fewer.length > 1 && (yield* this.#helpsWithout(fewer, outage, kind)) === 'confirmed') together = fewer;
+      if (fewer.length > 1 && (yield* this.#helpsWithout(fewer, outage, kind)) === 'confirmed')
+        together = fewer;
     }
     return together;
   }
@@ -284,8 +296,13 @@ class Tester {
 
   /** The most that a remedy leaves of the outage with one of the seeds. Undefined if it does not help with each. */
   *#effectOf(remedy: Difference, outage: Outage, kind: Kind): Test<Effect | undefined> {
-    const { is, held } = yield* this.#test(outage, kind, { difference: () => remedy, holds: isBetter });
-    if (is !== 'confirmed') return undefined;
+    const own = yield* this.#runs.run(remedy);
+    if (own === undefined || !isBetterInAll([{ run: own, one: { outage, kind, usual: this.#result } }]))
+      return undefined;
+    const holds = (run: Service, one: Case): boolean => isWorthIt(leftIn(run, one.outage, kind), one.outage);
+    const { is, held } = yield* this.#test(outage, kind, { difference: () => remedy, holds });
+    if (is !== 'confirmed' || !isBetterInAll(held.filter(({ one }) => one.usual !== this.#result)))
+      return undefined;
     let ms = Math.max(...held.map(({ run, one }) => leftIn(run, one.outage, kind)));
     // The change may have put the client on another server. So further seeds look for what is left of its outage.
     const isByChance = !outage.ensemble && !causesOf(outage).some(isDecisive);
@@ -293,16 +310,16 @@ class Tester {
       const run = yield* this.#runs.run(remedy, variant);
       ms = run === undefined ? Infinity : leftIn(run, outage, kind);
     }
-    const sessionsExpired = held[0]?.run.sessionsExpired ?? 0;
-    return isWorthIt(ms, outage) ? { ms, sessionsExpired } : undefined;
+    return isWorthIt(ms, outage) ? { ms, sessionsExpired: own.sessionsExpired } : undefined;
   }
 
   #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
-    return this.#runs.test(findingOf(this.#plan, { outage, kind, usual: this.#result }, claim.isDirect), claim);
+    return this.#runs.test(
+      findingOf(this.#plan, { outage, kind, usual: this.#result }, claim.isDirect),
+      claim,
+    );
   }
 }
-
-type Verdict = Answer<Case>['is'];
 
 interface Effect {
   readonly ms: number;
@@ -322,17 +339,21 @@ function guiltyIf(verdict: Verdict, fault: Cause, how: Guilty['how']): Guilty | 
   return verdict === 'unconfirmed' ? { faults: [fault], how: undefined } : undefined;
 }
 
+/** A remedy has a price, so it must save a noticeable share of the outage. */
 const isWorthIt = (leftMs: number, { ms }: Outage): boolean => leftMs <= (1 - SHORTER.share) * ms;
 
-/** A remedy must be worth its price, must not just move the outage to another time, and must not cost sessions. */
-function isBetter(run: Service, { outage, kind, usual }: Case): boolean {
-  const whole = { ...outage, fromMs: 0, ms: Infinity };
-  return (
-    isWorthIt(leftIn(run, outage, kind), outage) &&
-    leftOf(whole, run[kind]) < leftOf(whole, usual[kind]) &&
-    run.sessionsExpired <= usual.sessionsExpired
-  );
+/** A remedy must not just move the outage to another time, and must not cost sessions. */
+function isBetterInAll(runs: Answer<Case>['held']): boolean {
+  const savedMs = sum(runs, ({ run, one: { outage, kind, usual } }) => {
+    const whole = { ...outage, fromMs: 0, ms: Infinity };
+    return leftOf(whole, usual[kind]) - leftOf(whole, run[kind]);
+  });
+  return savedMs > 0 && sum(runs, ({ run, one }) => run.sessionsExpired - one.usual.sessionsExpired) <= 0;
 }
+
+/** Only the phases in which the servers work count, because the others wait for a fault or for a timeout. */
+const isMostlyGone = (run: Service, { outage, kind }: Case): boolean =>
+  outage.ms - leftIn(run, outage, kind) >= MOST * (timeIn(outage, ...WORK, 'disk') || outage.ms);
 
 const isLoss = ({ id }: Cause): boolean => id === 'packetLoss';
 

@@ -18,12 +18,17 @@ describe('the report says that writes were slow', () => {
     ]);
   });
 
-  it('because of what a run without it was fast, and acquits only what a run without it was as slow', () => {
-    expect(textFor({ ...SLOW, p99MsWithout: { disks: 9, network: 170, cpu: 171 } })[0]).toMatch(
+  it('because of what several seeds have confirmed, and is silent about everything else', () => {
+    const p99MsWithout = { disks: 8, network: 170, cpu: 171 };
+    expect(textFor({ ...SLOW, p99MsWithout, causes: [{ id: 'disks', p99Ms: 9 }] })[0]).toMatch(
       /^Writes were slow because of the disks: .* Without the delays of the disks, 99 % take up to 9.0 ms\. The slowest/,
     );
-    expect(textFor({ ...SLOW, p99MsWithout: { disks: 170, network: 130, cpu: 120 } })[0]).toMatch(
-      /^Writes were slow: .*ms\. They are as slow without the delays of the disks\. The slowest/,
+    expect(textFor({ ...SLOW, p99MsWithout, causes: [] })).toEqual(textFor(SLOW));
+  });
+
+  it('because of the defects of the release, if no single one explains it', () => {
+    expect(textFor({ ...SLOW, causes: [{ id: 'defect', p99Ms: 9 }] })[0]).toMatch(
+      /^Writes were slow because of known defects of the release: .* Without them, 99 % take up to 9.0 ms\./,
     );
   });
 

@@ -129,14 +129,14 @@ describe('the cause of an outage', () => {
   it('is two faults together, if each would suffice', () => {
     const timeline = 'timeline: [{ at: 4s, pause: zk3, for: 5s }, { at: 4s, isolate: zk3, for: 5s }]';
     expect(textOf(THREE, timeline, 'duration: 12s')).toMatch(
-      /paused at 4.0 s for 5.0 s, and .* cut off .* Without just one of these faults, it lasts about as long\./,
+      /paused at 4.0 s for 5.0 s, and .* cut off .* Without just one of these faults, it can last about as long\./,
     );
   });
 
   it('is the first fault, also if a later one would have taken its place', () => {
     const timeline = 'timeline: [{ at: 4s, crash: all }, { at: 4010ms, crash: [zk1, zk2] }]';
     expect(textOf(THREE, timeline, 'duration: 12s')).toMatch(
-      /crashed at 4.0 s\. Without this fault, a later one causes an outage/,
+      /crashed at 4.0 s\. Without this fault, a later one can cause an outage/,
     );
   });
 
@@ -205,6 +205,16 @@ describe('the cause of an outage', () => {
     );
   });
 
+  it('stays a guess, and gets no remedy, if only the seed of the run has tested it', () => {
+    const plan = planAt('total-outage');
+    const [text] = outagesText(
+      plan,
+      withTestedStatements(plan, runSimulation(plan, '1', { checkers: false }), 1),
+    );
+    expect(text).toContain(', probably because zk1, zk2 and zk3');
+    expect(text).not.toContain(': then ');
+  });
+
   it('is not named if the same outage comes without the suspect', () => {
     const plan = planAt('total-outage');
     const result = runSimulation(plan, '1', { checkers: false });
@@ -224,7 +234,7 @@ describe('a remedy', () => {
 
   it('is a lower syncLimit, with its price, if the leader is silent', () => {
     expect(textOf(THREE, 'timeline: [{ at: 4s, pause: leader, for: 15s }]', 'duration: 20s')).toMatch(
-      /Lower syncLimit from 5 to 2 ticks: then it lasts 4.\d s\. But then/,
+      /Lower syncLimit from 5 to 2 ticks: then it lasts up to 4.\d s\. But then/,
     );
   });
 
@@ -270,13 +280,22 @@ describe('a remedy', () => {
     );
   });
 
+  it.each(['1', '2'])(
+    'is not one that only puts the client on another server by chance, with seed %s',
+    (seed) => {
+      expect(runOf('silent-follower', seed).text).toMatch(
+        /app could not write from 40.0 s .* Lower the session timeout from 18,000 to 9,000 ms: then it lasts up to 6.\d s\./,
+      );
+    },
+  );
+
   it('is a supervisor if a process stays down', () => {
     const text = textOf(
       'ensemble: { servers: [zk1] }',
       'timeline: [{ at: 4s, crash: all }]',
       'duration: 12s',
     );
-    expect(text).toMatch(/Let a supervisor restart a server 1 s after its end: then it lasts 1.\d s\./);
+    expect(text).toMatch(/Let a supervisor restart a server 1 s after its end: then it lasts up to 1.\d s\./);
   });
 });
 
@@ -290,9 +309,17 @@ describe('slow writes are blamed', () => {
     );
   });
 
+  it('on the defect of the release, and not on the delays without which its race is missed', () => {
+    const { text, result } = runOf('stuck-commit', '6');
+    expect(text).toMatch(
+      /Writes were slow because of the release's defect ZOOKEEPER-4537 \([^)]*\): 99 % took up to 502 ms/,
+    );
+    expect(result.latency.writes?.p99MsWithout?.network).toBeLessThan(20);
+  });
+
   it('on the disks if their throughput is too low', () => {
     expect(runOf('slow-volume').text).toMatch(
-      /Writes were slow because of the disks: 99 % took up to 100 ms.* Without the delays of the disks, 99 % take up to 6.4 ms\./,
+      /Writes were slow because of the disks: 99 % took up to 100 ms.* Without the delays of the disks, 99 % take up to 6.7 ms\./,
     );
   });
 

@@ -5,6 +5,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { downtimeJson } from '../../../reports/formats/downtime-json.ts';
 import { downtimeText, failureTitle } from '../../../reports/text/downtime-text.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
+import { standingOf, type Vote } from '../../../scenarios/downtime/deciders.ts';
 import type { FailureId } from '../../../scenarios/downtime/failures.ts';
 import { type Sample, sampleOf } from '../../../scenarios/downtime/measure.ts';
 import { planOf } from '../../../scenarios/downtime/plans.ts';
@@ -79,6 +80,26 @@ describe('the setting that a row of `zabsim downtime` names', () => {
     expect(decidedBy).toEqual([]);
     const short = three(['tickTime=200'], { sessions: [3000] });
     expect(runOnce(short, 'leader-killed').everybodyMs).toBeGreaterThan(figures.everybodyMs.median - 300);
+  });
+
+  it('is syncLimit also if a client happens to need long for its new connection with one seed', async () => {
+    const members = [0, 1, 2].map((id) => `server.${id}=zk${id}:2888:3888`);
+    const { decidedBy } = await rowOf(
+      loadSetup(zooCfg(0, 'initLimit=5', 'syncLimit=2', ...members), {}),
+      'leader-paused',
+    );
+    expect(decidedBy).toMatchObject([{ setting: 'syncLimit', from: [4000], to: [2000] }]);
+  });
+
+  it.each([
+    ['helps helps helps', 'confirmed'],
+    ['fails helps helps helps helps', 'confirmed'],
+    ['fails helps helps helps', 'open'],
+    ['helps silent silent silent', 'refuted'],
+    ['helps fails fails', 'refuted'],
+    ['unchanged', 'refuted'],
+  ])('is, after the votes "%s" of its seeds, %s', (votes, standing) => {
+    expect(standingOf(votes.split(' ') as Vote[])).toBe(standing);
   });
 
   it('is initLimit if the service does not return because of it', async () => {

@@ -37,7 +37,10 @@ export interface Judgement {
  * others that the product has not used.
  */
 export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): Judgement {
-  const judgement: Judgement = { counts: { faults: 0, remedies: 0, sentences: 0, 'with other seeds': 0 }, failures: [] };
+  const judgement: Judgement = {
+    counts: { faults: 0, remedies: 0, sentences: 0, 'with other seeds': 0 },
+    failures: [],
+  };
   /** The outages that each change must shorten. */
   const claims = new Map<
     string,
@@ -91,7 +94,7 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): 
         judgement.failures.push(`${nameOf(period)} is as long ${what}`);
     }
     const common = periods.filter((period) => timesIn(usual, period) >= LEAST_TIMES);
-    const others = common.length === 0 ? [] : runsWith({ ...(changed), untilMs });
+    const others = common.length === 0 ? [] : runsWith({ ...changed, untilMs });
     judgement.counts['with other seeds'] += common.length;
     for (const period of common.filter((one) => !savesTime(one, usual, others)))
       judgement.failures.push(`${nameOf(period)} is as long ${what} with other seeds`);
