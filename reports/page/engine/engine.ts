@@ -44,7 +44,7 @@ export interface Library {
 }
 
 /** The runs that test the causes of outages may have so many events, because the page waits for them. */
-const TEST_EVENTS = 200_000;
+const TEST_EVENTS = 500_000;
 
 /** Answers the page's questions to the simulator. The engine runs in a worker, so that the page stays responsive. */
 export class Engine {
