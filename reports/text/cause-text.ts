@@ -46,8 +46,8 @@ function clauseOf(cause: Cause): string {
 const isNoFault = ({ fault }: Cause): number => Number(fault === undefined);
 
 /**
- * The end of a sentence that says who had no service, and when. A fault that several seeds have not confirmed is a guess,
- * and is worded as one.
+ * The end of a sentence that says who had no service, and when. A fault that several seeds have not confirmed is a
+ * guess, and is worded as one.
  */
 export function becauseText({ cause, otherCauses = [], tested }: Outage): string {
   if (cause === undefined) return '. The run does not tell why.';

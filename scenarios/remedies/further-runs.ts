@@ -11,9 +11,9 @@ export type Test<Found> = SearchGenerator<WhatIf, Service, Found>;
 
 /** A claim must hold with so many seeds, including that of the run. */
 const SEEDS = 3;
-/** So many are needed if some seeds lack the finding. Chance then passes about one of sixteen claims that reach them. */
+/** So many are needed if some seeds lack the finding, because a run may then lack it by chance too. */
 const SEEDS_OF_CHANCE = 5;
-/** The search ends after so many seeds in a row without the finding. One that every third seed has is rarely missed. */
+/** The search ends after so many seeds in a row without the finding. What every third seed has is rarely missed. */
 const LONGEST_GAP = 10;
 
 /** A difference from the run. Differences with the same key share their runs. */
@@ -112,7 +112,7 @@ export class FurtherRuns {
     return undefined;
   }
 
-  /** The variant 0 is the seed of the run. Undefined if the budget is used up, or if the run was cut short before it could tell. */
+  /** The variant 0 is the seed of the run. Undefined if the budget is used up, or if the run does not tell. */
   *run({ key, ...whatIf }: Difference, variant = 0): Test<Service | undefined> {
     const { seed, events } = this.#result;
     const name = `${variant} ${key}`;

@@ -28,7 +28,7 @@ export const withTimeOf = (before: Outage, outage: Outage): Outage => ({
 });
 
 /**
- * The same outage has the same first suspect, no further grave fault, and mostly a similar length. Chance decides which client
+ * The same outage has the same first suspect, no further grave fault, and a similar length. Chance decides which client
  * is on which server, so it may strike another client with the same settings.
  */
 export function findingOf(plan: RunPlan, own: Case, ofAnyLength = false): Finding<Case> {

@@ -45,7 +45,7 @@ const without = (plan: RunPlan, delay: Delay): Difference => ({
   plan: withoutDelay(plan, delay),
 });
 
-/** With another seed, too few writes may be slow to show in `p99Ms`. Then the slowest counts, unless it met an outage. */
+/** With another seed, too few writes may be slow to show in `p99Ms`. Without an outage, the slowest counts. */
 function findingOf({ p99Ms }: Latency): Finding<Case> {
   const fastMs = GUILTY_SHARE * p99Ms;
   const again = ({ latency: { writes }, outages }: Service): Case | undefined => {

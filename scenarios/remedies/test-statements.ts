@@ -1,6 +1,6 @@
 /**
- * Tests what a report is going to say about a run, by making the run again with one difference: without a fault that the
- * trace suspects, with a remedy, or without a delay. What does not hold with several seeds is not said.
+ * Tests what a report is going to say about a run, by making the run again with one difference: without a fault that
+ * the trace suspects, with a remedy, or without a delay. What does not hold with several seeds is not said.
  */
 import { defined } from '../../protocol/assert.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
@@ -35,7 +35,7 @@ const BUDGET = { events: 1_000_000, runs: 12 };
 
 /** With another seed, a fault may come a little later, and a client may need another attempt to connect. */
 const LATER_MS = 2000;
-/** A client that is on one of three servers by chance is on the struck one with one of so many seeds, in 24 of 25 cases. */
+/** So many seeds nearly always include one that puts a client on the struck one of three servers. */
 const CLIENT_SEEDS = 8;
 
 /** TCP has sent a packet four times by then, which the usual loss of a network hardly ever needs. */
@@ -89,6 +89,8 @@ class Tester {
   readonly #runs: FurtherRuns;
   /** For each condition or defect that has been named: the run without it. */
   readonly #differences = new Map<Cause, Difference>();
+  /** With other seeds, the outage of the ensemble stands for a return, as long as its own causes are tested. */
+  readonly #standIns = new Map<Outage, Outage>();
   /** By fault: when the last outage of which it is a suspect has ended, also with another seed. */
   readonly #neededUntil = new Map<number | undefined, number>();
 
@@ -113,7 +115,7 @@ class Tester {
     for (const outage of outages.toSorted((a, b) => rank(a) - rank(b) || b.ms - a.ms)) {
       const before = returns.get(outage);
       const one = before
-        ? this.#testedReturn(outage, tested.get(before) ?? before, kind)
+        ? this.#testedReturn(outage, before, causesOf(tested.get(before) ?? before), kind)
         : this.#tested(outage, kind);
       tested.set(outage, (yield* one) ?? outage);
     }
@@ -121,11 +123,17 @@ class Tester {
   }
 
   /** The causes of the ensemble's outage have had their runs already, so they are tried first. */
-  *#testedReturn(outage: Outage, before: Outage, kind: Kind): Test<Outage | undefined> {
+  *#testedReturn(
+    outage: Outage,
+    before: Outage,
+    causes: readonly Cause[],
+    kind: Kind,
+  ): Test<Outage | undefined> {
     const whole = withTimeOf(before, outage);
+    this.#standIns.set(whole, before);
     const inherited: Cause[] = [];
     // A condition or a defect that has prolonged the outage of the ensemble must have delayed this client too.
-    for (const cause of causesOf(before)) {
+    for (const cause of causes) {
       const difference = this.#differences.get(cause);
       if (
         difference === undefined ||
@@ -134,6 +142,7 @@ class Tester {
         inherited.push(cause);
     }
     const first = yield* this.#withTestedCauses(whole, kind, inherited);
+    this.#standIns.delete(whole);
     const found = first?.cause === undefined ? yield* this.#withTestedCauses(whole, kind) : first;
     return found && { ...found, fromMs: outage.fromMs, ms: outage.ms };
   }
@@ -314,10 +323,13 @@ class Tester {
   }
 
   #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
-    return this.#runs.test(
-      findingOf(this.#plan, { outage, kind, usual: this.#result }, claim.isDirect),
-      claim,
+    const own = { outage, kind, usual: this.#result };
+    const { again } = findingOf(
+      this.#plan,
+      { ...own, outage: this.#standIns.get(outage) ?? outage },
+      claim.isDirect,
     );
+    return this.#runs.test({ own, again }, claim);
   }
 }
 

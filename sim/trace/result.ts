@@ -336,8 +336,8 @@ export interface Outage {
   readonly otherCauses?: readonly Cause[];
   /**
    * Whether runs with several seeds have confirmed the causes. `each`: without any one of their faults, the outage is
-   * gone or shorter. `together`: it is so only without all of them. `replaced`: it is so without the cause and all later
-   * faults, but without the cause alone, a later fault takes its place.
+   * gone or shorter. `together`: it is so only without all of them. `replaced`: it is so without the cause and all
+   * later faults, but without the cause alone, a later fault can take its place.
    */
   readonly tested?: 'each' | 'together' | 'replaced' | undefined;
   /** The changes with which the outage was shorter with several seeds, the best first. Missing if none was tried. */

@@ -1,7 +1,7 @@
 /**
- * `npm run tool -- causes [A..B] [--seeds N] [--verbose]`: makes a random run with each seed, lets the product explain its
- * outages, and holds the statements against further runs, also with `N` other seeds. `--verbose` lists
- * the outages without a cause.
+ * `npm run tool -- causes [A..B] [--seeds N] [--verbose]`: makes a random run with each seed, lets the product explain
+ * its outages, and holds the statements against further runs, also with `N` other seeds. `--verbose` lists the outages
+ * without a cause.
  */
 import { parseArgs } from 'node:util';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
