@@ -93,13 +93,11 @@ export function judge(plan: RunPlan, result: RunResult, seen: Seen, seeds = 0): 
       if (exact === undefined || !isShorterIn(outagesWith(exact), period))
         judgement.failures.push(`${nameOf(period)} is as long ${what}`);
     }
-    // Other seeds lose other packets, and repeat a fault at other times.
-    const common = periods.filter(
-      (period) => timesIn(usual, period) >= LEAST_TIMES && !named.some(({ id }) => id === 'packetLoss'),
-    );
-    const [first] = common;
-    if (first === undefined) continue;
-    const others = runsWith({ ...(withoutOnly(named, { plan, result, seen }, first) ?? changed), untilMs });
+    // Other seeds lose other packets, and repeat a fault at other times. Their outage at this time is another one.
+    if (named.some(({ fault = -1 }) => (seen.faults[fault]?.entry?.trigger.kind ?? 'every') === 'every'))
+      continue;
+    const common = periods.filter((period) => timesIn(usual, period) >= LEAST_TIMES);
+    const others = common.length === 0 ? [] : runsWith({ ...changed, untilMs });
     judgement.counts['with other seeds'] += common.length;
     for (const period of common.filter((one) => !savesTime(one, usual, others)))
       judgement.failures.push(`${nameOf(period)} is as long ${what} with other seeds`);
