@@ -103,7 +103,7 @@ export const savedRunHeader: FileHeader = (run, path) => {
 function failureHeader(failure: FailureToSave, evidence: readonly string[], path: string): readonly string[] {
   const { promise, seed, plan, drawn, foundBy } = failure;
   return [
-    `A run that breaks a promise of ZooKeeper: ${promise}`,
+    `A run that breaks a promise of ZooKeeper${plan.steps ? ", or a step rule of Zabsim's model" : ''}: ${promise}`,
     ...evidence.map((line) => `  ${line}`),
     ...explanationLines(promise, failure, plan.release),
     '',

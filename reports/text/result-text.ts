@@ -2,7 +2,7 @@
 import { isPromise } from '../../sim/checkers/promise-names.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { HARMS, worstOf } from '../../sim/trace/harm.ts';
-import { isBroken, outcomeOfPromise, type RunResult } from '../../sim/trace/result.ts';
+import { isBroken, outcomeOfPromise, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
 import { neverBack, serverNames } from './absent-servers-text.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
@@ -35,7 +35,7 @@ export function resultText(result: RunResult, clients: number): ResultText {
   // A split brain explains all that follows it.
   const split = splitBrainText(result);
   const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...idleFaultsTexts(result)];
-  const meaning = split?.details ?? worst?.meaning;
+  const meaning = split?.details ?? worst?.meaning ?? notJudgedText(result);
   const details = meaning === undefined ? intactTexts(result) : [meaning];
   if (sentences.length === 0)
     return { colour: 'good', headline: [KEPT, ...details].join(' '), worst: details[0] ?? '', details: [] };
@@ -47,6 +47,12 @@ export function resultText(result: RunResult, clients: number): ResultText {
     worst: sentences[0] ?? '',
     details,
   };
+}
+
+/** The reason of `liveness` covers that of `servers-equal`, which comes before it. */
+function notJudgedText({ promises }: RunResult): string | undefined {
+  const why = promises.findLast(({ unknown }) => unknown !== undefined)?.unknown;
+  return why && `${printable(why.charAt(0).toUpperCase() + why.slice(1))}.`;
 }
 
 function longOutageTexts({ outages }: RunResult): string[] {
@@ -61,18 +67,21 @@ function longOutageTexts({ outages }: RunResult): string[] {
 function failureTexts(result: RunResult, hadTrouble: boolean): string[] {
   const { promises, expectations, harm } = result;
   const harmless = hadTrouble ? ', with no further harm' : `, with ${HARMS.none}`;
-  const broken = promises.filter(isBroken).map(({ name }) => name);
-  const unknown = promises.filter((promise) => outcomeOfPromise(promise) === 'unknown');
+  const namesOf = (has: (promise: PromiseResult) => boolean): string[] => promises.filter(has).map(({ name }) => name);
+  const broken = namesOf((promise) => isBroken(promise) && promise.stepRule === undefined);
+  const ofModel = namesOf((promise) => isBroken(promise) && promise.stepRule === true);
+  const unknown = namesOf((promise) => outcomeOfPromise(promise) === 'unknown').map(printable);
   const missed = expectations.filter(({ met }) => !met).length;
   const fault = promises.find(({ voidedBy }) => voidedBy !== undefined)?.voidedBy;
   return [
+    ...(ofModel.length === 0 ? [] : [`Zabsim's model broke a step rule of ${listed(ofModel)}.`]),
     ...brokeTexts('ZooKeeper', broken.filter(isPromise), harm === 'none' ? harmless : ''),
     ...brokeTexts(
       "The clients' code",
       broken.filter((name) => !isPromise(name)),
     ),
     ...(fault === undefined ? [] : [notPromisedText(fault, result)]),
-    ...(unknown.length === 0 ? [] : [`Zabsim could not decide ${counted(unknown.length, 'promise')}.`]),
+    ...(unknown.length === 0 ? [] : [`Not judged: ${listed(unknown)}.`]),
     ...(missed === 0 ? [] : [`The run missed ${counted(missed, 'expectation')} of the scenario.`]),
   ];
 }

@@ -235,7 +235,7 @@ export class SeedsSummary {
     const { broken, unknown, failed } = this.#failures;
     return [
       ...failuresText(broken, 'broke a promise').map((text) => `${text}: ${this.#brokenText()}`),
-      ...failuresText(unknown, 'left a promise undecided'),
+      ...failuresText(unknown, 'left a promise not judged'),
       ...failuresText(failed, 'missed an expectation'),
     ].map((text) => `${text}.`);
   }

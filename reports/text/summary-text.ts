@@ -2,11 +2,12 @@ import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { outcomeOfPromise, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
 import { absentServersText } from './absent-servers-text.ts';
+import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/late-recovery.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
 import { brokenByLines } from './history/broken-by-text.ts';
 import { loadText } from './load-text.ts';
-import { counted, cutList, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
+import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import { operationsText, outagesText } from './outages-text.ts';
 import { observersText } from './observers-text.ts';
 import { resultText } from './result-text.ts';
@@ -39,6 +40,7 @@ export function summaryText({ plan, result }: RunRecord, style: TextStyle): stri
     ]),
     ...part('Clients', [
       ...wrapped(outagesText(plan, result)).map(result.outages.length === 0 ? palette.good : palette.warning),
+      ...wrapped(lateRecoveryText(result)).map(palette.warning),
       ...wrapped(sessionsText(result)).map(palette.warning),
       ...wrapped(operationsText(result)),
       ...wrapped(loadText(plan, result)).map(palette.warning),
@@ -50,6 +52,13 @@ export function summaryText({ plan, result }: RunRecord, style: TextStyle): stri
     ...part('Defects', brokenByLines(result, room).map(palette.bad)),
     ...part('Expectations', expectationsSummary(result.expectations, { ...style, columns: room })),
   ];
+}
+
+function lateRecoveryText({ liveness: { late } }: RunResult): string[] {
+  if (late === undefined) return [];
+  const { ms, waitedFor } = late;
+  const what = `Writes came back only ${duration(ms)} after the end of the scenario, when all faults had ended: the ensemble waited for ${WAITED_FOR[waitedFor]}.`;
+  return [[what, WHY_SO_LONG[waitedFor] ?? []].flat().join(' ')];
 }
 
 export const faultsWithoutTarget = ({ faults }: RunResult): RunResult['faults'] =>
@@ -133,7 +142,7 @@ function promisesSummary({ promises }: RunResult): string {
 
 const OUTCOMES = {
   broken: 'broken',
-  unknown: 'undecided',
+  unknown: 'not judged',
   void: 'not promised after that fault',
   kept: 'kept',
 };

@@ -15,7 +15,7 @@ export const WARNING = '!';
 const NOT_TESTED = '-';
 /** A fault was more than ZooKeeper promises to survive, or the ensemble could not recover. */
 const NOT_PROMISED = '~';
-/** The checker reached a limit of its search. */
+/** The promise is not judged. */
 export const UNKNOWN = '?';
 /** The promise whose result is in `RunResult.liveness`. */
 export const LIVENESS = 'liveness';
@@ -44,7 +44,7 @@ export function promisesText({ promises, liveness }: RunResult, style: TextStyle
     return [...head.map(palette[colour]), ...evidenceLines(known, style, verbose)];
   });
   // Code of a test has promises of its own.
-  const title = shown.every(({ name }) => isPromise(name)) ? 'Promises of ZooKeeper' : 'Promises';
+  const title = shown.every(({ name, stepRule }) => isPromise(name) && !stepRule) ? 'Promises of ZooKeeper' : 'Promises';
   return [palette.strong(title), ...lines, ''];
 }
 
@@ -60,9 +60,9 @@ function statusOf(promise: PromiseResult, { atMs, excuse }: Liveness): Status {
   const { name, kept, checked, voidedBy, unknown, knownGap } = promise;
   const times = `checked ${counted(checked, 'time')}`;
   const harm = promise.harm === undefined ? '' : `${harmWords(promise.harm)}, `;
-  if (unknown !== undefined) return [UNKNOWN, 'bad', `UNKNOWN, ${times}: ${unknown}`];
+  if (unknown !== undefined) return [UNKNOWN, 'bad', `NOT JUDGED, ${times}: ${unknown}`];
   if (voidedBy !== undefined) return [NOT_PROMISED, 'warning', `${harm}not promised after ${voidedBy}`];
-  if (!kept) return [BROKEN, 'bad', `BROKEN, ${harm}${times}`];
+  if (!kept) return [BROKEN, 'bad', `${promise.stepRule ? "BROKEN BY ZABSIM'S MODEL" : 'BROKEN'}, ${harm}${times}`];
   if (name === LIVENESS && excuse !== undefined)
     return [NOT_PROMISED, 'warning', `not promised, because ${excuse}`];
   if (name === LIVENESS && atMs !== undefined)

@@ -77,10 +77,20 @@ export class Processes {
     return this.servers.filter((server) => server.peer?.view.serverState === wanted);
   }
 
+  get #hasOtherZooCfg(): boolean {
+    return this.servers.some(({ members }) => members !== undefined);
+  }
+
+  /** Whether a server that runs can join the leader of these others. `Quorums.findsLeader` has the reasons. */
+  findsLeader(server: Server, others: readonly Sid[]): boolean {
+    if (!this.#hasOtherZooCfg) return server.peer?.voters.some((voter) => others.includes(voter)) === true;
+    return hasOwnQuorum(server, this.servers.filter(({ sid }) => others.includes(sid)));
+  }
+
   isQuorum(servers: readonly Server[]): boolean {
     // After a restart with another zoo.cfg, any server may lead. It needs a quorum of its own members for that, and so
     // does a server that has to find a leader.
-    if (this.servers.some(({ members }) => members !== undefined)) {
+    if (this.#hasOtherZooCfg) {
       const able = servers.filter((one) => one.peer?.isServing === true || hasOwnQuorum(one, servers));
       return able.some((one) => hasOwnQuorum(one, able));
     }

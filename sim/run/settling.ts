@@ -190,12 +190,12 @@ export class Settling implements TraceSink {
 
   /** The servers that are up or could be, without those that cannot find the others. */
   get #awaited(): readonly Server[] {
-    const running = this.#available.flatMap(({ sid, peer }) =>
-      peer === undefined
-        ? []
-        : [{ sid, serving: peer.view.isServing, isStandalone: peer.view.isStandalone, voters: peer.voters }],
-    );
-    const inTouch = serversInTouch(running, ({ voters }) => voters);
+    const running = this.#available.flatMap((server) => {
+      const view = server.peer?.view;
+      return view ? [{ server, sid: server.sid, serving: view.isServing, isStandalone: view.isStandalone }] : [];
+    });
+    const { processes } = this.#cluster;
+    const inTouch = serversInTouch(running, ({ server }, others) => processes.findsLeader(server, others));
     return this.#available.filter(({ isUp, sid }) => !isUp || inTouch.has(sid));
   }
 

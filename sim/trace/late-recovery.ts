@@ -11,7 +11,7 @@ export const WAITED_FOR: Readonly<Record<WaitedFor, string>> = {
   disk: 'the disks, or for data to be loaded',
   thread: "the servers' threads",
   start: 'servers to start',
-  timers: 'timeouts, or for votes to be repeated',
+  timers: 'its timeouts, or for votes to be repeated',
 };
 
 /** Why some of these waits are long. */

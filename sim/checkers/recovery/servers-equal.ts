@@ -23,7 +23,8 @@ import * as rules from './servers-equal.rules.ts';
  * Allowed:
  * - If no server serves at all, this promise is not broken; the liveness checker decides then.
  * - A server may be down if it is lost for good or refuses to start. The liveness checker verifies that.
- * - A server need not serve if it has missed a reconfiguration and no voter that it knows runs any more.
+ * - A server need not serve if it has missed a reconfiguration and no voter that it knows runs any more, or if
+ *   an operator has changed the members, and those that serve are no quorum in its own zoo.cfg.
  * - A leader at (e, 0) equals followers that are at the end of its initial history.
  * - The settling phase ends as soon as all trees are equal. A deposed leader that has not noticed yet may then lack
  *   txns that changed nothing.
@@ -60,7 +61,7 @@ export class ServersEqual extends PromiseChecker {
     }
     const { quorums } = this.context;
     const running = servers.filter(({ up }) => up);
-    const inTouch = serversInTouch(running, ({ sid }) => quorums.votersKnownTo(serverParty(sid)));
+    const inTouch = serversInTouch(running, ({ sid }, others) => quorums.findsLeader(serverParty(sid), others));
     for (const server of servers)
       if (server.absence === undefined && (!server.up || inTouch.has(server.sid)))
         this.#serves(server, servers);

@@ -61,14 +61,14 @@ export interface NotJudged {
  */
 export function serversInTouch<Server extends Pick<FinalServer, 'sid' | 'serving' | 'isStandalone'>>(
   running: readonly Server[],
-  votersKnownTo: (server: Server) => readonly Sid[],
+  findsLeader: (server: Server, others: readonly Sid[]) => boolean,
 ): ReadonlySet<Sid> {
   const inTouch = new Set(running.filter(({ serving }) => serving).map(({ sid }) => sid));
   const alone = new Set(running.filter(({ isStandalone }) => isStandalone).map(({ sid }) => sid));
   // A server that is added here may be the only one that others know.
   for (const _ of running)
     for (const server of running)
-      if (votersKnownTo(server).some((voter) => inTouch.has(voter) && !alone.has(voter)))
+      if (findsLeader(server, [...inTouch].filter((sid) => !alone.has(sid))))
         inTouch.add(server.sid);
   return inTouch;
 }

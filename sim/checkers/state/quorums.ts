@@ -98,6 +98,15 @@ export class Quorums extends TraceReader {
     return voters.concat(this.#nextOnDisk.get(server)?.voters ?? []);
   }
 
+  /**
+   * Whether a server can join the leader of these others. One voter can tell it of a reconfiguration. But nobody tells
+   * it of another zoo.cfg, so it then needs a quorum of its own members (FastLeaderElection.lookForLeader).
+   */
+  findsLeader(server: Party, others: readonly Sid[]): boolean {
+    if (this.#hasOtherZooCfg) return this.containsQuorum(others, server);
+    return this.votersKnownTo(server).some((voter) => others.includes(voter));
+  }
+
   /** Whether the voters for which `has` is true have more than half of the weight in more than half of the groups. */
   isQuorum(has: (sid: Sid) => boolean, { groups, voters, weightOf } = this.#newest): boolean {
     let difference = 0;

@@ -37,6 +37,8 @@ export function drawFile(seed: number): string {
     ensemble: {
       servers: servers.map((name, index) => (index < voters ? name : { name, role: 'observer' })),
       ...drawSettings(random),
+      // Without fsyncs, a loss of power really loses acknowledged writes.
+      ...(random.chance(0.1) && timeline.every(({ power }) => power !== 'lost') && { forceSync: false }),
     },
     ...drawEnvironment(cast),
     clients: Object.fromEntries(cast.clients.map((name) => [name, drawClient(cast, durationMs)])),
@@ -54,7 +56,6 @@ function drawSettings(random: RandomSource): Mapping {
     syncLimit: random.oneOf([2, 2, 5, 5, 5, 10, 20, 60]),
     ...sometimes({ maxSessionTimeout: random.oneOf(['1m', '2m', '20m']) }),
     ...sometimes({ snapCount: random.oneOf([100, 10_000, 3_000_000]) }),
-    ...sometimes({ forceSync: false }),
     ...sometimes({ maxNotificationInterval: random.oneOf(['2s', '10s']) }),
     ...sometimes({ cnxTimeout: random.oneOf(['1s', '20s']) }),
     ...sometimes({
@@ -153,7 +154,7 @@ const FAULTS: readonly ((cast: Cast, length: string) => Mapping)[] = [
     for: length,
   }),
   (_cast, length) => ({ isolate: 'all', for: length }),
-  (_cast, length) => ({ bridge: 'any server', for: length }),
+  ({ servers }, length) => ({ [servers.length > 2 ? 'bridge' : 'isolate']: 'any server', for: length }),
   (cast, length) => ({ clog: some(cast), for: length }),
   (cast, length) => ({ flap: [some(cast), 'all'], down: seconds(cast), up: seconds(cast), for: length }),
   (cast, length) => ({ link: [some(cast), 'all'], latency: seconds(cast), for: length }),

@@ -13,7 +13,7 @@ import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { PromiseResult } from '../../../../sim/trace/result.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { changeReceived } from '../../../support/sim/planted/clients.ts';
-import { all, everyNth, replaceMethod, type Removal } from '../../../support/sim/planted/planted.ts';
+import { everyNth, replaceMethod, type Removal } from '../../../support/sim/planted/planted.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 
 const NAME = 'nothing-given-up';

@@ -22,10 +22,17 @@ clients:
 duration: 2s
 `;
 
+const LEFT_OUT = `
+ensemble: { servers: [zk1, zk2, zk3, zk4], tickTime: 500ms }
+timeline: [{ at: 3s, crash: [zk2, zk3], restartAfter: 5s }, { at: 4s, restart: [zk1, zk4], members: [zk1, zk4] }]
+duration: 10s
+`;
+
 describe('every promise is kept', () => {
   it.each([
     ['when a local session expires before a slow server has opened it', SLOW_THREADS, 'sessionExpired'],
     ['when a standalone server has the version 0 in /zookeeper/config', CHECK_OF_CONFIG, 'answered'],
+    ['when an operator has left servers out of the members', LEFT_OUT, 'settlingReached'],
   ])('%s', (name, scenario, event) => {
     const loaded = loadText('right.yaml', `name: right\ndescription: A run ${name}.${scenario}`);
     if (!loaded.ok) throw new Error('the scenario does not load');
