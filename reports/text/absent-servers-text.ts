@@ -1,5 +1,6 @@
 import { counted, cutList, dataSize, duration } from '../../sim/kernel/numbers.ts';
-import type { AbsentServer, RunResult } from '../../sim/trace/result.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
+import type { AbsentServer } from '../../sim/trace/server-findings.ts';
 import { printable } from './display-width.ts';
 
 /** How many servers are described. */

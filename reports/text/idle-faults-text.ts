@@ -1,5 +1,6 @@
 import { cutList } from '../../sim/kernel/numbers.ts';
-import type { IdleReason, RunResult } from '../../sim/trace/result.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
+import type { IdleReason } from '../../sim/trace/idle-fault.ts';
 import { printable } from './display-width.ts';
 
 const MOST_NAMED = 3;

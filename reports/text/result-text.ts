@@ -67,7 +67,8 @@ function longOutageTexts({ outages }: RunResult): string[] {
 function failureTexts(result: RunResult, hadTrouble: boolean): string[] {
   const { promises, expectations, harm } = result;
   const harmless = hadTrouble ? ', with no further harm' : `, with ${HARMS.none}`;
-  const namesOf = (has: (promise: PromiseResult) => boolean): string[] => promises.filter(has).map(({ name }) => name);
+  const namesOf = (has: (promise: PromiseResult) => boolean): string[] =>
+    promises.filter(has).map(({ name }) => name);
   const broken = namesOf((promise) => isBroken(promise) && promise.stepRule === undefined);
   const ofModel = namesOf((promise) => isBroken(promise) && promise.stepRule === true);
   const unknown = namesOf((promise) => outcomeOfPromise(promise) === 'unknown').map(printable);

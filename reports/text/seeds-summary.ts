@@ -168,7 +168,11 @@ export class SeedsSummary {
   headline({ columns, palette }: TextStyle): string[] {
     const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
     const splits = this.#splitBrains.clauses('a split brain');
-    const troubles = [...this.#figures.troubles(), ...this.#neverBack.clauses('a server did not come back'), ...this.#idleClauses()];
+    const troubles = [
+      ...this.#figures.troubles(),
+      ...this.#neverBack.clauses('a server did not come back'),
+      ...this.#idleClauses(),
+    ];
     const isGood = this.#runs > 0 && splits.length + harms.length + troubles.length === 0;
     const ifPassed = isGood ? ([KEPT, palette.good] as const) : ([WARNING, palette.warning] as const);
     const [mark, colour] = this.failedRuns === 0 ? ifPassed : [BROKEN, palette.bad];

@@ -2,7 +2,7 @@ import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { outcomeOfPromise, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
 import { absentServersText } from './absent-servers-text.ts';
-import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/late-recovery.ts';
+import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/liveness.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
 import { brokenByLines } from './history/broken-by-text.ts';

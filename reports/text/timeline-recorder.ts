@@ -35,6 +35,9 @@ const MAX_NAMES = 5;
 const BUCKETS_PER_RUN = 16;
 const BUCKET_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400];
 
+/** Most runs settle long before their deadline, so a later one does not make the buckets longer. */
+const USUAL_SETTLING_MS = 120_000;
+
 /** A timeline shows a run, or the logs of real servers. */
 interface TimelineSubject {
   readonly columns: readonly Column[];
@@ -48,7 +51,7 @@ const subjectOf = (plan: RunPlan): TimelineSubject => ({
   columns: columnsOf(plan),
   lanes: new ServerLanes(plan.ensemble),
   faultText: faultTexts(plan),
-  lengthMs: plan.durationMs + plan.settlingMs,
+  lengthMs: plan.durationMs + Math.min(plan.settlingMs, USUAL_SETTLING_MS),
 });
 
 /**

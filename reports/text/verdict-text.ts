@@ -1,6 +1,7 @@
 import { evidenceLines } from './evidence-text.ts';
 import { isPromise } from '../../sim/checkers/promise-names.ts';
-import type { ExpectationResult, Liveness, PromiseResult, RunResult } from '../../sim/trace/result.ts';
+import type { ExpectationResult, PromiseResult, RunResult } from '../../sim/trace/result.ts';
+import type { Liveness } from '../../sim/trace/liveness.ts';
 import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { TextStyle } from './colours.ts';
 import { displayWidth, hanging, pad, printable } from './display-width.ts';
@@ -44,7 +45,9 @@ export function promisesText({ promises, liveness }: RunResult, style: TextStyle
     return [...head.map(palette[colour]), ...evidenceLines(known, style, verbose)];
   });
   // Code of a test has promises of its own.
-  const title = shown.every(({ name, stepRule }) => isPromise(name) && !stepRule) ? 'Promises of ZooKeeper' : 'Promises';
+  const title = shown.every(({ name, stepRule }) => isPromise(name) && !stepRule)
+    ? 'Promises of ZooKeeper'
+    : 'Promises';
   return [palette.strong(title), ...lines, ''];
 }
 
@@ -62,7 +65,8 @@ function statusOf(promise: PromiseResult, { atMs, excuse }: Liveness): Status {
   const harm = promise.harm === undefined ? '' : `${harmWords(promise.harm)}, `;
   if (unknown !== undefined) return [UNKNOWN, 'bad', `NOT JUDGED, ${times}: ${unknown}`];
   if (voidedBy !== undefined) return [NOT_PROMISED, 'warning', `${harm}not promised after ${voidedBy}`];
-  if (!kept) return [BROKEN, 'bad', `${promise.stepRule ? "BROKEN BY ZABSIM'S MODEL" : 'BROKEN'}, ${harm}${times}`];
+  if (!kept)
+    return [BROKEN, 'bad', `${promise.stepRule ? "BROKEN BY ZABSIM'S MODEL" : 'BROKEN'}, ${harm}${times}`];
   if (name === LIVENESS && excuse !== undefined)
     return [NOT_PROMISED, 'warning', `not promised, because ${excuse}`];
   if (name === LIVENESS && atMs !== undefined)

@@ -42,7 +42,7 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
   if (fault.kind === 'flood' && fault.sessions && fault.port !== 'client')
     location
       .at('sessions')
-      .pointlessKey(`the ${fault.port} port gives no sessions`, '`port: client`, or no `sessions`');
+      .needless(`the ${fault.port} port gives no sessions`, '`port: client`, or no `sessions`');
   if (fault.kind === 'copyData' && isSameProcess(fault.target, [fault.source]))
     location.at('source').pointlessKey('it is the same server', 'another server');
   return fault;
@@ -150,7 +150,7 @@ function checkCrash(crash: FaultOf<'crash'>, hasLose: boolean, location: SourceL
   if (crash.afterWrites !== undefined && crash.target.every(isOfClients))
     location.at('afterWrites').pointlessKey('clients write to no disk', '`afterEffects`');
   if (hasLose && crash.power === 'lost' && areClients(crash.target))
-    location.at('lose').pointlessKey('clients write to no disk', 'no `lose`');
+    location.at('lose').needless('clients write to no disk', 'no `lose`');
 }
 
 const areClients = (targets: readonly Target[]): boolean => targets.length > 0 && targets.every(isOfClients);

@@ -36,7 +36,7 @@ export function checkPointlessFaults(
     if (entry.ending?.kind === 'untilNext' && lasts !== 'never' && index === timeline.length - 1)
       location
         .at(index, 'until')
-        .pointless('there is no entry below this one', 'a time, an event, or no `until`');
+        .needless('there is no entry below this one', 'a time, an event, or no `until`');
     const latestMs = trigger.kind === 'at' ? trigger.atMs : Number.POSITIVE_INFINITY;
     const isEarlier = (other: TimelineEntry, at: number): boolean =>
       other.fault.kind === needsEarlier && (earliest[at] ?? 0) <= latestMs;

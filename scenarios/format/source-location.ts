@@ -61,6 +61,11 @@ export class SourceLocation implements Findings {
     if (!this.isGenerated) this.keyProblem(message, expected);
   }
 
+  /** The value has no effect, but the fault works without it. Released versions have accepted such files. */
+  needless(message: string, expected: string): void {
+    if (!this.isGenerated) this.warning(message, expected);
+  }
+
   warning(message: string, expected: string, suggestion?: string): void {
     this.warnings.push(this.#file.problem(this.#path, message, expected, suggestion));
   }

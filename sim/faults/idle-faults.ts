@@ -1,6 +1,6 @@
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { TimelineEntry } from '../plan/fault-plan.ts';
-import type { IdleFault, IdleReason } from '../trace/result.ts';
+import type { IdleFault, IdleReason } from '../trace/idle-fault.ts';
 import type { Injection } from './fault-runner.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { Network } from '../network/network.ts';
 import type { FaultKind, FaultOf, Target } from '../plan/fault-plan.ts';
 import type { Server } from '../process/server.ts';
 import type { Party } from '../trace/party.ts';
-import type { IdleReason } from '../trace/result.ts';
+import type { IdleReason } from '../trace/idle-fault.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Processes } from '../process/processes.ts';
 import type { Draw } from './targets.ts';

@@ -8,7 +8,7 @@ import type { Micros } from './time.ts';
 export type Work = 'network' | 'votes' | 'retransmission' | 'disk' | 'thread' | 'start';
 
 export interface WorkWatcher {
-  onOwed(work: Work): void;
+  onOwed(work: Work, until: Micros): void;
   /** Work that is not done was cancelled. */
   onEnded(work: Work, isDone: boolean): void;
 }
@@ -72,14 +72,15 @@ export class EventQueue {
   ): Scheduled {
     const hurry = work === undefined ? undefined : this.#hurry;
     const end = hurry === undefined ? at : Math.min(at, Math.max(this.now, hurry.from) + hurry.longest);
-    if (work !== undefined) this.#watcher?.onOwed(work);
+    if (work !== undefined) this.#watcher?.onOwed(work, end);
     return this.#add(new Scheduled(end, this.#sequence++, run as Run, subject, work));
   }
 
   /** The watcher hears of all work that is owed now or later. */
   watch(watcher: WorkWatcher): void {
     this.#watcher = watcher;
-    for (const { work, run } of this.#heap) if (work !== undefined && run !== undefined) watcher.onOwed(work);
+    for (const { work, run, at } of this.#heap)
+      if (work !== undefined && run !== undefined) watcher.onOwed(work, at);
   }
 
   /** Once the work that is owed now is done, no work takes longer than this. All work keeps its order. */

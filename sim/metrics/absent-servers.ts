@@ -2,7 +2,7 @@ import type { QuorumVerifier } from '../../protocol/quorum.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { Server } from '../process/server.ts';
 import type { Party } from '../trace/party.ts';
-import type { AbsentServer } from '../trace/result.ts';
+import type { AbsentServer } from '../trace/server-findings.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import { isQuorumOf, type ObservedCluster, ServiceState } from './service-state.ts';
 

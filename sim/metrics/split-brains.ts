@@ -1,6 +1,6 @@
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
-import type { SplitBrain } from '../trace/result.ts';
+import type { SplitBrain } from '../trace/server-findings.ts';
 import type { Side } from './service-state.ts';
 
 /**

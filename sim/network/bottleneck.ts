@@ -89,7 +89,8 @@ export class Bottleneck {
     const [sender, unsent] = turn;
     const { bytesLeft, pace } = defined(unsent.first, 'something to send');
     const rate = Math.min(this.#bandwidth ?? Infinity, pace);
-    const bytes = Math.min(bytesLeft, Math.max(MAX_SEGMENT, Math.floor((rate * TURN) / MICROS_PER_SECOND)));
+    const turnBytes = this.#queue.isHurried ? Infinity : Math.floor((rate * TURN) / MICROS_PER_SECOND);
+    const bytes = Math.min(bytesLeft, Math.max(MAX_SEGMENT, turnBytes));
     this.#departure = this.#queue.scheduleWork(
       'network',
       this.#queue.now + Math.ceil((bytes * MICROS_PER_SECOND) / rate),

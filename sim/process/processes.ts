@@ -82,9 +82,14 @@ export class Processes {
   }
 
   /** Whether a server that runs can join the leader of these others. `Quorums.findsLeader` has the reasons. */
-  findsLeader(server: Server, others: readonly Sid[]): boolean {
+  findsLeader(server: Server, others: readonly Sid[], strays: readonly Sid[]): boolean {
     if (!this.#hasOtherZooCfg) return server.peer?.voters.some((voter) => others.includes(voter)) === true;
-    return hasOwnQuorum(server, this.servers.filter(({ sid }) => others.includes(sid)));
+    return [others, strays].some((sids) =>
+      hasOwnQuorum(
+        server,
+        this.servers.filter(({ sid }) => sids.includes(sid)),
+      ),
+    );
   }
 
   isQuorum(servers: readonly Server[]): boolean {

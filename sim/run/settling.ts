@@ -11,18 +11,19 @@ import type { Processes } from '../process/processes.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { PROBE_TIMEOUT_MS } from '../plan/probe-plan.ts';
-import type { WaitedFor } from '../trace/late-recovery.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../trace/trace-events.ts';
 import type { Cluster } from './cluster.ts';
-import type { Liveness } from '../trace/result.ts';
+import type { Liveness, WaitedFor } from '../trace/liveness.ts';
 import type { SettlingProbe } from './settling-probe.ts';
 
 /** The state is polled at this interval, so the run ends at most this long after the ensemble has settled. */
 const CHECK_INTERVAL_MS = 50;
-/** Limits what a run costs. An ensemble that reaches it is not judged, unless its votes go round in circles. */
+/** Limits what a run costs. An ensemble that reaches it is not judged, unless its elections go on without a pause. */
 const MAX_EVENTS = 500_000;
+/** A run gets at least so many more events when its work is made fast. */
+const FAST_EVENTS = 100_000;
 /** When work is made fast, each piece of it takes at most this share of a tick. */
 const FAST_WORK = 1 / 1000;
 
@@ -31,9 +32,9 @@ const FAST_WORK = 1 / 1000;
  * again. Before the deadline a write must complete, and all servers that can be up and find each other must serve the
  * same tree.
  *
- * Slow work may make ZooKeeper's timeouts ring again and again, as when a SNAP takes longer than initLimit. So if work
- * was slow and the deadline has passed, all work is made fast, and the deadline begins again. An ensemble that settles
- * only then is overloaded. One that does not has nobody else to blame.
+ * Slow work may make ZooKeeper's timeouts ring again and again, as when an fsync takes longer than initLimit. So all
+ * work is made fast if the deadline passes after slow work, or if the servers still elect at the limit of events. An
+ * ensemble that settles only then is overloaded. One that fails in the same way again has nobody else to blame.
  *
  * Settling ends in one of these ways:
  * - reached: the write has completed, and the servers agree.
@@ -46,11 +47,11 @@ export class Settling implements TraceSink {
   readonly #exited = new Set<Party>();
   /** The votes that each server has had since it began to look for a leader. */
   readonly #votes = new Map<Party, Set<string>>();
-  /** The servers that have come back to such a vote. Votes only get better, so their election cannot be sound. */
-  readonly #circling = new Set<Party>();
   #probe: SettlingProbe | undefined;
   #deadline: Deadline | undefined;
   #lastEvent = Infinity;
+  /** How many events had been processed when a server last changed its vote. */
+  #lastVote = -Infinity;
   #beganAt: Micros = 0;
   /** What the probe's write has waited for. */
   #waitedFor: WaitedFor | undefined;
@@ -79,15 +80,17 @@ export class Settling implements TraceSink {
     if (event.type === 'voteChanged') this.#onVote(party, event);
     else if (event.type === 'exited') this.#exited.add(party);
     else if (event.type === 'started') this.#exited.delete(party);
-    if (event.type !== 'roundStarted' && event.type !== 'elected' && event.type !== 'started') return;
+    if (event.type !== 'roundStarted') return;
     this.#votes.delete(party);
-    this.#circling.delete(party);
+    this.#deadline?.onAttempt(party);
   }
 
+  /** Votes only get better, so a server that comes back to one goes round in circles (ZOOKEEPER-1419). */
   #onVote(party: Party, { round, leader, peerEpoch, zxid }: EventOf<'voteChanged'>): void {
+    this.#lastVote = this.#cluster.queue.processed;
     const votes = getOrAdd(this.#votes, party, () => new Set<string>());
     const vote = [round, leader, peerEpoch, zxid].join();
-    if (votes.has(vote)) this.#circling.add(party);
+    if (votes.has(vote)) this.#deadline?.onAttempt(party);
     votes.add(vote);
   }
 
@@ -163,14 +166,16 @@ export class Settling implements TraceSink {
     const { queue, plan } = this.#cluster;
     const isUsedUp = queue.processed >= this.#lastEvent;
     if (!isUsedUp && !deadline.hasPassed) return true;
-    if (this.#circling.size > 0 || (!isUsedUp && !deadline.wasSlow)) return false;
     const waitsForTcp = isUsedUp && deadline.owes('retransmission');
     const work = waitsForTcp ? 'retransmission' : (deadline.longestWork?.work ?? 'network');
-    if (isUsedUp || this.#spedUp !== undefined) {
-      this.#notJudged = { at: queue.now, work, ...this.#spedUp, end: isUsedUp ? 'limit' : 'slow' };
+    const isElecting = queue.processed - this.#lastVote < FAST_EVENTS / 2;
+    if (isUsedUp && (waitsForTcp || !isElecting)) {
+      this.#notJudged = { at: this.#spedUp?.at ?? queue.now, work, end: 'limit' };
       return false;
     }
+    if (this.#spedUp !== undefined || !(isUsedUp || deadline.wasSlow)) return false;
     this.#spedUp = { at: queue.now, work, end: 'settled' };
+    this.#lastEvent = Math.max(this.#lastEvent, queue.processed + FAST_EVENTS);
     queue.hurry(Math.ceil(fromMs(plan.ensemble.tickTime) * FAST_WORK));
     deadline.restart();
     return true;
@@ -192,10 +197,12 @@ export class Settling implements TraceSink {
   get #awaited(): readonly Server[] {
     const running = this.#available.flatMap((server) => {
       const view = server.peer?.view;
-      return view ? [{ server, sid: server.sid, serving: view.isServing, isStandalone: view.isStandalone }] : [];
+      return view
+        ? [{ server, sid: server.sid, serving: view.isServing, isStandalone: view.isStandalone }]
+        : [];
     });
     const { processes } = this.#cluster;
-    const inTouch = serversInTouch(running, ({ server }, others) => processes.findsLeader(server, others));
+    const inTouch = serversInTouch(running, ({ server }, ...sids) => processes.findsLeader(server, ...sids));
     return this.#available.filter(({ isUp, sid }) => !isUp || inTouch.has(sid));
   }
 

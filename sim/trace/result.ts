@@ -4,7 +4,9 @@ import type { ShownState } from '../../protocol/quorum-peer-view.ts';
 import type { FaultKind } from '../plan/fault-plan.ts';
 import type { Meaning } from './harm.ts';
 import type { Cause } from './causes.ts';
-import type { WaitedFor } from './late-recovery.ts';
+import type { IdleFault } from './idle-fault.ts';
+import type { Liveness } from './liveness.ts';
+import type { AbsentServer, SplitBrain } from './server-findings.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
 
@@ -76,42 +78,6 @@ export interface RunResult {
   readonly waiting?: readonly WaitingClient[];
 }
 
-/** A time in which several leaders could commit writes, each with a quorum of its own members. */
-export interface SplitBrain {
-  readonly fromMs: number;
-  /** Missing if it lasted until the run ended. */
-  readonly toMs?: number;
-  /** The names of each leader, and of the servers that last served with it. */
-  readonly sides: readonly { readonly leader: string; readonly learners: readonly string[] }[];
-  /** The step outside of the fault model that came before. Missing if there was none, so ZooKeeper is to blame. */
-  readonly step?: { readonly fault: string; readonly atMs: number; readonly changed: 'members' | 'data' };
-}
-
-/** A member that did not serve when the fault phase ended. */
-export interface AbsentServer {
-  readonly sid: Sid;
-  readonly name: string;
-  /** When it had last served. 0 if it never had. */
-  readonly fromMs: number;
-  /** Its state at the end of the fault phase. */
-  readonly state: 'down' | 'lost' | 'paused' | 'loading' | 'readOnly' | 'looking';
-  /** How often its process was started again since `fromMs`. */
-  readonly restarts: number;
-  /** If ZooKeeper has ended its process since then: the last reason. */
-  readonly exit?: string;
-  /** Only with much data: its last load, how many loads a crash has cut short, and the longest of these. */
-  readonly loading?:
-    | { readonly bytes: number; readonly ms: number; readonly killed: number; readonly killedAfterMs: number }
-    | undefined;
-  /**
-   * What was left at the end. `spare`: a quorum that survives any one failure. `bare`: one that does not. `lost`: no
-   * quorum. `noLeader`: enough servers, but no leader that could commit. `noVote`: the server is no voter.
-   */
-  readonly quorum: 'spare' | 'bare' | 'lost' | 'noLeader' | 'noVote';
-  /** When it served in settling. Missing if it did not. */
-  readonly backAtMs?: number;
-}
-
 export interface WaitingClient {
   readonly client: string;
   /** `its watch on /ready`. */
@@ -154,7 +120,10 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly shape?: string;
   /** The time of the later of the two events that contradict each other. */
   readonly atMs?: number;
-  /** Why the promise is not judged, such as a limit of a search, or an overloaded ensemble. The verdict is then `failed`. */
+  /**
+   * Why the promise is not judged, such as a limit of a search, or an overloaded ensemble. The verdict is then
+   * `failed`.
+   */
   readonly unknown?: string;
   /** The promise was kept, but something happened that many users wrongly believe to be ruled out. */
   readonly knownGap?: readonly string[];
@@ -250,18 +219,6 @@ export function outcomeOfPromise({
 
 export const isBroken = (promise: PromiseResult): boolean => outcomeOfPromise(promise) === 'broken';
 
-/** Whether the ensemble worked after all faults had ended. */
-export interface Liveness {
-  /** A write has completed, and there is a leader. */
-  readonly live: boolean;
-  /** When the write completed. */
-  readonly atMs?: number;
-  /** If that was long after the faults had ended: how long, and what the ensemble waited for most of that time. */
-  readonly late?: { readonly ms: number; readonly waitedFor: WaitedFor };
-  /** Why no write could complete. */
-  readonly excuse?: string;
-}
-
 export interface FaultResult {
   /** The fault as the scenario describes it. */
   readonly text: string;
@@ -279,25 +236,6 @@ export interface FaultResult {
   readonly stopped?: readonly string[];
   /** The targets of a `restart` that were running, and that it has left as they were. */
   readonly leftRunning?: readonly string[];
-}
-
-/** Why a fault had no effect. `reports/text/idle-faults-text.ts` has the meaning of each. */
-export type IdleReason =
-  | 'neverDue'
-  | 'noTarget'
-  | 'down'
-  | 'running'
-  | 'notPaused'
-  | 'noLink'
-  | 'notHeld'
-  | 'noConnection'
-  | 'noMember'
-  | 'overruled';
-
-/** An entry of the timeline that had no effect in the whole run. */
-export interface IdleFault {
-  readonly text: string;
-  readonly why: IdleReason;
 }
 
 export interface OutsideFault {

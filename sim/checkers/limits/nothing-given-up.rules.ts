@@ -54,6 +54,12 @@ export const serverGivenUp = whileHealthy<{ client: Party; reason: string }>(
   byReason,
 );
 
+export const serverNotTried = whileHealthy<{ client: Party; searched: Micros }>(
+  'server-not-tried',
+  ({ server, client, searched }, { who, when }) =>
+    `${who(client)} had not tried ${who(server)} ${when()}, after ${roundedMs(searched)} without a server`,
+);
+
 export const lateAnswer = whileHealthy<{ client: Party; waited: Micros; allowed: Micros }>(
   'late-answer',
   ({ client, waited, allowed }, { who, when }) =>

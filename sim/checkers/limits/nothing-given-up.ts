@@ -4,7 +4,7 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { libraryOf } from '../../plan/client-plan.ts';
 import type { HealthyPlan } from '../../plan/plan.ts';
-import { clientParty, serverParty, type Party } from '../../trace/party.ts';
+import { clientIndex, clientParty, serverParty, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
@@ -31,6 +31,8 @@ interface Client {
   open: number;
   /** The time of the client's last answer, or of its first request after it had none open. */
   waitsSince: Micros;
+  /** The client's attempts to connect that have failed in a row, and the time of the first. */
+  search: { readonly since: Micros; failures: number } | undefined;
 }
 
 interface Connection {
@@ -50,8 +52,8 @@ interface Connection {
  * Allowed: the consequences of a crash, of a dropped client and of the last zxid of an epoch; a server refuses a client
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * permits only late answers.
- * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; how long servers and
- * clients take to come back after a crash; servers that have served for less than `answersWithin`; clients with code of their
+ * Not looked at: anything after a longer delay, a fault of another kind or a reconfiguration; how long servers
+ * take to come back after a crash; servers that have served for less than `answersWithin`; clients with code of their
  * own; znodes with a TTL; the containers of a server that has no learners.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
@@ -91,6 +93,7 @@ export class NothingGivenUp extends PromiseChecker {
       const rule = connection.isAnswered ? rules.connectionClosed : rules.clientRefused;
       this.#onLost(party, rule.with({ server: from, client: party }));
     },
+    connectFailed: (party) => this.#onConnectFailed(party),
     keeperState: (party, event) => this.#onKeeperState(party, event),
     sessionExpired: (_party, event) => this.#onExpired(event),
     invoked: (party, { body }) => {
@@ -125,6 +128,7 @@ export class NothingGivenUp extends PromiseChecker {
           cleanup: fromMs(libraryOf(client).cleanupDelayMs),
           open: 0,
           waitsSince: 0,
+          search: undefined,
         });
   }
 
@@ -159,13 +163,15 @@ export class NothingGivenUp extends PromiseChecker {
 
   #setReached(party: Party, server: Party | undefined): void {
     const client = this.#clients.get(party);
-    if (client !== undefined) client.reached = server;
+    if (client === undefined) return;
+    client.reached = server;
+    if (server !== undefined) client.search = undefined;
   }
 
   #exempt(party: Party): void {
     const client = this.#clients.get(party);
     if (client === undefined) return;
-    client.reached = undefined;
+    client.reached = client.search = undefined;
     if (client.connection?.isAnswered === false) client.isDoomed = true;
     client.connection = undefined;
   }
@@ -187,9 +193,30 @@ export class NothingGivenUp extends PromiseChecker {
     }
   }
 
+  /**
+   * The Java client tries its servers in turn (StaticHostProvider.next), so it has tried all after so many attempts.
+   */
+  #onConnectFailed(party: Party): void {
+    const [client, plan] = [this.#clients.get(party), this.context.plan.clients[clientIndex(party)]];
+    if (client === undefined || plan === undefined || plan.library !== undefined) return;
+    const search = (client.search ??= { since: this.now, failures: 0 });
+    if (++search.failures <= plan.servers.length) return;
+    client.search = undefined;
+    if (!this.#health.isUndisturbedSince(search.since)) return;
+    for (const server of plan.servers.map(serverParty))
+      this.#judge(
+        server,
+        search.since,
+        [party],
+        rules.serverNotTried.with({ server, client: party, searched: this.now - search.since }),
+      );
+  }
+
   #onKeeperState(party: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
     const client = this.#clients.get(party);
     const connection = client?.connection;
+    // A client whose session has expired begins again, with its servers in another order.
+    if (client !== undefined && state === 'Expired') client.search = undefined;
     if (state !== 'SyncConnected') this.#setReached(party, undefined);
     if (client === undefined || connection === undefined) return;
     if (state === 'SyncConnected') return this.#onConnected(client, connection, sessionId);

@@ -24,8 +24,8 @@ interface Contacts {
 /**
  * A server that has lost touch with its ensemble stops serving, so that its clients go elsewhere: a learner after
  * syncLimit without a packet of its leader (Learner.syncWithLeader sets the read timeout), and a leader when no quorum
- * has answered for that long (Leader.lead). A follower that synchronizes counts for initLimit more. These rules belong to
- * `servers-equal`.
+ * has answered for that long (Leader.lead). A follower that synchronizes counts for initLimit more. These rules belong
+ * to `servers-equal`.
  */
 export class SilentPeers extends CheckerPart {
   readonly handlers: EventHandlers = {

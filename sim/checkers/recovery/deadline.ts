@@ -2,6 +2,7 @@ import type { EventQueue, Work, WorkWatcher } from '../../kernel/event-queue.ts'
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
+import type { Party } from '../../trace/party.ts';
 
 /** FastLeaderElection.finalizeWait. */
 export const FINALIZE_WAIT = fromMs(200);
@@ -25,6 +26,9 @@ interface Account {
 /**
  * The deadline of the settling phase. It counts only quiet time, in which network, disks and threads owe the ensemble
  * nothing. Whatever is left to do then waits for a timer of ZooKeeper, and `settlingMs` is made of these timers.
+ *
+ * A server that begins the same attempt again and again without a pause keeps its disk and threads busy for ever. That
+ * work is not owed, because the server has ordered it for nothing.
  */
 export class Deadline implements WorkWatcher {
   readonly #queue: Pick<EventQueue, 'now'>;
@@ -33,7 +37,11 @@ export class Deadline implements WorkWatcher {
   readonly #accounts = new Map<Work, Account>();
   #countedUntil: Micros;
   #owed = 0;
+  /** When the latest work is due. */
+  #owedUntil: Micros = 0;
   #quiet: Micros = 0;
+  /** When each server last began again. */
+  readonly #attempts = new Map<Party, Micros>();
   /** For how long something has been owed without a break. */
   #busy: Micros = 0;
   /**
@@ -57,7 +65,6 @@ export class Deadline implements WorkWatcher {
 
   restart(): void {
     this.#quiet = 0;
-    this.wasSlow = false;
   }
 
   owes(work: Work): boolean {
@@ -70,7 +77,22 @@ export class Deadline implements WorkWatcher {
     return all.toSorted((a, b) => b.waited - a.waited)[0];
   }
 
-  onOwed(work: Work): void {
+  /**
+   * A server begins again. If its last attempt was too short for any timeout, and nothing slow is owed, then it has
+   * failed by itself.
+   */
+  onAttempt(server: Party): void {
+    this.#count();
+    const { now } = this.#queue;
+    const took = now - (this.#attempts.get(server) ?? -Infinity);
+    this.#attempts.set(server, now);
+    if (took >= this.#shortestWait || this.#owedUntil - now >= this.#shortestWait) return;
+    this.#quiet += Math.min(took, this.#busy);
+    this.#busy = 0;
+  }
+
+  onOwed(work: Work, until: Micros): void {
+    this.#owedUntil = Math.max(this.#owedUntil, until);
     this.#change(work, 1);
   }
 

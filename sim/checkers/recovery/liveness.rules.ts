@@ -2,7 +2,7 @@ import type { Sid } from '../../../protocol/ids.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import { clockTime, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
-import { WAITED_FOR } from '../../trace/late-recovery.ts';
+import { WAITED_FOR } from '../../trace/liveness.ts';
 import { rule, type Traits } from '../rule.ts';
 import type { Absence, FinalServer, NotJudged } from '../state/final-state.ts';
 import { roundedMs, setText, type Words } from '../words.ts';
@@ -111,6 +111,5 @@ export function notJudgedText(what: string, { at, work, end }: NotJudged, settli
 
 const ENDS: Readonly<Record<NotJudged['end'], string>> = {
   settled: ', but it settled when Zabsim made network, disks and threads fast',
-  slow: '',
   limit: ', when the run reached its limit of events',
 };

@@ -61,7 +61,9 @@ export class ServersEqual extends PromiseChecker {
     }
     const { quorums } = this.context;
     const running = servers.filter(({ up }) => up);
-    const inTouch = serversInTouch(running, ({ sid }, others) => quorums.findsLeader(serverParty(sid), others));
+    const inTouch = serversInTouch(running, ({ sid }, ...sids) =>
+      quorums.findsLeader(serverParty(sid), ...sids),
+    );
     for (const server of servers)
       if (server.absence === undefined && (!server.up || inTouch.has(server.sid)))
         this.#serves(server, servers);

@@ -46,11 +46,8 @@ export interface NotJudged {
   readonly at: Micros;
   /** What the ensemble has waited for. */
   readonly work: Work;
-  /**
-   * `settled`: it settled when its work was made fast. `slow`: there was too much work even then. `limit`: the run
-   * reached its limit of events.
-   */
-  readonly end: 'settled' | 'slow' | 'limit';
+  /** `settled`: it settled when its work was made fast. `limit`: the run reached its limit of events. */
+  readonly end: 'settled' | 'limit';
 }
 
 /**
@@ -61,14 +58,15 @@ export interface NotJudged {
  */
 export function serversInTouch<Server extends Pick<FinalServer, 'sid' | 'serving' | 'isStandalone'>>(
   running: readonly Server[],
-  findsLeader: (server: Server, others: readonly Sid[]) => boolean,
+  findsLeader: (server: Server, others: readonly Sid[], strays: readonly Sid[]) => boolean,
 ): ReadonlySet<Sid> {
   const inTouch = new Set(running.filter(({ serving }) => serving).map(({ sid }) => sid));
   const alone = new Set(running.filter(({ isStandalone }) => isStandalone).map(({ sid }) => sid));
   // A server that is added here may be the only one that others know.
-  for (const _ of running)
-    for (const server of running)
-      if (findsLeader(server, [...inTouch].filter((sid) => !alone.has(sid))))
-        inTouch.add(server.sid);
+  for (const _ of running) {
+    const others = [...inTouch].filter((sid) => !alone.has(sid));
+    const strays = running.map(({ sid }) => sid).filter((sid) => !inTouch.has(sid));
+    for (const server of running) if (findsLeader(server, others, strays)) inTouch.add(server.sid);
+  }
   return inTouch;
 }

@@ -99,11 +99,11 @@ export class Quorums extends TraceReader {
   }
 
   /**
-   * Whether a server can join the leader of these others. One voter can tell it of a reconfiguration. But nobody tells
-   * it of another zoo.cfg, so it then needs a quorum of its own members (FastLeaderElection.lookForLeader).
+   * Whether a server can join the leader of `others`. One voter can tell it of a reconfiguration. But nobody tells it
+   * of another zoo.cfg, so it then needs a quorum of its own members there, or among the `strays` that have no leader.
    */
-  findsLeader(server: Party, others: readonly Sid[]): boolean {
-    if (this.#hasOtherZooCfg) return this.containsQuorum(others, server);
+  findsLeader(server: Party, others: readonly Sid[], strays: readonly Sid[]): boolean {
+    if (this.#hasOtherZooCfg) return [others, strays].some((sids) => this.containsQuorum(sids, server));
     return this.votersKnownTo(server).some((voter) => others.includes(voter));
   }
 

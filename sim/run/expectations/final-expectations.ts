@@ -5,10 +5,10 @@ import type { Server } from '../../process/server.ts';
 import {
   outcomeOfPromise,
   type ExpectationResult,
-  type Liveness,
   type Outage,
   type PromiseResult,
 } from '../../trace/result.ts';
+import type { Liveness } from '../../trace/liveness.ts';
 
 /** The end of a run, as far as expectations can refer to it. */
 export interface EndOfRun {

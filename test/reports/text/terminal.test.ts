@@ -130,9 +130,9 @@ describe('the report of a run on the terminal', () => {
     ];
     const result = resultOf({ verdict: 'failed', promises });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
-    expect(text).toContain('  ? linearizable-writes  UNKNOWN, checked 3 times: the search has a limit\n');
+    expect(text).toContain('  ? linearizable-writes  NOT JUDGED, checked 3 times: the search has a limit\n');
     expect(text).toContain('Result        ? Zabsim could not decide 1 promise.\n');
-    expect(text).toContain('Promises      2 tested, in 20 checks: 1 undecided, 1 kept.\n');
+    expect(text).toContain('Promises      2 tested, in 20 checks: 1 not judged, 1 kept.\n');
     expect(text).not.toContain('BROKEN');
   });
 
@@ -146,7 +146,7 @@ describe('the report of a run on the terminal', () => {
     const result = resultOf({ verdict: 'broken', promises });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
     expect(text).toContain(
-      '3 tested, in 3 checks: 1 broken, 1 undecided, 1 not promised after that fault.\n',
+      '3 tested, in 3 checks: 1 broken, 1 not judged, 1 not promised after that fault.\n',
     );
   });
 

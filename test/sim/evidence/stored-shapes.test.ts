@@ -38,12 +38,12 @@ describe('a failure that Zabsim 0.1.0 has stored', () => {
     expect(translated).toEqual(STORED_EVIDENCE.map(({ shape }) => shape));
   });
 
-  it('is translated only into rules that exist', () => {
+  it('is translated only into rules that exist, or that no checker uses any more', () => {
     const known = new Set(ALL_RULES.map(({ id }) => id));
     const named = STORED_EVIDENCE.flatMap(
       ({ shape }) => shape.match(/(?<=^[a-z-]+\/|difference=)[a-z-]+/g) ?? [],
     );
-    expect(named.filter((id) => !known.has(id))).toEqual([]);
+    expect(named.filter((id) => !known.has(id))).toEqual(['late-recovery', 'late-vote']);
   });
 
   it('keeps its shape if no rule is known for it', () => {

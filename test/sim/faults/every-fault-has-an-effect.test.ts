@@ -5,7 +5,7 @@ import { definitionOf, FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
 import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
 import { fileKey } from '../../../sim/plan/text/quantities.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import type { IdleReason } from '../../../sim/trace/result.ts';
+import type { IdleReason } from '../../../sim/trace/idle-fault.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { FILE, HEAD, placeOf, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
 
@@ -144,13 +144,10 @@ describe('a fault that can have no effect', () => {
     ['{ at: 1s, resume: zk1 }', 'resume', 'there is no `pause` before it'],
     ['{ at: 1s, ring: all }', 'ring', 'each server hears all others'],
     ['{ at: 1s, hold: [a, b] }', 'b] }', 'clients send each other nothing'],
-    ['{ at: 1s, isolate: zk1, until: next }', 'next', 'there is no entry below'],
     ['{ every: 30s, crash: zk1 }', '30s', 'it would first come at 30s, but ends at 20s'],
-    ['{ at: 1s, crash: a, power: lost, lose: all }', 'lose', 'clients write to no disk'],
     ['{ at: 1s, restart: clients, release: 3.9.4 }', 'clients,', 'neither another release nor a zoo.cfg'],
     ['{ at: 1s, restart: 3, members: [zk1, zk2] }', '3, members', 'zk3 is not among the new members'],
     ['{ at: 1s, restart: leader, release: 3.9.4, onlyIfDown: true }', 'onlyIfDown', 'always stopped'],
-    ['{ at: 1s, flood: zk1, connections: 1, port: quorum, sessions: true }', 'sessions', 'gives no sessions'],
   ];
 
   it.each(POINTLESS)('is refused at its place: %s', (timeline, place, message) => {
@@ -162,6 +159,17 @@ describe('a fault that can have no effect', () => {
 
   it.each(POINTLESS)('is accepted in a generated file: %s', (timeline) => {
     expect(problemsOf(`${withTimeline(timeline)}generated: true`)).toEqual([]);
+  });
+
+  it.each([
+    ['{ at: 1s, isolate: zk1, until: next }', 'there is no entry below'],
+    ['{ at: 1s, crash: a, power: lost, lose: all }', 'clients write to no disk'],
+    ['{ at: 1s, flood: zk1, connections: 1, port: quorum, sessions: true }', 'gives no sessions'],
+  ])('gets only a warning if the rest of it works: %s', (timeline, message) => {
+    expect(loadText(FILE, withTimeline(timeline))).toMatchObject({
+      ok: true,
+      warnings: [{ message: expect.stringContaining(message) as string }],
+    });
   });
 
   it('on the last servers of a rolling restart gets a warning', () => {

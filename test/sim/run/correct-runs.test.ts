@@ -7,8 +7,6 @@ const RUNS = [
   ['snapshot-before-commit', '26567/39', 'logsDeleted'],
   ['removed-while-cut-off', '4242/4238', 'settlingReached'],
   ['snapshot-of-a-failed-leader', '23-elections/7783', 'logTruncated'],
-  ['votes-held-up', '25-swarm/2725', 'settlingReached'],
-  ['votes-are-repeated-late', '30-swarm/8720', 'settlingReached'],
   ['clock-stands-still', '25-clocks/3924', 'sessionExpired'],
   ['configuration-without-its-txn', '30a-quick/2460', 'watchEvent'],
   ['expired-as-its-client-returns', 'cdefault/1015', 'sessionExpired'],
@@ -44,6 +42,18 @@ describe('a run keeps every promise', () => {
     const { promises } = runSimulation(plan, seed, { sinks: [sink] });
     expect(promises.filter(({ kept }) => !kept)).toEqual([]);
     expect(events).toContain(event);
+  });
+});
+
+describe('a run whose observers answer votes without a pause while TCP backs off', () => {
+  it.each([
+    ['votes-held-up', '25-swarm/2725'],
+    ['votes-are-repeated-late', '30-swarm/8720'],
+  ])('is not judged at the limit of events, in %s', (name, seed) => {
+    const { promises } = runSimulation(libraryPlan(`test/testdata/correct-runs/${name}.yaml`), seed);
+    expect(promises.filter(({ kept }) => !kept).map(({ unknown }) => unknown)).toEqual([
+      expect.stringContaining('still waited for TCP'),
+    ]);
   });
 });
 

@@ -38,8 +38,8 @@ settling: 20s`;
 
 /** A round trip to zk1 takes longer than initLimit. */
 const FAR_SERVER = `
-ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms, initLimit: 5 }
-sites: { here: { servers: [zk2, zk3] }, moon: { servers: [zk1], latency: { here: 1300ms } } }
+ensemble: { servers: [zk1, zk2, zk3], tickTime: 200ms, initLimit: 2 }
+sites: { here: { servers: [zk2, zk3] }, far: { servers: [zk1], latency: { here: 400ms } } }
 duration: 1s
 settling: 5s`;
 
@@ -84,13 +84,5 @@ describe('an overloaded ensemble', () => {
     } finally {
       remove();
     }
-  });
-});
-
-describe('an ensemble that still waits for TCP at the limit of events', () => {
-  it('is not judged', () => {
-    const result = run(`${LONG_CUT}\nclients: { crowd: { count: 50, library: c, start: 119s } }`);
-    expect(notKept(result)).toEqual(['liveness: unknown']);
-    expect(whyNotJudged(result)).toContain('still waited for TCP');
   });
 });

@@ -248,8 +248,8 @@ describe('the report', () => {
       ...summaryLines(results, 90, style),
     ];
     expect(lines.join('\n')).toMatchInlineSnapshot(`
-      "✓ quick           18 runs    1.0 s  liveness                 seed 1/17    zk1 does not serve
-      ✓ mislabelled     18 runs   12.5 s  liveness                 seed 1/17    zk1 does not serve
+      "✓ quick           18 runs    1.0 s  liveness                         seed 1/17    zk1 does not serve
+      ✓ mislabelled     18 runs   12.5 s  liveness                         seed 1/17    zk1 does not serve
       ✗ unreached      900 runs   60.0 s  survived
       ✗ unseen         900 runs   60.0 s  survived
       = harmless       900 runs   60.0 s  equivalent

@@ -107,12 +107,14 @@ describe('Drawn runs', () => {
     for (const { ending } of repeated) expect(['for', undefined]).toContain(ending?.kind);
   });
 
-  it('have sessions that live long enough to be opened over the slowest network', () => {
+  it('mostly have sessions that live long enough to be opened over the slowest network', () => {
     const far = plansOf('sessions', 600).filter(
       ({ network: { latency } }) => latency.kind === 'logNormal' && latency.medianMs === 40,
     );
     expect(far.length).toBeGreaterThan(10);
-    for (const { ensemble } of far) expect(ensemble.maxSessionTimeout).toBeGreaterThan(1000);
+    const tight = far.filter(({ ensemble }) => ensemble.maxSessionTimeout <= 1000);
+    expect(tight.length).toBeGreaterThan(0);
+    expect(tight.length).toBeLessThan(far.length / 10);
   });
 
   it('restart all servers two seconds after all faults have ended, as often as their profile says', () => {

@@ -64,6 +64,24 @@ describe('the deadline of settling', () => {
     expect(after(pieces, 6000).wasSlow).toBe(wasSlow);
   });
 
+  it.each([
+    ['faster than any timeout', 50, 0, true],
+    ['at the pace of a timeout', 250, 0, false],
+    ['while slow work is owed', 50, 90_000, false],
+  ])('knows whether a server that begins again %s is to blame', (_, everyMs, slowMs, hasPassed) => {
+    const queue = new EventQueue();
+    const deadline = new Deadline(runPlan(ensembleOf(serverSpecs(3)), { settlingMs: 1000 }), queue);
+    queue.watch(deadline);
+    queue.scheduleWork('retransmission', fromMs(slowMs), () => undefined);
+    const attempt = (): void => {
+      deadline.onAttempt(1);
+      queue.scheduleWork('thread', queue.now + fromMs(everyMs), attempt);
+    };
+    attempt();
+    while (queue.now < fromMs(2000)) queue.runNext();
+    expect(deadline.hasPassed).toBe(hasPassed);
+  });
+
   it('does not explain a wait with work that is still owed', () => {
     const deadline = after(
       [

@@ -1,5 +1,17 @@
-/** The catalogue of what an ensemble may wait for when all faults have ended. */
+/** Whether an ensemble works when all faults have ended, and the catalogue of what it may wait for. */
 import type { Work } from '../kernel/event-queue.ts';
+
+/** Whether the ensemble worked after all faults had ended. */
+export interface Liveness {
+  /** A write has completed, and there is a leader. */
+  readonly live: boolean;
+  /** When the write completed. */
+  readonly atMs?: number;
+  /** If that was long after the faults had ended: how long, and what the ensemble waited for most of that time. */
+  readonly late?: { readonly ms: number; readonly waitedFor: WaitedFor };
+  /** Why no write could complete. */
+  readonly excuse?: string;
+}
 
 export type WaitedFor = Work | 'timers';
 

@@ -1,0 +1,38 @@
+/** What a result says about servers that were apart, or away. */
+import type { Sid } from '../../protocol/ids.ts';
+
+/** A time in which several leaders could commit writes, each with a quorum of its own members. */
+export interface SplitBrain {
+  readonly fromMs: number;
+  /** Missing if it lasted until the run ended. */
+  readonly toMs?: number;
+  /** The names of each leader, and of the servers that last served with it. */
+  readonly sides: readonly { readonly leader: string; readonly learners: readonly string[] }[];
+  /** The step outside of the fault model that came before. Missing if there was none, so ZooKeeper is to blame. */
+  readonly step?: { readonly fault: string; readonly atMs: number; readonly changed: 'members' | 'data' };
+}
+
+/** A member that did not serve when the fault phase ended. */
+export interface AbsentServer {
+  readonly sid: Sid;
+  readonly name: string;
+  /** When it had last served. 0 if it never had. */
+  readonly fromMs: number;
+  /** Its state at the end of the fault phase. */
+  readonly state: 'down' | 'lost' | 'paused' | 'loading' | 'readOnly' | 'looking';
+  /** How often its process was started again since `fromMs`. */
+  readonly restarts: number;
+  /** If ZooKeeper has ended its process since then: the last reason. */
+  readonly exit?: string;
+  /** Only with much data: its last load, how many loads a crash has cut short, and the longest of these. */
+  readonly loading?:
+    | { readonly bytes: number; readonly ms: number; readonly killed: number; readonly killedAfterMs: number }
+    | undefined;
+  /**
+   * What was left at the end. `spare`: a quorum that survives any one failure. `bare`: one that does not. `lost`: no
+   * quorum. `noLeader`: enough servers, but no leader that could commit. `noVote`: the server is no voter.
+   */
+  readonly quorum: 'spare' | 'bare' | 'lost' | 'noLeader' | 'noVote';
+  /** When it served in settling. Missing if it did not. */
+  readonly backAtMs?: number;
+}
