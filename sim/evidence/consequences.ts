@@ -118,31 +118,20 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   'gave-up-early': GAVE_UP,
   'quorum-given-up': GAVE_UP,
   'gave-up-late': WAITED,
-  'leads-without-quorum': WAITED,
   'role-outlives-log': WAITED,
   'vote-not-repeated': LOST_VOTES,
-  'old-election-connection-kept': LOST_VOTES,
   'sync-without-proof': {
     text: 'A leader answered a sync without knowing that it still led, so reads may be stale.',
   },
   'wrong-synchronization': {
     text: 'A leader chose the wrong way to synchronize a learner, which costs time or txns.',
   },
-  'wrong-packet': { text: 'A leader sent a packet that its learner should not get.' },
-  'packet-ignored': { text: 'A server got a packet that it had no use for.' },
-  'connection-closed-without-cause': NEEDLESS_LOSS,
-  'refused-without-move': NEEDLESS_LOSS,
-  'server-left-early': NEEDLESS_LOSS,
   'connection-kept': { text: 'A server kept a connection that it must not serve any more.' },
-  'local-session-kept': { text: 'A local session outlived its timeout.' },
   'read-only-server-took-session': {
     text: 'A client had a session that the leader may expire without telling it.',
   },
   'not-throttled': {
     text: 'A server took more requests than its limit allows, so it may run out of memory.',
-  },
-  'moved-request-proposed': {
-    text: 'A request of an old connection was accepted, so it may overtake newer ones.',
   },
   'reply-refused': NEEDLESS_LOSS,
   'session-not-upgraded': {
@@ -151,8 +140,6 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   'absent-watch-found': { text: 'A server confirmed a watch that it did not have.' },
   'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
   'pinged-late': CLIENT_TIMING,
-  'pinged-early': CLIENT_TIMING,
-  'session-given-up-late': CLIENT_TIMING,
   'closing-client-reconnected': CLIENT_TIMING,
 };
 

@@ -2,15 +2,10 @@ import type { ClientPacket, MultiOp, RequestBody, ServerPacket } from '../../../
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import type { Packet } from '../../../protocol/packets.ts';
-import { frameLength } from '../../../protocol/wire/frame-length.ts';
-import type { Zxid } from '../../../protocol/zxid.ts';
-import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
 import { isEphemeral } from '../state/model/argument-rules.ts';
 import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
-import { type LocalSession, LocalSessions } from './local-sessions.ts';
-import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
 import type { Server } from './roles.ts';
 
@@ -24,40 +19,24 @@ function createsEphemeral(body: RequestBody | MultiOp): boolean {
   return (body.op === 'create' || body.op === 'create2') && isEphemeral(body);
 }
 
-/** Knows which sessions more than one client has asked for. */
-export class SessionUsers {
-  readonly #first = new Map<SessionId, Party>();
-  readonly #shared = new Set<SessionId>();
-
-  add(session: SessionId, client: Party): void {
-    if (!this.#first.has(session)) this.#first.set(session, client);
-    else if (this.#first.get(session) !== client) this.#shared.add(session);
-  }
-
-  readonly isShared = (session: SessionId): boolean => this.#shared.has(session);
-}
-
-/** Judges which clients a server refuses, throttles and disconnects (NIOServerCnxn, processConnectRequest). */
+/** Judges which sessions a server accepts, upgrades and throttles (NIOServerCnxn, processConnectRequest). */
 export class ClientPort {
   readonly server: Server;
-  readonly users: SessionUsers;
   readonly proofs: () => LeadershipProofs | undefined;
-  readonly localSessions: LocalSessions;
+  readonly localSessions = new Set<SessionId>();
   /** The open connections that have sent a connect request. */
   readonly connections = new Set<ClientConnection>();
   /** The one that has sent the last connect request. */
   newest: ClientConnection | undefined;
-  /** In read-only mode: its tree, and the sessions that it has created. */
-  readOnly: { readonly lastZxid: Zxid; readonly sessions: Set<SessionId> } | undefined;
+  /** In read-only mode: the sessions that it has created. */
+  readOnly: Set<SessionId> | undefined;
   /** The server has at least so many requests in its pipeline. */
   outstanding = 0;
   /** How many it may have, at most. */
   limit = Infinity;
 
-  constructor(server: Server, users: SessionUsers, proofs: () => LeadershipProofs | undefined) {
+  constructor(server: Server, proofs: () => LeadershipProofs | undefined) {
     this.server = server;
-    this.users = users;
-    this.localSessions = new LocalSessions(server);
     this.proofs = proofs;
   }
 
@@ -73,8 +52,8 @@ export class ClientPort {
     this.limit = Math.floor(context.plan.ensemble.globalOutstandingLimit / (isShared ? voters - 1 : 1));
   }
 
-  onReadOnly(lastZxid: Zxid): void {
-    this.readOnly = { lastZxid, sessions: new Set() };
+  onReadOnly(): void {
+    this.readOnly = new Set();
     this.limit = Infinity;
   }
 
@@ -96,14 +75,8 @@ export class ClientPort {
 
   onCreated(session: SessionId, isLocal: boolean): void {
     if (isLocal) this.localSessions.add(session);
-    this.readOnly?.sessions.add(session);
+    this.readOnly?.add(session);
     this.newest?.setSession(session);
-  }
-
-  /** The session has ended, moved, or got another connection. */
-  mayClose(session: SessionId): void {
-    for (const connection of this.connections)
-      if (connection.session === session) connection.mayBeClosed = true;
   }
 
   onThrottled(session: SessionId, isThrottled: boolean): void {
@@ -120,18 +93,11 @@ export class ClientPort {
 class ClientConnection implements End {
   readonly client: Party;
   session: SessionId = NO_SESSION;
-  mayBeClosed = false;
   readonly #port: ClientPort;
   readonly #server: Server;
-  #local: LocalSession | undefined;
   #isResumed = false;
   #isAccepted = false;
   #isThrottled = false;
-  #timeOut: Micros = 0;
-  #heard: Micros = 0;
-  /** The last request, which the server may find too long. It may read others later if it has held them back. */
-  #last: Request | undefined;
-  #hasHeldBack = false;
   /** Its share of `ClientPort.outstanding`. */
   #outstanding = 0;
   /** The requests that the server had when it had to stop reading from this connection. */
@@ -148,64 +114,35 @@ class ClientConnection implements End {
 
   setSession(session: SessionId): void {
     this.session = session;
-    this.#port.users.add(session, this.client);
-    this.#local = this.#port.localSessions.get(session);
-    this.#touch();
-  }
-
-  #touch(): void {
-    if (this.#local === undefined) return;
-    this.#local.touched = this.#server.now;
-    this.#local.timeOut = Math.max(this.#local.timeOut, this.#timeOut);
   }
 
   onRead(packet: Packet): void {
-    this.#heard = this.#server.now;
     if (packet.type === 'request') this.#onRequest(packet);
-    else if (packet.type === 'connectRequest') this.#onConnectRequest(packet);
+    else if (packet.type === 'connectRequest') this.#onConnectRequest(packet.sessionId);
   }
 
-  #onConnectRequest({
-    sessionId,
-    lastZxidSeen,
-    timeOut,
-    readOnly,
-  }: Extract<Packet, { type: 'connectRequest' }>): void {
-    const port = this.#port;
-    const { context, party } = this.#server;
-    const { minSessionTimeout, maxSessionTimeout } = context.plan.ensemble;
-    const tree = port.readOnly ?? context.servers.service(party);
-    this.#timeOut = fromMs(Math.min(Math.max(timeOut, minSessionTimeout), maxSessionTimeout));
-    this.#isResumed = sessionId !== NO_SESSION;
-    this.mayBeClosed = lastZxidSeen > (tree?.lastZxid ?? Infinity);
-    if (this.#isResumed) {
-      port.mayClose(sessionId);
-      this.setSession(sessionId);
-    }
-    if (port.readOnly !== undefined && (readOnly !== true || this.#isForeign)) this.mayBeClosed = true;
-    port.connections.add(this);
-    port.newest = this;
+  #onConnectRequest(session: SessionId): void {
+    this.#isResumed = session !== NO_SESSION;
+    if (this.#isResumed) this.setSession(session);
+    this.#port.connections.add(this);
+    this.#port.newest = this;
   }
 
   /** A read-only server has only the local sessions that it has created since it became read-only. */
   get #isForeign(): boolean {
-    return this.#isResumed && this.#port.readOnly?.sessions.has(this.session) === false;
+    return this.#isResumed && this.#port.readOnly?.has(this.session) === false;
   }
 
   #onRequest(request: Request): void {
     const port = this.#port;
     const { xid, body } = request;
-    this.#last = request;
-    this.#touch();
-    if (body.op === 'closeSession') this.mayBeClosed = true;
-    else if (body.op === 'sync' && this.#sync === undefined) {
+    if (body.op === 'sync' && this.#sync === undefined) {
       const pending = port.proofs()?.onSync();
       this.#sync = pending && { xid, pending };
     }
-    if (this.#local !== undefined && createsEphemeral(body)) this.#upgradeXid ??= xid;
+    if (port.localSessions.has(this.session) && createsEphemeral(body)) this.#upgradeXid ??= xid;
     if (this.#overload !== undefined) this.#wasNotThrottled(this.#overload);
-    if (!this.#isAccepted || this.#isThrottled) this.#hasHeldBack = true;
-    else if (xid > 0) {
+    if (this.#isAccepted && !this.#isThrottled && xid > 0) {
       if (port.outstanding > port.limit) this.#overload = port.outstanding;
       this.#outstanding++;
       port.outstanding++;
@@ -221,7 +158,6 @@ class ClientConnection implements End {
 
   onThrottled(isThrottled: boolean): void {
     this.#isThrottled = isThrottled;
-    this.#touch();
     this.#overload = undefined;
   }
 
@@ -232,13 +168,10 @@ class ClientConnection implements End {
 
   onSent(packet: Packet): void {
     if (packet.type === 'reply') this.#onReply(packet);
-    else if (packet.type !== 'connectResponse') return;
-    else if (packet.timeOut > 0) this.#onAccepted();
-    else this.mayBeClosed = true;
+    else if (packet.type === 'connectResponse' && packet.timeOut > 0) this.#onAccepted();
   }
 
   #onReply({ xid, err }: Extract<ServerPacket, { type: 'reply' }>): void {
-    if (err === ErrorCode.AUTHFAILED || err === ErrorCode.UNIMPLEMENTED) this.mayBeClosed = true;
     if (xid > 0 && this.#outstanding > 0) {
       this.#outstanding--;
       this.#port.outstanding--;
@@ -256,7 +189,7 @@ class ClientConnection implements End {
     const { readOnly, localSessions } = this.#port;
     this.#upgradeXid = undefined;
     if (!server.context.plan.ensemble.localSessionsUpgradingEnabled || readOnly !== undefined) return;
-    const isRight = localSessions.get(sessionId) === undefined || err === ErrorCode.UNIMPLEMENTED;
+    const isRight = !localSessions.has(sessionId) || err === ErrorCode.UNIMPLEMENTED;
     server.expect(PROMISE, isRight, () => rules.notUpgraded.with({ server: server.party, sessionId }), {
       sessions: [sessionId],
     });
@@ -266,7 +199,6 @@ class ClientConnection implements End {
     const server = this.#server;
     const { session: sessionId } = this;
     this.#isAccepted = true;
-    this.#touch();
     if (!this.#isResumed) return;
     // Without local sessions, ZooKeeper accepts any session that its tree does not have.
     if (this.#isForeign && server.context.plan.ensemble.localSessionsEnabled)
@@ -282,25 +214,8 @@ class ClientConnection implements End {
         );
   }
 
-  onClosed(isOwn: boolean): void {
-    const port = this.#port;
-    const server = this.#server;
-    const { context, party } = server;
+  onClosed(): void {
     this.forgetRequests();
-    if (!port.connections.delete(this) || !isOwn) return;
-    if (port.readOnly === undefined && !context.servers.isServing(party)) return;
-    const { client } = this;
-    const silence = server.now - this.#heard;
-    const isDue =
-      this.mayBeClosed ||
-      this.#hasHeldBack ||
-      silence >= this.#timeOut - TOLERANCE ||
-      (this.#last !== undefined && frameLength(this.#last) > context.plan.ensemble.juteMaxBuffer);
-    const facts = { server: party, client, isAccepted: this.#isAccepted, silence };
-    const sessions = this.session === NO_SESSION ? [] : [this.session];
-    server.expect(PROMISE, isDue, () => rules.closedWithoutCause.with(facts), {
-      sessions,
-      parties: [party, client],
-    });
+    this.#port.connections.delete(this);
   }
 }

@@ -1,4 +1,3 @@
-import type { Sid } from '../../../protocol/ids.ts';
 import { epochOf, LOST_DATA, makeZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Party } from '../../trace/party.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
@@ -6,7 +5,9 @@ import type { History, Server } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
 
-/** Judges the three quorums of a new leader by the answers that have reached it (Leader.lead). */
+type Answer = 'FOLLOWERINFO' | 'ACKEPOCH' | 'ACK of NEWLEADER';
+
+/** Judges the epoch of a new leader, and knows which answers count for its three quorums (Leader.lead). */
 export class Discovery {
   /** Undefined until it is fixed. */
   epoch: number | undefined;
@@ -14,13 +15,13 @@ export class Discovery {
   isOvertaken = false;
   readonly #server: Server;
   readonly #history: History | undefined;
-  #awaited: rules.Answer = 'FOLLOWERINFO';
-  /** By answer and server: whether it must count. Otherwise the trace does not tell, and it may count. */
-  readonly #answers: Readonly<Record<rules.Answer, Map<Party, boolean>>>;
+  #awaited: Answer = 'FOLLOWERINFO';
+  /** By answer: the servers that must count. */
+  readonly #answers: Readonly<Record<Answer, Set<Party>>>;
   #accepted: number;
 
   constructor(server: Server, history: History | undefined) {
-    const own = (): Map<Party, boolean> => new Map([[server.party, true]]);
+    const own = (): Set<Party> => new Set([server.party]);
     this.#server = server;
     this.#history = history;
     this.#answers = { FOLLOWERINFO: own(), ACKEPOCH: own(), 'ACK of NEWLEADER': own() };
@@ -29,7 +30,7 @@ export class Discovery {
 
   /** The servers that must count for the quorum that the leader waits for. */
   get answered(): readonly Party[] {
-    return [...this.#answers[this.#awaited]].flatMap(([server, counts]) => (counts ? [server] : []));
+    return [...this.#answers[this.#awaited]];
   }
 
   /** Returns whether the leader may refuse the learner, because it has a later configuration. */
@@ -59,28 +60,21 @@ export class Discovery {
     if (zxid === makeZxid(this.epoch ?? 0, 0)) this.#add('ACK of NEWLEADER', learner, true);
   }
 
-  #add(answer: rules.Answer, learner: Party, mustCount: boolean): void {
-    const answers = this.#answers[answer];
-    answers.set(learner, mustCount || answers.get(learner) === true);
+  #add(answer: Answer, learner: Party, mustCount: boolean): void {
+    if (mustCount) this.#answers[answer].add(learner);
   }
 
-  onEpochFixed(epoch: number, connecting: readonly Sid[]): void {
+  onEpochFixed(epoch: number): void {
     const server = this.#server;
     const accepted = this.#accepted;
     this.epoch = epoch;
     server.expect(PROMISE, epoch > accepted || server.mayHave('epochsComeFromTheLog'), () =>
       rules.epochNotNew.with({ server: server.party, epoch, accepted }),
     );
-    this.onQuorum(connecting, 'ACKEPOCH');
+    this.#awaited = 'ACKEPOCH';
   }
 
-  /** The leader says that these servers have given the answer that it waited for. */
-  onQuorum(counted: readonly Sid[], next = this.#awaited): void {
-    const server = this.#server;
-    const answer = this.#awaited;
-    const voter = counted.find((sid) => !this.#answers[answer].has(sid));
-    this.#awaited = next;
-    if (voter !== undefined)
-      server.fail(PROMISE, rules.countedWithoutAnswer.with({ server: server.party, voter, answer }), voter);
+  onEpochAcked(): void {
+    this.#awaited = 'ACK of NEWLEADER';
   }
 }

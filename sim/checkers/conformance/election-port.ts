@@ -13,8 +13,6 @@ export class ElectionPort {
   readonly election: Election;
   /** The servers to which it has sent a notification. */
   readonly told = new Set<Party>();
-  /** By server with a lower sid: the connection that this server has opened. */
-  readonly dialled = new Map<Party, End>();
   /** The connections without a packet so far. The Listener reads no later one while it waits for such a one. */
   readonly silent = new Set<End>();
 
@@ -33,8 +31,6 @@ class ElectionConnection implements End {
   readonly #peer: Party;
   /** Set until it has repeated its last notification here (SendWorker.run). */
   #openedAt: Micros | undefined;
-  /** The peer has a lower sid, and asks for a new connection with this one. */
-  #isRequest = false;
   /** The connections that were silent when this one was opened. */
   readonly #ahead: readonly End[];
 
@@ -50,7 +46,6 @@ class ElectionConnection implements End {
     silent.delete(this);
     this.#hasRepeated();
     if (packet.type === 'notification') election.onNotification(this.#peer, packet, this.#mayWait);
-    else this.#isRequest = this.#peer < this.#port.server.party;
   }
 
   get #mayWait(): boolean {
@@ -58,29 +53,18 @@ class ElectionConnection implements End {
   }
 
   onSent({ type }: Packet): void {
-    const { server, told, dialled, silent } = this.#port;
+    const { server, told, silent } = this.#port;
     silent.delete(this);
     if (type === 'notification') {
       if (this.#openedAt === server.context.now) this.#openedAt = undefined;
       this.#hasRepeated();
       told.add(this.#peer);
-    } else if (this.#peer < server.party) {
-      dialled.set(this.#peer, this);
-      if (told.has(this.#peer)) this.#openedAt = server.context.now;
-    }
+    } else if (this.#peer < server.party && told.has(this.#peer)) this.#openedAt = server.context.now;
   }
 
-  /** QuorumCnxManager.handleConnection ends the old connection before it closes the one with the request. */
-  onClosed(isOwn: boolean): void {
-    const { server, dialled, silent } = this.#port;
-    silent.delete(this);
-    const peer = this.#peer;
+  onClosed(): void {
+    this.#port.silent.delete(this);
     this.#hasRepeated();
-    if (dialled.get(peer) === this) dialled.delete(peer);
-    if (!isOwn || !this.#isRequest) return;
-    const facts = { server: server.party, peer };
-    const isEnded = !dialled.has(peer) || server.mayHave('wildcardAddressesAreDialled');
-    server.expect('liveness', isEnded, () => rules.oldElectionConnectionKept.with(facts), peer);
   }
 
   #hasRepeated(): void {

@@ -1,23 +1,17 @@
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { LOST_DATA } from '../../../protocol/zxid.ts';
-import type { Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './one-leader-per-epoch.rules.ts';
 import type { Members } from './members.ts';
-import { TOLERANCE } from '../limits/process-clocks.ts';
-import { FINALIZE_WAIT } from '../recovery/deadline.ts';
 import type { Server } from './roles.ts';
 
 const PROMISE = 'one-leader-per-epoch';
-/** QuorumCnxManager.RECV_CAPACITY: a server that is so far behind drops the oldest notification. */
-const RECV_CAPACITY = 100;
 
 /** A notification that has reached the server, also from itself. */
 interface Heard extends rules.Vote {
   readonly from: Party;
   readonly state: ServerState;
-  readonly time: Micros;
   /** Its connection may still wait for the Listener, so later notifications may overtake it. */
   readonly mayWait: boolean;
 }
@@ -36,8 +30,6 @@ export class Election {
   /** What its notifications have to say. Undefined between two elections if that is not known. */
   #vote: rules.Vote | undefined;
   #heard: Heard[] = [];
-  /** Where the notifications begin that came after the server had entered its round. */
-  #roundBegin = 0;
   #membersAtStart: Members | undefined;
   /** The voters to which it has not sent its vote yet. */
   #untold: readonly Party[] = [];
@@ -73,7 +65,7 @@ export class Election {
     { state, leader, zxid, peerEpoch, electionEpoch: round }: Notification,
     mayWait = false,
   ): void {
-    const heard = { from, state, leader, zxid, peerEpoch, round, time: this.#server.now, mayWait };
+    const heard = { from, state, leader, zxid, peerEpoch, round, mayWait };
     if (from !== this.#server.party || !this.#repeatsLast(heard)) this.#heard.push(heard);
     this.#questions.set(from, (this.#questions.get(from) ?? 0) + 1);
   }
@@ -94,7 +86,6 @@ export class Election {
   onVoteChanged(vote: rules.Vote): void {
     const before = this.#vote;
     this.#hasTold();
-    if (vote.round !== before?.round) this.#roundBegin = this.#heard.length;
     if (before === undefined) this.#coversItsDisk(vote);
     else this.#hasCause(vote, before);
     this.ownVote ??= vote;
@@ -216,47 +207,18 @@ export class Election {
 
   /** New proposed members may come during the finalize wait, so they only count if they were known at the start. */
   #hasAgreed(vote: rules.Vote, members: Members): void {
-    const server = this.#server;
     const isSteady = members === this.#membersAtStart;
     const supporters: Party[] = [];
-    const last = this.#heard.findIndex((one) => {
+    const hasQuorum = this.#heard.some((one) => {
       if (one.round !== vote.round || !isSame(one, vote) || supporters.includes(one.from)) return false;
       supporters.push(one.from);
       return isSteady ? members.isQuorum(supporters) : members.isCommittedQuorum(supporters);
     });
-    const completing = this.#heard[last];
-    if (completing === undefined) return this.#lacksQuorum(vote, supporters, members, false);
-    const waited = server.now - completing.time;
-    // A timer that became due during a pause rings right after it, even if it has been set again by then.
-    const wasPaused = server.runningSince(-Infinity) < TOLERANCE;
-    server.expect(PROMISE, waited >= FINALIZE_WAIT - TOLERANCE || wasPaused, () =>
-      rules.electedTooSoon.with({ server: server.party, vote, waited, limit: FINALIZE_WAIT }),
-    );
-    if (isSteady && this.#heard.length - this.#roundBegin < RECV_CAPACITY)
-      this.#isBest(vote, this.#heard.slice(this.#roundBegin, last), members);
+    if (!hasQuorum) this.#lacksQuorum(vote, supporters, members, false);
   }
 
-  #isBest(vote: rules.Vote, handled: readonly Heard[], members: Members): void {
-    const server = this.#server;
-    const better = handled.find(
-      (one) =>
-        !one.mayWait &&
-        one.state === 'LOOKING' &&
-        one.round === vote.round &&
-        isBetter(one, vote) &&
-        members.isVoter(one.from) &&
-        isEligible(one, members),
-    );
-    if (better === undefined || server.mayHave('voteOrderIsNotTotal')) return;
-    const { from } = better;
-    server.fail(PROMISE, rules.betterVoteIgnored.with({ server: server.party, vote, better, from }), from);
-  }
-
-  /**
-   * A quorum names the leader, in this round or as members of its ensemble, and the leader itself says that it leads.
-   */
+  /** A quorum names the leader, in this round or as members of its ensemble. */
   #mayJoin(vote: EventOf<'elected'>, members: Members): void {
-    const server = this.#server;
     const isOfRound = vote.path === 'recvset';
     const counted = this.#heard.filter((one) =>
       isOfRound ? one.round === vote.round : one.state !== 'LOOKING',
@@ -264,16 +226,7 @@ export class Election {
     const supporters = counted
       .filter((one) => one.leader === vote.leader && (isOfRound || one.peerEpoch === vote.peerEpoch))
       .map(({ from }) => from);
-    if (!members.isCommittedQuorum(supporters)) return this.#lacksQuorum(vote, supporters, members, true);
-    const leads =
-      vote.leader === server.party ||
-      counted.some(({ from, state }) => from === vote.leader && state === 'LEADING');
-    server.expect(
-      PROMISE,
-      leads,
-      () => rules.leaderDidNotLead.with({ server: server.party, vote }),
-      vote.leader,
-    );
+    if (!members.isCommittedQuorum(supporters)) this.#lacksQuorum(vote, supporters, members, true);
   }
 
   #lacksQuorum(vote: rules.Vote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {

@@ -1,13 +1,10 @@
 import type { Micros } from '../../kernel/time.ts';
 import type { DetailEvent, DetailOf, DetailSink } from '../../trace/detail-events.ts';
 import { clientIndex, isClient, isServer, type Party, serverParty } from '../../trace/party.ts';
-import type { EventOf } from '../../trace/trace-events.ts';
 import type { CheckerContext } from '../state/context.ts';
-import { packetIgnored } from './legal-packets.rules.ts';
 import { membersChanged } from './one-leader-per-epoch.rules.ts';
 import type { ProcessClocks } from '../limits/process-clocks.ts';
 import { allOf, type EventHandlers, TraceReader } from '../trace-reader.ts';
-import { SessionUsers } from './client-port.ts';
 import { ClientProcess, isJavaClient } from './client.ts';
 import type { LeaderRole } from './leader-role.ts';
 import { KnownMembers } from './members.ts';
@@ -26,7 +23,6 @@ export class Steps extends TraceReader implements DetailSink {
   readonly #judges: Judges;
   readonly #clocks: ProcessClocks;
   readonly #members: KnownMembers;
-  readonly #users = new SessionUsers();
   readonly #servers = new Map<Party, ServerProcess>();
   readonly #clients = new Map<Party, ClientProcess>();
 
@@ -36,7 +32,6 @@ export class Steps extends TraceReader implements DetailSink {
     this.#judges = judges;
     this.#clocks = clocks;
     this.#members = new KnownMembers(context);
-    // Deadlines are judged before the members change.
     this.handlers = allOf(
       this.#ofProcesses(),
       this.#ofElections(),
@@ -78,8 +73,7 @@ export class Steps extends TraceReader implements DetailSink {
     return {
       delivered: (party, { connection, packet }) => this.#endOf(party, connection)?.onRead(packet),
       started: (party) => {
-        if (isServer(party))
-          this.#servers.set(party, new ServerProcess(this.#init(party), this.#members, this.#users));
+        if (isServer(party)) this.#servers.set(party, new ServerProcess(this.#init(party), this.#members));
       },
       recovered: (party, { acceptedEpoch, currentEpoch }) =>
         void Object.assign(this.#servers.get(party)?.epochs ?? {}, { acceptedEpoch, currentEpoch }),
@@ -159,10 +153,9 @@ export class Steps extends TraceReader implements DetailSink {
         this.#leader(party)?.onWritten();
       },
       snapshotWritten: (party) => this.#leader(party)?.onWritten(),
-      epochFixed: (party, { epoch, connecting }) => this.#leader(party)?.onEpochFixed(epoch, connecting),
-      epochAcked: (party, { acks }) => this.#leader(party)?.onEpochAcked(acks),
-      established: (party, { acks }) => this.#leader(party)?.onEstablished(acks),
-      configurationWritten: (party) => this.#leader(party)?.onNewMembers(),
+      epochFixed: (party, { epoch }) => this.#leader(party)?.onEpochFixed(epoch),
+      epochAcked: (party) => this.#leader(party)?.onEpochAcked(),
+      established: (party) => this.#leader(party)?.onEstablished(),
       syncDecision: (party, event) => {
         const leader = this.#leader(party);
         if (leader !== undefined) checkSynchronization(leader.server, event, leader.discovery.epoch);
@@ -173,23 +166,12 @@ export class Steps extends TraceReader implements DetailSink {
       },
       proposed: (party, { txn }) => {
         const leader = this.#leader(party);
-        if (leader === undefined) return;
-        leader.lastProposed = txn.zxid;
-        leader.owners.onProposed(txn, this.#users.isShared);
+        if (leader !== undefined) leader.lastProposed = txn.zxid;
       },
       newLeaderAcked: (party) => this.#servers.get(party)?.learning?.onNewLeaderAcked(),
       writeFailed: (party, { write }) => this.#servers.get(party)?.role?.onWriteFailed(write),
       protocolError: (party) => this.#servers.get(party)?.role?.onProtocolError(),
-      ignored: (party, event) => this.#onIgnored(party, event),
     };
-  }
-
-  /** The synchronization of older releases loses and repeats packets in many ways, which other rules judge. */
-  #onIgnored(party: Party, { what, reason }: EventOf<'ignored'>): void {
-    const server = this.#servers.get(party);
-    if (what === 'PING' || server === undefined || server.mayHave('acksOutliveTheirConnection')) return;
-    if (server.mayHave('pendingTxnsForgottenAtNewLeader')) return;
-    server.fail('legal-packets', packetIgnored.with({ server: party, packet: what, reason }));
   }
 
   #leader(party: Party): LeaderRole | undefined {
@@ -200,38 +182,17 @@ export class Steps extends TraceReader implements DetailSink {
 
   #ofSessions(): EventHandlers {
     return {
-      servingReadOnly: (party, { lastZxid }) => this.#servers.get(party)?.clientPort.onReadOnly(lastZxid),
+      servingReadOnly: (party) => this.#servers.get(party)?.clientPort.onReadOnly(),
       sessionStep: (party, { sessionId, step }) => {
         const port = this.#servers.get(party)?.clientPort;
         if (step === 'created' || step === 'createdLocally')
           port?.onCreated(sessionId, step === 'createdLocally');
-        else if (step === 'closed') port?.mayClose(sessionId);
         else if (step === 'requestDropped') port?.onRequestDropped(sessionId);
         if (step === 'upgraded' || step === 'expiring' || step === 'closed')
-          port?.localSessions.remove(sessionId);
-      },
-      applied: (party, { txn }) => {
-        if (txn.body.type === 'closeSession') this.#servers.get(party)?.clientPort.mayClose(txn.sessionId);
+          port?.localSessions.delete(sessionId);
       },
       throttled: (party, { sessionId, isThrottled }) =>
         this.#servers.get(party)?.clientPort.onThrottled(sessionId, isThrottled),
-      sessionMoved: (party, { sessionId, to }) =>
-        this.#leader(party)?.owners.onMoved(sessionId, serverParty(to)),
-      sessionAttached: (party, { sessionId, isNew }) => {
-        if (!isNew) this.#leader(party)?.owners.onMoved(sessionId, party);
-        this.#leaderOf(party)?.owners.onAttached(sessionId, party);
-      },
-      sessionMovedRefused: (party, { sessionId }) => {
-        this.#servers.get(party)?.clientPort.mayClose(sessionId);
-        // With two clients, a server may take the other one's refusal for that of its own request.
-        if (!this.#users.isShared(sessionId)) this.#leaderOf(party)?.owners.onRefused(sessionId, party);
-      },
     };
-  }
-
-  /** The leader in whose epoch this server serves, unless that one has stepped down. */
-  #leaderOf(party: Party): LeaderRole | undefined {
-    const leader = this.#leader(this.#servers.get(party)?.learning?.leader ?? party);
-    return leader?.discovery.epoch === this.#context.servers.service(party)?.epoch ? leader : undefined;
   }
 }

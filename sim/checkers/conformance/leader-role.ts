@@ -1,5 +1,4 @@
 import type { DiskWrite } from '../../../protocol/host.ts';
-import type { Sid } from '../../../protocol/ids.ts';
 import { counterOf, MAX_COUNTER, type Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { type Party, partySid } from '../../trace/party.ts';
@@ -10,26 +9,21 @@ import { LearnerLink, type LinkOwner } from './learner-link.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
 import type { History, Role, Server } from './roles.ts';
-import { SessionOwners } from './session-owners.ts';
 
 /** Judges when a leader steps down, and when it must (Leader.lead). */
 export class LeaderRole implements Role, LinkOwner {
   readonly server: Server;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
-  readonly owners: SessionOwners;
   established: Micros | undefined;
   isOver = false;
   /** What the leader has said about the learner that it dropped last. */
   dropReason = '';
   lastProposed: Zxid | undefined;
   readonly #links = new Set<LearnerLink>();
-  /** By follower: when a connection to it last ended. */
-  readonly #left = new Map<Party, Micros>();
   /** The earliest and the latest time at which its wait for a quorum has begun. It writes to its disk in between. */
   #phaseBegan: Micros;
   #written: Micros;
-  #membersChanged: Micros = -Infinity;
   /** Something other than its followers may end the role. */
   #hasReason = false;
   #errorAt: Micros | undefined;
@@ -39,7 +33,6 @@ export class LeaderRole implements Role, LinkOwner {
     this.server = server;
     this.discovery = new Discovery(server, history);
     this.proofs = new LeadershipProofs(server);
-    this.owners = new SessionOwners(server);
     this.#phaseBegan = this.#written = server.now;
   }
 
@@ -49,31 +42,24 @@ export class LeaderRole implements Role, LinkOwner {
     this.#written = this.server.now;
   }
 
-  onEpochFixed(epoch: number, connecting: readonly Sid[]): void {
+  onEpochFixed(epoch: number): void {
     this.#endPhase();
-    this.discovery.onEpochFixed(epoch, connecting);
+    this.discovery.onEpochFixed(epoch);
   }
 
-  onEpochAcked(acks: readonly Sid[]): void {
+  onEpochAcked(): void {
     this.#endPhase();
-    this.discovery.onQuorum(acks, 'ACK of NEWLEADER');
+    this.discovery.onEpochAcked();
   }
 
-  onEstablished(acks: readonly Sid[]): void {
+  onEstablished(): void {
     this.#endPhase();
-    this.discovery.onQuorum(acks);
     this.established = this.server.now;
   }
 
   #endPhase(): void {
     this.server.isInTime('quorum', this.#written, this.server.initLimit);
     this.#phaseBegan = this.server.now;
-  }
-
-  /** Must be called before the members of the server change. */
-  onNewMembers(): void {
-    this.checkQuorum();
-    this.#membersChanged = this.server.now;
   }
 
   // ---------------------------------------------------------------------------------------- its learners
@@ -86,11 +72,10 @@ export class LeaderRole implements Role, LinkOwner {
 
   /** A learner has one connection, so the leader ends all others. */
   onLinkClosed(link: LearnerLink, isOwn: boolean): void {
-    const { now, context } = this.server;
+    const { context } = this.server;
     const reason = this.dropReason || 'it has closed the connection';
     this.dropReason = '';
     this.#links.delete(link);
-    if (link.isFollower) this.#left.set(link.learner, now);
     if (!isOwn || this.#errorAt === context.now) return;
     if (![...this.#links].some(({ learner }) => learner === link.learner)) link.mayBeDropped(reason);
   }
@@ -112,13 +97,13 @@ export class LeaderRole implements Role, LinkOwner {
 
   checkDeadlines(): void {
     for (const link of this.#links) link.checkDeadlines();
-    this.checkQuorum();
+    this.checkLog();
   }
 
-  /** The leader looks at its quorum once in a tick, and at the thread of its log twice. */
-  checkQuorum(): void {
-    const { server, established } = this;
-    const { members, tick, party } = server;
+  /** The leader looks at the thread of its log twice in a tick. */
+  checkLog(): void {
+    const { server } = this;
+    const { tick, party } = server;
     const failure = this.#logFailure;
     if (
       failure !== undefined &&
@@ -129,22 +114,6 @@ export class LeaderRole implements Role, LinkOwner {
         'liveness',
         rules.roleOutlivesLog.with({ server: party, role: 'leader', failedAt: failure.at }),
       );
-    if (established === undefined || members === undefined) return;
-    if (!server.isOverdue(Math.max(established, this.#membersChanged), tick)) return;
-    const inTouch = new Set([party]);
-    for (const [follower, left] of this.#left) if (!server.isOverdue(left, tick)) inTouch.add(follower);
-    for (const link of this.#links) {
-      const { since, ticks } = this.#credit(link, established);
-      if (link.isFollower && !server.isOverdue(since, (ticks + 2) * tick)) inTouch.add(link.learner);
-    }
-    const followers = [...inTouch].map(partySid);
-    const hasQuorum =
-      members.isQuorum(followers) ||
-      server.mayHave('observersCountAsFollowers') ||
-      server.mayHave('futureVotersCountAsFollowers');
-    server.expect('liveness', hasQuorum, () =>
-      rules.leadsWithoutQuorum.with({ server: party, followers, voters: members.voters }),
-    );
   }
 
   // ---------------------------------------------------------------------------------------- too early

@@ -1,31 +1,28 @@
-import type { Packet, QuorumPacket } from '../../../protocol/packets.ts';
+import type { Packet } from '../../../protocol/packets.ts';
 import { Queue } from '../../../protocol/queue.ts';
-import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
-import { type PacketMistake, wrongPacket } from './legal-packets.rules.ts';
 import type { Discovery } from './discovery.ts';
 import type { LeadershipProofs, PendingSync } from './leadership-proofs.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import type { End } from './process.ts';
 import type { Server } from './roles.ts';
-import type { SessionOwners } from './session-owners.ts';
 
 /** What a link needs of its leader. */
 export interface LinkOwner {
   readonly server: Server;
   readonly discovery: Discovery;
   readonly proofs: LeadershipProofs;
-  readonly owners: SessionOwners;
   /** When the leader was established. */
   readonly established: Micros | undefined;
   readonly isOver: boolean;
   /** Judges whether the leader should have stepped down before this moment. */
-  checkQuorum(): void;
+  checkLog(): void;
   onLinkClosed(link: LearnerLink, isOwn: boolean): void;
 }
 
-/** Judges what a leader sends to one learner, and when it drops that learner (LearnerHandler). */
+/** Judges when a leader drops a learner (LearnerHandler). */
 export class LearnerLink implements End {
   readonly learner: Party;
   readonly opened: Micros;
@@ -74,9 +71,8 @@ export class LearnerLink implements End {
     if (this.#isInBroadcast) this.#heard = now;
     if (packet.type === 'ACK') this.#onAck(packet.zxid, now);
     else if (packet.type === 'PING') this.#leader.proofs.onAnswer(this.learner, this.#pings.shift());
-    else if (packet.type !== 'REQUEST') return;
-    else if (packet.body.op === 'sync') this.#syncs.push(this.#leader.proofs.onSync());
-    else this.#leader.owners.onRequest(this.learner, packet);
+    else if (packet.type === 'REQUEST' && packet.body.op === 'sync')
+      this.#syncs.push(this.#leader.proofs.onSync());
   }
 
   onPartRead(): void {
@@ -91,7 +87,7 @@ export class LearnerLink implements End {
     this.#reads = undefined;
     let isRefusable = false;
     if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO') {
-      this.#leader.checkQuorum();
+      this.#leader.checkLog();
       this.isFollower = packet.type === 'FOLLOWERINFO';
       isRefusable = discovery.onLearnerInfo(this.learner, packet);
     } else if (packet.type === 'ACKEPOCH') isRefusable = discovery.onAckEpoch(this.learner, packet);
@@ -112,19 +108,8 @@ export class LearnerLink implements End {
 
   // ---------------------------------------------------------------------------------------- to the learner
 
-  onSent(sent: Packet): void {
+  onSent(packet: Packet): void {
     if (this.#leader.isOver) return;
-    const packet = sent as QuorumPacket;
-    const mistake = this.#mistakeIn(packet);
-    const { party } = this.#server;
-    if (mistake !== undefined) {
-      const { learner } = this;
-      this.#server.fail(
-        'legal-packets',
-        wrongPacket.with({ server: party, learner, packet: packet.type, mistake }),
-        learner,
-      );
-    }
     if (packet.type === 'PROPOSAL' && this.#isInBroadcast) {
       this.#unacked.push(packet.txn.zxid);
       this.#sent.push(this.#server.now);
@@ -133,26 +118,6 @@ export class LearnerLink implements End {
     else if (packet.type === 'LEADERINFO' || packet.type === 'NEWLEADER' || packet.type === 'UPTODATE') {
       this.#isUpToDate = packet.type === 'UPTODATE';
       if (this.#isUpToDate || !this.#hasAckedNewLeader) this.#reads = this.#server.now;
-    }
-  }
-
-  #mistakeIn(packet: QuorumPacket): PacketMistake | undefined {
-    const { epoch = 0 } = this.#leader.discovery;
-    switch (packet.type) {
-      case 'NEWLEADER':
-        if (packet.config?.version === NO_TXNS && this.#server.context.plan.ensemble.reconfigEnabled)
-          return 'version';
-        return epochOf(packet.zxid) === epoch ? undefined : 'epoch';
-      case 'LEADERINFO':
-      case 'PING':
-        return epochOf(packet.zxid) < epoch ? 'epoch' : undefined;
-      case 'PROPOSAL':
-      case 'COMMIT':
-        return this.#isUpToDate && !this.isFollower ? 'role' : undefined;
-      case 'INFORM':
-        return this.isFollower ? 'role' : undefined;
-      default:
-        return undefined;
     }
   }
 

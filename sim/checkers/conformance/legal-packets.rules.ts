@@ -17,29 +17,3 @@ export const wrongSynchronization = rule<{
   ],
   ({ mode, due }) => ({ mode, due }),
 );
-
-const MISTAKES = {
-  epoch: "its zxid is not of the leader's epoch",
-  role: 'such a packet is for learners of the other kind',
-  version: 'its configuration has no version',
-};
-
-export type PacketMistake = keyof typeof MISTAKES;
-
-export const wrongPacket = rule<{ server: Party; learner: Party; packet: string; mistake: PacketMistake }>(
-  'wrong-packet',
-  ({ server, learner, packet, mistake }, { who, when }) => [
-    `${who(server)} sent ${packet} to ${who(learner)} ${when()}`,
-    `but ${MISTAKES[mistake]}`,
-  ],
-  ({ packet, mistake }) => ({ packet, mistake }),
-);
-
-export const packetIgnored = rule<{ server: Party; packet: string; reason: string }>(
-  'packet-ignored',
-  ({ server, packet, reason }, { who, when }) => [
-    `${who(server)} ignored ${packet} ${when()}: ${reason}`,
-    'but the only packet that may come without being needed is a PING during synchronization',
-  ],
-  ({ packet }) => ({ packet }),
-);

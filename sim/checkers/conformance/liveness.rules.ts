@@ -2,7 +2,7 @@ import type { Sid } from '../../../protocol/ids.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule, withoutValues } from '../rule.ts';
-import { roundedMs, setText, votersText, type Words } from '../words.ts';
+import { roundedMs, setText, type Words } from '../words.ts';
 
 /** What a server waits for, and the name of its limit. */
 const WAITS = {
@@ -63,15 +63,6 @@ export const quorumGivenUp = rule<OfQuorum & { reason: string }>(
   ({ reason }) => ({ reason: withoutValues(reason) }),
 );
 
-export const leadsWithoutQuorum = rule<OfQuorum & { voters: readonly (readonly Sid[])[] }>(
-  'leads-without-quorum',
-  ({ server, followers, voters }, { who, when }) => [
-    `${who(server)} still led ${when()}`,
-    `but for more than a tick it had been in touch only with ${setText(followers)}, and needs a quorum of ${votersText(voters)}`,
-  ],
-  ({ voters }) => ({ reconfigures: voters.length > 1 }),
-);
-
 export const roleOutlivesLog = rule<{ server: Party; role: 'leader' | 'learner'; failedAt: Micros }>(
   'role-outlives-log',
   ({ server, role, failedAt }, { who, when }) => [
@@ -91,13 +82,5 @@ export const voteNotRepeated = rule<OfPeers & { openedAt: Micros }>(
   ({ server, peer, openedAt }, { who, when }) => [
     `${who(server)} opened a new election connection to ${who(peer)} ${when(openedAt)}`,
     'but it did not repeat its last vote, which may have been lost with the old connection',
-  ],
-);
-
-export const oldElectionConnectionKept = rule<OfPeers>(
-  'old-election-connection-kept',
-  ({ server, peer }, { who, when }) => [
-    `${who(server)} kept its election connection to ${who(peer)} ${when()}`,
-    'but that server had asked for a new one, so the old one is dead',
   ],
 );

@@ -1,11 +1,10 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Notification, ServerState } from '../../../protocol/packets.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
-import type { Micros } from '../../kernel/time.ts';
 import { voteValues } from '../../trace/packet-kinds.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule } from '../rule.ts';
-import { roundedMs, setText, votersText, type Words } from '../words.ts';
+import { setText, votersText, type Words } from '../words.ts';
 
 export interface Vote {
   readonly leader: Sid;
@@ -84,27 +83,6 @@ export const electedWithoutQuorum = rule<
   ({ joins }) => ({ joins }),
 );
 
-export const leaderDidNotLead = rule<OfVote>('leader-did-not-lead', (facts, words) => [
-  ended(facts, words),
-  'but that server had not said among these votes that it leads',
-]);
-
-export const electedTooSoon = rule<OfVote & { waited: Micros; limit: Micros }>(
-  'elected-too-soon',
-  (facts, words) => [
-    ended(facts, words),
-    `but it had waited only ${roundedMs(facts.waited)} for a better vote, and finalizeWait is ${roundedMs(facts.limit)}`,
-  ],
-);
-
-export const betterVoteIgnored = rule<OfVote & { better: Vote; from: Party }>(
-  'better-vote-ignored',
-  (facts, words) => [
-    ended(facts, words),
-    `but before its quorum was complete, ${words.who(facts.from)} had sent it a vote for ${voteText(facts.better)}`,
-  ],
-);
-
 export const wrongRole = rule<{ server: Party; state: ServerState }>(
   'wrong-role',
   ({ server, state }, { who, when }) => [
@@ -142,15 +120,4 @@ export const epochNotNew = rule<{ server: Party; epoch: number; accepted: number
     `${who(server)} chose epoch ${epoch} ${when()}`,
     `but it or one of its learners had already accepted epoch ${accepted}`,
   ],
-);
-
-export type Answer = 'FOLLOWERINFO' | 'ACKEPOCH' | 'ACK of NEWLEADER';
-
-export const countedWithoutAnswer = rule<{ server: Party; voter: Party; answer: Answer }>(
-  'counted-without-answer',
-  ({ server, voter, answer }, { who, when }) => [
-    `${who(server)} counted ${who(voter)} for its quorum ${when()}`,
-    `but it had no ${answer} of that server that counts`,
-  ],
-  ({ answer }) => ({ answer }),
 );

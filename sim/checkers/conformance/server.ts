@@ -5,7 +5,7 @@ import { type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { gaveUpEarly, gaveUpLate, type Wait } from './liveness.rules.ts';
 import { wrongRole } from './one-leader-per-epoch.rules.ts';
-import { ClientPort, type SessionUsers } from './client-port.ts';
+import { ClientPort } from './client-port.ts';
 import { ElectionPort } from './election-port.ts';
 import { Election } from './election.ts';
 import { LeaderRole } from './leader-role.ts';
@@ -28,14 +28,14 @@ export class ServerProcess extends Process implements Server {
   readonly #electionPort: ElectionPort = new ElectionPort(this, this.election);
   readonly #known: KnownMembers;
 
-  constructor(init: ProcessInit, known: KnownMembers, users: SessionUsers) {
+  constructor(init: ProcessInit, known: KnownMembers) {
     super(init);
     const { tickTime, initLimit, syncLimit } = init.context.plan.ensemble;
     this.tick = fromMs(tickTime);
     this.initLimit = initLimit * this.tick;
     this.syncLimit = syncLimit * this.tick;
     this.#known = known;
-    this.clientPort = new ClientPort(this, users, () => this.leading?.proofs);
+    this.clientPort = new ClientPort(this, () => this.leading?.proofs);
   }
 
   get members(): Members | undefined {
@@ -83,7 +83,6 @@ export class ServerProcess extends Process implements Server {
   /** The process or the run has ended. */
   finish(): void {
     this.role?.checkDeadlines();
-    this.clientPort.localSessions.clear();
   }
 
   hasWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void {

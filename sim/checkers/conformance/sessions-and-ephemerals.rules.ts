@@ -1,5 +1,4 @@
 import type { SessionId } from '../../../protocol/ids.ts';
-import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import { rule } from '../rule.ts';
@@ -14,15 +13,6 @@ interface OfSession {
   readonly server: Party;
   readonly sessionId: SessionId;
 }
-
-export const closedWithoutCause = rule<OfConnection & { isAccepted: boolean; silence: Micros }>(
-  'connection-closed-without-cause',
-  ({ server, client, isAccepted, silence }, { who, when }) => [
-    `${who(server)} ${isAccepted ? 'closed the connection of' : 'refused'} ${who(client)} ${when()}`,
-    `but it was serving, no refusal was due, and the client had been silent for only ${roundedMs(silence)}`,
-  ],
-  ({ isAccepted }) => ({ isAccepted }),
-);
 
 export const connectionKept = rule<OfConnection & { after: 'role' | 'reconnect' }>(
   'connection-kept',
@@ -41,35 +31,11 @@ export const readOnlyTookSession = rule<OfSession>(
   ],
 );
 
-export const localSessionKept = rule<OfSession & { timeOut: Micros; silence: Micros }>(
-  'local-session-kept',
-  ({ server, sessionId, timeOut, silence }, { who, when, session }) => [
-    `${who(server)} still had the local ${session(sessionId)} ${when()}`,
-    `but its client had been silent for ${roundedMs(silence)}, and its timeout is ${roundedMs(timeOut)}`,
-  ],
-);
-
 export const notThrottled = rule<OfConnection & { outstanding: number; limit: number }>(
   'not-throttled',
   ({ server, client, outstanding, limit }, { who, when }) => [
     `${who(server)} went on reading from ${who(client)} ${when()}`,
     `but it had ${outstanding} requests without a reply, and its share of globalOutstandingLimit is ${limit}`,
-  ],
-);
-
-export const refusedAsMoved = rule<OfSession>(
-  'refused-without-move',
-  ({ server, sessionId }, { who, when, session }) => [
-    `${who(server)} refused a request of ${session(sessionId)} as moved ${when()}`,
-    'but no other server had taken that session over',
-  ],
-);
-
-export const movedRequestProposed = rule<OfSession & { zxid: Zxid; from: Party; owner: Party }>(
-  'moved-request-proposed',
-  ({ server, sessionId, zxid, from, owner }, { who, when, session }) => [
-    `${who(server)} proposed a request of ${session(sessionId)} as ${formatZxid(zxid)} ${when()}`,
-    `but it came through ${who(from)} when the session had moved to ${who(owner)}`,
   ],
 );
 
@@ -96,27 +62,6 @@ export const notUpgraded = rule<OfSession>('session-not-upgraded', ({ server, se
   `${who(server)} answered a request that creates an ephemeral znode ${when()}`,
   `but it had not made the local session ${sessionId} a global one`,
 ]);
-
-export const pingedEarly = rule<OfSilence>('pinged-early', ({ client, silence, limit }, { who, when }) => [
-  `${who(client)} pinged ${when()}, ${roundedMs(silence)} after its last packet`,
-  `but no ping is due before ${roundedMs(limit)}`,
-]);
-
-export const serverLeftEarly = rule<OfSilence>(
-  'server-left-early',
-  ({ client, silence, limit }, { who, when }) => [
-    `${who(client)} gave up its server as silent ${when()}`,
-    `but it had heard from it ${roundedMs(silence)} before, and its read timeout is ${roundedMs(limit)}`,
-  ],
-);
-
-export const sessionGivenUpLate = rule<OfSilence>(
-  'session-given-up-late',
-  ({ client, silence, limit }, { who, when }) => [
-    `${who(client)} still had its session ${when()}, after ${roundedMs(silence)} without a server`,
-    `but it has to give it up within ${roundedMs(limit)}`,
-  ],
-);
 
 export const closingClientReconnected = rule<{ client: Party; closedAt: Micros }>(
   'closing-client-reconnected',

@@ -42,8 +42,8 @@ interface ClosedSession {
  * - A local session cannot move. Another server says that it has expired, even if its upgrade is on its way.
  * - A server with too many requests does not read from a client, so the session may expire although the client sends.
  * Not looked at:
- * - Without step rules: a local session that never expires; why a server closes a connection; throttling; when a
- *   client pings; a client that gives up its session too late.
+ * - A local session that never expires; why a server closes a connection; a client that gives up its session too late.
+ * - Without step rules: throttling; when a client pings.
  * - How long the end of an expired session waits for threads and disks; a client that is told too early that its local
  *   session has expired.
  * - Whether a server that says that it has too many requests has them; maxClientCnxns; idle connections that stay.

@@ -5,7 +5,7 @@ import type { RunPlan } from '../../plan/plan.ts';
 import type { Party } from '../../trace/party.ts';
 
 /** FastLeaderElection.finalizeWait. */
-export const FINALIZE_WAIT = fromMs(200);
+const FINALIZE_WAIT = fromMs(200);
 
 /**
  * The shortest time for which a server waits for others: from one heartbeat to the next (Leader.lead), or for a better

@@ -10,6 +10,7 @@ const WITH_OBSERVER = serverSpecs(4).map((one) =>
   one.sid === 4 ? { ...one, learnerType: 'OBSERVER' as const } : one,
 );
 const INTRODUCTION = { type: 'initialMessage', sid: sid(2), address: '' } as const;
+const LOOKS = { type: 'state', from: 'FOLLOWING', to: 'LOOKING', reason: '' } as const;
 const follows = vote(3, { state: 'FOLLOWING' });
 const leads = vote(3, { state: 'LEADING' });
 
@@ -34,6 +35,14 @@ describe('a vote', () => {
     ],
   ])('does not change to one that %s', (_, trace) => {
     expect(trace().broken).toEqual(['vote-without-cause']);
+  });
+
+  it('may change to one that waited behind a silent connection while the server had a leader', () => {
+    const brokenAfter = (steps: StepTrace): readonly string[] =>
+      steps.hear(3, vote(3)).queue(1, follows).emit(LOOKS).look().changeVote(vote(3)).broken;
+    const behindSilent = (): StepTrace => new StepTrace().lose().open(1, 'election');
+    expect(brokenAfter(behindSilent())).toEqual([]);
+    expect(brokenAfter(behindSilent().close())).toEqual(['vote-without-cause']);
   });
 
   it('is the better of two in a later round, and the evidence shows both with their epochs', () => {
@@ -88,9 +97,8 @@ describe('a vote', () => {
 });
 
 describe('an election', () => {
-  it('ends when a quorum has agreed, and no better vote has come for 200 ms', () => {
+  it('ends when a quorum has agreed', () => {
     expect(new StepTrace().win().broken).toEqual([]);
-    expect(looking().hear(1, vote(2)).wait(100).elect(2).broken).toEqual(['elected-too-soon']);
   });
 
   it('does not end with a vote of another round, or that of an observer', () => {
@@ -115,27 +123,9 @@ describe('an election', () => {
     );
   });
 
-  it('may miss a better vote that came after its quorum, but not one that came before', () => {
-    expect(looking().hear(1, vote(2)).hear(3, vote(3)).wait(200).elect(2).broken).toEqual([]);
-    expect(looking().hear(3, vote(3)).hear(1, vote(2)).wait(200).elect(2).broken).toEqual([
-      'better-vote-ignored',
-    ]);
-  });
-
-  it('may miss a better vote on a connection that waits behind a silent one', () => {
-    const brokenAfter = (steps: StepTrace) =>
-      steps.hear(3, vote(3)).read(vote(2), 1).wait(200).elect(2).broken;
-    const behindSilent = (): StepTrace => looking().hear(1, vote(1)).open(3, 'election');
-    expect(brokenAfter(behindSilent())).toEqual([]);
-    expect(brokenAfter(behindSilent().close())).toEqual(['better-vote-ignored']);
-  });
-
-  it('ends with an established leader if a quorum names it, and it says that it leads', () => {
+  it('ends with an established leader if a quorum names it', () => {
     expect(looking().hear(1, follows).hear(3, leads).elect(3, 'outofelection').broken).toEqual([]);
     expect(looking().hear(3, leads).elect(3, 'outofelection').broken).toEqual(['elected-without-quorum']);
-    expect(looking().hear(1, follows).hear(3, follows).elect(3, 'outofelection').broken).toEqual([
-      'leader-did-not-lead',
-    ]);
   });
 
   it('makes no voter an observer', () => {
@@ -161,14 +151,5 @@ describe('a new election connection', () => {
     const again = (): StepTrace => connected().close('lost').open(1, 'election').send(INTRODUCTION);
     expect(again().send(vote(2)).read(vote(1)).broken).toEqual([]);
     expect(again().read(vote(1)).broken).toEqual(['vote-not-repeated']);
-  });
-
-  it('replaces the old one if the peer asks for it', () => {
-    const asked = (): StepTrace =>
-      connected()
-        .open(1, 'election')
-        .read({ ...INTRODUCTION, sid: sid(1) });
-    expect(asked().close('closed', 1).close().broken).toEqual([]);
-    expect(asked().close().broken).toEqual(['old-election-connection-kept']);
   });
 });

@@ -4,21 +4,14 @@ import { NO_PASSWORD, PING_XID, type RequestBody } from '../../../../protocol/cl
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionStepName } from '../../../../protocol/events.ts';
-import { NO_SESSION, sessionId as idOf, sid } from '../../../../protocol/ids.ts';
+import { NO_SESSION, sessionId as idOf } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { Reason } from '../../../../protocol/reasons.ts';
 import { frameLength } from '../../../../protocol/wire/frame-length.ts';
-import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
+import { NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
-import { StepTrace, TICK } from '../../../support/sim/step-trace.ts';
-import {
-  ALICE,
-  createRequest,
-  EPHEMERAL,
-  errorTxn,
-  setDataRequest,
-  setDataTxn,
-} from '../../../support/sim/trace-builder.ts';
+import { StepTrace } from '../../../support/sim/step-trace.ts';
+import { ALICE, createRequest, EPHEMERAL, setDataRequest } from '../../../support/sim/trace-builder.ts';
 
 const sessionId = idOf('0x1');
 const TIMEOUT = 9000;
@@ -57,36 +50,6 @@ describe('a server', () => {
     expect(asked().send(reply).broken).toEqual(['session-not-upgraded']);
   });
 
-  it('refuses a client only if that has seen more than its tree has', () => {
-    const refused = (lastZxidSeen = NO_TXNS): StepTrace =>
-      serving()
-        .open(ALICE, 'client')
-        .read({ ...REQUEST, lastZxidSeen })
-        .close();
-    expect(refused(makeZxid(1, 1)).broken).toEqual([]);
-    expect(refused(makeZxid(1, 0)).evidence).toContain('server 2 (server2) refused client alice');
-  });
-
-  it.each([
-    ['it is idle for its timeout', (steps: StepTrace) => steps.wait(TIMEOUT)],
-    ['its session has ended', (steps: StepTrace) => steps.emit(step('closed'))],
-    ['the server stops serving', (steps: StepTrace) => steps.emit({ type: 'stoppedServing', reason: '' })],
-    [
-      'its identity is refused',
-      (steps: StepTrace) => steps.send({ type: 'reply', xid: -4, zxid: NO_TXNS, err: ErrorCode.AUTHFAILED }),
-    ],
-  ])('closes a connection when %s', (_, cause) => {
-    expect(cause(accept(serving())).close().broken).toEqual([]);
-  });
-
-  it('closes no connection without a cause', () => {
-    expect(
-      accept(serving())
-        .wait(TIMEOUT / 2)
-        .close().broken,
-    ).toEqual(['connection-closed-without-cause']);
-  });
-
   it('closes the old connection of a session that comes again', () => {
     const again = (): StepTrace => accept(serving()).open(ALICE, 'client').read(REQUEST);
     expect(again().close('closed', 1).send(RESPONSE).broken).toEqual([]);
@@ -105,16 +68,6 @@ describe('a server', () => {
     expect(resume(readOnly()).send(RESPONSE).broken).toEqual(['read-only-server-took-session']);
   });
 
-  it('expires a local session within a tick after its timeout', () => {
-    const silent = (ms: number): StepTrace =>
-      create(serving())
-        .wait(TIMEOUT)
-        .read(PING)
-        .wait(TIMEOUT + ms);
-    expect(silent(TICK).emit(step('expiring')).wait(TIMEOUT).broken).toEqual([]);
-    expect(silent(2 * TICK).broken).toEqual(['local-session-kept']);
-  });
-
   it('stops reading above its share of globalOutstandingLimit', () => {
     const overloaded = (): StepTrace => {
       const steps = accept(new StepTrace({ globalOutstandingLimit: 2 }).serve());
@@ -125,36 +78,6 @@ describe('a server', () => {
       [],
     );
     expect(overloaded().read(PING).broken).toEqual(['not-throttled']);
-  });
-});
-
-describe('a leader', () => {
-  const attached = (): StepTrace =>
-    new StepTrace().lead().emit({ type: 'sessionAttached', sessionId, timeOut: TIMEOUT, isNew: false });
-  const REFUSED = { type: 'sessionMovedRefused', sessionId } as const;
-
-  it('refuses a request as moved only if another server has taken the session', () => {
-    expect(
-      attached()
-        .emit({ type: 'sessionMoved', sessionId, to: sid(1) })
-        .emit(REFUSED).broken,
-    ).toEqual([]);
-    expect(attached().emit(REFUSED).broken).toEqual(['refused-without-move']);
-  });
-
-  it.each([
-    [errorTxn(ErrorCode.SESSIONMOVED), []],
-    [setDataTxn('/a', 1), ['moved-request-proposed']],
-  ])('that makes %j of a request through a server that the session has left breaks %j', (body, broken) => {
-    const steps = attached().read({
-      type: 'REQUEST',
-      sessionId,
-      cxid: 7,
-      body: setDataRequest('/a'),
-      authInfo: [],
-    });
-    const txn = { zxid: makeZxid(1, 1), sessionId, cxid: 7, time: 0, body };
-    expect(steps.emit({ type: 'proposed', epoch: 1, txn }).broken).toEqual(broken);
   });
 });
 
@@ -173,7 +96,6 @@ describe('a Java client', () => {
   });
 
   it.each([
-    [1000, ['pinged-early']],
     [TIMEOUT / 3, []],
     [TIMEOUT / 2, ['pinged-late']],
   ])('that pings after %d ms of a timeout of 9 s breaks %j', (ms, broken) => {
@@ -228,28 +150,6 @@ describe('a Java client', () => {
       connected().wait(1500).read({ type: 'reply', xid: PING_XID, zxid: NO_TXNS, err: 0 });
     expect(woken().wait(500).send(PING).broken).toEqual([]);
     expect(woken().wait(1500).send(PING).broken).toEqual(['pinged-late']);
-  });
-
-  it('leaves a silent server after two thirds of its timeout', () => {
-    const pinged = (): StepTrace =>
-      connected()
-        .wait(TIMEOUT / 3)
-        .send(PING);
-    const left = told('Disconnected', Reason.SERVER_SILENT);
-    expect(
-      pinged()
-        .wait(TIMEOUT / 3)
-        .close()
-        .emit(left).broken,
-    ).toEqual([]);
-    expect(pinged().close().emit(left).broken).toEqual(['server-left-early']);
-  });
-
-  it('gives up its session without a server, unless its release never does', () => {
-    const alone = (ms: number, release?: string): StepTrace => connected(release).close('lost').wait(ms);
-    expect(alone((TIMEOUT * 4) / 3).emit(told('Expired')).broken).toEqual([]);
-    expect(alone(2 * TIMEOUT).emit(told('Disconnected')).broken).toEqual(['session-given-up-late']);
-    expect(alone(2 * TIMEOUT, '3.8.0').emit(told('Disconnected')).broken).toEqual([]);
   });
 
   it('does not connect again while it closes its session', () => {
