@@ -56,7 +56,7 @@ export function outagesText(plan: RunPlan, result: RunResult): string[] {
       : []),
     ...shortened(byCause(ofEnsemble, ({ outage }) => outage).map(ensembleStatement)),
     ...shortened(ofClients),
-    ...(ofEnsemble.length === 0 && ofClients.length > 0 ? ['The ensemble could always commit writes.'] : []),
+    ...(ofEnsemble.length === 0 && ofClients.length > 0 ? [alwaysText(result)] : []),
   ];
 }
 
@@ -264,3 +264,7 @@ function tooEarlyText({ failedBeforeService: count, leaders: [first] }: RunResul
   if (first === undefined) return `${what}.`;
   return `${what} and elected their first leader, at ${duration(first.atMs)}. Let ${count === 1 ? 'it' : 'them'} begin later, with \`at\` or \`from\`.`;
 }
+
+/** Outages belong to the fault phase, so the sentence must not speak of a settling phase that went badly. */
+const alwaysText = ({ liveness: { live, late } }: RunResult): string =>
+  `${live && late === undefined ? 'The' : 'During the scenario, the'} ensemble could always commit writes.`;

@@ -167,26 +167,24 @@ export class Settling implements TraceSink {
     const isUsedUp = queue.processed >= this.#lastEvent;
     if (!isUsedUp && !deadline.hasPassed) return true;
     const waitsForTcp = isUsedUp && deadline.owes('retransmission');
-    const work = waitsForTcp ? 'retransmission' : (deadline.longestWork?.work ?? 'network');
+    const waitedFor = waitsForTcp ? 'retransmission' : deadline.waitedFor(queue.now - this.#beganAt);
     const isElecting = queue.processed - this.#lastVote < FAST_EVENTS / 2;
     if (isUsedUp && (waitsForTcp || !isElecting)) {
-      this.#notJudged = { at: this.#spedUp?.at ?? queue.now, work, end: 'limit' };
+      this.#notJudged = { at: this.#spedUp?.at ?? queue.now, waitedFor, end: 'limit' };
       return false;
     }
     if (this.#spedUp !== undefined || !(isUsedUp || deadline.wasSlow)) return false;
-    this.#spedUp = { at: queue.now, work, end: 'settled' };
+    this.#spedUp = { at: queue.now, waitedFor, end: 'settled' };
     this.#lastEvent = Math.max(this.#lastEvent, queue.processed + FAST_EVENTS);
     queue.hurry(Math.ceil(fromMs(plan.ensemble.tickTime) * FAST_WORK));
     deadline.restart();
     return true;
   }
 
-  /** A write is late if the probe could have tried all servers before. It has waited for what took half of its time. */
+  /** A write is late if the probe could have tried all servers before. */
   #explainLateWrite(deadline: Deadline): void {
     const took = (this.#probe?.writtenAt ?? 0) - this.#beganAt;
-    if (took <= fromMs(PROBE_TIMEOUT_MS) || this.#waitedFor !== undefined) return;
-    const longest = deadline.longestWork;
-    this.#waitedFor = longest !== undefined && longest.waited >= took / 2 ? longest.work : 'timers';
+    if (took > fromMs(PROBE_TIMEOUT_MS)) this.#waitedFor ??= deadline.waitedFor(took);
   }
 
   #isReached(): boolean {

@@ -2,6 +2,7 @@ import type { EventQueue, Work, WorkWatcher } from '../../kernel/event-queue.ts'
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
+import type { WaitedFor } from '../../trace/liveness.ts';
 import type { Party } from '../../trace/party.ts';
 
 /** FastLeaderElection.finalizeWait. */
@@ -71,10 +72,13 @@ export class Deadline implements WorkWatcher {
     return (this.#accounts.get(work)?.owed ?? 0) > 0;
   }
 
-  /** The work that has taken the most time so far. Work that is still owed, or was cancelled, has helped nobody. */
-  get longestWork(): { readonly work: Work; readonly waited: Micros } | undefined {
-    const all = [...this.#accounts].map(([work, { waited }]) => ({ work, waited }));
-    return all.toSorted((a, b) => b.waited - a.waited)[0];
+  /**
+   * The work that has taken most of this much time, or else the timers. Work that is still owed, or was cancelled, has
+   * helped nobody.
+   */
+  waitedFor(time: Micros): WaitedFor {
+    const [longest] = [...this.#accounts].toSorted(([, a], [, b]) => b.waited - a.waited);
+    return longest !== undefined && longest[1].waited >= time / 2 ? longest[0] : 'timers';
   }
 
   /**

@@ -102,11 +102,17 @@ export const exemptForOtherReason = rule<Exempt & { reason: string }>(
 );
 
 /** Why a promise of the settling phase is not judged. `what` did not happen. */
-export function notJudgedText(what: string, { at, work, end }: NotJudged, settlingBegan: Micros): string {
+export function notJudgedText(
+  what: string,
+  { at, waitedFor, end }: NotJudged,
+  settlingBegan: Micros,
+): string {
   const until = `${what} within ${clockTime(at - settlingBegan)} after the faults`;
-  if (end === 'limit' && (work === 'retransmission' || work === 'votes'))
-    return `${until}, and the ensemble still waited for ${WAITED_FOR[work]} when the run reached its limit of events`;
-  return `the ensemble is overloaded: ${until}${ENDS[end]}. It had mostly waited for ${WAITED_FOR[work]}`;
+  const text = WAITED_FOR[waitedFor];
+  if (end === 'limit' && ['retransmission', 'votes', 'timers'].includes(waitedFor))
+    return `${until}, and the ensemble still waited for ${text} when the run reached its limit of events`;
+  const mostly = waitedFor === 'timers' ? '' : `. It had mostly waited for ${text}`;
+  return `the ensemble is overloaded: ${until}${ENDS[end]}${mostly}`;
 }
 
 const ENDS: Readonly<Record<NotJudged['end'], string>> = {

@@ -1,8 +1,8 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ServerState, ZabState } from '../../../protocol/packets.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import type { Work } from '../../kernel/event-queue.ts';
 import type { Micros } from '../../kernel/time.ts';
+import type { WaitedFor } from '../../trace/liveness.ts';
 
 /** The state of a server at the end of the run. */
 export interface FinalServer {
@@ -44,8 +44,7 @@ export interface FinalState {
 export interface NotJudged {
   /** When Zabsim stopped waiting. */
   readonly at: Micros;
-  /** What the ensemble has waited for. */
-  readonly work: Work;
+  readonly waitedFor: WaitedFor;
   /** `settled`: it settled when its work was made fast. `limit`: the run reached its limit of events. */
   readonly end: 'settled' | 'limit';
 }

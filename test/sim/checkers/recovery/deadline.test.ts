@@ -90,6 +90,6 @@ describe('the deadline of settling', () => {
       ],
       20_000,
     );
-    expect(deadline.longestWork).toEqual({ work: 'disk', waited: fromMs(300) });
+    expect([500, 20_000].map((ms) => deadline.waitedFor(fromMs(ms)))).toEqual(['disk', 'timers']);
   });
 });
