@@ -116,7 +116,7 @@ export class Expiries extends CheckerPart {
     super(context, known.expect);
     this.#known = known;
     this.#clocks = clocks;
-    known.onEnded = (session) => this.#forget(session);
+    known.endListeners.push(this);
   }
 
   finish(): void {
@@ -129,7 +129,7 @@ export class Expiries extends CheckerPart {
         for (const tracker of this.#leaders.values()) tracker.mayTouch(sessionId, this.context.now);
   }
 
-  #forget(session: SessionId): void {
+  onSessionEnded(session: SessionId): void {
     for (const tracker of [...this.#leaders.values(), ...this.#learners.values()]) tracker.forget(session);
     for (const reports of this.#reports.values()) reports.forget(session);
     this.#throttled.delete(session);

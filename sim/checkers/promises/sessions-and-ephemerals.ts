@@ -92,8 +92,8 @@ export class SessionsAndEphemerals extends PromiseChecker {
   );
   /** Sessions that some leader has started to close, whether or not that will be committed. */
   readonly closing = new Set<SessionId>();
-  /** Is called when a session has ended. */
-  onEnded: (session: SessionId) => void = () => undefined;
+  /** These keep something for each session, and hear when they can forget it. */
+  readonly endListeners: { onSessionEnded(session: SessionId): void }[] = [];
   /** Sessions whose createSession is proposed and not committed. */
   readonly #proposed = new Set<SessionId>();
   /** For each client: its last session whose end was committed. */
@@ -161,7 +161,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
   #forget(session: SessionId): void {
     this.closing.delete(session);
     this.handshakes.forget(session);
-    this.onEnded(session);
+    for (const listener of this.endListeners) listener.onSessionEnded(session);
   }
 
   // ---------------------------------------------------------------------------------------- closed sessions

@@ -22,6 +22,15 @@ const FAILURE = { ...UNSAVED, file: FILE };
 const HUNG = { kind: 'hung', error: 'stopped after 60 s' } as const;
 
 describe('the text of a campaign', () => {
+  it('counts the runs that were not judged, and does not say that they kept every promise', () => {
+    const shown = text({ notJudged: { runs: 2, index: 7, seed: '1/7', why: 'overload' } }).replace(
+      /\s+/g,
+      ' ',
+    );
+    expect(shown).toMatch(/not judged in 2 runs of .*, first with the seed 1\/7: overload\. .*--only 7/);
+    expect(shown).toContain('No promise was broken');
+  });
+
   it('says how much ran, lists the situations only if it is verbose, and has the verdict last', () => {
     expect(text({})).toMatch(
       /^8 runs from the seed 7 in .*: 8\.0+ s of virtual time, 1 of 2 situations reached/,

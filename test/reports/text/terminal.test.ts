@@ -123,6 +123,26 @@ describe('the report of a run on the terminal', () => {
     for (const line of [...evidence, ...slice]) expect(raw).toContain(line);
   });
 
+  it("blames Zabsim's model for a step rule, and not ZooKeeper", () => {
+    const promises = [
+      { name: 'liveness', kept: false, checked: 1, evidence: ['x'], stepRule: true as const },
+    ];
+    const result = resultOf({ verdict: 'broken', promises });
+    const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
+    expect(text).toContain("✘ Zabsim's model broke a step rule of liveness.");
+    expect(text).not.toMatch(/ZooKeeper broke|Promises of ZooKeeper/);
+  });
+
+  it('says how long after the faults writes came back, and why', () => {
+    const liveness = {
+      live: true,
+      atMs: 211_300,
+      late: { ms: 91_300, waitedFor: 'retransmission' as const },
+    };
+    const text = runText(recordOf([], planOf(), resultOf({ liveness })), { columns: 300, palette: PLAIN });
+    expect(text.replace(/\s+/g, ' ')).toMatch(/Writes came back only 91.3 s after .* waited for TCP/);
+  });
+
   it('says why the outcome of a promise is unknown, and does not call it broken', () => {
     const promises = [
       { name: 'total-order', kept: true, checked: 17 },
@@ -131,7 +151,7 @@ describe('the report of a run on the terminal', () => {
     const result = resultOf({ verdict: 'failed', promises });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
     expect(text).toContain('  ? linearizable-writes  NOT JUDGED, checked 3 times: the search has a limit\n');
-    expect(text).toContain('Result        ? Zabsim could not decide 1 promise.\n');
+    expect(text).toContain('Result        ? Not judged: linearizable-writes.\n');
     expect(text).toContain('Promises      2 tested, in 20 checks: 1 not judged, 1 kept.\n');
     expect(text).not.toContain('BROKEN');
   });

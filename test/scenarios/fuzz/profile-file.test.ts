@@ -3,6 +3,8 @@ import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
+import { drawDraft } from '../../../scenarios/fuzz/generator/draft.ts';
+import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
 import {
   ACTION_KINDS,
   PROFILE,
@@ -21,6 +23,12 @@ function profileOf(text: string): Profile {
   const loaded = load(text);
   return defined(loaded.ok ? loaded.profile : undefined, JSON.stringify(loaded));
 }
+
+it('only a profile that asks for step rules has them, and its runs are the same otherwise', () => {
+  const drawn = (profile: Profile) => planOf(drawDraft(profile, '1'), '1');
+  expect(PROFILES.filter((name) => drawn(PROFILE[name]).steps !== undefined)).toEqual([]);
+  expect(drawn(profileOf('steps: judged'))).toEqual({ ...drawn(PROFILE.default), steps: 'judged' });
+});
 
 const PAGE = 'reports/manual/profiles.md';
 const MANUAL = readFileSync(PAGE, 'utf8');

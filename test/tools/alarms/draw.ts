@@ -7,7 +7,7 @@ import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { drawFile } from './draw-file.ts';
 
-export interface Drawn {
+interface Drawn {
   readonly plan: RunPlan;
   /** The plan as a scenario file. */
   readonly text: () => string;

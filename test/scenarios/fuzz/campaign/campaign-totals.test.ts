@@ -38,6 +38,12 @@ describe('The totals of a campaign', () => {
     );
   });
 
+  it('count the runs that were not judged, and keep the reason of the first', () => {
+    const campaign = new CampaignTotals();
+    for (const index of [5, 2, 9]) campaign.add(outcomeOf(index, { notJudged: `reason ${index}` }));
+    expect(campaign.notJudged).toMatchObject({ runs: 3, index: 2, why: 'reason 2' });
+  });
+
   it('contain each defect once, for the run with the lowest number that found it', () => {
     const campaign = new CampaignTotals();
     for (const outcome of outcomes.toReversed()) campaign.add(outcome);

@@ -36,6 +36,23 @@ it('a follower that is dropped once for no reason breaks a promise only if steps
   expect(rulesWithDefect(judged(LEADER_CRASHES))).toEqual(['gave-up-early']);
 });
 
+it('a result blames the model for a step rule', () => {
+  let checks = 0;
+  const remove = replaceMethod(
+    SyncLimitCheck,
+    'isWithinLimit',
+    (original) => (self, nowMs) => ++checks !== 1 && original(self, nowMs),
+  );
+  try {
+    const { promises } = runSimulation(judged(LEADER_CRASHES), '1', { slices: false });
+    expect(promises.filter(({ kept }) => !kept)).toMatchObject([
+      { stepRule: true, meaning: expect.stringMatching(/^This is a mistake in Zabsim's model/) as string },
+    ]);
+  } finally {
+    remove();
+  }
+});
+
 it('the trace tells the story of a session that expires', () => {
   const stories = new Map<string, string[]>();
   const sink: TraceSink = {
