@@ -8,7 +8,6 @@ import type { Violation } from '../rule.ts';
 import * as rules from './crash-recovery.rules.ts';
 import type { KnownHistory } from '../state/expected-states.ts';
 import type { DiskInspection, Restored, TrialSnapshot } from '../state/inspection.ts';
-import { CONFIG_NODE } from '../state/model/argument-rules.ts';
 import { digestReported } from '../state/model/state-differences.ts';
 
 type Recovered = EventOf<'recovered'>;
@@ -109,9 +108,9 @@ export class TrialRecoveries extends CheckerPart {
 
   /** A server writes the proposed members before it logs their txn. */
   #lastReconfigIn({ committed, uncommitted }: KnownHistory): Zxid {
-    const { model, configurations } = this.context;
+    const { configurations } = this.context;
     const proposed = uncommitted.findLast(({ body }) => body.type === 'reconfig')?.zxid;
-    const zxid = proposed ?? model.tree.at(CONFIG_NODE, committed)?.mzxid ?? NO_TXNS;
+    const zxid = proposed ?? configurations.lastCommittedAt(committed);
     return configurations.wasForgotten(zxid) ? NO_TXNS : zxid;
   }
 }

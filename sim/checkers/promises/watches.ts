@@ -270,7 +270,7 @@ export class Watches extends PromiseChecker {
   #mayBeSilent(watch: Watch): boolean {
     this.#stopIfForgotten(watch.client, watch.due);
     if (this.#hasStopped) return true;
-    const isVisible = !this.context.configurations.wasForgotten(watch.due) || watch.path !== CONFIG_NODE;
+    const isVisible = watch.path !== CONFIG_NODE || this.context.configurations.leavesTrace(watch.due);
     if (isVisible && this.#permissions.isForEveryone(watch.path, watch.due)) return false;
     watch.isRequired = false;
     return true;

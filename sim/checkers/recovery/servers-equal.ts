@@ -92,7 +92,7 @@ export class ServersEqual extends PromiseChecker {
     const { plan, quorums, configurations } = this.context;
     if (!plan.ensemble.reconfigEnabled || quorums.voters.length < 2) return undefined;
     return (
-      configurations.differs(new TextEncoder().encode(configText(configuration)), zxid) ??
+      configurations.textDiffers(configText(configuration), zxid) ??
       configurations.differs(database.tree.getNode(CONFIG_NODE)?.data ?? null, zxid)
     );
   }

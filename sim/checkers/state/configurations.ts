@@ -2,7 +2,9 @@ import { configText } from '../../../protocol/config.ts';
 import type { Data } from '../../../protocol/database/txn.ts';
 import { configurationIn, type Configuration } from '../../../protocol/membership.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import type { CommittedLog } from './committed-log.ts';
 import { CONFIG_NODE } from './model/argument-rules.ts';
+import { sameData } from './model/compare.ts';
 import type { ReferenceTree } from './model/reference-tree.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 import { type Difference, oldConfiguration, otherConfiguration } from './model/differences.ts';
@@ -29,28 +31,46 @@ export class Configurations extends TraceReader {
     proposed: (_party, { txn: { body } }) => {
       if (body.type === 'reconfig') this.#add(configurationIn(body));
     },
+    committed: () => this.#onCommitted(),
+    established: () => this.#onCommitted(),
   };
   #newestApplied = NO_TXNS;
   readonly #texts = new Map<Zxid, string>();
   readonly #forgotten = new Set<Zxid>();
+  /** The zxids of the committed reconfigurations, in their order. */
+  readonly #committed: Zxid[] = [];
+  readonly #log: CommittedLog;
   readonly #tree: ReferenceTree;
 
-  constructor(tree: ReferenceTree) {
+  constructor(log: CommittedLog, tree: ReferenceTree) {
     super();
+    this.#log = log;
     this.#tree = tree;
   }
 
   /**
-   * Compares the data of /zookeeper/config in an answer with what all servers know. Each server writes its
-   * configuration into its own tree, so an answer may show a newer one than its zxid says, but never an older one.
-   * Returns the first difference, or undefined.
+   * Compares the data of /zookeeper/config with what all servers know. A client that passes the ACL can set these data
+   * like any others. They then stay until the server writes its members there again
+   * (ZKDatabase.initConfigInZKDatabase). Returns the first difference, or undefined.
    */
   differs(data: Data, zxid: Zxid): Difference | undefined {
-    const text = new TextDecoder().decode(data ?? undefined);
+    const node = this.#tree.at(CONFIG_NODE, zxid);
+    const isOfClient = node !== undefined && node.mzxid > this.lastCommittedAt(zxid);
+    if (isOfClient && sameData(data, node.data)) return undefined;
+    return this.textDiffers(new TextDecoder().decode(data ?? undefined), zxid);
+  }
+
+  /** A server has members of its own, so they may be newer than its zxid says, but never older. */
+  textDiffers(text: string, zxid: Zxid): Difference | undefined {
     const version = versionIn(text);
-    const newest = this.#tree.at(CONFIG_NODE, zxid)?.mzxid ?? NO_TXNS;
+    const newest = this.lastCommittedAt(zxid);
     if (version < newest && !this.wasForgotten(newest)) return oldConfiguration.with({ version, newest });
     return text === this.#texts.get(version) ? undefined : otherConfiguration.with({ version });
+  }
+
+  /** The last reconfiguration in the committed history that ends in this zxid. */
+  lastCommittedAt(zxid: Zxid): Zxid {
+    return this.#committed.findLast((reconfig) => reconfig <= zxid) ?? NO_TXNS;
   }
 
   /**
@@ -62,9 +82,21 @@ export class Configurations extends TraceReader {
     return this.#forgotten.has(version);
   }
 
+  /**
+   * Whether setWatches can tell from /zookeeper/config that this txn has changed it. A server that writes its members
+   * there sets the mzxid to their version, which hides what a client has set.
+   */
+  leavesTrace(zxid: Zxid): boolean {
+    return this.lastCommittedAt(zxid) === zxid && !this.wasForgotten(zxid);
+  }
+
   /** Whether a server has applied a configuration that is newer than this zxid, with or without its txn. */
   hasChangedSince(zxid: Zxid): boolean {
     return this.#newestApplied > zxid;
+  }
+
+  #onCommitted(): void {
+    for (const { zxid, body } of this.#log.added) if (body.type === 'reconfig') this.#committed.push(zxid);
   }
 
   #onApplied(version: Zxid): void {

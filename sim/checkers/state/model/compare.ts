@@ -57,6 +57,8 @@ function subTxnDiffers(txn: TxnBody, outcome: OperationOutcome): Difference | un
     return differences.otherTxn.with({ txn, expected: { type, path } });
   if (!('state' in outcome)) return undefined;
   const { state } = outcome;
+  // Each server has its own version of /zookeeper/config: see hasVersion in expected-outcome.ts.
+  if (txn.type === 'setData' && path === CONFIG_NODE) return dataDiffer(txn, state);
   if (txn.type === 'setData')
     return versionDiffers('version', txn.version, state.version) ?? dataDiffer(txn, state);
   if (txn.type === 'setACL')

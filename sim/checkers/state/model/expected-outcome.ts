@@ -216,7 +216,7 @@ function expectedSetData(
   if (isForbidden(node, Perms.WRITE, told, context)) return failed(ErrorCode.NOAUTH);
   const bytes = (data?.length ?? 0) - (node.data?.length ?? 0);
   if (isOverQuota(path, { count: 0, bytes }, told, context)) return failed(ErrorCode.QUOTAEXCEEDED);
-  if (!matchesVersion(version, node.version)) return failed(ErrorCode.BADVERSION);
+  if (!hasVersion(path, node, version, told)) return failed(ErrorCode.BADVERSION);
   return { kind: 'dataSet', path, state: working.setData(path, node, data, nextVersion(node.version)) };
 }
 
@@ -241,10 +241,16 @@ function expectedCheck(
   const node = context.working.get(path);
   if (node === undefined) return failed(ErrorCode.NONODE);
   if (isForbidden(node, Perms.READ, told, context)) return failed(ErrorCode.NOAUTH);
-  // A standalone server writes no configuration into that znode, which then keeps the version 0.
-  if (path === CONFIG_NODE && version === 0 && told !== ErrorCode.BADVERSION)
-    return { kind: 'checked', path };
-  return matchesVersion(version, node.version) ? { kind: 'checked', path } : failed(ErrorCode.BADVERSION);
+  return hasVersion(path, node, version, told) ? { kind: 'checked', path } : failed(ErrorCode.BADVERSION);
+}
+
+/**
+ * Only the leader knows its version of /zookeeper/config. A server sets it to -1 without a txn whenever it writes its
+ * members there (ZKDatabase.initConfigInZKDatabase), and a standalone server never does.
+ */
+function hasVersion(path: string, node: NodeState, version: number, told: number): boolean {
+  if (path === CONFIG_NODE && version !== -1) return told !== ErrorCode.BADVERSION;
+  return matchesVersion(version, node.version);
 }
 
 /** Deletes the ephemerals of the session. */
