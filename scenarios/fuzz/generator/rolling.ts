@@ -38,10 +38,14 @@ export function rolling(random: RandomSource, setup: RunSetup): Schedule {
   return { ...setup, servers, clients: [...setup.clients, ...writers(random, setup)], faults };
 }
 
-/** Its id follows the highest one that has a free successor, so it wins most elections. */
+/**
+ * Its id follows the highest one that has a free successor, so it wins most elections. If the ids run up to the last
+ * one without a gap, it comes before them.
+ */
 function furtherVoter(servers: readonly ServerSpec[]): ServerSpec {
   const sids = servers.map(({ sid }): number => sid);
   const sid = Math.max(
+    Math.min(...sids) - 1,
     ...sids.map((one) => one + 1).filter((next) => next <= LAST_SID && !sids.includes(next)),
   );
   const like = defined(servers[0], 'a server');

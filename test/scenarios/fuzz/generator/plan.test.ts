@@ -3,6 +3,7 @@ import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE, type ProfileName } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { SOURCES } from '../../../tools/alarms/draw.ts';
 
 const fuzzPlan = (profile: ProfileName, seed: string): RunPlan =>
   planOf(drawDraft(PROFILE[profile], seed), seed);
@@ -13,6 +14,11 @@ describe('The plan of a fuzzed run', () => {
     const plans = seeds.map((seed) => fuzzPlan('default', seed));
     expect(fuzzPlan('disk', '1/7')).toEqual(fuzzPlan('disk', '1/7'));
     expect(new Set(plans.map((plan) => JSON.stringify(plan))).size).toBe(plans.length);
+  });
+
+  it('gives a further server an id when the others have the highest ones', () => {
+    const { servers } = SOURCES.random(200_310).plan.ensemble;
+    expect(servers.map(({ sid }) => sid)).toEqual([253, 254, 252]);
   });
 
   it('has only faults that its profile names', () => {
