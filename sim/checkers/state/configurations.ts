@@ -39,10 +39,10 @@ export class Configurations extends TraceReader {
   readonly #forgotten = new Set<Zxid>();
   /** The zxids of the committed reconfigurations, in their order. */
   readonly #committed: Zxid[] = [];
-  readonly #log: CommittedLog;
+  readonly #log: Readonly<CommittedLog>;
   readonly #tree: ReferenceTree;
 
-  constructor(log: CommittedLog, tree: ReferenceTree) {
+  constructor(log: Readonly<CommittedLog>, tree: ReferenceTree) {
     super();
     this.#log = log;
     this.#tree = tree;
