@@ -3,6 +3,7 @@ import type { Packet } from '../../../protocol/packets.ts';
 import { epochOf, formatZxid, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
+import { ROUNDING } from '../limits/process-clocks.ts';
 import { roleOutlivesLog, type Wait } from './liveness.rules.ts';
 import { wrongReport } from './one-leader-per-epoch.rules.ts';
 import type { End } from './process.ts';
@@ -162,8 +163,9 @@ export class LearnerRole implements Role, End {
     if (this.#mayBeBlocked) return;
     const server = this.#server;
     // The timeout of a single attempt is the kernel's, which does not follow a wrong clock of the process.
+    // Learner.LeaderConnector gives an attempt the time that is left, in whole milliseconds.
     const isConnecting = this.#wait === 'connection';
-    if (isConnecting && server.context.now - (this.#beganAt ?? Infinity) <= this.#limit) return;
+    if (isConnecting && server.context.now - (this.#beganAt ?? Infinity) <= this.#limit + ROUNDING) return;
     server.isInTime(this.#wait, this.#since, this.#limit, this.leader);
   }
 

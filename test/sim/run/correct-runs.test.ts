@@ -32,6 +32,7 @@ const RUNS = [
   ['joining-server-ahead-of-five-voters', '1', 'established'],
   ['handshake-given-up-as-a-pause-ends', 's7-1-calm/992', 'keeperState'],
   ['closed-session-accepted-with-a-late-answer', '34b-3-default/568', 'sessionAttached'],
+  ['attempt-outlasts-the-limit-by-rounding', '307931', 'clockChanged'],
 ] as const;
 
 describe('a run keeps every promise', () => {
