@@ -13,11 +13,13 @@ import { observersText } from './observers-text.ts';
 import { resultText } from './result-text.ts';
 import type { RunRecord } from './run-record.ts';
 import { sessionsText } from './sessions-text.ts';
-import { expectationLines, KEPT } from './verdict-text.ts';
+import { BROKEN, expectationLines, KEPT } from './verdict-text.ts';
 
 const LABEL_WIDTH = 14;
 /** How many faults are named. */
 const MAX_FAULTS = 3;
+/** How many missed expectations are named. Each client of a large group may miss the same one. */
+const MAX_MISSED = 10;
 
 /** Lines with a label beside the first one. */
 export const labelled = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>
@@ -151,9 +153,11 @@ function expectationsSummary(expectations: RunResult['expectations'], style: Tex
   const { palette, verbose = false } = style;
   const missed = expectations.filter(({ met }) => !met);
   const met = expectations.length - missed.length;
-  const listedOnes = verbose ? expectations : missed;
+  const listedOnes = verbose ? expectations : missed.slice(0, MAX_MISSED);
+  const more = missed.length - listedOnes.length;
   return [
     ...listedOnes.flatMap((expectation) => expectationLines(expectation, style)),
+    ...(more > 0 ? [palette.bad(`${BROKEN} ${grouped(more)} more (--verbose lists them).`)] : []),
     ...(met === 0 || verbose
       ? []
       : [palette.good(`${KEPT} ${grouped(met)} of ${grouped(expectations.length)} met.`)]),

@@ -1,5 +1,5 @@
 import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import { type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { releaseName } from './history/versions-text.ts';
 import { znodeHistoryLines } from './znode-history-text.ts';
 import { summaryText } from './summary-text.ts';
@@ -72,7 +72,9 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
 }
 
 const titleLines = (scenario: string, { name }: RunPlan, { columns, palette }: TextStyle): string[] =>
-  wrap(scenario === name ? scenario : `${scenario}: ${name}`, columns).map(palette.strong);
+  wrap(scenario === name || name === UNNAMED ? scenario : `${scenario}: ${name}`, columns).map(
+    palette.strong,
+  );
 
 /** The story, the seed, the ensemble, what the seed has decided about the plan, and what happened. */
 function setupAndTimeline(

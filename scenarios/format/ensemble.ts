@@ -166,11 +166,21 @@ const fromFile = z.strictObject({
   constants,
 });
 
+const TOO_FEW = { error: 'at least one server' };
+const TOO_MANY = { error: `at most ${MOST_SERVERS} servers, because their numbers go from 0 to 254` };
+
+/** `servers: 3` stands for `[zk1, zk2, zk3]`. */
+const numberedServers = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `zk${index + 1}`);
+
 const inline = z.strictObject({
-  servers: z
-    .array(server, { error: 'a list of servers, such as [zk1, zk2, zk3]' })
-    .min(1, { error: 'at least one server' })
-    .max(MOST_SERVERS, { error: `at most ${MOST_SERVERS} servers, because their numbers go from 0 to 254` }),
+  servers: z.union(
+    [
+      z.array(server).min(1, TOO_FEW).max(MOST_SERVERS, TOO_MANY),
+      z.int().min(1, TOO_FEW).max(MOST_SERVERS, TOO_MANY).transform(numberedServers),
+    ],
+    { error: 'a number of servers, or a list such as [zk1, zk2, zk3]' },
+  ),
   ...settings,
   constants,
 });

@@ -41,10 +41,7 @@ const during: Fields<Window> = {
 const someClient = z.string({ error: "a client's name" });
 const somePath = z.string({ error: 'a path' }).regex(/^\//, { error: 'an absolute path' });
 
-const client: Field<string | undefined> = {
-  type: someClient,
-  read: (name: string, { names, location }) => names.readClient(name, location),
-};
+const client: Field<string | undefined> = { type: someClient };
 
 /** Reads one of the words that are known. */
 const oneOf =
@@ -119,11 +116,7 @@ const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
       type: ['SyncConnected', 'ConnectedReadOnly', 'Disconnected', 'Expired', 'Closed', 'AuthFailed'],
       is: 'required',
     },
-    client: {
-      type: someClient,
-      is: 'required',
-      read: (name: string, { names, location }) => names.readClient(name, location) ?? name,
-    },
+    client: { type: someClient, is: 'required' },
   }),
   latency: other('How long clients waited for replies.', {
     requests: { key: 'latency', type: ['reads', 'writes'], is: 'required' },
@@ -204,16 +197,25 @@ export const expectation = z
 
 type WrittenExpectation = z.output<typeof expectation>;
 
-/** Reads the `expect:` of a scenario. An expectation without a window counts the whole run. */
+/**
+ * Reads the `expect:` of a scenario. An expectation without a window counts the whole run. One that names a client with
+ * a `count` must hold for each of these clients.
+ */
 export const readExpectations = (
   written: readonly WrittenExpectation[],
   names: Names,
   location: SourceLocation,
 ): Expectation[] =>
-  written.map((expectation, index) => {
+  written.flatMap((expectation, index) => {
     const at = location.at(index);
-    const plan = readExpectation(expectation, names, at);
-    return { ...plan, text: expectation.text ?? expectationText(plan, names.nameOf), source: at.source };
+    const { client, text } = expectation as { readonly client?: string; readonly text?: string };
+    const clients = client === undefined ? [] : names.readClients(client, at.at('client'));
+    const first = readExpectation(expectation, names, at);
+    const plans = clients.length === 0 ? [first] : clients.map((one) => ({ ...first, client: one }));
+    return plans.map((plan, number) => {
+      const own = clients.length > 1 && text !== undefined ? `${clients[number]}: ${text}` : text;
+      return { ...plan, text: own ?? expectationText(plan, names.nameOf), source: at.source };
+    });
   });
 
 function readExpectation(

@@ -4,7 +4,7 @@ import { ISSUES, versionIn } from '../../protocol/release/release.ts';
 import { VERSIONS } from '../../protocol/release/versions.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
-import { MOST_INSPECTIONS, type RunPlan } from '../../sim/plan/plan.ts';
+import { MOST_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
@@ -38,10 +38,13 @@ import { type OpenFile, readRestartFiles } from './zoo-cfg-files.ts';
  */
 export const scenarioSchema = z
   .strictObject({
-    name: z.string({ error: 'a name' }).regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, {
-      error: 'lower-case letters and digits, joined by hyphens: my-scenario',
-    }),
-    description: z.string({ error: 'a sentence or more that says what happens' }).min(1),
+    name: z
+      .string({ error: 'a name' })
+      .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, {
+        error: 'lower-case letters and digits, joined by hyphens: my-scenario',
+      })
+      .optional(),
+    description: z.string({ error: 'a sentence or more that says what happens' }).optional(),
     ensemble,
     release: release
       .optional()
@@ -193,7 +196,7 @@ export function readScenario(
   file: SourceLocation,
   open: OpenFile,
 ): RunPlan | undefined {
-  const { name, description, duration: durationMs, clients = {} } = written;
+  const { name = UNNAMED, description = '', duration: durationMs, clients = {} } = written;
   if (durationMs === 0)
     file.at('duration').problem('the fault phase takes no time', 'a time above zero, such as 20s');
   if (written.calm !== undefined && written.settling !== undefined)
@@ -303,7 +306,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     ...comment(header),
     ...pairs({
       name,
-      description,
+      description: description === '' ? undefined : description,
       release,
       gaps,
       steps,

@@ -25,7 +25,7 @@ const DEFAULT_SERVERS = 3;
  */
 export const quickScenario = (ensemble: number | object): string => `name: served
 description: An ensemble for real clients, without simulated delays.
-ensemble: ${JSON.stringify(typeof ensemble === 'number' ? { servers: serverNames(ensemble), snapCount: SNAP_COUNT } : ensemble)}
+ensemble: ${JSON.stringify(typeof ensemble === 'number' ? { servers: ensemble, snapCount: SNAP_COUNT } : ensemble)}
 network: { latency: 0ms, offset: 0ms }
 disks: { fsync: 0ms }
 processes: { boot: 0ms, stage: 0ms }
@@ -56,9 +56,6 @@ export function allowedFourLetterWords({ config, release }: QuickEnsemble): read
   const zooCfg = loadZooCfg(config, launch) ?? loadZooCfg(config.replace(/,.*/, ''), launch);
   return zooCfg?.fourLetterWords ?? ['*'];
 }
-
-const serverNames = (count: number): readonly string[] =>
-  Array.from({ length: count }, (_, index) => `zk${index + 1}`);
 
 /** The plan with external clients, without an end, and with wall clocks that show the real time `wallMs`. */
 export function servedPlan(plan: RunPlan, wallMs: number): RunPlan {

@@ -184,7 +184,7 @@ class IssueReader {
         [...path, key],
         message,
         expected,
-        nearestWord(key, known) ?? nearestWord(key, keys),
+        synonymOf(key, keys) ?? nestedKey(key, schemas) ?? nearestWord(key, known) ?? nearestWord(key, keys),
       );
     });
   }
@@ -256,6 +256,31 @@ function suggestValue(issue: Issue, written: unknown): string | undefined {
 }
 
 // ------------------------------------------------------------------------------------------ what was meant
+
+/** Our keys, with the words that ZooKeeper's clients and other tools have for them. These need not be spelled alike. */
+const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  session: ['sessionTimeout', 'sessionTimeoutMs', 'session_timeout', 'timeout'],
+  servers: ['nodes', 'hosts', 'connectString', 'replicas'],
+  timeline: ['faults'],
+  expect: ['expectations'],
+  does: ['operations', 'ops'],
+  set: ['setData'],
+  get: ['getData'],
+  children: ['getChildren'],
+  crash: ['kill'],
+};
+
+const synonymOf = (key: string, keys: readonly string[]): string | undefined =>
+  keys.find((known) => SYNONYMS[known]?.includes(key));
+
+/** `ensemble: { servers: … }` for a key that belongs one level deeper, in a mapping that must be there. */
+function nestedKey(key: string, schemas: readonly Schema[]): string | undefined {
+  const [outer] =
+    schemas
+      .flatMap((schema) => Object.entries(shapeOf(schema)))
+      .find(([, inner]) => isRequired(inner) && variantsOf(inner).flat().includes(key)) ?? [];
+  return outer && `${outer}: { ${key}: … }`;
+}
 
 const isWord = (input: unknown): input is string => typeof input === 'string' && /^[a-z]/i.test(input);
 

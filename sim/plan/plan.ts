@@ -91,6 +91,9 @@ export interface RunPlan {
   readonly recorded?: RecordedPlan | undefined;
 }
 
+/** The name of a scenario that has none. Reports then call it by its file alone. */
+export const UNNAMED = 'unnamed';
+
 /** At this rate nearly every change of a small ensemble is inspected. */
 export const MOST_INSPECTIONS = 100;
 

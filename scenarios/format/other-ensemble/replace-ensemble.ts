@@ -70,7 +70,7 @@ export function replaceEnsemble(
     captions: undefined,
     recorded: undefined,
   };
-  const description = `${plan.description}\n${differences(plan, replaced)}`;
+  const description = `${plan.description}\n${differences(plan, replaced)}`.trim();
   return { plan: withTimeline({ ...replaced, description }, timeline) };
 }
 

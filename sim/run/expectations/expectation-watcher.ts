@@ -16,13 +16,15 @@ import { type EndOfRun, type FinalExpectation, isFinal, judgeFinal } from './fin
 /** An expectation that counts events. */
 type CountedExpectation = Exclude<Expectation, FinalExpectation | LatencyExpectation>;
 type Listener = (at: Micros, party: Party, event: TraceEvent) => void;
+const NO_LISTENERS: readonly Listener[] = [];
 type Condition = (party: Party, event: TraceEvent) => boolean;
 
-/** Judges the expectations of a scenario. Each event is only offered to the expectations that count its type. */
+/** Judges the expectations of a scenario. Each event is only offered to those that count its type and its client. */
 export class ExpectationWatcher implements TraceSink {
   readonly #judges: readonly ((end: EndOfRun) => ExpectationResult)[];
-  readonly #listeners = new Map<TraceEventType, Listener[]>();
+  readonly #listeners = new Map<TraceEventType, Map<Party | undefined, Listener[]>>();
   readonly #clients: readonly ClientPlan[];
+  readonly #parties: ReadonlyMap<string | undefined, Party>;
   /** The names of the operations that have not been answered. 'answered' events only have their number. */
   readonly #operations = new Map<Party, Map<number, OpName>>();
 
@@ -31,12 +33,13 @@ export class ExpectationWatcher implements TraceSink {
     readonly clients: readonly ClientPlan[];
   }) {
     this.#clients = plan.clients;
+    this.#parties = new Map(plan.clients.map(({ name }, index) => [name, clientParty(index)]));
     this.#judges = plan.expectations.map((expectation) => {
       if (isFinal(expectation)) return (end) => judgeFinal(expectation, end);
       if (expectation.kind === 'latency') return this.#judgeLatency(expectation);
       const counter = new EventCounter(expectation);
       const [type, isCounted] = this.#conditionOf(expectation);
-      this.#listen(type, (at, party, event) => {
+      this.#listen(type, 'client' in expectation ? expectation.client : undefined, (at, party, event) => {
         if (isCounted(party, event)) counter.add(toMs(at));
       });
       return () => this.#withCodeNamed(expectation, counter.result());
@@ -51,7 +54,8 @@ export class ExpectationWatcher implements TraceSink {
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const listeners = this.#listeners.get(event.type);
     if (listeners === undefined) return;
-    for (const listener of listeners) listener(at, party, event);
+    for (const listener of listeners.get(party) ?? NO_LISTENERS) listener(at, party, event);
+    for (const listener of listeners.get(undefined) ?? NO_LISTENERS) listener(at, party, event);
   }
 
   /** Returns one result for each expectation, in the order of the plan. */
@@ -63,7 +67,7 @@ export class ExpectationWatcher implements TraceSink {
     const judge = new LatencyJudge(expectation);
     const isMeant = this.#clientTest(expectation.client);
     for (const type of LatencyJudge.reads)
-      this.#listen(type, (at, party, event) => {
+      this.#listen(type, expectation.client, (at, party, event) => {
         if (isMeant(party)) judge.onEvent(at, clientIndex(party), event);
       });
     return () => this.#withCodeNamed(expectation, judge.result());
@@ -85,17 +89,19 @@ export class ExpectationWatcher implements TraceSink {
     };
   }
 
-  #listen(type: TraceEventType, listener: Listener): void {
-    getOrAdd(this.#listeners, type, () => []).push(listener);
+  /** A listener without a client gets the events of all parties, after the listeners of single clients. */
+  #listen(type: TraceEventType, client: string | undefined, listener: Listener): void {
+    const byParty = getOrAdd(this.#listeners, type, () => new Map<Party | undefined, Listener[]>());
+    getOrAdd(byParty, this.#parties.get(client), () => []).push(listener);
   }
 
   /** Must be called after all other listeners were added, because it forgets an operation when that is answered. */
   #trackOperations(): void {
-    this.#listen('invoked', (_, party, event) => {
+    this.#listen('invoked', undefined, (_, party, event) => {
       if (event.type === 'invoked')
         getOrAdd(this.#operations, party, () => new Map<number, OpName>()).set(event.op, event.body.op);
     });
-    this.#listen('answered', (_, party, event) => {
+    this.#listen('answered', undefined, (_, party, event) => {
       if (event.type === 'answered') this.#operations.get(party)?.delete(event.op);
     });
   }
@@ -143,7 +149,7 @@ export class ExpectationWatcher implements TraceSink {
   #clientTest(name: string | undefined): (party: Party) => boolean {
     const clients = this.#clients;
     if (name === undefined) return (party) => isClient(party) && clientIndex(party) < clients.length;
-    const wanted = clientParty(clients.findIndex((client) => client.name === name));
+    const wanted = this.#parties.get(name);
     return (party) => party === wanted;
   }
 }

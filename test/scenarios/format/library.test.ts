@@ -72,7 +72,7 @@ describe('scenario.schema.json', () => {
     expect(JSON.parse(scenarioJsonSchema())).toMatchObject({
       $schema: 'http://json-schema.org/draft-07/schema#',
       additionalProperties: false,
-      required: ['name', 'description', 'ensemble', 'duration'],
+      required: ['ensemble', 'duration'],
     });
   });
 });

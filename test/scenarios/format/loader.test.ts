@@ -64,7 +64,7 @@ describe('a scenario that cannot be read', () => {
 
   it.each(['', '# only a comment', '- a\n- b', 'text'])('is reported if it is not a mapping: %j', (text) => {
     expect(problemsOf(text)).toMatchObject([
-      { file: FILE, line: 1, expected: 'the keys `name`, `description`, `ensemble` and `duration`' },
+      { file: FILE, line: 1, expected: 'the keys `ensemble` and `duration`' },
     ]);
   });
 });
@@ -167,7 +167,6 @@ describe('a scenario of the wrong shape', () => {
   it('is refused with a list of everything that is wrong or missing', () => {
     const problems = problemsOf('name: Bad Name\nensemble: { servers: [] }\n');
     expect(problems.map((problem) => problem.message)).toEqual([
-      '`description` is missing',
       '`duration` is missing',
       'name: `Bad Name` is not valid here',
       'servers: the list is empty',
@@ -204,12 +203,6 @@ describe('a scenario with an unknown name', () => {
       'clients: { bob: { count: 20 } }\ntimeline: [{ at: 3s, pause: bob }]',
       'bob }]',
       '`bob` stands for 20 clients',
-      'bob-1',
-    ],
-    [
-      'clients: { bob: { count: 2 } }\nexpect: [{ session: Expired, client: bob }]',
-      'bob }]',
-      '`bob` stands for 2 clients',
       'bob-1',
     ],
     ['clocks: { zk9: { offset: 1s } }', 'zk9', 'there is no server `zk9`', 'zk1'],
