@@ -26,7 +26,9 @@ export function absentServersText(result: RunResult): string[] {
   const more = servers.slice(MAX_SERVERS);
   const quorums = Object.entries(QUORUMS).flatMap(([quorum, sentence]) => {
     const some = absentServers.filter((one) => one.quorum === quorum);
-    return some.length === 0 ? [] : [`Without ${serverNames(some)}, ${sentence}.`];
+    return some.length === 0 || result.servers.length === 1
+      ? []
+      : [`Without ${serverNames(some)}, ${sentence}.`];
   });
   return [
     ...servers.slice(0, MAX_SERVERS).map(serverText),

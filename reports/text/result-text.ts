@@ -124,7 +124,10 @@ function troubleTexts(result: RunResult, clients: number): string[] {
   const limited = clientsAtALimit(result);
   const away = neverBack(result);
   const ending = (): string[] => {
-    if (result.liveness.excuse !== undefined) return ['The ensemble cannot recover without an operator.'];
+    if (result.liveness.excuse !== undefined)
+      return [
+        `The ${result.servers.length === 1 ? 'server' : 'ensemble'} cannot recover without an operator.`,
+      ];
     if (endedWithoutService(result)) return ['The clients had no service at the end of the scenario.'];
     return unserved === 0 ? [] : [`${share(unserved)} had no service at the end of the scenario.`];
   };

@@ -38,7 +38,7 @@ const WRONG_WRITE: Consequence = {
 const wrongAnswer = (text: string): Consequence => ({ harm: 'wrongAnswer', text });
 const serviceDown = (text: string): Consequence => ({ harm: 'serviceDown', text });
 
-const IS_MISSING = 'It is missing for its clients, and for the quorum.';
+const IS_MISSING = 'It serves no clients.';
 
 /** What the rules of each promise mean, unless `OF_RULES` has the rule. */
 const OF_PROMISES: Readonly<Record<PromiseName | typeof HEALTHY_PROMISE | CodePromiseName, Consequence>> = {
