@@ -31,6 +31,9 @@ const CODE_FOR_PACKAGE = `
   export const alice: ClientFunction = (zk) => [register(zk), register(open(ZooKeeper))];
   export const isNotAny: 'multi' extends keyof ZooKeeper ? false : true = true;`;
 
+/** The lines of a failed property that name its run, and the command that repeats it. */
+const REPEAT_LINES = /\(fingerprint (\w+)\).*\n +(ZABSIM_REPEAT=.*)/;
+
 /** What GitHub fills in. */
 const withWorkflowValues = (command: string): string =>
   command.replaceAll('${{ github.run_number }}', '7').replaceAll('${{ matrix.shard }}', '2');
@@ -136,6 +139,32 @@ describe('the packed package', () => {
         expect(await succeed(folder, `node ${file}`)).toBe('kept\n');
       },
     );
+  });
+
+  it('starts a project with `init`, and repeats a failure of its CI in a fresh checkout, from the log alone', async () => {
+    const [ci = '', checkout = ''] = ['ci', 'checkout'].map((name) => mkdtempSync(join(tmpdir(), name)));
+    const steps = (): readonly string[] =>
+      readFileSync(join(ci, '.github/workflows/zabsim.yml'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
+    await succeed(ci, `npm init -y && npm install --save-dev ${tarball} vitest@${devDependencies.vitest}`);
+    await succeed(ci, 'npx zabsim init');
+    expect(steps()).toEqual(['npm ci', 'npx zabsim run scenarios --seeds 1..20', 'npx vitest run']);
+    for (const step of steps()) await succeed(ci, step);
+
+    const test = 'test/lock.test.ts';
+    const right = readFileSync(join(ci, test), 'utf8');
+    writeFileSync(join(ci, test), right.replace(/(?<=Delete the next line.*\n).*\n/, ''));
+    const commit = 'git -c user.name=a -c user.email=a@example.com commit -qm broken';
+    await succeed(ci, `git init -q && git add package*.json scenarios test .github && ${commit}`);
+    const failed = await shell(ci, 'npx vitest run');
+    const [, fingerprint, command = ''] = REPEAT_LINES.exec(failed.output) ?? [];
+    expect([failed.status, fingerprint], failed.output).toEqual([1, expect.any(String)]);
+
+    await succeed(checkout, `git clone -q ${ci} . && npm ci`);
+    const again = await shell(checkout, command);
+    expect(again.output).toContain('mutual-exclusion');
+    expect([again.status, REPEAT_LINES.exec(again.output)?.[1]], again.output).toEqual([1, fingerprint]);
+    writeFileSync(join(checkout, test), right);
+    await succeed(checkout, command);
   });
 
   it("has types that fit the declarations of npm's zookeeper", async () => {

@@ -1,19 +1,22 @@
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import { checkFile, type CheckOptions } from '../../scenarios/load/check-file.ts';
 import { checkedFileJson } from '../formats/command-json.ts';
-import { checkedFileText } from '../text/check-text.ts';
+import { checkedFilesText, checkedFileText } from '../text/check-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { Terminal } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
+import { scenariosIn } from './load.ts';
 
 /** `zabsim check`: reads scenarios and zoo.cfg files and reports their mistakes, but runs nothing. */
 export function checkFiles(
-  { stdout, stderr }: Terminal,
-  names: readonly string[],
+  terminal: Terminal,
+  given: readonly string[],
   { json = false, ...options }: CheckOptions & { readonly json?: boolean },
 ): ExitStatus {
   if (options.release !== undefined) existingRelease(options.release);
-  let status: ExitStatus = ExitStatus.PASSED;
+  const { stdout, stderr } = terminal;
+  const names = scenariosIn(terminal, given);
+  let wrong = 0;
   let zooCfgs = 0;
   for (const name of names) {
     const checked = checkFile(name, options);
@@ -23,11 +26,12 @@ export function checkFiles(
       stderr.write(problemsText(checked.problems) + problemsText(checked.warnings, 'warning'));
       stdout.write(checkedFileText(name, checked));
     }
-    if (checked.problems.length > 0) status = ExitStatus.USAGE;
+    if (checked.problems.length > 0) wrong++;
   }
   if (zooCfgs > 1 && !json)
     stderr.write(
       'note: each file was checked alone. To compare the files of one ensemble, join their names with commas.\n',
     );
-  return status;
+  if (names.length > 1 && !json) stdout.write(checkedFilesText(names.length, wrong));
+  return wrong === 0 ? ExitStatus.PASSED : ExitStatus.USAGE;
 }

@@ -4,6 +4,7 @@ import {
   DEFAULT_CONTROL_PORT,
   DEFAULT_FAILURES,
   DEFAULT_HOST,
+  DEFAULT_LIMITS,
   durationMs,
   jobs,
   pageFile,
@@ -36,12 +37,16 @@ import {
 } from './shared-options.ts';
 
 const ON_REAL_SERVERS = 'run on real ZooKeeper servers, and compare with the simulator';
+const BAIL = ['--bail', 'stop at the first run that fails'] as const;
 const ROUNDS = 'how often to run the scenario; by default once';
 
 export const run = (command: Command): Command =>
   runOptions(
     command
-      .argument('[scenario...]', SCENARIO)
+      .argument(
+        '[scenario...]',
+        'a scenario file, a folder with such files, or a name that `zabsim list` shows',
+      )
       .addOption(seedOption('that of a failure file, or else ZABSIM_SEED, or else a random one'))
       .addOption(option('--seeds <first..last>', 'run each of these seeds: 1..100', seedRange, 'seed'))
       .option(...RELEASE)
@@ -50,17 +55,24 @@ export const run = (command: Command): Command =>
         '--swarm',
         'instead of a scenario, draw the ensemble, the network, clients and faults from the seed',
       )
-      .option('--save <file>', 'with --swarm: also write what was drawn as a scenario file'),
-    ['seeds', 'swarm', 'save'],
+      .option('--save <file>', 'with --swarm: also write what was drawn as a scenario file')
+      .option(...BAIL),
+    ['seeds', 'swarm', 'save', 'bail'],
   );
 
 export const replay = (command: Command): Command =>
   runOptions(
     command
-      .argument('<scenario>', 'a failure file or a tape; with --seed, also any other scenario')
+      .argument(
+        '<scenario>',
+        'a failure file, a tape, or a run of a campaign such as 75/3; with --seed, also any other scenario',
+      )
       .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
       .option(...RELEASE)
-      .option(...CONFIG),
+      .option(...CONFIG)
+      .option('--profile <name>', 'for a run of a campaign: the profile of that campaign')
+      .option('--strategy <name>', 'for a run of a campaign: the strategy of that campaign'),
+    ['profile', 'strategy'],
   );
 
 /** The options that `run` and `replay` have in common. */
@@ -100,9 +112,15 @@ export const view = (command: Command): Command =>
     )
     .option('--no-open', 'only write the page, and print its path');
 
+export const init = (command: Command): Command =>
+  command.argument('[folder]', 'the root of your project', '.');
+
 export const check = (command: Command): Command =>
   command
-    .argument('<scenario...>', 'a scenario file, a name that `zabsim list` shows, or a zoo.cfg')
+    .argument(
+      '<scenario...>',
+      'a scenario file, a folder with such files, a name that `zabsim list` shows, or a zoo.cfg',
+    )
     .option(...CONFIG)
     .option('--release <version>', 'read a zoo.cfg as this release of ZooKeeper does')
     .option(...JVM_FLAGS)
@@ -114,6 +132,7 @@ export const fuzz = (command: Command): Command =>
     'make short runs on real ZooKeeper servers, by default 20, and report where they differ from the simulator',
     'how many rounds a run gets if it differs; by default 2',
     [
+      'bail',
       'strategy',
       'shard',
       'queue',
@@ -159,6 +178,7 @@ const campaignOptions = (command: Command): Command =>
       'random (the default), or priorities, which also delays links, disks and processes by random priorities',
     )
     .option(...RELEASE)
+    .option(...BAIL)
     .option(...JOBS, jobs)
     .addOption(
       option(
@@ -188,9 +208,22 @@ const campaignOptions = (command: Command): Command =>
       'the file that records progress for --resume; by default .zabsim/campaign.jsonl',
     )
     .option('--resume', 'continue the campaign of the journal; --runs or --time may be larger than before')
-    .addOption(timeOption('--shrink-time <time>', 'the time limit for shrinking one failure', '60s'))
-    .addOption(timeOption('--run-timeout <time>', 'a run that takes longer counts as hung', '60s'))
-    .option('--run-memory <MiB>', 'a run that needs more heap counts as out of memory', wholeNumber(1), 1024);
+    .addOption(
+      timeOption(
+        '--shrink-time <time>',
+        'the time limit for shrinking one failure',
+        DEFAULT_LIMITS.shrinkTime,
+      ),
+    )
+    .addOption(
+      timeOption('--run-timeout <time>', 'a run that takes longer counts as hung', DEFAULT_LIMITS.runTimeout),
+    )
+    .option(
+      '--run-memory <MiB>',
+      'a run that needs more heap counts as out of memory',
+      wholeNumber(1),
+      DEFAULT_LIMITS.runMemory,
+    );
 
 export const merge = (command: Command): Command =>
   command
@@ -311,6 +344,12 @@ export const hunt = (command: Command): Command =>
         '--repeat <file>',
         'do not search, but inject the faults of this file, in up to 3 rounds or --rounds',
       ).conflicts(['servers', 'config', 'time']),
+    )
+    .addOption(
+      new Option('--faults <list>', 'like --repeat, with the faults that a report has printed').conflicts([
+        'repeat',
+        'time',
+      ]),
     )
     .addOption(serversOption())
     .option('--config <file>', 'use the servers and settings of this zoo.cfg')

@@ -60,6 +60,15 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         load: async () => (await import('./check.ts')).checkFiles,
       },
       {
+        name: 'init',
+        summary: 'add a scenario, a property test and a workflow to your project',
+        description:
+          'Writes a scenario, a Vitest file with a fast-check property over faults, and a GitHub workflow that runs both. It overwrites no file.',
+        page: 'getting-started.md',
+        addOptions: options.init,
+        load: async () => (await import('./init.ts')).initProject,
+      },
+      {
         name: 'list',
         summary: 'list the scenarios of the library',
         description:
@@ -107,9 +116,9 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
     commands: [
       {
         name: 'replay',
-        summary: 'run a failure file or a tape again',
+        summary: 'repeat a failure from its file, or from its seed in a log',
         description:
-          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed.',
+          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first drawn and shrunk again.',
         page: 'fuzzing.md',
         addOptions: options.replay,
         load: async () => (await import('./replay.ts')).replayScenario,

@@ -1,3 +1,4 @@
+import { compileTimeline } from '../../scenarios/format/requested-faults.ts';
 import { type HuntFiles, saveFinding } from '../../scenarios/hunt/failure-files.ts';
 import {
   type HuntListener,
@@ -7,8 +8,11 @@ import {
   NoSessionOpened,
   repeatHunt,
 } from '../../scenarios/hunt/hunt.ts';
-import { UsageError } from '../../scenarios/io/errors.ts';
+import { huntedPlan } from '../../scenarios/hunt/round-faults.ts';
+import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
 import { allowedFourLetterWords } from '../../scenarios/serve/served-plan.ts';
+import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
+import type { RunPlan } from '../../sim/plan/plan.ts';
 import { huntReport, huntText, noSessionText, roundLine } from '../text/hunt-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { replayCommand } from '../text/reproduce.ts';
@@ -26,6 +30,8 @@ interface HuntFlags extends EnsembleFlags {
   readonly shrinkTime: number;
   readonly roundTimeout?: number;
   readonly repeat?: string;
+  /** A timeline in the syntax of a scenario. */
+  readonly faults?: string;
   readonly failures: string;
   readonly json?: boolean;
 }
@@ -57,7 +63,7 @@ export async function hunt(
     files = result.finding && saveFinding(filesOf(deps), flags.failures, result.finding);
   } finally {
     // The finding is printed even if its files cannot be written.
-    const report = huntReport(result, { seed: options.seed, ms, files });
+    const report = huntReport(result, { ...flags, seed: options.seed, ms, files });
     deps.stdout.write(
       flags.json === true ? `${JSON.stringify(report)}\n` : huntText(report, textStyle(deps)),
     );
@@ -75,12 +81,19 @@ function huntOptions(deps: CommandLineDeps, command: readonly string[], flags: H
   return {
     command,
     env: deps.env,
-    plan,
+    plan: flags.faults === undefined ? plan : withFaults(huntedPlan(plan), flags.faults),
     seed: flags.seed ?? plan.recorded?.seed ?? givenSeed(flags, deps) ?? deps.drawSeed(),
     fourLetterWords: allowedFourLetterWords(flags),
     roundTimeoutMs: flags.roundTimeout,
     formatProblems: problemsText,
   };
+}
+
+/** A round ends with its program, so no fault is too late for it. */
+function withFaults(plan: RunPlan, timeline: string): RunPlan {
+  const compiled = compileTimeline('--faults', { ...plan, durationMs: FOR_EVER }, timeline);
+  if (!compiled.ok) throw new BadInput(compiled.problems.map((problem) => ({ ...problem, line: 0 })));
+  return { ...plan, timeline: compiled.faults };
 }
 
 async function huntWithProgress(
@@ -104,7 +117,8 @@ async function huntWithProgress(
     },
   };
   try {
-    if (flags.repeat !== undefined) return await repeatHunt({ ...options, rounds }, signal, listener);
+    if ((flags.repeat ?? flags.faults) !== undefined)
+      return await repeatHunt({ ...options, rounds }, signal, listener);
     return await huntFaults(
       { ...options, searchRounds: rounds ?? Infinity, searchMs, shrinkMs },
       signal,

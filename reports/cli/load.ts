@@ -1,9 +1,19 @@
 import { UsageError } from '../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
+import { withFoldersOpened } from '../../scenarios/load/folders.ts';
 import { loadPlanSources, type PlanSource, type SourceOptions } from '../../scenarios/load/sources.ts';
+import { cutList } from '../../sim/kernel/numbers.ts';
+import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { Terminal } from './deps.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
+
+/** The names with the scenarios of each folder in its place. */
+export function scenariosIn({ stderr }: Terminal, names: readonly string[]): readonly string[] {
+  const { scenarios, skipped } = withFoldersOpened(names);
+  if (skipped.length > 0) stderr.write(`note: no scenario, so left out: ${printable(cutList(skipped, 5))}\n`);
+  return scenarios;
+}
 
 /** Loads the scenarios that a command names, and prints their warnings. Throws BadInput if one cannot be read. */
 export function loadSources(

@@ -13,6 +13,8 @@ import type { AutoShard } from './fuzz/ci-shard.ts';
 export const DEFAULT_HOST = '127.0.0.1';
 export const DEFAULT_CONTROL_PORT = 2180;
 export const DEFAULT_FAILURES = '.zabsim/failures';
+/** The limits of a campaign. `replay` draws and shrinks one of its runs with the same ones. */
+export const DEFAULT_LIMITS = { shrinkTime: '60s', runTimeout: '60s', runMemory: 1024 };
 
 export const wholeNumber =
   (least: number) =>

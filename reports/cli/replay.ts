@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { namedPath } from '../../scenarios/format/library.ts';
 import { CUT_SHORT, isCutShort } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
 import { loadWithConfig } from '../../scenarios/load/sources.ts';
@@ -11,24 +13,47 @@ import { OTHER_SEEDS } from '../../scenarios/replay/other-seeds.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { printable } from '../text/display-width.ts';
 import { replayText } from '../text/replay-text.ts';
-import { repeatCommand } from '../text/reproduce.ts';
+import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
+import type { DrawOptions } from './fuzz/find-again.ts';
 import { withProgress } from './progress.ts';
 import { runScenarios, type RunOptions } from './run.ts';
 import { givenSeed } from './seeds.ts';
 
 /**
  * `zabsim replay FAILURE-FILE` runs a failure file or a tape, and compares the run with the one that the file recorded.
- * `zabsim replay SCENARIO --seed N` is `zabsim run`, but never draws a seed.
+ * `zabsim replay SCENARIO --seed N` is `zabsim run`, but never draws a seed. `zabsim replay 75/3` first makes the
+ * failure file of that run of a campaign.
  */
 export async function replayScenario(
   deps: CommandLineDeps,
-  scenario: string,
-  options: RunOptions,
+  word: string,
+  { profile, strategy, ...options }: RunOptions & DrawOptions,
 ): Promise<ExitStatus> {
+  const run = existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
+  if (run === undefined) {
+    if ((profile ?? strategy) !== undefined)
+      throw new UsageError(
+        '--profile and --strategy can only be used with a run of a campaign, such as 75/3',
+      );
+    return replayFile(deps, word, options);
+  }
+  if ((options.seed ?? options.config) !== undefined)
+    throw new UsageError(`${word} has its own seed and servers, so leave out --seed and --config`);
+  const { findAgain } = await import('./fuzz/find-again.ts');
+  const found = await findAgain(deps, run, { ...options, profile, strategy });
+  // The file has the release of the campaign.
+  return typeof found === 'string' ? replayFile(deps, found, { ...options, release: undefined }) : found;
+}
+
+async function replayFile(deps: CommandLineDeps, scenario: string, options: RunOptions): Promise<ExitStatus> {
+  if (!existsSync(scenario) && /^\.zabsim[/\\]/.test(scenario))
+    throw new UsageError(
+      `there is no file ${scenario}; the log has a command that needs none, after "Without the file"`,
+    );
   const loaded = loadWithConfig(scenario, { config: options.config });
   const recorded = loaded.ok ? loaded.plan.recorded : undefined;
   const isCut = isCutShort(filesOf(deps), scenario);

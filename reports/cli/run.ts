@@ -5,7 +5,7 @@ import { historyOfPath } from '../../sim/evidence/history-steps.ts';
 import { printable } from '../text/display-width.ts';
 import { runSeedNote } from '../text/fuzz-messages.ts';
 import { reproduceCommand } from '../text/reproduce.ts';
-import { MAX_REPORTS, type Reporter, type Write } from '../text/reporter.ts';
+import { MAX_REPORTS, type Reporter, scenariosReporter, textReporter, type Write } from '../text/reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../text/run-record.ts';
 import { counted, duration, grouped } from '../../sim/kernel/numbers.ts';
 import { TimelineRecorder } from '../text/timeline-recorder.ts';
@@ -30,9 +30,9 @@ import {
 } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { loadSources } from './load.ts';
+import { loadSources, scenariosIn } from './load.ts';
 import type { ReportFile } from './option-values.ts';
-import { openOutputs, type OpenReport, type OutputOptions } from './outputs.ts';
+import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, type SeedOptions, seedsFor } from './seeds.ts';
 import { openTraces, traceFilter, type TraceOptions, type Traces } from './traces.ts';
@@ -45,6 +45,8 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly save?: string;
   /** The znode whose history is printed. */
   readonly path?: string;
+  /** No run starts after the first one that fails. */
+  readonly bail?: boolean;
 }
 
 /**
@@ -58,7 +60,7 @@ export async function runScenarios(
   onRun: (run: RunRecord) => void = () => undefined,
 ): Promise<ExitStatus> {
   checkOptions(names, options);
-  const sources = loadSources(deps, names, options);
+  const sources = loadSources(deps, scenariosIn(deps, names), options);
   const seedsOf = seedsFor(sources, options, deps);
   if (options.swarm === true && options.seeds === undefined)
     deps.stderr.write(runSeedNote(givenSeed(options, deps) ?? '', { release: options.release }) ?? '');
@@ -73,7 +75,7 @@ export async function runScenarios(
   if (options.traceOnly !== undefined)
     for (const source of sources) traceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
   const traces = openTraces(deps, options, reports, write);
-  const outputs = openOutputs(deps, options, reports, write);
+  const outputs = openOutputs(deps, options, reports, write, reporterFor(sources, options));
   let status: ExitStatus = ExitStatus.PASSED;
   try {
     for (const source of sources) {
@@ -81,9 +83,11 @@ export async function runScenarios(
         { deps, outputs, progress, traces, onRun, path: options.path },
         source,
         seedsOf(source),
+        options.bail === true,
       );
       if (ended === ExitStatus.INTERRUPTED) return ended;
       if (ended === ExitStatus.FAILED) status = ended;
+      if (ended === ExitStatus.FAILED && options.bail === true) break;
     }
     return status;
   } catch (error) {
@@ -94,6 +98,13 @@ export async function runScenarios(
     progress.clear();
     despiteErrors([() => outputs.end(), () => traces.end()]);
   }
+}
+
+/** Of several scenarios, only those that fail get a whole report, unless an option asks for details. */
+function reporterFor(sources: readonly PlanSource[], { verbose, path }: RunOptions): TextReporter {
+  if (sources.length === 1) return textReporter;
+  const isBrief = verbose !== true && path === undefined;
+  return (write, style) => scenariosReporter(write, style, sources.length, isBrief);
 }
 
 /** Before the runs, so that a path that can't be written is reported at once and not after them. */
@@ -138,7 +149,12 @@ export interface RunContext {
   readonly onRun: (run: RunRecord) => void;
 }
 
-async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<ExitStatus> {
+async function runSeeds(
+  context: RunContext,
+  source: PlanSource,
+  seeds: Seeds,
+  bails: boolean,
+): Promise<ExitStatus> {
   const { outputs, progress } = context;
   const { scenario } = source;
   const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
@@ -174,6 +190,7 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
       context.onRun(record);
       if (explained === undefined || tested === undefined) return ExitStatus.INTERRUPTED;
       if (run.result.verdict !== 'kept') status = ExitStatus.FAILED;
+      if (status === ExitStatus.FAILED && bails) break;
     }
   } finally {
     progress.clear();

@@ -20,7 +20,7 @@ export const JVM_FLAGS: Help = ['--jvm-flags <text>', "the server's JVMFLAGS: -D
 export const JUNIT: Help = ['--junit <file>', 'also write a JUnit report'];
 export const COVERAGE: Help = [
   '--verbose',
-  'also list the coverage: how often the runs reached each situation',
+  'also show the evidence of every failure, and the coverage: how often the runs reached each situation',
 ];
 export const FAILURES_PAGE: Help = ['--report <html=file>', 'also write a web page with the failures'];
 export const JOBS: Help = ['--jobs <n>', 'the number of worker processes; by default one per core'];

@@ -5,11 +5,12 @@ import type { Problem } from '../../scenarios/yaml/problem.ts';
 import { clientPortOf, type OwnFiles, ownerOf, shareMachine } from '../../scenarios/zoo-cfg/own-file.ts';
 import type { Survival } from '../../scenarios/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../scenarios/zoo-cfg/verdict.ts';
-import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
+import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { CAUSES } from '../../sim/trace/causes.ts';
 import { printable, shortened } from './display-width.ts';
 import { tableLines } from './table.ts';
+import { BROKEN, KEPT } from './verdict-text.ts';
 
 /** The standard output of `zabsim check`. The text is empty if the problems of the file say everything. */
 export function checkedFileText(name: string, checked: CheckedFile): string {
@@ -25,6 +26,11 @@ export function checkedFileText(name: string, checked: CheckedFile): string {
     return `${file}: no ${zookeeper.mode === 'standalone' ? 'service' : 'ensemble'}, because a folder or a port is used twice.\n`;
   return zooCfgText(file, { ...loaded, config, zookeeper, files, warnings, survival });
 }
+
+export const checkedFilesText = (files: number, wrong: number): string =>
+  wrong === 0
+    ? `${KEPT} No error in ${counted(files, 'file')}.\n`
+    : `${BROKEN} Errors in ${grouped(wrong)} of ${counted(files, 'file')}.\n`;
 
 /** The keys are plural nouns, and fields of the JSON. */
 export const planContents = ({

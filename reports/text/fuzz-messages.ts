@@ -11,9 +11,11 @@ import { explanationLines } from './fuzz-text.ts';
 import {
   buildText,
   campaignCommand,
+  campaignRunIn,
   type CampaignWords,
   fuzzCommand,
   replayCommand,
+  replayRunCommand,
   reproduceCommand,
   viewFileCommand,
 } from './reproduce.ts';
@@ -73,9 +75,9 @@ export function runSeedNote(
   seed: string,
   { profile = 'default', strategy = DEFAULT_STRATEGY, release }: Partial<Omit<CampaignWords, 'seed'>> = {},
 ): string | undefined {
-  const [, campaignSeed, index] = /^(.+)\/(0|[1-9]\d{0,14})$/s.exec(seed) ?? [];
-  if (campaignSeed === undefined) return undefined;
-  const command = fuzzCommand({ seed: campaignSeed, index: Number(index), profile, strategy, release });
+  const run = campaignRunIn(seed);
+  if (run === undefined) return undefined;
+  const command = replayRunCommand({ ...run, profile, strategy, release });
   return `note: ${printable(seed)} looks like the seed of a run in a campaign, but here it draws other plans. To repeat that run, with the options of its campaign: ${command}\n`;
 }
 

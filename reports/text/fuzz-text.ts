@@ -8,13 +8,21 @@ import type {
   ReportedFailure,
 } from '../../scenarios/fuzz/campaign/report.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { bySeverity } from '../../sim/trace/harm.ts';
+import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
 import { harmWords, meaningTexts } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { usable } from './layout.ts';
-import { fuzzCommand, replayCommand, reproduceCommand, viewCommand, viewFileCommand } from './reproduce.ts';
+import {
+  fuzzCommand,
+  replayCommand,
+  replayRunCommand,
+  reproduceCommand,
+  viewCommand,
+  viewFileCommand,
+} from './reproduce.ts';
+import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
@@ -22,6 +30,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const style = usable(given);
   const { columns: width, palette, verbose = false } = style;
   const findings = campaignFindings(report, width - INDENT.length);
+  const brief = verbose ? [] : findings.filter(({ row }) => row !== undefined).slice(1);
   const withoutFindings =
     report.runs === 0 ? ([UNKNOWN, palette.warning] as const) : ([KEPT, palette.good] as const);
   const [mark, colour] = findings.length === 0 ? withoutFindings : [BROKEN, palette.bad];
@@ -29,7 +38,8 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
     verbose ? coverageLines(report, style) : [],
-    ...findings.map((finding) => findingText(finding, style)),
+    ...findings.filter((finding) => !brief.includes(finding)).map((finding) => findingText(finding, style)),
+    briefLines(brief, style),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     notJudgedLines(report, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
@@ -69,6 +79,15 @@ function findingText(
     ...details.map((line) => INDENT + line),
     ...(view === undefined ? [] : [palette.strong(view)]),
     palette.strong(reproduce),
+  ];
+}
+
+/** The failures behind the worst one, which are often its consequences. */
+function briefLines(findings: readonly FuzzFinding[], { palette }: TextStyle): string[] {
+  if (findings.length === 0) return [];
+  return [
+    palette.strong(`${counted(findings.length, 'more failure')} (--verbose shows the evidence)`),
+    ...tableLines(findings.map(({ subject, row = [] }) => [`${BROKEN} ${subject}`, ...row])),
   ];
 }
 
@@ -113,10 +132,10 @@ const withoutFileLines = (
   report: CampaignReport,
   { file, index }: ReportedFailure | ReportedError,
 ): readonly string[] =>
-  file === undefined ? [] : [`Without the file: ${fuzzCommand({ ...report, index })}`];
+  file === undefined ? [] : [`Without the file: ${replayRunCommand({ ...report, index })}`];
 
 /** A reason why a campaign did not pass. */
-interface FuzzFinding {
+interface FuzzFinding extends Partial<Pick<Meaning, 'harm'>> {
   /** An error is a run without a verdict. */
   readonly kind: 'failure' | 'error';
   /** The promise, the run or the file. */
@@ -128,13 +147,15 @@ interface FuzzFinding {
   /** The command that opens the run in the browser. Missing if the run has no file. */
   readonly view?: string;
   readonly reproduce: string;
+  /** A failure in few words, as the cells of a table. The last one is a command that repeats it. */
+  readonly row?: readonly string[];
 }
 
-/** The failures, the errors and the regressions that are not fixed. Causes are wrapped at `width` columns. */
+/** The failures and the regressions that are not fixed, the worst first, and the errors. Causes wrap at `width`. */
 export function campaignFindings(report: CampaignReport, width?: number): readonly FuzzFinding[] {
   const { failures, troubles: errors, remembered: regressions, runs, release } = report;
-  return [
-    ...failures.map((failure): FuzzFinding => ({
+  const findings = [
+    ...failures.toSorted(bySeverity).map((failure): FuzzFinding => ({
       kind: 'failure',
       subject: failure.promise,
       summary: `broken in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
@@ -145,7 +166,12 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
       ],
       reproduce: failureCommand(report, failure),
       ...(failure.file !== undefined && { view: viewFileCommand(failure.file) }),
+      ...briefly(report, failure),
     })),
+    ...regressions.flatMap((regression) => regressionFinding(report, regression, width) ?? []),
+  ];
+  return [
+    ...findings.toSorted(bySeverity),
     ...errors.map((error): FuzzFinding => ({
       kind: 'error',
       subject: `run ${error.seed}`,
@@ -154,8 +180,15 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
       cause: withoutFileLines(report, error),
       reproduce: errorCommand(report, error),
     })),
-    ...regressions.flatMap((regression) => regressionFinding(report, regression, width) ?? []),
   ];
+}
+
+/** The command of a row repeats the whole run, so the row names the worst harm of that run, whichever promise had it. */
+function briefly(report: CampaignReport, failure: ReportedFailure): Pick<FuzzFinding, 'harm' | 'row'> {
+  const { index, runs } = failure;
+  const { harm = 'unknown' } = worstOf(report.failures.filter((other) => other.index === index)) ?? {};
+  const row = [notesText({ ...failure, harm }), counted(runs, 'run'), replayRunCommand({ ...report, index })];
+  return { harm, row };
 }
 
 function regressionFinding(
@@ -185,6 +218,8 @@ function regressionFinding(
     cause,
     reproduce,
     view,
+    harm: regression.harm ?? 'unknown',
+    row: [notesText(regression), 'not fixed', reproduce],
   };
 }
 
@@ -216,20 +251,24 @@ export function campaignVerdictText(report: CampaignReport): string {
 }
 
 /** `quorum-commits (data lost; ZOOKEEPER-3911)` */
-function nameText({ promise, harm, brokenBy }: DefectExplanation & { readonly promise: string }): string {
+function nameText(failure: DefectExplanation & { readonly promise: string }): string {
+  const notes = notesText(failure);
+  return notes === '' ? failure.promise : `${failure.promise} (${notes})`;
+}
+
+function notesText({ harm, brokenBy }: DefectExplanation): string {
   const defects = brokenBy?.defects ?? [];
-  const notes = [
+  return [
     ...(harm === undefined ? [] : [harmWords(harm)]),
     ...(defects.length === 0 ? [] : [listed(defects)]),
-  ];
-  return notes.length === 0 ? promise : `${promise} (${notes.join('; ')})`;
+  ].join('; ');
 }
 
 /** `200 runs from the seed 1, shard 1/4` */
-export function amountText({ runs, seed, shard, asked, interrupted }: CampaignReport): string {
+export function amountText({ runs, seed, shard, asked, interrupted, bailed }: CampaignReport): string {
   const part = shard === undefined ? '' : `, shard ${shard.part}/${shard.of}`;
   const planned = 'runs' in asked ? ` of ${grouped(asked.runs)}` : '';
-  const stopped = interrupted ? `${planned}, then stopped` : '';
+  const stopped = interrupted || bailed ? `${planned}, then stopped${bailed ? ' by --bail,' : ''}` : '';
   return `${counted(runs, 'run')}${stopped} from the seed ${seed}${part}`;
 }
 

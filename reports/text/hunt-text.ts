@@ -22,7 +22,7 @@ import type { TraceRecord } from '../../sim/trace/trace.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, joinLines } from './display-width.ts';
 import { indented } from './evidence-text.ts';
-import { repeatCommand, viewFileCommand } from './reproduce.ts';
+import { faultsCommand, type HuntWords, repeatCommand, viewFileCommand } from './reproduce.ts';
 import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
 
 /** What `zabsim hunt --json` prints. reports/manual/hunt.md describes the fields. */
@@ -48,13 +48,15 @@ export interface ReportedFailure extends Partial<HuntFiles> {
   readonly tried: number;
   readonly failed: number;
   readonly reproduce?: string;
+  /** The same as `reproduce`, but it needs none of the files of this hunt. */
+  readonly withoutFile: string;
 }
 
 /** `ms` is the real time of the whole command, and `files` is where the finding was saved. */
-export function huntReport(
-  { verdict, rounds, finding }: HuntResult,
-  { seed, ms, files }: { readonly seed: string; readonly ms: number; readonly files: HuntFiles | undefined },
-): HuntReport {
+type HuntContext = HuntWords & { readonly ms: number; readonly files: HuntFiles | undefined };
+
+export function huntReport({ verdict, rounds, finding }: HuntResult, context: HuntContext): HuntReport {
+  const { seed, ms } = context;
   return {
     verdict,
     seed,
@@ -63,11 +65,11 @@ export function huntReport(
     seconds: Math.round(ms) / 1000,
     faultsStruck: sum(rounds.map(({ injected }) => injected)),
     checked: [...new Set(rounds.flatMap(({ checked }) => checked))],
-    ...(finding && { failure: reportedFailure(finding, files) }),
+    ...(finding && { failure: reportedFailure(finding, context) }),
   };
 }
 
-function reportedFailure(finding: HuntFinding, files: HuntFiles | undefined): ReportedFailure {
+function reportedFailure(finding: HuntFinding, { files, ...words }: HuntContext): ReportedFailure {
   const { round, failure, lastEvents, isShrunk, tried, failed } = finding;
   const { plan, replay, command } = round;
   const nameOfParty = partyNames(replay);
@@ -75,16 +77,18 @@ function reportedFailure(finding: HuntFinding, files: HuntFiles | undefined): Re
     plan.ensemble.servers,
     plan.clients.map(({ name }) => name),
   );
+  const faults = plan.timeline.map((entry) => timelineEntryText(entry, plan.durationMs, nameOf));
   return {
     promise: failure.promise,
     evidence: evidenceLines(failure),
     events: lastEvents.map((record) => eventLine(record, nameOfParty)),
     output: outputLines(round.output),
-    faults: plan.timeline.map((entry) => timelineEntryText(entry, plan.durationMs, nameOf)),
+    faults,
     shrunk: isShrunk,
     tried,
     failed,
     ...(files && { ...files, reproduce: repeatCommand(files.file, command) }),
+    withoutFile: faultsCommand(words, { ...round, faults }),
   };
 }
 
@@ -148,7 +152,8 @@ function passedLines(
 }
 
 function failureLines(failure: ReportedFailure, { palette, columns }: TextStyle): readonly string[] {
-  const { promise, faults, evidence, events, output, failed, tried, log, tape, reproduce } = failure;
+  const { promise, faults, evidence, events, output, failed, tried, log, tape, reproduce, withoutFile } =
+    failure;
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0
       ? []
@@ -163,6 +168,7 @@ function failureLines(failure: ReportedFailure, { palette, columns }: TextStyle)
     ...section('the last faults, sessions, writes and assertions:', events),
     ...section(`the end of the program's output${log === undefined ? '' : ` (${log})`}:`, output),
     '',
+    `Without the file: ${withoutFile}`,
     ...(reproduce === undefined ? [] : [`${reproduce}  # the same faults again`]),
     ...(tape === undefined ? [] : [`${viewFileCommand(tape)}  # exactly this round, without the program`]),
   ];

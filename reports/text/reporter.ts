@@ -1,3 +1,4 @@
+import { counted, grouped } from '../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import type { TextStyle } from './colours.ts';
@@ -6,7 +7,7 @@ import { usable } from './layout.ts';
 import { reproduceCommand } from './reproduce.ts';
 import { SeedsSummary } from './seeds-summary.ts';
 import { interruptedText, runText } from './terminal.ts';
-import { BROKEN } from './verdict-text.ts';
+import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
 
 /** Writes runs in one format as they end. */
 export interface Reporter {
@@ -45,6 +46,59 @@ export function textReporter(write: Write, style: TextStyle): Reporter {
     },
     endScenario() {
       if (seeds !== undefined) writePart(seeds.text());
+    },
+  };
+}
+
+/**
+ * Writes the report of each of `count` scenarios, and one summary at the end. With `isBrief`, a scenario that passes
+ * gets one line instead of its report.
+ */
+export function scenariosReporter(write: Write, style: TextStyle, count: number, isBrief: boolean): Reporter {
+  const { palette } = style;
+  const failures: string[] = [];
+  let [passed, left, report, isAfterLine] = [0, 0, '', false];
+  let summary: SeedsSummary;
+  let details: Reporter;
+  return {
+    beginScenario(scenario, seeds, runs) {
+      summary = new SeedsSummary(scenario, seeds, runs);
+      details = textReporter((text) => (report += text), style);
+      details.beginScenario?.(scenario, seeds, runs);
+      [report, left] = ['', runs];
+    },
+    onRun(record) {
+      summary.add(record);
+      details.onRun(record);
+      left--;
+    },
+    onInterrupted: (run) => details.onInterrupted?.(run),
+    endScenario() {
+      details.endScenario?.();
+      const hasPassed = summary.failedRuns === 0 && left === 0;
+      if (hasPassed) passed++;
+      if (summary.failedRuns > 0) failures.push(palette.strong(summary.command));
+      const isLine = isBrief && hasPassed;
+      write(
+        isLine
+          ? joinLines(summary.headline({ ...style, columns: Infinity }))
+          : `${isAfterLine ? '\n' : ''}${report}\n`,
+      );
+      isAfterLine = isLine;
+    },
+    end() {
+      const open = count - passed - failures.length;
+      const counts = Object.entries({ failed: failures.length, passed, 'not run to the end': open })
+        .filter(([, number]) => number > 0)
+        .map(([what, number]) => `${grouped(number)} ${what}`);
+      const [mark, colour] =
+        failures.length > 0
+          ? [BROKEN, palette.bad]
+          : open > 0
+            ? [UNKNOWN, palette.warning]
+            : [KEPT, palette.good];
+      const verdict = palette.strong(colour(`${mark} ${counted(count, 'scenario')}: ${counts.join(', ')}.`));
+      write(joinLines([...(isAfterLine ? [''] : []), verdict, ...failures]));
     },
   };
 }

@@ -60,6 +60,34 @@ export const doctorCommand = (file: string): string => zabsimCommand(['doctor', 
 export const repeatCommand = (file: string, program: readonly string[]): string =>
   zabsimCommand(['hunt', ...option('--repeat', file), '--', ...program]);
 
+/** The options that determine the ensemble of a hunt. With `repeat`, that file has it. */
+export interface HuntWords extends Omit<NamedRun, 'scenario'> {
+  readonly seed: string;
+  readonly servers?: number | undefined;
+  readonly repeat?: string | undefined;
+}
+
+/** The shell command that runs a program with the faults of a round. It needs only the files that the hunt needed. */
+export const faultsCommand = (
+  { seed, servers, config, release, repeat }: HuntWords,
+  round: {
+    readonly faults: readonly string[];
+    readonly timeoutMs: number;
+    readonly command: readonly string[];
+  },
+): string =>
+  zabsimCommand([
+    'hunt',
+    ...(repeat === undefined ? ['--faults', `[${round.faults.join(', ')}]`] : option('--repeat', repeat)),
+    ...option('--seed', seed),
+    ...option('--round-timeout', `${Math.ceil(round.timeoutMs)}ms`),
+    ...option('--servers', servers?.toString()),
+    ...option('--config', config),
+    ...option('--release', release),
+    '--',
+    ...round.command,
+  ]);
+
 /** The options that determine a campaign. */
 export interface CampaignWords {
   readonly seed: string;
@@ -71,9 +99,20 @@ export interface CampaignWords {
 }
 
 /** The shell command that repeats one run of a campaign. */
-export const fuzzCommand = (
-  run: Omit<CampaignWords, 'length' | 'shard'> & { readonly index: number },
-): string => zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
+export const fuzzCommand = (run: Draws & { readonly index: number }): string =>
+  zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
+
+/** The same with `replay`, which also shows the run. A seed that would look like an option cannot be given to it. */
+export function replayRunCommand(run: Draws & { readonly index: number }): string {
+  if (!/^\w/.test(run.seed)) return fuzzCommand(run);
+  return zabsimCommand(['replay', `${run.seed}/${run.index}`, ...drawWords(run)]);
+}
+
+/** The run that a word such as `75/3` names: run 3 of the campaign with the seed 75. Undefined for other words. */
+export function campaignRunIn(word: string): { seed: string; index: number } | undefined {
+  const [, seed, index] = /^(.+)\/(0|[1-9]\d{0,14})$/s.exec(word) ?? [];
+  return seed === undefined ? undefined : { seed, index: Number(index) };
+}
 
 /** The shell command that starts a campaign again. */
 export function campaignCommand(campaign: CampaignWords, journal: string): string {
@@ -83,13 +122,16 @@ export function campaignCommand(campaign: CampaignWords, journal: string): strin
   return zabsimCommand([...fuzzWords(campaign, [...which, ...part]), ...option('--journal', journal)]);
 }
 
-const fuzzWords = (
-  { seed, profile, strategy, release }: Omit<CampaignWords, 'length' | 'shard'>,
-  which: readonly string[],
-): readonly string[] => [
+type Draws = Omit<CampaignWords, 'length' | 'shard'>;
+
+const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] => [
   'fuzz',
-  ...option('--seed', seed),
+  ...option('--seed', draws.seed),
   ...which,
+  ...drawWords(draws),
+];
+
+const drawWords = ({ profile, strategy, release }: Draws): readonly string[] => [
   ...option('--strategy', strategy === DEFAULT_STRATEGY ? undefined : strategy),
   ...option('--profile', profile === 'default' ? undefined : profile),
   ...option('--release', release),

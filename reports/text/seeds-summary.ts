@@ -218,6 +218,7 @@ export class SeedsSummary {
   }
 
   #amount(): string {
+    if (this.#planned === 1 && this.#runs === 1) return `seed ${printable(this.#seeds)}`;
     if (this.#runs === this.#planned) return `${counted(this.#runs, 'seed')} (${this.#seeds})`;
     return `${grouped(this.#runs)} of ${counted(this.#planned, 'seed')} (${this.#seeds}), then stopped`;
   }
@@ -225,7 +226,7 @@ export class SeedsSummary {
   #passedText(): string {
     if (this.#runs === 0) return 'nothing is proven';
     if (this.#harms.size > 0) return 'ZooKeeper does not promise to survive these faults, so the runs pass';
-    return `every promise was kept ${this.#expectations === 0 ? '' : 'and every expectation met '}in each run`;
+    return `every promise was kept${this.#expectations === 0 ? '' : ' and every expectation met'}${this.#planned === 1 ? '' : ' in each run'}`;
   }
 
   /** `4 failed (data lost in 1 run and service down in 3 runs), the other 8 passed` */

@@ -142,7 +142,7 @@ function unreadable(nameOrPath: string, file: FileText & { ok: false }, files: F
   if (file.expected !== undefined) return toProblem(location, reason, file.expected);
   if (ZOO_CFG_NAME.test(nameOrPath))
     return toProblem(location, `can't read the zoo.cfg: ${reason}`, 'the path of a zoo.cfg');
-  const isPath = /[/\\.]/.test(nameOrPath);
+  const isPath = /[/\\.]/.test(nameOrPath) || files.list(nameOrPath).length > 0;
   const message = isPath
     ? `can't read the scenario: ${reason}`
     : `no scenario \`${nameOrPath}\` in the library`;
@@ -150,7 +150,15 @@ function unreadable(nameOrPath: string, file: FileText & { ok: false }, files: F
   const known = isPath
     ? files.list(besideFile(nameOrPath, '.')).map((name) => besideFile(nameOrPath, name))
     : [...libraryNames(files), ...defectNames(files)];
-  return toProblem(location, message, expected, nearestWord(nameOrPath, known));
+  return toProblem(
+    location,
+    message,
+    expected,
+    nearestWord(
+      nameOrPath,
+      known.filter((name) => name !== nameOrPath),
+    ),
+  );
 }
 
 /** Opens files whose paths are relative to the file `from`. */

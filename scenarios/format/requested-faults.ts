@@ -22,7 +22,12 @@ const requests = z.strictObject({ timeline: z.array(timelineEntry) });
  */
 export function compileRequestedFaults(file: string, plan: RunPlan, faults: readonly string[]): Compiled {
   const entries = faults.map((fault) => `  - { at: 0s, ${fault} }\n`);
-  const source = YamlSource.parse(file, `timeline:${entries.length === 0 ? ' []' : `\n${entries.join('')}`}`);
+  return compileTimeline(file, plan, entries.length === 0 ? '[]' : `\n${entries.join('')}`);
+}
+
+/** Compiles the value of a scenario's `timeline` for the servers and clients of a plan. */
+export function compileTimeline(file: string, plan: RunPlan, timeline: string): Compiled {
+  const source = YamlSource.parse(file, `timeline: ${timeline}`);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);
   if (Array.isArray(written)) return { ok: false, problems: written };

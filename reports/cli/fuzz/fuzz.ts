@@ -29,6 +29,7 @@ interface FuzzFlags extends PublishOptions {
   readonly time?: number;
   readonly seed?: string;
   readonly only?: number;
+  readonly bail?: boolean;
   readonly jobs?: number;
   readonly shard?: Shard | AutoShard;
   readonly profile?: string;
@@ -92,6 +93,7 @@ function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags): CampaignOptio
     failures,
     resume,
     journal,
+    bail: flags.bail,
     shard: shardOption(deps, flags),
     length: time !== undefined ? { timeMs: time } : runs !== undefined ? { runs } : undefined,
     shrinkMs: flags.shrinkTime,

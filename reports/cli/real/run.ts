@@ -16,7 +16,7 @@ import { DEFAULT_REAL_SEED, realCommand } from '../../text/reproduce.ts';
 import { despiteErrors, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { loadSources } from '../load.ts';
+import { loadSources, scenariosIn } from '../load.ts';
 import { openOutputs, type TextReporter } from '../outputs.ts';
 import { LOGGED_PROGRESS_MS, showProgress } from '../progress.ts';
 import { openReports, type RunContext, runOnce, type RunOptions } from '../run.ts';
@@ -32,7 +32,7 @@ export async function runOnRealServers(
   options: RealRunOptions,
 ): Promise<ExitStatus> {
   if (names.length === 0) throw new UsageError('no scenario is given; try `zabsim run first --real`');
-  return runAll(deps, names, options);
+  return runAll(deps, scenariosIn(deps, names), options);
 }
 
 /** A round has no fingerprint to compare, so the report says whether the recorded promise is broken. */

@@ -107,7 +107,7 @@ export class CampaignRunner {
   /** Saves the failures that have no file yet as they were drawn. The results of jobs that end later are ignored. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    for (const group of this.#totals.failures)
+    for (const group of this.#failures)
       if (!this.#savedFailures.has(groupKey(group))) await this.#saveFailure(group, {});
   }
 
@@ -128,7 +128,7 @@ export class CampaignRunner {
   report(interrupted: boolean): CampaignReport {
     const { settings, options } = this.#context;
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
-    const { runs, events, virtualMs, coverage, notJudged, failures, errors } = this.#totals;
+    const { runs, events, virtualMs, coverage, notJudged, errors } = this.#totals;
     const seconds = this.#elapsedMs / 1000;
     return {
       version,
@@ -142,6 +142,7 @@ export class CampaignRunner {
       ...(shard !== undefined && { shard }),
       ...(shardsTakeTurns && { shardsTakeTurns }),
       interrupted,
+      ...(this.#bails && { bailed: true }),
       runs,
       seconds: toTenths(seconds),
       runsPerSecond: runsPerSecond(runs, seconds),
@@ -149,13 +150,26 @@ export class CampaignRunner {
       virtualMs,
       coverage,
       ...(notJudged && { notJudged }),
-      failures: failures.map((group) => ({ ...group, ...this.#savedFailures.get(groupKey(group)) })),
+      failures: this.#failures.map((group) => ({ ...group, ...this.#savedFailures.get(groupKey(group)) })),
       troubles: errors.map((error) => {
         const file = this.#errorFiles.get(error.index);
         return file === undefined ? error : { ...error, file };
       }),
       remembered: this.#regressions,
     };
+  }
+
+  /** Whether `--bail` ends the campaign. Runs before the failed one still end, so it is the same with any workers. */
+  get #bails(): boolean {
+    if (this.#context.options.bail !== true) return false;
+    const { failures, errors } = this.#totals;
+    const isNotFixed = ({ state }: Regression): boolean => state === 'failing' || state === 'troubled';
+    return failures.length + errors.length > 0 || this.#regressions.some(isNotFixed);
+  }
+
+  get #failures(): readonly FailureGroup[] {
+    const { failures } = this.#totals;
+    return this.#bails ? failures.filter(({ index }) => index === failures[0]?.index) : failures;
   }
 
   /** Includes the time before the campaign was resumed. */
@@ -198,7 +212,7 @@ export class CampaignRunner {
    * the first of the group, and the file would depend on the speed of the workers. Undefined if no failure is ready.
    */
   #shrinkNext(worker: FuzzWorker): Promise<void> | undefined {
-    const group = this.#totals.failures.find((one) => !this.#handledGroups.has(groupKey(one)));
+    const group = this.#failures.find((one) => !this.#handledGroups.has(groupKey(one)));
     if (group === undefined || !this.#batches.haveAllEndedBefore(group.index)) return undefined;
     this.#handledGroups.add(groupKey(group));
     return this.#shrink(worker, group);
@@ -263,7 +277,8 @@ export class CampaignRunner {
   #plannedRuns(): PlannedRuns {
     const { settings, options } = this.#context;
     const { length } = settings;
-    const timeLeftMs = (): number => ('timeMs' in length ? length.timeMs - this.#elapsedMs : Infinity);
+    const timeLeftMs = (): number =>
+      this.#bails ? 0 : 'timeMs' in length ? length.timeMs - this.#elapsedMs : Infinity;
     if (options.only !== undefined) return { indexes: [options.only].values(), count: 1, timeLeftMs };
     return 'runs' in length
       ? { indexes: indexesOf(settings, length.runs), count: runsOfShard(settings, length.runs), timeLeftMs }

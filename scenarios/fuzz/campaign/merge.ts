@@ -155,6 +155,7 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
     asked,
     ...(only !== undefined && { only }),
     interrupted: reports.some(({ interrupted }) => interrupted),
+    ...(reports.some(({ bailed }) => bailed) && { bailed: true }),
     runs,
     seconds,
     runsPerSecond: runsPerSecond(runs, seconds),

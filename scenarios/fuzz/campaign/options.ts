@@ -10,6 +10,8 @@ import type { FuzzWorker, WorkerLimits } from './worker-jobs.ts';
 export interface CampaignOptions extends GivenSettings {
   /** Makes only the run with this number. Such a campaign has no journal and runs no regressions. */
   readonly only?: number | undefined;
+  /** No batch starts after a run has failed, and only the failures of the first such run are shrunk and reported. */
+  readonly bail?: boolean | undefined;
   /** The folder of the failure files. Runs without a verdict are saved beside it, in `troubles`. */
   readonly failures: string;
   /** The path of the journal, by default that of `journalPath`. A new campaign replaces the file. */

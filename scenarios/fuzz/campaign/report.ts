@@ -27,6 +27,8 @@ export interface CampaignReport {
   /** Present in the report of a shard, unless an earlier build started the shard. */
   readonly shardsTakeTurns?: true;
   readonly interrupted: boolean;
+  /** Present if `--bail` has ended the campaign at a failure. */
+  readonly bailed?: true;
   readonly runs: number;
   readonly seconds: number;
   readonly runsPerSecond: number;

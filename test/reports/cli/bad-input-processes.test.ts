@@ -68,7 +68,7 @@ describe('a file of the user', () => {
   it.each([
     ['run mine.yaml --seed 1 --report text=mine.yaml', 'mine.yaml is not replaced'],
     ['run mine.yaml --seed 1 --report text=conf', 'cannot write conf: it is a folder'],
-    ['check ./conf', 'it is a folder'],
+    ['check ./conf', 'has no scenario'],
   ])('is not touched by `%s`', (command, says) => {
     const { status, stdout, stderr } = run(command);
     expect(stderr).toContain(says);

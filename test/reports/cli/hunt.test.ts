@@ -57,6 +57,15 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
     expect(status).toBe(expected);
   });
 
+  it('prints a command that repeats the fault without a file', async () => {
+    const words = failure.withoutFile.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', '')) ?? [];
+    expect(words.slice(0, 4)).toEqual(['npx', 'zabsim', 'hunt', '--faults']);
+    const { status, stdout } = await zabsim(...HUNT, ...words.slice(3));
+    expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
+    expect(stdout).toContain(`Without the file: ${failure.withoutFile}\n`);
+    expect(status).toBe(1);
+  });
+
   it('stores no command, and asks for one', async () => {
     expect(readFileSync(failure.file, 'utf8')).not.toContain('hunted-program');
     expect((await zabsim('replay', failure.file)).stderr).toContain('-- COMMAND');

@@ -4,7 +4,8 @@ import { jobSummary } from '../../../reports/formats/github.ts';
 import { junitXml } from '../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
+import type { Harm } from '../../../sim/trace/harm.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 
 const text = (report: Partial<CampaignReport>, verbose = false): string =>
@@ -54,10 +55,41 @@ describe('the text of a campaign', () => {
     const report = { release: '3.6.3', failures: [FAILURE], troubles };
     for (const printed of [text(report), junit(report), jobSummary(fuzzJob(reportOf(report)))])
       for (const index of [3, 1])
-        expect(printed).toContain(
-          `Without the file: npx zabsim fuzz --seed 7 --only ${index} --release 3.6.3\n`,
-        );
+        expect(printed).toContain(`Without the file: npx zabsim replay 7/${index} --release 3.6.3\n`);
     expect(text({ failures: [UNSAVED] }).match(/--only 3/g)).toHaveLength(1);
+  });
+
+  describe('with several failures', () => {
+    const failure = (promise: string, index: number, harm: Harm): ReportedFailure => ({
+      ...FAILURE,
+      promise,
+      index,
+      seed: `7/${index}`,
+      harm,
+      meaning: `About ${promise}.`,
+    });
+    const failures = [
+      failure('quorum-commits', 1, 'none'),
+      failure('legal-packets', 2, 'none'),
+      failure('liveness', 2, 'serviceDown'),
+      failure('nothing-committed-lost', 5, 'dataLost'),
+    ];
+
+    it('shows the worst one first, and gives each other one a line with the worst harm of its run', () => {
+      const printed = text({ failures });
+      expect(printed).toMatch(/^✘ nothing-committed-lost: broken/);
+      expect(printed.split('\n\n')[1]?.split('\n')).toEqual([
+        '3 more failures (--verbose shows the evidence)',
+        '✘ liveness        service down        2 runs  npx zabsim replay 7/2',
+        '✘ legal-packets   service down        2 runs  npx zabsim replay 7/2',
+        '✘ quorum-commits  no harm to clients  2 runs  npx zabsim replay 7/1',
+      ]);
+    });
+
+    it('has the evidence of all if it is verbose, like the JUnit report', () => {
+      for (const printed of [text({ failures }, true), junit({ failures })])
+        for (const { promise } of failures) expect(printed).toContain(`About ${promise}.`);
+    });
   });
 
   it('names the responsible defect of a release', () => {
@@ -90,7 +122,7 @@ describe('the text of a campaign', () => {
     );
     expect(printed).toContain('run 7/2: used too much memory');
     expect(printed).toContain(
-      'run 7/4: failed an assertion of Zabsim: no such zxid\n    Without the file: npx zabsim fuzz --seed 7 --only 4\nnpx zabsim run threw.yaml --seed 7/4',
+      'run 7/4: failed an assertion of Zabsim: no such zxid\n    Without the file: npx zabsim replay 7/4\nnpx zabsim run threw.yaml --seed 7/4',
     );
     expect(printed).toMatch(/\n✘ 1 failure, 3 runs without a verdict: nothing-committed-lost\.\n$/);
   });
@@ -137,7 +169,7 @@ describe('the JUnit report of a campaign', () => {
     expect(xml).toContain('name="nothing-committed-lost"');
     expect(xml).toContain('<failure message="server 1 lost 0x100000007 at 12.5 ms">');
     expect(xml).toContain(
-      '<error message="did not end: stopped after 60 s">Without the file: npx zabsim fuzz --seed 7 --only 1\nnpx zabsim run hung.yaml --seed 7/1<',
+      '<error message="did not end: stopped after 60 s">Without the file: npx zabsim replay 7/1\nnpx zabsim run hung.yaml --seed 7/1<',
     );
   });
 

@@ -141,7 +141,7 @@ describe('zabsim fuzz', () => {
 
   it('accepts the seed of a run as that of a campaign, but says how to repeat the run', async () => {
     const run = await fuzz('--seed 17/25 --release 3.6.3 --json', { interrupt: AbortSignal.abort() });
-    expect(run.stderr).toMatch(/^note: 17\/25 .*: npx zabsim fuzz --seed 17 --only 25 --release 3\.6\.3\n$/);
+    expect(run.stderr).toMatch(/^note: 17\/25 .*: npx zabsim replay 17\/25 --release 3\.6\.3\n$/);
     expect(reportIn(run).seed).toBe('17/25');
   });
 
@@ -224,5 +224,41 @@ describe('zabsim fuzz --resume', () => {
       'npx zabsim fuzz --seed 7 --runs 200 --strategy guided --profile disk --release 3.4.13 --journal .zabsim/campaign-again.jsonl',
     );
     expect([run.status, Object.fromEntries(run.files)]).toEqual([2, disk]);
+  });
+});
+
+describe('a campaign with several runs that fail', () => {
+  const draws = `--profile quick --release ${DEFECT}`;
+
+  it.each([1, 3])('ends with --bail at the first of them, with %i jobs', async (jobs) => {
+    const [first] = brokenRuns();
+    const run = await fuzz(`--seed 4 --runs 10000 ${draws} --shrink-time 1ms --bail --json --jobs ${jobs}`);
+    const report = reportIn(run);
+    expect(report).toMatchObject({ bailed: true, interrupted: false });
+    expect(new Set(report.failures.map(({ index }) => index))).toEqual(new Set([first]));
+    expect(report.runs).toBeLessThan(10_000);
+    expect(run.status).toBe(1);
+  });
+
+  it('has runs that `replay` repeats in an empty folder, from the seed in the log', async () => {
+    const [first] = brokenRuns();
+    const run = await commandInFolder(`replay 4/${first} ${draws}`.split(' '));
+    expect(run.stdout).toMatch(/^reproduced bit for bit: legal-packets is broken/m);
+    expect(run.status).toBe(1);
+  });
+
+  it('has runs that pass, of which `replay` says which options it assumed', async () => {
+    const run = await commandInFolder(`replay 4/0 ${draws}`.split(' '));
+    expect(run.stderr).toContain('only with the same --release, --profile and --strategy');
+    expect(run.status).toBe(0);
+  });
+
+  it.each([
+    ['replay 4/0 --seed 1', 'has its own seed'],
+    ['replay first --seed 1 --profile quick', 'only be used with a run of a campaign'],
+    ['replay .zabsim/failures/1-x.yaml', 'after "Without the file"'],
+  ])('is not repeated by %s', async (command, message) => {
+    const run = await commandInFolder(command.split(' '));
+    expect([run.status, run.stderr]).toEqual([2, expect.stringContaining(message)]);
   });
 });

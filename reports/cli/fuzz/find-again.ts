@@ -1,0 +1,50 @@
+import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
+import { worstOf } from '../../../sim/trace/harm.ts';
+import { noticeLine, savedRunHeader } from '../../text/fuzz-messages.ts';
+import { filesOf } from '../created-files.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import type { ExitStatus } from '../exit-status.ts';
+import { DEFAULT_FAILURES, DEFAULT_LIMITS, durationMs } from '../option-values.ts';
+import { withProgress } from '../progress.ts';
+import { openReports, publish } from './publish.ts';
+
+export interface DrawOptions {
+  readonly profile?: string | undefined;
+  readonly strategy?: string | undefined;
+  readonly release?: string | undefined;
+  readonly json?: boolean;
+  readonly junit?: string;
+}
+
+const OTHER_DRAWS =
+  'note: the run is that of the log only with the same --release, --profile and --strategy, and the same build of Zabsim.\n';
+
+/**
+ * Draws one run of a campaign and shrinks it, as the campaign did. Returns the failure file with the worst harm. If
+ * there is none, it reports the run as `fuzz --only` does, and returns the exit status.
+ */
+export async function findAgain(
+  deps: CommandLineDeps,
+  { seed, index }: { readonly seed: string; readonly index: number },
+  { profile, strategy, release, json = false, junit }: DrawOptions,
+): Promise<string | ExitStatus> {
+  const { shrinkTime, runTimeout, runMemory } = DEFAULT_LIMITS;
+  const limits = { timeoutMs: durationMs(runTimeout), heapMb: runMemory };
+  const files = filesOf(deps);
+  const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
+  const { report } = await withProgress(deps, (progress) =>
+    runCampaign({ seed, only: index, profile, strategy, release, ...where }, deps.interruptSignal(), {
+      onProgress: () => progress.update(() => 'drawing the run again, and shrinking it'),
+      onNotice(notice) {
+        progress.clear();
+        deps.stderr.write(noticeLine(notice));
+      },
+      fileHeader: savedRunHeader,
+    }),
+  );
+  const file = worstOf(report.failures)?.file;
+  if (file !== undefined && !report.interrupted) return file;
+  if (report.failures.length + report.troubles.length === 0) deps.stderr.write(OTHER_DRAWS);
+  const reports = openReports(files, junit === undefined ? {} : { junit });
+  return publish(deps, report, { json }, reports, () => Promise.resolve(''));
+}

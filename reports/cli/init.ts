@@ -1,0 +1,91 @@
+/** `zabsim init`: the files with which a project starts. */
+import { lstatSync } from 'node:fs';
+import { join } from 'node:path';
+import { writing } from '../../scenarios/io/whole-file.ts';
+import { tableLines } from '../text/table.ts';
+import { filesOf } from './created-files.ts';
+import type { CommandLineDeps } from './deps.ts';
+import { ExitStatus } from './exit-status.ts';
+
+const SCENARIO = `# Run it with: npx zabsim run scenarios
+description: Three servers lose their leader while two clients write.
+ensemble: { servers: 3, tickTime: 500ms }
+clients:
+  ann: { session: 4s, does: [{ every: 200ms, from: 2s, create: '/ann-{n}' }] }
+  ben: { session: 4s, does: [{ every: 200ms, from: 2s, create: '/ben-{n}' }] }
+timeline:
+  - { at: 5s, crash: leader, restartAfter: 3s }
+duration: 15s
+expect:
+  - { outage: { atMost: 5s } }
+`;
+
+const TEST = `// Run it with: npx vitest run
+import { expect, it } from 'vitest';
+import { type ClientFunction, constants, simulate } from 'zabsim';
+import { faultsAround, fc } from 'zabsim/fast-check';
+import 'zabsim/vitest';
+
+// The code under test: replace it with your own. \`zk\` has the interface of npm's \`zookeeper\`.
+const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
+  zk.on('close', () => process.exit()); // The session has ended.
+  const lock = async (): Promise<boolean> => {
+    await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => null); // The answer may get lost,
+    return (await zk.exists('/lock', false)).createdInThisSession; // so look who has the lock.
+  };
+  while (!(await lock().catch(() => false))) await sleep('100ms');
+  // Delete the next line to see a failure: without a connection, the session may expire unnoticed.
+  zk.on('connecting', () => process.exit(1));
+  enter('critical section', { overlap: '3s' }); // Zabsim checks that there are never two for longer.
+  await sleep('10s');
+  leave('critical section');
+  zk.close(); // This deletes the lock.
+};
+
+it('lets one worker in at a time, whatever fails', { timeout: 120_000 }, async () => {
+  const clients = { ann: worker, ben: worker };
+  await fc.assert(
+    fc.asyncProperty(faultsAround('scenarios/leader-crash.yaml', clients), async ({ plan, seed }) => {
+      expect(await simulate(plan, { seed, clients })).toKeepEveryPromise();
+    }),
+    { numRuns: 100 },
+  );
+});
+`;
+
+const WORKFLOW = `# If a step fails, its log has the command that repeats the failure in any checkout of this commit.
+name: zabsim
+on: [push, pull_request]
+jobs:
+  zabsim:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 24, cache: npm }
+      - run: npm ci
+      - run: npx zabsim run scenarios --seeds 1..20
+      - run: npx vitest run
+`;
+
+const FILES = [
+  ['scenarios/leader-crash.yaml', SCENARIO, 'a scenario: npx zabsim run scenarios'],
+  ['test/lock.test.ts', TEST, 'a property over faults: npx vitest run'],
+  ['.github/workflows/zabsim.yml', WORKFLOW, 'runs both on GitHub'],
+] as const;
+
+export function initProject(deps: CommandLineDeps, folder: string): ExitStatus {
+  const files = filesOf(deps);
+  const rows = FILES.map(([name, text, purpose]) => {
+    const path = join(folder, name);
+    // A link counts as a file, also if it leads nowhere.
+    if (writing(path, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined)
+      return ['kept', path, 'it exists already, and was not changed'];
+    files.write(path, text);
+    return ['wrote', path, purpose];
+  });
+  const hasVitest = files.read(join(folder, 'package.json'))?.includes('"vitest"') === true;
+  const next = hasVitest ? [] : ['', 'The test needs Vitest: npm install --save-dev vitest'];
+  deps.stdout.write(`${[...tableLines(rows), ...next].join('\n')}\n`);
+  return ExitStatus.PASSED;
+}

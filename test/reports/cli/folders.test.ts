@@ -1,0 +1,116 @@
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
+
+const PASSES = 'ensemble: { servers: 1 }\nduration: 1s\n';
+const FAILS = `${PASSES}expect: [{ znode: /missing }]\n`;
+const DISK = {
+  'all/b.yml': FAILS,
+  'all/a.yaml': PASSES,
+  'all/deep/c.yaml': PASSES,
+  'all/compose.yaml': 'name: app\nservices: {}\n',
+  'all/notes.txt': FAILS,
+  'all/.zabsim/old.yaml': FAILS,
+  'all/node_modules/other.yaml': FAILS,
+};
+
+const zabsim = (command: string, disk: Readonly<Record<string, string>> = DISK) =>
+  commandInFolder(command.split(' '), { disk });
+
+describe('zabsim run with a folder', () => {
+  it('gives a pass one line and a failure its report, and ends with one summary', async () => {
+    const { status, stdout } = await zabsim('run all --seed 1');
+    expect(stdout).toMatch(/^✔ all\/a.yaml: seed 1: every promise was kept\.\n\nall\/b.yml\nResult +✘/);
+    expect(stdout.split('\n').slice(-5)).toEqual([
+      '✔ all/deep/c.yaml: seed 1: every promise was kept.',
+      '',
+      '✘ 3 scenarios: 1 failed, 2 passed.',
+      'npx zabsim run all/b.yml --seed 1',
+      '',
+    ]);
+    expect(status).toBe(1);
+  });
+
+  it('names the YAML files that are no scenarios', async () => {
+    expect((await zabsim('run all --seed 1')).stderr).toBe(
+      'note: no scenario, so left out: all/compose.yaml\n',
+    );
+  });
+
+  it.each([
+    ['--verbose', 3],
+    ['--path /a', 3],
+    ['--bail', 1],
+  ])('with %s prints %i whole reports', async (option, reports) => {
+    const { stdout } = await zabsim(`run all --seed 1 ${option}`);
+    expect(stdout.match(/^Result /gm)).toHaveLength(reports);
+  });
+
+  it('with --bail starts no run after the first that fails, and says what is left', async () => {
+    const { stdout } = await zabsim('run all --seeds 1..3 --bail');
+    expect(stdout).toContain('✘ all/b.yml: 1 of 3 seeds (1..3), then stopped');
+    expect(stdout).toContain('✘ 3 scenarios: 1 failed, 1 passed, 1 not run to the end.');
+  });
+
+  it('has no tick for scenarios that an interrupt has kept from running', async () => {
+    const { status, stdout } = await commandInFolder(['run', 'all/a.yaml', 'all/deep', '--seed', '1'], {
+      disk: DISK,
+      interruptWhen: (printed) => printed.stdout.includes('a.yaml'),
+    });
+    expect([status, stdout]).toEqual([130, expect.stringContaining('? 2 scenarios: 1 passed, 1 not run')]);
+  });
+
+  it('is not led in a circle by a link', async () => {
+    const folder = newFolder({ 'all/a.yaml': PASSES });
+    symlinkSync('.', join(folder, 'all/again'));
+    const { stdout } = await commandInFolder(['check', 'all'], { folder });
+    expect(stdout.trimEnd().split('\n')).toHaveLength(1);
+  });
+});
+
+describe('zabsim check with a folder', () => {
+  it('checks each scenario, and sums up', async () => {
+    const { status, stdout } = await zabsim('check all');
+    expect([status, stdout]).toEqual([
+      0,
+      expect.stringMatching(/^(all\/.*: valid.*\n){3}✔ No error in 3 files/),
+    ]);
+  });
+
+  it.each([
+    ['a misspelled key', 'ensembel: { servers: 1 }\nduration: 1s\n'],
+    ['broken YAML', 'name: [\n'],
+    ['nothing', ''],
+  ])('does not skip a file with %s', async (_, text) => {
+    const { status, stdout } = await zabsim('check all', { ...DISK, 'all/d.yaml': text });
+    expect([status, stdout]).toEqual([2, expect.stringContaining('✘ Errors in 1 of 4 files.')]);
+  });
+
+  it.each([
+    ['check all', 'the folder all has no scenario'],
+    ['view all', 'it is a folder'],
+  ])('%s says what is wrong with a folder', async (command, message) => {
+    const { status, stderr } = await zabsim(command, { 'all/notes.txt': '' });
+    expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+});
+
+/** test/clean-install.test.ts runs the test and the steps of the workflow in a new project. */
+describe('zabsim init', () => {
+  it('writes a scenario that passes, a test and a workflow', async () => {
+    const { folder, files } = await zabsim('init', {});
+    expect([...files.keys()]).toEqual([
+      '.github/workflows/zabsim.yml',
+      'scenarios/leader-crash.yaml',
+      'test/lock.test.ts',
+    ]);
+    expect((await commandInFolder(['run', 'scenarios', '--seed', '1'], { folder })).status).toBe(0);
+  });
+
+  it('changes no file that exists, and writes the others', async () => {
+    const { files, stdout } = await zabsim('init app', { 'app/test/lock.test.ts': 'mine' });
+    expect([files.size, files.get('app/test/lock.test.ts')]).toEqual([3, 'mine']);
+    expect(stdout).toMatch(/^kept +app\/test\/lock.test.ts/m);
+  });
+});
