@@ -16,11 +16,11 @@ export const FOR_OPERATORS: Expectations = {
     'npm pack': INSTALLATION,
     'npm install --save-dev ../zabsim/zabsim-0.2.0.tgz': INSTALLATION,
     'npx zabsim run first --seed 1': { prints: /^Expectations +✔ 16 of 16 met/m },
-    'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9 --junit zabsim.xml': {
+    'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
       prints: /^npx zabsim replay .zabsim\/failures/m,
       status: 1,
     },
-    'npx zabsim replay .zabsim/failures/*-crash-recovery.yaml': {
+    'npx zabsim replay 20/3 --release 3.4.13': {
       prints: /^reproduced bit for bit/m,
       status: 1,
     },
@@ -31,10 +31,8 @@ export const FOR_OPERATORS: Expectations = {
     'npx zabsim run failover.yaml --seeds 1..20': { prints: /missed an expectation/, status: 1 },
     'npx zabsim view failover.yaml --seed 7': { prints: /\.html$/m },
     'npx zabsim run failover.yaml --seed 7 --trace-only alice,5s..9s': { prints: /alice → zk\d/, status: 1 },
-    'npx zabsim run my-cluster.yaml --seeds 1..100 --junit scenarios.xml': {
-      prints: /^✔ my-cluster.yaml: 100 seeds/m,
-    },
-    'npx zabsim fuzz --time 1m --junit fuzz.xml': { prints: /^✔ Every promise was kept in all [\d,]+ runs/m },
+    'npx zabsim run scenarios --seeds 1..20': { testedBy: 'test/clean-install.test.ts' },
+    'npx vitest run': { testedBy: 'test/clean-install.test.ts' },
     // concepts.md
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
     // your-ensemble.md
