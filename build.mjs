@@ -4,8 +4,8 @@
  * `node build.mjs [TSCONFIG]`: the tests name a configuration that also compiles their tools.
  */
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
+import { chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { isAbsolute, join, posix, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { build } from 'rolldown';
@@ -126,23 +126,11 @@ async function writeJsonSchema() {
   writeFileSync('scenarios/scenario.schema.json', scenarioJsonSchema());
 }
 
-/**
- * Users and their scripts know paths of earlier releases. A file that programs read is copied to its old path. A page
- * of the manual leaves a page there that links to its successors.
- */
+/** Scripts of users know paths of earlier releases, so a file that programs read is copied to its old path. */
 function writeOldPaths() {
-  /** @type {{ copies: Record<string, string>, pages: Record<string, string[]> }} */
-  const { copies, pages } = JSON.parse(read('reports/manual/old-paths.json'));
+  /** @type {Record<string, string>} */
+  const copies = JSON.parse(read('reports/manual/old-paths.json'));
   for (const [old, path] of Object.entries(copies)) cpSync(path, old, { recursive: true });
-  for (const [old, successors] of Object.entries(pages)) {
-    const links = successors.map((name) => {
-      const path = `reports/manual/${name}`;
-      const title = /^# (.+)$/m.exec(read(path))?.[1] ?? name;
-      return `- [${title}](${posix.relative(posix.dirname(old), path)})\n`;
-    });
-    mkdirSync(dirname(old), { recursive: true });
-    writeFileSync(old, `# This page is now in the manual\n\n${links.join('')}`);
-  }
 }
 
 compile(process.argv[2] ?? 'tsconfig.build.json');

@@ -82,21 +82,14 @@ describe('the package', () => {
   const isPacked = (wanted: string): boolean =>
     files.some(({ path }) => path === wanted || path.startsWith(`${wanted}/`));
 
-  const { copies, pages } = JSON.parse(read(join(MANUAL, 'old-paths.json'))) as {
-    readonly copies: Readonly<Record<string, string>>;
-    readonly pages: Readonly<Record<string, readonly string[]>>;
-  };
+  const copies = JSON.parse(read(join(MANUAL, 'old-paths.json'))) as Readonly<Record<string, string>>;
 
   it('has every page of the manual', () => {
     expect(USER_PAGES.filter((page) => !isPacked(page))).toEqual([]);
   });
 
   it('has a file at each old path', () => {
-    expect(Object.keys({ ...copies, ...pages }).filter((path) => !isPacked(path))).toEqual([]);
-  });
-
-  it.each(Object.entries(pages))('leads from %s to its successors', (old, successors) => {
-    for (const name of successors) expect(read(old)).toContain(`manual/${name})`);
+    expect(Object.keys(copies).filter((path) => !isPacked(path))).toEqual([]);
   });
 
   /** These were pages for users, and are now the READMEs of source folders. */
