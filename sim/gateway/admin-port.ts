@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { ServerPort } from './server-port.ts';
 
-export interface AdminTarget {
+interface AdminTarget {
   refuses(): boolean;
   /** Returns undefined while the server is paused. The request is then tried again later. */
   answerAdminCommand(path: string): AdminAnswer | undefined;
@@ -19,46 +19,33 @@ interface Exchange {
 }
 
 /** The real HTTP port of a simulated server's AdminServer (JettyAdminServer). */
-export class AdminPort {
-  readonly #port: ServerPort;
-  readonly #target: AdminTarget;
+export class AdminPort extends ServerPort<AdminTarget> {
   #server: Server | undefined = undefined;
   #waiting: readonly Exchange[] = [];
 
-  constructor(host: string, target: AdminTarget) {
-    this.#target = target;
-    this.#port = new ServerPort(
-      host,
-      () => target.refuses(),
-      () => {
-        this.#server = createServer((request, response) => this.#answer({ request, response }));
-        return this.#server;
-      },
-    );
-  }
-
-  open(port: number): Promise<number> {
-    return this.#port.open(port);
+  protected createServer(): Server {
+    this.#server = createServer((request, response) => this.#answer({ request, response }));
+    return this.#server;
   }
 
   /** Opens or closes the port as the simulated server does, and answers the requests that had to wait. */
-  follow(): void {
+  override follow(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const exchange of waiting) this.#answer(exchange);
-    if (this.#target.refuses()) this.#server?.closeAllConnections();
-    this.#port.follow();
+    if (this.target.refuses()) this.#server?.closeAllConnections();
+    super.follow();
   }
 
   /** Closes the port and all connections. */
-  close(): void {
-    this.#port.close();
+  override close(): void {
+    super.close();
     this.#server?.closeAllConnections();
   }
 
   #answer(exchange: Exchange): void {
     const { request, response } = exchange;
-    const answer = this.#target.answerAdminCommand(request.url ?? '');
+    const answer = this.target.answerAdminCommand(request.url ?? '');
     if (answer === undefined) this.#waiting = [...this.#waiting, exchange];
     else response.writeHead(answer.status, { 'content-type': answer.type }).end(answer.body);
   }

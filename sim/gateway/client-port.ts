@@ -1,4 +1,4 @@
-import { createServer, type Socket } from 'node:net';
+import { createServer, type Server, type Socket } from 'node:net';
 import { type ConnectionTarget, ExternalConnection } from '../process/external/external-connection.ts';
 import { ServerPort } from './server-port.ts';
 
@@ -8,50 +8,40 @@ import { ServerPort } from './server-port.ts';
  */
 const SESSIONLESS_TIMEOUT_MS = 10_000;
 
-export interface PortTarget extends ConnectionTarget {
+interface PortTarget extends ConnectionTarget {
   refuses(): boolean;
+  /** Returns a number that no other connection of the run has. */
+  nextConnection(): number;
 }
 
 /** The real TCP port on which the clients of a simulated server connect. */
-export class ClientPort {
-  readonly #port: ServerPort;
-  readonly #target: PortTarget;
-  readonly #nextConnection: () => number;
+export class ClientPort extends ServerPort<PortTarget> {
   readonly #connections = new Map<Socket, ExternalConnection>();
 
-  /** `nextConnection` returns a number that no other connection of the run has. */
-  constructor(host: string, target: PortTarget, nextConnection: () => number) {
-    const create = () => createServer({ noDelay: true }, (socket) => this.#accept(socket));
-    this.#port = new ServerPort(host, () => target.refuses(), create);
-    this.#target = target;
-    this.#nextConnection = nextConnection;
-  }
-
-  /** Returns the number of the port. 0 stands for any free one. Rejects with PortUnavailable. */
-  open(port: number): Promise<number> {
-    return this.#port.open(port);
+  protected createServer(): Server {
+    return createServer({ noDelay: true }, (socket) => this.#accept(socket));
   }
 
   /** Opens or closes the port as the simulated server does, and answers the four-letter words that had to wait. */
-  follow(): void {
-    const isRefused = this.#target.refuses();
+  override follow(): void {
+    const isRefused = this.target.refuses();
     for (const [socket, connection] of this.#connections) {
       connection.answerWord();
       // Only new connections are closed here, because the simulated server closes the ones that it knows.
       if (isRefused && connection.isNew) socket.destroy();
     }
-    this.#port.follow();
+    super.follow();
   }
 
   /** Closes the port and all connections. */
-  close(): void {
-    this.#port.close();
+  override close(): void {
+    super.close();
     for (const socket of this.#connections.keys()) socket.destroy();
   }
 
   #accept(socket: Socket): void {
     const connection = new ExternalConnection(
-      this.#nextConnection(),
+      this.target.nextConnection(),
       {
         host: socket.remoteAddress ?? '',
         port: socket.remotePort,
@@ -61,7 +51,7 @@ export class ClientPort {
         },
         end: () => socket.end(),
       },
-      this.#target,
+      this.target,
     );
     this.#connections.set(socket, connection);
     socket.on('drain', () => socket.resume());

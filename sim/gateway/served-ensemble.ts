@@ -2,6 +2,7 @@ import type { Sid } from '../../protocol/ids.ts';
 import { PacedSimulation } from './paced-simulation.ts';
 import type { ExternalPeer } from '../process/external/client-proxy.ts';
 import type { ExternalInput, TapeEntry } from '../plan/tape.ts';
+import { asError } from '../kernel/errors.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { simulated, type SimulatedServer } from '../process/simulated-server.ts';
@@ -12,7 +13,9 @@ import { fourLetterAnswer } from './commands/four-letter-words.ts';
 import { answerAdminRequest } from './commands/admin-server.ts';
 import type { MonitoredServer } from './commands/monitored-server.ts';
 import { Monitoring } from './commands/monitoring.ts';
-import { Gateway } from './gateway.ts';
+import { AdminPort } from './admin-port.ts';
+import { ClientPort } from './client-port.ts';
+import type { ServerPort } from './server-port.ts';
 
 export interface ServedEnsembleOptions {
   readonly plan: RunPlan;
@@ -68,9 +71,10 @@ export class ServedEnsemble {
   readonly plan: RunPlan;
   readonly #simulation: Simulation;
   readonly #paced: PacedSimulation;
-  readonly #gateway: Gateway;
+  readonly #ports: ServerPort[] = [];
   readonly #monitoring: Monitoring;
   readonly #host: string;
+  #connections = 0;
   #waiting: readonly Waiting[] = [];
   #timer: NodeJS.Timeout | undefined = undefined;
   #immediate: NodeJS.Immediate | undefined = undefined;
@@ -91,10 +95,9 @@ export class ServedEnsemble {
     this.plan = plan;
     this.servers = servers;
     this.#host = host;
-    this.#gateway = new Gateway(host);
     // The checkers are off, because they would need ever more memory. They judge the recording instead.
     this.#monitoring = new Monitoring(plan, fourLetterWords);
-    this.#simulation = new Simulation(plan, seed, { checkers: false, sinks: [this.#monitoring.metrics] });
+    this.#simulation = new Simulation(plan, seed, { checkers: false, sinks: [this.#monitoring] });
     this.#startedMs = options.waitsForClients === true ? undefined : clock();
     const elapsed = (): number => (this.#startedMs === undefined ? 0 : clock() - this.#startedMs);
     this.#paced = new PacedSimulation(this.#simulation, { clock: elapsed, speed, onInput });
@@ -114,7 +117,7 @@ export class ServedEnsemble {
       for (const [index, server] of processes.servers.map(simulated).entries())
         servers.push(await ensemble.#open(server, ports[index] ?? 0, adminPorts[index]));
     } catch (error) {
-      ensemble.#gateway.close();
+      ensemble.#end();
       throw error;
     }
     ensemble.#run();
@@ -124,21 +127,25 @@ export class ServedEnsemble {
   async #open(server: SimulatedServer, port: number, adminPort: number | undefined): Promise<ServedServer> {
     const { sid, name } = server;
     const monitored = (): MonitoredServer => this.#monitoring.view(server, opened, this.#paced.now, clock());
-    const opened = await this.#gateway.openForClients(port, {
+    const clientPort = new ClientPort(this.#host, {
       sid,
       stats: this.#monitoring.statsOf(sid),
       clock,
       refuses: () => this.cluster.network.refuses(server.addressOf('client'), 'client'),
+      nextConnection: () => ++this.#connections,
       perform: (input, peer) => this.perform(input, peer),
       answerFourLetterWord: (word, argument) =>
         isSilent(server) ? undefined : fourLetterAnswer(word, monitored(), argument),
     });
+    this.#ports.push(clientPort);
+    const opened = await clientPort.open(port);
     if (adminPort === undefined) return { sid, name, port: opened };
-    const openedForAdmins = await this.#gateway.openForAdmins(adminPort, {
+    const admin = new AdminPort(this.#host, {
       refuses: () => !server.isUp,
       answerAdminCommand: (url) => (isSilent(server) ? undefined : answerAdminRequest(url, monitored())),
     });
-    return { sid, name, port: opened, adminPort: openedForAdmins };
+    this.#ports.push(admin);
+    return { sid, name, port: opened, adminPort: await admin.open(adminPort) };
   }
 
   /** The connect string for clients: `127.0.0.1:2181,127.0.0.1:2182`. */
@@ -201,7 +208,7 @@ export class ServedEnsemble {
     clearImmediate(this.#immediate);
     this.#attempt(() => {
       const waitMs = this.#paced.catchUp();
-      this.#gateway.follow();
+      for (const port of this.#ports) port.follow();
       this.#endWaiting();
       if (this.#startedMs === undefined) return;
       if (waitMs < SHORTEST_TIMER_MS) this.#immediate = setImmediate(this.#run);
@@ -225,7 +232,7 @@ export class ServedEnsemble {
     try {
       run();
     } catch (error) {
-      this.#failure = error instanceof Error ? error : new Error(String(error));
+      this.#failure = asError(error);
       this.#end();
     }
   }
@@ -236,7 +243,7 @@ export class ServedEnsemble {
     clearImmediate(this.#immediate);
     for (const { end } of this.#waiting) end(false);
     this.#waiting = [];
-    this.#gateway.close();
+    for (const port of this.#ports) port.close();
   }
 }
 

@@ -1,27 +1,32 @@
 import type { Server } from 'node:net';
 import { listen, PortUnavailable } from './listen.ts';
 
+interface RefusingTarget {
+  /** Whether the simulated server refuses connections, for example because it has crashed. */
+  refuses(): boolean;
+}
+
 /** A real TCP port in front of a simulated server. Both refuse connections at the same times. */
-export class ServerPort {
+export abstract class ServerPort<Target extends RefusingTarget = RefusingTarget> {
+  protected readonly target: Target;
   readonly #host: string;
-  readonly #refuses: () => boolean;
-  readonly #create: () => Server;
   #number = 0;
   /** Undefined while connections are refused. */
   #server: Server | undefined = undefined;
   /** Whether another process has taken the port. The user is warned only once. */
   #isTaken = false;
 
-  /** `refuses` tells whether the simulated server refuses connections, for example because it has crashed. */
-  constructor(host: string, refuses: () => boolean, create: () => Server) {
+  constructor(host: string, target: Target) {
     this.#host = host;
-    this.#refuses = refuses;
-    this.#create = create;
+    this.target = target;
   }
+
+  /** Is called each time that the port is opened. */
+  protected abstract createServer(): Server;
 
   /** Returns the number of the port. 0 stands for any free one. Rejects with PortUnavailable. */
   async open(port: number): Promise<number> {
-    const server = this.#create();
+    const server = this.createServer();
     this.#server = server;
     this.#number = await listen(server, this.#host, port);
     this.#isTaken = false;
@@ -35,9 +40,9 @@ export class ServerPort {
    * next call tries again.
    */
   follow(): void {
-    const isRefused = this.#refuses();
+    const isRefused = this.target.refuses();
     if (isRefused === (this.#server === undefined)) return;
-    if (isRefused) this.close();
+    if (isRefused) this.#stopListening();
     else
       void this.open(this.#number).catch((error: unknown) => {
         if (!(error instanceof PortUnavailable)) throw error;
@@ -47,8 +52,12 @@ export class ServerPort {
       });
   }
 
-  /** Stops listening. Connections that are open stay open. */
   close(): void {
+    this.#stopListening();
+  }
+
+  /** Connections that are open stay open. */
+  #stopListening(): void {
     this.#server?.close();
     this.#server = undefined;
   }
