@@ -8,9 +8,15 @@ import { isSettled } from '../../sim/run/settling.ts';
 import type { RecordedEnsemble } from './recorded-ensemble.ts';
 import { type AssertionKind, readAssertion, readBody } from './request-bodies.ts';
 
-/** No route has the path of a request, or no client has the session that it names. */
-export class NotFound extends Error {
-  override readonly name = 'NotFound';
+/** A request is refused with this status of HTTP. */
+export class HttpError extends Error {
+  override readonly name = 'HttpError';
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
 }
 
 interface RouteRequest {
@@ -76,7 +82,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
 };
 
-/** Returns the body of the response. Throws BadInput, BadRequest or NotFound if the request is wrong. */
+/** Returns the body of the response. Throws BadInput, BadRequest or HttpError if the request is wrong. */
 export async function handleRequest(
   recorded: RecordedEnsemble,
   { method, path, body }: { readonly method: string; readonly path: string; readonly body: string },
@@ -84,7 +90,8 @@ export async function handleRequest(
   const [, id = ''] = /^\/sessions\/([^/]+)\//.exec(path) ?? [];
   const name = `${method} ${id === '' ? path : path.replace(id, '{id}')}`;
   const route = Object.hasOwn(ROUTES, name) ? ROUTES[name] : undefined;
-  if (route === undefined) throw new NotFound(`there is no ${name}; try ${Object.keys(ROUTES).join(', ')}`);
+  if (route === undefined)
+    throw new HttpError(404, `there is no ${name}; try ${Object.keys(ROUTES).join(', ')}`);
   return await route(recorded, { id, body });
 }
 
@@ -127,7 +134,7 @@ function sessions({ ensemble }: RecordedEnsemble): object {
 function clientOf({ ensemble }: RecordedEnsemble, id: string): string {
   const { clients } = ensemble.cluster.processes;
   const client = clients.find(({ session }) => session?.sessionId === id);
-  if (client === undefined) throw new NotFound(`no client has the session ${id}; see GET /sessions`);
+  if (client === undefined) throw new HttpError(404, `no client has the session ${id}; see GET /sessions`);
   return client.name;
 }
 

@@ -5,7 +5,7 @@ import { LOOPBACK } from '../../sim/gateway/served-ensemble.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import { BadInput } from '../io/errors.ts';
 import type { Problem } from '../yaml/problem.ts';
-import { handleRequest, NotFound } from './control-routes.ts';
+import { handleRequest, HttpError } from './control-routes.ts';
 import { BadRequest, type RecordedEnsemble } from './recorded-ensemble.ts';
 
 export interface ControlOptions {
@@ -31,11 +31,16 @@ export async function startControl(
 ): Promise<ControlServer> {
   const token = host === LOOPBACK ? undefined : randomUUID();
   const server = createServer((request, response) => {
-    void respond(recorded, request, token)
-      .catch((error: unknown) => errorResponse(error, formatProblems))
-      .then(({ status, body }) => {
-        response.writeHead(status, { 'content-type': 'application/json' }).end(`${JSON.stringify(body)}\n`);
-      });
+    const send = (status: number, body: unknown): void =>
+      void response
+        .writeHead(status, { 'content-type': 'application/json' })
+        .end(`${JSON.stringify(body)}\n`);
+    const textOf = (error: unknown): string =>
+      error instanceof BadInput ? formatProblems(error.problems).trimEnd() : messageOf(error);
+    respond(recorded, request, token).then(
+      (body) => send(200, body),
+      (error: unknown) => send(httpStatusOf(error), { error: textOf(error) }),
+    );
   });
   const opened = await listen(server, host, port);
   return {
@@ -51,33 +56,17 @@ export async function startControl(
 /** A body is held in memory, and no command needs nearly as much. */
 const MAX_BODY_BYTES = 2 ** 20;
 
-class BodyTooLong extends Error {
-  override readonly name = 'BodyTooLong';
-
-  constructor() {
-    super('the body of a command has at most 1 MiB');
-  }
-}
-
-interface ControlResponse {
-  readonly status: number;
-  readonly body: unknown;
-}
-
 async function respond(
   recorded: RecordedEnsemble,
   request: IncomingMessage,
   token: string | undefined,
-): Promise<ControlResponse> {
+): Promise<unknown> {
   const { method = '', url: path = '', headers } = request;
   // A page in a browser must not control the ensemble.
-  if (headers.origin !== undefined) return { status: 403, body: { error: 'browsers are not allowed' } };
+  if (headers.origin !== undefined) throw new HttpError(403, 'browsers are not allowed');
   if (token !== undefined && headers.authorization !== `Bearer ${token}`)
-    return { status: 401, body: { error: 'the header `Authorization: Bearer TOKEN` is missing or wrong' } };
-  return {
-    status: 200,
-    body: await handleRequest(recorded, { method, path, body: await readBody(request) }),
-  };
+    throw new HttpError(401, 'the header `Authorization: Bearer TOKEN` is missing or wrong');
+  return handleRequest(recorded, { method, path, body: await readBody(request) });
 }
 
 /** A body that is too long is still read to its end, because clients do not read the response before that. */
@@ -89,17 +78,11 @@ async function readBody(request: IncomingMessage): Promise<string> {
     if (length <= MAX_BODY_BYTES) chunks.push(chunk);
     else chunks.length = 0;
   }
-  if (length > MAX_BODY_BYTES) throw new BodyTooLong();
+  if (length > MAX_BODY_BYTES) throw new HttpError(413, 'the body of a command has at most 1 MiB');
   return Buffer.concat(chunks).toString('utf8');
-}
-
-function errorResponse(error: unknown, formatProblems: ControlOptions['formatProblems']): ControlResponse {
-  const message = error instanceof BadInput ? formatProblems(error.problems).trimEnd() : messageOf(error);
-  return { status: httpStatusOf(error), body: { error: message } };
 }
 
 function httpStatusOf(error: unknown): number {
   if (error instanceof BadInput || error instanceof BadRequest) return 400;
-  if (error instanceof NotFound) return 404;
-  return error instanceof BodyTooLong ? 413 : 500;
+  return error instanceof HttpError ? error.status : 500;
 }
