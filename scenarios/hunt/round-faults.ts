@@ -7,6 +7,7 @@ import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
 import { withExternalClients } from '../serve/served-plan.ts';
+import { lasting, type TimedFault, when } from '../fuzz/generator/builders.ts';
 import { RandomSource } from '../fuzz/generator/random-source.ts';
 import {
   CLIENT_FAULTS,
@@ -68,8 +69,7 @@ interface Drawing {
   readonly isVaried: boolean;
 }
 
-type DrawnFault = Omit<TimelineEntry, 'text'>;
-type Draw = (drawing: Drawing) => DrawnFault;
+type Draw = (drawing: Drawing) => TimedFault;
 
 /**
  * Draws the faults of a search round; `round` counts from 1. The kind of the first fault rotates through `IN_TURN`, and
@@ -95,8 +95,9 @@ export function drawFaults(
     isVaried: number > IN_TURN.length,
     expiryMs: Math.max(activity.sessionMs, minSessionTimeout) + tickTime,
   };
+  const faults = hasLag ? inTurn(LAGS, number)(drawing) : withFurtherFaults(inTurn(IN_TURN, number), drawing);
   return asTimeline(
-    hasLag ? inTurn(LAGS, number)(drawing) : withFurtherFaults(inTurn(IN_TURN, number), drawing),
+    faults.map((fault) => ({ ...fault, source: 'hunt' })),
     scenarioNames(
       servers,
       plan.clients.map(({ name }) => name),
@@ -107,7 +108,7 @@ export function drawFaults(
 const inTurn = <T>(kinds: readonly T[], number: number): T =>
   defined(kinds[(number - 1) % kinds.length], 'a kind of fault');
 
-function withFurtherFaults(first: Draw, drawing: Drawing): readonly DrawnFault[] {
+function withFurtherFaults(first: Draw, drawing: Drawing): readonly TimedFault[] {
   const { random, isVaried } = drawing;
   const further = !isVaried
     ? [random.oneOf(SHORT)]
@@ -130,12 +131,12 @@ const lostSession: Draw = (drawing) => {
   const { random, activity } = drawing;
   if (!activity.hasEphemerals || (drawing.isVaried && random.chance(UNAIMED_SHARE)))
     return atClient(drawing, CLIENT_FAULTS.isolate, undefined, 0, long(drawing));
-  const when = early(random, activity.entries);
+  const entered = early(random, activity.entries);
   // The target is a role and not a name, because another client may get the lock in each round.
   return entry(
     CLIENT_FAULTS.isolate,
     { kind: 'anyHolder' },
-    when === undefined ? anyTrigger(drawing) : after(when, 0),
+    entered === undefined ? anyTrigger(drawing) : after(entered, 0),
     long(drawing),
   );
 };
@@ -207,14 +208,7 @@ const SHORT: readonly Draw[] = [
   (drawing) => atClient(drawing, CLIENT_FAULTS.isolate, undefined, 0, short(drawing)),
 ];
 
-type LagDraw = (drawing: Drawing) => readonly DrawnFault[];
-
-const lasting = (fault: Fault, trigger: Trigger, ms: number): DrawnFault => ({
-  trigger,
-  fault,
-  ending: { kind: 'for', ms },
-  source: 'hunt',
-});
+type LagDraw = (drawing: Drawing) => readonly TimedFault[];
 
 /**
  * A write waits for slow servers, and its client loses the connection meanwhile. Its next read may miss the write. Both
@@ -226,9 +220,9 @@ const slowLostAnswer =
   (drawing) => {
     const request = anyRequest(drawing, operations) ?? anyRequest(drawing, WRITES);
     const [fault, ms] = [slowness(drawing), Math.ceil(drawing.activity.shortestSessionMs / 2)];
-    if (request === undefined) return [lasting(fault, anyTrigger(drawing), ms)];
+    if (request === undefined) return [lasting(ms, when(anyTrigger(drawing), fault))];
     return [
-      lasting(fault, after(request.when, 0), ms),
+      lasting(ms, when(after(request.when, 0), fault)),
       atClient(drawing, CLIENT_FAULTS.disconnect, request, BEFORE_ANSWER_MS, 0),
     ];
   };
@@ -237,13 +231,9 @@ const slowLostAnswer =
 const learnerBehind: LagDraw = (drawing) => {
   const { random, activity, ensemble } = drawing;
   const request = anyRequest(drawing, WRITES);
-  return [
-    lasting(
-      heldLearner(random.oneOf(learnerRoles(ensemble))),
-      request === undefined ? anyTrigger(drawing) : after(request.when, 0),
-      maxHeldMs(ensemble, activity.shortestSessionMs),
-    ),
-  ];
+  const fault = heldLearner(random.oneOf(learnerRoles(ensemble)));
+  const trigger = request === undefined ? anyTrigger(drawing) : after(request.when, 0);
+  return [lasting(maxHeldMs(ensemble, activity.shortestSessionMs), when(trigger, fault))];
 };
 
 const LAGS: readonly LagDraw[] = [
@@ -264,7 +254,7 @@ function atClient(
   request: RequestTrigger | undefined,
   delayMs: number,
   ms: number,
-): DrawnFault {
+): TimedFault {
   if (request === undefined)
     return entry(
       build,
@@ -275,18 +265,18 @@ function atClient(
   return entry(build, request.client, after(request.when, delayMs), ms);
 }
 
-function entry(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): DrawnFault {
-  const fault = build([target], ms);
-  return { trigger, fault, ending: hasLength(fault) ? { kind: 'for', ms } : undefined, source: 'hunt' };
+function entry(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): TimedFault {
+  const timed = when(trigger, build([target], ms));
+  return hasLength(timed.fault) ? lasting(ms, timed) : timed;
 }
 
 /** Draws an item, and prefers early ones, because the program must still run when the fault has its effect. */
 const early = <T>(random: RandomSource, items: readonly T[]): T | undefined =>
   random.anyOf(items.slice(0, random.int(1, Math.max(1, items.length))));
 
-const after = (when: When, delayMs: number): Trigger => ({
+const after = (event: When, delayMs: number): Trigger => ({
   kind: 'when',
-  ...when,
+  ...event,
   delayMs,
   afterPrevious: false,
 });
