@@ -1,6 +1,6 @@
 /** The sentences that answer what happened. The terminal and the page show the same ones. */
-import { counted, cutList, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
-import { INSTANT_MS, lengthText } from '../../../scenarios/incidents/diagnose/words.ts';
+import { counted, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
+import { INSTANT_MS, lengthText, servers } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Logs, type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
 import type { Analysis, Incident, LogFinding, LoggedOutage } from '../../../scenarios/incidents/incident.ts';
 import { sessionItems } from './sessions-text.ts';
@@ -116,14 +116,13 @@ export const problemsOf = ({ files }: Logs): readonly string[] =>
 
 /** Smaller differences between clocks are corrected too, but are not worth a sentence. */
 const NOTABLE_OFFSET_MS = 100;
-const MOST_SIDS = 9;
 
-function inputText({ logs, incident: { span, release, servers } }: Analysis): string {
+function inputText({ logs, incident }: Analysis): string {
+  const { span, release } = incident;
   const { files, zoneMs, clockOffsets } = logs;
   const lines = sum(files, (file) => file.lines);
-  const sids = servers.filter(({ hasLog }) => hasLog).map(({ sid }) => String(sid));
-  const whose =
-    sids.length === 0 ? '' : ` of ${sids.length === 1 ? 'server' : 'servers'} ${cutList(sids, MOST_SIDS)}`;
+  const sids = incident.servers.filter(({ hasLog }) => hasLog).map(({ sid }) => sid);
+  const whose = sids.length === 0 ? '' : ` of ${servers(sids)}`;
   const from = span.from + (zoneMs ?? 0);
   const offsets = [...clockOffsets]
     .filter(([, ms]) => Math.abs(ms) >= NOTABLE_OFFSET_MS)

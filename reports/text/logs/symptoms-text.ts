@@ -1,5 +1,7 @@
 /** The sections about symptoms and unknown errors. */
 import { counted, grouped, sum } from '../../../sim/kernel/numbers.ts';
+import { groupBy } from '../../../scenarios/incidents/diagnose/fact-index.ts';
+import { sentence, server } from '../../../scenarios/incidents/diagnose/words.ts';
 import type { Analysis } from '../../../scenarios/incidents/incident.ts';
 import {
   EXCERPT_LINES,
@@ -18,7 +20,7 @@ const shortened = (text: string): string => (text.length > MAX_QUOTE ? `${text.s
 
 /** `Server 2 cannot resolve the name of server 1.` */
 export const symptomSentence = ({ sid, predicate }: Symptom): string =>
-  `${sid === undefined ? 'The server' : `Server ${sid}`} ${predicate}.`;
+  sentence(`${server(sid)} ${predicate}`);
 
 /**
  * The sections Symptoms, Unknown and Harmless. Unless `isVerbose`, effects and harmless entries are listed only if
@@ -87,12 +89,6 @@ export function symptomSections(
 
 /** Groups the symptoms that would be told in the same words, so that their advice stands once. */
 function alike(symptoms: readonly Symptom[]): [Symptom, ...Symptom[]][] {
-  const groups = new Map<string, [Symptom, ...Symptom[]]>();
-  for (const symptom of symptoms) {
-    const key = `${symptom.predicate} ${symptom.error.split(':', 1).join()}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [symptom]);
-    else group.push(symptom);
-  }
+  const groups = groupBy(symptoms, ({ predicate, error }) => `${predicate} ${error.split(':', 1).join()}`);
   return [...groups.values()];
 }

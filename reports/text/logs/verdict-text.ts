@@ -1,11 +1,11 @@
 /** The first sentences of the answer: a split brain, the verdict, or else what was seen. */
-import type { Sid } from '../../../protocol/ids.ts';
 import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import { REJOIN_MS, SAME_EVENT_MS } from '../../../scenarios/incidents/diagnose/thresholds.ts';
 import {
   leaderlessPhrase,
   lengthText,
   sentence,
+  server,
   servers,
 } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
@@ -21,7 +21,6 @@ export interface Words {
 
 const NOT_TOLD = 'These lines do not tell whether the ensemble had an outage.';
 
-const nameOf = (sid: Sid | undefined): string => servers(sid === undefined ? [] : [sid]);
 const titleOf = (clause: string): string => sentence(clause).slice(0, -1);
 
 function spanText({ logs, incident: { span } }: Analysis, { from, to }: Span): string {
@@ -32,7 +31,7 @@ function splitBrainWords(analysis: Analysis, split: SplitBrain): Words {
   const { span, splitBrains } = analysis.incident;
   const sides = split.sides.map(
     ({ leader, followers }) =>
-      `${nameOf(leader)} ${followers.length === 0 ? 'alone' : `with ${servers(followers)}`}`,
+      `${server(leader)} ${followers.length === 0 ? 'alone' : `with ${servers(followers)}`}`,
   );
   const length = `${split.to === span.to ? 'at least ' : ''}${lengthText(spanMs(split))}`;
   const more =
@@ -49,7 +48,7 @@ function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Words {
   );
   const isOnlyLog = incident.servers.filter(({ hasLog }) => hasLog).length <= 1;
   return {
-    title: titleOf(`${nameOf(stretch.sid)} ${leaderlessPhrase(stretch)}`),
+    title: titleOf(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
     rest: [
       '.',
       ...(others.length === 0
@@ -76,7 +75,7 @@ function seenWords(analysis: Analysis): Words {
     ({ severity, subject, firstAt }) =>
       (severity === 'fatal' || severity === 'trouble') && (subject !== undefined || firstAt === undefined),
   );
-  if (cause !== undefined) return told(`${nameOf(cause.sid)} ${cause.predicate}`);
+  if (cause !== undefined) return told(`${server(cause.sid)} ${cause.predicate}`);
   const [[stretch], [symptom], [unknown]] = [stretches, logs.symptoms, logs.unknownErrors];
   const finding = incident.findings.find(({ subject }) => subject === 'servers' || subject === 'disks');
   if (finding !== undefined && finding.at !== stretch?.from) return told(finding.text.slice(0, -1));
@@ -87,11 +86,11 @@ function seenWords(analysis: Analysis): Words {
   );
   if (looking.length > 0) return told(`${servers(looking)} had no leader, and voted in an election`);
   const what = unknown?.level === 'WARN' && unknown.error === '' ? 'a warning' : 'an error';
-  if (unknown !== undefined) return told(`${nameOf(unknown.sid)} logged ${what} that Zabsim does not know`);
+  if (unknown !== undefined) return told(`${server(unknown.sid)} logged ${what} that Zabsim does not know`);
   if (incident.sessionsExpired > 0) return told(`${counted(incident.sessionsExpired, 'session')} expired`);
   if (symptom === undefined) return { title: NOT_TOLD.slice(0, -1), rest: '.' };
   return told(
-    `${nameOf(symptom.sid)} ${symptom.predicate}${symptom.severity === 'harmless' ? ', which is harmless' : ''}`,
+    `${server(symptom.sid)} ${symptom.predicate}${symptom.severity === 'harmless' ? ', which is harmless' : ''}`,
   );
 }
 

@@ -284,7 +284,7 @@ function failedElection(
           ? 'cannotFollow'
           : 'noConnection',
       [obstacle.sid],
-      `${servers(obstacle.sid === undefined ? [] : [obstacle.sid])} ${obstacle.predicate}`,
+      `${server(obstacle.sid)} ${obstacle.predicate}`,
     );
   if (first !== undefined)
     return reason('noConnection', peers, withError(`there was no connection to ${servers(peers)}`, first));

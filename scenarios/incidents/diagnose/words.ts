@@ -22,7 +22,7 @@ export function servers(sids: readonly Sid[]): string {
     : `${ids.length === 1 ? 'server' : 'servers'} ${cutList(ids.map(String), MOST_SERVERS_NAMED)}`;
 }
 
-export const server = (sid: Sid): string => servers([sid]);
+export const server = (sid: Sid | undefined): string => servers(sid === undefined ? [] : [sid]);
 
 /** `server 3, the leader,` as the subject of a sentence. */
 export const theLeader = (sid: Sid | undefined): string =>

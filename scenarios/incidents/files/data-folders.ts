@@ -5,12 +5,11 @@ import { pipeline } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { sid as toSid } from '../../../protocol/ids.ts';
-import { UsageError } from '../../io/errors.ts';
-import { reasonOf } from '../../io/files.ts';
 import { decodeText } from '../../yaml/decode-text.ts';
 import { type DataReport, reportOf } from '../data/data-report.ts';
 import { examine, type Known } from '../data/examine.ts';
 import { type Disk, type Folder, serversIn } from '../data/folders.ts';
+import { attempt } from './sources.ts';
 
 const PIECE_BYTES = 2 ** 20;
 
@@ -61,17 +60,13 @@ export async function readDataFolders(
 /** Only regular files are listed, because reading a pipe may never end. */
 function folderAt(path: string): Folder {
   const myid = numberIn(join(path, 'myid')) ?? numberIn(join(path, '..', 'myid'));
-  try {
-    return {
-      path,
-      names: readdirSync(path).filter((name) => isFile(join(path, name))),
-      sid: myid === undefined ? undefined : toSid(myid),
-      currentEpoch: numberIn(join(path, 'currentEpoch')),
-      acceptedEpoch: numberIn(join(path, 'acceptedEpoch')),
-    };
-  } catch (error) {
-    throw new UsageError(`cannot read ${path}: ${reasonOf(error)}`);
-  }
+  return {
+    path,
+    names: attempt(path, () => readdirSync(path).filter((name) => isFile(join(path, name)))),
+    sid: myid === undefined ? undefined : toSid(myid),
+    currentEpoch: numberIn(join(path, 'currentEpoch')),
+    acceptedEpoch: numberIn(join(path, 'acceptedEpoch')),
+  };
 }
 
 /** Throws if the folder may not be entered, so that its files do not seem to be missing. */

@@ -1,5 +1,5 @@
 /** Reads the text of a file or of standard input in pieces, whatever its compression and encoding. */
-import { createReadStream, statSync } from 'node:fs';
+import { createReadStream, type Stats, statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { reasonOf } from '../../io/files.ts';
@@ -104,14 +104,16 @@ async function* afterZeros(bytes: Bytes, path: string): Bytes {
   }
 }
 
-/** Whether the path is a regular file, which unlike a pipe can be read twice. */
-export function isFile(path: string): boolean {
+export function statOf(path: string): Stats | undefined {
   try {
-    return path !== STANDARD_INPUT && statSync(path).isFile();
+    return statSync(path);
   } catch {
-    return false;
+    return undefined;
   }
 }
+
+/** Whether the path is a regular file, which unlike a pipe can be read twice. */
+export const isFile = (path: string): boolean => path !== STANDARD_INPUT && statOf(path)?.isFile() === true;
 
 /**
  * `onBytes` gets the size of each piece as it is stored, and `onText` says whether to read on. Returns why the file

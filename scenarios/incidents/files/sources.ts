@@ -6,7 +6,7 @@ import { reasonOf } from '../../io/files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../io/errors.ts';
-import { isFile, readText, STANDARD_INPUT } from './file-text.ts';
+import { isFile, readText, STANDARD_INPUT, statOf } from './file-text.ts';
 
 export interface Sources {
   /** `-` is standard input. */
@@ -29,15 +29,7 @@ const OTHER_JSON = /^(?!.*(?:log|zk|zoo|server|node|host|journal|\d)).*\.json$/i
 /** The search ends here, because so many files suggest that a wrong folder was given, such as `/`. */
 const MAX_FILES = 10_000;
 
-function statOf(path: string): Stats | undefined {
-  try {
-    return statSync(path);
-  } catch {
-    return undefined;
-  }
-}
-
-function attempt<Result>(path: string, access: () => Result): Result {
+export function attempt<Result>(path: string, access: () => Result): Result {
   try {
     return access();
   } catch (error) {
