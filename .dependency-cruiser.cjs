@@ -182,7 +182,7 @@ module.exports = {
     forbid(
       'fast-check-in-fuzz-and-tests',
       'Only the fuzzer and the tests generate values.',
-      { pathNot: '^(scenarios/fuzz/|test/|reports/api/fast-check\\.ts$)' },
+      { pathNot: '^(scenarios/fuzz/|test/|reports/api/(fast-check\\.ts$|properties/))' },
       { path: 'node_modules/fast-check' },
     ),
     forbid(

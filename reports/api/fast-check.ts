@@ -1,26 +1,17 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
+import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { clientFaults } from '../../scenarios/fuzz/generator/client-faults.ts';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
-import {
-  described,
-  type ScenarioRun,
-  scenarios as wholeRuns,
-} from '../../scenarios/fuzz/generator/scenarios.ts';
+import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
-import {
-  explained,
-  markedAsDrawn,
-  noteTimeLimit,
-  REPEAT,
-  runningTask,
-  shrinking,
-} from './matchers/property.ts';
-import { repetition, runningTest } from './matchers/reproduction.ts';
+import { isToken, readToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
+import { PropertyRuns, type RepeatedRun } from './properties/property-runs.ts';
+import { installPlugin } from './properties/plugin.ts';
 import { planAt, warnOnce } from './simulate.ts';
 
 /** The copy of fast-check that made the arbitraries. A test that uses another copy may not pass the type checker. */
@@ -33,7 +24,7 @@ export { PROFILES, type ProfileName } from '../../scenarios/fuzz/generator/profi
  * defect. They shrink to fewer faults and clients, to three servers, and to a quiet environment.
  */
 export const scenarios = (profile?: ProfileName): fc.Arbitrary<ScenarioRun> =>
-  drawnRuns(wholeRuns(profile), ({ name }) => name === DRAWN_NAME);
+  drawnRuns(wholeRuns(profile), { name: DRAWN_NAME, clients: [] });
 
 /**
  * Draws and shrinks faults around your own code. Each run has the scenario with its timeline, further faults, and
@@ -47,69 +38,44 @@ export function faultsAround(
 ): fc.Arbitrary<ScenarioRun> {
   const plan = typeof scenario === 'string' ? planAt(scenario) : scenario;
   const names = Object.keys(clients);
-  return drawnRuns(
-    clientFaults(withCode(plan, { clients, onWarning: warnOnce }), names, toMilliseconds(calm)),
-    (saved) =>
-      saved.name === plan.name && names.every((name) => saved.clients.some((one) => one.name === name)),
-  );
+  const around = withCode(plan, { clients, onWarning: warnOnce });
+  const runs = clientFaults(around, names, toMilliseconds(calm));
+  return drawnRuns(runs, { name: plan.name, clients: names, around });
 }
 
-/**
- * Returns `runs`, unless ZABSIM_REPEAT names a failure file of this property. Then every run is the one in that file.
- * `isOwn` recognizes such a file, because some test runners can only start all tests of a test file.
- */
-function drawnRuns(
-  runs: fc.Arbitrary<ScenarioRun>,
-  isOwn: (saved: RunPlan) => boolean,
-): fc.Arbitrary<ScenarioRun> {
-  const { [REPEAT]: file = '', ZABSIM_SEED = '1' } = process.env;
-  const saved = file === '' ? undefined : planAt(file);
-  const chosen =
-    saved !== undefined && isOwn(saved)
-      ? fc.constant({ plan: saved, seed: saved.recorded?.seed ?? ZABSIM_SEED })
-      : runs;
-  return new PropertyRuns(chosen);
+/** What all runs of an arbitrary have in common. `around` is the scenario to which it adds faults. */
+interface Subject {
+  readonly name: string;
+  readonly clients: readonly string[];
+  readonly around?: RunPlan;
 }
 
-/**
- * The runs of a property. They stop shrinking before the test runs into its time limit, because the runner would then
- * show no failure. If no matcher has said how to repeat the run that failed, its text as a counterexample does.
- */
-class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
-  readonly #runs: fc.Arbitrary<ScenarioRun>;
-  /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
-  #last: ScenarioRun | undefined = undefined;
+/** This many digits of a hash tell the few arbitraries of a test file apart, and keep the command short. */
+const ID_LENGTH = 4;
 
-  constructor(runs: fc.Arbitrary<ScenarioRun>) {
-    super();
-    this.#runs = runs.map(({ plan, seed }) => {
-      const run = { plan: markedAsDrawn(plan), seed };
-      return Object.defineProperty(run, fc.toStringMethod, { value: () => this.#textOf(run) });
-    });
-  }
+/** Returns `runs`, unless ZABSIM_REPEAT has a run of this arbitrary. Then it draws only that run. */
+function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
+  installPlugin();
+  const { name, clients, around } = subject;
+  const arbitrary = createHash('sha256')
+    .update([name, ...clients].join())
+    .digest('hex')
+    .slice(0, ID_LENGTH);
+  const repeated = repeatedRun(arbitrary, subject);
+  const drawing = { arbitrary, ownFaults: around?.timeline.length, repeated };
+  return new PropertyRuns(repeated === undefined ? runs : fc.constant(repeated), drawing);
+}
 
-  generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
-    shrinking.endsAtMs = Infinity;
-    const drawn = this.#runs.generate(random, bias);
-    this.#last = drawn.value;
-    return drawn;
+/** The run of another arbitrary is ignored, because some test runners can only start all tests of a test file. */
+function repeatedRun(arbitrary: string, { name, clients, around }: Subject): RepeatedRun | undefined {
+  const { [REPEAT]: given = '', ZABSIM_SEED = '1' } = process.env;
+  if (given === '') return undefined;
+  if (isToken(given)) {
+    const [owner, seed, drawn, others] = readToken(given);
+    return owner === arbitrary ? { plan: repeatedPlan(drawn, around), seed, others } : undefined;
   }
-
-  canShrinkWithoutContext(value: unknown): value is ScenarioRun {
-    return this.#runs.canShrinkWithoutContext(value);
-  }
-
-  shrink(value: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
-    this.#last = value;
-    if (shrinking.endsAtMs === Infinity) noteTimeLimit(runningTask());
-    const { endsAtMs } = shrinking;
-    return this.#runs.shrink(value, context).takeWhile(() => Date.now() < endsAtMs);
-  }
-
-  #textOf(run: ScenarioRun): string {
-    const { plan, seed } = run;
-    const text = fc.stringify(described({ plan, seed }));
-    if (run !== this.#last || explained.has(plan.timeline)) return text;
-    return `${text}\n${repetition(plan, seed, runningTest())}\n`;
-  }
+  const plan = planAt(given);
+  const isOwn =
+    plan.name === name && clients.every((client) => plan.clients.some((one) => one.name === client));
+  return isOwn ? { plan, seed: plan.recorded?.seed ?? ZABSIM_SEED } : undefined;
 }

@@ -13,6 +13,7 @@ import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import type { EndChecks } from '../../sim/user-code/end-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
+import { drawOf } from './matchers/property.ts';
 
 export interface SimulateOptions {
   /** Any text or number. By default the seed that a failure file records, or else ZABSIM_SEED, or else 1. */
@@ -158,9 +159,13 @@ function requestedRun(
 function finished(result: RunResult, startedMs: number, origin: RunOrigin): RunResult {
   const wallMs = Math.round((performance.now() - startedMs) * 10) / 10;
   // The origin is not enumerable, so that the result equals one that was printed as JSON and read again.
-  return Object.defineProperty({ ...result, scenario: origin.name, build: BUILD_ID, wallMs }, ORIGIN, {
+  const whole = Object.defineProperty({ ...result, scenario: origin.name, build: BUILD_ID, wallMs }, ORIGIN, {
     value: origin,
   });
+  // A property that fails without a matcher gets its evidence from this result.
+  const attempt = drawOf(origin.plan)?.attempt;
+  if (attempt?.others !== undefined) attempt.result = whole;
+  return whole;
 }
 
 /**

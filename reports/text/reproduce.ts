@@ -1,7 +1,7 @@
 import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/search/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
-import { option, otherCommand, zabsimCommand } from './shell-words.ts';
+import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 
 interface NamedRun {
   readonly scenario: string;
@@ -101,14 +101,26 @@ const RUNNERS = {
   jest: ['npx', '--node-options=--experimental-vm-modules', 'jest'],
 };
 
-/** The shell command that runs one test. The runner reads its name as a pattern, without the `>` between groups. */
+/** The shell command that runs one test, and no test with a longer name. */
 export function testCommand(
   file: string,
   name: string | undefined,
   runner: keyof typeof RUNNERS = 'vitest',
 ): string {
-  const pattern = name?.replaceAll(' > ', ' ').replace(/[^\w ,:;'-]/g, '.');
-  return otherCommand([...RUNNERS[runner], file, ...(pattern === undefined ? [] : ['-t', pattern])]);
+  return otherCommand([...RUNNERS[runner], file, ...(name === undefined ? [] : ['-t', patternOf(name)])]);
+}
+
+/**
+ * The runner reads the name of a test as a regular expression, and Vitest 4 leaves out the `>` between groups. Quotes
+ * and invisible characters are written as codes. Windows cannot pass quotes through `cmd /c`, so there the pattern
+ * must need none.
+ */
+function patternOf(name: string): string {
+  if (process.platform === 'win32') return name.replaceAll(' > ', ' ').replace(/\W/g, '.');
+  const literal = name
+    .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
+    .replace(/['‘’\p{C}\p{Zl}\p{Zp}]/gu, unicodeEscapes);
+  return `^${literal.replaceAll(' > ', ' (> )?')}$`;
 }
 
 export const nodeCommand = (words: readonly string[]): string => otherCommand(['node', ...words]);

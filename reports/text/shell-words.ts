@@ -18,10 +18,12 @@ const ESCAPED = '--escaped';
 
 const quoted = (word: string): string => (PLAIN.test(word) ? word : `"${word}"`);
 
+/** Writes each code unit as `\u0024`. */
+export const unicodeEscapes = (text: string): string =>
+  text.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 const escaped = (word: string): string =>
-  word.replace(new RegExp(`${UNPROTECTED.source}|\\\\`, 'gu'), (character) =>
-    character.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
-  );
+  word.replace(new RegExp(`${UNPROTECTED.source}|\\\\`, 'gu'), unicodeEscapes);
 
 /** The command line that gives these words to Zabsim. */
 export function zabsimCommand(words: readonly string[]): string {

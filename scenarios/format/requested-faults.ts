@@ -20,8 +20,16 @@ const requests = z.strictObject({ timeline: z.array(timelineEntry) });
  * Compiles faults that somebody asks for while a run goes on. They are written as in a timeline, but without
  * a time: `crash: leader, restartAfter: 3s`. `file`: what problems call the source of the text.
  */
-export function compileRequestedFaults(file: string, plan: RunPlan, faults: readonly string[]): Compiled {
-  const entries = faults.map((fault) => `  - { at: 0s, ${fault} }\n`);
+export const compileRequestedFaults = (file: string, plan: RunPlan, faults: readonly string[]): Compiled =>
+  compileEntries(
+    file,
+    plan,
+    faults.map((fault) => `{ at: 0s, ${fault} }`),
+  );
+
+/** Compiles entries such as `{ at: 8s, crash: leader }` for the timeline of a plan. */
+export function compileEntries(file: string, plan: RunPlan, texts: readonly string[]): Compiled {
+  const entries = texts.map((text) => `  - ${text}\n`);
   const source = YamlSource.parse(file, `timeline:${entries.length === 0 ? ' []' : `\n${entries.join('')}`}`);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);

@@ -394,8 +394,10 @@ export const CAUSES: Readonly<Record<CauseId, CauseDefinition>> = CATALOGUE;
 /** How many names of one side a clause has. */
 const MAX_NAMES = 3;
 
-/** `zk3 (the leader) crashed`. The names and the detail are a user's text. */
-export function causeClause({ id, who, leader, others, detail = '', bytes = 0, limit = 0 }: Cause): string {
+/** `zk3 (the leader) crashed`. The names and the detail are a user's text. `isGroup`: one name means several. */
+export function causeClause(cause: Cause, isGroup = false): string {
+  const { id, who, leader, others, detail = '', bytes = 0, limit = 0 } = cause;
+  const isOne = who.length === 1 && !isGroup;
   const names = (all: readonly string[]): string =>
     cutList(
       all.map((name) => (name === leader ? `${name} (the leader)` : name)),
@@ -403,9 +405,9 @@ export function causeClause({ id, who, leader, others, detail = '', bytes = 0, l
     );
   const words = {
     who: names(who),
-    was: who.length === 1 ? 'was' : 'were',
-    its: who.length === 1 ? 'its' : 'their',
-    disk: who.length === 1 ? 'disk' : 'disks',
+    was: isOne ? 'was' : 'were',
+    its: isOne ? 'its' : 'their',
+    disk: isOne ? 'disk' : 'disks',
     others: others === undefined ? 'the others' : names(others),
     detail,
     bytes: grouped(bytes),

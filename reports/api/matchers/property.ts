@@ -3,9 +3,27 @@
  * fast-check.
  */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 
-/** The environment variable with the failure file that a property repeats. */
-export const REPEAT = 'ZABSIM_REPEAT';
+/** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again when it is repeated. */
+export interface Draw {
+  /** Tells the arbitraries of a test file apart. */
+  readonly arbitrary: string;
+  readonly plan: RunPlan;
+  readonly seed: string;
+  /** How many entries of the timeline are the scenario's own. Undefined if the whole plan is drawn. */
+  readonly ownFaults: number | undefined;
+  /** The last call of the property with this run. fast-check makes several while it shrinks other arguments. */
+  attempt: Attempt;
+}
+
+export interface Attempt {
+  /** The other arguments of the property as JSON, by position. An argument that JSON cannot hold is null. */
+  readonly others?: Readonly<Record<number, string | null>>;
+  result?: RunResult;
+  /** Whether the failure has been shown with the command that repeats it. */
+  isExplained?: boolean;
+}
 
 /**
  * The mark is enumerable, so it survives copies of the plan. The symbol is global, so all copies of the package share
@@ -13,13 +31,10 @@ export const REPEAT = 'ZABSIM_REPEAT';
  */
 const DRAWN = Symbol.for('zabsim/drawn');
 
-export const markedAsDrawn = (plan: RunPlan): RunPlan => Object.assign({ [DRAWN]: true }, plan);
+export const markedPlan = (draw: Draw): RunPlan => Object.assign({}, draw.plan, { [DRAWN]: draw });
 
-/** Whether fast-check has drawn the plan, so that the test would draw another one next time. */
-export const isDrawn = (plan: RunPlan): boolean => DRAWN in plan;
-
-/** The runs whose failures have been shown with a command that repeats them. Copies of a plan share its timeline. */
-export const explained = new WeakSet<RunPlan['timeline']>();
+/** Undefined unless fast-check has drawn the plan, so that the test would draw another one next time. */
+export const drawOf = (plan: RunPlan & { readonly [DRAWN]?: Draw }): Draw | undefined => plan[DRAWN];
 
 /** The test that Vitest passes to a matcher. */
 export interface VitestTask {
@@ -28,11 +43,13 @@ export interface VitestTask {
   readonly result?: { readonly startTime?: number };
 }
 
-/** The real time at which the property that has just failed has to stop shrinking. */
-export const shrinking = { endsAtMs: Infinity };
+/** The real time at which the property that has just failed has to stop shrinking, and whether it did. */
+export const shrinking = { endsAtMs: Infinity, wasStopped: false };
 
 /** Shrinking stops after this share of the test's time limit. The rest is for the current run and for the report. */
-const SHARE_OF_TIME_LIMIT = 0.7;
+const PERCENT_OF_TIME_LIMIT = 70;
+
+export const SHRINKING_STOPPED = `Shrinking stopped after ${PERCENT_OF_TIME_LIMIT} % of the test's time limit; raise it for a smaller counterexample.`;
 
 /** The test that Vitest runs now. Vitest does not promise this global, so a matcher's own task comes first. */
 export const runningTask = (): VitestTask | undefined =>
@@ -41,5 +58,5 @@ export const runningTask = (): VitestTask | undefined =>
 /** Is called when a property has failed. */
 export function noteTimeLimit({ timeout = 0, result }: VitestTask = {}): void {
   const startMs = result?.startTime ?? Infinity;
-  shrinking.endsAtMs = timeout > 0 ? startMs + SHARE_OF_TIME_LIMIT * timeout : Infinity;
+  shrinking.endsAtMs = timeout > 0 ? startMs + (PERCENT_OF_TIME_LIMIT * timeout) / 100 : Infinity;
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import {
   nodeCommand,
   reproduceCommand,
@@ -13,9 +13,15 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import { originOf } from '../simulate.ts';
-import { explained, isDrawn, noteTimeLimit, REPEAT, type VitestTask } from './property.ts';
+import { type Draw, drawOf, noteTimeLimit, type VitestTask } from './property.ts';
+import { REPEAT, tokenOf } from './repeat-token.ts';
 
 const FAILURES = '.zabsim/failures';
+
+interface SavedRun {
+  readonly scenario: string;
+  readonly seed: string;
+}
 
 /** The test that has failed. Failure files are named after the test. */
 export interface RunningTest {
@@ -36,71 +42,89 @@ export function runningTest(): RunningTest {
 }
 
 /**
- * Returns the lines that say how to reproduce a run, and saves a plan that does not come from a file. `promise` is the
+ * Returns the lines that say how to repeat a run, and saves a run that no scenario file describes. `promise` is the
  * broken promise, if there is one.
  */
 export function reproduction(result: RunResult, test: RunningTest, promise?: string): string {
   noteTimeLimit(test.task);
   const origin = originOf(result);
-  const { seed, scenario, config } = result;
-  if (origin === undefined) return `  again  ${reproduceCommand(result)}`;
-  if (origin.isFile && !origin.hasCode)
-    return `  again  ${reproduceCommand({ scenario, config, seed, release: origin.release })}`;
-  explained.add(origin.plan.timeline);
-  // The file repeats what the code of the test did. Only the test itself can run the code again.
-  const file = { scenario: failureFilePath(result.fingerprint, test, promise), seed };
-  const command = origin.hasCode ? commandOfTest(test) : undefined;
-  // Without a broken promise, the file records no seed.
-  const variables = { [REPEAT]: file.scenario, ...(promise === undefined && { ZABSIM_SEED: seed }) };
-  const testAgain =
-    command !== undefined && isDrawn(origin.plan) ? withVariables(variables, command) : command;
-  try {
-    const { version, build, fingerprint } = result;
-    const recorded =
-      promise === undefined
-        ? {}
-        : { recorded: { seed, promise, version, build, fingerprint, test: testAgain } };
-    save({ ...origin.plan, ...recorded }, file, test);
-    const view = promise === undefined ? viewCommand(file) : viewFileCommand(file.scenario);
-    return [
-      `  saved  ${file.scenario}`,
-      `  again  ${testAgain ?? reproduceCommand(file)}`,
-      ...(origin.hasCode ? [`  view   ${view}`] : []),
-    ].join('\n');
-  } catch (error) {
-    return notSaved(seed, error);
+  const { seed, scenario, config, version, build, fingerprint } = result;
+  if (origin === undefined) return againLines(reproduceCommand(result), result);
+  if (origin.isFile && !origin.hasCode) {
+    const files = { scenario: inProject(scenario), config: config && inProject(config) };
+    return againLines(reproduceCommand({ ...files, seed, release: origin.release }), result);
   }
+  // The file repeats what the code of the test did. Only the test itself can run the code again.
+  const file = { scenario: failureFilePath(fingerprint, test, promise), seed };
+  const draw = drawOf(origin.plan);
+  const command = repeatCommand(test, draw);
+  const recorded =
+    promise === undefined
+      ? undefined
+      : { seed, promise, version, build, fingerprint, test: origin.hasCode ? command : undefined };
+  return [
+    savedLines({ ...origin.plan, ...(recorded && { recorded }) }, file, test),
+    command === undefined
+      ? `  again  ${reproduceCommand(file)}  ${NEEDS_FILE}`
+      : againLines(command, result, draw),
+  ].join('\n');
 }
 
-/**
- * Saves a drawn run whose property has failed over something other than a promise, such as an assertion of the test.
- * Returns the line that says how to repeat the run.
- */
-export function repetition(plan: RunPlan, seed: string, test: RunningTest): string {
-  const file = { scenario: failureFilePath(`${seed} ${plan.name}`, test), seed };
-  const command = commandOfTest(test);
-  try {
-    save({ ...plan, recorded: undefined }, file, test);
-    if (command === undefined) return `  saved  ${file.scenario}`;
-    return `  again  ${withVariables({ [REPEAT]: file.scenario, ZABSIM_SEED: seed }, command)}`;
-  } catch (error) {
-    return notSaved(seed, error);
-  }
+/** The same for a drawn run whose property has failed over something else, such as an assertion of the test. */
+export function repetition(draw: Draw, test: RunningTest): readonly string[] {
+  const command = repeatCommand(test, draw);
+  return command === undefined ? [] : [againLines(command, draw.attempt.result, draw)];
+}
+
+const NEEDS_FILE = '# needs the saved file';
+
+/** The command has a line to itself, so that a person can copy the line. */
+function againLines(command: string, result: RunResult | undefined, draw?: Draw): string {
+  const run = result === undefined ? 'this run' : `this run (fingerprint ${result.fingerprint})`;
+  const lines = [`  repeat ${run} in any checkout:`, `    ${command}`];
+  if (Object.values(draw?.attempt.others ?? {}).includes(null))
+    lines.push(
+      "  JSON cannot hold some arguments of the property: to repeat those, use fast-check's `seed` and `path`",
+    );
+  return lines.join('\n');
 }
 
 /** A folder that cannot be written must not hide the evidence. */
-function notSaved(seed: string, error: unknown): string {
-  if (!(error instanceof CannotWrite)) throw error;
-  return `  the run with the seed ${seed} was not saved: ${error.message}`;
+function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
+  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${reproduceCommand(file)}`;
+  try {
+    writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
+    writeWhole(file.scenario, writeScenario(plan, header));
+  } catch (error) {
+    if (!(error instanceof CannotWrite)) throw error;
+    return `  the run was not saved: ${error.message}`;
+  }
+  const view = plan.recorded?.seed === file.seed ? viewFileCommand(file.scenario) : viewCommand(file);
+  return `  saved  ${file.scenario}\n  view   ${view}  ${NEEDS_FILE}`;
+}
+
+/** Another checkout is in another folder, so a path inside the project is written from the current folder. */
+function inProject(path: string): string {
+  const inside = isAbsolute(path) ? relative('', path) : path;
+  return inside.startsWith('..') ? path : inside;
+}
+
+/** The command that runs the test again, with the variables that make it the same run. */
+function repeatCommand(test: RunningTest, draw: Draw | undefined): string | undefined {
+  const command = commandOfTest(test);
+  if (draw !== undefined) draw.attempt.isExplained = true;
+  const { ZABSIM_SEED = '' } = process.env;
+  const variables = { ...(draw && { [REPEAT]: tokenOf(draw) }), ...(ZABSIM_SEED !== '' && { ZABSIM_SEED }) };
+  return command && withVariables(variables, command);
 }
 
 /** The command with these environment variables. The form for Windows is the same in PowerShell and in cmd.exe. */
 function withVariables(variables: Readonly<Record<string, string>>, command: string): string {
   const entries = Object.entries(variables);
-  if (process.platform === 'win32')
+  if (process.platform === 'win32' && entries.length > 0)
     return `cmd /c "${entries.map(([name, value]) => `set ${name}=${value}&& `).join('')}${command}"`;
   const quoted = (value: string): string =>
-    /^[\w./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
+    /^[\w./:-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
   return [...entries.map(([name, value]) => `${name}=${quoted(value)}`), command].join(' ');
 }
 
@@ -111,13 +135,8 @@ function commandOfTest({ testPath, currentTestName }: RunningTest): string | und
     execArgv,
     argv: [, script, ...words],
   } = process;
-  // The runner reads the name as a pattern. Windows cannot pass quotes through `cmd /c`, so the pattern must need none.
-  const name =
-    process.platform === 'win32'
-      ? currentTestName?.replaceAll(' > ', ' ').replace(/\W/g, '.')
-      : currentTestName;
   if (testPath !== undefined)
-    return testCommand(relative('', testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
+    return testCommand(relative('', testPath), currentTestName, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
   if (script === undefined) return undefined;
   const file = relative('', script);
   if (!('NODE_TEST_CONTEXT' in env)) return nodeCommand([...execArgv, file, ...words]);
@@ -141,16 +160,6 @@ function failureFilePath(run: string, test: RunningTest, promise = 'test'): stri
     .update(JSON.stringify([test.testPath ?? process.argv[1], test.currentTestName ?? run]))
     .digest('hex');
   return join(test.folder ?? '', FAILURES, `${hash.slice(0, 8)}-${fileName(promise)}.yaml`);
-}
-
-function save(
-  plan: RunPlan,
-  file: { readonly scenario: string; readonly seed: string },
-  test: RunningTest,
-): void {
-  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${reproduceCommand(file)}`;
-  writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
-  writeWhole(file.scenario, writeScenario(plan, header));
 }
 
 /** The user's own checks may have any name, so characters that are unsafe in a file name are replaced. */

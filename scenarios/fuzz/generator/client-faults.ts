@@ -4,10 +4,11 @@ import type { Ending, Fault, Target, Trigger } from '../../../sim/plan/fault-pla
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
-import { described, type ScenarioRun } from './scenarios.ts';
+import type { ScenarioRun } from './scenarios.ts';
 import { ALL_SERVERS, crashOf, type TimedFault } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
 import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
+import { WithoutNeedlessFaults } from './needless-faults.ts';
 
 /** More faults in one run hide each other more often than they add something. */
 const MAX_FAULTS = 5;
@@ -37,8 +38,8 @@ const EVENTS = ['invoked', 'invoked', 'invoked', 'answered', 'watchEvent', 'keep
 
 /**
  * Runs of one plan with other faults and seeds. The faults are inside the fault model, and aim mostly at these clients
- * and the servers that they use. They shrink to fewer and shorter ones. The seed never shrinks. The last `calmMs` of
- * the fault phase have no drawn faults.
+ * and the servers that they use. They shrink to fewer and shorter ones, or to none. The seed never shrinks. The last
+ * `calmMs` of the fault phase have no drawn faults.
  */
 export function clientFaults(
   plan: RunPlan,
@@ -54,7 +55,7 @@ export function clientFaults(
   const phase = { clients, calmFromMs: calmMs === 0 ? undefined : lastMs, longestMs, latestMs };
   const names = plan.clients.map(({ name }) => name);
   const nameOf = scenarioNames(plan.ensemble.servers, names);
-  return fc
+  const runs = fc
     .record({
       seed: fc.noShrink(fc.noBias(fc.nat({ max: 2 ** 31 - 1 }))),
       faults: fc.array(timedFault(phase), {
@@ -73,8 +74,9 @@ export function clientFaults(
       const all = behind === undefined ? [...usual, ...lags.flatMap((lag) => lag.faults)] : [behind];
       const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
-      return described({ plan: { ...plan, timeline }, seed: String(seed) });
+      return { plan: { ...plan, timeline }, seed: String(seed) };
     });
+  return new WithoutNeedlessFaults(runs, plan.timeline.length);
 }
 
 /** A part that this many of eight runs have. It shrinks to nothing. */

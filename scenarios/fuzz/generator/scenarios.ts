@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import type fc from 'fast-check';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { drafts } from './draft.ts';
 import { planOf } from './plan.ts';
@@ -19,15 +19,5 @@ export interface ScenarioRun {
 export const scenarios = (profile: ProfileName = 'default'): fc.Arbitrary<ScenarioRun> =>
   drafts({ ...PROFILE[profile], ...NO_ADDITIONS }).map((draft) => {
     const seed = String(draft.seed);
-    return described({ plan: planOf(draft, seed), seed });
+    return { plan: planOf(draft, seed), seed };
   });
-
-/** For a counterexample, fast-check prints the faults instead of the whole plan. */
-export const described = (run: ScenarioRun): ScenarioRun =>
-  Object.defineProperty(run, fc.toStringMethod, { value: () => textOf(run) });
-
-function textOf({ plan, seed }: ScenarioRun): string {
-  const { ensemble, clients, timeline } = plan;
-  const parties = `${ensemble.servers.length} servers, ${clients.length} clients`;
-  return `seed ${seed}, ${parties}: ${timeline.map(({ text }) => text).join(' · ') || 'no faults'}`;
-}

@@ -1,0 +1,102 @@
+/**
+ * A plugin of fast-check for properties that have a drawn run among their arguments. It changes no other property. It
+ * repeats the other arguments with the run, and puts the evidence at the top of the error of `fc.assert`.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { explain } from '../matchers/explain.ts';
+import { type Attempt, type Draw, shrinking, SHRINKING_STOPPED } from '../matchers/property.ts';
+import { tokenOf } from '../matchers/repeat-token.ts';
+import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { DRAWS } from './property-runs.ts';
+
+let isInstalled = false;
+
+export function installPlugin(): void {
+  if (!isInstalled) fc.installGlobalPlugin(plugin);
+  isInstalled = true;
+}
+
+const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
+  [values]
+    .flat()
+    .map((value) => DRAWS.get(value as object))
+    .find((draw) => draw !== undefined);
+
+function plugin(): fc.PluginInstance<unknown> {
+  const attempts = new WeakMap<object, Attempt>();
+  let hasRun = false;
+  return {
+    decorateGenerate: (generate) => (random, runId) => {
+      const drawn = generate(random, runId);
+      const repeated = drawIn(drawn.value_)?.repeated;
+      if (repeated?.others === undefined) return drawn;
+      const values = (drawn.value_ as unknown[]).map((value, index) => {
+        const json = repeated.others?.[index];
+        return typeof json === 'string' && !DRAWS.has(value as object)
+          ? (JSON.parse(json) as unknown)
+          : value;
+      });
+      // A value without a context does not shrink.
+      return new fc.Value(values, undefined);
+    },
+    decorateRun: (run) => (values) => {
+      const draw = drawIn(values);
+      if (draw === undefined) return run(values);
+      // A repeated run that has passed would only pass again.
+      if (hasRun && draw.repeated?.others !== undefined) return null;
+      hasRun = true;
+      draw.attempt = { others: othersIn(values as unknown[], draw) };
+      attempts.set(values as object, draw.attempt);
+      return run(values);
+    },
+    onAllRunsComplete(details) {
+      const { counterexample, runConfiguration: configuration } = details;
+      const draw = drawIn(counterexample);
+      if (draw === undefined) return;
+      draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
+      // An error from here would also end `fc.check`. Only `fc.assert` calls the reporter, see `reportRunDetails`.
+      if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
+    },
+  };
+}
+
+const othersIn = (values: readonly unknown[], draw: Draw): NonNullable<Attempt['others']> =>
+  Object.fromEntries(
+    values.flatMap((value, index) => (DRAWS.get(value as object) === draw ? [] : [[index, jsonOf(value)]])),
+  );
+
+function jsonOf(value: unknown): string | null {
+  try {
+    const json = JSON.stringify(value);
+    return isDeepStrictEqual(JSON.parse(json), value) ? json : null;
+  } catch {
+    return null;
+  }
+}
+
+const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for a smaller counterexample.";
+
+/** An error that has the evidence is no `cause`, because Vitest would print it twice. Its stack leads to the test. */
+function report(details: fc.RunDetails<unknown>, draw: Draw): never {
+  const cause = details.errorInstance;
+  const { message, stack = '' } = cause instanceof Error ? cause : { message: fc.stringify(cause) };
+  const hasEvidence = message.includes(tokenOf(draw));
+  const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
+  const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];
+  shrinking.wasStopped = false;
+  const runConfiguration = { ...details.runConfiguration, includeErrorInReport: false };
+  const text = [...evidence, '', ...stopped, fc.defaultReportMessage({ ...details, runConfiguration })].join(
+    '\n',
+  );
+  const error = new Error(text, hasEvidence ? {} : { cause });
+  if (hasEvidence) error.stack = stack.replace(message, () => text);
+  throw error;
+}
+
+function evidenceOf(draw: Draw): readonly string[] {
+  const { result } = draw.attempt;
+  return result === undefined || result.verdict === 'kept'
+    ? repetition(draw, runningTest())
+    : [explain(result)];
+}

@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
+import { counted } from '../../../sim/kernel/numbers.ts';
+import { faultSentences, partyNamesOf } from '../../text/fault-sentences.ts';
+import {
+  type Attempt,
+  type Draw,
+  markedPlan,
+  noteTimeLimit,
+  runningTask,
+  shrinking,
+  SHRINKING_STOPPED,
+} from '../matchers/property.ts';
+import { repetition, runningTest } from '../matchers/reproduction.ts';
+
+/** The run in ZABSIM_REPEAT, with the other arguments that its property had. */
+export type RepeatedRun = ScenarioRun & { readonly others?: Attempt['others'] };
+
+type Drawing = Pick<Draw, 'arbitrary' | 'ownFaults'> & { readonly repeated: RepeatedRun | undefined };
+
+/** The runs that the arbitraries have given to properties. */
+export const DRAWS = new WeakMap<object, Draw & Drawing>();
+
+/**
+ * The runs of a property. They stop shrinking before the test runs into its time limit, because the runner would then
+ * show no failure. The text of a counterexample has the lines that nobody else has shown: `fc.check` and another copy
+ * of fast-check do not use the report in plugin.ts.
+ */
+export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
+  readonly #runs: fc.Arbitrary<ScenarioRun>;
+  /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
+  #last: ScenarioRun | undefined = undefined;
+
+  constructor(runs: fc.Arbitrary<ScenarioRun>, drawing: Drawing) {
+    super();
+    this.#runs = runs.map(({ plan, seed }) => {
+      const draw = { ...drawing, plan, seed, attempt: {} };
+      const run = { plan: markedPlan(draw), seed };
+      DRAWS.set(run, draw);
+      return Object.defineProperty(run, fc.toStringMethod, { value: () => this.#textOf(run, draw) });
+    });
+  }
+
+  generate(random: fc.Random, bias: number | undefined): fc.Value<ScenarioRun> {
+    shrinking.endsAtMs = Infinity;
+    shrinking.wasStopped = false;
+    const drawn = this.#runs.generate(random, bias);
+    this.#last = drawn.value;
+    return drawn;
+  }
+
+  canShrinkWithoutContext(value: unknown): value is ScenarioRun {
+    return this.#runs.canShrinkWithoutContext(value);
+  }
+
+  shrink(value: ScenarioRun, context: unknown): fc.Stream<fc.Value<ScenarioRun>> {
+    this.#last = value;
+    if (shrinking.endsAtMs === Infinity) noteTimeLimit(runningTask());
+    const { endsAtMs } = shrinking;
+    return this.#runs.shrink(value, context).takeWhile(() => {
+      shrinking.wasStopped = Date.now() >= endsAtMs;
+      return !shrinking.wasStopped;
+    });
+  }
+
+  #textOf(run: ScenarioRun, draw: Draw): string {
+    if (run !== this.#last) return sentencesOf(draw);
+    const notes = [
+      ...(shrinking.wasStopped ? [SHRINKING_STOPPED] : []),
+      ...(draw.attempt.isExplained === true ? [] : repetition(draw, runningTest())),
+    ];
+    return [sentencesOf(draw), ...notes, ...(notes.length > 0 ? [''] : [])].join('\n');
+  }
+}
+
+/** The seed of the run is left out, because readers would confuse it with that of fast-check. */
+function sentencesOf({ plan, ownFaults }: Draw): string {
+  const { ensemble, clients, timeline } = plan;
+  const faults = faultSentences(timeline.slice(ownFaults), partyNamesOf(plan)).join('; ') || 'no faults';
+  if (ownFaults === undefined)
+    return `${counted(ensemble.servers.length, 'server')}, ${counted(clients.length, 'client')}: ${faults}`;
+  return ownFaults === 0 ? faults : `${faults}, besides the scenario's own timeline`;
+}

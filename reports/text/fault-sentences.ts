@@ -1,0 +1,96 @@
+/** The faults of a plan as sentences, for the counterexample of a property. The words are those of the causes. */
+import { counted } from '../../sim/kernel/numbers.ts';
+import { definitionOf } from '../../sim/plan/fault-kinds.ts';
+import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../sim/plan/plan.ts';
+import { type NameOf, scenarioNames, targetWord } from '../../sim/plan/text/names.ts';
+import { timeText } from '../../sim/plan/text/quantities.ts';
+import { causeClause } from '../../sim/trace/causes.ts';
+
+export const partyNamesOf = ({ ensemble, clients }: RunPlan): NameOf =>
+  scenarioNames(
+    ensemble.servers,
+    clients.map(({ name }) => name),
+  );
+
+/** One sentence for each fault, and one for the two entries that lose an answer. */
+export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>
+  timeline.flatMap((entry, index) => {
+    const { trigger } = entry;
+    if (losesAnswer(timeline[index - 1], entry)) return [];
+    if (trigger.kind === 'when' && losesAnswer(entry, timeline[index + 1]))
+      return `the answer to ${eventWords(trigger, nameOf)} is lost`;
+    return `${triggerWords(trigger, nameOf)}, ${faultWords(entry, nameOf)}`;
+  });
+
+/** From a request on, the answers to its client are held back until the connection breaks. */
+const losesAnswer = (hold: TimelineEntry | undefined, next: TimelineEntry | undefined): boolean =>
+  hold?.trigger.kind === 'when' &&
+  hold.trigger.event === 'invoked' &&
+  hold.fault.kind === 'hold' &&
+  hold.fault.between[0][0]?.kind === 'allServers' &&
+  hold.ending?.kind === 'untilNext' &&
+  next?.fault.kind === 'disconnect';
+
+function faultWords({ fault, ending, text }: TimelineEntry, nameOf: NameOf): string {
+  const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
+  if (id === undefined) return `\`${text}\` was injected`;
+  const [who = [], ...others] = sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
+  const isPlural = who.some((noun) => /^(?:all|the) \w+s$/.test(noun));
+  const clause = causeClause(
+    { id, atMs: 0, who, others: others.length > 0 ? others.flat() : undefined },
+    isPlural,
+  );
+  const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
+  if (restartMs !== undefined) return `${clause}, and restarted ${timeText(restartMs)} later`;
+  return ending?.kind === 'for' ? `${clause} for ${timeText(ending.ms)}` : clause;
+}
+
+function sidesOf(fault: Fault): readonly (readonly Target[])[] {
+  if ('groups' in fault) return fault.groups;
+  if ('between' in fault) return fault.between;
+  return 'target' in fault ? [fault.target] : [];
+}
+
+function nounOf(target: Target, nameOf: NameOf): string {
+  const word = targetWord(target, nameOf);
+  if (target.kind === 'allServers') return 'all servers';
+  if ('name' in target || 'sid' in target || target.kind === 'thatProcess') return word;
+  return word.startsWith('any ') ? word.replace('any', 'one') : `the ${word}`;
+}
+
+function triggerWords(trigger: Trigger, nameOf: NameOf): string {
+  switch (trigger.kind) {
+    case 'at':
+      return `at ${timeText(trigger.atMs)}`;
+    case 'then':
+      return `${timeText(trigger.delayMs)} later`;
+    case 'every':
+      return `up to ${counted(trigger.times, 'time')} after ${timeText(trigger.fromMs)}`;
+    case 'when':
+      return `${trigger.delayMs === 0 ? 'at' : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf)}`;
+  }
+}
+
+/** The events of clients at which `faultsAround` injects faults, and the groups of requests that it selects. */
+const NOUNS: Readonly<Record<string, string>> = {
+  invoked: 'request',
+  answered: 'answer',
+  watchEvent: 'watch event',
+  keeperState: 'change of state',
+  entered: 'entry into a section',
+  all: 'request',
+  writes: 'write',
+};
+
+const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+
+/** `ben's 2nd create after 3s`. Without a number, it is the first one. */
+function eventWords({ event, fields: { operation }, on, count, afterMs }: When, nameOf: NameOf): string {
+  const noun =
+    operation === undefined ? (NOUNS[event] ?? `\`${event}\``) : (NOUNS[String(operation)] ?? operation);
+  const suffix = SUFFIXES[new Intl.PluralRules('en', { type: 'ordinal' }).select(count)] ?? 'th';
+  const owner = on === undefined ? 'the' : `${nounOf(on, nameOf)}'s`;
+  const words = `${owner} ${count === 1 ? '' : `${count}${suffix} `}${noun}`;
+  return afterMs === 0 ? words : `${words} after ${timeText(afterMs)}`;
+}
