@@ -147,10 +147,9 @@ export interface PromiseResult extends Partial<Meaning> {
  * - `stall`: what a server or the probe was stuck at when the run ended.
  * - `location`: the source location at which the code of a client failed.
  * - `clue`: a likely mistake in the code of a client.
- * - `correction`: a behaviour of `zk` that has changed since the code of a client may have been written.
  * - `wait`: what the code of a client was waiting for.
  */
-export const EVIDENCE_KINDS = ['fact', 'stall', 'location', 'clue', 'correction', 'wait'] as const;
+export const EVIDENCE_KINDS = ['fact', 'stall', 'location', 'clue', 'wait'] as const;
 
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number];
 

@@ -16,7 +16,6 @@ import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
 import { FunctionCode } from './function-code.ts';
-import { Corrections } from './npm-client/corrections.ts';
 import { type OwnChecks, Reports } from './reports.ts';
 import {
   captureCall,
@@ -61,18 +60,13 @@ interface CodeRunResult {
  * signal aborts.
  */
 export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
-  const corrections = new Corrections();
-  const run = new CodeRun(options, corrections);
-  const ended = await run.run().catch((error: unknown) => {
-    if (error instanceof ClientCodeError)
-      error.message = [error.message, ...corrections.notesUntil(error.atMs)].join('\n');
-    throw error;
-  });
+  const run = new CodeRun(options);
+  const ended = await run.run();
   options.signal?.throwIfAborted();
   if (run.keptState !== undefined) options.onWarning?.(new ClientCodeError(run.keptState).message);
   const result = defined(ended, 'the result of a run that was not aborted');
   return {
-    result: corrections.addTo(withFailureLocation(result, run.failureLocation)),
+    result: withFailureLocation(result, run.failureLocation),
     recordedPlan: run.recordedPlan(result),
   };
 }
@@ -140,7 +134,7 @@ class CodeRun {
   #debuggerSteps = 0;
   #undo: readonly (() => void)[] = [];
 
-  constructor(options: CodeRunOptions, corrections: Corrections) {
+  constructor(options: CodeRunOptions) {
     const { plan, seed, clients, checks, endChecks = {} } = options;
     this.#options = options;
     const random = new Random(seed);
@@ -150,7 +144,6 @@ class CodeRun {
         new FunctionCode(name, run, {
           random: random.stream(`code/${name}`),
           servers: serversOf(plan, name),
-          corrections,
         }),
       ]),
     );

@@ -5,7 +5,6 @@ import type { CodeAction } from '../plan/client-plan.ts';
 import type { ClientCode, News, StatusOf } from '../workload/client-code.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
 import { createContext } from './context.ts';
-import type { Corrections } from './npm-client/corrections.ts';
 import { SimulatedZooKeeper } from './npm-client/simulated-zookeeper.ts';
 import type { ZooKeeper } from './npm-client/zookeeper.ts';
 import { CodeProcess } from './runtime/code-process.ts';
@@ -28,7 +27,6 @@ type FunctionState = 'notCalled' | 'running' | 'ended';
 interface FunctionCodeInit {
   readonly random: RandomStream;
   readonly servers: ReadonlyMap<string, Sid>;
-  readonly corrections: Corrections;
 }
 
 /**
@@ -45,7 +43,6 @@ export class FunctionCode implements ClientCode, RunningCode {
   /** The uncaught error, if there was one. */
   error: unknown = undefined;
   readonly #run: ClientFunction;
-  readonly #corrections: Corrections;
   #process: CodeProcess;
   #events = new EventEmitter();
   #state: FunctionState = 'notCalled';
@@ -54,13 +51,12 @@ export class FunctionCode implements ClientCode, RunningCode {
   #second = 0;
   #turnsInSecond = 0;
 
-  constructor(client: string, run: ClientFunction, { random, servers, corrections }: FunctionCodeInit) {
+  constructor(client: string, run: ClientFunction, { random, servers }: FunctionCodeInit) {
     this.client = client;
     this.random = random;
     this.servers = servers;
     this.hasOwnLibrary = hasOwnLibrary(run);
     this.#run = run;
-    this.#corrections = corrections;
     this.#process = this.#newProcess(1, () => undefined);
   }
 
@@ -224,7 +220,6 @@ export class FunctionCode implements ClientCode, RunningCode {
   #call(zk: ZooKeeper): void {
     this.#state = 'running';
     const process = this.#process;
-    if (!this.hasOwnLibrary) this.#corrections.track(process);
     const run = async (): Promise<void> => {
       await this.#run(zk, createContext(process, [...this.servers.keys()].join()));
     };

@@ -6,7 +6,6 @@ import type { Zxid } from '../../../protocol/zxid.ts';
 import { captureCall } from '../runtime/source-locations.ts';
 import { CodeProcess } from '../runtime/code-process.ts';
 import { constants, zerror } from './constants.ts';
-import { type Correction, noteCorrection } from './corrections.ts';
 import { Misuse } from './misuse.ts';
 import { NativeClient } from './native-client.ts';
 import type { WatchCallback, Watcher } from './watchers.ts';
@@ -31,12 +30,6 @@ export class CallbackZooKeeper extends EventEmitter {
   errorHandler: ((error: Error) => void) | undefined = undefined;
   /** The call that has added `init` itself as a listener. */
   #initCall: Error | undefined = undefined;
-  /**
-   * For each event, the call that has added a listener with one parameter. Such a listener gets the client, but may
-   * expect the error code or the path.
-   */
-  readonly #listensToFirstArgument = new Map<string, Error>();
-  #lastMkdirp: { readonly turn: number; readonly path: string } | undefined = undefined;
 
   constructor(config?: ZooKeeperConfig | string) {
     super();
@@ -46,29 +39,21 @@ export class CallbackZooKeeper extends EventEmitter {
     this.config = configOf(config);
     const emit = (event: string, value: unknown): void => {
       this.log(`Emitting '${event}'`);
-      const call = this.#listensToFirstArgument.get(event);
-      if (call !== undefined && this.listenerCount(event) > 0) this.#note('clientFirst', call);
       this.emit(event, this, value, undefined);
     };
-    this.native = new NativeClient(process, emit, (event) =>
-      event === undefined ? this.eventNames().length > 0 : this.listenerCount(event) > 0,
-    );
+    this.native = new NativeClient(process, emit, () => this.eventNames().length > 0);
     // `on` records where a listener is added. After `zk.on('close', zk.init)`, no user code is on the stack of `init`.
     const on = this.on.bind(this);
     this.on = (event: string, listener: (...args: unknown[]) => void) => {
       // `once` wraps its listener.
       const given: unknown = Reflect.get(listener, 'listener') ?? listener;
       if (given === Reflect.get(this, 'init')) this.#initCall = captureCall();
-      else if (typeof given === 'function' && given.length === 1 && !event.startsWith('connect'))
-        this.#listensToFirstArgument.set(event, captureCall());
       return on(event, listener);
     };
   }
 
   get state(): number {
-    const { state, isConnected, timeout } = this.native;
-    if (!isConnected && timeout > 0 && state !== constants.ZOO_CONNECTING_STATE) this.#note('state');
-    return state;
+    return this.native.state;
   }
 
   get timeout(): number {
@@ -138,11 +123,7 @@ export class CallbackZooKeeper extends EventEmitter {
   }
 
   add_auth(scheme: string, auth: string, done: Done): number {
-    const call = captureCall();
-    return this.#request({ op: 'auth', scheme: toText(scheme), auth: toBytes(auth) }, done, (_reply, rc) => {
-      if (rc !== constants.ZOK) this.#note('authDoesNotWait', call);
-      return [];
-    });
+    return this.#request({ op: 'auth', scheme: toText(scheme), auth: toBytes(auth) }, done, () => []);
   }
 
   // ------------------------------------------------------------------------------------------------ writes
@@ -159,7 +140,7 @@ export class CallbackZooKeeper extends EventEmitter {
   ): number {
     const node = {
       path: toText(path),
-      data: this.#dataOf(data),
+      data: toBytes(data),
       acl: OPEN_ACL_UNSAFE,
       flags: toInt32(flags),
     };
@@ -175,18 +156,14 @@ export class CallbackZooKeeper extends EventEmitter {
     const body = {
       op: 'setData',
       path: toText(path),
-      data: this.#dataOf(data),
+      data: toBytes(data),
       version: toInt32(version),
     } as const;
-    return this.#request(body, this.#notingMissingVersion(version, done), (reply) => [this.#stat(reply)]);
+    return this.#request(body, done, (reply) => [this.#stat(reply)]);
   }
 
   a_delete_(path: unknown, version: Version, done: Done): number {
-    return this.#request(
-      { op: 'delete', path: toText(path), version: toInt32(version) },
-      this.#notingMissingVersion(version, done),
-      () => [],
-    );
+    return this.#request({ op: 'delete', path: toText(path), version: toInt32(version) }, done, () => []);
   }
 
   a_set_acl(path: unknown, version: Version, entries: readonly NewAcl[], done: Done): number {
@@ -222,12 +199,10 @@ export class CallbackZooKeeper extends EventEmitter {
     if (typeof callback !== 'function') process.abort(new Misuse('mkdirpWithoutCallback'));
     const names = posix.normalize(path).split('/').slice(1);
     const call = captureCall();
-    if (!/^(?:\/[^/]+)+$/.test(path)) this.#note('mkdirpPath');
     const make = (depth: number): void => {
       if (depth > names.length) return callback(null, true);
       const onMade: Done = (rc, error) => {
         if (rc === constants.ZOK || rc === constants.ZNODEEXISTS) return make(depth + 1);
-        this.#note('mkdirpError', call);
         callback(Object.assign(new Error(`Zookeeper Error: code=${rc}   ${error}`), { stack: call.stack }));
       };
       process.onBehalfOf(call, () => {
@@ -235,9 +210,7 @@ export class CallbackZooKeeper extends EventEmitter {
         if (rc === constants.ZINVALIDSTATE) process.refusedMkdirp = path;
       });
     };
-    this.#lastMkdirp = undefined;
     make(1);
-    this.#lastMkdirp = { turn: process.turn, path };
   }
 
   // ------------------------------------------------------------------------------------------------ reads
@@ -311,9 +284,6 @@ export class CallbackZooKeeper extends EventEmitter {
 
   #request(body: RequestBody, done: Done, results: Results, watcher?: Watcher): number {
     this.#requireFunction(done);
-    const mkdirp = this.#lastMkdirp;
-    if (mkdirp?.turn === this.native.process.turn && 'path' in body && body.path.startsWith(mkdirp.path))
-      this.#note('mkdirpDoesNotWait');
     this.log(`Calling ${body.op}`);
     return this.native.request(
       body,
@@ -322,32 +292,12 @@ export class CallbackZooKeeper extends EventEmitter {
     );
   }
 
-  #note(correction: Correction, call?: Error): void {
-    noteCorrection(this.native.process, correction, { call });
-  }
-
-  #dataOf(data: unknown): Uint8Array {
-    if (data === null || data === undefined) this.#note('dataAsText');
-    return toBytes(data);
-  }
-
-  /** Wraps the callback, to note a correction if the request fails because a missing version counts as 0. */
-  #notingMissingVersion(version: Version, done: Done): Done {
-    if ((version !== null && version !== undefined) || typeof done !== 'function') return done;
-    const call = captureCall();
-    return (rc, ...rest) => {
-      if (rc === constants.ZBADVERSION) this.#note('missingVersion', call);
-      done(rc, ...rest);
-    };
-  }
-
   #requireFunction<T>(callback: T): T {
     return typeof callback === 'function' ? callback : this.native.process.abort(new Misuse('noCallback'));
   }
 
   readonly #dataIn = (reply: ReplyBody): readonly unknown[] => {
     const data = reply.data ? Buffer.from(reply.data) : null;
-    if (data === null && reply.stat !== undefined) this.#note('nullData');
     return [this.#stat(reply), data && this.encoding ? data.toString(this.encoding) : data];
   };
 

@@ -6,7 +6,6 @@ import type { HandleNews } from '../../workload/client-code.ts';
 import type { CodeProcess, ProcessHandle } from '../runtime/code-process.ts';
 import { captureCall } from '../runtime/source-locations.ts';
 import { constants } from './constants.ts';
-import { type Correction, noteCorrection } from './corrections.ts';
 import { Misuse } from './misuse.ts';
 import { type Watcher, Watchers } from './watchers.ts';
 import type { ZooKeeperConfig } from './zookeeper.ts';
@@ -32,12 +31,6 @@ const STATES: Readonly<Record<string, number>> = {
   connected: constants.ZOO_ASSOCIATING_STATE,
 };
 
-const CORRECTED_ERRORS = new Map<number, Correction>([
-  [constants.ZOPERATIONTIMEOUT, 'timeout'],
-  [constants.ZCLOSING, 'closing'],
-  ...[constants.ZSESSIONMOVED, -119, -120, -127].map((rc) => [rc, 'errorText'] as const),
-]);
-
 /**
  * Mirrors node-zk.cpp of npm's `zookeeper`, and what the C client does before and after a request is on the network.
  * The client is in one of these states:
@@ -53,8 +46,8 @@ export class NativeClient implements ProcessHandle {
   sessionId: SessionId = NO_SESSION;
   passwd = NO_PASSWORD;
   readonly #emit: (event: string, value: unknown) => void;
-  /** Whether the code listens to this event. Without an argument, whether it listens to any event. */
-  readonly #isListenedTo: (event?: string) => boolean;
+  /** Whether the code listens to any event. */
+  readonly #isListenedTo: () => boolean;
   readonly #watchers = new Watchers();
   readonly #requests = new Set<Request>();
   /** The handle is undefined in the states new and closed. */
@@ -70,13 +63,11 @@ export class NativeClient implements ProcessHandle {
    * then changes the state and fails the requests.
    */
   #loss = { turn: -1, rc: 0 };
-  /** Withdraws the correction `lateClose`, if the client reconnects or ends before that correction takes effect. */
-  #onLossEnded = (): void => undefined;
 
   constructor(
     process: CodeProcess,
     emit: (event: string, value: unknown) => void,
-    isListenedTo: (event?: string) => boolean,
+    isListenedTo: () => boolean,
   ) {
     this.process = process;
     this.#emit = emit;
@@ -121,7 +112,6 @@ export class NativeClient implements ProcessHandle {
   init(config: ZooKeeperConfig, call?: Error): void {
     if (this.#isClosed) this.process.abort(new Misuse('initAfterClose', call));
     const session = sessionOf(config);
-    if (this.#handle !== undefined) noteCorrection(this.process, 'anotherSession');
     if (this.#handle !== undefined) this.process.do({ do: 'abandon', handle: this.#handle });
     this.#release();
     this.#requests.clear();
@@ -162,10 +152,7 @@ export class NativeClient implements ProcessHandle {
     if (handle === undefined) return;
     if (this.#status?.phase === 'connected')
       this.process.submit(handle, { op: 'closeSession' }, () => undefined);
-    else {
-      noteCorrection(this.process, 'closeWithoutConnection');
-      this.process.do({ do: 'abandon', handle });
-    }
+    else this.process.do({ do: 'abandon', handle });
     this.#end(0);
   }
 
@@ -179,7 +166,6 @@ export class NativeClient implements ProcessHandle {
   }
 
   #release(): void {
-    this.#onLossEnded();
     if (this.#handle !== undefined) this.process.releaseHandle(this.#handle);
     this.#handle = undefined;
     this.#isConnected = false;
@@ -199,15 +185,12 @@ export class NativeClient implements ProcessHandle {
     const body = 'path' in asked ? { ...asked, path: this.#serverPath(asked.path) } : asked;
     if (!isValid(body)) return constants.ZBADARGUMENTS;
     const complete: Completion = (rc, reply) => {
-      const correction = CORRECTED_ERRORS.get(rc);
-      if (correction !== undefined) noteCorrection(this.process, correction);
       if (watcher !== undefined) this.#watchers.onAnswer(body, rc, watcher);
       completion(rc, reply.path === undefined ? reply : { ...reply, path: this.#clientPath(reply.path) });
     };
     const request = { body, complete };
     // An `auth` request is not lost, because the C client keeps identities for its next connection.
     const isLost = this.#isLosing && body.op !== 'auth';
-    if (isLost) noteCorrection(this.process, 'requestWhileLosing');
     this.process.submit(this.#handle, body, (err, reply) => this.#onAnswer(request, err, reply), isLost);
     this.#requests.add(request);
     if (this.#isLosing) this.#failAll(this.#loss.rc);
@@ -258,7 +241,6 @@ export class NativeClient implements ProcessHandle {
     if (news.type === 'keeperState') this.#onState(news.state, news.sessionId);
     if (news.type !== 'watchEvent') return;
     const { watchers, name, type } = this.#watchers.take(news.eventType, news.path);
-    if (new Set(watchers).size < watchers.length) noteCorrection(this.process, 'watcherTwice');
     this.#notify(watchers, name, [type, constants.ZOO_CONNECTED_STATE, this.#clientPath(news.path)]);
   }
 
@@ -267,7 +249,6 @@ export class NativeClient implements ProcessHandle {
     switch (state) {
       case 'SyncConnected':
         this.#isConnected = true;
-        this.#onLossEnded();
         this.sessionId = sessionId;
         this.passwd = this.#status?.passwd ?? NO_PASSWORD;
         this.#timeoutMs = this.#status?.grantedTimeoutMs ?? 0;
@@ -292,25 +273,12 @@ export class NativeClient implements ProcessHandle {
     if (!this.#isConnected) return;
     this.#isConnected = false;
     this.#loss = { turn: this.process.turn, rc: this.#lossCode };
-    if (this.#isListenedTo('close'))
-      this.#onLossEnded = noteCorrection(this.process, 'lateClose', { afterMs: this.#untilGivingUpMs });
     this.#notifyAll('connecting', constants.ZOO_CONNECTING_STATE);
     this.#failAll(this.#loss.rc);
   }
 
-  /**
-   * The time from now until Java's client would give up its session, which is when Zabsim 0.1.0 emitted `close`. That
-   * client gives up 4/3 of the timeout after it last heard from a server. If the connection has timed out, 2/3 have
-   * already passed.
-   */
-  get #untilGivingUpMs(): number {
-    return Math.ceil(((this.#status?.hasTimedOut === true ? 2 : 4) * this.#timeoutMs) / 3);
-  }
-
   /** Reports a change of the connection to the listeners and to all watchers. The watches stay set. */
   #notifyAll(event: string, state: number): void {
-    if (!this.#watchers.all.every((watcher) => watcher === 'event') && this.#isListenedTo(event))
-      noteCorrection(this.process, 'watchersFirst');
     this.#notify(this.#watchers.all, event, [constants.ZOO_SESSION_EVENT, state, '']);
   }
 

@@ -1,7 +1,6 @@
 import { captureCall } from '../runtime/source-locations.ts';
 import { CallbackZooKeeper, type Done } from './callback-zookeeper.ts';
 import { constants, ZooKeeperError } from './constants.ts';
-import { noteCorrection } from './corrections.ts';
 import type { WatchCallback } from './watchers.ts';
 import type { Acl, NewAcl, Stat, Version, ZooKeeper, ZooKeeperClass } from './zookeeper.ts';
 
@@ -97,7 +96,6 @@ export class SimulatedZooKeeper extends CallbackZooKeeper implements ZooKeeper {
   }
 
   get_acl(path: string): Promise<[Acl[], Stat]> {
-    noteCorrection(this.native.process, 'aclWithStat');
     return this.promisify('a_get_acl', [path]);
   }
 
@@ -125,7 +123,6 @@ export class SimulatedZooKeeper extends CallbackZooKeeper implements ZooKeeper {
       };
       const rc = Reflect.apply(this[method], this, [...args, done]) as number;
       if (rc === constants.ZOK) return;
-      noteCorrection(this.native.process, 'refusal');
       const name = rc === constants.ZBADARGUMENTS ? 'ZBADARGUMENTS' : 'ZINVALIDSTATE';
       reject(
         new ZooKeeperError(rc, call.stack, `fn: "${method}" args: "${args.join()}" result: "${name} ${rc}"`),
