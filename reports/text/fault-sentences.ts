@@ -19,7 +19,7 @@ export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameO
     const { trigger } = entry;
     if (losesAnswer(timeline[index - 1], entry)) return [];
     if (trigger.kind === 'when' && losesAnswer(entry, timeline[index + 1]))
-      return `the answer to ${eventWords(trigger, nameOf)} is lost`;
+      return `the answer to ${eventWords(trigger, nameOf, '')} is lost`;
     return `${triggerWords(trigger, nameOf)}, ${faultWords(entry, nameOf)}`;
   });
 
@@ -64,11 +64,11 @@ function triggerWords(trigger: Trigger, nameOf: NameOf): string {
     case 'at':
       return `at ${timeText(trigger.atMs)}`;
     case 'then':
-      return `${timeText(trigger.delayMs)} later`;
+      return trigger.delayMs === 0 ? 'at the same time' : `${timeText(trigger.delayMs)} later`;
     case 'every':
       return `up to ${counted(trigger.times, 'time')} after ${timeText(trigger.fromMs)}`;
     case 'when':
-      return `${trigger.delayMs === 0 ? 'at' : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf)}`;
+      return `${trigger.delayMs === 0 ? 'at' : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf, 'first ')}`;
   }
 }
 
@@ -85,12 +85,16 @@ const NOUNS: Readonly<Record<string, string>> = {
 
 const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
 
-/** `ben's 2nd create after 3s`. Without a number, it is the first one. */
-function eventWords({ event, fields: { operation }, on, count, afterMs }: When, nameOf: NameOf): string {
+/** `ben's 2nd create after 3s`. `first` stands in place of the number 1. */
+function eventWords(
+  { event, fields: { operation }, on, count, afterMs }: When,
+  nameOf: NameOf,
+  first: string,
+): string {
   const noun =
     operation === undefined ? (NOUNS[event] ?? `\`${event}\``) : (NOUNS[String(operation)] ?? operation);
   const suffix = SUFFIXES[new Intl.PluralRules('en', { type: 'ordinal' }).select(count)] ?? 'th';
   const owner = on === undefined ? 'the' : `${nounOf(on, nameOf)}'s`;
-  const words = `${owner} ${count === 1 ? '' : `${count}${suffix} `}${noun}`;
+  const words = `${owner} ${count === 1 ? first : `${count}${suffix} `}${noun}`;
   return afterMs === 0 ? words : `${words} after ${timeText(afterMs)}`;
 }

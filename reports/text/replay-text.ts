@@ -1,3 +1,4 @@
+import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/replay/judge-replay.ts';
 import { OTHER_SEEDS } from '../../scenarios/replay/other-seeds.ts';
 import { joinLines } from './display-width.ts';
@@ -18,36 +19,37 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
   const { scenario, config, seed, fingerprint } = replay.result;
   const run = { scenario, config, release: replay.release };
   const count = OTHER_SEEDS.length;
+  const promise = 'promise' in outcome ? promiseWords(outcome.promise) : '';
   switch (outcome.kind) {
     case 'reproduced':
-      return [`reproduced bit for bit: ${outcome.promise} is broken, fingerprint ${fingerprint}`];
+      return [`reproduced bit for bit: ${promise} is broken, fingerprint ${fingerprint}`];
     case 'notReproduced':
       return notReproducedLines(
         replay,
-        `${outcome.promise} is ${outcome.isBrokenAgain ? 'broken again' : 'not broken'}`,
+        `${promise} is ${outcome.isBrokenAgain ? 'broken again' : 'not broken'}`,
       );
     case 'stillBroken':
-      return [`not fixed: ${outcome.promise} is still broken`, ...differenceLines(replay)];
+      return [`not fixed: ${promise} is still broken`, ...differenceLines(replay)];
     case 'brokenWithOtherSeed':
       return [
-        `not fixed: ${outcome.promise} is kept with the recorded seed ${seed}, but still broken with the seed ${outcome.seed} (tried: 1 to ${outcome.seed})`,
+        `not fixed: ${promise} is kept with the recorded seed ${seed}, but still broken with the seed ${outcome.seed} (tried: 1 to ${outcome.seed})`,
         ...otherSeedCauseLines(replay, outcome),
         ...differenceLines(replay),
         reproduceCommand({ ...run, seed: outcome.seed }),
       ];
     case 'needsCode':
       return [
-        `${outcome.promise} is not broken, but only the code of the test can tell whether it is fixed`,
+        `${promise} is not broken, but only the code of the test can tell whether it is fixed`,
         ...differenceLines(replay),
       ];
     case 'fixed':
       return [
-        `fixed: ${outcome.promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
+        `fixed: ${promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
         ...differenceLines(replay),
         `to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`,
       ];
     case 'interrupted':
-      return [`interrupted: ${outcome.promise} is not broken with the recorded seed, but may be with others`];
+      return [`interrupted: ${promise} is not broken with the recorded seed, but may be with others`];
     case 'tapeWithoutFingerprint':
       return ['the recording was interrupted, so there is no fingerprint to compare with'];
     case 'tapeReproduced':

@@ -46,3 +46,9 @@ export type AnyPromiseName =
 /** Whether this is the name of a promise of ZooKeeper, and not of a check of user code. */
 export const isPromise = (name: string): boolean =>
   name === HEALTHY_PROMISE || PROMISES.some((promise) => promise === name);
+
+export const isBuiltIn = (name: string): boolean =>
+  isPromise(name) || CODE_PROMISES.some((promise) => promise === name);
+
+/** A name for use in a sentence. The name of a user's check gets quotes, because it may be a sentence itself. */
+export const promiseWords = (name: string): string => (isBuiltIn(name) ? name : `"${name}"`);

@@ -80,6 +80,12 @@ const wouldShow = ({ call, paths }: CallOutcome, { path, verb }: ZnodeChange): b
   paths.includes(path) ||
   (verb !== 'changed' && call.body.op.startsWith('getChildren') && paths.includes(parentOf(path)));
 
+/** The paths of the children that a read has shown. */
+function pathsListed(listing: CallOutcome | undefined): ReadonlySet<string> {
+  const parent = listing?.paths[0] === '/' ? '' : listing?.paths[0];
+  return new Set(listing?.call.answer?.body?.children?.map((name) => `${parent}/${name}`));
+}
+
 /** Finds a client that is in a section or uses a token, although the ephemeral that it had created before is gone. */
 function lostZnode(context: ClueContext, party: Party): Clue | undefined {
   const { facts, nameOf } = context;
@@ -95,7 +101,7 @@ function lostZnode(context: ClueContext, party: Party): Clue | undefined {
   if (entry === undefined) return undefined;
   const before = facts.slice(0, index).filter((fact) => fact.party === party);
   const listing = before.filter(isOutcome).findLast(({ call }) => call.answer?.body?.children !== undefined);
-  const seen = new Set(listing?.call.answer?.body?.children?.map((name) => `${listing.paths[0]}/${name}`));
+  const seen = pathsListed(listing);
   const own = before.filter(isChange).filter(isEphemeral);
   const created = own.find(({ path }) => isSequential(path) && seen.has(path)) ?? own.at(-1);
   if (created === undefined) return undefined;
@@ -154,17 +160,20 @@ function jumpedQueue(context: ClueContext, party: Party): Clue | undefined {
     .filter(isOutcome)
     .findLast((fact) => fact.party === party && fact.call.answer?.body?.children !== undefined);
   if (entry === undefined || listing === undefined) return undefined;
-  const seen = new Set(listing.call.answer?.body?.children?.map((name) => `${listing.paths[0]}/${name}`));
+  const seen = pathsListed(listing);
   const queue = new Map<string, ZnodeChange>();
   for (const change of facts.slice(0, index).filter(isChange)) {
     if (change.verb === 'created' && isSequential(change.path) && seen.has(change.path))
       queue.set(change.path, change);
     if (change.verb === 'deleted') queue.delete(change.path);
   }
-  const [first, ...behind] = queue.values();
-  const own = behind.findLast((change) => change.party === party);
+  const entries = [...queue.values()];
+  const place = entries.findLastIndex((change) => change.party === party);
+  const own = entries[place];
+  const first = entries
+    .slice(0, place)
+    .find((change) => change.party === party || sectionsOf(context, change.party).has(section));
   if (first === undefined || own === undefined || first.party === party) return undefined;
-  if (!sectionsOf(context, first.party).has(section)) return undefined;
   return {
     text: `${nameOf(party)} entered \`${section}\` ${when(entry.at)}, although its ${outcomeName(listing)} ${whenAndWhere(listing)} showed ${nameOf(first.party)}'s ${first.path}, whose number comes before its own ${own.path}`,
     facts: [first, own, listing, entry],

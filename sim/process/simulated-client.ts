@@ -263,8 +263,8 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
     for (const slot of this.#extraSlots) slot.resume();
   }
 
-  exit(): void {
-    this.crash('none', false);
+  exit(isIntended: boolean): void {
+    this.crash('none', false, isIntended);
   }
 
   awaitCode(): void {
@@ -286,12 +286,12 @@ export class SimulatedClient extends SimulatedProcess implements CodeHost {
   // -------------------------------------------------------------------------------------------- crash and restart
 
   /** A client has no data on disk. Its session stays open until the leader expires it. */
-  crash(_lose: Loss, powerLost: boolean): void {
+  crash(_lose: Loss, powerLost: boolean, isExit = false): void {
     if (!this.#isRunning) return;
     this.#isRunning = false;
     this.die(powerLost);
     for (const slot of this.#extraSlots) slot.crash(powerLost);
-    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS });
+    this.record({ type: 'crashed', lost: 0, durableZxid: NO_TXNS, ...(isExit && { isExit }) });
   }
 
   /** Does nothing if the process is up, is already starting, or is never to be started again. */

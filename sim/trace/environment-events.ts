@@ -145,11 +145,12 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     note: ({ incarnation }) => (incarnation === 1 ? 'starts' : 'restarts'),
   },
   crashed: {
-    fields: { lost: number, durableZxid: number, cutAfterZxid: optional(number) },
+    fields: { lost: number, durableZxid: number, cutAfterZxid: optional(number), isExit: derived },
     kind: 'faults',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ lost }) => (lost > 0 ? `crashes and loses ${counted(lost, 'unflushed txn')}` : 'crashes'),
+    sentence: ({ lost, isExit }) =>
+      lost > 0 ? `crashes and loses ${counted(lost, 'unflushed txn')}` : isExit ? 'exits' : 'crashes',
     note: ({ lost }) => (lost > 0 ? `CRASHED, ${counted(lost, 'txn')} lost` : 'CRASHED'),
   },
   exited: {

@@ -41,6 +41,8 @@ export type EnvironmentEvent =
       readonly lost: number;
       readonly durableZxid: Zxid;
       readonly cutAfterZxid?: Zxid;
+      /** The code of a client has ended its process on purpose. To everybody else that is a crash. */
+      readonly isExit?: true;
     }
   /** ZooKeeper ended its own process. */
   | {

@@ -1,5 +1,5 @@
 import { nearestWord } from '../kernel/nearest-word.ts';
-import { CODE_PROMISES, isPromise, REPLACEABLE_PROMISES } from '../checkers/promise-names.ts';
+import { isBuiltIn, REPLACEABLE_PROMISES } from '../checkers/promise-names.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../plan/new-client.ts';
 import type { RunPlan } from '../plan/plan.ts';
@@ -56,9 +56,6 @@ export function withCode(
     endChecks: atEnd.length === 0 ? undefined : atEnd.map((check) => ({ check })),
   };
 }
-
-const isBuiltIn = (name: string): boolean =>
-  isPromise(name) || CODE_PROMISES.some((promise) => promise === name);
 
 function checkClientName(name: string, { ensemble }: RunPlan): void {
   const isServer = ensemble.servers.some(({ host }) => host === name);

@@ -21,7 +21,7 @@ export interface CodeHost extends WorkloadHost {
   /** Runs `step` as a step of the slot. Every call to a handle must be made in this way. */
   runOnSlot(slot: number, step: () => void): void;
   /** Ends the process. */
-  exit(): void;
+  exit(isIntended: boolean): void;
   /** Asks for the code to run now. Its actions are then handed in with `perform`. */
   awaitCode(): void;
 }
@@ -124,10 +124,10 @@ export class CodeWorkload {
   /** Has to be called in a step of the process. */
   perform(actions: readonly CodeAction[]): void {
     if (actions.length > 0) this.recorded.push({ turn: this.#turn, actions });
-    for (const action of actions) this.#perform(action);
+    for (const action of actions) this.#perform(action, actions);
   }
 
-  #perform(action: CodeAction): void {
+  #perform(action: CodeAction, ofTurn: readonly CodeAction[]): void {
     switch (action.do) {
       case 'connect':
       case 'send':
@@ -157,7 +157,7 @@ export class CodeWorkload {
       case 'emit':
         return this.#host.emit(action.event);
       case 'exit':
-        this.#schedule(this.#host.now, () => this.#host.exit());
+        this.#schedule(this.#host.now, () => this.#host.exit(!ofTurn.some(isFailure)));
     }
   }
 
@@ -200,3 +200,6 @@ export class CodeWorkload {
     });
   }
 }
+
+const isFailure = (action: CodeAction): boolean =>
+  action.do === 'emit' && action.event.type === 'codeEnded' && action.event.error !== undefined;

@@ -6,6 +6,7 @@ import {
   type PromiseResult,
   type RunResult,
 } from '../../../sim/trace/result.ts';
+import { promiseWords } from '../../../sim/checkers/promise-names.ts';
 import { waitingText } from '../../../sim/checkers/user-code/waits.ts';
 import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
 import { typedLinesOf, withEvidence } from '../../../sim/evidence/evidence-lines.ts';
@@ -26,14 +27,14 @@ export interface ExplainOptions {
 }
 
 /**
- * Explains the verdict of a run as the matchers do. Unless the verdict is `kept`, the text ends with the commands that
- * repeat the run, and the failure file that those commands need is saved.
+ * Explains the verdict of a run as the matchers do. Unless the verdict is `kept`, the text ends with the command that
+ * repeats the run, and a failure file is saved.
  */
 export function explain(result: RunResult, { test, folder = '' }: ExplainOptions = {}): string {
   const { verdict, promises, waiting = [] } = resultOf(result);
   if (verdict === 'kept') {
     const voided = promises.flatMap(({ name, voidedBy }) =>
-      voidedBy === undefined ? [] : [`${name} is void since ${voidedBy}`],
+      voidedBy === undefined ? [] : [`${promiseWords(name)} is void since ${voidedBy}`],
     );
     const gaps = promises.flatMap(({ name, knownGap }) =>
       knownGap === undefined ? [] : [`${name} is kept, but note:`, ...indented(knownGap, 2)],
@@ -82,7 +83,8 @@ export function resultOf(received: unknown): RunResult {
 /** The evidence against a promise, and what led to it. */
 export function promiseText(given: PromiseResult): string {
   const promise = withCluesFirst(withEvidence(given, typedLinesOf(given).map(withoutStackFrames)));
-  const { name, unknown, story } = promise;
+  const { unknown, story } = promise;
+  const name = promiseWords(promise.name);
   const { evidence = [], slice = [] } = plainEvidence(promise);
   const head = unknown === undefined ? `${name} is broken` : `the outcome of ${name} is unknown: ${unknown}`;
   const events = slice.length === 0 ? [] : ['  what led to it:', ...indented(slice, 4)];

@@ -1,5 +1,5 @@
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
-import { isPromise, PROMISES } from '../../../sim/checkers/promise-names.ts';
+import { isPromise, PROMISES, promiseWords } from '../../../sim/checkers/promise-names.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { reproduction, type RunningTest } from './reproduction.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
@@ -31,7 +31,7 @@ export function toKeepPromise(this: RunningTest, received: unknown, name: string
     pass,
     message: () =>
       pass
-        ? `expected ${name} not to be kept: ${keptText(promise)}\n${reproduction(result, this)}`
+        ? `expected ${promiseWords(name)} not to be kept: ${keptText(promise)}\n${reproduction(result, this)}`
         : `${promiseText(promise)}\n${reproduction(result, this, isBroken(promise) ? name : undefined)}`,
   };
 }
@@ -45,7 +45,7 @@ export function toBreakPromise(this: RunningTest, received: unknown, name: strin
     message: () =>
       pass
         ? `${promiseText(promise)}\n${reproduction(result, this, name)}`
-        : `expected ${name} to be broken: ${keptText(promise)}\n${reproduction(result, this)}`,
+        : `expected ${promiseWords(name)} to be broken: ${keptText(promise)}\n${reproduction(result, this)}`,
   };
 }
 

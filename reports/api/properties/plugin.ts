@@ -25,27 +25,20 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
 
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, Attempt>();
-  let hasRun = false;
+  let runsLeft = Infinity;
   return {
     decorateGenerate: (generate) => (random, runId) => {
       const drawn = generate(random, runId);
-      const repeated = drawIn(drawn.value_)?.repeated;
-      if (repeated?.others === undefined) return drawn;
-      const values = (drawn.value_ as unknown[]).map((value, index) => {
-        const json = repeated.others?.[index];
-        return typeof json === 'string' && !DRAWS.has(value as object)
-          ? (JSON.parse(json) as unknown)
-          : value;
-      });
-      // A value without a context does not shrink.
+      const values = repeatedValues(drawn.value_);
+      if (values === undefined) return drawn;
+      // A repeated run that has passed would only pass again, and a value without a context does not shrink.
+      runsLeft = Math.min(runsLeft, 1);
       return new fc.Value(values, undefined);
     },
     decorateRun: (run) => (values) => {
       const draw = drawIn(values);
       if (draw === undefined) return run(values);
-      // A repeated run that has passed would only pass again.
-      if (hasRun && draw.repeated?.others !== undefined) return null;
-      hasRun = true;
+      if (runsLeft-- <= 0) return null;
       draw.attempt = { others: othersIn(values as unknown[], draw) };
       attempts.set(values as object, draw.attempt);
       return run(values);
@@ -59,6 +52,18 @@ function plugin(): fc.PluginInstance<unknown> {
       if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
     },
   };
+}
+
+/** The arguments in ZABSIM_REPEAT. Undefined unless it has one of the right type for each argument of this property. */
+function repeatedValues(drawn: unknown): readonly unknown[] | undefined {
+  const draw = drawIn(drawn);
+  const others = draw?.repeated?.others;
+  if (others === undefined || !Array.isArray(drawn)) return undefined;
+  const values = drawn.map((value: object, index): unknown => {
+    if (DRAWS.get(value) === draw) return value;
+    return typeof others[index] === 'string' ? JSON.parse(others[index]) : undefined;
+  });
+  return values.every((value, index) => typeof value === typeof drawn[index]) ? values : undefined;
 }
 
 const othersIn = (values: readonly unknown[], draw: Draw): NonNullable<Attempt['others']> =>
@@ -80,7 +85,9 @@ const INTERRUPTED = "Shrinking stopped at fast-check's time limit; raise it for 
 /** An error that has the evidence is no `cause`, because Vitest would print it twice. Its stack leads to the test. */
 function report(details: fc.RunDetails<unknown>, draw: Draw): never {
   const cause = details.errorInstance;
-  const { message, stack = '' } = cause instanceof Error ? cause : { message: fc.stringify(cause) };
+  // In Jest, the errors of Node's own modules are no instances of `Error`.
+  const { message: given, stack = '' } = Object(cause) as { message?: unknown; stack?: string };
+  const message = typeof given === 'string' ? given : fc.stringify(cause);
   const hasEvidence = message.includes(tokenOf(draw));
   const evidence = hasEvidence ? [message] : [message, ...evidenceOf(draw)];
   const stopped = shrinking.wasStopped ? [SHRINKING_STOPPED] : details.interrupted ? [INTERRUPTED] : [];

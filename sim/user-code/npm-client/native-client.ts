@@ -84,10 +84,6 @@ export class NativeClient implements ProcessHandle {
     return STATES[this.#status?.phase ?? 'idle'] ?? 0;
   }
 
-  get isConnected(): boolean {
-    return this.#isConnected;
-  }
-
   get timeout(): number {
     return this.#handle === undefined ? -1 : this.#timeoutMs;
   }

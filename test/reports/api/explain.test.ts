@@ -84,6 +84,15 @@ describe('the first clue names', () => {
     await sleep('12s');
     report('no progress');
   };
+  const queues =
+    (afterMs: number, enters: boolean): ClientFunction =>
+    async (zk, { name, sleep, enter, report }) => {
+      await sleep(afterMs);
+      await zk.create('/n-', '', QUEUED);
+      await zk.get_children('/', false);
+      if (enters) enter('work');
+      if (name === 'alice') report('done');
+    };
   const cases: readonly [string, RegExp, Record<string, ClientFunction>, string?][] = [
     [
       'an entry in a queue that was left behind',
@@ -119,6 +128,11 @@ describe('the first clue names', () => {
         bob: complains,
       },
       'timeline: [{ at: 4s, pause: alice, for: 15s }]',
+    ],
+    [
+      'a jumped queue, also if the first in the queue is not in the section',
+      /^alice entered `work` .* showed bob's \/n-0+1, whose number comes before its own \/n-0+2$/,
+      { carol: queues(0, false), bob: queues(500, true), alice: queues(1000, true) },
     ],
     [
       'a loop',
@@ -198,7 +212,7 @@ it('node:test gets the reason of the verdict `failed`, the file and its own comm
   writeFileSync(join(folder, 'a.mjs'), test);
   const { stdout } = node(folder, '--test', 'a.mjs');
   expect(stdout).toMatch(/missed: alice gets ok .*code has replaced whatever the scenario lets alice do/);
-  expect(stdout).toContain('again  node --test a.mjs');
+  expect(stdout).toMatch(/in any checkout:\n.* node --test a.mjs$/m);
   expect(stdout).toContain(`${readdirSync(join(folder, '.zabsim/failures')).join()} --seed 4`);
 });
 
@@ -209,6 +223,29 @@ it('no line in the message of a check looks like a stack frame', async () => {
   expect(explain(result, { folder: newFolder() })).toContain(
     '\n  ↳ at first (/a.js:1:2)\n    ↳ at second (/a.js:3:4)\n',
   );
+});
+
+describe('the evidence of a check of the user', () => {
+  const evidenceOf = async (end: (zk: ZooKeeper) => unknown, timeline = ''): Promise<string> => {
+    const alice: ClientFunction = (zk) => zk.create('/a', null).then(() => end(zk));
+    const endChecks = { 'no znode is left': () => '/a is left' };
+    const result = await simulate(planWith(timeline), { clients: { alice }, endChecks });
+    return matchers.toKeepPromise.call({ folder: newFolder() }, result, 'no znode is left').message();
+  };
+
+  it('has its name in quotes, and no note about what `zk` did in an older Zabsim', async () => {
+    const evidence = await evidenceOf((zk) => zk.get('no-slash').catch(() => null));
+    expect(evidence).toMatch(/^"no znode is left" is broken\n.*\n {2}\/a is left\n {2}what led to it/);
+  });
+
+  it.each([
+    ['exits', 'calls process.exit', () => process.exit()],
+    ['exits', 'calls it after its function has returned', () => void setTimeout(() => process.exit(1), 10)],
+    ['crashes', 'throws', () => Promise.reject(new Error('uncaught'))],
+    ['crashes', 'is struck by a crash', () => undefined, 'timeline: [{ at: 3s, crash: alice }]'],
+  ])('says that a client %s if it %s', async (verb, _how, end, timeline?: string) => {
+    expect((await evidenceOf(end, timeline)).match(/alice +(?:exits|crashes)/g)).toEqual([`alice  ${verb}`]);
+  });
 });
 
 it('a forgotten `await` is named', async () => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -15,8 +15,7 @@ import {
 } from '../../../reports/api/index.ts';
 import type { RunningTest } from '../../../reports/api/matchers/reproduction.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { exampleProject, nodeIn } from '../../support/manual/example-project.ts';
-import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { BASE_PLAN } from './recipes/recipe.ts';
 import { insist } from './recipes/steady.ts';
 
@@ -105,7 +104,7 @@ describe('the drawn faults', () => {
       if (result.verdict !== 'kept') throw new Error(explain(result, { folder: newFolder() }));
     });
     const { errorInstance } = await fc.check(holds, { seed: 1, endOnFailure: true });
-    expect(String(errorInstance)).toMatch(/once is broken.*the answer (?:was|is) lost/s);
+    expect(String(errorInstance)).toMatch(/"once" is broken.*the answer (?:was|is) lost/s);
   });
 
   it('hold a follower back, and the evidence names the read that its client got too early', async () => {
@@ -153,15 +152,15 @@ describe('a property that fails', () => {
   async function failure(
     test: RunningTest,
     options: { seed: number; endOnFailure?: boolean },
-  ): Promise<{ message: string; numShrinks: number }> {
+  ): Promise<{ message: string; numShrinks: number; text: string }> {
     let message = '';
     const holds = fc.asyncProperty(faultsAround(SHORT, clients), async (run) => {
       const matched = matchers.toKeepEveryPromise.call(test, await play(run));
       if (!matched.pass) message = matched.message();
       return matched.pass;
     });
-    const { numShrinks } = await fc.check(holds, options);
-    return { message, numShrinks };
+    const { numShrinks, counterexample } = await fc.check(holds, options);
+    return { message, numShrinks, text: fc.stringify(counterexample) };
   }
   const newTest = (): RunningTest => ({
     testPath: 'a.test.ts',
@@ -170,41 +169,100 @@ describe('a property that fails', () => {
   });
   afterEach(() => vi.unstubAllEnvs());
 
-  it('prints a command that repeats its run with the code, whatever seed fast-check has', async () => {
-    const test = newTest();
-    const { message } = await failure(test, { seed: 1, endOnFailure: true });
-    const [, file = ''] =
-      /again {2}ZABSIM_REPEAT=(\S+) npx vitest run a.test.ts -t holds$/m.exec(message) ?? [];
-    const saved = readFileSync(file, 'utf8');
-    vi.stubEnv('ZABSIM_REPEAT', file);
-    expect(await failure(test, { seed: 2 })).toEqual({ message, numShrinks: 0 });
-    expect(readFileSync(file, 'utf8')).toBe(saved);
+  const tokenIn = (text: string): string => defined(/ZABSIM_REPEAT=(\S+) /.exec(text)?.[1], text);
+  const seedsOf = (runs: fc.Arbitrary<ScenarioRun>): number =>
+    new Set(fc.sample(runs, { seed: 1, numRuns: 3 }).map(({ seed }) => seed)).size;
 
-    const seedsOf = (runs: fc.Arbitrary<ScenarioRun>): number =>
-      new Set(fc.sample(runs, { seed: 1, numRuns: 3 }).map(({ seed }) => seed)).size;
+  it.each([
+    ['its command', tokenIn],
+    ['its failure file', (text: string) => /saved {2}(.*)/.exec(text)?.[1]],
+  ])('is repeated by %s, whatever seed fast-check has, and other properties are not', async (_, valueIn) => {
+    const test = newTest();
+    const { message, text } = await failure(test, { seed: 1, endOnFailure: true });
+    vi.stubEnv('ZABSIM_REPEAT', valueIn(message));
+    expect(await failure(test, { seed: 2 })).toEqual({ message, text, numShrinks: 0 });
     expect([seedsOf(faultsAround({ ...SHORT, name: 'other' }, clients)), seedsOf(scenarios())]).toEqual([
       3, 3,
     ]);
   });
 
-  it('prints that command with its counterexample if no matcher has', () => {
-    const script = `
-      import { faultsAround, fc } from 'zabsim/fast-check';
-      const holds = ({ plan }) => !plan.timeline.some(({ text }) => text === 'expire: alice');
-      const { counterexample } = fc.check(fc.property(faultsAround('my-cluster.yaml', { alice() {} }), holds), { seed: 1 });
-      console.log(fc.stringify(counterexample));`;
-    const folder = exampleProject([['holds.js', script]]);
-    const { output } = nodeIn(folder, 'holds.js');
-    const [, file, seed] =
-      /^ {2}again {2}ZABSIM_REPEAT=(\S+) ZABSIM_SEED=(\d+) node holds.js$/m.exec(output) ?? [];
-    vi.stubEnv('ZABSIM_REPEAT', join(folder, defined(file, output)));
-    vi.stubEnv('ZABSIM_SEED', seed);
-    const [run] = fc.sample(faultsAround(join(folder, 'my-cluster.yaml'), clients), 1);
-    expect(run?.seed).toBe(seed);
-    expect(run?.plan.timeline.map(({ text }) => text)).toContain('expire: alice');
+  /** The message of `fc.assert` for a property that does not hold. It makes no simulation. */
+  function errorOf(property: fc.IProperty<never> | fc.IProperty<[ScenarioRun]>, seed = 1): string {
+    try {
+      fc.assert(property as fc.IProperty<unknown>, { seed });
+    } catch (error) {
+      return String(error);
+    }
+    return 'it holds';
+  }
+  const lacking = (kind: string, plan = SHORT): fc.IProperty<[ScenarioRun]> =>
+    fc.property(faultsAround(plan, clients), (run) =>
+      run.plan.timeline.every(({ fault }) => fault.kind !== kind),
+    );
+
+  it.each([
+    ['around code', () => faultsAround(SHORT, clients, { calm: '1s' })],
+    ['as whole scenarios', () => scenarios()],
+  ])('has a command that holds any run drawn %s', (_, runs) => {
+    const drawn = (seed: number): readonly [string, string] => {
+      const { counterexample } = fc.check(
+        fc.property(runs(), () => false),
+        { seed, endOnFailure: true },
+      );
+      const [run] = defined(counterexample ?? undefined, 'a run');
+      return [`${run.seed} ${writeScenario(run.plan)}`, tokenIn(fc.stringify(run))];
+    };
+    for (let seed = 1; seed <= 15; seed++) {
+      vi.stubEnv('ZABSIM_REPEAT', '');
+      const first = drawn(seed);
+      vi.stubEnv('ZABSIM_REPEAT', first[1]);
+      expect(drawn(0)).toEqual(first);
+    }
   });
 
-  it('stops shrinking when its test has used most of its time, and shrinks otherwise', async () => {
+  it('gets its other arguments again, and runs once if it holds then', () => {
+    const seen: unknown[] = [];
+    const below = (limit: number): fc.IProperty<never> =>
+      fc.property(
+        fc.nat(),
+        faultsAround(SHORT, clients),
+        (n) => seen.push(n) > 0 && n < limit,
+      ) as fc.IProperty<never>;
+    vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(below(77))));
+    seen.length = 0;
+    expect(errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
+    expect(errorOf(below(78), 2)).toBe('it holds');
+    expect(seen).toEqual([77, 77]);
+  });
+
+  it('says so if its command cannot hold an argument', () => {
+    const never = fc.property(faultsAround(SHORT, clients), fc.bigInt(), () => false);
+    expect(errorOf(never as fc.IProperty<never>)).toContain('JSON cannot hold some arguments');
+  });
+
+  it('refuses a command that was not copied whole', () => {
+    vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(lacking('expire'))).slice(0, -3));
+    expect(() => faultsAround(SHORT, clients)).toThrow('ZABSIM_REPEAT is incomplete');
+  });
+
+  it.each([
+    ['expire', "at alice's first request, another process took over the session of alice"],
+    ['hold', "the answer to alice's create is lost"],
+    ['pause', "at alice's first request, alice was paused for 1ms"],
+  ])('over a fault `%s` shrinks to that fault, and names it in a sentence', (kind, sentence) => {
+    expect(errorOf(lacking(kind))).toContain(`\nCounterexample: [${sentence}]\n`);
+  });
+
+  it('keeps the faults of its scenario when it needs no drawn one', () => {
+    const plan = planOf(`${HEAD}timeline: [{ at: 2s, crash: leader }]`);
+    expect(errorOf(lacking('crash', plan))).toContain("[no faults, besides the scenario's own timeline]");
+  });
+
+  it('leaves the error of a property without runs as it is', () => {
+    expect(() => fc.assert(fc.property(fc.nat(), () => false))).toThrow(/^Property failed after 1 tests/);
+  });
+
+  it('stops shrinking when its test has used most of its time, says so, and shrinks otherwise', async () => {
     const startedAgo = (ms: number): RunningTest => ({
       ...newTest(),
       task: { timeout: 3_600_000, result: { startTime: Date.now() - ms } },
@@ -212,6 +270,9 @@ describe('a property that fails', () => {
     const late = await failure(startedAgo(3_000_000), { seed: 1 });
     expect(late.message).toContain('the connection is lost');
     expect(late.numShrinks).toBe(0);
-    expect((await failure(startedAgo(0), { seed: 1 })).numShrinks).toBeGreaterThan(0);
+    expect(late.text).toContain("Shrinking stopped after 70 % of the test's time limit");
+    const early = await failure(startedAgo(0), { seed: 1 });
+    expect(early.numShrinks).toBeGreaterThan(0);
+    expect(early.text).not.toContain('Shrinking stopped');
   });
 });

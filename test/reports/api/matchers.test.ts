@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ClientFunction, planAt, type PromiseResult, simulate } from '../../../reports/api/index.ts';
 import { withEvidence } from '../../../sim/evidence/evidence-lines.ts';
 import * as matchers from '../../../reports/api/matchers/matchers.ts';
@@ -36,7 +36,7 @@ describe('a matcher that fails', () => {
     const message = messageOf(() => expect(broken()).toKeepEveryPromise());
     expect(message).toMatch(/^legal-packets is broken\n {2}\S/);
     expect(message).toContain('\n  what led to it:\n    ');
-    expect(message).toMatch(/again {2}npx zabsim run ZOOKEEPER-4685 --seed 1 --release ZOOKEEPER-4685$/);
+    expect(message).toMatch(/\n {4}npx zabsim run ZOOKEEPER-4685 --seed 1 --release ZOOKEEPER-4685$/);
   });
 
   it('prints how often a promise was checked that should be broken', () => {
@@ -55,6 +55,13 @@ describe('a matcher that fails', () => {
     expect(result.expectations[0]?.seen).toBeDefined();
     expect(message()).toContain(`missed: ${expectation.text} (${String(result.expectations[0]?.seen)})`);
     expect(savedFiles()).toHaveLength(1);
+  });
+
+  it('names a file of the project by a path that holds in another checkout', () => {
+    const result = simulate(join(process.cwd(), 'scenarios/watches.yaml'), { seed: 1 });
+    expect(matchers.toBreakPromise.call({}, result, 'watches').message()).toMatch(
+      /npx zabsim run scenarios.watches.yaml --seed 1$/,
+    );
   });
 
   it('prints why a run is not live', () => {
@@ -106,10 +113,10 @@ describe('a plan that does not come from a file', () => {
     return matchers.toKeepEveryPromise.call(test, result).message();
   };
 
-  it('is saved when it fails, and the printed command repeats the run', () => {
+  it('is saved when it fails, and the printed command runs its test, which needs no file', () => {
     const message = failIn('stays whole', 5);
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
-    expect(message).toContain(`again  npx zabsim run ${path} --seed 5`);
+    expect(message).toMatch(/\n {4}npx vitest run \S+a.test.ts -t '\^stays whole\$'$/);
     const { recorded } = planAt(path);
     expect(recorded).toMatchObject({ seed: '5', promise: 'legal-packets' });
     expect(simulate(path)).toMatchObject({
@@ -124,6 +131,13 @@ describe('a plan that does not come from a file', () => {
     expect(savedFiles()).toHaveLength(1);
     failIn('another', 1);
     expect(savedFiles()).toHaveLength(2);
+  });
+
+  it('has a command with the seed that came from the environment', () => {
+    vi.stubEnv('ZABSIM_SEED', 'night 7');
+    const message = failIn('stays whole', 5);
+    vi.unstubAllEnvs();
+    expect(message).toContain("\n    ZABSIM_SEED='night 7' npx vitest run ");
   });
 
   it('is not saved if nothing fails', () => {
@@ -147,8 +161,9 @@ describe('a run with the code of a test', () => {
     const message = matchers.toKeepPromise
       .call({ ...runningTest, folder }, result, 'mutual-exclusion')
       .message();
-    const test = 'npx vitest run test/lock.test.ts -t "a lock holds .once."';
-    expect(message).toContain(`\n  again  ${test}\n  view   npx zabsim view ${folder}`);
+    const test = String.raw`npx vitest run test/lock.test.ts -t '^a lock (> )?holds \(once\)$'`;
+    expect(message).toContain(`\n  view   npx zabsim view ${folder}`);
+    expect(message).toContain(`(fingerprint ${result.fingerprint}) in any checkout:\n    ${test}`);
     const path = /saved {2}(\S+)$/m.exec(message)?.[1] ?? '';
     expect(planAt(path).recorded).toMatchObject({ promise: 'mutual-exclusion', test });
     const { fingerprint, promises } = simulate(path);

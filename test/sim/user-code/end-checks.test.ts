@@ -38,7 +38,9 @@ it('a check of the end runs once, with all reports and the znodes of the clients
 it('a check that fails has evidence, and its failure file repeats the verdict without the test', async () => {
   const result = await checkedBy(() => 'a lock is left:\n"n-0"');
   const text = explain(result, { folder: mkdtempSync(join(tmpdir(), 'zabsim-')) });
-  expect(text).toMatch(/^end is broken\n {2}the run ended at .*a lock is left.*alice +creates \/locks\/n-0/s);
+  expect(text).toMatch(
+    /^"end" is broken\n {2}the run ended at .*a lock is left.*alice +creates \/locks\/n-0/s,
+  );
   const file = defined(/saved {2}(.*)/.exec(text)?.[1], 'a failure file');
   expect(simulate(file)).toMatchObject({ verdict: 'broken', fingerprint: result.fingerprint });
   expect((await simulate(file, { clients: { alice }, endChecks: { end: () => undefined } })).verdict).toBe(

@@ -1,0 +1,75 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { exampleProject } from '../../support/manual/example-project.ts';
+
+const NAME = 'it\'s [1+1] "x" `y` $HOME > z!\n ü';
+
+const SCENARIO = `
+name: short
+description: No fault.
+ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }
+clients: { ben: { session: 4s } }
+duration: 3s`;
+
+/** Vitest would transform Zabsim, because it is linked and not installed. That takes most of the time. */
+const CONFIG = 'export default { test: { server: { deps: { external: [/dist/] } } } };';
+
+/** Two properties over the same faults. The name of the first one is the beginning of that of the second. */
+const testFile = (isRepaired: boolean): string => `
+  import { describe, expect, it } from 'vitest';
+  import { simulate } from 'zabsim';
+  import { faultsAround, fc } from 'zabsim/fast-check';
+  import 'zabsim/vitest';
+  const clients = { ben: (zk) => zk.create('/a', '', 0).catch(${isRepaired ? '() => null' : ''}) };
+  const holds = (check) => fc.asyncProperty(faultsAround('short.yaml', clients), async ({ plan, seed }) => {
+    check(expect(await simulate(plan, { seed, clients })));
+  });
+  describe('a (lock)', { timeout: 0 }, () => {
+    it(${JSON.stringify(NAME)}, () =>
+      fc.assert(holds((result) => result.toKeepEveryPromise()), { seed: ${isRepaired ? 1 : 2}, endOnFailure: true }));
+    it(${JSON.stringify(`${NAME} too`)}, () => fc.assert(holds((result) => result.toBreakPromise('watches'))));
+  });`;
+
+/** Runs a line in the shell, in a project that has never run a test. */
+function inFreshCheckout(line: string, isRepaired = false): string {
+  const folder = exampleProject([
+    ['short.yaml', SCENARIO],
+    ['vitest.config.js', CONFIG],
+    ['a.test.js', testFile(isRepaired)],
+  ]);
+  mkdirSync(join(folder, 'node_modules/.bin'));
+  symlinkSync(resolve('node_modules/vitest/vitest.mjs'), join(folder, 'node_modules/.bin/vitest'));
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|ZABSIM|GITHUB_)/.test(name));
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
+  const { stdout, stderr } = spawnSync(line, { shell: true, cwd: folder, env, encoding: 'utf8' });
+  return stdout + stderr;
+}
+
+describe.skipIf(process.platform === 'win32')('the log of a failed property in Vitest', () => {
+  const commandsIn = (log: string): readonly string[] => log.match(/^ +ZABSIM_REPEAT=.*$/gm) ?? [];
+  const evidenceIn = (log: string): string | undefined =>
+    /code-survives is broken.*?any checkout:/s.exec(log)?.[0].replace(/(?:↳ at|saved|view) .*/g, '');
+  let log = '';
+  beforeAll(() => {
+    log = inFreshCheckout('npx vitest run a.test.js');
+  }, 300_000);
+
+  it('has the evidence once, above the lines of fast-check, with one command and one seed', () => {
+    const [first = ''] = log.split('[1/2]');
+    expect(first).toMatch(/^Error: code-survives is broken\n[^]*^Property failed after/m);
+    expect(first.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual(['is broken', 'ZABSIM_REPEAT', 'seed']);
+    expect(log).toContain('Counterexample: [no faults]');
+  });
+
+  it('has a line that repeats only that failure in a fresh checkout, until the code is repaired', () => {
+    const [command = ''] = commandsIn(log);
+    const again = inFreshCheckout(command);
+    expect(again).toContain('1 failed | 1 skipped');
+    expect(again).toContain('Property failed after 1 tests');
+    expect(evidenceIn(again)).toMatch(/fingerprint \w{16}/);
+    expect([evidenceIn(again), commandsIn(again)]).toEqual([evidenceIn(log), [command]]);
+    expect(inFreshCheckout(command, true)).toContain('1 passed | 1 skipped');
+  }, 300_000);
+});
