@@ -1,5 +1,4 @@
 /** The faults of a plan as sentences, for the counterexample of a property. The words are those of the causes. */
-import { counted } from '../../sim/kernel/numbers.ts';
 import { definitionOf } from '../../sim/plan/fault-kinds.ts';
 import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -66,7 +65,7 @@ function triggerWords(trigger: Trigger, nameOf: NameOf): string {
     case 'then':
       return trigger.delayMs === 0 ? 'at the same time' : `${timeText(trigger.delayMs)} later`;
     case 'every':
-      return `up to ${counted(trigger.times, 'time')} after ${timeText(trigger.fromMs)}`;
+      return `repeatedly after ${timeText(trigger.fromMs)}`;
     case 'when':
       return `${trigger.delayMs === 0 ? 'at' : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf, 'first ')}`;
   }

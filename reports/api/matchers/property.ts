@@ -41,6 +41,9 @@ export interface VitestTask {
   /** The time limit in ms, or 0 if there is none. */
   readonly timeout?: number;
   readonly result?: { readonly startTime?: number };
+  readonly concurrent?: boolean;
+  /** Between two tests, the running task is their group. */
+  readonly tasks?: readonly VitestTask[];
 }
 
 /** The real time at which the property that has just failed has to stop shrinking, and whether it did. */

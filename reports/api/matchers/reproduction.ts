@@ -13,7 +13,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-file.ts';
 import { originOf } from '../simulate.ts';
-import { type Draw, drawOf, noteTimeLimit, type VitestTask } from './property.ts';
+import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
 import { REPEAT, tokenOf } from './repeat-token.ts';
 
 const FAILURES = '.zabsim/failures';
@@ -135,8 +135,13 @@ function commandOfTest({ testPath, currentTestName }: RunningTest): string | und
     execArgv,
     argv: [, script, ...words],
   } = process;
+  // While tests run concurrently, the global `expect` of Vitest may name another one, so the whole file has to run.
+  const task = runningTask();
+  const name = [task, ...(task?.tasks ?? [])].some((one) => one?.concurrent === true)
+    ? undefined
+    : currentTestName;
   if (testPath !== undefined)
-    return testCommand(relative('', testPath), currentTestName, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
+    return testCommand(relative('', testPath), name, 'JEST_WORKER_ID' in env ? 'jest' : 'vitest');
   if (script === undefined) return undefined;
   const file = relative('', script);
   if (!('NODE_TEST_CONTEXT' in env)) return nodeCommand([...execArgv, file, ...words]);

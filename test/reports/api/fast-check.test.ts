@@ -253,6 +253,14 @@ describe('a property that fails', () => {
     expect(errorOf(lacking(kind))).toContain(`\nCounterexample: [${sentence}]\n`);
   });
 
+  it('over whole scenarios prints one sentence for each fault, and not the whole plan', () => {
+    for (const run of fc.sample(scenarios(), { seed: 7, numRuns: 20 })) {
+      const [text = ''] = fc.stringify(run).split('\n');
+      expect(text).toMatch(/^\d+ servers?, \d+ clients?: (?!.*undefined)/);
+      expect(text.split('; ')).toHaveLength(Math.max(1, run.plan.timeline.length));
+    }
+  });
+
   it('keeps the faults of its scenario when it needs no drawn one', () => {
     const plan = planOf(`${HEAD}timeline: [{ at: 2s, crash: leader }]`);
     expect(errorOf(lacking('crash', plan))).toContain("[no faults, besides the scenario's own timeline]");

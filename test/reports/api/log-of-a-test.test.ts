@@ -59,7 +59,12 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
   it('has the evidence once, above the lines of fast-check, with one command and one seed', () => {
     const [first = ''] = log.split('[1/2]');
     expect(first).toMatch(/^Error: code-survives is broken\n[^]*^Property failed after/m);
-    expect(first.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual(['is broken', 'ZABSIM_REPEAT', 'seed']);
+    const withoutCode = first.replace(/^ +\d+\| .*/gm, '');
+    expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual([
+      'is broken',
+      'ZABSIM_REPEAT',
+      'seed',
+    ]);
     expect(log).toContain('Counterexample: [no faults]');
   });
 

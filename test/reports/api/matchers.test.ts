@@ -140,6 +140,13 @@ describe('a plan that does not come from a file', () => {
     expect(message).toContain("\n    ZABSIM_SEED='night 7' npx vitest run ");
   });
 
+  it.concurrent(
+    'has a command for the whole file if tests run concurrently, because their names get mixed up',
+    () => {
+      expect(failIn('stays whole', 5)).toMatch(/npx vitest run \S+a.test.ts$/);
+    },
+  );
+
   it('is not saved if nothing fails', () => {
     expect(matchers.toKeepEveryPromise.call({ folder }, simulate(plan, { seed: 1 })).pass).toBe(true);
     expect(savedFiles()).toEqual([]);

@@ -180,13 +180,6 @@ describe('Drawn runs', () => {
 });
 
 describe('A failing run', () => {
-  it('is printed with its seed and faults instead of the whole plan', () => {
-    const [run] = fc.sample(scenarios('quick'), { seed: 7, numRuns: 1 });
-    const text = fc.stringify(run);
-    expect(text).toMatch(/^seed \d+, \d+ servers, \d+ clients: /);
-    for (const entry of run?.plan.timeline ?? []) expect(text).toContain(entry.text);
-  });
-
   it('shrinks to a few faults and one client', () => {
     const release = 'ZOOKEEPER-4685';
     const breaks = ({ plan, seed }: { plan: RunPlan; seed: string }): boolean =>
