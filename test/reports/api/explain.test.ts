@@ -238,12 +238,12 @@ describe('the evidence of a check of the user', () => {
     expect(evidence).toMatch(/^"no znode is left" is broken\n.*\n {2}\/a is left\n {2}what led to it/);
   });
 
-  it.each([
+  it.each<[string, string, () => unknown, string?]>([
     ['exits', 'calls process.exit', () => process.exit()],
     ['exits', 'calls it after its function has returned', () => void setTimeout(() => process.exit(1), 10)],
     ['crashes', 'throws', () => Promise.reject(new Error('uncaught'))],
     ['crashes', 'is struck by a crash', () => undefined, 'timeline: [{ at: 3s, crash: alice }]'],
-  ])('says that a client %s if it %s', async (verb, _how, end, timeline?: string) => {
+  ])('says that a client %s if it %s', async (verb, _how, end, timeline) => {
     expect((await evidenceOf(end, timeline)).match(/alice +(?:exits|crashes)/g)).toEqual([`alice  ${verb}`]);
   });
 });

@@ -187,9 +187,9 @@ describe('a property that fails', () => {
   });
 
   /** The message of `fc.assert` for a property that does not hold. It makes no simulation. */
-  function errorOf(property: fc.IProperty<never> | fc.IProperty<[ScenarioRun]>, seed = 1): string {
+  function errorOf<Values>(property: fc.IProperty<Values>, seed = 1): string {
     try {
-      fc.assert(property as fc.IProperty<unknown>, { seed });
+      fc.assert(property, { seed });
     } catch (error) {
       return String(error);
     }
@@ -206,7 +206,7 @@ describe('a property that fails', () => {
   ])('has a command that holds any run drawn %s', (_, runs) => {
     const drawn = (seed: number): readonly [string, string] => {
       const { counterexample } = fc.check(
-        fc.property(runs(), () => false),
+        fc.property(runs(), (_run) => false),
         { seed, endOnFailure: true },
       );
       const [run] = defined(counterexample ?? undefined, 'a run');
@@ -222,12 +222,8 @@ describe('a property that fails', () => {
 
   it('gets its other arguments again, and runs once if it holds then', () => {
     const seen: unknown[] = [];
-    const below = (limit: number): fc.IProperty<never> =>
-      fc.property(
-        fc.nat(),
-        faultsAround(SHORT, clients),
-        (n) => seen.push(n) > 0 && n < limit,
-      ) as fc.IProperty<never>;
+    const below = (limit: number): fc.IProperty<[number, ScenarioRun]> =>
+      fc.property(fc.nat(), faultsAround(SHORT, clients), (n, _run) => seen.push(n) > 0 && n < limit);
     vi.stubEnv('ZABSIM_REPEAT', tokenIn(errorOf(below(77))));
     seen.length = 0;
     expect(errorOf(below(77), 2)).toContain('Counterexample: [77,no faults]');
@@ -236,8 +232,8 @@ describe('a property that fails', () => {
   });
 
   it('says so if its command cannot hold an argument', () => {
-    const never = fc.property(faultsAround(SHORT, clients), fc.bigInt(), () => false);
-    expect(errorOf(never as fc.IProperty<never>)).toContain('JSON cannot hold some arguments');
+    const never = fc.property(faultsAround(SHORT, clients), fc.bigInt(), (_run, _n) => false);
+    expect(errorOf(never)).toContain('JSON cannot hold some arguments');
   });
 
   it('refuses a command that was not copied whole', () => {
