@@ -5,7 +5,7 @@
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 
-/** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again when it is repeated. */
+/** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again in a repetition. */
 export interface Draw {
   /** Tells the arbitraries of a test file apart. */
   readonly arbitrary: string;

@@ -49,7 +49,6 @@ function plugin(): fc.PluginInstance<unknown> {
       if (draw === undefined) return;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
       // An error from here would also end `fc.check`. Only `fc.assert` calls the reporter, see `reportRunDetails`.
-      // oxlint-disable-next-line typescript/no-deprecated
       if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
     },
   };

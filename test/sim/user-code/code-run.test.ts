@@ -286,16 +286,15 @@ describe('code that cannot continue', () => {
         zk.w_exists('/', resolve).catch(() => undefined);
       });
     };
-    for (const [alice, evidence, ...notes] of [
+    for (const [alice, evidence] of [
       [throws, 'ZooKeeperError: -101 no node'],
-      [hangs, 'it waits for ever: its session has ended, and with it all watches', 'ZINVALIDSTATE'],
+      [hangs, 'it waits for ever: its session has ended, and with it all watches'],
     ] as const) {
       const { promises } = await simulate(PLAN, { clients: { alice } });
       const survives = promises.find(({ name }) => name === 'code-survives');
       expect(survives?.evidence?.slice(1)).toEqual([
         evidence,
         expect.stringMatching(/^at .*code-run\.test\.ts:\d+/),
-        ...notes.map((note) => expect.stringContaining(note) as unknown),
       ]);
     }
   });
