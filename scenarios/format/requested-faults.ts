@@ -20,14 +20,20 @@ const requests = z.strictObject({ timeline: z.array(timelineEntry) });
  * Compiles faults that somebody asks for while a run goes on. They are written as in a timeline, but without
  * a time: `crash: leader, restartAfter: 3s`. `file`: what problems call the source of the text.
  */
-export function compileRequestedFaults(file: string, plan: RunPlan, faults: readonly string[]): Compiled {
-  const entries = faults.map((fault) => `  - { at: 0s, ${fault} }\n`);
-  return compileTimeline(file, plan, entries.length === 0 ? '[]' : `\n${entries.join('')}`);
-}
+export const compileRequestedFaults = (file: string, plan: RunPlan, faults: readonly string[]): Compiled =>
+  compileEntries(
+    file,
+    plan,
+    faults.map((fault) => `{ at: 0s, ${fault} }`),
+  );
+
+/** Compiles entries such as `{ at: 8s, crash: leader }` for the timeline of a plan. */
+export const compileEntries = (file: string, plan: RunPlan, texts: readonly string[]): Compiled =>
+  compileTimeline(file, plan, texts.length === 0 ? '[]' : texts.map((text) => `\n  - ${text}`).join(''));
 
 /** Compiles the value of a scenario's `timeline` for the servers and clients of a plan. */
 export function compileTimeline(file: string, plan: RunPlan, timeline: string): Compiled {
-  const source = YamlSource.parse(file, `timeline: ${timeline}`);
+  const source = YamlSource.parse(file, `timeline: ${timeline}\n`);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);
   if (Array.isArray(written)) return { ok: false, problems: written };
