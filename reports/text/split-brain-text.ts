@@ -51,5 +51,5 @@ const BECAUSE = {
   data: 'after a server had lost data',
 };
 
-const becauseText = (split: SplitBrain): string =>
+export const becauseText = (split: SplitBrain): string =>
   split.step === undefined ? '' : `, ${BECAUSE[split.step.changed]} (${printable(stepText(split) ?? '')})`;

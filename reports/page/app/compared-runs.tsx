@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
+import { clockTime } from '../../../sim/kernel/time.ts';
 import { labelOf } from '../model/compared-runs.ts';
 import type { Step } from '../model/evidence.ts';
-import { seconds } from '../model/round-time.ts';
 import { Steps } from './links.tsx';
 import type { PageProps, RunProps } from './page.ts';
 
@@ -30,7 +30,7 @@ export function Runs({ page }: PageProps): JSX.Element | null {
             page.goTo(difference.at);
           }}
         >
-          The runs diverge at {seconds(difference.at)} s
+          The runs diverge at {clockTime(difference.at)}
         </button>
       )}
     </div>
@@ -61,7 +61,7 @@ export function Difference({ page, run }: RunProps): JSX.Element | null {
         </p>
       )}
       <p>
-        Until {seconds(at)} s both runs are the same, event by event. The next events that only one of them
+        Until {clockTime(at)} both runs are the same, event by event. The next events that only one of them
         has:
       </p>
       <section>

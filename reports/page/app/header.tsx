@@ -133,7 +133,9 @@ function KeysAndTheme({ page }: PageProps): JSX.Element {
   const { isDark } = page.state;
   return (
     <>
-      <button onClick={() => page.set({ isHelpOpen: true })}>Keys</button>
+      <button class="keys" onClick={() => page.set({ isHelpOpen: true })}>
+        Keys
+      </button>
       <button onClick={() => page.set({ isDark: !isDark })}>{isDark ? 'Light' : 'Dark'}</button>
     </>
   );
@@ -162,14 +164,17 @@ function Verdict({ page, run }: { readonly page: Page; readonly run: OpenRun }):
   const verdict = judged === 'failed' && run.request.faults.length > 0 ? 'kept' : judged;
   const [kind, text] = verdictOf(run, result, verdict);
   const outageMs = sum(outages, ({ ms, ensemble }) => (ensemble ? ms : 0));
+  const show = (tab: 'promises' | 'outages'): void => {
+    page.set({ tab });
+    // On a narrow screen the panel is below the timeline.
+    document.querySelector('aside')?.scrollIntoView();
+  };
   return (
     <>
-      <button class={`verdict ${kind}`} onClick={() => page.set({ tab: 'promises' })}>
+      <button class={`verdict ${kind}`} onClick={() => show('promises')}>
         {text}
       </button>
-      {outageMs > 0 && (
-        <button onClick={() => page.set({ tab: 'outages' })}>No writes for {duration(outageMs)}</button>
-      )}
+      {outageMs > 0 && <button onClick={() => show('outages')}>No writes for {duration(outageMs)}</button>}
     </>
   );
 }

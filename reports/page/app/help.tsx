@@ -38,7 +38,7 @@ export function Help({ page }: { readonly page: Page }): JSX.Element {
         ))}
       </dl>
       <p>
-        With the mouse: the wheel zooms, and a drag moves.
+        The wheel or two fingers zoom, and a drag moves.
         {page.logs === undefined && ' Click on a message to follow its write.'}
         {page.isSimulated && ' Right-click for a fault.'}
       </p>

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
+import { clockTime } from '../../../sim/kernel/time.ts';
 import type { Step } from '../model/evidence.ts';
-import { exactSeconds, seconds } from '../model/round-time.ts';
 import type { PageProps } from './page.ts';
 
 /** A time in a text. A click goes there. */
 export const TimeLink = ({ page, at }: PageProps & { readonly at: number }): JSX.Element => (
   <button class="moment-link" onClick={() => page.goTo(at)}>
-    {seconds(at)} s
+    {clockTime(at)}
   </button>
 );
 
@@ -17,7 +17,7 @@ export const Steps = ({ page, steps }: PageProps & { readonly steps: readonly St
       <li aria-current={Math.abs(at - page.state.moment) < 1 ? 'step' : undefined}>
         <button onClick={() => page.goTo(at)}>
           <span class="number">{number}</span>
-          <time>{exactSeconds(at)}</time>
+          <time>{clockTime(at)}</time>
           <span>
             {who !== undefined && <b>{who} </b>}
             {text}

@@ -61,9 +61,7 @@ function Leader({ page, run }: RunProps): JSX.Element {
         // Logs need not have the election.
         const since = segments.findLast(({ role, from }) => role !== 'LEADING' && from <= moment)?.to ?? 0;
         if (page.logs !== undefined && (victory?.reason === undefined || victory.at < since)) return null;
-        const at = victory?.at ?? 0;
-        const time =
-          page.logs === undefined ? `${(at / 1_000_000).toFixed(2)} s` : momentText(run.drawn.run, at);
+        const time = momentText(run.drawn.run, victory?.at ?? 0);
         return (
           <p class="leader">
             <b>{name}</b> leads since its election at {time}. It won because {victory?.reason}.

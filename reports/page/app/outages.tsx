@@ -79,7 +79,7 @@ function LoggedOutages({ page, logs }: PageProps & { readonly logs: LogsPage }):
   const [count, setCount] = useState(OUTAGES_AT_ONCE);
   const longest = logs.outages.toSorted((a, b) => b.ms - a.ms).slice(0, count);
   return (
-    <div class="outages logged">
+    <div class="outages">
       {count < logs.outages.length && (
         <p>
           These are the {count} longest. <button onClick={() => setCount(count * 2)}>Show more</button>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { splitBrainText } from '../../text/split-brain-text.ts';
+import { becauseText, splitBrainText } from '../../text/split-brain-text.ts';
 import type { Lesson as Teaching } from '../model/tour.ts';
 import { Difference } from './compared-runs.tsx';
 import { TimeLink } from './links.tsx';
@@ -55,21 +55,18 @@ export function Panel({ page, run }: RunProps): JSX.Element {
   );
 }
 
-/** A split brain comes first in every tab, because it explains what all of them show. */
+/** The header names a split brain. Its story comes first in every tab, because it explains what all of them show. */
 function SplitBrain({ page, run }: RunProps): JSX.Element | null {
   const { result } = run.drawn.run;
-  const text = result && splitBrainText(result);
-  if (text === undefined) return null;
+  const split = result?.splitBrains?.[0];
+  if (result === undefined || split === undefined) return null;
+  const link = (ms: number): JSX.Element => <TimeLink page={page} at={Math.round(ms * 1000)} />;
   return (
-    <section class="split-brain">
-      <p>
-        <b>{text.sentence}</b>
-      </p>
-      <p>
-        {text.details} The split began at{' '}
-        <TimeLink page={page} at={Math.round((result?.splitBrains?.[0]?.fromMs ?? 0) * 1000)} />.
-      </p>
-    </section>
+    <p class="split-brain">
+      The split began at {link(split.fromMs)}
+      {becauseText(split)}. {split.toMs !== undefined && <>It ended at {link(split.toMs)}. </>}
+      {splitBrainText(result)?.details}
+    </p>
   );
 }
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { probability } from '../../../scenarios/fuzz/why/estimate.ts';
 import { type Explanation, shapeOf } from '../../../scenarios/fuzz/why/explain.ts';
 import { isClose } from '../../../scenarios/fuzz/why/jump-search.ts';
-import { type CheckStory, outcomeOfPromise } from '../../../sim/trace/result.ts';
+import { type CheckStory, outcomeOfPromise, type PromiseResult } from '../../../sim/trace/result.ts';
 import { meaningTexts } from '../../text/harm-text.ts';
 import type { Step } from '../model/evidence.ts';
 import { namesOf } from '../model/recorded-run.ts';
@@ -23,6 +23,11 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
     if (atMs !== undefined) page.goTo(atMs * 1000);
   };
   const missed = expectations.filter(({ met }) => !met);
+  const harmInHeader = result.splitBrains?.[0] === undefined ? result.harm : undefined;
+  const voidText = (promise: PromiseResult): string =>
+    promises.find(({ voidedBy }) => voidedBy === promise.voidedBy) === promise
+      ? `Not promised after ${promise.voidedBy}`
+      : 'Not promised either.';
   return (
     <div class="promises">
       {run.evidence.map(({ promise, steps }, index) => (
@@ -32,11 +37,9 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
               ✘ {promise.name}
             </button>
           </h3>
-          {meaningTexts(promise).map((text) => (
-            <p>
-              <b>{text}</b>
-            </p>
-          ))}
+          {promise.meaning !== undefined && (
+            <b>{promise.harm === harmInHeader ? promise.meaning : meaningTexts(promise)}</b>
+          )}
           {promise.evidence?.map((line) => (
             <p>{line}</p>
           ))}
@@ -74,7 +77,7 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
               <em>
                 {promise.voidedBy === undefined
                   ? (promise.unknown ?? `${promise.checked.toLocaleString('en')} checks`)
-                  : [...meaningTexts(promise), `Not promised after ${promise.voidedBy}`].join(' ')}
+                  : [...meaningTexts(promise), voidText(promise)].join(' ')}
               </em>
             </li>
           ))}

@@ -27,6 +27,8 @@ export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Elemen
   const { canvas, timeline, move } = handle;
   const [tip, setTip] = useState<Tip>();
   const drag = useRef<{ readonly x: number; readonly y: number; readonly hasMoved: boolean }>(undefined);
+  /** Where each finger is. Two of them zoom. */
+  const fingers = useRef(new Map<number, number>()).current;
 
   const onWheel = (event: WheelEvent): void => {
     event.preventDefault();
@@ -37,9 +39,14 @@ export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Elemen
   const onPointerDown = ({ offsetX: x, offsetY: y, button, pointerId }: PointerEvent): void => {
     if (button !== 0) return;
     canvas.current?.setPointerCapture(pointerId);
-    drag.current = { x, y, hasMoved: false };
+    fingers.set(pointerId, x);
+    drag.current = fingers.size === 1 ? { x, y, hasMoved: false } : undefined;
   };
-  const onPointerMove = ({ offsetX: x, offsetY: y }: PointerEvent): void => {
+  const onPointerMove = ({ offsetX: x, offsetY: y, pointerId }: PointerEvent): void => {
+    const [last, other] = [fingers.get(pointerId), [...fingers].find(([id]) => id !== pointerId)?.[1]];
+    if (last !== undefined) fingers.set(pointerId, x);
+    if (last !== undefined && other !== undefined)
+      return move((view) => view.zoom((Math.abs(last - other) + DRAG) / (Math.abs(x - other) + DRAG), other));
     const { current: dragged } = drag;
     if (dragged === undefined) {
       const message = timeline?.messageAt(x, y);
@@ -79,6 +86,8 @@ export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Elemen
         onPointerDown={onPointerDown}
         onPointerMove={onPointerMove}
         onPointerUp={onPointerUp}
+        onLostPointerCapture={({ pointerId }) => fingers.delete(pointerId)}
+        onPointerCancel={() => (drag.current = undefined)}
         onPointerLeave={() => setTip(undefined)}
         onContextMenu={onContextMenu}
       />

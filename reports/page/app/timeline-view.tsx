@@ -7,12 +7,13 @@ import { TimelineCanvas } from './timeline-canvas.tsx';
 import { type TimelineHandle, useTimeline } from './use-timeline.ts';
 import { WhatIf } from './what-if.tsx';
 import { MESSAGE_KINDS, type MessageKind } from '../model/message-kinds.ts';
+import { footOf, HEAD, placeLanes } from '../timeline/scene.ts';
 
 export function TimelineView({ page, run }: RunProps): JSX.Element {
   const handle = useTimeline(page, run);
   const { title, description } = run.drawn.run;
   const { menu } = page.state;
-
+  const height = HEAD + placeLanes(run.drawn, 0, 0).hidden + footOf(run.drawn, run.chances);
   return (
     <section class="timeline" aria-label="Timeline">
       <div class="about">
@@ -25,7 +26,7 @@ export function TimelineView({ page, run }: RunProps): JSX.Element {
         <Legend page={page} />
         <TimeAxis page={page} />
       </div>
-      <div class="canvas">
+      <div class="canvas" style={{ '--lanes': `${height}px` }}>
         <TimelineCanvas
           page={page}
           run={run}
@@ -144,6 +145,7 @@ function Legend({ page }: Props): JSX.Element {
       <span title="The client lost its connection before it got an answer.">
         <span class="answer unknown" /> Unknown
       </span>
+      {page.run?.drawn.visits[0] !== undefined && <span class="proposals">▬ In a section</span>}
     </div>
   );
 }

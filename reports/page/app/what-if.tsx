@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { clockTime } from '../../../sim/kernel/time.ts';
 import { faultsFor } from '../model/compared-runs.ts';
-import { seconds } from '../model/round-time.ts';
 import type { PageState } from './page-state.ts';
 import type { PageProps } from './page.ts';
 
@@ -27,7 +27,7 @@ export function WhatIf({ page, menu: { x, y, target } }: Props): JSX.Element {
       aria-label="What if"
       style={{ left: `min(${x}px, 100% - 330px)`, top: `min(${y}px, 100% - 250px)` }}
     >
-      <h3>What if, at {seconds(page.state.moment)} s …</h3>
+      <h3>What if, at {clockTime(page.state.moment)} …</h3>
       {faultsFor(target, isClient).map(({ label, fault }) => (
         <button onClick={() => void add(fault)}>{label}</button>
       ))}

@@ -1,3 +1,4 @@
+import { clockTime } from '../../../sim/kernel/time.ts';
 import { dateText, timeOfDay } from '../../text/logs/times.ts';
 import type { LogsPage } from '../logs-page.ts';
 import type { RecordedRun } from './recorded-run.ts';
@@ -13,11 +14,8 @@ export function roundestBetween(from: number, to: number): number {
   return from;
 }
 
-/** µs as seconds, without zeros at the end. */
-export const seconds = (time: number): string => String(Number((time / 1_000_000).toFixed(6)));
-
-/** µs as seconds with a fixed number of digits, so that a changing time does not jump. */
-export const exactSeconds = (time: number): string => `${(time / 1_000_000).toFixed(4)} s`;
+/** If the timeline shows fewer µs than this, the reader has zoomed in to tell the events of one ms apart. */
+const CLOSE_UP = 50_000;
 
 type RunOrLogs = Pick<RecordedRun, 'logs'>;
 
@@ -25,17 +23,23 @@ const isOneDay = ({ startMs, end }: LogsPage): boolean =>
   dateText(startMs) === dateText(startMs + end / 1000);
 
 /**
- * A moment of a run is in seconds. A moment of logs has the time of day, and the date if the logs cover several days.
+ * A moment of a run reads as in the evidence: `6.914 s`. It has µs only if `from` to `to` is a close-up.
+ * A moment of logs has the time of day, and the date if the logs cover several days.
  */
-export function momentText({ logs }: RunOrLogs, time: number): string {
-  if (logs === undefined) return exactSeconds(time);
+export function momentText(
+  { logs }: RunOrLogs,
+  time: number,
+  [from, to]: readonly [number, number] = [0, Infinity],
+): string {
+  if (logs === undefined)
+    return to - from < CLOSE_UP ? `${(time / 1_000_000).toFixed(6)} s` : clockTime(time);
   const at = logs.startMs + time / 1000;
   return `${isOneDay(logs) ? '' : `${dateText(at)} `}${timeOfDay(at, 3)}`;
 }
 
 /** A moment on the axis has no zeros at the end, and no year. */
 export function axisText({ logs }: RunOrLogs, time: number): string {
-  if (logs === undefined) return `${seconds(time)} s`;
+  if (logs === undefined) return `${Number((time / 1_000_000).toFixed(6))} s`;
   const at = Math.round(logs.startMs + time / 1000);
   const digits = [1000, 100, 10, 1].findIndex((step) => at % step === 0);
   return `${isOneDay(logs) ? '' : `${dateText(at).slice('YYYY-'.length)} `}${timeOfDay(at, digits)}`;
@@ -45,5 +49,5 @@ export function axisText({ logs }: RunOrLogs, time: number): string {
 export function microsText(time: number): string {
   if (time < 1000) return `${Math.round(time)} µs`;
   const [value, unit] = time < 1_000_000 ? [time / 1000, 'ms'] : [time / 1_000_000, 's'];
-  return `${Number(value.toFixed(2))} ${unit}`;
+  return `${Number(value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0))} ${unit}`;
 }

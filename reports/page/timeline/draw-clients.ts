@@ -2,10 +2,11 @@ import { duration } from '../../../sim/kernel/numbers.ts';
 import { OUTCOMES } from '../../../sim/trace/answers.ts';
 import { type CurvePoint, latencyCurves } from '../model/latency-curve.ts';
 import { ALL_CLIENTS } from '../model/logged-run.ts';
+import { overlapsOf, type Visit } from '../model/sections.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import { HEAD, type Scene } from './scene.ts';
 
-/** Draws what clients experience: their answers, how long these took, and the outages. */
+/** Draws what clients experience: their answers, how long these took, the outages, and their sections. */
 
 /**
  * Draws the outcomes of operations: a stroke for an answer, a ring for an error, and a dot for an
@@ -46,6 +47,26 @@ export function drawOutages({ pen, theme, view, run, lanes }: Scene): void {
     if (first !== undefined && pen.widthOf(text, style) < right - left)
       pen.text(text, left + 2, first.y - 5, style);
   }
+}
+
+/** Draws each stay in a section as a bar. If the promise is broken, a red frame joins two stays that overlap. */
+export function drawSections({ pen, theme, view, run, laneOf }: Scene, visits: readonly Visit[]): void {
+  const mark = (colour: string, text: string, from: number, to: number, parties: readonly number[]): void => {
+    const [left, right] = [Math.max(view.left, view.xOf(from)), Math.min(view.right, view.xOf(to))];
+    if (right < left) return;
+    const ys = parties.map((party) => laneOf.get(party)?.y ?? NaN);
+    const [top, width] = [Math.min(...ys) - 7, Math.max(3, right - left)];
+    pen.roundBox(`${colour}44`, [left, top, width, Math.max(...ys) + 7 - top], 2, { colour, width: 1.5 });
+    const style = { font: '600 10.5px', colour: theme.background };
+    const room = pen.widthOf(text, style) + 8;
+    for (const y of ys) pen.box(colour, [left, y - 7, Math.min(width, room), 14]);
+    if (room <= width) for (const y of ys) pen.text(text, left + 4, y + 0.5, style);
+  };
+  for (const { section, from, to, party } of visits)
+    mark(theme.messages.proposals, `in ${section}`, from, to, [party]);
+  if (run.result?.promises.some(({ name, kept }) => name === 'mutual-exclusion' && !kept) !== true) return;
+  for (const [first, { from, to, party }] of overlapsOf(visits))
+    mark(theme.bad, 'overlap', from, Math.min(first.to, to), [first.party, party]);
 }
 
 /** The ends of the logarithmic scale, in µs. */
@@ -106,7 +127,7 @@ export function drawLatencyScale(scene: Scene): void {
   if (bottom === undefined || bottom - HEIGHT < HEAD || bottom > HEAD + laneSpace) return;
   const small = { font: '500 9.5px', isMono: true, colour: theme.secondary };
   pen.text('latency', 20, bottom - HEIGHT / 2 - 7, { font: '500 12px', colour: theme.secondary });
-  pen.text('— writes ┄ reads', 20, bottom - HEIGHT / 2 + 8, small);
+  pen.text('— writes ┄ reads', 20, bottom - HEIGHT / 2 + 8, { ...small, maxWidth: view.left - 24 });
   for (const [text, took] of SCALE)
     pen.text(text, view.left - 6, bottom - heightOf(took), { ...small, align: 'right' });
 }

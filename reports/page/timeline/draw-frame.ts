@@ -13,7 +13,7 @@ const MARGIN_OF_TIMES = 14;
 export function drawTimes({ pen, theme, view, height, moment, run }: Scene): void {
   const style = { font: '500 11px', isMono: true, align: 'center', colour: theme.secondary } as const;
   const digit = pen.widthOf('0', style);
-  const halfOfMoment = Math.max(40, (momentText(run, moment).length * digit) / 2 + 6);
+  const halfOfMoment = Math.max(40, (momentText(run, moment, view.times).length * digit) / 2 + 6);
   const at = view.xOf(moment);
   const isVisible = at >= view.left && at <= view.right;
   const middleOfMoment = isVisible
@@ -82,7 +82,7 @@ function placeFaultNames({ pen, view, faults }: Scene): readonly FaultName[] {
   for (const { from, to, text: whole } of faults) {
     const [left, endsAt] = [Math.max(view.xOf(from), view.left), view.xOf(to)];
     if (endsAt < view.left || left > view.right) continue;
-    const text = shortened(pen, whole, 340);
+    const text = shortened(pen, whole, Math.min(340, view.right - view.left - 36));
     const width = pen.widthOf(`${text} +9`, FAULT_FONT) + 12;
     const x = Math.min(left, view.right - width);
     const row = free.findIndex((end) => x >= end);
@@ -124,7 +124,7 @@ export function drawBrokenPromises({ pen, theme, view, run, height }: Scene): vo
     pen.lines({ colour: theme.bad, width: 2 }, [[x, HEAD - 6, x, height - 10]]);
     const text = `${voidedBy === undefined ? '✘' : '~'} ${name}`;
     const width = pen.widthOf(text, FAULT_FONT) + 16;
-    const left = x + width > view.right ? x - width : x;
+    const left = x + width > view.right ? Math.max(view.left, x - width) : x;
     pen.roundBox(theme.background, [left, y, width, 20], 4, { colour: theme.bad, width: 1.5 });
     pen.text(text, left + 8, y + 10.5, { ...FAULT_FONT, colour: theme.bad });
     y -= 23;
@@ -184,7 +184,7 @@ export function drawMoment({ pen, theme, view, height, moment, run }: Scene): vo
   const x = view.xOf(moment);
   if (x < view.left - 1 || x > view.right + 1) return;
   pen.lines({ colour: theme.text, width: 1.25 }, [[x, 20, x, height - 4]]);
-  const text = momentText(run, moment);
+  const text = momentText(run, moment, view.times);
   const style = { font: '600 11px', isMono: true, align: 'center', colour: theme.background } as const;
   const width = pen.widthOf(text, style) + 12;
   const left = Math.min(Math.max(x - width / 2, view.left), view.right - width);

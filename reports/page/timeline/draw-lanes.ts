@@ -123,13 +123,14 @@ function drawCommits(scene: Scene, { party }: PlacedLane, from: number, to: numb
   pen.text(text, left, y, style);
 }
 
-export function drawNames({ pen, theme, lanes, chances, height, laneSpace, run }: Scene): void {
+export function drawNames({ pen, theme, lanes, chances, height, laneSpace, run, view }: Scene): void {
   const { secondary, text, bad } = theme;
+  const maxWidth = view.left - 26;
   for (const { kind, name, party, y } of lanes) {
     if (y < HEAD || y > HEAD + laneSpace) continue;
-    if (kind === 'client') pen.text(name, 20, y, { font: '500 12px', colour: secondary, maxWidth: 106 });
+    if (kind === 'client') pen.text(name, 20, y, { font: '500 12px', colour: secondary, maxWidth });
     else {
-      pen.text(name, 20, y - 7, { font: '600 13px', colour: text, maxWidth: 106 });
+      pen.text(name, 20, y - 7, { font: '600 13px', colour: text, maxWidth });
       pen.text(run.logs?.servers.find(({ sid }) => sid === party)?.detail ?? `server ${party}`, 20, y + 9, {
         font: '500 10.5px',
         isMono: true,

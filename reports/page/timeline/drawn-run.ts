@@ -2,6 +2,7 @@ import { type FaultSpan, faultSpans } from '../model/faults.ts';
 import { type Lane, lanesOf } from '../model/lanes.ts';
 import { MessageIndex } from '../model/message-index.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
+import { type Visit, visitsOf } from '../model/sections.ts';
 import { clockTime, compactTime, type TimeScale } from '../model/time-scale.ts';
 
 export type Axis = 'compact' | 'clock';
@@ -11,12 +12,14 @@ export class DrawnRun {
   readonly run: RecordedRun;
   readonly lanes: readonly Lane[];
   readonly faults: readonly FaultSpan[];
+  readonly visits: readonly Visit[];
   readonly #axes = new Map<Axis, { readonly scale: TimeScale; readonly messages: MessageIndex }>();
 
   constructor(run: RecordedRun) {
     this.run = run;
     this.lanes = lanesOf(run);
     this.faults = faultSpans(run, this.lanes);
+    this.visits = visitsOf(run);
   }
 
   axis(axis: Axis): { readonly scale: TimeScale; readonly messages: MessageIndex } {

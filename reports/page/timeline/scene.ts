@@ -5,7 +5,7 @@ import type { FaultSpan } from '../model/faults.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { MessageKind } from '../model/message-kinds.ts';
 import type { Chance, RecordedRun } from '../model/recorded-run.ts';
-import type { Axis } from './drawn-run.ts';
+import type { Axis, DrawnRun } from './drawn-run.ts';
 import type { Pen } from './pen.ts';
 import type { Theme } from './theme.ts';
 import type { Viewport } from './viewport.ts';
@@ -50,7 +50,10 @@ export interface Scene extends TimelineOptions {
 export const HEAD = 58;
 export const NAMES = 132;
 export const MARGIN = 14;
-export const CHANCES = 74;
+
+/** Space below the lanes: for the curve of chances, or for the name of a broken promise, which would cover sections. */
+export const footOf = ({ visits }: DrawnRun, chances: readonly Chance[]): number =>
+  chances.length > 0 ? 74 : visits.length > 0 ? 20 : 0;
 
 /** Space for the curves of latency, above the first client. */
 const LATENCY = 54;
@@ -65,11 +68,12 @@ export interface Placement {
 }
 
 /** `space`: the height for all lanes. `scrolled`: how many pixels of lanes are above it. */
-export function placeLanes(lanes: readonly Lane[], space: number, scrolled: number): Placement {
+export function placeLanes({ lanes, visits }: DrawnRun, space: number, scrolled: number): Placement {
   const weights = lanes.map(({ kind }, index): number => {
     if (index === 0) return 0;
     if (kind === 'server') return 1;
-    return lanes[index - 1]?.kind === 'server' ? 0.62 : 0.36;
+    // The numbers of events stand between the lanes, so that they do not cover sections.
+    return lanes[index - 1]?.kind === 'server' || visits.length > 0 ? 0.62 : 0.36;
   });
   const total = sum(weights) || 1;
   const firstClient = lanes.findIndex(({ kind }) => kind === 'client');
@@ -77,7 +81,7 @@ export function placeLanes(lanes: readonly Lane[], space: number, scrolled: numb
   const distance = Math.max(inner / total, LEAST_DISTANCE);
   let y = HEAD + LANE_MARGIN - scrolled;
   return {
-    hidden: Math.max(0, distance * total - inner),
+    hidden: Math.max(0, Math.round(distance * total - inner)),
     lanes: lanes.map((lane, index) => {
       y += distance * (weights[index] ?? 0) + (index === firstClient ? LATENCY : 0);
       const size = lane.kind === 'server' ? Math.min(distance, 64) : Math.min(distance * 0.36, 26);

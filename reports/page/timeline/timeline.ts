@@ -7,7 +7,7 @@ import { drawMessages, visibleLines } from './draw-messages.ts';
 import type { DrawnRun } from './drawn-run.ts';
 import { Overview } from './overview.ts';
 import { Pen } from './pen.ts';
-import { CHANCES, HEAD, MARGIN, NAMES, type Placement, placeLanes } from './scene.ts';
+import { footOf, HEAD, MARGIN, NAMES, type Placement, placeLanes } from './scene.ts';
 import type { Scene, TimelineOptions } from './scene.ts';
 import { Viewport } from './viewport.ts';
 
@@ -46,10 +46,12 @@ export class Timeline {
   /** Takes over the sizes of the elements on the screen. */
   resize(): void {
     this.#pen.resize();
-    this.view.left = NAMES;
-    this.view.right = Math.max(NAMES + 1, this.#pen.width - MARGIN);
+    this.view.left = Math.min(NAMES, Math.round(this.#pen.width / 4));
+    this.view.right = Math.max(this.view.left + 1, this.#pen.width - MARGIN);
     this.#overview.resize();
     this.#scrolled = Math.min(this.#scrolled, this.#placement.hidden);
+    // A finger scrolls the page, unless there are lanes to scroll.
+    this.#pen.context.canvas.style.touchAction = this.#placement.hidden > 0 ? 'none' : 'pan-y';
     // A canvas with a new size is empty. It would flicker if it were drawn in the next frame.
     this.draw();
   }
@@ -83,8 +85,8 @@ export class Timeline {
       clients.drawLatency(scene);
       clients.drawAnswers(scene);
       clients.drawOutages(scene);
+      clients.drawSections(scene, this.#drawn.visits);
       drawServers(scene);
-      frame.drawNumberedEvents(scene);
     });
     pen.inside([left, 0, inner, height], () => {
       frame.drawDivergence(scene);
@@ -93,6 +95,7 @@ export class Timeline {
       frame.drawFaultNames(scene);
       frame.drawBrokenPromises(scene);
     });
+    pen.inside([left, HEAD, inner, laneSpace], () => frame.drawNumberedEvents(scene));
     drawNames(scene);
     clients.drawLatencyScale(scene);
     frame.drawScrollBar(scene, this.#scrolled, this.#placement.hidden);
@@ -126,11 +129,11 @@ export class Timeline {
   }
 
   get #laneSpace(): number {
-    return this.#pen.height - HEAD - (this.#options.chances.length > 0 ? CHANCES : 0);
+    return this.#pen.height - HEAD - footOf(this.#drawn, this.#options.chances);
   }
 
   get #placement(): Placement {
-    return placeLanes(this.#drawn.lanes, this.#laneSpace, this.#scrolled);
+    return placeLanes(this.#drawn, this.#laneSpace, this.#scrolled);
   }
 
   #scene(): Scene {

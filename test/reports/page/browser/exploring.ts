@@ -12,8 +12,8 @@ export function exploringTests(driver: PageDriver): void {
     const end = driver.page.getByRole('button', { name: /^8\.[3-9]\d* s$/ });
     const time = ((await end.textContent()) ?? '').replace(' s', '');
     await end.click();
-    await expect.poll(moment).toBe(time);
-    return time;
+    await expect.poll(() => moment().slice(0, time.length)).toBe(time);
+    return moment();
   };
 
   it('goes to each event that led to a broken promise', async () => {

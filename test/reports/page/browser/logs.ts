@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { pageOf } from '../../../../reports/formats/logs-page.ts';
 import { traceOf } from '../../../../scenarios/incidents/trace/trace.ts';
 import { withMarkup } from '../../text/logs/example.ts';
+import { tooWide } from './narrow.ts';
 import type { PageDriver } from './page-driver.ts';
 
 export function logsTests(driver: PageDriver): void {
@@ -22,5 +23,10 @@ export function logsTests(driver: PageDriver): void {
     expect(await page.getByRole('tab').allTextContents()).toEqual(['This moment', 'Narration', 'Outages']);
     expect(await page.getByText(/What if|Tour/).count()).toBe(0);
     expect(await page.locator('#planted').count()).toBe(0);
+  });
+
+  it('fits a width of 390 px', async () => {
+    await driver.page.setViewportSize({ width: 390, height: 844 });
+    expect(await tooWide(driver)).toEqual([]);
   });
 }

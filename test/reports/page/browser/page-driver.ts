@@ -22,6 +22,7 @@ export class PageDriver {
     this.#page = await this.#browser.newPage({
       viewport: { width: 1440, height: 900 },
       colorScheme: 'light',
+      hasTouch: true,
     });
     // This only ends a test that hangs, and no busy machine reaches it.
     this.#page.setDefaultTimeout(300_000);

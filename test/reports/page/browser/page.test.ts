@@ -3,8 +3,10 @@ import { accessibilityTests } from './accessibility.ts';
 import { exploringTests } from './exploring.ts';
 import { findBrowser } from './find-browser.ts';
 import { logsTests } from './logs.ts';
+import { narrowTests } from './narrow.ts';
 import { PageDriver } from './page-driver.ts';
 import { REQUESTS, runTests } from './runs.ts';
+import { sectionTests } from './sections.ts';
 
 /** The tests are in one file, because each file would start a browser of its own. */
 describe('the page', () => {
@@ -18,6 +20,8 @@ describe('the page', () => {
   describe('with runs in it', () => runTests(driver));
   describe('for somebody who explores a run', () => exploringTests(driver));
   describe('in each theme', () => accessibilityTests(driver));
+  describe('on a narrow screen', () => narrowTests(driver));
+  describe('with code that enters sections', () => sectionTests(driver));
   describe('with the logs of real servers', () => logsTests(driver));
 
   it('has no errors, and makes no request to a network', () => {

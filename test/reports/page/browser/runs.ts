@@ -24,7 +24,7 @@ interface ShownRun {
 /** A broken promise, with its evidence. */
 export const BROKEN = 'zookeeper-2845, seed 1';
 
-const SPLIT = 'zabsim-14, seed 1';
+export const SPLIT = 'zabsim-14, seed 1';
 
 /** One run from each source of plans. */
 const RUNS: readonly ShownRun[] = [
@@ -76,10 +76,34 @@ export function runTests(driver: PageDriver): void {
     await expect.poll(() => driver.page.url()).toContain(`&t=${String(Math.round(atMs * 1000) / 1_000_000)}`);
   });
 
-  it('names a split brain in the header and in the panel', async () => {
+  it('names a split brain once, and explains it in the panel', async () => {
     await driver.choose(SPLIT);
     await driver.click('button', '✘ Split brain: zk2 and zk5 both led');
     expect(await driver.page.locator('.split-brain').textContent()).toContain('zk2 with zk1');
+    expect((await driver.page.locator('main').innerText()).match(/both led/g)).toHaveLength(1);
+  });
+
+  it('names once the fault after which several promises are void', async () => {
+    await driver.choose('wiped-voter');
+    await driver.page.getByRole('heading', { name: 'wiped-voter' }).waitFor();
+    await driver.page.locator('.verdict').click();
+    await driver.page.getByText('Not promised either').first().waitFor();
+    expect(await driver.page.getByText('Not promised after').count()).toBe(1);
+  });
+
+  it('names the harm of a broken promise once', async () => {
+    await driver.choose(BROKEN);
+    await driver.page.getByText('When was it decided?').waitFor();
+    expect((await driver.page.locator('main').innerText()).match(/a wrong answer/gi)).toHaveLength(1);
+  });
+
+  it.each([SPLIT, BROKEN])('has no time finer than a millisecond in any tab: %s', async (label) => {
+    const { page } = driver;
+    await driver.choose(label);
+    for (const tab of await page.getByRole('tablist', { name: 'Details' }).getByRole('tab').all()) {
+      await tab.click();
+      expect((await page.locator('main').innerText()).match(/\d\.\d{4,} ?s|\d\.\d{3,} ?ms/g)).toBeNull();
+    }
   });
 
   it('explains a scenario with captions step by step', async () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { microsText, roundestBetween } from '../../../../reports/page/model/round-time.ts';
+import { microsText, momentText, roundestBetween } from '../../../../reports/page/model/round-time.ts';
 import { clockTime, compactTime } from '../../../../reports/page/model/time-scale.ts';
 import { Viewport } from '../../../../reports/page/timeline/viewport.ts';
 import { recordedRun, request } from '../../../support/reports/recorded-run.ts';
@@ -85,6 +85,12 @@ describe('the visible part of a run', () => {
 });
 
 describe('a time as text', () => {
+  it('has milliseconds, and microseconds only in a close-up', () => {
+    expect(momentText(run, 6_914_019)).toBe('6.914 s');
+    expect(momentText(run, 6_914_019, [6_000_000, 7_000_000])).toBe('6.914 s');
+    expect(momentText(run, 6_914_019, [6_910_000, 6_920_000])).toBe('6.914019 s');
+  });
+
   it.each([
     [7_980_000, 8_020_000, 8_000_000],
     [8_003_100, 8_003_900, 8_003_500],
@@ -96,6 +102,7 @@ describe('a time as text', () => {
   it.each([
     [750, '750 µs'],
     [1250, '1.25 ms'],
+    [987_654, '988 ms'],
     [10_000_000, '10 s'],
   ])('has the unit that fits %d µs', (micros, expected) => {
     expect(microsText(micros)).toBe(expected);

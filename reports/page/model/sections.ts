@@ -1,0 +1,47 @@
+import { fromMs } from '../../../sim/kernel/time.ts';
+import type { Party } from '../../../sim/trace/party.ts';
+import type { RecordedRun } from './recorded-run.ts';
+
+/** The stay of a client's code in a section of `mutual-exclusion`. `allowed`: how long another one may be in it too. */
+export interface Visit {
+  readonly party: Party;
+  readonly section: string;
+  readonly allowed: number;
+  readonly from: number;
+  to: number;
+}
+
+/** In the order of entry. As for the checker, a crash and the end of the fault phase end a visit. */
+export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): readonly Visit[] {
+  const visits: Visit[] = [];
+  const open = new Set<Visit>();
+  for (const { at, party, event } of events) {
+    if (event.type === 'entered') {
+      const visit = { party, section: event.section, allowed: fromMs(event.overlapMs), from: at, to: end };
+      visits.push(visit);
+      open.add(visit);
+    }
+    for (const visit of open) {
+      const leaves = event.type === 'left' && event.section === visit.section;
+      const isOwn = party === visit.party && (leaves || event.type === 'crashed');
+      if (!isOwn && event.type !== 'settlingBegan') continue;
+      visit.to = at;
+      open.delete(visit);
+      if (leaves) break;
+    }
+  }
+  return visits;
+}
+
+/** Pairs each visit with the earlier one that stays longest, if both are in the section for longer than allowed. */
+export function overlapsOf(visits: readonly Visit[]): readonly (readonly [first: Visit, second: Visit])[] {
+  const longest = new Map<string, Visit>();
+  return visits.flatMap((second) => {
+    const first = longest.get(second.section);
+    if (first === undefined || second.to > first.to) longest.set(second.section, second);
+    if (first === undefined || first.to <= second.from) return [];
+    const together = Math.min(first.to, second.to) - second.from;
+    const allowed = Math.max(first.allowed, second.allowed);
+    return allowed > 0 && together <= allowed ? [] : [[first, second] as const];
+  });
+}

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import type { Zxid } from '../../../../protocol/zxid.ts';
+import { overlapsOf, type Visit, visitsOf } from '../../../../reports/page/model/sections.ts';
+import { clientParty, ENVIRONMENT } from '../../../../sim/trace/party.ts';
+import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
+
+const [ann, ben, cat] = [clientParty(0), clientParty(1), clientParty(2)];
+
+describe('a stay in a section', () => {
+  const enters = (section: string): TraceEvent => ({ type: 'entered', section, overlapMs: 0 });
+  const leaves = (section: string): TraceEvent => ({ type: 'left', section });
+  /** One event happens in each µs, and the run ends at 100. */
+  const staysOf = (...steps: readonly (readonly [number, TraceEvent])[]): readonly string[] =>
+    visitsOf({ events: steps.map(([party, event], at) => ({ at, party, event })), end: 100 }).map(
+      ({ section, from, to }) => `${section} ${from}..${to}`,
+    );
+
+  it('ends when its own client leaves that section', () => {
+    expect(
+      staysOf(
+        [ann, enters('a')],
+        [ann, enters('b')],
+        [ben, enters('a')],
+        [ben, leaves('a')],
+        [ann, leaves('b')],
+      ),
+    ).toEqual(['a 0..100', 'b 1..4', 'a 2..3']);
+  });
+
+  it('goes on if the client has entered twice and leaves once', () => {
+    expect(staysOf([ann, enters('a')], [ann, enters('a')], [ann, leaves('a')])).toEqual([
+      'a 0..2',
+      'a 1..100',
+    ]);
+  });
+
+  it('ends with a crash of its client, or with the fault phase', () => {
+    expect(
+      staysOf(
+        [ann, enters('a')],
+        [ann, enters('b')],
+        [ben, enters('c')],
+        [ann, { type: 'crashed', lost: 0, durableZxid: 0 as Zxid }],
+        [ENVIRONMENT, { type: 'settlingBegan' }],
+      ),
+    ).toEqual(['a 0..3', 'b 1..3', 'c 2..4']);
+  });
+});
+
+describe('an overlap', () => {
+  const stay = (party: number, from: number, to: number, more: Partial<Visit> = {}): Visit => ({
+    party,
+    section: 'lock',
+    allowed: 0,
+    from,
+    to,
+    ...more,
+  });
+  const pairsOf = (...visits: readonly Visit[]): readonly (readonly number[])[] =>
+    overlapsOf(visits).map((pair) => pair.map(({ party }) => party));
+
+  it('is found for each client that enters while another one stays, however briefly', () => {
+    expect(pairsOf(stay(ann, 0, 50), stay(ben, 10, 10), stay(cat, 30, 90), stay(ben, 60, 70))).toEqual([
+      [ann, ben],
+      [ann, cat],
+      [cat, ben],
+    ]);
+  });
+
+  it('is neither a handover nor a stay in another section', () => {
+    expect(pairsOf(stay(ann, 0, 10), stay(ben, 10, 20), stay(cat, 15, 30, { section: 'other' }))).toEqual([]);
+  });
+
+  it('counts only if it is longer than either client allows', () => {
+    expect(pairsOf(stay(ann, 0, 15, { allowed: 5 }), stay(ben, 10, 20))).toEqual([]);
+    expect(pairsOf(stay(ann, 0, 16), stay(ben, 10, 20, { allowed: 5 }))).toEqual([[ann, ben]]);
+  });
+});
