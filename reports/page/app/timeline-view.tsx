@@ -145,7 +145,7 @@ function Legend({ page }: Props): JSX.Element {
       <span title="The client lost its connection before it got an answer.">
         <span class="answer unknown" /> Unknown
       </span>
-      {page.run?.drawn.visits[0] !== undefined && <span class="proposals">▬ In a section</span>}
+      {page.run?.drawn.visits[0] !== undefined && <span class="proposals">▬ Section</span>}
     </div>
   );
 }

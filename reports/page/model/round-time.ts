@@ -15,7 +15,7 @@ export function roundestBetween(from: number, to: number): number {
 }
 
 /** If the timeline shows fewer µs than this, the reader has zoomed in to tell the events of one ms apart. */
-const CLOSE_UP = 50_000;
+const CLOSE_UP = 5000;
 
 type RunOrLogs = Pick<RecordedRun, 'logs'>;
 

@@ -20,7 +20,7 @@ const holder =
     await sleep(start);
     await zk.create('/lock', '', 1);
     enter('lock');
-    await sleep('2s');
+    await sleep('3s');
     leave('lock');
     await zk.delete_('/lock', -1).catch(() => undefined);
   };
@@ -30,7 +30,7 @@ export async function pausedHolder(): Promise<RunRequest> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-'));
   const scenario = join(folder, 'paused-holder.yaml');
   writeFileSync(scenario, SCENARIO);
-  const clients = { ann: holder(0), ben: holder(3000), cat: holder(10_000) };
+  const clients = { ann: holder(0), ben: holder(3500), cat: holder(9000) };
   explain(await simulate(scenario, { seed: '1', clients }), { folder });
   const failures = join(folder, '.zabsim', 'failures');
   const file = defined(

@@ -88,7 +88,7 @@ describe('a time as text', () => {
   it('has milliseconds, and microseconds only in a close-up', () => {
     expect(momentText(run, 6_914_019)).toBe('6.914 s');
     expect(momentText(run, 6_914_019, [6_000_000, 7_000_000])).toBe('6.914 s');
-    expect(momentText(run, 6_914_019, [6_910_000, 6_920_000])).toBe('6.914019 s');
+    expect(momentText(run, 6_914_019, [6_913_000, 6_915_000])).toBe('6.914019 s');
   });
 
   it.each([
