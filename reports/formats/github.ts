@@ -1,3 +1,4 @@
+import type { FuzzFinding } from '../text/fuzz-text.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { printable, shortened } from '../text/display-width.ts';
 
@@ -70,18 +71,7 @@ function fenced(lines: readonly string[]): string[] {
   return ['', `${fence}text`, ...lines, fence];
 }
 
-/** A reason why a run or a campaign did not pass. */
-export interface JobFinding {
-  /** The promise, the expectation, the run or the file that it is about. */
-  readonly subject: string;
-  readonly summary: string;
-  readonly evidence: readonly string[];
-  /** The responsible known defects, in one or more lines. */
-  readonly cause?: readonly string[];
-  /** The command that opens the run in the browser. Missing if a campaign has no file of the run. */
-  readonly view?: string;
-  readonly reproduce: string;
-}
+export type JobFinding = Omit<FuzzFinding, 'kind'>;
 
 /** The evidence, its cause, and the commands to go on with. */
 export const findingLines = ({ evidence, cause = [], view, reproduce }: JobFinding): readonly string[] => [

@@ -1,16 +1,9 @@
 /** The faults of a plan as sentences, for the counterexample of a property. The words are those of the causes. */
 import { definitionOf } from '../../sim/plan/fault-kinds.ts';
 import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
-import { type NameOf, scenarioNames, targetWord } from '../../sim/plan/text/names.ts';
+import { type NameOf, targetWord } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { causeClause } from '../../sim/trace/causes.ts';
-
-export const partyNamesOf = ({ ensemble, clients }: RunPlan): NameOf =>
-  scenarioNames(
-    ensemble.servers,
-    clients.map(({ name }) => name),
-  );
 
 /** One sentence for each fault, and one for the two entries that lose an answer. */
 export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>

@@ -134,11 +134,11 @@ const withoutFileLines = (
 ): readonly string[] =>
   file === undefined ? [] : [`Without the file: ${replayRunCommand({ ...report, index })}`];
 
-/** A reason why a campaign did not pass. */
-interface FuzzFinding extends Partial<Pick<Meaning, 'harm'>> {
+/** A reason why a campaign, or a run in a GitHub job, did not pass. */
+export interface FuzzFinding extends Partial<Pick<Meaning, 'harm'>> {
   /** An error is a run without a verdict. */
   readonly kind: 'failure' | 'error';
-  /** The promise, the run or the file. */
+  /** The promise, the expectation, the run or the file that it is about. */
   readonly subject: string;
   readonly summary: string;
   readonly evidence: readonly string[];

@@ -12,7 +12,7 @@ import type { RoundFailure } from '../../scenarios/hunt/round.ts';
 import { isPromise } from '../../sim/checkers/promise-names.ts';
 import { counted, sum } from '../../sim/kernel/numbers.ts';
 import { clockTime } from '../../sim/kernel/time.ts';
-import { scenarioNames } from '../../sim/plan/text/names.ts';
+import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { VERSION } from '../../sim/run/version.ts';
 import { eventText } from '../../sim/trace/event-kinds.ts';
@@ -73,10 +73,7 @@ function reportedFailure(finding: HuntFinding, { files, ...words }: HuntContext)
   const { round, failure, lastEvents, isShrunk, tried, failed } = finding;
   const { plan, replay, command } = round;
   const nameOfParty = partyNames(replay);
-  const nameOf = scenarioNames(
-    plan.ensemble.servers,
-    plan.clients.map(({ name }) => name),
-  );
+  const nameOf = partyNamesOf(plan);
   const faults = plan.timeline.map((entry) => timelineEntryText(entry, plan.durationMs, nameOf));
   return {
     promise: failure.promise,

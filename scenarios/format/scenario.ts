@@ -6,7 +6,7 @@ import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { MOST_INSPECTIONS, type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
-import { scenarioNames } from '../../sim/plan/text/names.ts';
+import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { type Harm, HARMS } from '../../sim/trace/harm.ts';
 import { parseTurn, turnText } from './tape/tape-lines.ts';
@@ -298,10 +298,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   const healthy = plan.healthy && { answersWithin: timeText(plan.healthy.answersWithinMs) };
   const history = plan.history && { ...plan.history };
   const recorded = plan.recorded && { ...plan.recorded };
-  const nameOf = scenarioNames(
-    ensemble.servers,
-    clients.map((client) => client.name),
-  );
+  const nameOf = partyNamesOf(plan);
   const lines = [
     ...comment(header),
     ...pairs({

@@ -5,7 +5,7 @@ import { sum } from '../../sim/kernel/numbers.ts';
 import { Random } from '../../sim/kernel/random.ts';
 import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { scenarioNames } from '../../sim/plan/text/names.ts';
+import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { withExternalClients } from '../serve/served-plan.ts';
 import { lasting, type TimedFault, when } from '../fuzz/generator/builders.ts';
 import { RandomSource } from '../fuzz/generator/random-source.ts';
@@ -82,7 +82,7 @@ export function drawFaults(
   seed: string,
   round: number,
 ): readonly TimelineEntry[] {
-  const { tickTime, minSessionTimeout, servers } = plan.ensemble;
+  const { tickTime, minSessionTimeout } = plan.ensemble;
   const lagRounds = Math.floor(round / LAG_EVERY);
   const hasLag = round % LAG_EVERY === 0;
   const number = hasLag ? lagRounds : round - lagRounds;
@@ -98,10 +98,7 @@ export function drawFaults(
   const faults = hasLag ? inTurn(LAGS, number)(drawing) : withFurtherFaults(inTurn(IN_TURN, number), drawing);
   return asTimeline(
     faults.map((fault) => ({ ...fault, source: 'hunt' })),
-    scenarioNames(
-      servers,
-      plan.clients.map(({ name }) => name),
-    ),
+    partyNamesOf(plan),
   );
 }
 

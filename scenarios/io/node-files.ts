@@ -128,7 +128,8 @@ function nextBytes(descriptor: number, count: number): Buffer {
   return bytes.subarray(0, length);
 }
 
-function reading<Result>(path: string, access: () => Result): Result {
+/** Throws UsageError if the access fails. */
+export function reading<Result>(path: string, access: () => Result): Result {
   try {
     return access();
   } catch (error) {

@@ -3,7 +3,8 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { namedPath } from '../format/library.ts';
 import { UsageError } from '../io/errors.ts';
-import { DISK, reasonOf } from '../io/files.ts';
+import { DISK } from '../io/files.ts';
+import { reading } from '../io/node-files.ts';
 
 interface NamedScenarios {
   readonly scenarios: readonly string[];
@@ -34,19 +35,14 @@ function isFolder(path: string): boolean {
 }
 
 /** Leaves out hidden names and node_modules. It follows no link to a folder, because links can form a circle. */
-function yamlFilesIn(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true })
-      .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
-      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap((entry) => {
-        const path = join(folder, entry.name);
-        return entry.isDirectory() ? yamlFilesIn(path) : /\.ya?ml$/i.test(path) ? path : [];
-      });
-  } catch (error) {
-    throw error instanceof UsageError ? error : new UsageError(`cannot read ${folder}: ${reasonOf(error)}`);
-  }
-}
+const yamlFilesIn = (folder: string): readonly string[] =>
+  reading(folder, () => readdirSync(folder, { withFileTypes: true }))
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      return entry.isDirectory() ? yamlFilesIn(path) : /\.ya?ml$/i.test(path) ? path : [];
+    });
 
 /** A file counts as a scenario unless its keys show otherwise, so that a mistake in it is reported and not skipped. */
 function isOtherYaml(path: string): boolean {

@@ -9,7 +9,7 @@ import { compileEntries } from '../../../scenarios/format/requested-faults.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { timelineEntryText } from '../../../scenarios/format/timeline.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { partyNamesOf } from '../../text/fault-sentences.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { problemsText } from '../../text/problem-text.ts';
 import { ScenarioError } from '../simulate.ts';
 import type { Attempt, Draw } from './property.ts';

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
-import { faultSentences, partyNamesOf } from '../../text/fault-sentences.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
+import { faultSentences } from '../../text/fault-sentences.ts';
 import {
   type Attempt,
   type Draw,

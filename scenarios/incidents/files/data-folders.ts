@@ -5,11 +5,11 @@ import { pipeline } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { sid as toSid } from '../../../protocol/ids.ts';
+import { reading } from '../../io/node-files.ts';
 import { decodeText } from '../../yaml/decode-text.ts';
 import { type DataReport, reportOf } from '../data/data-report.ts';
 import { examine, type Known } from '../data/examine.ts';
 import { type Disk, type Folder, serversIn } from '../data/folders.ts';
-import { attempt } from './sources.ts';
 
 const PIECE_BYTES = 2 ** 20;
 
@@ -62,7 +62,7 @@ function folderAt(path: string): Folder {
   const myid = numberIn(join(path, 'myid')) ?? numberIn(join(path, '..', 'myid'));
   return {
     path,
-    names: attempt(path, () => readdirSync(path).filter((name) => isFile(join(path, name)))),
+    names: reading(path, () => readdirSync(path).filter((name) => isFile(join(path, name)))),
     sid: myid === undefined ? undefined : toSid(myid),
     currentEpoch: numberIn(join(path, 'currentEpoch')),
     acceptedEpoch: numberIn(join(path, 'acceptedEpoch')),

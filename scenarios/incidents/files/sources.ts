@@ -2,7 +2,7 @@
 import { readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { sum } from '../../../sim/kernel/numbers.ts';
-import { reasonOf } from '../../io/files.ts';
+import { reading } from '../../io/node-files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -28,14 +28,6 @@ const NO_LOG =
 const OTHER_JSON = /^(?!.*(?:log|zk|zoo|server|node|host|journal|\d)).*\.json$/i;
 /** The search ends here, because so many files suggest that a wrong folder was given, such as `/`. */
 const MAX_FILES = 10_000;
-
-export function attempt<Result>(path: string, access: () => Result): Result {
-  try {
-    return access();
-  } catch (error) {
-    throw new UsageError(`cannot read ${path}: ${reasonOf(error)}`);
-  }
-}
 
 /** Returns undefined if the folder cannot be read. */
 function pathsIn(folder: string): string[] | undefined {
@@ -73,7 +65,7 @@ export function findSources(paths: readonly string[]): Sources {
     }
   };
   for (const path of paths)
-    visit(path, path === STANDARD_INPUT ? undefined : attempt(path, () => statSync(path)));
+    visit(path, path === STANDARD_INPUT ? undefined : reading(path, () => statSync(path)));
   const logs = files.filter((path) => !isConfig(path) && !isData(path));
   const foldersOf = (some: string[]): string[] => [...new Set(some.map((path) => dirname(path)))];
   const beside = (): string[] =>

@@ -1,5 +1,6 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Target } from '../fault-plan.ts';
+import type { RunPlan } from '../plan.ts';
 import type { Flow } from './flow.ts';
 import { clientIndex, isClient, type Party } from '../../trace/party.ts';
 
@@ -11,6 +12,12 @@ export function scenarioNames(servers: readonly ServerSpec[], clients: readonly 
   const names = new Map<Party, string>(servers.map((server) => [server.sid, serverName(server, servers)]));
   return (party) => (isClient(party) ? clients[clientIndex(party)] : names.get(party)) ?? String(party);
 }
+
+export const partyNamesOf = ({ ensemble, clients }: Pick<RunPlan, 'ensemble' | 'clients'>): NameOf =>
+  scenarioNames(
+    ensemble.servers,
+    clients.map(({ name }) => name),
+  );
 
 function serverName({ host, quorumPort }: ServerSpec, servers: readonly ServerSpec[]): string {
   const isAlone = servers.filter((server) => server.host === host).length === 1;
