@@ -29,15 +29,15 @@ import 'zabsim/vitest';
 // The code under test: replace it with your own. \`zk\` has the interface of npm's \`zookeeper\`.
 const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
   zk.on('close', () => process.exit()); // The session has ended.
-  const lock = async (): Promise<boolean> => {
-    await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => null); // The answer may get lost,
-    return (await zk.exists('/lock', false)).createdInThisSession; // so look who has the lock.
-  };
-  while (!(await lock().catch(() => false))) await sleep('100ms');
-  // Delete the next line to see a failure: without a connection, the session may expire unnoticed.
-  zk.on('connecting', () => process.exit(1));
+  const tryLock = () =>
+    zk.create('/lock', '', constants.ZOO_EPHEMERAL).then(() => constants.ZOK, (error) => error.code);
+  let answer;
+  while ((answer = await tryLock()) === constants.ZNODEEXISTS) await sleep('500ms');
+  // Delete the next line to see a failure: if the answer is lost, another worker may have the lock.
+  if (answer !== constants.ZOK) process.exit(1);
+  zk.on('connecting', () => process.exit(1)); // Without a connection, the session may expire unnoticed.
   enter('critical section', { overlap: '3s' }); // Zabsim checks that there are never two for longer.
-  await sleep('10s');
+  await sleep('5s');
   leave('critical section');
   zk.close(); // This deletes the lock.
 };
