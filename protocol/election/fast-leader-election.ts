@@ -7,6 +7,7 @@ import type { ElectedPath } from '../events.ts';
 import type { Sid } from '../ids.ts';
 import type { Configuration } from '../membership.ts';
 import type { Notification, ServerState } from '../packets.ts';
+import { Queue } from '../queue.ts';
 import { AckTracker } from '../quorum.ts';
 import type { ServerContext } from '../server-context.ts';
 import { LOST_DATA } from '../zxid.ts';
@@ -55,8 +56,8 @@ export class FastLeaderElection {
   readonly #init: FastLeaderElectionInit;
   /** QuorumCnxManager.recvQueue, which WorkerReceiver empties. Keeps the newest 100. */
   readonly #managerQueue: Received[] = [];
-  /** FastLeaderElection.recvqueue, from which lookForLeader polls. */
-  #recvqueue: Received[] = [];
+  /** FastLeaderElection.recvqueue, from which lookForLeader polls. In a storm of votes it grows without a limit. */
+  readonly #recvqueue = new Queue<Received>();
   /** The current round. */
   #logicalclock = 0;
   #proposal: Candidate = NO_CANDIDATE;
@@ -143,14 +144,14 @@ export class FastLeaderElection {
   #poll(): void {
     if (!this.#isLooking) return;
     const { stages, timers } = this.#context;
-    if (this.#recvqueue.length > 0) stages.wake('QuorumPeer');
+    if (this.#recvqueue.size > 0) stages.wake('QuorumPeer');
     const timeoutMs = this.#isFinalizing ? FINALIZE_WAIT_MS : this.#notTimeoutMs;
     timers.set(POLL_TIMER, timeoutMs, () => this.#onPollTimeout());
   }
 
   #onPollTimeout(): void {
     if (!this.#isLooking) return;
-    if (this.#recvqueue.length > 0) {
+    if (this.#recvqueue.size > 0) {
       this.#context.stages.wake('QuorumPeer');
       return;
     }
@@ -395,7 +396,7 @@ export class FastLeaderElection {
   /** Ends the election (setPeerState and leaveInstance). */
   #leave(vote: Vote, path: ElectedPath): void {
     this.#isLooking = false;
-    this.#recvqueue = [];
+    this.#recvqueue.clear();
     this.#context.timers.cancel(POLL_TIMER);
     const { leader, zxid, peerEpoch } = vote;
     this.#context.host.emit({ type: 'elected', leader, round: this.#logicalclock, zxid, peerEpoch, path });
