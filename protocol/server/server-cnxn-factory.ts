@@ -17,6 +17,7 @@ import { NO_TXN_ZXID, type WatchSink } from '../database/watch-manager.ts';
 import { ErrorCode } from '../errors.ts';
 import { NO_SESSION, type ConnectionId, type SessionId } from '../ids.ts';
 import type { Packet } from '../packets.ts';
+import { addTo, type Multimap, removeFrom } from '../multimap.ts';
 import { Queue } from '../queue.ts';
 import { isKnownOperation } from '../release/unknown-operations.ts';
 import type { ServerContext } from '../server-context.ts';
@@ -56,6 +57,8 @@ type Context = Pick<ServerContext, 'host' | 'connections' | 'timers' | 'config' 
 export class ServerCnxnFactory implements WatchSink {
   readonly #context: Context;
   readonly #cnxns = new Map<ConnectionId, ServerCnxn>();
+  /** NIOServerCnxnFactory.ipMap. */
+  readonly #byHost: Multimap<string, ServerCnxn> = new Map();
   #zks: ZooKeeperServer | undefined;
 
   constructor(context: Context) {
@@ -92,6 +95,7 @@ export class ServerCnxnFactory implements WatchSink {
       deadlineMs: this.#deadlineAfter(CNXN_EXPIRY_MS),
     };
     this.#cnxns.set(connection, cnxn);
+    addTo(this.#byHost, remoteHost, cnxn);
     this.#context.connections.adopt(connection, {
       onPacket: (packet) => this.#onPacket(cnxn, packet),
       onPartOfPacket: () => this.#touch(cnxn),
@@ -104,10 +108,7 @@ export class ServerCnxnFactory implements WatchSink {
    */
   isFullFor(remoteHost: string): boolean {
     const { maxClientCnxns } = this.#context.config;
-    if (maxClientCnxns <= 0) return false;
-    let count = 0;
-    for (const cnxn of this.#cnxns.values()) if (cnxn.remoteHost === remoteHost) count++;
-    return count >= maxClientCnxns;
+    return maxClientCnxns > 0 && (this.#byHost.get(remoteHost)?.size ?? 0) >= maxClientCnxns;
   }
 
   send(connection: ConnectionId, packet: ServerPacket): void {
@@ -287,6 +288,7 @@ export class ServerCnxnFactory implements WatchSink {
   #forget(cnxn: ServerCnxn): void {
     cnxn.isReading = false;
     this.#cnxns.delete(cnxn.connection);
+    removeFrom(this.#byHost, cnxn.remoteHost, cnxn);
     this.#context.database.tree.watches.removeConnection(cnxn.connection);
   }
 

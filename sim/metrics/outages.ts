@@ -1,8 +1,7 @@
 import type { PacketType } from '../../protocol/packets.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
-import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { Cause } from '../trace/causes.ts';
-import type { Party } from '../trace/party.ts';
+import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import { causesOf, type Obstacle, type Outage, type OutageCause } from '../trace/result.ts';
 import { byLikelihood, Suspects } from './causes/suspects.ts';
@@ -32,6 +31,14 @@ const SAMPLE_INTERVAL: Micros = fromMs(50);
 const SUSPECTS_INTERVAL: Micros = fromMs(500);
 
 /**
+ * Among more clients, the event of one client samples only that one, or else the cost would grow with the square of
+ * their number. What changes for the others without an event is then noticed at the interval.
+ */
+const CROWD = 100;
+
+const KINDS = ['writes', 'reads'] as const;
+
+/**
  * Records the periods in which the ensemble could not have committed a write, and those in which a client could not
  * have been served. It does not matter whether any request was sent.
  */
@@ -43,11 +50,16 @@ export class Outages implements TraceSink {
   readonly #suspects: Suspects;
   readonly #ensemble = { writes: new Obstacles(), reads: new Obstacles() };
   readonly #clients: readonly { readonly writes: Obstacles; readonly reads: Obstacles }[];
+  /** The last sample of each client. */
+  readonly #services: (ClientService | undefined)[] = [];
+  /** The indexes of the clients in a crowd that have had an event since their last sample. */
+  readonly #changed = new Set<number>();
   /** Each entry says how long an fsync took on the disks of a quorum, from its time until the next entry. */
   readonly #fsyncs: { readonly from: Micros; readonly ms: number }[] = [];
   #sampleAt: Micros = 0;
-  /** When the suspects were last asked for, and after how many changes. */
-  #asked = { at: 0, changes: 0 };
+  /** When the suspects of all were last asked for, and whether an event may have changed them since. */
+  #askedAt: Micros = 0;
+  #hasNews = false;
   #endedAt: Micros | undefined;
 
   constructor(cluster: ObservedCluster) {
@@ -68,61 +80,67 @@ export class Outages implements TraceSink {
     const { type } = event;
     this.#suspects.onEvent(at, party, event);
     if (type === 'delivered') return;
-    if (CHANGES.has(type)) this.#sampleAt = at;
     if (type === 'settlingBegan') this.#endedAt ??= at;
+    const isInCrowd = isClient(party) && this.#clients.length > CROWD;
+    if (!isInCrowd) this.#hasNews = true;
+    if (!CHANGES.has(type)) return;
+    if (isInCrowd) this.#changed.add(clientIndex(party));
+    else this.#sampleAt = at;
   }
 
   /** Must be called before the clock advances to `next`. The state that is sampled now holds until then. */
   beforeTimePasses(next: Micros): void {
-    if (next < this.#sampleAt) return;
+    if (next < this.#sampleAt && this.#changed.size === 0) return;
     const { now } = this.#cluster.queue;
     if (next === now) return;
-    this.#sampleAt = now + SAMPLE_INTERVAL;
+    const { writes, reads } = this.#state;
     this.#state.update();
+    const isForAll = next >= this.#sampleAt || writes !== this.#state.writes || reads !== this.#state.reads;
+    if (isForAll) this.#sampleAt = now + SAMPLE_INTERVAL;
     this.splitBrains.set(now, this.#state.sides);
-    if (this.#endedAt === undefined) this.#sample(now);
+    if (this.#endedAt === undefined) this.#sample(now, isForAll);
+    this.#changed.clear();
   }
 
-  #sample(now: Micros): void {
+  #sample(now: Micros, isForAll: boolean): void {
     const { fsyncMs = 0 } = this.#state;
     if (this.#fsyncs.at(-1)?.ms !== fsyncMs) this.#fsyncs.push({ from: now, ms: fsyncMs });
-    const { clients, changes } = this.#suspects;
-    const isStale = changes !== this.#asked.changes || now >= this.#asked.at + SUSPECTS_INTERVAL;
-    if (isStale) this.#asked = { at: now, changes };
-    const services = this.#cluster.processes.clients.map((client, index) =>
-      this.#state.of(client, clients[index]?.zxidSeen ?? NO_TXNS),
-    );
-    for (const kind of ['writes', 'reads'] as const) {
+    const isStale = isForAll && (this.#hasNews || now >= this.#askedAt + SUSPECTS_INTERVAL);
+    if (isStale) [this.#askedAt, this.#hasNews] = [now, false];
+    for (const index of isForAll ? this.#clients.keys() : this.#changed) this.#sampleClient(now, index);
+    for (const kind of KINDS) {
       const obstacles = this.#ensemble[kind];
       const why =
-        this.#state[kind] ?? (obstacles.isInterrupted ? obstacleOfAllClients(services, kind) : undefined);
+        this.#state[kind] ??
+        (obstacles.isInterrupted ? obstacleOfAllClients(this.#services, kind) : undefined);
       obstacles.set(now, why);
       if (why !== undefined && this.#needsSuspects(now, obstacles))
         obstacles.suspect([...this.#suspects.ofEnsemble(now, why, obstacles.since), ...this.#loss(now, why)]);
-      for (const [index, service] of services.entries()) this.#sampleClient(now, index, kind, service);
     }
   }
 
-  #sampleClient(
-    now: Micros,
-    index: number,
-    kind: 'writes' | 'reads',
-    service: ClientService | undefined,
-  ): void {
-    const obstacles = this.#clients[index]?.[kind];
-    if (obstacles === undefined) return;
-    if (service === undefined) return obstacles.pause(now);
-    const why = service[kind];
-    obstacles.set(now, why, service.refusal);
-    // While the ensemble has no service, the client's obstacle is no outage of its own.
-    if (why === undefined || this.#state[kind] !== undefined || !this.#needsSuspects(now, obstacles)) return;
-    const suspects = this.#suspects.clients[index]?.suspects(now, why, service.refusal) ?? [];
-    obstacles.suspect([...suspects, ...this.#loss(now, why)]);
+  #sampleClient(now: Micros, index: number): void {
+    const client = this.#cluster.processes.clients[index];
+    const causes = this.#suspects.clients[index];
+    const record = this.#clients[index];
+    // The probe of settling and the reporters of outside programs are parties, but no clients of the plan.
+    if (client === undefined || causes === undefined || record === undefined) return;
+    const service = (this.#services[index] = this.#state.of(client, causes.zxidSeen));
+    for (const kind of KINDS) {
+      const obstacles = record[kind];
+      const why = service?.[kind];
+      if (service === undefined) obstacles.pause(now);
+      else obstacles.set(now, why, service.refusal);
+      // While the ensemble has no service, the client's obstacle is no outage of its own.
+      if (why === undefined || this.#state[kind] !== undefined) continue;
+      if (this.#needsSuspects(now, obstacles) || this.#changed.has(index))
+        obstacles.suspect([...causes.suspects(now, why, service?.refusal), ...this.#loss(now, why)]);
+    }
   }
 
   /** PERF: most samples of an outage would find the same suspects again. */
   #needsSuspects(now: Micros, { since }: Obstacles): boolean {
-    return since === now || this.#asked.at === now;
+    return since === now || this.#askedAt === now;
   }
 
   /** A connection that waits for a lost packet looks like a silent one. So the usual loss of a network is a suspect. */
@@ -207,8 +225,8 @@ function obstacleOfAllClients(
   services: readonly (ClientService | undefined)[],
   kind: 'writes' | 'reads',
 ): Obstacle | undefined {
-  const obstacles = services.flatMap((service) => (service === undefined ? [] : [service[kind]]));
-  return obstacles.includes('connection') && !obstacles.includes(undefined) ? 'connection' : undefined;
+  const has = (why?: Obstacle): boolean => services.some((one) => one !== undefined && one[kind] === why);
+  return has('connection') && !has(undefined) ? 'connection' : undefined;
 }
 
 const isLong = ({ from, to }: Interruption): boolean => to - from >= MIN_OUTAGE;

@@ -2,6 +2,7 @@ import { isStandalone } from '../../protocol/config.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Injection } from '../faults/fault-runner.ts';
 import type { Client, Processes } from '../process/processes.ts';
+import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
@@ -57,6 +58,7 @@ export class ServiceState {
   /** Whether the plan has only a standalone server. */
   readonly #isAlone: boolean;
   readonly #serverAt: ReadonlyMap<string, Server>;
+  readonly #serversOf = new Map<Client, readonly Server[]>();
   sides: readonly Side[] = [];
   /** Why no write can be committed. */
   writes: Obstacle | undefined;
@@ -134,15 +136,18 @@ export class ServiceState {
 
   #whyNoWrites(sides: readonly Side[], running: readonly Running[]): Obstacle {
     if (sides.some((side) => isQuorumOf(side.leader, votersOf(side)))) return 'disk';
-    const able = running.filter((server) => this.#processes.isQuorum(this.#reachableFrom(server, running)));
-    if (able.length === 0) return this.#isAlone ? 'serversDown' : 'noQuorum';
+    const isAble = (server: Running): boolean =>
+      this.#processes.isQuorum(this.#reachableFrom(server, running));
+    const hasAble = (fits: (server: Running) => boolean): boolean =>
+      running.some((one) => fits(one) && isAble(one));
+    if (!running.some(isAble)) return this.#isAlone ? 'serversDown' : 'noQuorum';
     const loaded = running.filter(({ isLoading }) => !isLoading);
     if (!loaded.some((server) => this.#processes.isQuorum(this.#reachableFrom(server, loaded))))
       return 'loading';
     // A standalone server that does not serve yet writes its snapshot.
-    if (able.some(({ peer }) => peer.view.isStandalone)) return 'disk';
-    if (able.some((server) => isLeading(server) && !server.peer.isServing)) return 'synchronization';
-    if (able.some(isLooking)) return 'election';
+    if (hasAble(({ peer }) => peer.view.isStandalone)) return 'disk';
+    if (hasAble((server) => isLeading(server) && !server.peer.isServing)) return 'synchronization';
+    if (hasAble(isLooking)) return 'election';
     return 'detection';
   }
 
@@ -156,23 +161,26 @@ export class ServiceState {
 
   #whyNotConnected(client: Client, zxidSeen: Zxid): Obstacle {
     if (client.connection !== undefined) return 'detection';
-    const running = this.#known(client);
-    if (running.length === 0) return 'serversDown';
-    const reachable = this.#reachable(client, running);
-    if (reachable.length === 0) return 'network';
-    const serving = reachable.filter(({ peer }) => peer.isServing);
-    if (serving.length === 0)
-      return reachable.every(({ isLoading }) => isLoading) ? 'loading' : 'serverLooking';
-    const refuses = (server: Running): boolean => this.#refuses(server, client) || isBehind(server, zxidSeen);
-    return serving.every(refuses) ? 'refused' : 'connection';
+    // PERF: each search ends at its first server, and most end at the first one that is asked.
+    const known = this.#known(client);
+    if (!known.some(isRunning)) return 'serversDown';
+    const has = (fits: (server: Running) => boolean): boolean =>
+      known.some((server) => isRunning(server) && fits(server) && this.#reaches(client, server));
+    if (has((one) => one.peer.isServing && !this.#refuses(one, client) && !isBehind(one, zxidSeen)))
+      return 'connection';
+    if (has(({ peer }) => peer.isServing)) return 'refused';
+    if (has(({ isLoading }) => !isLoading)) return 'serverLooking';
+    return has(() => true) ? 'loading' : 'network';
   }
 
-  #known({ servers }: Client): readonly Running[] {
-    return servers.flatMap((address) => this.#serverAt.get(address) ?? []).filter(isRunning);
+  #known(client: Client): readonly Server[] {
+    return getOrAdd(this.#serversOf, client, () =>
+      client.servers.flatMap((one) => this.#serverAt.get(one) ?? []),
+    );
   }
 
-  #reachable({ party }: Client, servers: readonly Running[]): readonly Running[] {
-    return servers.filter((server) => this.#network.isOpenBetween(party, server.party));
+  #reaches({ party }: Client, server: Server): boolean {
+    return this.#network.isOpenBetween(party, server.party);
   }
 
   #refuses({ party, peer }: Running, { host }: Client): boolean {
@@ -181,7 +189,9 @@ export class ServiceState {
 
   #refusalOf(client: Client, zxidSeen: Zxid): Refusal {
     const { host } = client;
-    const servers = this.#reachable(client, this.#known(client)).filter(({ peer }) => peer.isServing);
+    const servers = this.#known(client)
+      .filter(isRunning)
+      .filter((server) => server.peer.isServing && this.#reaches(client, server));
     return {
       servers: servers.map(({ name }) => name),
       ...(servers.some(({ peer }) => peer.isFullFor(host)) && {

@@ -48,6 +48,8 @@ export class Machine {
   readonly sockets = new Map<ConnectionId, Socket>();
   /** Calls that wait for the end of a pause. Later calls queue behind them, so the order is kept. */
   readonly inbox = new Queue<{ readonly socket: Socket; readonly upcall: Upcall }>();
+  /** The connections whose `accepted` is in the inbox. */
+  readonly backlog = new Set<Socket>();
   /** Faults that refuse or drop new connections. */
   readonly blocks = new Set<DialBlock>();
   /** The process is stopped, while the kernel goes on. */
@@ -68,9 +70,7 @@ export class Machine {
   /** The number of open connections to this address that the process has not accepted yet. */
   unaccepted(address: string): number {
     let count = 0;
-    for (const { socket, upcall } of this.inbox) {
-      if (upcall === 'accepted' && socket.address === address) count++;
-    }
+    for (const socket of this.backlog) if (socket.address === address) count++;
     return count;
   }
 

@@ -90,6 +90,6 @@ export class Ports {
 
   /** Only a paused process leaves connections unaccepted. */
   #isFull({ machine, address }: Socket): boolean {
-    return machine.inbox.size >= BACKLOG && machine.unaccepted(address) >= BACKLOG;
+    return machine.backlog.size >= BACKLOG && machine.unaccepted(address) >= BACKLOG;
   }
 }

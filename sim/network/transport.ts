@@ -252,14 +252,16 @@ export class Transport {
   /** Calls to a paused process wait until it resumes, and are then made in order, each in an event of its own. */
   #deliver(socket: Socket, upcall: Upcall): void {
     const { machine } = socket;
-    if (machine.isPaused || machine.inbox.size > 0) machine.inbox.push({ socket, upcall });
-    else this.#call(socket, upcall);
+    if (!machine.isPaused && machine.inbox.size === 0) return this.#call(socket, upcall);
+    machine.inbox.push({ socket, upcall });
+    if (upcall === 'accepted') machine.backlog.add(socket);
   }
 
   /** The process died before it could take these calls. */
   dropAll(machine: Machine): void {
     for (const { upcall } of machine.inbox) this.#drop(upcall);
     machine.inbox.clear();
+    machine.backlog.clear();
   }
 
   #drop(upcall: Upcall): void {
@@ -280,6 +282,7 @@ export class Transport {
   #drain(machine: Machine): void {
     if (machine.isPaused) return;
     const next = machine.inbox.shift();
+    if (next?.upcall === 'accepted') machine.backlog.delete(next.socket);
     if (next !== undefined) this.#call(next.socket, next.upcall);
     this.#drainLater(machine);
   }

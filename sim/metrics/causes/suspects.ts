@@ -24,8 +24,6 @@ const USUAL_ELECTION: Micros = fromMs(1000);
 /** Tells what may be the reason why the ensemble or a client has no service at this moment. */
 export class Suspects implements TraceSink {
   readonly clients: readonly ClientCauses[];
-  /** Counts the events that can change the suspects. */
-  changes = 0;
   readonly #injections: readonly Injection[];
   readonly #faults: FaultLog;
   readonly #servers: ServerCauses;
@@ -60,7 +58,6 @@ export class Suspects implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type !== 'delivered') this.changes++;
     if (event.type === 'fault') return this.#onFault(at);
     if (event.type !== 'delivered' && isServer(party)) this.#servers.onEvent(at, party, event);
     else {

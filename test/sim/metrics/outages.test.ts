@@ -22,6 +22,23 @@ describe('the outages of a run', () => {
     expect(run('').outages).toEqual([]);
   });
 
+  it('end for each client of a crowd at the moment at which it is connected again', () => {
+    const trace = new TraceRecorder();
+    const text = `${HEAD}clients: { app: { count: 120 } }\ntimeline: [{ at: 8s, crash: leader }]\n`;
+    const { outages } = runSimulation(planOf(text), '1', { sinks: [trace], checkers: false });
+    const connected = recordsOf(trace.records, 'keeperState').filter(
+      ({ event }) => event.state === 'SyncConnected',
+    );
+    const backAt = new Map(connected.map(({ party, at }) => [party, toMs(at)]));
+    const returns = outages.filter(({ ensemble }) => !ensemble);
+    expect(returns.length).toBeGreaterThan(100);
+    for (const {
+      clients: [name = ''],
+      toMs: endMs,
+    } of returns)
+      expect(endMs).toBe(backAt.get(clientParty(Number(name.replace('app-', '')) - 1)));
+  });
+
   it('last until the first client can write again, as the trace shows it', () => {
     const trace = new TraceRecorder();
     const plan = planOf(`${HEAD}${WRITERS}timeline: [{ at: 8s, crash: leader }]\n`);
