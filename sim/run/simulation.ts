@@ -16,6 +16,7 @@ import { ExpiredSessions } from '../metrics/expired-sessions.ts';
 import { type Excerpt, JudgedRun, type RunOptions } from './judged-run.ts';
 import { ObserverLags } from '../metrics/observer-lag.ts';
 import { Outages } from '../metrics/outages.ts';
+import { VoteStorms } from '../metrics/vote-storms.ts';
 import { isBroken, type RunResult } from '../trace/result.ts';
 import { RunSummary, serverResult } from './run-summary.ts';
 import { historyOfCheck } from '../evidence/check-history.ts';
@@ -75,6 +76,7 @@ export class Simulation {
   readonly #sessions: ExpiredSessions;
   readonly #observers: ObserverLags;
   readonly #absent: AbsentServers;
+  readonly #storms: VoteStorms;
   #result: RunResult | undefined = undefined;
 
   constructor(plan: RunPlan, seed: string, options: SimulationOptions = {}) {
@@ -88,7 +90,9 @@ export class Simulation {
       this.#outages.splitBrains.areApart(one, other),
     );
     this.#observers = new ObserverLags(plan);
+    this.#storms = new VoteStorms(plan);
     const sinks = [
+      this.#storms,
       this.#expectations,
       this.#summary,
       this.#sessions,
@@ -240,6 +244,7 @@ export class Simulation {
       ...(observerLag.length > 0 && { observerLag }),
       ...(splitBrains.length > 0 && { splitBrains }),
       ...(absentServers.length > 0 && { absentServers }),
+      ...(this.#storms.worst && { voteStorm: this.#storms.worst }),
       faults: this.#summary.faults.map((fault, index) => ({
         ...fault,
         key: this.cluster.faults.injections[index]?.key,

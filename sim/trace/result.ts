@@ -6,7 +6,7 @@ import type { Meaning } from './harm.ts';
 import type { Cause } from './causes.ts';
 import type { IdleFault } from './idle-fault.ts';
 import type { Liveness } from './liveness.ts';
-import type { AbsentServer, SplitBrain } from './server-findings.ts';
+import type { AbsentServer, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
 
@@ -68,6 +68,7 @@ export interface RunResult {
   readonly splitBrains?: readonly SplitBrain[];
   /** The members that did not serve when the fault phase ended. Missing if there was none. */
   readonly absentServers?: readonly AbsentServer[];
+  readonly voteStorm?: VoteStorm;
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
   /** Absent if there are none, or if the plan does not ask for them. */

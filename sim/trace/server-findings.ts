@@ -36,3 +36,11 @@ export interface AbsentServer {
   /** When it served in settling. Missing if it did not. */
   readonly backAtMs?: number;
 }
+
+/** A time in which an observer and the voters answered each other's votes without a pause. It got so many `votes`. */
+export interface VoteStorm {
+  readonly observer: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly votes: number;
+}

@@ -1,0 +1,41 @@
+import type { PacketType } from '../../protocol/packets.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
+import type { RunPlan } from '../plan/plan.ts';
+import { partyNames } from '../trace/party-names.ts';
+import type { Party } from '../trace/party.ts';
+import type { VoteStorm } from '../trace/server-findings.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
+
+/** In a usual election, an observer gets a few votes of an earlier round from each voter. */
+const LEAST_VOTES = 1000;
+
+/**
+ * Finds observers that are a round ahead of voters that have no leader. In FastLeaderElection.WorkerReceiver, a voter
+ * answers each vote of an observer at once but ignores its round, and the observer answers each vote of an old round.
+ */
+export class VoteStorms implements TraceSink {
+  /** The storm with the most votes. */
+  worst: VoteStorm | undefined;
+  /** The round of each observer, and the votes of earlier rounds that it has got in it. */
+  readonly #observers = new Map<Party, { name: string; round: number; from: Micros; votes: number }>();
+
+  constructor(plan: RunPlan) {
+    for (const { sid } of plan.ensemble.servers.filter(({ learnerType }) => learnerType === 'OBSERVER'))
+      this.#observers.set(sid, { name: partyNames(plan)(sid), round: 0, from: 0, votes: 0 });
+  }
+
+  reads(type: TraceEventType, packet: PacketType = 'notification'): boolean {
+    return this.#observers.size > 0 && type === 'delivered' && packet === 'notification';
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type !== 'delivered' || event.packet.type !== 'notification') return;
+    const { state, electionEpoch: round } = event.packet;
+    const [sender, one] = [this.#observers.get(event.from), this.#observers.get(party)];
+    if (sender !== undefined && sender.round !== round) Object.assign(sender, { round, votes: 0 });
+    if (one === undefined || state !== 'LOOKING' || round >= one.round) return;
+    if (one.votes++ === 0) one.from = at;
+    if (one.votes >= (this.worst?.votes ?? LEAST_VOTES))
+      this.worst = { observer: one.name, fromMs: toMs(one.from), toMs: toMs(at), votes: one.votes };
+  }
+}
