@@ -19,6 +19,8 @@ const LONGEST_GAP = 10;
 /** A difference from the run. Differences with the same key share their runs. */
 export interface Difference extends WhatIf {
   readonly key: string;
+  /** With the seed of the run, it is known when the finding is over. So that run may end before `untilMs`. */
+  readonly ownUntilMs?: number;
 }
 
 /** What is to be explained. */
@@ -33,6 +35,8 @@ export interface Claim<Case> {
   readonly holds: (run: Service, one: Case) => boolean;
   /** The difference takes away the very event that begins the finding, and leaves the run before it as it was. */
   readonly isDirect?: boolean;
+  /** Whether the changed run with the same seed leaves no room for chance, so that no other seed is needed. */
+  readonly proves?: (run: Service) => boolean;
 }
 
 /**
@@ -54,7 +58,7 @@ export interface Answer<Case> {
 
 interface Limits {
   /** The budget of all runs together. */
-  readonly events: number;
+  readonly cost: number;
   /** Runs with other seeds end at this time. */
   readonly untilMs: number;
   /** Whether a run has got far enough to be used. */
@@ -65,13 +69,15 @@ export class FurtherRuns {
   readonly #plan: RunPlan;
   readonly #result: RunResult;
   readonly #limits: Limits;
-  #eventsLeft: number;
+  #costLeft: number;
+  /** The next run is expected to cost as much as the last one. */
+  #lastCost = 0;
   readonly #runs = new Map<string, Service | undefined>();
 
   constructor(plan: RunPlan, result: RunResult, limits: Limits) {
     this.#plan = plan;
     this.#result = result;
-    this.#eventsLeft = limits.events;
+    this.#costLeft = limits.cost;
     this.#limits = limits;
   }
 
@@ -83,6 +89,7 @@ export class FurtherRuns {
     const held: Held<Case>[] = [];
     const spared: number[] = [];
     let end = yield* this.#check(claim, own, 0, held);
+    if (held.some(({ run }) => claim.proves?.(run) === true)) return { is: 'confirmed', held };
     for (let variant = 1, last = 0; end === undefined; variant++) {
       if (held.length >= (spared.length > 0 ? SEEDS_OF_CHANCE : SEEDS)) break;
       const usual =
@@ -112,15 +119,27 @@ export class FurtherRuns {
     return undefined;
   }
 
-  /** The variant 0 is the seed of the run. Undefined if the budget is used up, or if the run does not tell. */
-  *run({ key, ...whatIf }: Difference, variant = 0): Test<Service | undefined> {
-    const { seed, events } = this.#result;
+  /**
+   * The variant 0 is the seed of the run. Undefined if the budget is used up, or if the run does not tell. A run that
+   * `beginsSeries` is of no use without those of further seeds, so the budget must suffice for them too.
+   */
+  *run(
+    { key, ownUntilMs, ...whatIf }: Difference,
+    variant = 0,
+    beginsSeries = variant === 1,
+  ): Test<Service | undefined> {
+    const { seed, events, virtualMs } = this.#result;
+    const needed = beginsSeries ? SEEDS * costOf(this.#plan, events, virtualMs) : this.#lastCost;
     const name = `${variant} ${key}`;
-    if (!this.#runs.has(name) && this.#eventsLeft > 0) {
+    if (!this.#runs.has(name) && this.#costLeft > needed) {
       const untilMs = Math.min(whatIf.untilMs ?? Infinity, this.#limits.untilMs);
-      const other = variant > 0 && { seed: `${seed}/${variant}`, untilMs };
-      const run = yield { ...whatIf, ...other, maxEvents: maxEventsAfter(events) };
-      this.#eventsLeft -= run.events;
+      const ofSeed =
+        variant > 0
+          ? { seed: `${seed}/${variant}`, untilMs }
+          : { untilMs: ownUntilMs ?? whatIf.untilMs ?? Infinity };
+      const run = yield { ...whatIf, ...ofSeed, maxEvents: maxEventsAfter(events) };
+      this.#lastCost = costOf(whatIf.plan, run.events, run.untilMs);
+      this.#costLeft -= this.#lastCost;
       this.#runs.set(name, this.#limits.tells(run) ? run : undefined);
     }
     return this.#runs.get(name);
@@ -129,3 +148,10 @@ export class FurtherRuns {
 
 /** A further run is given up after three times the events of the run, plus a margin for short runs. */
 const maxEventsAfter = (events: number): number => 3 * events + 200_000;
+
+/** The samples of one client in this time take about as long as an event. */
+const SAMPLED_MS = 100;
+
+/** What a run of this length takes, counted in events. It is no measured time, so all machines give the same report. */
+const costOf = ({ clients }: RunPlan, events: number, ms: number): number =>
+  events + (clients.length * ms) / SAMPLED_MS;

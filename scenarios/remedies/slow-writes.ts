@@ -21,14 +21,14 @@ interface Case {
 export function* withSlownessTested(
   plan: RunPlan,
   result: RunResult,
-  events: number,
+  cost: number,
 ): Test<RunResult['latency']> {
   const { writes } = result.latency;
   if (writes === undefined || !hadSlowWrites(plan, result)) return result.latency;
   // A run that was cut short still tells, if it has made more writes than the whole first run.
   const tells = (run: Service): boolean =>
     !run.isCutShort || (run.latency.writes?.replies ?? 0) > writes.replies;
-  const runs = new FurtherRuns(plan, result, { events, untilMs: Infinity, tells });
+  const runs = new FurtherRuns(plan, result, { cost, untilMs: Infinity, tells });
   const times: (number | undefined)[] = [];
   for (const delay of DELAYS) times.push((yield* runs.run(without(plan, delay)))?.latency.writes?.p99Ms);
   const [disks, network, cpu] = times;

@@ -28,13 +28,15 @@ import { type Case, findingOf, isGraveFault, type Kind, withTimeOf } from './sam
 import { withSlownessTested } from './slow-writes.ts';
 
 /**
- * All further runs together may have so many events, or so many times those of the run. That takes a few seconds for a
- * usual scenario. The longest outages are tested first, and the others stay untested.
+ * All further runs together may cost so many times the events of the run, within these bounds. That takes a few seconds
+ * for a usual scenario. The longest outages are tested first, and the others stay untested.
  */
-const BUDGET = { events: 1_000_000, runs: 12 };
+const BUDGET = { runs: 15, least: 1_000_000, most: 10_000_000 };
 
 /** With another seed, a fault may come a little later, and a client may need another attempt to connect. */
 const LATER_MS = 2000;
+/** A run must go on for so long after an outage, because an interruption counts only when it has lasted a while. */
+const AFTER_MS = 200;
 /** So many seeds nearly always include one that puts a client on the struck one of three servers. */
 const CLIENT_SEEDS = 8;
 
@@ -65,12 +67,12 @@ const canRunAgain = ({ real, tape, clients }: RunPlan): boolean =>
   real === undefined && tape === undefined && clients.every(({ code, external }) => !code && !external);
 
 /**
- * Returns the result with tested causes, with remedies, and with the reason of slow writes. `events` replaces the
+ * Returns the result with tested causes, with remedies, and with the reason of slow writes. `cost` replaces the
  * budget.
  */
-export function* testStatements(plan: RunPlan, result: RunResult, events?: number): Test<RunResult> {
+export function* testStatements(plan: RunPlan, result: RunResult, cost?: number): Test<RunResult> {
   if (!canRunAgain(plan)) return result;
-  const budget = events ?? Math.max(BUDGET.events, BUDGET.runs * result.events);
+  const budget = cost ?? Math.min(Math.max(BUDGET.least, BUDGET.runs * result.events), BUDGET.most);
   const tester = new Tester(plan, result, budget);
   const latency = yield* withSlownessTested(plan, result, budget);
   const outages = yield* tester.test('outages');
@@ -78,8 +80,8 @@ export function* testStatements(plan: RunPlan, result: RunResult, events?: numbe
 }
 
 /** Does the same as `testStatements`, but synchronously. */
-export const withTestedStatements = (plan: RunPlan, result: RunResult, events?: number): RunResult =>
-  drive(testStatements(plan, result, events), (whatIf) =>
+export const withTestedStatements = (plan: RunPlan, result: RunResult, cost?: number): RunResult =>
+  drive(testStatements(plan, result, cost), (whatIf) =>
     defined(new ServiceRun(whatIf, result.seed).advance(Infinity), 'the result of a whole run'),
   );
 
@@ -91,20 +93,25 @@ class Tester {
   readonly #differences = new Map<Cause, Difference>();
   /** With other seeds, the outage of the ensemble stands for a return, as long as its own causes are tested. */
   readonly #standIns = new Map<Outage, Outage>();
-  /** By fault: when the last outage of which it is a suspect has ended, also with another seed. */
-  readonly #neededUntil = new Map<number | undefined, number>();
+  /** By fault: when the last outage of which it is a suspect has ended, with this seed and with another. */
+  readonly #neededUntil = new Map<number | undefined, readonly [own: number, other: number]>();
+  /** By the time at which it has begun: the end of each outage of the ensemble. */
+  readonly #ends: ReadonlyMap<number, number>;
 
-  constructor(plan: RunPlan, result: RunResult, events: number) {
+  constructor(plan: RunPlan, result: RunResult, cost: number) {
     this.#plan = plan;
     this.#result = result;
     let untilMs = 0;
     for (const outage of [...result.outages, ...result.readOutages]) {
       const latestMs = endOf(outage) + Math.max(LATER_MS, SHORTER.share * outage.ms);
       untilMs = Math.max(untilMs, latestMs);
-      for (const { fault } of causesOf(outage))
-        this.#neededUntil.set(fault, Math.max(this.#neededUntil.get(fault) ?? 0, latestMs));
+      for (const { fault } of causesOf(outage)) {
+        const [own, other] = this.#neededUntil.get(fault) ?? [0, 0];
+        this.#neededUntil.set(fault, [Math.max(own, endOf(outage) + AFTER_MS), Math.max(other, latestMs)]);
+      }
     }
-    this.#runs = new FurtherRuns(plan, result, { events, untilMs, tells: (run) => !run.isCutShort });
+    this.#ends = new Map(result.outages.flatMap((one) => (one.ensemble ? [[one.fromMs, endOf(one)]] : [])));
+    this.#runs = new FurtherRuns(plan, result, { cost, untilMs, tells: (run) => !run.isCutShort });
   }
 
   *test(kind: Kind): Test<readonly Outage[]> {
@@ -252,12 +259,20 @@ class Tester {
       ...defined(this.#result.faults[index]?.key, 'the key of a fault'),
       andLater,
     }));
-    const untilMs = Math.min(...causes.map(({ fault }) => this.#neededUntil.get(fault) ?? Infinity));
+    const until = (seed: 0 | 1): number =>
+      Math.min(...causes.map(({ fault }) => this.#neededUntil.get(fault)?.[seed] ?? Infinity));
     const isLossless = causes.some(isLoss);
     const plan = isLossless ? withoutLoss(this.#plan, 0) : this.#plan;
     const key = [...indexes, isLossless, andLater].join();
     const isDirect = causes.some((one) => isGraveFault(one) && one.fault === outage.cause?.fault);
-    return this.#shortens(outage, kind, { difference: () => ({ key, plan, withheld, untilMs }), isDirect });
+    const difference = (): Difference => ({ key, plan, withheld, ownUntilMs: until(0), untilMs: until(1) });
+    // If the writes have stopped at the very moment of the fault, no shift of the timing can have taken that away.
+    const isAtOnce = causes.every(
+      ({ atMs }) => atMs <= outage.fromMs && outage.fromMs < (this.#ends.get(atMs) ?? 0),
+    );
+    const proves = (run: Service): boolean =>
+      isDirect && isAtOnce && !isLossless && !andLater && leftIn(run, outage, kind) === 0;
+    return this.#shortens(outage, kind, { difference, isDirect, proves });
   }
 
   /** A run without any loss may have another outage at the same time. This one is the same until the outage begins. */
@@ -305,7 +320,7 @@ class Tester {
 
   /** The most that a remedy leaves of the outage with one of the seeds. Undefined if it does not help with each. */
   *#effectOf(remedy: Difference, outage: Outage, kind: Kind): Test<Effect | undefined> {
-    const own = yield* this.#runs.run(remedy);
+    const own = yield* this.#runs.run(remedy, 0, true);
     if (own === undefined || !isBetterInAll([{ run: own, one: { outage, kind, usual: this.#result } }]))
       return undefined;
     const holds = (run: Service, one: Case): boolean => isWorthIt(leftIn(run, one.outage, kind), one.outage);

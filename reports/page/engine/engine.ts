@@ -43,7 +43,7 @@ export interface Library {
   readonly defects: readonly string[];
 }
 
-/** The runs that test the causes of outages may have so many events, because the page waits for them. */
+/** The runs that test the causes of outages may cost as much as so many events, because the page waits for them. */
 const TEST_EVENTS = 500_000;
 
 /** Answers the page's questions to the simulator. The engine runs in a worker, so that the page stays responsive. */

@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
 import { loadText } from '../../../reports/text/load-text.ts';
 import { operationsText, outagesText } from '../../../reports/text/outages-text.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
-import { withTestedStatements } from '../../../scenarios/remedies/test-statements.ts';
+import { drive } from '../../../scenarios/io/drive-search.ts';
+import { testStatements, withTestedStatements } from '../../../scenarios/remedies/test-statements.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { ServiceRun, type WhatIf } from '../../../sim/run/service-run.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
@@ -28,6 +31,26 @@ function planAt(name: string): RunPlan {
 const runOf = (name: string, seed?: string): Report => reportOf(planAt(name), seed);
 
 const THREE = 'ensemble: { servers: [zk1, zk2, zk3] }';
+const crashWith = (clients: number, fault = 'crash: leader'): RunPlan =>
+  planOf(`name: test
+description: A test.
+${THREE}
+clients: { app: { count: ${clients}, session: 40s } }
+timeline: [{ at: 5s, ${fault} }]
+duration: 60s`);
+
+function furtherRunsOf(plan: RunPlan, cost?: number): { runs: readonly WhatIf[]; tested: RunResult } {
+  const runs: WhatIf[] = [];
+  const tested = drive(
+    testStatements(plan, runSimulation(plan, '1', { checkers: false }), cost),
+    (whatIf) => {
+      runs.push(whatIf);
+      return defined(new ServiceRun(whatIf, '1').advance(Infinity), 'a result');
+    },
+  );
+  return { runs, tested };
+}
+
 const textOf = (...lines: readonly string[]): string =>
   reportOf(planOf(['name: test', 'description: A test.', ...lines].join('\n'))).text;
 
@@ -206,13 +229,27 @@ describe('the cause of an outage', () => {
   });
 
   it('stays a guess, and gets no remedy, if only the seed of the run has tested it', () => {
-    const plan = planAt('total-outage');
+    const plan = planAt('one-server-down');
     const [text] = outagesText(
       plan,
       withTestedStatements(plan, runSimulation(plan, '1', { checkers: false }), 1),
     );
-    expect(text).toContain(', probably because zk1, zk2 and zk3');
+    expect(text).toContain(', probably because zk');
     expect(text).not.toContain(': then ');
+  });
+
+  it('needs one further run, which ends with the outage, if the writes stopped at the moment of the fault', () => {
+    const { runs, tested } = furtherRunsOf(crashWith(3));
+    expect(runs).toHaveLength(1);
+    expect(runs[0]?.untilMs).toBeLessThan(Math.max(...tested.outages.map(({ toMs = 0 }) => toMs)) + 500);
+    expect(tested.outages[0]).toMatchObject({ tested: 'each', cause: { id: 'crash' } });
+  });
+
+  it('gets fewer further runs from the same budget if there are more clients, although they are idle', () => {
+    const count = (clients: number): number =>
+      furtherRunsOf(crashWith(clients, 'pause: leader, for: 12s'), 30_000).runs.length;
+    expect(count(1)).toBeGreaterThan(3);
+    expect(count(40)).toBe(1);
   });
 
   it('is not named if the same outage comes without the suspect', () => {
