@@ -50,7 +50,7 @@ function shell(folder: string, command: string): Promise<Ended> {
   );
   const child = spawn(command, {
     cwd: folder,
-    env: { ...env, ZABSIM_SEED: '7' },
+    env: { ...env, ZABSIM_SEED: '7', ZABSIM_PROGRESS: '0' },
     shell: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });

@@ -74,6 +74,7 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
     )
     .option(...JUNIT)
     .option('--verbose', 'list every promise, expectation and server, not only those that need attention')
+    .option('--no-causes', 'skip the further runs that test the causes of outages and try remedies')
     .addOption(
       option(
         '--path <znode>',

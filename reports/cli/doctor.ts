@@ -5,6 +5,7 @@ import { differentOnNodeText, differentText, sameText } from '../text/doctor-tex
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadRun, type OneRunOptions } from './load.ts';
+import { withProgress } from './progress.ts';
 import { textStyle } from './terminal-output.ts';
 
 interface DoctorOptions extends OneRunOptions {
@@ -23,7 +24,9 @@ export async function runDoctor(
   options: DoctorOptions,
 ): Promise<ExitStatus> {
   const run = loadRun(deps, scenario, options);
-  const outcome = await compareRepeatedRuns(run, options.runs, deps.interruptSignal());
+  const outcome = await withProgress(deps, `doctor  repeating ${scenario}`, () =>
+    compareRepeatedRuns(run, options.runs, deps.interruptSignal()),
+  );
   if (outcome.kind === 'interrupted') return ExitStatus.INTERRUPTED;
   if (outcome.kind === 'different') {
     deps.stdout.write(differentText(run, outcome.results, outcome.difference, textStyle(deps)));
@@ -39,7 +42,9 @@ export async function runDoctor(
 }
 
 async function checkNode(deps: CommandLineDeps, run: RunRequest, command: string): Promise<ExitStatus> {
-  const outcome = await compareWithNode(run, command, deps.interruptSignal());
+  const outcome = await withProgress(deps, `doctor  comparing with ${command}`, () =>
+    compareWithNode(run, command, deps.interruptSignal()),
+  );
   switch (outcome.kind) {
     case 'interrupted':
       return ExitStatus.INTERRUPTED;

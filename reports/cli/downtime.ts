@@ -14,7 +14,7 @@ import { problemsText } from '../text/problem-text.ts';
 import { filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { LOGGED_PROGRESS_MS, showProgress, withProgress } from './progress.ts';
+import { showProgress, withProgress } from './progress.ts';
 import type { RealOptions } from './real/kept-round.ts';
 import { tableStyle } from './terminal-output.ts';
 
@@ -55,7 +55,7 @@ export async function showRealDowntime(
     const loaded = loadSetup(file, { ...options, release: servers.simulatedRelease });
     const { setup } = loaded;
     checkRealPlan(setup.plan, servers);
-    const progress = showProgress(deps, LOGGED_PROGRESS_MS);
+    const progress = showProgress(deps);
     const rows: Row[] = [];
     try {
       for (const row of await simulateRows(deps, loaded, options)) {
@@ -80,7 +80,7 @@ function simulateRows(
   { seeds }: Options,
 ): Promise<readonly Row[]> {
   deps.stderr.write(problemsText(loaded.warnings, 'warning'));
-  return withProgress(deps, async (progress) => {
+  return withProgress(deps, 'downtime', async (progress) => {
     const onRun = (failure: Failure): void => progress.update(() => positionText(loaded, failure));
     const control = { signal: deps.interruptSignal(), onRun };
     const rows: Row[] = [];

@@ -109,7 +109,9 @@ function checkOptions(issue: string | undefined, { check, seed, seeds, release }
 }
 
 async function showDefect(deps: CommandLineDeps, defect: KnownDefect, seed: string): Promise<ExitStatus> {
-  const shown = await demonstrateDefect(defect, seed, deps.interruptSignal());
+  const shown = await withProgress(deps, 'history  running the scenario', () =>
+    demonstrateDefect(defect, seed, deps.interruptSignal()),
+  );
   if (shown === undefined) return ExitStatus.INTERRUPTED;
   const { runs, divergence } = shown;
   deps.stdout.write(defectText(runs, divergence, textStyle(deps)));
@@ -124,7 +126,7 @@ async function showChecks(
   isJson: boolean,
 ): Promise<ExitStatus> {
   const allPairs = counted(defects.length * seeds.count, 'pair');
-  const checks = await withProgress(deps, (progress) =>
+  const checks = await withProgress(deps, `history  0 of ${allPairs}`, (progress) =>
     checkDefects(defects, seeds, deps.interruptSignal(), (pairs) =>
       progress.update(() => `history  ${grouped(pairs)} of ${allPairs}`),
     ),

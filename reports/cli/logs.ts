@@ -53,9 +53,6 @@ interface LogsOptions extends RepetitionOptions {
   readonly report?: string;
 }
 
-/** Progress is reported this often if standard error is no terminal. */
-const UNWATCHED_MS = 5000;
-
 export async function explainLogs(
   deps: CommandLineDeps,
   paths: readonly string[],
@@ -173,7 +170,7 @@ function analyze(
   paths: readonly string[],
   { config, release }: LogsOptions,
 ): Promise<AnalyzedFiles> {
-  const progress = showProgress(deps, UNWATCHED_MS);
+  const progress = showProgress(deps);
   const megabytes = (bytes: number): string => grouped(Math.round(bytes / 1e6));
   const onProgress = (bytes: number, total: number | undefined): void =>
     progress.update(
@@ -191,7 +188,7 @@ function examineData(
   { sources, config, analysis }: AnalyzedFiles,
 ): Promise<DataReport | undefined> {
   const known = { incident: analysis?.incident, config };
-  return withProgress(deps, (progress) =>
+  return withProgress(deps, 'reading the data folders', (progress) =>
     readDataFolders(sources.dataFolders, known, {
       signal: deps.interruptSignal(),
       onProgress: (bytes) =>
@@ -206,7 +203,7 @@ function repeat(
   options: RepetitionOptions,
 ): Promise<Repetition | undefined> {
   const { save } = options;
-  return withProgress(deps, (progress) =>
+  return withProgress(deps, 'repeating the incident', (progress) =>
     repeatIncident(real, options, {
       signal: deps.interruptSignal(),
       onProgress: (state) => progress.update(() => repetitionProgressText(state)),
@@ -262,7 +259,7 @@ async function writeCopies(
   folder: string,
   { columns }: TextStyle,
 ): Promise<Part | undefined> {
-  const progress = showProgress(deps, UNWATCHED_MS);
+  const progress = showProgress(deps);
   const onProgress = (share: number): void =>
     progress.update(() => `writing anonymized logs: ${Math.floor(share * 100)} %`);
   const control = { signal: deps.interruptSignal(), onProgress };

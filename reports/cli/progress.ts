@@ -1,11 +1,12 @@
+import { printable } from '../text/display-width.ts';
 import type { Terminal } from './deps.ts';
 
 const CLEAR_LINE = '\r\u001b[2K';
 /** Nothing is shown about work that ends sooner. */
 const QUIET_MS = 2_000;
 const INTERVAL_MS = 100;
-/** The log of a CI job gets a line of progress this often, which shows that the job is alive without flooding it. */
-export const LOGGED_PROGRESS_MS = 10_000;
+/** The pause between the lines in a log doubles up to this. They show that the job is alive without flooding it. */
+const LONGEST_PAUSE_MS = 30_000;
 
 export interface Progress {
   update(text: () => string): void;
@@ -14,23 +15,22 @@ export interface Progress {
 }
 
 /**
- * Shows on standard error how far long work is. On a terminal one line is rewritten, unless CI is set. Elsewhere a new
- * line is written after each `unwatchedIntervalMs`, by default never.
+ * Shows on standard error how far long work is. On a terminal one line is rewritten, unless CI is set. Elsewhere
+ * each state is a line of its own.
  */
-export function showProgress(terminal: Terminal, unwatchedIntervalMs = Infinity): Progress {
+export function showProgress(terminal: Terminal): Progress {
   const { stderr, env } = terminal;
   const isWatched = stderr.isTty && (env.CI ?? '') === '';
-  const interval = isWatched ? INTERVAL_MS : unwatchedIntervalMs;
   const startedMs = terminal.nowMs();
-  let shownMs = startedMs;
+  let dueMs = env.ZABSIM_PROGRESS === '0' ? Infinity : QUIET_MS;
   let isShown = false;
   return {
     update(text) {
-      const now = terminal.nowMs();
-      if (now - startedMs < QUIET_MS || now - shownMs < interval) return;
-      shownMs = now;
+      const ms = terminal.nowMs() - startedMs;
+      if (ms < dueMs) return;
+      dueMs = ms + (isWatched ? INTERVAL_MS : Math.min(ms, LONGEST_PAUSE_MS));
       isShown = isWatched;
-      stderr.write(isWatched ? `${CLEAR_LINE}${text()}` : `${text()}\n`);
+      stderr.write(isWatched ? `${CLEAR_LINE}${printable(text())}` : `${printable(text())}\n`);
     },
     clear() {
       if (isShown) stderr.write(CLEAR_LINE);
@@ -39,15 +39,22 @@ export function showProgress(terminal: Terminal, unwatchedIntervalMs = Infinity)
   };
 }
 
-/** Shows progress while `work` is being done, and clears it afterwards, also after an error. */
+/**
+ * Shows progress while `work` is being done, and clears it afterwards, also after an error. The last text is repeated
+ * during a long step, and `title` stands until there is one.
+ */
 export async function withProgress<Result>(
   terminal: Terminal,
-  work: (progress: Progress) => Promise<Result>,
+  title: string,
+  work: (progress: Pick<Progress, 'update'>) => Promise<Result>,
 ): Promise<Result> {
   const progress = showProgress(terminal);
+  let last = (): string => title;
+  const timer = setInterval(() => progress.update(last), INTERVAL_MS);
   try {
-    return await work(progress);
+    return await work({ update: (text) => progress.update((last = text)) });
   } finally {
+    clearInterval(timer);
     progress.clear();
   }
 }

@@ -41,7 +41,7 @@ export async function replayScenario(
   // A run with another seed cannot be compared with the recorded one.
   if (recorded === undefined || run?.result.seed !== recorded.seed) return runStatus;
   const replay = { ...run, recorded, release: options.release };
-  const outcome = await withProgress(deps, (progress) =>
+  const outcome = await withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
     judgeReplay(replay, deps.interruptSignal(), (seed) =>
       progress.update(() => `${scenario}  seed ${seed} of ${OTHER_SEEDS.length} others`),
     ),

@@ -45,6 +45,8 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly save?: string;
   /** The znode whose history is printed. */
   readonly path?: string;
+  /** False after `--no-causes`. */
+  readonly causes?: boolean;
 }
 
 /**
@@ -78,7 +80,7 @@ export async function runScenarios(
   try {
     for (const source of sources) {
       const ended = await runSeeds(
-        { deps, outputs, progress, traces, onRun, path: options.path },
+        { deps, outputs, progress, traces, onRun, path: options.path, causes: options.causes },
         source,
         seedsOf(source),
       );
@@ -135,6 +137,7 @@ export interface RunContext {
   readonly progress: Progress;
   readonly traces: Traces;
   readonly path: string | undefined;
+  readonly causes?: boolean | undefined;
   readonly onRun: (run: RunRecord) => void;
 }
 
@@ -164,7 +167,8 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
         ),
       );
       // Each statement costs a run, and the summary of many seeds has no room for them.
-      const tested = seeds.count === 1 ? await withTestedCauses(context, scenario, run) : run.result;
+      const isTested = seeds.count === 1 && context.causes !== false;
+      const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
       const record = {
         ...run,
         result: { ...(tested ?? run.result), promises: explained ?? promises },

@@ -28,7 +28,7 @@ export async function showWhy(
   { futures, json = false, ...options }: WhyOptions,
 ): Promise<ExitStatus> {
   const run = loadRun(deps, scenario, options);
-  const outcome = await withProgress(deps, (progress) =>
+  const outcome = await withProgress(deps, 'why  running the scenario', (progress) =>
     explainRun({ ...run, futures }, deps.interruptSignal(), {
       onRecordedClients: () =>
         deps.stderr.write(`${CANNOT_RUN_CODE}, and they repeat that in every future.\n`),

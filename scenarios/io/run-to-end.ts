@@ -88,9 +88,9 @@ export async function runWhatIf(
     const started = new ServiceRun(whatIf, run.seed);
     while (!signal.aborted) {
       const service = started.advance(EVENTS_PER_SLICE);
-      if (service !== undefined) return service;
       run.onSlice?.();
       await setImmediate();
+      if (service !== undefined) return service;
     }
     return undefined;
   } catch (error) {

@@ -7,6 +7,8 @@ import { join } from 'node:path';
 export function setup(): () => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-tests-'));
   process.env.TMPDIR = folder;
+  // Whether a command prints a line of progress would depend on the speed of the machine.
+  process.env.ZABSIM_PROGRESS = '0';
   // Vitest ends its workers at the same time. If this blocked it for long, it would report that they did not end.
   return () => rm(folder, { recursive: true, force: true, maxRetries: 3 });
 }

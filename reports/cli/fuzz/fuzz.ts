@@ -16,7 +16,7 @@ import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { DEFAULT_FAILURES } from '../option-values.ts';
-import { LOGGED_PROGRESS_MS, showProgress, type Progress } from '../progress.ts';
+import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';
 import { lateInterrupt } from './late-interrupt.ts';
@@ -50,7 +50,7 @@ export async function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<Exi
   const files = filesOf(deps);
   const options = { ...campaignOptions(deps, flags), files };
   checkFiles(files, flags, options);
-  const progress = showProgress(deps, LOGGED_PROGRESS_MS);
+  const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);
   let reports: ReportFiles = {};
   const { report, settings, error } = await runCampaign(options, interrupt.signal, {

@@ -11,7 +11,7 @@ import { campaignProgressText, realCampaignText, type RunCommand } from '../../t
 import { realCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { LOGGED_PROGRESS_MS, showProgress } from '../progress.ts';
+import { showProgress } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 import { textStyle } from '../terminal-output.ts';
 import { fillKeptRound, type RealOptions, saveForRealServers } from './kept-round.ts';
@@ -45,7 +45,7 @@ export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFl
     rounds: flags.rounds ?? DEFAULTS.rounds,
   };
   const signal = deps.interruptSignal();
-  const progress = showProgress(deps, LOGGED_PROGRESS_MS);
+  const progress = showProgress(deps);
   const report = await withRealServers(flags, signal, (servers) =>
     runRealCampaign(servers, options, signal, {
       keep: (recorded, folder) => fillKeptRound(deps, recorded, folder, flags),

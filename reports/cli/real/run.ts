@@ -18,7 +18,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { loadSources } from '../load.ts';
 import { openOutputs, type TextReporter } from '../outputs.ts';
-import { LOGGED_PROGRESS_MS, showProgress } from '../progress.ts';
+import { showProgress } from '../progress.ts';
 import { openReports, type RunContext, runOnce, type RunOptions } from '../run.ts';
 import { givenSeed } from '../seeds.ts';
 import { openTraces, traceFilter } from '../traces.ts';
@@ -90,7 +90,7 @@ async function runAll(
       { config, release: servers.simulatedRelease },
     );
     const runs = accepted(deps, sources.map(requestOf), servers.simulatedReleases);
-    const progress = showProgress(deps, LOGGED_PROGRESS_MS);
+    const progress = showProgress(deps);
     const write: Write = (piece) => {
       progress.clear();
       deps.stdout.write(piece);

@@ -129,8 +129,26 @@ describe('zabsim run --seeds', () => {
   });
 
   it.each<[string, InFolder]>([
-    ['to a pipe', { isTty: false, clockStepMs: 60 }],
-    ['in CI', { isTty: true, clockStepMs: 60, env: { CI: 'true' } }],
+    ['to a pipe', { isTty: false }],
+    ['in CI', { isTty: true, env: { CI: 'true' } }],
+  ])('writes lines of progress %s, after twice the time each', async (_where, outside) => {
+    const run = await zabsim('run quiet.yaml --seeds 1..40 --json', { ...outside, clockStepMs: 200 });
+    expect(run.stderr).toMatch(/^(quiet\.yaml {2}\d+ of 40 seeds\n){4}$/);
+  });
+
+  it('shows progress during further runs, however short each of them is', async () => {
+    const run = await zabsim('run first --seed 1', { clockStepMs: 30_000 });
+    expect(run.stderr).toContain('first  testing causes and remedies, run 1\n');
+  });
+
+  it('makes no further runs with --no-causes, and names the suspect', async () => {
+    const run = await zabsim('run first --seed 1 --no-causes', { clockStepMs: 30_000 });
+    expect(run.stderr).not.toContain('testing causes');
+    expect(run.stdout).toMatch(/probably\s+because\s+slave02/);
+  });
+
+  it.each<[string, InFolder]>([
+    ['with ZABSIM_PROGRESS=0', { isTty: true, clockStepMs: 60, env: { ZABSIM_PROGRESS: '0' } }],
     ['in the first two seconds', { isTty: true, clockStepMs: 1 }],
   ])('shows no progress %s', async (_where, outside) => {
     const run = await zabsim('run quiet.yaml --seeds 1..20 --json', outside);

@@ -15,15 +15,12 @@ export const PAGES_WITH_OUTPUT: readonly string[] = DOCUMENTS.filter((document) 
   blocksOf(document).some(({ language }) => language === 'console'),
 );
 
-/** Whether a command prints a line of progress depends on the speed of the machine. */
-const PROGRESS = /^[\d,]+ (?:of [\d,]+ )?runs?, [\d.,]+ runs\/s.*\n/gm;
-
 /** Both output streams of a command, without the variables that change what Zabsim prints. */
 function outputOf(command: string, folder: string): string {
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(ZABSIM|GITHUB_|FORCE_COLOR)/.test(name),
   );
-  const env = { ...Object.fromEntries(inherited), HOME: folder };
+  const env = { ...Object.fromEntries(inherited), HOME: folder, ZABSIM_PROGRESS: '0' };
   return spawnSync('sh', ['-c', `exec 2>&1\n${NPX}\n${command}`], { cwd: folder, env, encoding: 'utf8' })
     .stdout;
 }
@@ -35,7 +32,7 @@ export function withTodaysOutput(page: string): string {
     block.replaceAll(
       COMMAND_AND_OUTPUT,
       (_, command: string, shown: string) =>
-        `$ ${command}\n${updatedExcerpt(shown, outputOf(command, folder).replaceAll(PROGRESS, ''))}`,
+        `$ ${command}\n${updatedExcerpt(shown, outputOf(command, folder))}`,
     ),
   );
 }

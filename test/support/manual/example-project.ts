@@ -22,7 +22,7 @@ export function nodeIn(
   ...words: readonly string[]
 ): { status: number | null; output: string } {
   const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|ZABSIM|GITHUB_)/.test(name));
-  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', ZABSIM_PROGRESS: '0' };
   const { status, stdout, stderr } = spawnSync(process.execPath, words, {
     cwd: folder,
     env,

@@ -131,7 +131,12 @@ function depsOf(outside: Outside, printed: Printed): CommandLineDeps {
   askUser();
   return {
     ...real,
-    env: { PATH: process.env.PATH, ...outside.env },
+    // With the real clock, progress would depend on the speed of the machine.
+    env: {
+      PATH: process.env.PATH,
+      ...(clockStepMs === undefined && { ZABSIM_PROGRESS: '0' }),
+      ...outside.env,
+    },
     stdout: output('stdout'),
     stderr: output('stderr'),
     nowMs() {
