@@ -47,6 +47,8 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   readonly path?: string;
   /** No run starts after the first one that fails. */
   readonly bail?: boolean;
+  /** False after `--no-causes`. */
+  readonly causes?: boolean;
 }
 
 /**
@@ -76,18 +78,18 @@ export async function runScenarios(
     for (const source of sources) traceFilter(options.traceOnly, source.planOf(seedsOf(source).at(0)).plan);
   const traces = openTraces(deps, options, reports, write);
   const outputs = openOutputs(deps, options, reports, write, reporterFor(sources, options));
+  const { path, causes, bail = false } = options;
   let status: ExitStatus = ExitStatus.PASSED;
   try {
     for (const source of sources) {
       const ended = await runSeeds(
-        { deps, outputs, progress, traces, onRun, path: options.path },
+        { deps, outputs, progress, traces, onRun, path, causes, bail },
         source,
         seedsOf(source),
-        options.bail === true,
       );
       if (ended === ExitStatus.INTERRUPTED) return ended;
       if (ended === ExitStatus.FAILED) status = ended;
-      if (ended === ExitStatus.FAILED && options.bail === true) break;
+      if (ended === ExitStatus.FAILED && bail) break;
     }
     return status;
   } catch (error) {
@@ -146,15 +148,12 @@ export interface RunContext {
   readonly progress: Progress;
   readonly traces: Traces;
   readonly path: string | undefined;
+  readonly causes?: boolean | undefined;
+  readonly bail?: boolean;
   readonly onRun: (run: RunRecord) => void;
 }
 
-async function runSeeds(
-  context: RunContext,
-  source: PlanSource,
-  seeds: Seeds,
-  bails: boolean,
-): Promise<ExitStatus> {
+async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<ExitStatus> {
   const { outputs, progress } = context;
   const { scenario } = source;
   const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
@@ -180,7 +179,8 @@ async function runSeeds(
         ),
       );
       // Each statement costs a run, and the summary of many seeds has no room for them.
-      const tested = seeds.count === 1 ? await withTestedCauses(context, scenario, run) : run.result;
+      const isTested = seeds.count === 1 && context.causes !== false;
+      const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
       const record = {
         ...run,
         result: { ...(tested ?? run.result), promises: explained ?? promises },
@@ -190,7 +190,7 @@ async function runSeeds(
       context.onRun(record);
       if (explained === undefined || tested === undefined) return ExitStatus.INTERRUPTED;
       if (run.result.verdict !== 'kept') status = ExitStatus.FAILED;
-      if (status === ExitStatus.FAILED && bails) break;
+      if (status === ExitStatus.FAILED && context.bail === true) break;
     }
   } finally {
     progress.clear();

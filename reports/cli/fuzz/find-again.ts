@@ -1,6 +1,6 @@
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import { worstOf } from '../../../sim/trace/harm.ts';
-import { noticeLine, savedRunHeader } from '../../text/fuzz-messages.ts';
+import { savedRunHeader } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -32,15 +32,9 @@ export async function findAgain(
   const limits = { timeoutMs: durationMs(runTimeout), heapMb: runMemory };
   const files = filesOf(deps);
   const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
-  const { report } = await withProgress(deps, (progress) =>
-    runCampaign({ seed, only: index, profile, strategy, release, ...where }, deps.interruptSignal(), {
-      onProgress: () => progress.update(() => 'drawing the run again, and shrinking it'),
-      onNotice(notice) {
-        progress.clear();
-        deps.stderr.write(noticeLine(notice));
-      },
-      fileHeader: savedRunHeader,
-    }),
+  const options = { seed, only: index, profile, strategy, release, ...where };
+  const { report } = await withProgress(deps, 'drawing the run again, and shrinking it', () =>
+    runCampaign(options, deps.interruptSignal(), { fileHeader: savedRunHeader }),
   );
   const file = worstOf(report.failures)?.file;
   if (file !== undefined && !report.interrupted) return file;
