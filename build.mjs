@@ -5,7 +5,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { build } from 'rolldown';
@@ -13,6 +13,7 @@ import { build } from 'rolldown';
 const BUILD_ID_MODULE = 'dist/scenarios/io/build-id.js';
 const PAGE = 'reports/page';
 const LIBRARY_MODULE = 'virtual:library';
+const PACKAGE_FOLDER = /^.*node_modules.(@[\w.-]+.)?[\w.-]+/;
 
 /** @param {string} path A compiled module, from `dist/`. */
 const compiled = (path) => import(pathToFileURL(resolve('dist', path)).href);
@@ -120,6 +121,47 @@ async function writeWorker() {
   });
 }
 
+/**
+ * In the bundle of the command line, each module keeps its address in `dist/`, from which it finds workers, the page
+ * and the library. reports/cli/start/bundle.ts gives the bundle `distUrl` and `importPackage`.
+ * @type {import('rolldown').Plugin}
+ */
+const asScript = {
+  name: 'as-script',
+  transform(code, id) {
+    const url = `new URL(${JSON.stringify(relative('dist', id))}, distUrl).href`;
+    return code.includes('import.meta.url') ? { code: `const moduleUrl = ${url}; ${code}`, map: null } : null;
+  },
+  renderChunk: (code) => ({ code: code.replaceAll('import("open")', 'importPackage("open")'), map: null }),
+};
+
+/** Bundles the command line, and writes the licences of the packages in the bundle beside it. */
+async function writeCommandLine() {
+  const script = /** @type {const} */ ({
+    format: 'cjs',
+    strict: true,
+    codeSplitting: false,
+    comments: false,
+  });
+  const { output } = await build({
+    input: './dist/reports/cli/start/entry.js',
+    platform: 'node',
+    // This package runs a script from its own folder.
+    external: ['open'],
+    plugins: [asScript],
+    transform: { define: { 'import.meta.url': 'moduleUrl' } },
+    output: { ...script, file: 'dist/command-line.cjs', sourcemap: 'hidden', sourcemapExcludeSources: true },
+    logLevel: 'warn',
+  });
+  const folders = output[0].moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(relative('.', id))?.[0] ?? []);
+  const licences = [...new Set(folders)].map((folder) => {
+    // seedrandom has its licence in its README.
+    const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name)) ?? 'README.md';
+    return `===== ${basename(folder)} =====\n\n${read(join(folder, file))}\n`;
+  });
+  writeFileSync('dist/command-line.licences.txt', licences.join(''));
+}
+
 /** Editors complete and check scenario files with this schema. */
 async function writeJsonSchema() {
   const { scenarioJsonSchema } = await compiled('scenarios/format/scenario.js');
@@ -151,3 +193,5 @@ await Promise.all([writePage(buildId), writeWorker(), writeJsonSchema()]);
 writeOldPaths();
 // The hooks are compiled on the machine that runs real servers, so that the build needs no Java.
 cpSync('sim/real/hooks', 'dist/sim/real/hooks', { recursive: true });
+// This comes last, because a clone compares the time of this bundle with the times of its sources.
+await writeCommandLine();

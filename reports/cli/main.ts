@@ -1,6 +1,8 @@
 #!/usr/bin/env node
-import { nodeDeps } from './node-deps.ts';
-import { runCommandLine } from './program.ts';
-import { STOP_SIGNALS } from '../../scenarios/io/signals.ts';
+import { loadBundle, staleBuildWarning } from './start/bundle.ts';
 
-process.exitCode = await runCommandLine(nodeDeps(STOP_SIGNALS), process.argv.slice(2));
+const warning = staleBuildWarning();
+// Unlike the stream, the console ignores a closed pipe and a full disk.
+if (warning !== undefined) console.error(warning);
+const { main } = (await loadBundle()) ?? (await import('./start/entry.ts'));
+process.exitCode = await main();

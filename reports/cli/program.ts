@@ -12,6 +12,7 @@ import { typedWords } from '../text/shell-words.ts';
 import { COMMAND_GROUPS, type CommandDefinition } from './commands.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
+import { withPlacesInModules } from './start/bundle.ts';
 
 /** Runs the command that `words` ask for, and returns the exit status. */
 export async function runCommandLine(deps: CommandLineDeps, words: readonly string[]): Promise<ExitStatus> {
@@ -94,10 +95,7 @@ function reportError(error: unknown, stderr: CommandLineDeps['stderr']): ExitSta
     return ExitStatus.USAGE;
   }
   const program = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
-  stderr.write(
-    error instanceof RunCrashed
-      ? internalErrorText(error.cause, program, error.run)
-      : internalErrorText(error, program),
-  );
+  const [cause, run] = error instanceof RunCrashed ? [error.cause, error.run] : [error, undefined];
+  stderr.write(withPlacesInModules(internalErrorText(cause, program, run)));
   return ExitStatus.INTERNAL_ERROR;
 }

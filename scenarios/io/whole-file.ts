@@ -46,7 +46,7 @@ export function writing<Result>(path: string, access: () => Result): Result {
 /** A file that is being written. Methods throw CannotWrite. After that, or after the end, they do nothing. */
 export interface OutputFile {
   /** Writes all of the text. If that fails, the draft is removed; a published file ends where it ended before. */
-  write(text: string): void;
+  write(text: string | Uint8Array): void;
   /** Puts the draft in its place and leaves it open, for a file that others may read while it grows. */
   publish(): void;
   /** Publishes the file and closes it. */
@@ -56,7 +56,7 @@ export interface OutputFile {
 }
 
 /** Creates or replaces a file, and creates its folder. Throws CannotWrite, and then leaves an older file as it was. */
-export function writeWhole(path: string, text: string): void {
+export function writeWhole(path: string, text: string | Uint8Array): void {
   const file = openWhole(path);
   file.write(text);
   file.close();
@@ -105,7 +105,7 @@ export function writeAll(descriptor: number, text: string | Uint8Array): void {
 }
 
 /** Adds the whole text to the end of a file, or nothing of it. */
-function addWhole(descriptor: number, text: string): void {
+function addWhole(descriptor: number, text: string | Uint8Array): void {
   const { size } = fs.fstatSync(descriptor);
   try {
     writeAll(descriptor, text);
@@ -178,7 +178,7 @@ class Draft implements OutputFile {
     }
   }
 
-  write(text: string): void {
+  write(text: string | Uint8Array): void {
     addWhole(this.#opened(), text);
   }
 

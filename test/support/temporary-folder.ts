@@ -7,6 +7,7 @@ import { join } from 'node:path';
 export function setup(): () => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-tests-'));
   process.env.TMPDIR = folder;
+  process.env.XDG_CACHE_HOME = folder;
   // Vitest ends its workers at the same time. If this blocked it for long, it would report that they did not end.
   return () => rm(folder, { recursive: true, force: true, maxRetries: 3 });
 }

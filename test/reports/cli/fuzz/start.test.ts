@@ -19,7 +19,7 @@ const CLI = 'dist/reports/cli';
 
 describe('the start of a campaign', () => {
   it('loads neither the simulator, the generator nor the format of scenarios in its own process', () => {
-    const loaded = loadedBy(`${CLI}/main.js`, `${CLI}/fuzz/fuzz.js`);
+    const loaded = loadedBy(`${CLI}/start/entry.js`, `${CLI}/fuzz/fuzz.js`);
     expect(loaded).toContain('dist/scenarios/fuzz/campaign/process-worker.js');
     expect(loaded).toContain('commander');
     expect(

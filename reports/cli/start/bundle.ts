@@ -1,0 +1,50 @@
+/** The build puts the command line and its packages into one file, which loads much sooner than their modules. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createRequire, SourceMap, type SourceMapPayload } from 'node:module';
+import { join, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { cachedScript } from './code-cache.ts';
+import type * as Entry from './entry.ts';
+
+const IS_SOURCE = import.meta.url.endsWith('.ts');
+const ROOT = fileURLToPath(new URL(IS_SOURCE ? '../../..' : '../../../..', import.meta.url));
+const BUNDLE = join(ROOT, 'dist', 'command-line.cjs');
+
+/** Undefined if the modules must run: for the sources, and with `--enable-source-maps`, which ignores a script. */
+export async function loadBundle(): Promise<typeof Entry | undefined> {
+  if (IS_SOURCE || process.sourceMapsEnabled || !existsSync(BUNDLE)) return undefined;
+  const script = await cachedScript(BUNDLE, ['exports', 'require', 'importPackage', 'distUrl']);
+  const start = script.runInThisContext() as (...given: unknown[]) => void;
+  const exports = {};
+  // A script from the cache cannot use `import()` itself.
+  start(exports, createRequire(BUNDLE), (name: string) => import(name), new URL('../../..', import.meta.url));
+  return exports as typeof Entry;
+}
+
+/** Replaces the places in the bundle that a stack trace names by their places in the modules. */
+export function withPlacesInModules(text: string): string {
+  if (!text.includes(BUNDLE) || !existsSync(`${BUNDLE}.map`)) return text;
+  const map = new SourceMap(JSON.parse(readFileSync(`${BUNDLE}.map`, 'utf8')) as SourceMapPayload);
+  return text.replace(/command-line\.cjs:(\d+):(\d+)/g, (place, line, column) => {
+    const entry = map.findEntry(line - 1, column - 1);
+    return 'originalSource' in entry ? `${entry.originalSource}:${entry.originalLine + 1}` : place;
+  });
+}
+
+/** Only a clone has sources. Their times are compared, because reading them all would slow each start. */
+export function staleBuildWarning(): string | undefined {
+  if (!existsSync(join(ROOT, 'build.mjs')) || !existsSync(BUNDLE)) return undefined;
+  const builtMs = statSync(BUNDLE).mtimeMs;
+  const isNewer = (path: string): boolean =>
+    (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) > builtMs;
+  const newer = ['protocol', 'sim', 'scenarios', 'reports']
+    .flatMap((name) => sourcesIn(ROOT + name))
+    .find(isNewer);
+  return newer && `warning: the build is older than ${newer}; run \`npm run build\``;
+}
+
+const sourcesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = folder + sep + entry.name;
+    return entry.isDirectory() ? sourcesIn(path) : /\.(tsx?|css|java)$/.test(path) ? [path] : [];
+  });

@@ -1,0 +1,68 @@
+/** Keeps the bytecode of a script in a folder of the user. Whatever is wrong with the cache, it only costs time. */
+import { createHash } from 'node:crypto';
+import * as fs from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, isAbsolute, join } from 'node:path';
+import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
+import { Script } from 'node:vm';
+
+/** Each build has a file for each Node and its flags. Only the newest files stay. */
+const KEPT_FILES = 8;
+/** A file begins with the hash of its rest. */
+const HASH_LENGTH = 64;
+
+const hashOf = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex');
+
+/** Compiles a file as the body of a function with these parameters. */
+export async function cachedScript(filename: string, parameters: readonly string[]): Promise<Script> {
+  const body = fs.readFileSync(filename);
+  const source = `(function (${parameters.join()}) {${body.toString()}\n})`;
+  try {
+    // Of the source, V8 compares only the length.
+    const key = [process.version, process.arch, cachedDataVersionTag(), filename, hashOf(body)].join();
+    const path = join(ownFolder(), hashOf(key));
+    const file = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
+    const cachedData = file.subarray(HASH_LENGTH);
+    // V8 does not look for damage, and may crash on it.
+    if (hashOf(cachedData) === file.toString('latin1', 0, HASH_LENGTH)) {
+      const script = new Script(source, { filename, cachedData });
+      if (script.cachedDataRejected !== true) return script;
+    }
+    return await stored(path, source, filename);
+  } catch {
+    return new Script(source, { filename });
+  }
+}
+
+/** Compiles all functions at once, so that one file serves every command. */
+async function stored(path: string, source: string, filename: string): Promise<Script> {
+  const folder = dirname(path);
+  fs.accessSync(folder, fs.constants.W_OK);
+  setFlagsFromString('--no-lazy');
+  const script = new Script(source, { filename });
+  setFlagsFromString('--lazy');
+  const data = script.createCachedData();
+  const { writeWhole } = await import('../../../scenarios/io/whole-file.ts');
+  writeWhole(path, Buffer.concat([Buffer.from(hashOf(data)), data]));
+  const files = fs.readdirSync(folder).map((name) => join(folder, name));
+  files.sort((a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs);
+  for (const old of files.slice(KEPT_FILES)) fs.rmSync(old);
+  return script;
+}
+
+/** The cache is code that will run, so this throws if another user could write it. */
+function ownFolder(): string {
+  const given = process.env.XDG_CACHE_HOME ?? '';
+  const caches = isAbsolute(given) ? given : join(homedir(), '.cache');
+  const folder = join(caches, 'zabsim-bytecode');
+  // Windows has no such ids and modes, and its home folders are private.
+  const uid = process.getuid?.();
+  const isOwn = (path: string): boolean => uid === undefined || fs.statSync(path).uid === uid;
+  // Under sudo, the home folder may be that of another user.
+  for (const path of [caches, folder])
+    if (!fs.existsSync(path) && isOwn(dirname(path))) fs.mkdirSync(path, 0o700);
+  const stats = fs.lstatSync(folder);
+  const isPrivate = stats.isDirectory() && (uid === undefined || (stats.mode & 0o077) === 0);
+  if (!isPrivate || !isOwn(caches) || !isOwn(folder)) throw new Error(`${folder} is not private`);
+  return folder;
+}

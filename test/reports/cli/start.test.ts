@@ -1,0 +1,139 @@
+import { spawnSync } from 'node:child_process';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, it } from 'vitest';
+
+const newFolder = (): string => fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'zabsim-')));
+
+function node(words: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, {
+    encoding: 'utf8',
+    env: { ...process.env, ...env },
+  });
+  return { status, stdout, stderr };
+}
+
+describe('the code cache', () => {
+  const PROGRAM = `
+    import { cachedScript } from '${pathToFileURL('dist/reports/cli/start/code-cache.js').href}';
+    const script = await cachedScript(process.argv[1], []);
+    console.log(script.runInThisContext()(), script.cachedDataRejected === false ? 'from the cache' : 'compiled');`;
+
+  /** A script, and a folder for caches. Each start has a process of its own, because V8 remembers what it compiled. */
+  function setUp() {
+    const home = newFolder();
+    const [script, folder] = [join(home, 'script.js'), join(home, 'zabsim-bytecode')];
+    fs.writeFileSync(script, 'return 1;');
+    const start = (...flags: string[]): string => {
+      const { stdout, stderr } = node([...flags, '--input-type=module', '-e', PROGRAM, script], {
+        XDG_CACHE_HOME: home,
+      });
+      return (stdout + stderr).trim();
+    };
+    const files = (): readonly string[] => fs.readdirSync(folder).map((name) => join(folder, name));
+    return { script, folder, start, files };
+  }
+
+  it('serves the second start, but not a changed script of the same length, or other flags of V8', () => {
+    const { script, start } = setUp();
+    expect([start(), start(), start('--no-opt')]).toEqual(['1 compiled', '1 from the cache', '1 compiled']);
+    fs.writeFileSync(script, 'return 2;');
+    expect(start()).toBe('2 compiled');
+  });
+
+  it.each<[string, (bytes: Buffer) => Buffer]>([
+    ['is empty', () => Buffer.alloc(0)],
+    ['is cut off', (bytes) => bytes.subarray(0, -20)],
+    ['has wrong bytes', (bytes) => bytes.fill(0xff, bytes.length - 100)],
+  ])('replaces a file that %s', (_, damaged) => {
+    const { start, files } = setUp();
+    start();
+    const [file = ''] = files();
+    const { length } = fs.readFileSync(file);
+    fs.writeFileSync(file, damaged(fs.readFileSync(file)));
+    expect(start()).toBe('1 compiled');
+    expect(fs.readFileSync(file)).toHaveLength(length);
+  });
+
+  it('does not use a folder that others can write', () => {
+    const { folder, start } = setUp();
+    start();
+    fs.chmodSync(folder, 0o770);
+    expect(start()).toBe('1 compiled');
+  });
+
+  it('says nothing if it cannot be written', () => {
+    const { folder, start } = setUp();
+    fs.writeFileSync(folder, '');
+    expect(start()).toBe('1 compiled');
+  });
+
+  it('keeps the eight newest files', () => {
+    const { folder, start, files } = setUp();
+    fs.mkdirSync(folder, 0o700);
+    for (let second = 0; second < 10; second++) {
+      fs.writeFileSync(join(folder, `old-${second}`), '');
+      fs.utimesSync(join(folder, `old-${second}`), second, second);
+    }
+    start();
+    expect(files()).toHaveLength(8);
+    expect(
+      files()
+        .flatMap((file) => /old-(\d)$/.exec(file)?.[1] ?? [])
+        .join(''),
+    ).toBe('3456789');
+  });
+});
+
+describe('the bundle of the command line', () => {
+  const BUNDLE = 'dist/command-line.cjs';
+  const MAIN = 'dist/reports/cli/main.js';
+
+  it('has no `import()`, which a script from the cache cannot run', () => {
+    expect(fs.readFileSync(BUNDLE, 'utf8').match(/\bawait import\(.*/g)).toBeNull();
+  });
+
+  it('has the licences of its packages, and of those that they need', () => {
+    const licences = fs.readFileSync('dist/command-line.licences.txt', 'utf8');
+    for (const name of ['chalk', 'commander', 'fast-check', 'pure-rand', 'yaml', 'zod'])
+      expect(licences).toContain(
+        fs.readFileSync(`node_modules/${name}/${name === 'chalk' ? 'license' : 'LICENSE'}`, 'utf8'),
+      );
+    expect(licences).toMatch(/Copyright \d+ David Bau/);
+  });
+
+  it('names the module and its line in the stack of an internal error', () => {
+    const broken = 'data:text/javascript,Math.imul = () => { throw new Error("broken") }';
+    const { status, stderr } = node(['--import', broken, MAIN, 'run', 'first', '--seed', '1']);
+    const [, file = '', line] = /(dist\/[\w/-]+\.js):(\d+)/.exec(stderr) ?? [];
+    expect(status).toBe(70);
+    expect(fs.readFileSync(file, 'utf8').split('\n')[Number(line) - 1]).toContain('Math.imul');
+  });
+
+  it('warns of a source that is newer, but only in a clone', () => {
+    const root = newFolder();
+    for (const path of [MAIN, BUNDLE, 'dist/reports/cli/start', 'package.json'])
+      fs.cpSync(path, join(root, path), { recursive: true });
+    for (const folder of ['protocol/leader', 'sim', 'scenarios', 'reports'])
+      fs.mkdirSync(join(root, folder), { recursive: true });
+    const source = resolve(root, 'protocol/leader/leader.ts');
+    const builtSecond = fs.statSync(join(root, BUNDLE)).mtimeMs / 1000;
+    const stderrWithSourceFrom = (second: number): string => {
+      fs.writeFileSync(source, '');
+      fs.utimesSync(source, second, second);
+      const { status, stderr } = node([join(root, MAIN), '--version'], {
+        XDG_CACHE_HOME: join(root, 'no/cache'),
+      });
+      expect(status).toBe(0);
+      return stderr;
+    };
+    expect(stderrWithSourceFrom(builtSecond + 1)).toBe('');
+    fs.writeFileSync(join(root, 'build.mjs'), '');
+    expect(stderrWithSourceFrom(builtSecond - 1)).toBe('');
+    expect(stderrWithSourceFrom(builtSecond + 1)).toBe(
+      `warning: the build is older than ${source}; run \`npm run build\`\n`,
+    );
+  });
+});
