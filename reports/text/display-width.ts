@@ -6,6 +6,8 @@ const CONTROL = /[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]+/g;
 /** GitHub's runner obeys `::name` at the beginning of a line of output, and `##[name` anywhere in it. */
 const WORKFLOW_COMMAND =
   /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
+/** The characters of usual reports. For all but ASCII, string-width first compiles a pattern of every emoji. */
+const NARROW = /^[ -~·µ×…→✔✘\u2500-\u259f]*$/;
 /** One visible character may consist of several code points. */
 const SEGMENTER = new Intl.Segmenter('en');
 /** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */
@@ -34,7 +36,8 @@ function widthFinder(): (text: string) => number {
 
 /** How many columns of a terminal a text takes. Names and descriptions can be in any script. */
 export function displayWidth(text: string): number {
-  if (text.length <= PIECE_LENGTH || /^[ -~]*$/.test(text)) return stringWidth(text);
+  if (NARROW.test(text)) return text.length;
+  if (text.length <= PIECE_LENGTH) return stringWidth(text);
   const widthOf = widthFinder();
   let width = 0;
   for (const character of charactersOf(text.replace(COLOUR, ''))) width += widthOf(character);

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import {
   displayWidth,
@@ -22,6 +23,11 @@ describe('the width of a text', () => {
     ['👩‍🚀', 2],
   ])('of "%s" is %i', (text, width) => {
     expect(displayWidth(text)).toBe(width);
+  });
+
+  it('is that of string-width for each letter and symbol', () => {
+    const characters = Array.from({ length: 0x2800 }, (_, code) => String.fromCodePoint(code));
+    expect(characters.filter((one) => displayWidth(one) !== stringWidth(one))).toEqual([]);
   });
 });
 
