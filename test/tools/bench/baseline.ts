@@ -1,11 +1,20 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 /** The commits of the releases. Today's speed is compared with one of them, by default with the last. */
-export const RELEASES = ['457be05', '9105d272'] as const;
-export const BASELINE: string = RELEASES[1];
+export const RELEASES = ['457be05', '9105d272', 'e4e61dac'] as const;
+export const BASELINE: string = RELEASES[2];
 
 /** Git and all tools ignore this folder, and what is built in it finds today's dependencies. */
 const CACHE = 'node_modules/.cache/zabsim';
@@ -16,8 +25,8 @@ export class MissingCommit extends Error {
 }
 
 /**
- * Returns the absolute path of a folder with the files of this commit and their `dist/`, which has no page. The first
- * call builds it from git; later calls find it. Throws MissingCommit if git does not have the commit.
+ * Returns the absolute path of a folder with the files of this commit and their `dist/`. The first call builds it from
+ * git; later calls find it. Throws MissingCommit if git does not have the commit.
  */
 export function builtBaseline(commit = BASELINE): string {
   const hash = hashOf(commit);
@@ -29,10 +38,7 @@ export function builtBaseline(commit = BASELINE): string {
   try {
     const archive = execFileSync('git', ['archive', hash], { maxBuffer: Infinity });
     execFileSync('tar', ['-x', '-f', '-', '-C', unfinished], { input: archive });
-    const project = join(unfinished, 'tsconfig.build.json');
-    execFileSync(process.execPath, [COMPILER, '-p', project, '--noCheck'], { stdio: 'inherit' });
-    // The release's own build replaces this module, which would hash the sources at each start of a worker.
-    writeFileSync(join(unfinished, 'dist/reports/build-id.js'), `export const BUILD_ID = '${commit}';\n`);
+    build(unfinished, commit);
     if (!existsSync(folder)) renameSync(unfinished, folder);
   } finally {
     rmSync(unfinished, { recursive: true, force: true });
@@ -40,7 +46,22 @@ export function builtBaseline(commit = BASELINE): string {
   return folder;
 }
 
-/** Where the baseline has the modules that are elsewhere today. */
+function build(folder: string, commit: string): void {
+  const node = (...words: string[]): unknown =>
+    execFileSync(process.execPath, words, { cwd: folder, stdio: 'inherit' });
+  const packages = join(folder, 'node_modules');
+  symlinkSync(resolve('node_modules'), packages, 'junction');
+  if (existsSync(join(folder, 'build.mjs'))) node('build.mjs', 'test/tools/tsconfig.build.json');
+  else {
+    node(COMPILER, '-p', 'tsconfig.build.json', '--noCheck');
+    // The release's own build replaces this module, which would hash the sources at each start of a worker.
+    writeFileSync(join(folder, 'dist/reports/build-id.js'), `export const BUILD_ID = '${commit}';\n`);
+  }
+  // The folder is inside node_modules, so the link would form a loop.
+  unlinkSync(packages);
+}
+
+/** Where the older releases have the modules that are elsewhere today. */
 const IN_BASELINE: Readonly<Record<string, string>> = {
   'scenarios/fuzz/campaign/process-worker.js': 'reports/cli/fuzz/process-worker.js',
   'scenarios/fuzz/campaign/worker-bundle.js': 'reports/cli/fuzz/worker-process.js',

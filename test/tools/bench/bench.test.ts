@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { builtBaseline, MissingCommit } from './baseline.ts';
 import { compare, type Pair } from './comparison.ts';
-import type { Figure } from './measurements.ts';
+import type { Figure } from './figures.ts';
 
 const pairsOf = (kind: Pick<Figure, 'better'>, ...values: readonly (readonly [number, number])[]): Pair[] =>
   values.map(([before, now]) => ({

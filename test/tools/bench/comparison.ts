@@ -1,6 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import { median } from '../../../sim/kernel/quantile.ts';
-import type { Figure } from './measurements.ts';
+import type { Figure } from './figures.ts';
 
 /** The figures of two processes that ran one after the other. */
 export interface Pair {

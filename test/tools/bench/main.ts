@@ -10,8 +10,9 @@ import type * as Workers from '../../../scenarios/fuzz/campaign/process-worker.t
 import { rowPrinter } from '../print.ts';
 import { BASELINE, builtBaseline, load, MissingCommit, RELEASES } from './baseline.ts';
 import { compare, figureText, type Pair } from './comparison.ts';
+import { cpuMs, type Figure } from './figures.ts';
 import { Measured } from './measure.ts';
-import { cpuMs, type Figure, type MeasurementName, MEASUREMENTS } from './measurements.ts';
+import { type MeasurementName, MEASUREMENTS } from './measurements.ts';
 import { loadedPlan } from './plans.ts';
 
 const NAMES = Object.keys(MEASUREMENTS) as readonly MeasurementName[];

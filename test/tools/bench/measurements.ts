@@ -4,34 +4,16 @@ import type * as Profiles from '../../../scenarios/fuzz/generator/profiles.ts';
 import type * as RunOne from '../../../scenarios/fuzz/run-one.ts';
 import { load } from './baseline.ts';
 import type * as Kernel from './bare-kernel.ts';
+import { campaign, clients, downtime, first } from './commands.ts';
+import { cpuMs, type Figure, type Measurement } from './figures.ts';
 import type * as Measure from './measure.ts';
 import type * as Plans from './plans.ts';
-
-/** One number of one process. */
-export interface Figure {
-  readonly title: string;
-  readonly value: number;
-  /** Absent if the figure only describes what was measured. */
-  readonly better?: 'more' | 'less';
-}
-
-/**
- * `root`: a built checkout, today's or the baseline. Everything is loaded from there, and the modules that are named
- * here have the same interface in both.
- */
-type Measurement = (root: string) => Promise<readonly Figure[]>;
 
 const HOUR_MS = 3_600_000;
 /** In events of an ensemble under load. */
 const WARM_UP = 100_000;
 const MEASURED = 100_000;
 const RUNS = 300;
-
-/** Of all threads of this process, so the compiler and the garbage collector count. */
-export function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
-}
 
 const kernel: Measurement = async (root) => {
   const { bareKernel } = await load<typeof Kernel>(root, 'test/tools/bench/bare-kernel.js');
@@ -102,6 +84,12 @@ export const MEASUREMENTS = {
   idle,
   runs,
   start,
+  first,
+  campaign,
+  clients200: clients(200),
+  clients2000: clients(2000),
+  downtime3: downtime(3),
+  downtime15: downtime(15),
 } as const satisfies Readonly<Record<string, Measurement>>;
 
 export type MeasurementName = keyof typeof MEASUREMENTS;

@@ -1,7 +1,6 @@
 /**
  * `npm run tool -- costs ISSUE…`: the CPU time until a known defect is found, explained and shrunk, today and at the
- * commit with which `npm run tool -- bench` compares. Each figure comes from a new process with the flags of that
- * commit's workers.
+ * commit of the results `released`. Each figure comes from a new process with the flags of that commit's workers.
  *
  * Luck would decide between two single campaigns. So each commit gets the base seed of `npm run tool -- detection` that
  * came closest to its mean number of runs.
@@ -13,10 +12,17 @@ import { fileURLToPath } from 'node:url';
 import { defined } from '../../../protocol/assert.ts';
 import type * as Workers from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { BASELINE, builtBaseline, load } from '../bench/baseline.ts';
+import { builtBaseline, load } from '../bench/baseline.ts';
 import { rowPrinter } from '../print.ts';
 import { issueNamed } from './detection-targets.ts';
-import { geometricMean, RESULTS_FILE, typicalOf, type Detections, type Results } from './results.ts';
+import {
+  geometricMean,
+  RELEASED,
+  RESULTS_FILE,
+  typicalOf,
+  type Detections,
+  type Results,
+} from './results.ts';
 import type { Cost, CostTask } from './costs-process.ts';
 
 const PROCESS = fileURLToPath(new URL('./costs-process.js', import.meta.url));
@@ -46,9 +52,9 @@ const issues = process.argv.slice(2).map(issueNamed);
 if (issues.length === 0) throw new Error('name the defects, as in `npm run tool -- costs 3911 ZABSIM-10`');
 const results = JSON.parse(readFileSync(RESULTS_FILE, 'utf8')) as Results;
 const ratios: number[] = [];
-print(['CPU seconds', `${BASELINE}: found`, 'and shrunk', 'today: found', 'and shrunk', 'times as fast']);
+print(['CPU seconds', `${RELEASED}: found`, 'and shrunk', 'today: found', 'and shrunk', 'times as fast']);
 for (const issue of issues) {
-  const old = await costOf(builtBaseline(), issue, results[issue]?.released);
+  const old = await costOf(builtBaseline(RELEASED), issue, results[issue]?.released);
   const own = await costOf(resolve(), issue, results[issue]?.random);
   const ratio = old && own && old.all / own.all;
   if (ratio !== undefined) ratios.push(ratio);

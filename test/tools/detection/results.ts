@@ -9,10 +9,10 @@ export type Detection = number | { readonly atLeast: number };
 /** By base seed. */
 export type Detections = Readonly<Record<number, Detection>>;
 
-/**
- * By defect and strategy. `released` is the strategy `random` of the commit with which `npm run tool -- bench`
- * compares.
- */
+/** The commit with which the results `released` were measured. */
+export const RELEASED = '9105d272';
+
+/** By defect and strategy. `released` is the strategy `random` of the commit `RELEASED`. */
 export type Results = Readonly<
   Record<string, Readonly<Partial<Record<StrategyName | 'released', Detections>>>>
 >;
