@@ -10,6 +10,7 @@ import type { Service, WhatIf } from '../../sim/run/service-run.ts';
 import type { Simulation, SimulationOptions } from '../../sim/run/simulation.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { BUILD_ID } from './build-id.ts';
+import { COMPILER_FLAGS } from './compiler-flags.ts';
 import { UsageError } from './errors.ts';
 import { CannotWrite } from './whole-file.ts';
 
@@ -54,9 +55,9 @@ export async function runSideBySide(
 ): Promise<readonly RunResult[] | undefined> {
   // The simulator is loaded on demand, because a campaign needs it in its workers only.
   const simulator = await import('../../sim/run/simulation.ts');
-  // V8 would let the heap grow to four times what is alive before it collects. Only commands come here, so the flag
-  // never changes the process of a user's tests.
-  setFlagsFromString('--heap-growing-percent=20');
+  // V8 would let the heap grow to four times what is alive before it collects. Only commands come here, so the flags
+  // never change the process of a user's tests.
+  for (const flag of ['--heap-growing-percent=20', ...COMPILER_FLAGS]) setFlagsFromString(flag);
   const started: Simulation[] = [];
   const results = new Map<number, RunResult>();
   while (results.size < runs.length) {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { COMPILER_FLAGS } from '../../io/compiler-flags.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { seedOfRun } from '../search/strategies.ts';
 import { JobProcess, type ProcessError, type ProcessReply } from './job-process.ts';
@@ -15,32 +15,23 @@ import type {
   WorkerLimits,
 } from './worker-jobs.ts';
 
-/**
- * The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. If only
- * the compiler has run since then, the bundle is out of date. The package does not contain the compiler's file.
- */
+/** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
 export function builtEntry(): URL {
   // Node cannot start the sources, so they use the workers of the last build.
   const folder = import.meta.url.endsWith('.ts') ? '../../../dist/scenarios/fuzz/campaign' : '.';
-  const built = (path: string): URL => new URL(`${folder}/${path}`, import.meta.url);
-  const writtenMs = (url: URL): number => statSync(url, { throwIfNoEntry: false })?.mtimeMs ?? -1;
-  const bundle = built('worker-bundle.js');
-  return writtenMs(bundle) > writtenMs(built('../../../.tsbuildinfo')) ? bundle : built('worker-process.js');
+  return new URL(`${folder}/worker-bundle.js`, import.meta.url);
 }
 
 /**
  * Each worker has one core, so its garbage collector gets no helper threads, which would take time from other
- * workers. Runs leave much garbage, so young objects get more room.
+ * workers. Runs leave much garbage, so young objects get more room, which V8 must not take back while a worker waits.
  */
-const GC_FLAGS = ['--single-threaded-gc', '--max-semi-space-size=32'];
-
-/**
- * On Node 20 the optimizing compiler takes two fifths of the first 300 runs. With less inlining those runs are 1.2
- * times as fast, and later runs are no slower. Node 24 has a quicker compiler in between, and gains nothing.
- */
-const COMPILER_FLAGS = process.versions.node.startsWith('20.')
-  ? ['--max-inlined-bytecode-size-cumulative=100']
-  : [];
+const GC_FLAGS = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--no-memory-reducer',
+];
 
 /** The flags for workers that this Node accepts. The flags belong to V8, which may drop them in any version. */
 export const supportedFlags = (further: readonly string[] = []): readonly string[] =>
