@@ -33,7 +33,7 @@ export function withPlacesInModules(text: string): string {
 
 /** Only a clone has sources. Their times are compared, because reading them all would slow each start. */
 export function staleBuildWarning(): string | undefined {
-  if (!existsSync(join(ROOT, 'build.mjs')) || !existsSync(BUNDLE)) return undefined;
+  if (!existsSync(join(ROOT, 'protocol/host.ts')) || !existsSync(BUNDLE)) return undefined;
   const builtMs = statSync(BUNDLE).mtimeMs;
   const isNewer = (path: string): boolean =>
     (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) > builtMs;

@@ -130,7 +130,8 @@ describe('the bundle of the command line', () => {
       return stderr;
     };
     expect(stderrWithSourceFrom(builtSecond + 1)).toBe('');
-    fs.writeFileSync(join(root, 'build.mjs'), '');
+    fs.writeFileSync(join(root, 'protocol/host.ts'), '');
+    fs.utimesSync(join(root, 'protocol/host.ts'), 0, 0);
     expect(stderrWithSourceFrom(builtSecond - 1)).toBe('');
     expect(stderrWithSourceFrom(builtSecond + 1)).toBe(
       `warning: the build is older than ${source}; run \`npm run build\`\n`,

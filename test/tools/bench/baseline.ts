@@ -25,8 +25,8 @@ export class MissingCommit extends Error {
 }
 
 /**
- * Returns the absolute path of a folder with the files of this commit and their `dist/`. The first call builds it from
- * git; later calls find it. Throws MissingCommit if git does not have the commit.
+ * Returns the absolute path of a folder with the files of this commit and their `dist/`, whose page does not work. The
+ * first call builds it from git; later calls find it. Throws MissingCommit if git does not have the commit.
  */
 export function builtBaseline(commit = BASELINE): string {
   const hash = hashOf(commit);
@@ -48,7 +48,7 @@ export function builtBaseline(commit = BASELINE): string {
 
 function build(folder: string, commit: string): void {
   const node = (...words: string[]): unknown =>
-    execFileSync(process.execPath, words, { cwd: folder, stdio: 'inherit' });
+    execFileSync(process.execPath, words, { cwd: folder, stdio: 'pipe' });
   const packages = join(folder, 'node_modules');
   symlinkSync(resolve('node_modules'), packages, 'junction');
   if (existsSync(join(folder, 'build.mjs'))) node('build.mjs', 'test/tools/tsconfig.build.json');
