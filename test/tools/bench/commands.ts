@@ -49,7 +49,7 @@ export const campaign: Measurement = (root) => {
   return [{ title: 'fuzz --runs 1000, runs/s', value: CAMPAIGN_RUNS / seconds, better: 'more' }];
 };
 
-/** Gives a command for one file. It runs in this process, because only here the events of all its runs can be counted. */
+/** Runs a command with one file in this process, because only here the events of all its runs can be counted. */
 const perEvent =
   (title: string, command: string, file: { readonly name: string; readonly text: string }): Measurement =>
   async (root) => {
