@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import * as options from './command-options.ts';
 import type { CommandLineDeps } from './deps.ts';
 import type { ExitStatus } from './exit-status.ts';
+import * as campaignOptions from './fuzz/command-options.ts';
 
 /** The code of a command. Commander passes the arguments, and then the options. */
 type CommandCode = (deps: CommandLineDeps, ...given: never[]) => ExitStatus | Promise<ExitStatus>;
@@ -88,7 +89,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         description:
           'Runs a campaign: many random scenarios that are drawn from one seed. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
         page: 'fuzzing.md',
-        addOptions: options.fuzz,
+        addOptions: campaignOptions.fuzz,
         load: async () => (await import('./fuzz/fuzz.ts')).fuzz,
         loadReal: async () => (await import('./real/fuzz.ts')).fuzzOnRealServers,
       },
@@ -97,7 +98,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: 'combine the reports of the shards of a campaign',
         description: 'Combines the JSON reports of all shards of a campaign into one report.',
         page: 'many-machines.md',
-        addOptions: options.merge,
+        addOptions: campaignOptions.merge,
         load: async () => (await import('./fuzz/merge.ts')).mergeReports,
       },
       {
@@ -106,7 +107,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         description:
           'Makes the runs of campaigns that were started with `zabsim fuzz --queue`, until you stop it.',
         page: 'many-machines.md',
-        addOptions: options.worker,
+        addOptions: campaignOptions.worker,
         load: async () => (await import('./fuzz/worker.ts')).work,
       },
     ],

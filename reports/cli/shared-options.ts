@@ -15,6 +15,7 @@ export const CONFIG: Help = [
   '--config <file>',
   'use the servers and settings of this zoo.cfg instead of those of the scenario',
 ];
+export const BAIL: Help = ['--bail', 'stop at the first run that fails'];
 export const JSON_OBJECT: Help = ['--json', 'print one JSON object, and nothing else on standard output'];
 export const JVM_FLAGS: Help = ['--jvm-flags <text>', "the server's JVMFLAGS: -Djute.maxbuffer=4194304"];
 export const JUNIT: Help = ['--junit <file>', 'also write a JUnit report'];

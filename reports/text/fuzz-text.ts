@@ -183,7 +183,7 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
   ];
 }
 
-/** The command of a row repeats the whole run, so the row names the worst harm of that run, whichever promise had it. */
+/** The command of a row repeats the whole run, so the row names the worst harm of any promise in that run. */
 function briefly(report: CampaignReport, failure: ReportedFailure): Pick<FuzzFinding, 'harm' | 'row'> {
   const { index, runs } = failure;
   const { harm = 'unknown' } = worstOf(report.failures.filter((other) => other.index === index)) ?? {};

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { exampleProject } from '../../support/manual/example-project.ts';
@@ -66,6 +66,13 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
       'seed',
     ]);
     expect(log).toContain('Counterexample: [no faults]');
+  });
+
+  it('has the lines that the manual shows', () => {
+    const lines =
+      /^ {2}repeat this run \(fingerprint \w{16}\) in any checkout:\n {4}ZABSIM_REPEAT=run:\S+ npx vitest run \S+ -t '\^.*\$'$/m;
+    for (const text of [log, readFileSync('reports/manual/testing-your-code.md', 'utf8')])
+      expect(text).toMatch(lines);
   });
 
   it('has a line that repeats only that failure in a fresh checkout, until the code is repaired', () => {

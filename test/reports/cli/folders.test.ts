@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
+import { commandInFolder, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
 
 const PASSES = 'ensemble: { servers: 1 }\nduration: 1s\n';
 const FAILS = `${PASSES}expect: [{ znode: /missing }]\n`;
@@ -64,7 +64,7 @@ describe('zabsim run with a folder', () => {
   it('is not led in a circle by a link', async () => {
     const folder = newFolder({ 'all/a.yaml': PASSES });
     symlinkSync('.', join(folder, 'all/again'));
-    const { stdout } = await commandInFolder(['check', 'all'], { folder });
+    const { stdout } = await realCommandLine(['check', folder]);
     expect(stdout.trimEnd().split('\n')).toHaveLength(1);
   });
 });

@@ -74,6 +74,7 @@ export const FOR_DEVELOPERS: Expectations = {
     },
   },
   blocks: [
+    ...blocks('testing-your-code.md', 'test/reports/api/log-of-a-test.test.ts', 'repeat this run ('),
     ...blocks(
       'api.md',
       API_TEST,

@@ -1,0 +1,135 @@
+/** The options of the commands for campaigns. Each exported function has the name of its command. */
+import { type Command } from 'commander';
+import {
+  DEFAULT_FAILURES,
+  DEFAULT_LIMITS,
+  durationMs,
+  jobs,
+  pageFile,
+  shard,
+  wholeNumber,
+} from '../option-values.ts';
+import {
+  BAIL,
+  COVERAGE,
+  FAILURES_PAGE,
+  JOBS,
+  JSON_OBJECT,
+  JUNIT,
+  option,
+  QUEUE_URL,
+  realOptions,
+  RELEASE,
+  seedOption,
+  timeOption,
+} from '../shared-options.ts';
+
+export const fuzz = (command: Command): Command =>
+  realOptions(
+    campaignOptions(command),
+    'make short runs on real ZooKeeper servers, by default 20, and report where they differ from the simulator',
+    'how many rounds a run gets if it differs; by default 2',
+    [
+      'bail',
+      'strategy',
+      'shard',
+      'queue',
+      'queueTimeout',
+      'junit',
+      'report',
+      'failures',
+      'journal',
+      'resume',
+      'shrinkTime',
+      'runTimeout',
+      'runMemory',
+    ],
+  );
+
+const campaignOptions = (command: Command): Command =>
+  command
+    .addOption(option('--runs <n>', 'the number of runs; by default 1000', wholeNumber(1), 'time'))
+    .addOption(
+      option(
+        '--time <time>',
+        'instead of --runs: start no more runs after this time, such as 10m',
+        durationMs,
+      ),
+    )
+    .addOption(seedOption('ZABSIM_SEED, or else a random one'))
+    .addOption(
+      option('--only <n>', 'make only the run with this number, counted from 0', wholeNumber(0), [
+        'runs',
+        'time',
+        'shard',
+        'resume',
+        'journal',
+        'queue',
+      ]),
+    )
+    .option(
+      '--profile <name>',
+      'what the runs contain: the name of a profile, or a .yaml file; by default `default`',
+    )
+    .option(
+      '--strategy <name>',
+      'random (the default), or priorities, which also delays links, disks and processes by random priorities',
+    )
+    .option(...RELEASE)
+    .option(...BAIL)
+    .option(...JOBS, jobs)
+    .addOption(
+      option(
+        '--shard [i/n]',
+        'make only part i of n of the campaign, for `zabsim merge`. auto: the part of this parallel job in GitLab or Buildkite. auto/n: the same in a Kubernetes Indexed Job',
+        shard,
+      ).preset('auto'),
+    )
+    .option(
+      '--queue [url]',
+      `let \`zabsim worker\` make the runs, on any number of machines. The URL is ${QUEUE_URL}`,
+    )
+    .addOption(
+      timeOption('--queue-timeout <time>', 'give up if no result comes from the queue for this time', '10m'),
+    )
+    .option(...JSON_OBJECT)
+    .option(...JUNIT)
+    .option(...FAILURES_PAGE, pageFile)
+    .option(...COVERAGE)
+    .option(
+      '--failures <folder>',
+      'the folder for failure files. Those that are there already, for the same release, are run first',
+      DEFAULT_FAILURES,
+    )
+    .option(
+      '--journal <file>',
+      'the file that records progress for --resume; by default .zabsim/campaign.jsonl',
+    )
+    .option('--resume', 'continue the campaign of the journal; --runs or --time may be larger than before')
+    .addOption(
+      timeOption(
+        '--shrink-time <time>',
+        'the time limit for shrinking one failure',
+        DEFAULT_LIMITS.shrinkTime,
+      ),
+    )
+    .addOption(
+      timeOption('--run-timeout <time>', 'a run that takes longer counts as hung', DEFAULT_LIMITS.runTimeout),
+    )
+    .option(
+      '--run-memory <MiB>',
+      'a run that needs more heap counts as out of memory',
+      wholeNumber(1),
+      DEFAULT_LIMITS.runMemory,
+    );
+
+export const merge = (command: Command): Command =>
+  command
+    .argument('<file...>', 'the output of `zabsim fuzz --shard I/N --json`, one file per shard')
+    .option(...JSON_OBJECT)
+    .option(...JUNIT)
+    .option(...FAILURES_PAGE, pageFile)
+    .option(...COVERAGE);
+
+export const worker = (command: Command): Command =>
+  command.option('--queue [url]', `the queue: ${QUEUE_URL}`).option(...JOBS, jobs);
