@@ -1,5 +1,5 @@
 /** The options of the commands for campaigns. Each exported function has the name of its command. */
-import { type Command } from 'commander';
+import type { Command } from 'commander';
 import {
   DEFAULT_FAILURES,
   DEFAULT_LIMITS,
