@@ -8,10 +8,11 @@ import { problemsText } from '../text/problem-text.ts';
 import type { Terminal } from './deps.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
 
-/** The names with the scenarios of each folder in its place. */
+/** Replaces each folder by its scenarios, and names the other YAML files on standard error. */
 export function scenariosIn({ stderr }: Terminal, names: readonly string[]): readonly string[] {
   const { scenarios, skipped } = withFoldersOpened(names);
-  if (skipped.length > 0) stderr.write(`note: no scenario, so left out: ${printable(cutList(skipped, 5))}\n`);
+  if (skipped.length > 0)
+    stderr.write(`note: skipped files that are not scenarios: ${printable(cutList(skipped, 5))}\n`);
   return scenarios;
 }
 

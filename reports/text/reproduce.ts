@@ -102,7 +102,7 @@ export interface CampaignWords {
 export const fuzzCommand = (run: Draws & { readonly index: number }): string =>
   zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
 
-/** The same with `replay`, which also shows the run. A seed that would look like an option cannot be given to it. */
+/** The `replay` command for one run of a campaign. A seed that could look like an option gets the `fuzz` command. */
 export function replayRunCommand(run: Draws & { readonly index: number }): string {
   if (!/^\w/.test(run.seed)) return fuzzCommand(run);
   return zabsimCommand(['replay', `${run.seed}/${run.index}`, ...drawWords(run)]);

@@ -8,7 +8,7 @@ import { Script } from 'node:vm';
 
 /** Each build has a file for each Node and its flags. Only the newest files stay. */
 const KEPT_FILES = 8;
-/** A file begins with the hash of its rest. */
+/** A cache file begins with the hash of the bytecode that follows. */
 const HASH_LENGTH = 64;
 
 const hashOf = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex');
@@ -18,7 +18,7 @@ export async function cachedScript(filename: string, parameters: readonly string
   const body = fs.readFileSync(filename);
   const source = `(function (${parameters.join()}) {${body.toString()}\n})`;
   try {
-    // Of the source, V8 compares only the length.
+    // V8 checks only the length of the source, so the key includes its hash.
     const key = [process.version, process.arch, cachedDataVersionTag(), filename, hashOf(body)].join();
     const path = join(ownFolder(), hashOf(key));
     const file = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);

@@ -34,7 +34,7 @@ describe('zabsim run with a folder', () => {
 
   it('names the YAML files that are no scenarios', async () => {
     expect((await zabsim('run all --seed 1')).stderr).toBe(
-      'note: no scenario, so left out: all/compose.yaml\n',
+      'note: skipped files that are not scenarios: all/compose.yaml\n',
     );
   });
 
