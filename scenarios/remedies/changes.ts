@@ -14,6 +14,8 @@ import { withoutFaults } from './delays.ts';
 /** A remedy with its values, and the plan that has it. */
 export interface Change extends Pick<Remedy, 'from' | 'to'> {
   readonly plan: RunPlan;
+  /** All clients are changed, so that one run serves the outages of all. Only that run pays for the change. */
+  readonly ofClients?: (client: ClientPlan) => Partial<ClientPlan>;
 }
 
 interface Trouble {
@@ -81,7 +83,7 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
   allServers: ({ plan, outage }) => {
     const servers = plan.ensemble.servers.map(({ sid }) => sid);
     const lacksOne = clientOf(plan, outage)?.servers.length !== servers.length;
-    return !outage.ensemble && lacksOne ? [{ plan: withClients(plan, () => ({ servers })) }] : [];
+    return !outage.ensemble && lacksOne ? [{ plan, ofClients: () => ({ servers }) }] : [];
   },
   shorterSession: ({ plan, outage }) =>
     waitsFor(outage, 'detection') ? sessions(plan, outage, [1 / 2]) : [],
@@ -92,7 +94,7 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
   raiseMaxSessionTimeout: ({ plan, outage }) => sessionsAboveMaximum(plan, outage),
   raiseClientMaxBuffer: ({ plan, cause: { bytes = 0, limit } }) => {
     const to = roomFor(bytes);
-    return [{ from: limit, to, plan: withClients(plan, () => ({ juteMaxBuffer: to })) }];
+    return [{ from: limit, to, plan, ofClients: () => ({ juteMaxBuffer: to }) }];
   },
   raiseServerMaxBuffer: ({ plan, cause: { bytes = 0 } }) => [setting(plan, 'juteMaxBuffer', roomFor(bytes))],
   raiseMaxClientCnxns: ({ plan, cause }) => {
@@ -102,7 +104,7 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
   restartClient: ({ plan, cause: { who, atMs } }) => [
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
-  newSession: ({ plan }) => [{ plan: withClients(plan, () => ({ afterExpiry: undefined })) }],
+  newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
 };
 
 export const timeIn = ({ causes: phases }: Outage, ...obstacles: readonly Obstacle[]): number =>
@@ -128,10 +130,9 @@ const roomFor = (bytes: number): number => 2 ** (32 - Math.clz32(2 * bytes - 1))
 const clientOf = ({ clients }: RunPlan, outage: Outage): ClientPlan | undefined =>
   outage.ensemble ? undefined : clients.find(({ name }) => name === outage.clients[0]);
 
-/** All clients are changed, so that one run serves the outages of all. */
-const withClients = (plan: RunPlan, change: (client: ClientPlan) => Partial<ClientPlan>): RunPlan => ({
+export const planWith = ({ plan, ofClients }: Change): RunPlan => ({
   ...plan,
-  clients: plan.clients.map((client) => ({ ...client, ...change(client) })),
+  clients: plan.clients.map((client) => ({ ...client, ...ofClients?.(client) })),
 });
 
 /** Only timeouts that the servers grant are tried. */
@@ -147,9 +148,8 @@ function sessions(plan: RunPlan, outage: Outage, factors: readonly number[]): re
   return [...timeouts].map((to) => ({
     from,
     to,
-    plan: withClients(plan, (client) =>
-      granted(client.sessionTimeoutMs) === from ? { sessionTimeoutMs: to } : {},
-    ),
+    plan,
+    ofClients: (client) => (granted(client.sessionTimeoutMs) === from ? { sessionTimeoutMs: to } : {}),
   }));
 }
 
@@ -163,9 +163,8 @@ function sessionsAboveMaximum(plan: RunPlan, outage: Outage): readonly Change[] 
   return [...timeouts].map((to) => ({
     from,
     to,
-    plan: withClients({ ...plan, ensemble: { ...plan.ensemble, maxSessionTimeout: to } }, (client) =>
-      client.sessionTimeoutMs >= from ? { sessionTimeoutMs: to } : {},
-    ),
+    plan: { ...plan, ensemble: { ...plan.ensemble, maxSessionTimeout: to } },
+    ofClients: (client) => (client.sessionTimeoutMs >= from ? { sessionTimeoutMs: to } : {}),
   }));
 }
 
@@ -195,8 +194,8 @@ function withMoreVoters(plan: RunPlan): readonly Change[] {
   const ensemble: EnsembleConfig = { ...plan.ensemble, servers: [...servers, ...added] };
   const knowsAll = (client: ClientPlan): boolean => client.servers.length === servers.length;
   const all = ensemble.servers.map(({ sid }) => sid);
-  const changed = withClients({ ...plan, ensemble }, (client) => (knowsAll(client) ? { servers: all } : {}));
-  return [{ from, to: from + added.length, plan: changed }];
+  const ofClients: Change['ofClients'] = (client) => (knowsAll(client) ? { servers: all } : {});
+  return [{ from, to: from + added.length, plan: { ...plan, ensemble }, ofClients }];
 }
 
 /** A supervisor cannot start a server whose machine has no power, or that an operator has stopped. */

@@ -3,6 +3,7 @@
  * the trace suspects, with a remedy, or without a delay. What does not hold with several seeds is not said.
  */
 import { defined } from '../../protocol/assert.ts';
+import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -11,7 +12,7 @@ import { type Cause, type CauseId, CAUSES } from '../../sim/trace/causes.ts';
 import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
 import { causesOf, type Outage, type RunResult } from '../../sim/trace/result.ts';
 import { drive } from '../io/drive-search.ts';
-import { CHANGES, timeIn, waitsFor } from './changes.ts';
+import { CHANGES, planWith, timeIn, waitsFor } from './changes.ts';
 import { conditionsOf } from './conditions.ts';
 import { blameDefects, repairOf } from './defects.ts';
 import { withoutLoss } from './delays.ts';
@@ -91,6 +92,7 @@ class Tester {
   readonly #runs: FurtherRuns;
   /** For each condition or defect that has been named: the run without it. */
   readonly #differences = new Map<Cause, Difference>();
+  readonly #plansWithRemedy = new Map<string, RunPlan>();
   /** With other seeds, the outage of the ensemble stands for a return, as long as its own causes are tested. */
   readonly #standIns = new Map<Outage, Outage>();
   /** By fault: when the last outage of which it is a suspect has ended, with this seed and with another. */
@@ -301,8 +303,10 @@ class Tester {
       causes.toReversed().flatMap((one) => CAUSES[one.id].helps.map((id) => [id, one] as const)),
     );
     for (const [id, cause] of causeOf)
-      for (const { from, to, plan } of CHANGES[id]?.({ plan: this.#plan, outage, cause, suspects }) ?? []) {
+      for (const change of CHANGES[id]?.({ plan: this.#plan, outage, cause, suspects }) ?? []) {
+        const { from, to } = change;
         const key = [id, from, to, id === 'restartClient' && [cause.who, cause.atMs]].join();
+        const plan = getOrAdd(this.#plansWithRemedy, key, () => planWith(change));
         const effect = yield* this.#effectOf({ key, plan }, outage, kind);
         if (effect === undefined) continue;
         const remedy = { id, ...(from !== undefined && { from, to }), ms: effect.ms };

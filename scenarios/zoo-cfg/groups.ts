@@ -54,7 +54,8 @@ function readGroup(
   const group = numberOfKey(line, complaints);
   const sids: Sid[] = [];
   let offset = 0;
-  for (const text of line.value.split(':')) {
+  // Java's String.split drops empty parts at the end.
+  for (const text of line.value.replace(/(?<=[^:]):+$/, '').split(':')) {
     const sid = readMember(line, text, offset, members, complaints);
     if (sid !== undefined) sids.push(sid);
     offset += text.length + 1;

@@ -36,6 +36,9 @@ const SUSPECTS_INTERVAL: Micros = fromMs(500);
  */
 const CROWD = 100;
 
+/** The clients' interval grows by SAMPLE_INTERVAL for each so many, up to SUSPECTS_INTERVAL, to limit its cost. */
+const CLIENTS_PER_INTERVAL = 400;
+
 const KINDS = ['writes', 'reads'] as const;
 
 /**
@@ -56,7 +59,10 @@ export class Outages implements TraceSink {
   readonly #changed = new Set<number>();
   /** Each entry says how long an fsync took on the disks of a quorum, from its time until the next entry. */
   readonly #fsyncs: { readonly from: Micros; readonly ms: number }[] = [];
+  readonly #clientsInterval: Micros;
+  /** When the servers are sampled next, and from when all clients are sampled with them. */
   #sampleAt: Micros = 0;
+  #clientsAt: Micros = 0;
   /** When the suspects of all were last asked for, and whether an event may have changed them since. */
   #askedAt: Micros = 0;
   #hasNews = false;
@@ -70,6 +76,8 @@ export class Outages implements TraceSink {
       writes: new Obstacles(),
       reads: new Obstacles(),
     }));
+    const intervals = Math.ceil(this.#clients.length / CLIENTS_PER_INTERVAL);
+    this.#clientsInterval = Math.min((intervals - 1) * SAMPLE_INTERVAL, SUSPECTS_INTERVAL);
   }
 
   reads(type: TraceEventType, packet?: PacketType): boolean {
@@ -85,7 +93,7 @@ export class Outages implements TraceSink {
     if (!isInCrowd) this.#hasNews = true;
     if (!CHANGES.has(type)) return;
     if (isInCrowd) this.#changed.add(clientIndex(party));
-    else this.#sampleAt = at;
+    else this.#sampleAt = this.#clientsAt = at;
   }
 
   /** Must be called before the clock advances to `next`. The state that is sampled now holds until then. */
@@ -95,8 +103,11 @@ export class Outages implements TraceSink {
     if (next === now) return;
     const { writes, reads } = this.#state;
     this.#state.update();
-    const isForAll = next >= this.#sampleAt || writes !== this.#state.writes || reads !== this.#state.reads;
-    if (isForAll) this.#sampleAt = now + SAMPLE_INTERVAL;
+    const hasChanged = writes !== this.#state.writes || reads !== this.#state.reads;
+    const isDue = hasChanged || next >= this.#sampleAt;
+    const isForAll = hasChanged || (isDue && now >= this.#clientsAt);
+    if (isDue) this.#sampleAt = now + SAMPLE_INTERVAL;
+    if (isForAll) this.#clientsAt = now + this.#clientsInterval;
     this.splitBrains.set(now, this.#state.sides);
     if (this.#endedAt === undefined) this.#sample(now, isForAll);
     this.#changed.clear();

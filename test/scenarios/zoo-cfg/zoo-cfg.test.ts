@@ -348,6 +348,10 @@ describe('groups and weights', () => {
     expect(config.weights).toEqual(new Map([[1, 2]]));
   });
 
+  it('may end with a colon, as in Java', () => {
+    expect(configOf(`${THREE}group.1=1:2:3:`).groups).toEqual(new Map([[1, [1, 2, 3]]]));
+  });
+
   it.each([
     ['group.1=1:2', 9, 1, 'server 3 is not in a group'],
     ['weight.1=1', 7, 1, 'server 1 is not in a group'],

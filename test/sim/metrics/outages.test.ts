@@ -39,6 +39,13 @@ describe('the outages of a run', () => {
       expect(endMs).toBe(backAt.get(clientParty(Number(name.replace('app-', '')) - 1)));
   });
 
+  it('begin with the fault for each client of a crowd that is sampled less often', () => {
+    const text = `${HEAD}clients: { app: { count: 401, servers: [zk1] } }\n`;
+    const plan = planOf(`${text}timeline: [{ at: 8020ms, isolate: zk1, for: 1s }]\n`);
+    const { outages } = runSimulation(plan, '1', { checkers: false });
+    expect(outages.map(({ fromMs }) => fromMs)).toEqual(Array.from({ length: 401 }, () => 8020));
+  });
+
   it('last until the first client can write again, as the trace shows it', () => {
     const trace = new TraceRecorder();
     const plan = planOf(`${HEAD}${WRITERS}timeline: [{ at: 8s, crash: leader }]\n`);
