@@ -24,13 +24,13 @@ export function builtEntry(): URL {
 
 /**
  * Each worker has one core, so its garbage collector gets no helper threads, which would take time from other
- * workers. Runs leave much garbage, so young objects get more room, which V8 must not take back while a worker waits.
+ * workers. Runs leave much garbage, so young objects get more room. Node 24 gains if V8 never takes that room
+ * back, and Node 20 loses.
  */
 const GC_FLAGS = [
   '--single-threaded-gc',
-  '--min-semi-space-size=32',
   '--max-semi-space-size=32',
-  '--no-memory-reducer',
+  ...(parseInt(process.versions.node) >= 24 ? ['--min-semi-space-size=32', '--no-memory-reducer'] : []),
 ];
 
 /** The flags for workers that this Node accepts. The flags belong to V8, which may drop them in any version. */
