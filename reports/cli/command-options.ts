@@ -295,7 +295,7 @@ export const logs = (command: Command): Command =>
     )
     .option(
       '--what-if <setting=value>',
-      'also simulate the outage with this change, such as syncLimit=2 or release=3.9.5; can be repeated',
+      'also simulate the outage with this change, such as syncLimit=2, sessionTimeout=30s or release=3.9.5; can be repeated',
       repeatable,
     )
     .addOption(

@@ -30,7 +30,7 @@ interface CommandGroup {
 
 export const COMMAND_GROUPS: readonly CommandGroup[] = [
   {
-    job: 'Run scenarios',
+    job: 'Run, fuzz and repeat',
     commands: [
       {
         name: 'run',
@@ -41,6 +41,26 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         addOptions: options.run,
         load: async () => (await import('./run.ts')).runScenarios,
         loadReal: async () => (await import('./real/run.ts')).runOnRealServers,
+      },
+      {
+        name: 'fuzz',
+        summary: 'run random scenarios, and shrink those that fail',
+        description:
+          'Runs a campaign: many random scenarios that are drawn from one seed. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
+        page: 'fuzzing.md',
+        addOptions: campaignOptions.fuzz,
+        load: async () => (await import('./fuzz/fuzz.ts')).fuzz,
+        loadReal: async () => (await import('./real/fuzz.ts')).fuzzOnRealServers,
+      },
+      {
+        name: 'replay',
+        summary: 'repeat a failure from its file, or from its seed in a log',
+        description:
+          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first drawn and shrunk again.',
+        page: 'repeat-a-failure.md',
+        addOptions: options.replay,
+        load: async () => (await import('./replay.ts')).replayScenario,
+        loadReal: async () => (await import('./real/run.ts')).replayOnRealServers,
       },
       {
         name: 'view',
@@ -60,6 +80,11 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         addOptions: options.check,
         load: async () => (await import('./check.ts')).checkFiles,
       },
+    ],
+  },
+  {
+    job: 'Start',
+    commands: [
       {
         name: 'init',
         summary: 'add a scenario, a property test and a workflow to your project',
@@ -74,63 +99,21 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: 'list the scenarios of the library',
         description:
           'Lists the scenarios that come with Zabsim. Commands that take a scenario accept these names instead of a file.',
-        page: 'library.md',
+        page: 'your-ensemble.md',
         addOptions: (command) => command,
         load: async () => (await import('./list.ts')).listScenarios,
       },
     ],
   },
   {
-    job: 'Fuzz',
+    job: 'Explain a failure',
     commands: [
-      {
-        name: 'fuzz',
-        summary: 'run random scenarios, and shrink those that fail',
-        description:
-          'Runs a campaign: many random scenarios that are drawn from one seed. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
-        page: 'fuzzing.md',
-        addOptions: campaignOptions.fuzz,
-        load: async () => (await import('./fuzz/fuzz.ts')).fuzz,
-        loadReal: async () => (await import('./real/fuzz.ts')).fuzzOnRealServers,
-      },
-      {
-        name: 'merge',
-        summary: 'combine the reports of the shards of a campaign',
-        description: 'Combines the JSON reports of all shards of a campaign into one report.',
-        page: 'many-machines.md',
-        addOptions: campaignOptions.merge,
-        load: async () => (await import('./fuzz/merge.ts')).mergeReports,
-      },
-      {
-        name: 'worker',
-        summary: 'make the runs of campaigns that use a queue',
-        description:
-          'Makes the runs of campaigns that were started with `zabsim fuzz --queue`, until you stop it.',
-        page: 'many-machines.md',
-        addOptions: campaignOptions.worker,
-        load: async () => (await import('./fuzz/worker.ts')).work,
-      },
-    ],
-  },
-  {
-    job: 'Reproduce and explain a failure',
-    commands: [
-      {
-        name: 'replay',
-        summary: 'repeat a failure from its file, or from its seed in a log',
-        description:
-          'Runs a failure file or a tape again, and compares the run with the recorded one. If the file is from another build, or with `--release` or `--config`, it tells whether the failure is fixed. A run of a campaign, such as 75/3, is first drawn and shrunk again.',
-        page: 'fuzzing.md',
-        addOptions: options.replay,
-        load: async () => (await import('./replay.ts')).replayScenario,
-        loadReal: async () => (await import('./real/run.ts')).replayOnRealServers,
-      },
       {
         name: 'why',
         summary: 'find the moment at which a failure became likely',
         description:
           'Finds the moment at which it became likely that a run would fail, and shows what happened then. It repeats the run up to several moments, and continues from each with new random numbers.',
-        page: 'fuzzing.md',
+        page: 'repeat-a-failure.md',
         addOptions: options.why,
         load: async () => (await import('./why.ts')).showWhy,
       },
@@ -146,6 +129,28 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
     ],
   },
   {
+    job: 'Fuzz on many machines',
+    commands: [
+      {
+        name: 'merge',
+        summary: 'combine the reports of the shards of a campaign',
+        description: 'Combines the JSON reports of all shards of a campaign into one report.',
+        page: 'fuzzing.md',
+        addOptions: campaignOptions.merge,
+        load: async () => (await import('./fuzz/merge.ts')).mergeReports,
+      },
+      {
+        name: 'worker',
+        summary: 'make the runs of campaigns that use a queue',
+        description:
+          'Makes the runs of campaigns that were started with `zabsim fuzz --queue`, until you stop it.',
+        page: 'fuzzing.md',
+        addOptions: campaignOptions.worker,
+        load: async () => (await import('./fuzz/worker.ts')).work,
+      },
+    ],
+  },
+  {
     job: 'Test programs that use ZooKeeper',
     commands: [
       {
@@ -153,7 +158,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: 'start a simulated ensemble for real clients',
         description:
           'Starts a simulated ensemble on real ports, until you stop it. The first line of the output is the connect string.',
-        page: 'real-clients.md',
+        page: 'other-languages.md',
         addOptions: options.serve,
         load: async () => (await import('./serve.ts')).serve,
       },
@@ -162,7 +167,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: 'inject a fault into a running ensemble, or query it',
         description:
           'Sends one command to the ensemble of a running `zabsim serve` or `zabsim hunt`, and prints the answer as JSON.',
-        page: 'real-clients.md',
+        page: 'other-languages.md',
         addOptions: options.control,
         load: async () => (await import('./control.ts')).control,
       },
@@ -171,7 +176,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: 'search for faults that make your program fail',
         description:
           'Runs a test program in any language again and again, each round against a new ensemble with random faults. If a round fails, its faults are shrunk and written to a file.',
-        page: 'hunt.md',
+        page: 'other-languages.md',
         addOptions: options.hunt,
         load: async () => (await import('./hunt.ts')).hunt,
       },
@@ -204,7 +209,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         summary: "list or run the known defects of ZooKeeper's releases",
         description:
           "Lists the known defects of ZooKeeper's releases. With an issue, it runs the scenario of that defect with the defect and without it, and shows where the two runs diverge. With words of an error message, it finds the defects that have this message.",
-        page: 'known-defects.md',
+        page: 'real-servers.md',
         addOptions: options.history,
         load: async () => (await import('./history.ts')).showHistory,
         loadReal: async () => (await import('./real/run.ts')).defectOnRealServers,

@@ -1,6 +1,7 @@
 /** The JSON of `zabsim downtime`. Fields may be added, never renamed. A wait that did not end is null. */
 import type { Figures } from '../../scenarios/downtime/measure.ts';
-import { clientsPerTimeout, faultMs, grantedMs } from '../../scenarios/downtime/plans.ts';
+import { clientsPerTimeout, faultMs } from '../../scenarios/downtime/plans.ts';
+import { grantedMs } from '../../scenarios/remedies/other-settings.ts';
 import { agreesWithReal } from '../../scenarios/downtime/real-rows.ts';
 import type { WhatIf } from '../../scenarios/downtime/table.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';

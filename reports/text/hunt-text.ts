@@ -25,7 +25,7 @@ import { indented } from './evidence-text.ts';
 import { faultsCommand, type HuntWords, repeatCommand, viewFileCommand } from './reproduce.ts';
 import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
 
-/** What `zabsim hunt --json` prints. reports/manual/hunt.md describes the fields. */
+/** What `zabsim hunt --json` prints. reports/manual/other-languages.md describes the fields. */
 export interface HuntReport {
   readonly verdict: HuntResult['verdict'];
   readonly seed: string;

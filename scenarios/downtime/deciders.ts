@@ -1,15 +1,14 @@
 /** The settings that may decide how long clients wait, and the change with which runs test each of them. */
-import type { EnsembleConfig } from '../../protocol/config.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
 import { definitionOf } from '../../protocol/settings.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { isShorter } from '../remedies/lost-time.ts';
+import { OTHER_SETTINGS } from '../remedies/other-settings.ts';
 import type { Sample } from './measure.ts';
-import { grantedMs } from './plans.ts';
 
-export type Setting =
-  'syncLimit' | 'initLimit' | 'cnxTimeout' | 'maxNotificationInterval' | 'sessionTimeout' | 'dataSize';
+export type Setting = Exclude<keyof typeof OTHER_SETTINGS, 'juteMaxBuffer' | 'maxClientCnxns'>;
 
 /** Another value for one setting. The failure, and the moment at which it begins and ends, stay the same. */
 export interface Trial {
@@ -40,59 +39,18 @@ export function trialsFor(plan: RunPlan, hasReturned: boolean): readonly (readon
 
 /** Sessions that end may survive with this timeout. It outlasts every fault of the table. */
 export const longerSessions = (plan: RunPlan, faultMs: number): Trial => {
-  const shortestMs = Math.min(...plan.clients.map((one) => grantedMs(one.sessionTimeoutMs, plan.ensemble)));
+  const shortestMs = Math.min(...valuesOf(plan, 'sessionTimeout'));
   return { setting: 'sessionTimeout', factor: Math.max(2, Math.ceil(faultMs / shortestMs)) };
 };
 
-export function tried(plan: RunPlan, { setting, factor }: Trial): RunPlan {
-  const { ensemble, data } = plan;
-  const scaled = (value: number): number => Math.max(1, Math.floor(value * factor));
-  switch (setting) {
-    case 'syncLimit':
-    case 'initLimit': {
-      const config = ensemble[setting] * factor < 1 ? withHalfTicks(ensemble) : ensemble;
-      return { ...plan, ensemble: { ...config, [setting]: scaled(config[setting]) } };
-    }
-    case 'cnxTimeout':
-    case 'maxNotificationInterval':
-      return { ...plan, ensemble: { ...ensemble, [setting]: scaled(ensemble[setting]) } };
-    case 'dataSize':
-      return { ...plan, data: data && { bytes: scaled(data.bytes), znodes: scaled(data.znodes) } };
-    case 'sessionTimeout': {
-      const clients = plan.clients.map((client) => ({
-        ...client,
-        sessionTimeoutMs: scaled(grantedMs(client.sessionTimeoutMs, ensemble)),
-      }));
-      const timeouts = clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs);
-      const minSessionTimeout = Math.min(ensemble.minSessionTimeout, ...timeouts);
-      const maxSessionTimeout = Math.max(ensemble.maxSessionTimeout, ...timeouts);
-      return { ...plan, clients, ensemble: { ...ensemble, minSessionTimeout, maxSessionTimeout } };
-    }
-  }
-}
+export const tried = (plan: RunPlan, { setting, factor }: Trial): RunPlan =>
+  OTHER_SETTINGS[setting].changed(plan, (value) => value * factor);
 
-/** The same timeouts in shorter ticks, because no limit can be less than one tick. */
-const withHalfTicks = (config: EnsembleConfig): EnsembleConfig => ({
-  ...config,
-  tickTime: Math.ceil(config.tickTime / 2),
-  initLimit: 2 * config.initLimit,
-  syncLimit: 2 * config.syncLimit,
-});
+export const valuesOf = (plan: RunPlan, setting: Setting): readonly number[] =>
+  OTHER_SETTINGS[setting].valuesIn(plan);
 
-/** The value of a setting in a plan: a time in ms, or bytes. Clients have one value for each session timeout. */
-export function valuesOf({ ensemble, clients, data }: RunPlan, setting: Setting): readonly number[] {
-  if (setting === 'dataSize') return [data?.bytes ?? 0];
-  if (setting === 'sessionTimeout')
-    return [...new Set(clients.map(({ sessionTimeoutMs }) => grantedMs(sessionTimeoutMs, ensemble)))];
-  const isInTicks = setting === 'syncLimit' || setting === 'initLimit';
-  return [ensemble[setting] * (isInTicks ? ensemble.tickTime : 1)];
-}
-
-/**
- * A wait counts as shorter if it loses this share, and at least this time. A client sleeps for up to a second before
- * it connects, so the wait of a single one needs the greater margin.
- */
-const SHORTER = { share: 0.15, everybodyMs: 300, clientMs: 750 };
+/** Less may be chance. A client sleeps for up to a second before it connects, so its wait needs the greater margin. */
+const MARGIN = { everybodyMs: 300, clientMs: 750 };
 
 /**
  * What one seed says about a trial. `silent`: nobody had to wait, for example because no client was on the struck
@@ -105,12 +63,12 @@ export function votesOnWaits(sample: Sample, usual: Sample): readonly Vote[] {
   const vote = (ms: number, before: number, leastMs: number): Vote => {
     if (before === 0) return 'silent';
     if (ms === before) return 'unchanged';
-    return ms < Math.min(before * (1 - SHORTER.share), before - leastMs) ? 'helps' : 'fails';
+    return isShorter(ms, before) && ms < before - leastMs ? 'helps' : 'fails';
   };
   return [
-    vote(sample.everybodyMs, usual.everybodyMs, SHORTER.everybodyMs),
+    vote(sample.everybodyMs, usual.everybodyMs, MARGIN.everybodyMs),
     ...usual.clients.map(({ slowestMs }, timeout) =>
-      vote(sample.clients[timeout]?.slowestMs ?? 0, slowestMs, SHORTER.clientMs),
+      vote(sample.clients[timeout]?.slowestMs ?? 0, slowestMs, MARGIN.clientMs),
     ),
   ];
 }

@@ -9,6 +9,7 @@ import type { Fault, FaultOf, Target, TimelineEntry, Trigger } from '../../sim/p
 import { newClient } from '../../sim/plan/new-client.ts';
 import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { grantedMs } from '../remedies/other-settings.ts';
 import type { Failure } from './failures.ts';
 
 /** What all runs of one table have in common. */
@@ -23,12 +24,6 @@ export interface Setup {
 export const clientsPerTimeout = ({ servers }: EnsembleConfig): number => Math.max(12, 3 * servers.length);
 
 export const clientName = (timeout: number, index: number): string => `app${timeout + 1}-${index + 1}`;
-
-/** The timeout that a client gets (ZooKeeperServer.processConnectRequest). */
-export const grantedMs = (
-  askedMs: number,
-  { minSessionTimeout, maxSessionTimeout }: EnsembleConfig,
-): number => Math.min(Math.max(askedMs, minSessionTimeout), maxSessionTimeout);
 
 /** In this time the servers elect their first leader, or all clients find a server. */
 const CALM_MS = 3000;

@@ -15,7 +15,8 @@ import { BadInput, UsageError } from '../io/errors.ts';
 import type { Problem } from '../yaml/problem.ts';
 import { survivalOf } from '../zoo-cfg/survival.ts';
 import { type Failure, failuresOf } from './failures.ts';
-import { grantedMs, type Setup } from './plans.ts';
+import { grantedMs } from '../remedies/other-settings.ts';
+import type { Setup } from './plans.ts';
 
 export interface DowntimeOptions {
   readonly release?: string | undefined;

@@ -16,7 +16,7 @@ import { WORKLOAD_NAMES } from './generator/clients.ts';
 import { share, wholeMs } from '../yaml/quantities.ts';
 
 /**
- * A profile: what the runs of a campaign are like (the table is in reports/manual/profiles.md). What is left out is as
+ * A profile: what the runs of a campaign are like (the table is in reports/manual/fuzzing.md). What is left out is as
  * in the profile that it extends; a key takes the place of all that is said there.
  */
 const wholeNumber = (min: number, max: number): z.ZodInt => {

@@ -10,6 +10,7 @@ import type { Cause } from '../../sim/trace/causes.ts';
 import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { withoutFaults } from './delays.ts';
+import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
 
 /** A remedy with its values, and the plan that has it. */
 export interface Change extends Pick<Remedy, 'from' | 'to'> {
@@ -49,14 +50,8 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     suspects.some(({ id }) => id === 'overload') ? raised(plan, 'syncLimit') : [],
   raiseInitLimit: ({ plan, suspects }) =>
     suspects.some(({ id }) => id === 'initLimit') ? raised(plan, 'initLimit') : [],
-  lessData: ({ plan: { data, ...plan } }) =>
-    data === undefined
-      ? []
-      : [
-          {
-            plan: { ...plan, data: { bytes: Math.ceil(data.bytes / 2), znodes: Math.ceil(data.znodes / 2) } },
-          },
-        ],
+  lessData: ({ plan }) =>
+    plan.data === undefined ? [] : [{ plan: OTHER_SETTINGS.dataSize.changed(plan, (size) => size / 2) }],
   fasterDisks: ({ plan }) => {
     if (plan.disks.throughput === undefined) return [];
     const from = Math.max(1, Math.round(plan.disks.throughput / MB));
@@ -118,7 +113,7 @@ type NumericSetting = 'syncLimit' | 'initLimit' | 'juteMaxBuffer' | 'maxClientCn
 const setting = (plan: RunPlan, name: NumericSetting, to: number): Change => ({
   from: plan.ensemble[name],
   to,
-  plan: { ...plan, ensemble: { ...plan.ensemble, [name]: to } },
+  plan: OTHER_SETTINGS[name].changed(plan, () => to),
 });
 
 const raised = (plan: RunPlan, name: NumericSetting): readonly Change[] =>
@@ -137,9 +132,7 @@ export const planWith = ({ plan, ofClients }: Change): RunPlan => ({
 
 /** Only timeouts that the servers grant are tried. */
 function sessions(plan: RunPlan, outage: Outage, factors: readonly number[]): readonly Change[] {
-  const { minSessionTimeout, maxSessionTimeout } = plan.ensemble;
-  const granted = (ms: number): number =>
-    Math.min(Math.max(Math.round(ms), minSessionTimeout), maxSessionTimeout);
+  const granted = (ms: number): number => grantedMs(Math.round(ms), plan.ensemble);
   const asked = clientOf(plan, outage)?.sessionTimeoutMs;
   if (asked === undefined) return [];
   const from = granted(asked);

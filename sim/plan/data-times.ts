@@ -1,5 +1,6 @@
 /**
- * How long a server's CPU works on its data, in ms. reports/manual/measurements.md says how the rates were measured.
+ * How long a server's CPU works on its data, in ms. The rates were fitted to ZooKeeper 3.8.0 with 30 MB in 1,500,000
+ * znodes, and with 400 MB in 20,000. All releases get them. `npm run tool -- real-data` checks them.
  */
 import { type DataAmount, NO_DATA } from '../../protocol/storage/data-amount.ts';
 import { STAT_BYTES } from '../../protocol/storage/sizes.ts';

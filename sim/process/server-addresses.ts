@@ -22,7 +22,7 @@ export class ServerAddresses {
 
   /**
    * QuorumServer.recreateSocketAddresses, which QuorumCnxManager.connectOne and Learner.findLeader call. If a name no
-   * longer resolves, the old address stays. Here every attempt to connect calls it first; kubernetes.md says
+   * longer resolves, the old address stays. Here every attempt to connect calls it first; your-ensemble.md says
    * where ZooKeeper does not.
    */
   recreate(address: string): Ip | undefined {

@@ -70,26 +70,10 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[--help]',
     command: script('tools/bench/main'),
   },
-  'kept-bytes': {
-    does: 'measures the memory that a run keeps for each txn, between two virtual seconds',
-    usage: 'FILE FROM UNTIL',
-    command: node('--expose-gc', 'dist/test/tools/kept-bytes.js'),
-  },
-  'page-speed': { does: 'measures the page in Chromium', command: script('tools/page-speed') },
   detection: {
     does: 'counts the runs until the fuzzer finds each known defect',
     usage: '[ISSUE…]',
     command: script('tools/detection/main'),
-  },
-  costs: {
-    does: 'measures the CPU time until a known defect is found, explained and shrunk',
-    usage: 'ISSUE…',
-    command: script('tools/detection/costs'),
-  },
-  shrink: {
-    does: 'shows how small the fuzzer makes the failures of known defects',
-    usage: '[ISSUE…]',
-    command: script('tools/detection/shrink'),
   },
   mutants: {
     does: 'counts the planted mistakes that the fuzzer finds',

@@ -12,6 +12,7 @@ import { UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import type { Seeds } from '../../io/seeds.ts';
 import type { LoggedOutage } from '../incident.ts';
+import { OTHER_SETTINGS } from '../../remedies/other-settings.ts';
 import { type Episode, episodeOf, isCutOff, leftOutOf, loggedMsOf, quietEpisodeOf } from './episode.ts';
 import { DEFAULT_SCENARIO_FILE, type Planned, planOf, type RealEnsemble } from './plan.ts';
 import { type BrokenRun, matchesLogs, outcomeOf, type Repetition, RISKS } from './repetition.ts';
@@ -118,7 +119,10 @@ function changedPlan(real: RealEnsemble, episode: Episode, text: string): RunPla
     if (version !== undefined && compareVersions(version, since) < 0)
       throw wrongWhatIf(text, `${version} does not have ${fileKey(name)} yet; try ${text},release=${since}`);
   }
-  return planned.plan;
+  const { sessionMs } = change;
+  return sessionMs === undefined
+    ? planned.plan
+    : OTHER_SETTINGS.sessionTimeout.changed(planned.plan, () => sessionMs);
 }
 
 const headerOf = ({ notes }: Planned): string =>

@@ -17,6 +17,8 @@ import { UsageError } from '../../io/errors.ts';
 export interface WhatIf {
   readonly settings: Partial<ServerSettings>;
   readonly release?: string;
+  /** The session timeout of all clients. */
+  readonly sessionMs?: number | undefined;
 }
 
 type Parsed = WhatIf | { readonly problem: string };
@@ -58,9 +60,14 @@ function parsePart(text: string): Parsed {
   if (key === '' || value === '')
     return { problem: 'expected SETTING=VALUE, such as syncLimit=2 or release=3.9.5' };
   if (key === 'release') return parseRelease(value);
+  if (key === 'sessionTimeout') {
+    // It has the form of its upper bound.
+    const bound = parseSetting('maxSessionTimeout', key, value);
+    return 'problem' in bound ? bound : { settings: {}, sessionMs: bound.settings.maxSessionTimeout };
+  }
   const name = NAMES.get(key);
   if (name !== undefined) return parseSetting(name, key, value);
-  const nearest = nearestWord(key, ['release', ...NAMES.keys()]);
+  const nearest = nearestWord(key, ['release', 'sessionTimeout', ...NAMES.keys()]);
   const hint = nearest === undefined ? 'reports/manual/settings.md lists them' : `did you mean ${nearest}?`;
   return { problem: `${key} is not one of the settings that Zabsim simulates; ${hint}` };
 }

@@ -79,7 +79,7 @@ const pageText = (): string =>
     ...COMMAND_GROUPS.flatMap(({ job, commands }) => [`## ${job}`, ...commands.flatMap(commandSection)]),
     '## Exit status',
     table(['exit status', 'meaning'], Object.entries(EXIT_STATUS_MEANINGS)),
-    '[`zabsim fuzz`](fuzzing.md) and [`zabsim hunt`](hunt.md) say which status applies if there are several results. `zabsim why` ends with 0 if it has explained a failure, and with 1 if the run breaks no promise. `zabsim history ISSUE` ends with 0 if the defect breaks its promise, and nothing is broken without it. `zabsim serve` ends with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is their normal end.',
+    '[`zabsim fuzz`](fuzzing.md) and [`zabsim hunt`](other-languages.md) say which status applies if there are several results. `zabsim why` ends with 0 if it has explained a failure, and with 1 if the run breaks no promise. `zabsim history ISSUE` ends with 0 if the defect breaks its promise, and nothing is broken without it. `zabsim serve` ends with 0 after an interrupt, and `zabsim worker` after SIGTERM, because that is their normal end.',
     '## Environment variables',
     table(['variable', 'meaning'], ENVIRONMENT),
   ].join('\n\n');

@@ -60,7 +60,7 @@ function cell(detections: Detections): string {
 
 const COMMAND = 'npm run tool -- detection';
 
-/** Returns the text of reports/manual/measurements.md with these results. `promises`: which one each defect breaks. */
+/** Returns the text of test/tools/detection/README.md with these results. `promises`: which one each defect breaks. */
 export function withDetectionTables(
   page: string,
   results: Results,

@@ -8,7 +8,6 @@ import { DETECTION_TARGETS } from './detection-targets.ts';
 import {
   foundIn,
   runsPerFind,
-  typicalOf,
   withDetection,
   type Detection,
   type Detections,
@@ -17,7 +16,7 @@ import {
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
 const RESULTS = JSON.parse(readFileSync('test/tools/detection/results.json', 'utf8')) as Results;
-const PAGE = readFileSync('reports/manual/measurements.md', 'utf8');
+const PAGE = readFileSync('test/tools/detection/README.md', 'utf8');
 
 const promiseOf = (issue: string): string => defined(libraryPlan(issue).history, issue).breaks;
 const promises = new Map(defectNames().map((issue) => [issue, promiseOf(issue)]));
@@ -62,11 +61,6 @@ describe('the runs for each find', () => {
     ['none that found it', [never], Infinity],
   ])('of %s', (_, detections, runs) => {
     expect(runsPerFind(seeds(detections))).toBe(runs);
-  });
-
-  it('choose the typical base seed', () => {
-    expect(typicalOf(seeds([1, 30, 12, 5]))).toEqual({ base: 3, runs: 12 });
-    expect(typicalOf(seeds([never]))).toBeUndefined();
   });
 });
 

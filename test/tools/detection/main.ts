@@ -11,7 +11,7 @@
  * - `--jobs 1`: the number of threads.
  *
  * Results are written to test/tools/detection/results.json after each base seed, and to the table in
- * reports/manual/measurements.md at the end.
+ * test/tools/detection/README.md at the end.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -26,7 +26,7 @@ import { foundIn, RESULTS_FILE, runsOf, withDetection, type Detection, type Resu
 import { rowPrinter } from '../print.ts';
 import { detect, type Task } from './detect.ts';
 
-const PAGE = 'reports/manual/measurements.md';
+const PAGE = 'test/tools/detection/README.md';
 
 const printRow = rowPrinter(-15, -10, -7);
 

@@ -1,5 +1,4 @@
 import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
-import { sum } from '../../../sim/kernel/numbers.ts';
 
 export const RESULTS_FILE = 'test/tools/detection/results.json';
 
@@ -44,16 +43,3 @@ export const runsOf = (detections: Detections): number =>
 /** Runs are independent, so this is the expected number of runs until the defect is found. Infinity if it never was. */
 export const runsPerFind = (detections: Detections): number =>
   foundIn(detections) === 0 ? Infinity : runsOf(detections) / foundIn(detections);
-
-/** The base seed that was neither lucky nor unlucky, and its runs. Undefined if none found the defect. */
-export function typicalOf(
-  detections: Detections,
-): { readonly base: number; readonly runs: number } | undefined {
-  const mean = runsPerFind(detections);
-  return Object.entries(detections)
-    .flatMap(([base, runs]) => (typeof runs === 'number' ? [{ base: Number(base), runs }] : []))
-    .sort((a, b) => Math.abs(a.runs - mean) - Math.abs(b.runs - mean))[0];
-}
-
-export const geometricMean = (values: readonly number[]): number =>
-  Math.exp(sum(values, (value) => Math.log(value)) / values.length);

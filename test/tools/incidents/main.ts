@@ -21,7 +21,7 @@ import { KINDS } from './cuts.ts';
 import { recordAll } from './recording.ts';
 import { type Case, missLines, mistakesOf, rowsOf, scoreAll, summaryOf } from './scoring.ts';
 
-const PAGE = 'reports/manual/measurements.md';
+const PAGE = 'test/tools/incidents/README.md';
 const UPDATE = 'npm run tool -- incidents score FOLDER --manual';
 const USAGE = `Usage: npm run tool -- incidents record FOLDER A..B --zookeeper PATH… [--half odd|even] [--jobs N]
        npm run tool -- incidents score FOLDER [--verbose] [--manual]`;

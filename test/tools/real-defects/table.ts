@@ -6,7 +6,7 @@ import { replaceMarked } from '../../support/manual/markdown.ts';
 import { table, wrapped } from '../../support/manual/readme-table.ts';
 
 export const RESULTS_FILE = 'test/tools/real-defects/results.json';
-export const PAGE = 'reports/manual/measurements.md';
+export const PAGE = 'test/tools/real-defects/README.md';
 
 export const ROUNDS = 5;
 const MOST_ROUNDS = 3;

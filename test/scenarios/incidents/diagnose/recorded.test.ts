@@ -9,7 +9,7 @@ import { line, withTables } from '../../../support/manual/readme-table.ts';
 import { recordedNames, recordedTexts, truthOf, type Verdict, verdictOf } from './truth.ts';
 import { COMPLETE, INCOMPLETE, only, recordingOf } from './variants.ts';
 
-const PAGE = 'reports/manual/measurements.md';
+const PAGE = 'test/tools/incidents/README.md';
 const UPDATE = 'npx vitest run test/scenarios/incidents/diagnose -u';
 const NAMES = recordedNames();
 const VARIANTS = Object.entries({ ...COMPLETE, ...INCOMPLETE });

@@ -193,6 +193,7 @@ describe('--what-if', () => {
     ['preAllocSize=64', { settings: { preAllocSize: 65_536 } }],
     ['-Djute.maxbuffer=4MiB', { settings: { juteMaxBuffer: 4_194_304 } }],
     ['skipACL=yes', { settings: { skipACL: true } }],
+    ['sessionTimeout=30s', { sessionMs: 30_000 }],
     ['3.9.5', { release: '3.9.5' }],
     [
       'release=3.8.0,-ZOOKEEPER-4394,syncLimit=2',
