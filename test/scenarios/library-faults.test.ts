@@ -97,7 +97,7 @@ describe('the library', () => {
 
 it('the manual lists the faults that set `last struck`', () => {
   const page = readFileSync('reports/manual/scenario-format.md', 'utf8');
-  const [, list = ''] = /These faults set `last struck`:\n\n([^]*?)\n\n/.exec(page) ?? [];
+  const [, list = ''] = /These faults set `last struck`:([^]*?)\n\n/.exec(page) ?? [];
   const listed = [...list.matchAll(/`(\w+)`/g)].map(([, kind]) => kind);
   expect(new Set(listed)).toEqual(new Set(FAULT_KINDS.filter((kind) => definitionOf(kind).harm !== 'none')));
 });

@@ -22,11 +22,9 @@ describe('the library', () => {
   });
 
   it('has every scenario that its page in the manual names', () => {
-    const page = readFileSync('reports/manual/library.md', 'utf8');
-    const cells = page.split('\n').flatMap((row) => row.split('|').slice(1, -1));
-    const named = cells
-      .filter((cell) => /^(?: `[a-z-]+`,?)+ +$/.test(cell))
-      .flatMap((cell) => [...cell.matchAll(/`([a-z-]+)`/g)].map(([, name]) => name));
+    const page = readFileSync('reports/manual/your-ensemble.md', 'utf8');
+    const [section = ''] = /^## The scenario library$[^]*?^## /m.exec(page) ?? [];
+    const named = [...section.matchAll(/`([a-z-]+)`/g)].map(([, name]) => name);
     expect(named.length).toBeGreaterThan(20);
     expect(libraryNames()).toEqual(expect.arrayContaining(named));
     expect(named).toEqual(

@@ -87,7 +87,7 @@ describe('the library of known defects', () => {
   );
 
   it('has the ids that the manual names as shown on real servers, and as never shown', () => {
-    const page = readFileSync('reports/manual/known-defects.md', 'utf8');
+    const page = readFileSync('reports/manual/real-servers.md', 'utf8');
     /** Reads a row that ends with `| 4 | ZABSIM-1 to 3, 7 |`. */
     const idsInRow = (start: string): readonly string[] => {
       const [, count, list = ''] =

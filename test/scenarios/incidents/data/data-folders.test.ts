@@ -73,7 +73,7 @@ const verdictOf = ({ sameHistory, lost, differences }: DataReport): string =>
 describe('the data folders of real servers', () => {
   it('give the report that the manual shows', async () => {
     const lines = dataLines(await read([KILLED]), STYLE);
-    expect(readFileSync('reports/manual/repeat-an-outage.md', 'utf8')).toContain(lines.join('\n'));
+    expect(readFileSync('reports/manual/logs.md', 'utf8')).toContain(lines.join('\n'));
   });
 
   it('give no report if the signal aborts', async () => {

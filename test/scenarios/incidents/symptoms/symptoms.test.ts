@@ -7,7 +7,7 @@ import { code, table, withTables } from '../../../support/manual/readme-table.ts
 import { line, NOON, ZK1 } from '../read/samples.ts';
 import { EXAMPLES } from './examples.ts';
 
-const PAGE = 'reports/manual/symptoms.md';
+const PAGE = 'reports/manual/causes.md';
 const UPDATE = 'npx vitest run test/scenarios/incidents/symptoms -u';
 const error = (ms: number, text: string, myid: number | '' = 1) =>
   line(ms, text, myid).replace('INFO ', 'ERROR');
