@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { defined } from '../../protocol/assert.ts';
 import { listen } from '../../sim/gateway/listen.ts';
+import { blocksOf } from '../support/manual/examples.ts';
 import { temporaryFolder } from './temporary.ts';
 
-const PAGE = 'reports/manual/real-clients.md';
+const PAGE = 'reports/manual/other-languages.md';
 const LOCK_EXAMPLE = 'test/reports/serve/examples/test_lock.py';
 
 /** What the example for JUnit needs, as Debian names its files in /usr/share/java. */
@@ -22,12 +24,12 @@ export const JARS: readonly string[] = [
   ...['netty-handler', 'netty-transport', 'netty-common', 'netty-buffer', 'netty-codec', 'netty-resolver'],
 ].map((name) => `/usr/share/java/${name}.jar`);
 
-/** Runs the examples for pytest and JUnit as they stand in real-clients.md, and the lock that it links. */
+/** Runs the examples for pytest and JUnit as they stand in other-languages.md, and the lock that it links. */
 export async function runFixtures(print: (text: string) => void): Promise<boolean> {
   const folder = temporaryFolder();
   await installZabsim(folder);
-  writeFileSync(join(folder, 'test_writes.py'), example('python'));
-  writeFileSync(join(folder, 'KeepsWritesTest.java'), example('java'));
+  writeFileSync(join(folder, 'test_writes.py'), example('import pytest'));
+  writeFileSync(join(folder, 'KeepsWritesTest.java'), example('class KeepsWritesTest'));
   copyFileSync(LOCK_EXAMPLE, join(folder, 'test_lock.py'));
   const classpath = ['.', ...JARS].join(':');
   const launcher = 'org.junit.platform.console.ConsoleLauncher';
@@ -53,11 +55,12 @@ async function installZabsim(folder: string): Promise<void> {
   chmodSync(join(bin, 'zabsim'), 0o755);
 }
 
-export function example(language: string, page = PAGE): string {
-  const [, code] = new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(readFileSync(page, 'utf8')) ?? [];
-  if (code === undefined) throw new Error(`${page} has no example for ${language}`);
-  return code;
-}
+/** The block of the page that has this text. */
+export const example = (has: string): string =>
+  defined(
+    blocksOf(PAGE).find(({ text }) => text.includes(has)),
+    `an example with ${has}`,
+  ).text;
 
 export function run(folder: string, command: string, args: readonly string[]): boolean {
   const { status, stdout, stderr, error } = spawnSync(command, args, {

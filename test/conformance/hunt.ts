@@ -5,7 +5,6 @@ import type { HuntReport } from '../../reports/text/hunt-text.ts';
 import { example, JARS, run } from './fixtures.ts';
 import { temporaryFolder } from './temporary.ts';
 
-const PAGE = 'reports/manual/hunt.md';
 const LONGEST_SECONDS = 300;
 const MOST_FAULTS = 2;
 
@@ -23,26 +22,26 @@ interface Hunted {
 
 const programs = (): Readonly<Record<string, Hunted>> => ({
   curator: {
-    files: { 'Leaders.java': example('java', PAGE) },
+    files: { 'Leaders.java': example('class Leaders') },
     build: ['javac', '-cp', CLASSPATH, 'Leaders.java'],
     command: ['java', '-cp', CLASSPATH, 'Leaders'],
     breaks: 'mutual-exclusion',
   },
   'kazoo-wrong': {
-    files: { 'test_lock.py': example('python', PAGE).replace('in_doubt.wait(8)', 'time.sleep(8)') },
+    files: { 'test_lock.py': example('def test_one_holder').replace('in_doubt.wait(8)', 'time.sleep(8)') },
     command: PYTEST,
     breaks: 'mutual-exclusion',
   },
-  'kazoo-right': { files: { 'test_lock.py': example('python', PAGE) }, command: PYTEST },
+  'kazoo-right': { files: { 'test_lock.py': example('def test_one_holder') }, command: PYTEST },
   go: {
-    files: { 'lock.go': example('go', PAGE) },
+    files: { 'lock.go': example('package main') },
     build: ['env', 'GO111MODULE=off', 'GOPATH=/usr/share/gocode', 'go', 'build', 'lock.go'],
     command: ['./lock'],
     breaks: 'deadlines-met',
   },
 });
 
-/** Lets `zabsim hunt` search around the programs of reports/manual/hunt.md, as they stand there. Go has to be named. */
+/** Lets `zabsim hunt` search around the programs of other-languages.md, as they stand there. Go has to be named. */
 export function runHunts([seed = '1', ...names]: readonly string[], print: (text: string) => void): boolean {
   const all = programs();
   const results = (names.length > 0 ? names : ['curator', 'kazoo-wrong', 'kazoo-right']).map((name) => {

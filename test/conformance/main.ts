@@ -4,8 +4,8 @@
  * - `transcripts [FOLDER…]`: servers answer like the recorded real ones, step by step.
  * - `clients`: the command lines of ZooKeeper and the clients of npm work.
  * - `kazoo`: the tests of kazoo that pass on real servers pass here.
- * - `fixtures`: the examples of reports/manual/real-clients.md work.
- * - `hunt [SEED [PROGRAM…]]`, `hunt-go [SEED]`: `zabsim hunt` judges the programs of reports/manual/hunt.md rightly.
+ * - `fixtures`: the examples of reports/manual/other-languages.md work.
+ * - `hunt [SEED [PROGRAM…]]`, `hunt-go [SEED]`: `zabsim hunt` judges the programs of that page rightly.
  * - `storm [PACKETS]`: sends a million damaged packets, and opens 5,000 connections.
  * - `speed`: measures the start and the writes of one client.
  * - `record FOLDER SERVERS SEED…`: plays random scripts on 1 or 3 real servers, and writes their answers to a folder.

@@ -7,7 +7,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { compileIn, exampleProject, nodeIn } from '../../support/manual/example-project.ts';
 import { blocksOf, MANUAL } from '../../support/manual/examples.ts';
 
-const PAGES = ['api.md', 'testing-your-code.md', 'evidence.md', 'real-clients.md'];
+const PAGES = ['api.md', 'properties.md'];
 
 const FILES = new Map(
   PAGES.flatMap((page) => blocksOf(`${MANUAL}/${page}`)).flatMap(({ text }) => {
@@ -43,11 +43,10 @@ beforeAll(() => {
 });
 
 it.each([
-  ['leaders.js', /^kept \d+\n$/],
   ['count-events.js', /^[1-9]\d*\n$/],
   ['use-reopen.js', /^true\n$/],
   ['use-cache.js', /^true\n$/],
-  ['lock-test.mjs', /pass 1$/m],
+  ['node-test.mjs', /pass 1$/m],
 ])('the example %s does what its page says', (file, prints) => {
   const { status, output } = nodeIn(folder, file);
   expect(output).toMatch(prints);

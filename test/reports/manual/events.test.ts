@@ -17,7 +17,7 @@ import {
   EVENT_MEANINGS,
 } from '../../support/manual/event-meanings.ts';
 import { blocksOf } from '../../support/manual/examples.ts';
-import { code, table, withTables, wrapped } from '../../support/manual/readme-table.ts';
+import { code, withTables, wrapped } from '../../support/manual/readme-table.ts';
 import { loadFragment } from '../../support/manual/yaml-blocks.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
@@ -42,9 +42,10 @@ const VALUES = [
       'is `setData`, and `get` is `getData`.',
   ),
   '### Error codes',
-  table(
-    ['code', 'name'],
-    Object.entries(ErrorCode).map(([name, number]) => [String(number), code(name)]),
+  wrapped(
+    Object.entries(ErrorCode)
+      .map(([name, number]) => `${code(name)} (${number})`)
+      .join(', '),
   ),
 ];
 
@@ -64,35 +65,21 @@ function valuesText(field: string, kind: FieldKind): string {
   return kind.length === FAULT_KINDS.length ? '[fault](faults.md#all-faults)' : kind.map(code).join(', ');
 }
 
-function sectionOf(type: TraceEventType): readonly string[] {
+function linesOf(type: TraceEventType): readonly string[] {
   const [emitter, happens, own] = EVENT_MEANINGS[type];
   const meanings: Readonly<Record<string, string | undefined>> = { ...COMMON_FIELDS, ...own };
-  const rows = [...fieldsOfEvent(type)].map(([field, kind]) => [
-    code(field),
-    valuesText(field, kind),
-    defined(meanings[field], `the meaning of ${type}.${field}`),
-  ]);
-  return [
-    `### ${code(type)}`,
-    wrapped(`${happens} Emitted by ${emitterText(emitter)}.`),
-    ...(rows.length === 0 ? [] : [table(['field', 'values', 'meaning'], rows)]),
-  ];
+  const fields = [...fieldsOfEvent(type)].map(([field, kind]) => {
+    const meaning = defined(meanings[field], `the meaning of ${type}.${field}`);
+    return wrapped(`  - ${code(field)} (${valuesText(field, kind)}): ${meaning}`, '    ');
+  });
+  return [wrapped(`- **${code(type)}** (${emitterText(emitter)}). ${happens}`, '  '), ...fields];
 }
 
-function allEvents(): readonly string[] {
-  const groups = TRACE_KINDS.map((kind) => ({
-    kind,
-    types: EVENT_TYPES.filter((type) => definitionOf(type).kind === kind),
-  })).filter(({ types }) => types.length > 0);
-  const overview = groups.map(({ kind, types }) => {
-    const links = types.map((type) => `[${code(type)}](#${type.toLowerCase()})`);
-    return wrapped(`- **${kind}:** ${links.join(', ')}`, '  ');
+const allEvents = (): readonly string[] =>
+  TRACE_KINDS.flatMap((kind) => {
+    const lines = EVENT_TYPES.filter((type) => definitionOf(type).kind === kind).flatMap(linesOf);
+    return lines.length === 0 ? [] : [`### The group ${code(kind)}`, lines.join('\n')];
   });
-  return [
-    overview.join('\n'),
-    ...groups.flatMap(({ kind, types }) => [`## The group ${code(kind)}`, ...types.flatMap(sectionOf)]),
-  ];
-}
 
 describe('the page of events', () => {
   it(`has every event of the catalogue, with its fields (otherwise run: ${UPDATE})`, async () => {

@@ -1,6 +1,6 @@
 /**
  * Some commands of the manual need a program or a server of the reader's. These tests run them as far as they get
- * without one, which shows that Zabsim accepts their options. test/conformance/hunt.ts runs the programs of hunt.md,
+ * without one, which shows that Zabsim accepts their options. test/conformance/hunt.ts runs the manual's programs,
  * and test/scenarios/fuzz/queue/servers.test.ts uses real queues.
  */
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,12 +9,13 @@ import { VERSION } from '../../../sim/run/version.ts';
 import { exampleCommands, exampleFolder, MANUAL } from '../../support/manual/examples.ts';
 import { commandInFolder } from '../../support/reports/real-command-line.ts';
 
-const MANY_MACHINES = `${MANUAL}/many-machines.md`;
+const FUZZING = `${MANUAL}/fuzzing.md`;
+const HUNTS = exampleCommands(`${MANUAL}/other-languages.md`).filter((command) => command.includes(' hunt '));
 
 const wordsOf = (command: string): readonly string[] =>
   command.split(' ').slice('npx zabsim'.split(' ').length);
 
-it.each(exampleCommands(`${MANUAL}/hunt.md`))('%s starts the program with its ensemble', async (command) => {
+it.each(HUNTS)('%s starts the program with its ensemble', async (command) => {
   const options = wordsOf(command.slice(0, command.indexOf(' -- ')));
   const program = [process.execPath, '-e', "fs.writeFileSync('servers', process.env.ZABSIM_CONNECT)"];
   const { files, status } = await commandInFolder([...options, '--', ...program], {
@@ -25,16 +26,17 @@ it.each(exampleCommands(`${MANUAL}/hunt.md`))('%s starts the program with its en
   expect(status).toBe(2);
 });
 
-it.each(
-  exampleCommands(MANY_MACHINES).filter((command) => /^npx zabsim (?:worker|fuzz --queue)/.test(command)),
-)('%s lacks only the URL in ZABSIM_QUEUE', async (command) => {
-  const { stderr, status } = await commandInFolder(wordsOf(command));
-  expect(stderr).toContain('ZABSIM_QUEUE');
-  expect(status).toBe(2);
-});
+it.each(exampleCommands(FUZZING).filter((command) => /^npx zabsim (?:worker|fuzz --queue)/.test(command)))(
+  '%s lacks only the URL in ZABSIM_QUEUE',
+  async (command) => {
+    const { stderr, status } = await commandInFolder(wordsOf(command));
+    expect(stderr).toContain('ZABSIM_QUEUE');
+    expect(status).toBe(2);
+  },
+);
 
 it('the Dockerfile installs this version, and kubectl applies a manifest of the package', () => {
-  const page = readFileSync(MANY_MACHINES, 'utf8');
+  const page = readFileSync(FUZZING, 'utf8');
   expect(page.match(/zabsim-[\d.]+\.tgz/g)).toEqual([`zabsim-${VERSION}.tgz`, `zabsim-${VERSION}.tgz`]);
   const [, manifest = ''] = /^kubectl apply -f node_modules\/zabsim\/(\S+)$/m.exec(page) ?? [];
   expect(existsSync(manifest)).toBe(true);

@@ -30,12 +30,13 @@ it('only a profile that asks for step rules has them, and its runs are the same 
   expect(drawn(profileOf('steps: judged'))).toEqual({ ...drawn(PROFILE.default), steps: 'judged' });
 });
 
-const PAGE = 'reports/manual/profiles.md';
+const PAGE = 'reports/manual/fuzzing.md';
 const MANUAL = readFileSync(PAGE, 'utf8');
 
 it('the manual has the sizes and the core faults of the built-in profiles', async () => {
   const cellsOf = (name: ProfileName): readonly string[] => {
-    const { participants, duration, clients, requests, actions } = PROFILE[name];
+    const { participants, duration, clients, requests, actions, core } = PROFILE[name];
+    const kinds = Object.keys(core);
     const counts = participants.map(([, count]) => count);
     return [
       name,
@@ -44,18 +45,12 @@ it('the manual has the sizes and the core faults of the built-in profiles', asyn
       `1 to ${clients}`,
       requests.join(' to '),
       `up to ${actions}`,
+      kinds.length === ACTION_KINDS.length ? 'all' : kinds.join(', '),
     ];
   };
-  const coreOf = (name: ProfileName): string => {
-    const kinds = Object.keys(PROFILE[name].core);
-    return kinds.length === ACTION_KINDS.length ? 'all' : kinds.join(', ');
-  };
-  const tables = [
-    [['profile', 'participants', 'duration', 'clients', 'requests', 'actions'], ...PROFILES.map(cellsOf)],
-    [['profile', 'core: each run has one of these'], ...PROFILES.map((name) => [name, coreOf(name)])],
-  ];
+  const head = ['profile', 'participants', 'duration', 'clients', 'requests', 'actions', 'core'];
   const update = 'npx vitest run test/scenarios/fuzz/profile-file.test.ts -u';
-  const page = replaceMarked(MANUAL, 'profiles', update, tables.map(markdownTable).join('\n\n'));
+  const page = replaceMarked(MANUAL, 'profiles', update, markdownTable([head, ...PROFILES.map(cellsOf)]));
   await expect(page).toMatchFileSnapshot(resolve(PAGE));
 });
 

@@ -20,7 +20,7 @@ type Meaning<Type extends TraceEventType> = readonly [Emitter, string, FieldMean
 
 /** The meanings of fields that are the same in all events that do not describe them. */
 export const COMMON_FIELDS: Readonly<Record<string, string>> = {
-  round: 'the round of the election',
+  round: 'the election round',
   epoch: 'the epoch of the leader',
   peerEpoch: "the candidate's epoch",
   learner: 'the follower or observer',
@@ -132,7 +132,7 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   sessionMovedRefused: ['server', 'A request came through a server that no longer owns the session.'],
   sessionStep: [
     'server',
-    'A session takes a step that has no event of its own. `touched` is only the sign of life that comes in the last tick before the expiry.',
+    'Something happens to a session that has no event of its own. `touched` is only the sign of life that comes in the last tick before the expiry.',
     { step: 'what happens to the session' },
   ],
   sessionAttached: [

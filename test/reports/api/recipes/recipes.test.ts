@@ -13,8 +13,8 @@ import { SERVICES } from './services.ts';
 const RUNS = storedRuns();
 
 it('the manual lists every recipe with the check that finds it', () => {
-  const manual = readFileSync('reports/manual/recipes.md', 'utf8');
-  for (const { name, breaks } of RECIPES) expect(manual).toContain(`- **${name}** (\`${breaks}\`)`);
+  const manual = readFileSync('reports/manual/api.md', 'utf8').replaceAll(/ +/g, ' ');
+  for (const { name, breaks } of RECIPES) expect(manual).toContain(`| ${name} | \`${breaks}\` |`);
 });
 
 it.each(RECIPES)('$name: only the wrong code fails, and the evidence names the culprit', async (recipe) => {

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../../conformance/temporary.ts';
 import { exampleCommands } from '../../../support/manual/examples.ts';
 import { realCommandLine } from '../../../support/reports/real-command-line.ts';
 
-const COMMANDS = exampleCommands('reports/manual/real-clients.md');
+const COMMANDS = exampleCommands('reports/manual/other-languages.md');
 
 /** What stands behind `npx zabsim COMMAND`, without ports: the tests use free ones. */
 const argumentsOf = (command: string): readonly string[] =>

@@ -92,13 +92,12 @@ const promiseSection = (name: string): string =>
     labelled('Source', partOf(name, 'Source')),
     labelled('Allowed', partOf(name, 'Allowed')),
     labelled('Not checked', partOf(name, 'Not looked at')),
-    labelled('Rules', `${brokenRulesOf(name).map(code).join(', ')}.`),
-    ...stepRulesOf(name),
+    labelled('Rules', `${brokenRulesOf(name).map(code).join(', ')}.${stepRulesOf(name)}`),
   ].join('\n\n') + '\n';
 
-function stepRulesOf(promise: string): readonly string[] {
+function stepRulesOf(promise: string): string {
   const ids = STEP_RULES_BY_PROMISE.get(promise)?.map(({ id }) => code(id));
-  return ids === undefined ? [] : [labelled('[Step rules](#step-rules)', `${ids.toSorted().join(', ')}.`)];
+  return ids === undefined ? '' : ` **Step rules:** ${ids.toSorted().join(', ')}.`;
 }
 
 /** The rules of known gaps begin with `library-`. They break no promise. */

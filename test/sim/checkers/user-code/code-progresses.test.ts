@@ -607,7 +607,7 @@ describe('code-progresses', () => {
   });
 
   it('has the texts that the manual shows', async () => {
-    const manual = readFileSync(new URL('../../../../reports/manual/checks.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../../../reports/manual/api.md', import.meta.url), 'utf8');
     const broken = evidenceOf(await run({ alice: later(untilVersion3), bob: author }));
     const kept = explain(await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER));
     for (const text of [broken, kept])

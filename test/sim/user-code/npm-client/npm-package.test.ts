@@ -52,7 +52,7 @@ duration: 16s`);
   );
 
   it('but for the differences that the manual names', () => {
-    const manual = readFileSync('reports/manual/testing-your-code.md', 'utf8');
+    const manual = readFileSync('reports/manual/api.md', 'utf8');
     expect(readFileSync('reports/manual/measurements.md', 'utf8')).toMatch(
       new RegExp(`${SITUATIONS.length}\\s+situations`),
     );

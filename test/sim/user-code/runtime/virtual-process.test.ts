@@ -190,7 +190,7 @@ describe('the lock of the manual', () => {
       new URL('../../../reports/api/recipes/manual-lock.ts', import.meta.url),
       'utf8',
     ).split('export ');
-    expect(readFileSync('reports/manual/testing-your-code.md', 'utf8')).toContain(code);
+    expect(readFileSync('reports/manual/properties.md', 'utf8')).toContain(code);
   });
 
   it.each([
