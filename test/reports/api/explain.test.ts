@@ -45,7 +45,7 @@ describe('the explanation of a race', () => {
       /→ \w+ deleted \/locks\/a at .* \(tidy-lock.ts:10:\d+\), between \w+'s mkdirp .* and its create /,
     );
     const shown = text.slice(0, text.indexOf('  saved')).replaceAll(resolve('test/reports/api'), '/project');
-    const manual = resolve('reports/manual/evidence.md');
+    const manual = resolve('reports/manual/repeat-a-failure.md');
     const command = 'npx vitest run test/reports/api/explain.test.ts -u';
     await expect(
       replaceMarked(readFileSync(manual, 'utf8'), 'example', command, `\`\`\`text\n${shown}\`\`\``),

@@ -71,7 +71,7 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
   it('has the lines that the manual shows', () => {
     const lines =
       /^ {2}repeat this run \(fingerprint \w{16}\) in any checkout:\n {4}ZABSIM_REPEAT=run:\S+ npx vitest run \S+ -t '\^.*\$'$/m;
-    for (const text of [log, readFileSync('reports/manual/testing-your-code.md', 'utf8')])
+    for (const text of [log, readFileSync('reports/manual/properties.md', 'utf8')])
       expect(text).toMatch(lines);
   });
 

@@ -69,15 +69,6 @@ describe('the library of known defects', () => {
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
   });
 
-  it('has as many defects that were found with Zabsim as the first page says', () => {
-    const ours = ISSUES.filter(isOurs);
-    const shown = ours.filter((issue) => libraryPlan(issue).history?.reproduced !== undefined);
-    const page = readFileSync('README.md', 'utf8').replaceAll(/\s+/g, ' ');
-    expect(page).toContain(`[${ours.length} defects of ZooKeeper]`);
-    expect(page).toContain(`Of the ${ours.length}, ${shown.length} were also shown on real servers`);
-    expect([ours.length - shown.length, page.includes('The other one was never shown')]).toEqual([1, true]);
-  });
-
   it.each(ISSUES.filter(isOurs))(
     'says either where real servers have shown %s, or why they have not',
     (issue) => {

@@ -1,12 +1,15 @@
 import { FOR_DEVELOPERS } from './examples-for-developers.ts';
+import { FOR_GUIDES } from './examples-for-guides.ts';
 import { FOR_OPERATORS } from './examples-for-operators.ts';
 import { exampleCommands, USER_PAGES } from './examples.ts';
 import type { CommandToRun, Expectations } from './expectations.ts';
 
+const PARTS = [FOR_GUIDES, FOR_OPERATORS, FOR_DEVELOPERS];
+
 export const EXPECTED: Expectations = {
-  commands: { ...FOR_OPERATORS.commands, ...FOR_DEVELOPERS.commands },
-  blocks: [...FOR_OPERATORS.blocks, ...FOR_DEVELOPERS.blocks],
-  longPages: [...FOR_OPERATORS.longPages, ...FOR_DEVELOPERS.longPages],
+  commands: Object.fromEntries(PARTS.flatMap(({ commands }) => Object.entries(commands))),
+  blocks: PARTS.flatMap(({ blocks }) => blocks),
+  longPages: PARTS.flatMap(({ longPages }) => longPages),
 };
 
 /** The commands that the documents for users show, in the order of their pages. */

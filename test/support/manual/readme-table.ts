@@ -15,7 +15,7 @@ export const code = (text: string): string => `\`${text}\``;
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [head, head.map(() => '---'), ...rows].map(line).join('\n');
 
-export const PROSE_COLUMNS = 120;
+const PROSE_COLUMNS = 120;
 
 /** Breaks a paragraph into lines. All lines but the first begin with `indent`. */
 export function wrapped(paragraph: string, indent = ''): string {

@@ -1,0 +1,60 @@
+import { MANUAL } from './examples.ts';
+import type { Expectations } from './expectations.ts';
+
+/** This test installs Zabsim in these ways, and runs the steps of the workflow that `init` writes. */
+const INSTALLATION = { testedBy: 'test/clean-install.test.ts' };
+
+const IN_A_CHANGED_CLONE = { testedBy: 'test/reports/manual/long-examples.test.ts' };
+
+const keptIn = (runs: number) => ({
+  prints: new RegExp(`^✔ Every promise was kept in all ${runs} runs`, 'm'),
+});
+
+const block = (page: string, has: string, testedBy: string) => ({ page: `${MANUAL}/${page}`, has, testedBy });
+
+/** The examples of the README, the guides and the concepts. */
+export const FOR_GUIDES: Expectations = {
+  commands: {
+    // README.md
+    'npm ci && npm start': INSTALLATION,
+    'npm cit': { notRunBecause: 'it runs these tests' },
+    'npm pack': INSTALLATION,
+    'npm install --save-dev ../zabsim/zabsim-0.2.0.tgz': INSTALLATION,
+    'npx zabsim run first --seed 1': { prints: /^Expectations +✔ 16 of 16 met/m },
+    'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
+      prints: /^npx zabsim replay .zabsim\/failures/m,
+      status: 1,
+    },
+    'npx zabsim replay 20/3 --release 3.4.13': { prints: /^reproduced bit for bit/m, status: 1 },
+    // getting-started.md
+    'npx zabsim check typo.yaml': { prints: /did you mean any follower\?/, status: 2 },
+    'npx zabsim run my-cluster.yaml --seed 1': { prints: /^Expectations +✔ 2 of 2 met/m },
+    'npx zabsim run failover.yaml --seeds 1..20': { prints: /missed an expectation/, status: 1 },
+    // ci.md
+    'npx zabsim run scenarios --seeds 1..20': INSTALLATION,
+    'npx vitest run': INSTALLATION,
+    'npx zabsim fuzz --runs 50 --seed ${{ github.run_number }} --junit zabsim.xml --report html=zabsim.html':
+      keptIn(50),
+    'npx zabsim fuzz --runs 4 --seed 75 --release 3.5.9,-ZABSIM-24': keptIn(4),
+    // repeat-a-failure.md
+    'npx zabsim view failover.yaml --seed 7': { prints: /\.html$/m },
+    'npx zabsim run failover.yaml --seed 7 --trace-only alice,5s..9s': { prints: /alice → zk\d/, status: 1 },
+    'npx zabsim replay found.yaml': { prints: /✘/, status: 1 },
+    'npx zabsim why found.yaml': { prints: /^It jumps from \d+ %/m },
+    'npx zabsim run first --seed 1 --path /members': { prints: /creates \/members/ },
+    // change-the-protocol.md
+    'npm run build': IN_A_CHANGED_CLONE,
+    'npx zabsim fuzz --runs 30 --seed 1 --bail': IN_A_CHANGED_CLONE,
+    'npx zabsim fuzz --runs 10 --seed 1 --profile steps.yaml': keptIn(10),
+    // concepts.md
+    'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
+  },
+  blocks: [
+    block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
+    block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
+    block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
+    block('change-the-protocol.md', 'return voters', IN_A_CHANGED_CLONE.testedBy),
+    block('change-the-protocol.md', 'broken in', IN_A_CHANGED_CLONE.testedBy),
+  ],
+  longPages: ['README.md', `${MANUAL}/getting-started.md`],
+};
