@@ -30,7 +30,7 @@ export const FOR_DEVELOPERS: Expectations = {
     ]),
     'kubectl create secret generic zabsim-queue --from-literal=url="$ZABSIM_QUEUE"': NEEDS_CLUSTER,
     'kubectl apply -f node_modules/zabsim/scenarios/fuzz/queue/kubernetes/workers.yaml': NEEDS_CLUSTER,
-    'npx zabsim fuzz --time 2s': { prints: /^✔ Every promise was kept in /m },
+    'npx zabsim fuzz --runs 20': { prints: /^✔ Every promise was kept in all 20 runs/m },
     'npx zabsim fuzz --profile disk --runs 20': { prints: /^✔ Every promise was kept in all 20 runs/m },
     'npx zabsim replay .zabsim/failures/*-crash-recovery.yaml --release 3.9.5': {
       before: 'rm -rf .zabsim/failures; npx zabsim fuzz --seed 1 --only 116 --release 3.4.13; test $? = 1',
@@ -76,5 +76,5 @@ export const FOR_DEVELOPERS: Expectations = {
     ...blocks('fuzzing.md', 'test/scenarios/fuzz/queue/manifests.test.ts', '# .gitlab-ci.yml'),
     ...blocks('fuzzing.md', COMMANDS_TEST, 'FROM node'),
   ],
-  longPages: [],
+  longPages: [`${MANUAL}/fuzzing.md`],
 };
