@@ -86,7 +86,7 @@ export interface LoggedOutage extends Span {
   readonly phases: readonly { readonly name: string; readonly ms: number }[];
 }
 
-/** The names of causes in `--json`. reports/manual/logs.md explains them. */
+/** The names of causes in `--json`. reports/manual/causes.md explains them. */
 export type Cause = Extract<
   CauseId,
   | LoggedFault['kind']

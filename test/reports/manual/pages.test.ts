@@ -75,6 +75,11 @@ describe('the package', () => {
     expect(USER_PAGES.filter((page) => !isPacked(page))).toEqual([]);
   });
 
+  it('has the files that programs read at their old paths too', () => {
+    const copies = JSON.parse(read(join(MANUAL, 'old-paths.json'))) as object;
+    expect(Object.keys(copies).filter((path) => !isPacked(path))).toEqual([]);
+  });
+
   it('has every page that a message or a scenario names', () => {
     const sources = ['protocol', 'sim', 'scenarios', 'reports']
       .flatMap((folder) =>
