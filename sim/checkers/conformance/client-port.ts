@@ -141,7 +141,7 @@ class ClientConnection implements End {
       this.#sync = pending && { xid, pending };
     }
     if (port.localSessions.has(this.session) && createsEphemeral(body)) this.#upgradeXid ??= xid;
-    if (this.#overload !== undefined) this.#wasNotThrottled(this.#overload);
+    if (this.#overload !== undefined) this.#checkNotThrottled(this.#overload);
     if (this.#isAccepted && !this.#isThrottled && xid > 0) {
       if (port.outstanding > port.limit) this.#overload = port.outstanding;
       this.#outstanding++;
@@ -149,7 +149,7 @@ class ClientConnection implements End {
     }
   }
 
-  #wasNotThrottled(outstanding: number): void {
+  #checkNotThrottled(outstanding: number): void {
     const { client } = this;
     const facts = { server: this.#server.party, client, outstanding, limit: this.#port.limit };
     this.#overload = undefined;
@@ -176,14 +176,14 @@ class ClientConnection implements End {
       this.#outstanding--;
       this.#port.outstanding--;
     }
-    if (xid === this.#upgradeXid) this.#wasUpgraded(err);
+    if (xid === this.#upgradeXid) this.#checkUpgraded(err);
     if (xid !== this.#sync?.xid) return;
     if (err === ErrorCode.OK) this.#port.proofs()?.onAnswered(this.#sync.pending);
     this.#sync = undefined;
   }
 
   /** QuorumZooKeeperServer.checkUpgradeSession. Old releases do not know every request. */
-  #wasUpgraded(err: number): void {
+  #checkUpgraded(err: number): void {
     const server = this.#server;
     const { session: sessionId } = this;
     const { readOnly, localSessions } = this.#port;

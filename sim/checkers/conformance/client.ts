@@ -77,7 +77,7 @@ class Connection implements End {
   onRead(packet: Packet): void {
     const client = this.#client;
     const { now } = client;
-    this.#hasPinged(now);
+    this.#checkPinged(now);
     if (packet.type === 'reply') {
       client.reply = packet;
       this.#watches.onReply(packet.xid, packet.err);
@@ -94,7 +94,7 @@ class Connection implements End {
   onSent(packet: Packet): void {
     const client = this.#client;
     const { now } = client;
-    this.#hasPinged(now);
+    this.#checkPinged(now);
     if (packet.type === 'request') this.#watches.onRequest(packet.xid, packet.body);
     if (packet.type === 'request' && this.#interval !== undefined) {
       if (packet.body.op === 'closeSession') client.closedAt = client.context.now;
@@ -104,10 +104,10 @@ class Connection implements End {
   }
 
   onClosed(): void {
-    this.#hasPinged(this.#client.now);
+    this.#checkPinged(this.#client.now);
   }
 
-  #hasPinged(now: Micros): void {
+  #checkPinged(now: Micros): void {
     const client = this.#client;
     if (now <= this.#pingDue || !client.isOverdue(this.#pingDue, 0)) return;
     const facts = { client: client.party, silence: now - this.#sent, limit: this.#pingDue - this.#sent };

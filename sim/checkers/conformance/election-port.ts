@@ -44,7 +44,7 @@ class ElectionConnection implements End {
   onRead(packet: Packet): void {
     const { election, silent } = this.#port;
     silent.delete(this);
-    this.#hasRepeated();
+    this.#checkRepeated();
     if (packet.type === 'notification') election.onNotification(this.#peer, packet, this.#mayWait);
   }
 
@@ -57,17 +57,17 @@ class ElectionConnection implements End {
     silent.delete(this);
     if (type === 'notification') {
       if (this.#openedAt === server.context.now) this.#openedAt = undefined;
-      this.#hasRepeated();
+      this.#checkRepeated();
       told.add(this.#peer);
     } else if (this.#peer < server.party && told.has(this.#peer)) this.#openedAt = server.context.now;
   }
 
   onClosed(): void {
     this.#port.silent.delete(this);
-    this.#hasRepeated();
+    this.#checkRepeated();
   }
 
-  #hasRepeated(): void {
+  #checkRepeated(): void {
     const { server } = this.#port;
     const [openedAt, peer] = [this.#openedAt, this.#peer];
     this.#openedAt = undefined;

@@ -85,16 +85,16 @@ export class Election {
 
   onVoteChanged(vote: rules.Vote): void {
     const before = this.#vote;
-    this.#hasTold();
-    if (before === undefined) this.#coversItsDisk(vote);
-    else this.#hasCause(vote, before);
+    this.#checkVoteSent();
+    if (before === undefined) this.#checkVoteCoversDisk(vote);
+    else this.#checkCause(vote, before);
     this.ownVote ??= vote;
     this.#vote = vote;
     this.#untold = this.#server.members?.voters.flat() ?? [];
   }
 
   /** A server that hides a part of its history may elect a leader that lacks committed txns. */
-  #coversItsDisk(vote: rules.Vote): void {
+  #checkVoteCoversDisk(vote: rules.Vote): void {
     const server = this.#server;
     if (vote.leader !== server.party || vote.zxid === LOST_DATA || this.hasInstalledSnapshot) return;
     const { disks, log } = server.context;
@@ -117,7 +117,7 @@ export class Election {
   /**
    * A vote changes to a better one of its round. In a later round it is the better of that one and the server's own.
    */
-  #hasCause(vote: rules.Vote, before: rules.Vote): void {
+  #checkCause(vote: rules.Vote, before: rules.Vote): void {
     const server = this.#server;
     const { members, party } = server;
     const isLater = vote.round > before.round;
@@ -137,7 +137,7 @@ export class Election {
     );
   }
 
-  #hasTold(): void {
+  #checkVoteSent(): void {
     const [vote, untold] = [this.#vote, this.#untold];
     this.#untold = [];
     if (vote === undefined || untold.length === 0) return;
@@ -154,7 +154,7 @@ export class Election {
     if (to === party) this.onNotification(to, sent);
     if (this.#untold.length > 0) this.#untold = this.#untold.filter((voter) => voter !== to);
     const isVoter = members?.isVoter(to);
-    if (isVoter === false) this.#answers(to);
+    if (isVoter === false) this.#checkAnswer(to);
     // A server without a vote is told the result of the last election.
     const vote = this.#vote;
     if (vote === undefined || (this.#state === 'LOOKING' && isVoter !== true)) return;
@@ -177,7 +177,7 @@ export class Election {
     );
   }
 
-  #answers(to: Party): void {
+  #checkAnswer(to: Party): void {
     const questions = this.#questions.get(to) ?? 0;
     this.#questions.set(to, questions - 1);
     if (questions <= 0)
@@ -198,15 +198,15 @@ export class Election {
 
   onElected(vote: EventOf<'elected'>): void {
     const { members } = this.#server;
-    this.#hasTold();
+    this.#checkVoteSent();
     this.#vote = vote;
     if (members === undefined || vote.path === 'reconfig') return;
-    if (vote.path === 'looking') this.#hasAgreed(vote, members);
-    else this.#mayJoin(vote, members);
+    if (vote.path === 'looking') this.#checkAgreed(vote, members);
+    else this.#checkJoin(vote, members);
   }
 
   /** New proposed members may come during the finalize wait, so they only count if they were known at the start. */
-  #hasAgreed(vote: rules.Vote, members: Members): void {
+  #checkAgreed(vote: rules.Vote, members: Members): void {
     const isSteady = members === this.#membersAtStart;
     const supporters: Party[] = [];
     const hasQuorum = this.#heard.some((one) => {
@@ -214,11 +214,11 @@ export class Election {
       supporters.push(one.from);
       return isSteady ? members.isQuorum(supporters) : members.isCommittedQuorum(supporters);
     });
-    if (!hasQuorum) this.#lacksQuorum(vote, supporters, members, false);
+    if (!hasQuorum) this.#failQuorum(vote, supporters, members, false);
   }
 
   /** A quorum names the leader, in this round or as members of its ensemble. */
-  #mayJoin(vote: EventOf<'elected'>, members: Members): void {
+  #checkJoin(vote: EventOf<'elected'>, members: Members): void {
     const isOfRound = vote.path === 'recvset';
     const counted = this.#heard.filter((one) =>
       isOfRound ? one.round === vote.round : one.state !== 'LOOKING',
@@ -226,10 +226,10 @@ export class Election {
     const supporters = counted
       .filter((one) => one.leader === vote.leader && (isOfRound || one.peerEpoch === vote.peerEpoch))
       .map(({ from }) => from);
-    if (!members.isCommittedQuorum(supporters)) this.#lacksQuorum(vote, supporters, members, true);
+    if (!members.isCommittedQuorum(supporters)) this.#failQuorum(vote, supporters, members, true);
   }
 
-  #lacksQuorum(vote: rules.Vote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {
+  #failQuorum(vote: rules.Vote, heardFrom: readonly Party[], { voters }: Members, joins: boolean): void {
     const { party } = this.#server;
     const supporters = [...new Set(heardFrom)].map(partySid);
     this.#server.fail(

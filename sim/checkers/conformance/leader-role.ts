@@ -58,7 +58,7 @@ export class LeaderRole implements Role, LinkOwner {
   }
 
   #endPhase(): void {
-    this.server.isInTime('quorum', this.#written, this.server.initLimit);
+    this.server.checkInTime('quorum', this.#written, this.server.initLimit);
     this.#phaseBegan = this.server.now;
   }
 
@@ -77,7 +77,7 @@ export class LeaderRole implements Role, LinkOwner {
     this.dropReason = '';
     this.#links.delete(link);
     if (!isOwn || this.#errorAt === context.now) return;
-    if (![...this.#links].some(({ learner }) => learner === link.learner)) link.mayBeDropped(reason);
+    if (![...this.#links].some(({ learner }) => learner === link.learner)) link.checkDrop(reason);
   }
 
   /**
@@ -135,7 +135,7 @@ export class LeaderRole implements Role, LinkOwner {
     this.isOver = true;
     if (this.#hasOtherReason) return;
     if (established === undefined) {
-      server.hasWaited('quorum', this.#phaseBegan, this.#shortestWait, reason);
+      server.checkWaited('quorum', this.#phaseBegan, this.#shortestWait, reason);
       this.#endPhase();
     }
     const followers = established === undefined ? this.discovery.answered : this.#synced(established);

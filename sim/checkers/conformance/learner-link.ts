@@ -131,10 +131,15 @@ export class LearnerLink implements End {
     const server = this.#server;
     const sent = this.#sent.first;
     if (sent !== undefined)
-      server.isInTime('ack', Math.max(sent, this.#acked), server.syncLimit + server.tick / 2, this.learner);
+      server.checkInTime(
+        'ack',
+        Math.max(sent, this.#acked),
+        server.syncLimit + server.tick / 2,
+        this.learner,
+      );
     if (this.#reads === undefined) return;
-    if (this.#isUpToDate) server.isInTime('learner', this.#reads, server.syncLimit, this.learner);
-    else server.isInTime('joiningLearner', this.#reads, server.initLimit, this.learner);
+    if (this.#isUpToDate) server.checkInTime('learner', this.#reads, server.syncLimit, this.learner);
+    else server.checkInTime('joiningLearner', this.#reads, server.initLimit, this.learner);
   }
 
   onClosed(isOwn: boolean): void {
@@ -144,11 +149,12 @@ export class LearnerLink implements End {
   }
 
   /** The leader has dropped the learner, and had no other cause than this link. */
-  mayBeDropped(reason: string): void {
+  checkDrop(reason: string): void {
     const server = this.#server;
     if (this.#refusableAt === server.context.now) return;
     if (server.now - (this.#sent.first ?? Infinity) >= server.syncLimit - TOLERANCE) return;
-    if (this.#isInBroadcast) server.hasWaited('learner', this.#heard, server.syncLimit, reason, this.learner);
-    else server.hasWaited('joiningLearner', this.#heard, server.initLimit, reason, this.learner);
+    if (this.#isInBroadcast)
+      server.checkWaited('learner', this.#heard, server.syncLimit, reason, this.learner);
+    else server.checkWaited('joiningLearner', this.#heard, server.initLimit, reason, this.learner);
   }
 }

@@ -71,7 +71,7 @@ export class LearnerRole implements Role, End {
 
   onRead(packet: Packet): void {
     this.onPartRead();
-    if (this.#logFailure !== undefined) this.#readsWithoutLog(this.#logFailure);
+    if (this.#logFailure !== undefined) this.#checkReadWithoutLog(this.#logFailure);
     if (this.#wait === 'leader') return;
     if (packet.type === 'LEADERINFO') this.#onLeaderInfo(epochOf(packet.zxid));
     this.#isTruncating ||= packet.type === 'TRUNC';
@@ -95,16 +95,16 @@ export class LearnerRole implements Role, End {
     if (this.#wait === 'leader') return;
     const { acceptedEpoch, currentEpoch } = this.#server.epochs;
     if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
-      this.#reports('acceptedEpoch', epochOf(packet.zxid), acceptedEpoch);
+      this.#checkReportedEpoch('acceptedEpoch', epochOf(packet.zxid), acceptedEpoch);
     if (packet.type !== 'ACKEPOCH') return;
-    this.#reports('acceptedEpoch', this.#leaderEpoch, acceptedEpoch);
-    this.#reports('currentEpoch', packet.currentEpoch, this.#hadAccepted ? -1 : currentEpoch);
-    this.#reportsItsHistory(packet.zxid);
+    this.#checkReportedEpoch('acceptedEpoch', this.#leaderEpoch, acceptedEpoch);
+    this.#checkReportedEpoch('currentEpoch', packet.currentEpoch, this.#hadAccepted ? -1 : currentEpoch);
+    this.#checkReportedHistory(packet.zxid);
     this.#mayBeBlocked = false;
     this.#since = this.#server.now;
   }
 
-  #reports(field: 'acceptedEpoch' | 'currentEpoch', sent: number, due: number): void {
+  #checkReportedEpoch(field: 'acceptedEpoch' | 'currentEpoch', sent: number, due: number): void {
     const server = this.#server;
     server.expect('one-leader-per-epoch', sent === due || server.mayHave('epochsComeFromTheLog'), () =>
       wrongReport.with({ server: server.party, field, sent: String(sent), due: String(due) }),
@@ -112,7 +112,7 @@ export class LearnerRole implements Role, End {
   }
 
   /** An observer does not vote with its zxid. A server whose TRUNC has failed asks for the whole history. */
-  #reportsItsHistory(sent: Zxid): void {
+  #checkReportedHistory(sent: Zxid): void {
     const server = this.#server;
     const due = this.#history?.zxid;
     if (due === undefined || due < NO_TXNS || sent === NO_TXNS) return;
@@ -136,7 +136,7 @@ export class LearnerRole implements Role, End {
   }
 
   /** The learner's thread notices after its next packet that the thread of the log has died. */
-  #readsWithoutLog(failure: { readonly time: Micros; readonly at: Micros; hasRead: boolean }): void {
+  #checkReadWithoutLog(failure: { readonly time: Micros; readonly at: Micros; hasRead: boolean }): void {
     const server = this.#server;
     if (failure.hasRead && !server.mayHave('logOutlivesItsRole'))
       server.fail(
@@ -166,7 +166,7 @@ export class LearnerRole implements Role, End {
     // Learner.LeaderConnector gives an attempt the time that is left, in whole milliseconds.
     const isConnecting = this.#wait === 'connection';
     if (isConnecting && server.context.now - (this.#beganAt ?? Infinity) <= this.#limit + ROUNDING) return;
-    server.isInTime(this.#wait, this.#since, this.#limit, this.leader);
+    server.checkInTime(this.#wait, this.#since, this.#limit, this.leader);
   }
 
   onEnded(reason: string): void {
@@ -176,7 +176,7 @@ export class LearnerRole implements Role, End {
     if (this.#wait === 'connection' && this.#failedAttempts >= MAX_ATTEMPTS) return;
     if (server.mayHave('rootQuotaIsFatal') || server.mayHave('epochsComeFromTheLog')) return;
     const limit = this.#limit - (this.#wait === 'connection' ? this.#retryDelay : 0);
-    server.hasWaited(this.#wait, this.#since, limit, reason, this.leader);
+    server.checkWaited(this.#wait, this.#since, limit, reason, this.leader);
   }
 
   get #limit(): Micros {

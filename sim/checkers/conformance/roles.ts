@@ -16,9 +16,9 @@ export interface Server extends Process {
   /** Undefined if the trace does not tell. Then no rule about quorums applies. */
   readonly members: Members | undefined;
   /** The server gives up now. It must have waited for the whole limit. */
-  hasWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void;
+  checkWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void;
   /** The server has waited until now. It must not have waited for longer than the limit. */
-  isInTime(wait: Wait, since: Micros, limit: Micros, other?: Party): void;
+  checkInTime(wait: Wait, since: Micros, limit: Micros, other?: Party): void;
 }
 
 /** A server leads, follows or observes. */

@@ -85,13 +85,13 @@ export class ServerProcess extends Process implements Server {
     this.role?.checkDeadlines();
   }
 
-  hasWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void {
+  checkWaited(wait: Wait, since: Micros, limit: Micros, reason: string, other?: Party): void {
     const waited = this.now - since;
     const facts = { server: this.party, wait, other, waited, limit, reason };
     this.expect('liveness', waited >= limit - TOLERANCE, () => gaveUpEarly.with(facts), other);
   }
 
-  isInTime(wait: Wait, since: Micros, limit: Micros, other?: Party): void {
+  checkInTime(wait: Wait, since: Micros, limit: Micros, other?: Party): void {
     if (!this.isOverdue(since, limit)) return;
     const waited = this.runningSince(since);
     this.fail('liveness', gaveUpLate.with({ server: this.party, wait, other, waited, limit }), other);

@@ -120,7 +120,7 @@ export class Expiries extends CheckerPart {
   }
 
   finish(): void {
-    for (const [party, tracker] of this.#leaders) this.#noSessionOutlived(party, tracker);
+    for (const [party, tracker] of this.#leaders) this.#checkSessions(party, tracker);
   }
 
   #onCommitted(): void {
@@ -228,7 +228,7 @@ export class Expiries extends CheckerPart {
         ownClock: now === elapsed ? undefined : elapsed,
       }),
     ]);
-    this.#hasNotOutlived(party, tracker, sessionId, longest);
+    this.#checkLifetime(party, tracker, sessionId, longest);
     if (this.#known.sessions.open.has(sessionId)) tracker.onExpired(sessionId, now);
   }
 
@@ -249,19 +249,19 @@ export class Expiries extends CheckerPart {
     const tracker = this.#leaders.get(party);
     if (tracker === undefined) return;
     this.#leaders.delete(party);
-    this.#noSessionOutlived(party, tracker);
+    this.#checkSessions(party, tracker);
   }
 
   /** Deposed leaders are not checked: they do not know their successor's sessions and will step down soon. */
-  #noSessionOutlived(party: Party, tracker: ExpectedSessionTracker): void {
+  #checkSessions(party: Party, tracker: ExpectedSessionTracker): void {
     if (this.context.log.isForked || this.#known.isDeposed(party)) return;
     const { sessions, handshakes } = this.#known;
     for (const [session, { timeOut }] of sessions.open)
       if (!tracker.closing.has(session))
-        this.#hasNotOutlived(party, tracker, session, handshakes.of(session)?.longest ?? timeOut);
+        this.#checkLifetime(party, tracker, session, handshakes.of(session)?.longest ?? timeOut);
   }
 
-  #hasNotOutlived(party: Party, tracker: ExpectedSessionTracker, session: SessionId, timeOut: number): void {
+  #checkLifetime(party: Party, tracker: ExpectedSessionTracker, session: SessionId, timeOut: number): void {
     const { now } = this.context;
     const silence = tracker.silence(session, now);
     // ExpiryQueue rounds the time of an expiry up to a whole tick.

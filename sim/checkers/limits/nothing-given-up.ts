@@ -143,7 +143,7 @@ export class NothingGivenUp extends PromiseChecker {
       if (connection?.server === server) this.#exempt(party);
   }
 
-  #deletesContainers(leader: Party): void {
+  #checkContainers(leader: Party): void {
     const overdue = this.#containers.overdue();
     if (overdue === undefined || !this.#health.isUndisturbedSince(overdue.since)) return;
     this.#judge(leader, overdue.since, [], rules.containerKept.with({ server: leader, ...overdue }));
@@ -187,7 +187,7 @@ export class NothingGivenUp extends PromiseChecker {
       client.connection =
         isBehind || isLeft ? undefined : { server: party, since: this.now, isAnswered: false };
     } else if (packet.type === 'PING') {
-      if (this.#health.isLeader(party)) this.#deletesContainers(party);
+      if (this.#health.isLeader(party)) this.#checkContainers(party);
     } else if (packet.type === 'reply' && packet.err === ErrorCode.UNIMPLEMENTED) {
       this.#exempt(party);
     }

@@ -86,12 +86,12 @@ export class SilentPeers extends CheckerPart {
     const contacts = this.#contacts.get(party);
     this.#contacts.delete(party);
     if (contacts?.servingSince === undefined) return;
-    if (contacts.leader === undefined) this.#hasQuorum(party, contacts, contacts.servingSince);
+    if (contacts.leader === undefined) this.#checkQuorum(party, contacts, contacts.servingSince);
     else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received)
-      this.#hasLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
+      this.#checkLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
   }
 
-  #hasLeader(party: Party, heardAt: Micros): void {
+  #checkLeader(party: Party, heardAt: Micros): void {
     const { now, plan } = this.context;
     const silence = this.#clocks.of(party).runningSince(heardAt, now);
     this.expect(silence <= this.#ticks(plan.ensemble.syncLimit) + this.#tolerance, () => [
@@ -101,7 +101,7 @@ export class SilentPeers extends CheckerPart {
   }
 
   /** The leader counts in whole ticks, and looks at them once per tick. */
-  #hasQuorum(party: Party, { learners }: Contacts, servingSince: Micros): void {
+  #checkQuorum(party: Party, { learners }: Contacts, servingSince: Micros): void {
     const { now, plan, quorums } = this.context;
     const { initLimit, syncLimit } = plan.ensemble;
     const clock = this.#clocks.of(party);

@@ -42,13 +42,13 @@ export class CommittedLogsAgree extends PromiseChecker {
       if (server.isServing && cause === 'commit') this.#deliver(party, server, txn, digest);
       else {
         server.isServing = false;
-        this.#wasProposed(party, txn);
+        this.#checkProposed(party, txn);
       }
     },
     serving: (party, { lastZxid, digest }) => this.#onServing(party, lastZxid, digest),
     established: (party, { lastZxid, digest }) => {
       const position = this.context.log.positionOf(lastZxid);
-      if (position !== undefined) this.#sameDigest(party, position, lastZxid, digest);
+      if (position !== undefined) this.#checkDigest(party, position, lastZxid, digest);
     },
     stoppedServing: (party) => this.#stop(party),
     crashed: (party) => this.#stop(party),
@@ -82,14 +82,14 @@ export class CommittedLogsAgree extends PromiseChecker {
   #deliver(party: Party, server: Server, txn: Txn, digest: number): void {
     if (!this.#isCommittedAt(server.position, txn)) {
       server.isServing = false;
-      this.#wrongDelivery(party, txn, server.position);
+      this.#failDelivery(party, txn, server.position);
       return;
     }
     server.position++;
     server.delivered = txn.zxid;
     this.pass();
-    this.#sameDigest(party, server.position, txn.zxid, digest);
-    this.#isExpectedDigest(party, txn, digest);
+    this.#checkDigest(party, server.position, txn.zxid, digest);
+    this.#checkExpectedDigest(party, txn, digest);
   }
 
   #isCommittedAt(index: number, txn: Txn): boolean {
@@ -97,7 +97,7 @@ export class CommittedLogsAgree extends PromiseChecker {
     return index < txns.first ? this.#oldTxns.matches(index, txn) : sameTxn(txns.get(index), txn);
   }
 
-  #wrongDelivery(server: Party, txn: Txn, index: number): void {
+  #failDelivery(server: Party, txn: Txn, index: number): void {
     const { txns, last } = this.context.log;
     const scope = { zxids: [txn.zxid], parties: [server] };
     if (index < txns.first)
@@ -113,7 +113,7 @@ export class CommittedLogsAgree extends PromiseChecker {
   }
 
   /** Even an uncommitted txn must be the one that a leader proposed with its zxid. */
-  #wasProposed(party: Party, txn: Txn): void {
+  #checkProposed(party: Party, txn: Txn): void {
     const { log } = this.context;
     if (log.abandoned(txn.zxid).some((abandoned) => sameTxn(abandoned, txn))) return this.pass();
     if (log.isForgotten(txn.zxid))
@@ -146,11 +146,11 @@ export class CommittedLogsAgree extends PromiseChecker {
     ]);
     server.position = position;
     server.delivered = log.lastCommittedIn(lastZxid);
-    this.#sameDigest(party, position, lastZxid, digest);
+    this.#checkDigest(party, position, lastZxid, digest);
   }
 
-  #sameDigest(party: Party, position: number, zxid: Zxid, digest: number): void {
-    if (position < this.#digests.first) return this.#sameOldDigest(party, position, zxid, digest);
+  #checkDigest(party: Party, position: number, zxid: Zxid, digest: number): void {
+    if (position < this.#digests.first) return this.#checkOldDigest(party, position, zxid, digest);
     const first = this.#digests.get(position);
     if (first === undefined) return this.#digests.set(position, { digest, reporter: party });
     if (first.digest === digest) return this.pass();
@@ -162,7 +162,7 @@ export class CommittedLogsAgree extends PromiseChecker {
   }
 
   /** The digest must also be the one that the leader worked out when it prepared the txn. */
-  #isExpectedDigest(party: Party, txn: Txn, digest: number): void {
+  #checkExpectedDigest(party: Party, txn: Txn, digest: number): void {
     const expected = txn.digest ?? digest;
     if (expected === digest) return this.pass();
     this.fail(
@@ -172,7 +172,7 @@ export class CommittedLogsAgree extends PromiseChecker {
     );
   }
 
-  #sameOldDigest(party: Party, position: number, zxid: Zxid, digest: number): void {
+  #checkOldDigest(party: Party, position: number, zxid: Zxid, digest: number): void {
     if (!this.#oldDigests.has(position)) return this.#oldDigests.set(position, digest);
     this.expect(this.#oldDigests.matches(position, digest), () => [
       { zxids: [zxid], parties: [party] },

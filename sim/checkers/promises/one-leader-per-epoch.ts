@@ -30,7 +30,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   readonly handlers: EventHandlers = {
     epochFixed: (party, { epoch, connecting }) => {
       this.#toldBy.set(party, party);
-      this.#needsQuorum(party, epoch, connecting, 'connect');
+      this.#checkQuorum(party, epoch, connecting, 'connect');
       const accepted = this.#accepted.get(party) ?? 0;
       this.expect(epoch >= accepted, () => [
         { epochs: [epoch], parties: [party] },
@@ -38,16 +38,16 @@ export class OneLeaderPerEpoch extends PromiseChecker {
       ]);
     },
     epochAcked: (party, { epoch, acks }) => {
-      this.#needsQuorum(party, epoch, acks, 'ackEpoch');
-      this.#isOnlyLeader(this.#acked, party, epoch, 'acked');
+      this.#checkQuorum(party, epoch, acks, 'ackEpoch');
+      this.#checkOnlyLeader(this.#acked, party, epoch, 'acked');
       const accepting = acks.filter((sid) => this.#hasAccepted(serverParty(sid), epoch, party));
-      this.#needsQuorum(party, epoch, accepting, 'acceptedEpoch');
+      this.#checkQuorum(party, epoch, accepting, 'acceptedEpoch');
     },
     established: (party, { epoch, acks, standalone }) => {
       if (standalone) return;
-      this.#isOnlyLeader(this.#established, party, epoch, 'established');
-      this.#neverFalls(this.#led, party, epoch, 'established');
-      this.#hasCurrentEpochs(party, epoch, acks);
+      this.#checkOnlyLeader(this.#established, party, epoch, 'established');
+      this.#checkNeverFalls(this.#led, party, epoch, 'established');
+      this.#checkCurrentEpochs(party, epoch, acks);
     },
     packets: ['LEADERINFO', 'notification'],
     delivered: (party, { from, packet }) => {
@@ -72,7 +72,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
       if (file === 'acceptedEpoch' && epoch > (this.#accepted.get(party) ?? 0))
         getOrAdd(this.#acceptances, epoch, () => []).push({ server: party, from: this.#toldBy.get(party) });
       const epochs = file === 'acceptedEpoch' ? this.#accepted : this.#current;
-      this.#neverFalls(epochs, party, epoch, file);
+      this.#checkNeverFalls(epochs, party, epoch, file);
       const accepted = this.#accepted.get(party);
       const current = this.#current.get(party);
       if (accepted === undefined || current === undefined || accepted >= current) return;
@@ -84,9 +84,9 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     recovered: (party, { acceptedEpoch, currentEpoch, standalone }) => {
       if (standalone || !this.context.disks.isNewProcess) return;
       if (this.#accepted.has(party))
-        this.#neverFalls(this.#accepted, party, acceptedEpoch, 'acceptedEpochAtStart');
+        this.#checkNeverFalls(this.#accepted, party, acceptedEpoch, 'acceptedEpochAtStart');
       if (this.#current.has(party))
-        this.#neverFalls(this.#current, party, currentEpoch, 'currentEpochAtStart');
+        this.#checkNeverFalls(this.#current, party, currentEpoch, 'currentEpochAtStart');
     },
     dataDamaged: (party, { refuses }) => {
       if (refuses) return;
@@ -138,11 +138,11 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   }
 
   /** A leader whose followers have moved on to a later epoch can commit nothing. */
-  #hasCurrentEpochs(party: Party, epoch: number, acks: readonly Sid[]): void {
+  #checkCurrentEpochs(party: Party, epoch: number, acks: readonly Sid[]): void {
     const currentOf = (sid: Sid): number => this.#current.get(serverParty(sid)) ?? epoch;
     if (acks.some((sid) => currentOf(sid) > epoch)) return;
     const current = acks.filter((sid) => currentOf(sid) === epoch);
-    if (current.length < acks.length) this.#needsQuorum(party, epoch, current, 'currentEpoch');
+    if (current.length < acks.length) this.#checkQuorum(party, epoch, current, 'currentEpoch');
   }
 
   /** A server counts only for the leader from which it has first heard of the epoch. */
@@ -156,7 +156,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     const votes = this.#votes.get(party);
     if (votes === undefined) {
       this.#votes.set(party, { own: vote, last: vote });
-      return this.#votesWithItsEpoch(party, vote);
+      return this.#checkEpochOfVote(party, vote);
     }
     const before = vote.round === votes.last.round ? votes.last : votes.own;
     votes.last = vote;
@@ -167,7 +167,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   }
 
   /** An observer proposes nobody. */
-  #votesWithItsEpoch(party: Party, { leader, peerEpoch }: Vote): void {
+  #checkEpochOfVote(party: Party, { leader, peerEpoch }: Vote): void {
     const current = this.#current.get(party);
     if (current === undefined || serverParty(leader) !== party) return;
     this.expect(peerEpoch === current, () => [
@@ -176,7 +176,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     ]);
   }
 
-  #needsQuorum(party: Party, epoch: number, sids: readonly Sid[], step: rules.QuorumStep): void {
+  #checkQuorum(party: Party, epoch: number, sids: readonly Sid[], step: rules.QuorumStep): void {
     const { quorums } = this.context;
     this.expect(quorums.canLead(sids, party), () => [
       { epochs: [epoch] },
@@ -184,7 +184,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     ]);
   }
 
-  #isOnlyLeader(leaders: Map<number, Leader>, party: Party, epoch: number, step: rules.LeaderStep): void {
+  #checkOnlyLeader(leaders: Map<number, Leader>, party: Party, epoch: number, step: rules.LeaderStep): void {
     const leader = { at: this.now, party };
     const first = getOrAdd(leaders, epoch, () => leader);
     this.expect(first === leader, () => [
@@ -193,7 +193,7 @@ export class OneLeaderPerEpoch extends PromiseChecker {
     ]);
   }
 
-  #neverFalls(epochs: Map<Party, number>, party: Party, epoch: number, use: rules.EpochUse): void {
+  #checkNeverFalls(epochs: Map<Party, number>, party: Party, epoch: number, use: rules.EpochUse): void {
     const before = epochs.get(party) ?? 0;
     epochs.set(party, Math.max(before, epoch));
     this.expect(epoch >= before, () => [

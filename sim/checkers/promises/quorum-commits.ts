@@ -35,9 +35,9 @@ export class QuorumCommits extends PromiseChecker {
       if (standalone || !this.#terms.has(epoch))
         this.#terms.set(epoch, { leader: party, proposed: start, committed: start });
       const decision = { server: party, zxid: lastZxid, establishes: epoch };
-      this.#isAcknowledged(decision, acks, this.context.quorums.canLead(acks, party));
+      this.#checkAcknowledged(decision, acks, this.context.quorums.canLead(acks, party));
       const holders = this.context.quorums.votersKnownTo(party).filter(this.context.hasOnDisk(lastZxid));
-      this.#isDurable(decision, this.context.quorums.canLead(holders, party));
+      this.#checkDurable(decision, this.context.quorums.canLead(holders, party));
     },
     proposed: (party, { epoch, txn: { zxid, body } }) => {
       const term = this.#terms.get(epoch);
@@ -52,11 +52,11 @@ export class QuorumCommits extends PromiseChecker {
       if (isLeader && body.type === 'reconfig') this.#onReconfig(term, zxid);
     },
     committed: (party, { zxid, acks }) => {
-      this.#isNextCommit(party, zxid);
+      this.#checkNextCommit(party, zxid);
       const decision = { server: party, zxid };
-      this.#isAcknowledged(decision, acks, this.context.quorums.canCommit(zxid, acks, party));
-      this.#isDurable(decision);
-      if (this.#terms.get(epochOf(zxid))?.reconfig === zxid) this.#haveNewMembers(party, zxid, acks);
+      this.#checkAcknowledged(decision, acks, this.context.quorums.canCommit(zxid, acks, party));
+      this.#checkDurable(decision);
+      if (this.#terms.get(epochOf(zxid))?.reconfig === zxid) this.#checkNewMembers(party, zxid, acks);
     },
     configurationWritten: (party, { current, next = current }) => {
       if (next.version > (this.#newestMembers.get(party) ?? NO_TXNS))
@@ -85,7 +85,7 @@ export class QuorumCommits extends PromiseChecker {
   }
 
   /** Servers that restart without the new members could elect a leader with a quorum of the old members alone. */
-  #haveNewMembers(leader: Party, zxid: Zxid, acks: readonly Sid[]): void {
+  #checkNewMembers(leader: Party, zxid: Zxid, acks: readonly Sid[]): void {
     for (const server of acks.map(serverParty))
       this.expect(this.#exempt.has(server) || (this.#newestMembers.get(server) ?? NO_TXNS) >= zxid, () => [
         { zxids: [zxid], parties: [leader, server] },
@@ -93,7 +93,7 @@ export class QuorumCommits extends PromiseChecker {
       ]);
   }
 
-  #isNextCommit(party: Party, zxid: Zxid): void {
+  #checkNextCommit(party: Party, zxid: Zxid): void {
     const term = this.#terms.get(epochOf(zxid));
     const violation = this.#wrongCommit(party, zxid, term);
     if (violation === undefined) this.pass();
@@ -116,7 +116,7 @@ export class QuorumCommits extends PromiseChecker {
   }
 
   /** During a reconfiguration, it takes a quorum of the old members and one of the new members. */
-  #isAcknowledged(decision: rules.Decision, acks: readonly Sid[], isEnough: boolean): void {
+  #checkAcknowledged(decision: rules.Decision, acks: readonly Sid[], isEnough: boolean): void {
     this.expect(isEnough, () => [
       scopeOf(decision),
       rules.tooFewAcks.with({ ...decision, acks, voters: this.context.quorums.allVoters }),
@@ -124,7 +124,7 @@ export class QuorumCommits extends PromiseChecker {
   }
 
   /** A quorum of the newest members must really have the history on disk, and so must the quorums of the leader. */
-  #isDurable(decision: rules.Decision, isEnough = true): void {
+  #checkDurable(decision: rules.Decision, isEnough = true): void {
     this.expect(isEnough && this.context.isDurable(decision.zxid), () => [
       scopeOf(decision),
       rules.tooFewDisks.with({

@@ -108,10 +108,10 @@ export class RequestsAnswered extends PromiseChecker {
         rules.unansweredAtSessionEnd.with({ client, endedAt: at, unanswered }),
       ]);
     }
-    for (const { operation } of this.context.clients.unanswered()) this.#isNotForgotten(operation);
+    for (const { operation } of this.context.clients.unanswered()) this.#checkNotForgotten(operation);
   }
 
-  #isNotForgotten(operation: Operation): void {
+  #checkNotForgotten(operation: Operation): void {
     const { client, op, body, turn, invokedAt } = operation;
     if (body.op === 'auth' || turn <= (this.#crashes.get(client) ?? 0)) return;
     const last = this.#lastAnswered.get(client) ?? 0;
@@ -156,9 +156,9 @@ export class RequestsAnswered extends PromiseChecker {
         rules.answerWithoutOperation.with({ client, op: event.op, err: event.err }),
       );
     if (operation.body.op === 'auth') return;
-    if (event.sent || !this.#isRefusedAtOnce(operation)) this.#isInOrder(operation);
+    if (event.sent || !this.#isRefusedAtOnce(operation)) this.#checkOrder(operation);
     if (event.sent) this.#connected.get(client)?.finish(event.xid);
-    if (event.zxid === NO_TXNS) return this.#saysWhetherSessionEnded(operation, event);
+    if (event.zxid === NO_TXNS) return this.#checkSessionEnd(operation, event);
     const move = this.#takeMove(client);
     if (move !== undefined)
       this.fail(scopeOf(move), rules.answerAfterMove.with({ move, operation, err: event.err }));
@@ -174,7 +174,7 @@ export class RequestsAnswered extends PromiseChecker {
    * ClientCnxn.conLossPacket: an application tries again after CONNECTIONLOSS, and gives up its ephemerals after
    * SESSIONEXPIRED. A synced read may fail with the error of its sync.
    */
-  #saysWhetherSessionEnded(operation: Operation, { err, sessionId }: EventOf<'answered'>): void {
+  #checkSessionEnd(operation: Operation, { err, sessionId }: EventOf<'answered'>): void {
     const { client } = operation;
     if (err !== ErrorCode.CONNECTIONLOSS && err !== ErrorCode.SESSIONEXPIRED) return;
     // The xids of these clients go on in their next session.
@@ -191,7 +191,7 @@ export class RequestsAnswered extends PromiseChecker {
     );
   }
 
-  #isInOrder(operation: Operation): void {
+  #checkOrder(operation: Operation): void {
     const { client, op, invokedAt } = operation;
     const last = this.#lastAnswered.get(client) ?? 0;
     this.expect(op > last, () => [

@@ -43,7 +43,7 @@ export class SessionReads extends PromiseChecker {
       const { clients, log } = this.context;
       const operation = clients.answered;
       if (operation === undefined || event.zxid <= NO_TXNS || log.isForked) return;
-      this.#isInOrder(client, operation, event);
+      this.#checkOrder(client, operation, event);
       if (isRead(operation.body)) this.#onRead(operation, operation.body, event);
       else if (operation.body.op === 'reconfig' && event.err === ErrorCode.OK)
         this.#onReconfig(operation, event);
@@ -66,7 +66,7 @@ export class SessionReads extends PromiseChecker {
   readonly #existsIgnoresAcl = someServerHas(this.context.plan, 'existsIgnoresAcl');
 
   /** Answers come in the order of the operations. Their zxids never fall, and a write has a new zxid. */
-  #isInOrder(client: Party, operation: Operation, event: EventOf<'answered'>): void {
+  #checkOrder(client: Party, operation: Operation, event: EventOf<'answered'>): void {
     const { zxid, sessionId } = event;
     const session = this.#session(client, sessionId);
     if (session.claimed !== undefined && session.claimed <= zxid && zxid < session.zxid)
@@ -91,7 +91,7 @@ export class SessionReads extends PromiseChecker {
   #onRead(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
     const { err } = event;
     if (err === ErrorCode.OK || err === ErrorCode.NONODE || err === ErrorCode.NOAUTH) {
-      this.#showsItsTree(operation, request, event);
+      this.#checkTree(operation, request, event);
     } else if (!isAllowedError(err, request, this.context.plan.ensemble.readOnlyModeEnabled))
       this.fail(
         { operations: [operation], paths: pathsOf(request) },
@@ -111,7 +111,7 @@ export class SessionReads extends PromiseChecker {
     this.undecided = `${operationText(operation)} was answered ${when()} with zxid ${formatZxid(zxid)}, whose tree the checkers had forgotten`;
   }
 
-  #showsItsTree(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
+  #checkTree(operation: Operation, request: ReadRequest, event: EventOf<'answered'>): void {
     const { log, model, clients, horizon } = this.context;
     const { zxid, err } = event;
     const isCommitted = log.positionOf(zxid) !== undefined;

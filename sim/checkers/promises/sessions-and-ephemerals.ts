@@ -64,7 +64,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
     {
       packets: ['connectResponse', 'reply'],
       delivered: (party, { from, packet }) => {
-        if (packet.type === 'connectResponse') this.#isNotRevived(party, from, packet);
+        if (packet.type === 'connectResponse') this.#checkNotRevived(party, from, packet);
         else if (packet.type === 'reply' && packet.xid === PING_XID && packet.err === ErrorCode.OK)
           this.#onPingAnswered(party, packet.zxid);
       },
@@ -191,7 +191,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
   }
 
   /** A read-only server does not know which sessions have ended. */
-  #isNotRevived(client: Party, server: Party, { sessionId, readOnly }: ConnectResponse): void {
+  #checkNotRevived(client: Party, server: Party, { sessionId, readOnly }: ConnectResponse): void {
     const closed = this.#closedAt.get(client);
     const request = this.handshakes.answered;
     if (closed?.session !== sessionId || request?.sessionId !== sessionId || readOnly === true) return;

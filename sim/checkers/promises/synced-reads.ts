@@ -87,23 +87,23 @@ export class SyncedReads extends PromiseChecker {
     const earlier = this.#syncs.get(sync.client);
     if (earlier?.sessionId !== sessionId || sync.ackedBefore > earlier.sync.ackedBefore)
       this.#syncs.set(sync.client, { sessionId, sync });
-    this.#showsWritesBefore(sync, sync, event);
+    this.#checkWritesBefore(sync, sync, event);
   }
 
   /** A read that finds no node has seen the tree too. */
   #onRead(read: Operation, event: EventOf<'answered'>): void {
     if (event.err !== ErrorCode.OK && event.err !== ErrorCode.NONODE) return;
     const last = this.#syncs.get(read.client);
-    if (this.#syncing.has(read.client)) this.#showsWritesBefore(read, read, event);
+    if (this.#syncing.has(read.client)) this.#checkWritesBefore(read, read, event);
     else if (last?.sessionId === event.sessionId && last.sync.op < read.op)
-      this.#showsWritesBefore(last.sync, read, event);
+      this.#checkWritesBefore(last.sync, read, event);
   }
 
   /**
    * The answer must be as new as every write that had been answered when `sync` was invoked. `sync` may be the
    * operation itself.
    */
-  #showsWritesBefore(sync: Operation, operation: Operation, { zxid }: EventOf<'answered'>): void {
+  #checkWritesBefore(sync: Operation, operation: Operation, { zxid }: EventOf<'answered'>): void {
     const write = sync.ackedBefore;
     if (zxid >= write) return this.pass();
     const answer = this.#answers.findLast((one) => one.zxid === write);

@@ -75,7 +75,7 @@ export class Watches extends PromiseChecker {
       const body = this.context.clients.answered?.body;
       const event = this.#asServerAnswered(client, told, body);
       if (event.zxid !== NO_TXNS || showsEmptyTree(event, body)) this.#onReply(client, event);
-      if (event.err === ErrorCode.NOWATCHER && event.zxid > NO_TXNS) this.#hasNoWatch(client, body);
+      if (event.err === ErrorCode.NOWATCHER && event.zxid > NO_TXNS) this.#checkNoWatch(client, body);
       if (event.err !== ErrorCode.OK) return;
       if (body?.op === 'addWatch') this.#persistent.add(client, body, event.zxid);
       if (body?.op !== 'removeWatches' && body?.op !== 'checkWatches') return;
@@ -179,7 +179,7 @@ export class Watches extends PromiseChecker {
     for (const { kind, path } of watchesIn(request))
       this.#table.require(client, path, kind, request.relativeZxid, this.context.log.last);
     this.#reconnecting.add(client);
-    this.#hasHadItsEvents(client, zxid);
+    this.#checkEventsCame(client, zxid);
     if (request.op === 'setWatches') return;
     for (const [mode, paths] of [request.persistentWatches, request.persistentRecursiveWatches].entries())
       for (const path of paths) this.#persistent.add(client, { path, mode }, zxid);
@@ -207,13 +207,13 @@ export class Watches extends PromiseChecker {
     if (this.#hasWatches(client)) this.#stopIfForgotten(client, zxid);
     if (this.#hasStopped) return;
     if (isOfOwnLibrary) this.#onRestored(client, restored, zxid);
-    else this.#hasHadItsEvents(client, zxid);
+    else this.#checkEventsCame(client, zxid);
   }
 
   #onReply(client: Party, event: EventOf<'answered'>): void {
     const body = this.context.clients.answered?.body;
     if (body === undefined) return;
-    this.#hasHadItsEvents(client, event.zxid);
+    this.#checkEventsCame(client, event.zxid);
     const missed = this.#withOwnLibrary.has(client) ? this.#table.leftBehind(client, event.zxid) : undefined;
     if (missed !== undefined) this.noteGap(rules.libraryDroppedWatch.with({ client, path: missed.path }));
     const kind = watchSetBy(body, event.err);
@@ -225,8 +225,8 @@ export class Watches extends PromiseChecker {
   }
 
   /** A client must get the event of a change before any reply that can show the change. */
-  #hasHadItsEvents(client: Party, zxid: Zxid): void {
-    if (this.#table.hasWatches(client)) this.#noneOverdue(client, zxid);
+  #checkEventsCame(client: Party, zxid: Zxid): void {
+    if (this.#table.hasWatches(client)) this.#checkNoneOverdue(client, zxid);
     if (this.#hasStopped) return;
     for (const missing of this.#persistent.onReply(client, zxid)) this.#onMissing(client, missing);
     this.#reconnecting.delete(client);
@@ -234,7 +234,7 @@ export class Watches extends PromiseChecker {
   }
 
   /** A server or the client library has said NOWATCHER. */
-  #hasNoWatch(client: Party, body: RequestBody | undefined): void {
+  #checkNoWatch(client: Party, body: RequestBody | undefined): void {
     if (body?.op !== 'removeWatches' && body?.op !== 'checkWatches') return;
     this.expect(!this.#table.hasType(client, body) && !this.#persistent.hasType(client, body), () => [
       { paths: [body.path], parties: [client] },
@@ -242,7 +242,7 @@ export class Watches extends PromiseChecker {
     ]);
   }
 
-  #noneOverdue(client: Party, zxid: Zxid): void {
+  #checkNoneOverdue(client: Party, zxid: Zxid): void {
     const overdue = this.#table
       .overdue(client, zxid)
       .filter((watch) => !this.#mayStaySet(watch, zxid) && !this.#mayBeSilent(watch));

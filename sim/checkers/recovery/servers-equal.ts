@@ -66,9 +66,9 @@ export class ServersEqual extends PromiseChecker {
     );
     for (const server of servers)
       if (server.absence === undefined && (!server.up || inTouch.has(server.sid)))
-        this.#serves(server, servers);
-    this.#isCommitted(first);
-    for (const other of others) this.#isEqual(first, other);
+        this.#checkServing(server, servers);
+    this.#checkCommitted(first);
+    for (const other of others) this.#checkEqual(first, other);
   }
 
   override inspect(inspection: Inspection): void {
@@ -97,7 +97,7 @@ export class ServersEqual extends PromiseChecker {
     );
   }
 
-  #serves(server: FinalServer, servers: readonly FinalServer[]): void {
+  #checkServing(server: FinalServer, servers: readonly FinalServer[]): void {
     this.expect(server.serving, () => [
       { until: Infinity, parties: [serverParty(server.sid)] },
       rules.notServing.with({ server, settling: this.#settling }),
@@ -105,7 +105,7 @@ export class ServersEqual extends PromiseChecker {
     ]);
   }
 
-  #isCommitted(server: FinalServer): void {
+  #checkCommitted(server: FinalServer): void {
     const { log } = this.context;
     this.expect(log.positionOf(server.lastZxid) !== undefined, () => [
       { until: Infinity, zxids: [server.lastZxid, log.last], parties: [serverParty(server.sid)] },
@@ -113,7 +113,7 @@ export class ServersEqual extends PromiseChecker {
     ]);
   }
 
-  #isEqual(first: FinalServer, other: FinalServer): void {
+  #checkEqual(first: FinalServer, other: FinalServer): void {
     this.expect(this.#isSameHistory(first.lastZxid, other.lastZxid) && first.digest === other.digest, () => [
       {
         until: Infinity,
