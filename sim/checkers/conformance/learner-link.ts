@@ -130,13 +130,8 @@ export class LearnerLink implements End {
   checkDeadlines(): void {
     const server = this.#server;
     const sent = this.#sent.first;
-    if (sent !== undefined)
-      server.checkInTime(
-        'ack',
-        Math.max(sent, this.#acked),
-        server.syncLimit + server.tick / 2,
-        this.learner,
-      );
+    const ackLimit = server.syncLimit + server.tick / 2;
+    if (sent !== undefined) server.checkInTime('ack', Math.max(sent, this.#acked), ackLimit, this.learner);
     if (this.#reads === undefined) return;
     if (this.#isUpToDate) server.checkInTime('learner', this.#reads, server.syncLimit, this.learner);
     else server.checkInTime('joiningLearner', this.#reads, server.initLimit, this.learner);

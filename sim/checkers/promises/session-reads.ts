@@ -8,8 +8,8 @@ import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers, type Scope } from '../checker.ts';
 import type { Operation } from '../state/client-record.ts';
-import { CONFIG_NODE } from '../state/model/argument-rules.ts';
 import { readDiffers } from '../state/model/compare-reads.ts';
+import { configDataDiffer, isPerServer } from '../state/model/config-node.ts';
 import * as rules from './session-reads.rules.ts';
 import type { Difference } from '../state/model/differences.ts';
 
@@ -101,7 +101,7 @@ export class SessionReads extends PromiseChecker {
 
   #onReconfig(operation: Operation, event: EventOf<'answered'>): void {
     if (this.context.horizon.hasForgotten(event.zxid)) this.#cannotJudge(operation, event);
-    else this.#judge(operation, event, this.#configurationDiffers(event));
+    else this.#judge(operation, event, configDataDiffer(this.context, event.body?.data, event.zxid));
   }
 
   /** An old read alone does not break this promise. */
@@ -122,23 +122,15 @@ export class SessionReads extends PromiseChecker {
         rules.uncommittedRead.with({ operation, answer: event, last: log.last }),
       );
     if (horizon.hasForgotten(zxid)) return this.#cannotJudge(operation, event);
-    const showsConfiguration =
-      request.op === 'getData' && request.path === CONFIG_NODE && err === ErrorCode.OK;
+    const showsConfiguration = request.op === 'getData' && isPerServer(request.path) && err === ErrorCode.OK;
     const difference = showsConfiguration
-      ? this.#configurationDiffers(event)
+      ? configDataDiffer(this.context, event.body?.data, zxid)
       : readDiffers(model.tree, request, event, (acl, perms) =>
           request.op === 'exists' && this.#existsIgnoresAcl
             ? undefined
             : this.context.permits(operation, acl, perms),
         );
     this.#judge(operation, event, difference);
-  }
-
-  /** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone has none. */
-  #configurationDiffers({ body, zxid }: EventOf<'answered'>): Difference | undefined {
-    const { plan, quorums, configurations } = this.context;
-    const isFixed = !plan.ensemble.reconfigEnabled || quorums.voters.length < 2;
-    return isFixed ? undefined : configurations.differs(body?.data ?? null, zxid);
   }
 
   #judge(operation: Operation, answer: EventOf<'answered'>, difference: Difference | undefined): void {

@@ -15,7 +15,7 @@ import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
 import type { CheckerContext } from '../state/context.ts';
-import { CONFIG_NODE } from '../state/model/argument-rules.ts';
+import * as configNode from '../state/model/config-node.ts';
 import { Change } from '../state/model/node-history.ts';
 import {
   CHANGES_SINCE,
@@ -58,8 +58,8 @@ import { when } from '../words.ts';
  *   that may read it only afterwards.
  * - After an event, a server that is behind may show the old state, and the client may see the same change again.
  * - The empty path is another name of the root, but no change fires its watches. Nothing is promised for them.
- * - /zookeeper/config changes without a txn if a new leader completes a reconfiguration whose txn was lost,
- *   and need not change with a txn whose reconfiguration a new leader has forgotten.
+ * - The data of /zookeeper/config change without a txn if a new leader completes a reconfiguration whose txn was lost.
+ *   A watch on them may miss what a client has set, and a reconfiguration that a new leader has forgotten.
  * Not looked at: whether an event notifies all of an application's watches; whether checkWatches or removeWatches
  * succeed for a watch that has fired; the order of the events of one txn; watches that stay on a server after their
  * connection.
@@ -218,8 +218,8 @@ export class Watches extends PromiseChecker {
     if (missed !== undefined) this.noteGap(rules.libraryDroppedWatch.with({ client, path: missed.path }));
     const kind = watchSetBy(body, event.err);
     if (kind === undefined || !('path' in body) || body.path === '') return;
-    // The Stat of /zookeeper/config has the version of the members, which a server without any txn knows too.
-    const since = body.path === CONFIG_NODE && event.zxid === NO_TXNS ? NO_TXNS : zxidShownBy(event);
+    // A Stat that the server has written itself names a zxid even if the server has no txn.
+    const since = configNode.isPerServer(body.path) && event.zxid === NO_TXNS ? NO_TXNS : zxidShownBy(event);
     const last = since === NO_TXNS ? NO_TXNS : this.context.log.last;
     this.#table.set(client, body.path, kind, since, last);
   }
@@ -270,7 +270,7 @@ export class Watches extends PromiseChecker {
   #mayBeSilent(watch: Watch): boolean {
     this.#stopIfForgotten(watch.client, watch.due);
     if (this.#hasStopped) return true;
-    const isVisible = watch.path !== CONFIG_NODE || this.context.configurations.leavesTrace(watch.due);
+    const isVisible = !configNode.mayHideChange(this.context, watch);
     if (isVisible && this.#permissions.isForEveryone(watch.path, watch.due)) return false;
     watch.isRequired = false;
     return true;
@@ -311,15 +311,13 @@ export class Watches extends PromiseChecker {
    * watch.
    */
   #wrongRestoredEvent(received: rules.ReceivedEvent): Violation | undefined {
-    const {
-      event: { eventType, path },
-      triggered,
-    } = received;
+    const { triggered } = received;
+    const { eventType } = received.event;
     if (triggered.length === 0) return rules.eventWithoutWatch.with(received);
     if (!triggered.some((watch) => this.#hasChanged(watch))) return rules.eventWithoutChange.with(received);
     const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return rules.eventUnlikeWatch.with(received);
-    const isUnknown = path === CONFIG_NODE || cause.since === NO_TXNS;
+    const isUnknown = configNode.watchesMembers(cause) || cause.since === NO_TXNS;
     if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return rules.eventUnlikeChange.with(received);
@@ -356,9 +354,8 @@ export class Watches extends PromiseChecker {
 
   /** If the reply that set the watch did not say which state it showed, any change may count. */
   #hasChanged(watch: Watch): boolean {
-    const { configurations } = this.context;
     if (watch.due !== NO_TXNS || watch.since === NO_TXNS) return true;
-    return watch.path === CONFIG_NODE && watch.kind === 'data' && configurations.hasChangedSince(watch.since);
+    return configNode.hasChangedWithoutTxn(this.context, watch);
   }
 
   /**

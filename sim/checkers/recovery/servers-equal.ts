@@ -1,12 +1,10 @@
-import { configText } from '../../../protocol/config.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { serverParty } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { serversInTouch, type FinalServer, type FinalState } from '../state/final-state.ts';
-import type { Inspection, MemoryInspection } from '../state/inspection.ts';
-import { CONFIG_NODE } from '../state/model/argument-rules.ts';
-import type { Difference } from '../state/model/differences.ts';
+import type { Inspection } from '../state/inspection.ts';
+import { membersDiffer } from '../state/model/config-node.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { notJudgedText } from './liveness.rules.ts';
 import type { Stalls } from './stalls/stalls.ts';
@@ -78,23 +76,14 @@ export class ServersEqual extends PromiseChecker {
     const history = this.context.states.historyOf(zxid);
     if (history === undefined) return;
     const difference =
-      this.context.states.differs(database, history) ?? this.#membersDiffer(inspection, history.committed);
+      this.context.states.differs(database, history) ??
+      membersDiffer(this.context, inspection, history.committed);
     if (difference === undefined) this.pass();
     else
       this.fail(
         { zxids: [zxid], parties: [server] },
         rules.servesOtherState.with({ server, zxid, difference }),
       );
-  }
-
-  /** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone shows none. */
-  #membersDiffer({ database, configuration }: MemoryInspection, zxid: Zxid): Difference | undefined {
-    const { plan, quorums, configurations } = this.context;
-    if (!plan.ensemble.reconfigEnabled || quorums.voters.length < 2) return undefined;
-    return (
-      configurations.textDiffers(configText(configuration), zxid) ??
-      configurations.differs(database.tree.getNode(CONFIG_NODE)?.data ?? null, zxid)
-    );
   }
 
   #checkServing(server: FinalServer, servers: readonly FinalServer[]): void {

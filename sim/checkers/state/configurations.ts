@@ -1,11 +1,7 @@
 import { configText } from '../../../protocol/config.ts';
-import type { Data } from '../../../protocol/database/txn.ts';
 import { configurationIn, type Configuration } from '../../../protocol/membership.ts';
 import { epochOf, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import type { CommittedLog } from './committed-log.ts';
-import { CONFIG_NODE } from './model/argument-rules.ts';
-import { sameData } from './model/compare.ts';
-import type { ReferenceTree } from './model/reference-tree.ts';
 import { TraceReader, type EventHandlers } from '../trace-reader.ts';
 import { type Difference, oldConfiguration, otherConfiguration } from './model/differences.ts';
 
@@ -40,24 +36,10 @@ export class Configurations extends TraceReader {
   /** The zxids of the committed reconfigurations, in their order. */
   readonly #committed: Zxid[] = [];
   readonly #log: Readonly<CommittedLog>;
-  readonly #tree: ReferenceTree;
 
-  constructor(log: Readonly<CommittedLog>, tree: ReferenceTree) {
+  constructor(log: Readonly<CommittedLog>) {
     super();
     this.#log = log;
-    this.#tree = tree;
-  }
-
-  /**
-   * Compares the data of /zookeeper/config with what all servers know. A client that passes the ACL can set these data
-   * like any others. They then stay until the server writes its members there again
-   * (ZKDatabase.initConfigInZKDatabase). Returns the first difference, or undefined.
-   */
-  differs(data: Data, zxid: Zxid): Difference | undefined {
-    const node = this.#tree.at(CONFIG_NODE, zxid);
-    const isOfClient = node !== undefined && node.mzxid > this.lastCommittedAt(zxid);
-    if (isOfClient && sameData(data, node.data)) return undefined;
-    return this.textDiffers(new TextDecoder().decode(data ?? undefined), zxid);
   }
 
   /** A server has members of its own, so they may be newer than its zxid says, but never older. */
@@ -80,14 +62,6 @@ export class Configurations extends TraceReader {
    */
   wasForgotten(version: Zxid): boolean {
     return this.#forgotten.has(version);
-  }
-
-  /**
-   * Whether setWatches can tell from /zookeeper/config that this txn has changed it. A server that writes its members
-   * there sets the mzxid to their version, which hides what a client has set.
-   */
-  leavesTrace(zxid: Zxid): boolean {
-    return this.lastCommittedAt(zxid) === zxid && !this.wasForgotten(zxid);
   }
 
   /** Whether a server has applied a configuration that is newer than this zxid, with or without its txn. */

@@ -70,7 +70,7 @@ export class CheckerContext {
     this.model = new ReferenceModel(this.log);
     this.clients = new ClientRecord(this.plan);
     this.lostWrites = new LostWrites(this.log, this.clients);
-    this.configurations = new Configurations(this.log, this.model.tree);
+    this.configurations = new Configurations(this.log);
     this.quotas = new QuotaDecisions(plan, this.model.tree, this.log);
     this.codeView = codeView;
     this.applications = new Applications({ plan, log: this.log, clients: this.clients });

@@ -145,17 +145,13 @@ class TreeAfter implements ExpectedTree {
   constructor(tree: ReferenceTree, { committed, uncommitted }: KnownHistory) {
     this.#tree = tree;
     this.#zxid = committed;
+    const before = (path: string): NodeState | undefined => this.get(path);
     for (const txn of uncommitted)
-      for (const [path, { state }] of changesOf(txn, this)) this.#changed.set(path, state);
+      for (const [path, { state }] of changesOf(txn, { before })) this.#changed.set(path, state);
   }
 
   get(path: string): NodeState | undefined {
     return this.#changed.has(path) ? this.#changed.get(path) : this.#tree.at(path, this.#zxid);
-  }
-
-  /** The node before the next uncommitted txn. */
-  before(path: string): NodeState | undefined {
-    return this.get(path);
   }
 
   paths(): readonly string[] {

@@ -20,7 +20,8 @@ import type { EventOf } from '../../../trace/trace-events.ts';
 import type { ClientRecord, Operation, UnansweredOperation } from '../../state/client-record.ts';
 import type { CommittedLog } from '../../state/committed-log.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
-import { CONFIG_NODE, isEphemeral } from '../../state/model/argument-rules.ts';
+import { isEphemeral } from '../../state/model/argument-rules.ts';
+import { isPerServer } from '../../state/model/config-node.ts';
 import { isCreate } from '../../state/model/expected-outcome.ts';
 import { isQuotaStats } from '../../state/model/quota-rules.ts';
 
@@ -245,7 +246,7 @@ const UNANSWERED = { answered: Infinity, answer: undefined, answeredAt: undefine
  */
 function isOnTree(body: RequestBody): body is TreeRequest {
   if (needsTxn(body)) return body.op !== 'setACL' && body.op !== 'reconfig';
-  return 'watch' in body && body.path !== CONFIG_NODE && !isQuotaStats(body.path);
+  return 'watch' in body && !isPerServer(body.path) && !isQuotaStats(body.path);
 }
 
 /**

@@ -12,9 +12,6 @@ export function parentOf(path: string): string {
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
-/** Each server writes its own configuration there, so its data and Stat are not part of the replicated state. */
-export const CONFIG_NODE = '/zookeeper/config';
-
 export function isValidPath(path: string): boolean {
   if (path === '/') return true;
   return path.startsWith('/') && !EMPTY_OR_RELATIVE_NAME.test(path) && !FORBIDDEN_CHARACTER.test(path);

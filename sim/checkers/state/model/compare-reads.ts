@@ -10,9 +10,9 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import type { Zxid } from '../../../../protocol/zxid.ts';
 import { Perms, withoutHashes } from './acl-rules.ts';
-import { CONFIG_NODE } from './argument-rules.ts';
-import { sameAcl, sameData, statDiffers } from './compare.ts';
-import type { NodeState } from './node-history.ts';
+import { sameAcl, statDiffers } from './compare.ts';
+import { isPerServer } from './config-node.ts';
+import { type NodeState, sameData } from './node-history.ts';
 import { isQuotaStats, quotaStats } from './quota-rules.ts';
 import type { ReferenceTree } from './reference-tree.ts';
 import * as differences from './differences.ts';
@@ -51,7 +51,6 @@ export function readDiffers(
   }
 }
 
-/** The configuration is not part of the tree: each server has its own. */
 function nodeReadDiffers(
   tree: ReferenceTree,
   request: NodeRead,
@@ -60,7 +59,7 @@ function nodeReadDiffers(
 ): Difference | undefined {
   const { path } = request;
   const { zxid, err, body } = answer;
-  if (path === CONFIG_NODE) return undefined;
+  if (isPerServer(path)) return undefined;
   const nodeAt = (other: string): NodeState | undefined => tree.at(other, zxid);
   if (isQuotaStats(path)) {
     const node = nodeAt(path);

@@ -4,10 +4,11 @@ import type { DataTree } from '../../../../protocol/database/data-tree.ts';
 import type { StatPersisted } from '../../../../protocol/database/stat.ts';
 import { NO_SESSION } from '../../../../protocol/ids.ts';
 import type { Znodes } from '../inspection.ts';
-import { CONFIG_NODE, isContainerOrTtl, isSession, parentOf } from './argument-rules.ts';
-import { sameAcl, sameData } from './compare.ts';
+import { isContainerOrTtl, isSession, parentOf } from './argument-rules.ts';
+import { sameAcl } from './compare.ts';
+import { isPerServer } from './config-node.ts';
 import type { Difference } from './differences.ts';
-import type { NodeState } from './node-history.ts';
+import { type NodeState, sameData } from './node-history.ts';
 import { isQuotaStats } from './quota-rules.ts';
 import * as differences from './state-differences.ts';
 
@@ -69,8 +70,7 @@ function nodeDiffers(
 ): Difference | undefined {
   if (!sameAcl(node.acl, state.acl))
     return differences.znodeAcl.with({ path, seen: node.acl, expected: state.acl });
-  // Each server writes the members into its own tree, with a Stat of its own.
-  if (path === CONFIG_NODE) return undefined;
+  if (isPerServer(path)) return undefined;
   const ofData = isQuotaStats(path)
     ? usageDiffers(path, node, tree.usage(path))
     : dataDiffer(path, node, state);

@@ -3,9 +3,10 @@ import type { Acl, AnyCreateTxn, Data, TxnBody } from '../../../../protocol/data
 import type { Stat } from '../../../../protocol/database/stat.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId } from '../../../../protocol/ids.ts';
-import { CONFIG_NODE, isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
+import { isSession, ownerByTxn, ownerForClients } from './argument-rules.ts';
+import { isPerServer } from './config-node.ts';
 import type { MultiOutcome, OperationOutcome, Outcome } from './expected-outcome.ts';
-import { NO_LOG, type NodeState } from './node-history.ts';
+import { NO_LOG, type NodeState, sameData } from './node-history.ts';
 import * as differences from './differences.ts';
 import type { Difference } from './differences.ts';
 
@@ -57,8 +58,7 @@ function subTxnDiffers(txn: TxnBody, outcome: OperationOutcome): Difference | un
     return differences.otherTxn.with({ txn, expected: { type, path } });
   if (!('state' in outcome)) return undefined;
   const { state } = outcome;
-  // Each server has its own version of /zookeeper/config: see hasVersion in expected-outcome.ts.
-  if (txn.type === 'setData' && path === CONFIG_NODE) return dataDiffer(txn, state);
+  if (txn.type === 'setData' && isPerServer(path)) return dataDiffer(txn, state);
   if (txn.type === 'setData')
     return versionDiffers('version', txn.version, state.version) ?? dataDiffer(txn, state);
   if (txn.type === 'setACL')
@@ -122,7 +122,7 @@ const isRefusedLocalSession = (err: number, ofTxn: number): boolean =>
 
 function okReplyDiffers(body: ReplyBody | undefined, outcome: Outcome): Difference | undefined {
   if (outcome.kind === 'dataSet' || outcome.kind === 'aclSet')
-    return outcome.path === CONFIG_NODE ? undefined : statDiffers(body?.stat, outcome.state);
+    return isPerServer(outcome.path) ? undefined : statDiffers(body?.stat, outcome.state);
   if (outcome.kind !== 'created') return undefined;
   if (body?.path !== outcome.path)
     return differences.otherPath.with({ seen: body?.path, expected: outcome.path });
@@ -182,14 +182,6 @@ const fieldDiffers = (
   expected: number | string,
 ): Difference | undefined =>
   seen === expected ? undefined : differences.statField.with({ field, seen, expected });
-
-/** `null` and empty data are different. */
-export function sameData(a: Data | undefined, b: Data | undefined): boolean {
-  if (a === b) return true;
-  if (!a || a.length !== b?.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
-}
 
 /**
  * The order of the entries means nothing, and real servers put those for the scheme `auth` in an order of their own.

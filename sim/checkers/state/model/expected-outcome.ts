@@ -15,7 +15,6 @@ import type { SessionId } from '../../../../protocol/ids.ts';
 import { epochOf, makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import { Perms, storedAcl } from './acl-rules.ts';
 import {
-  CONFIG_NODE,
   hasKnownFlags,
   hasParentPath,
   hasValidTtl,
@@ -29,6 +28,7 @@ import {
   parentOf,
   sequenceSuffix,
 } from './argument-rules.ts';
+import { isPerServer } from './config-node.ts';
 import type { WorkingTree } from './working-tree.ts';
 import { Change, type NodeState } from './node-history.ts';
 import { isQuotaStats, type Usage } from './quota-rules.ts';
@@ -244,12 +244,9 @@ function expectedCheck(
   return hasVersion(path, node, version, told) ? { kind: 'checked', path } : failed(ErrorCode.BADVERSION);
 }
 
-/**
- * Only the leader knows its version of /zookeeper/config. A server sets it to -1 without a txn whenever it writes its
- * members there (ZKDatabase.initConfigInZKDatabase), and a standalone server never does.
- */
+/** A version that only the leader knows is taken as it is told. */
 function hasVersion(path: string, node: NodeState, version: number, told: number): boolean {
-  if (path === CONFIG_NODE && version !== -1) return told !== ErrorCode.BADVERSION;
+  if (isPerServer(path) && version !== -1) return told !== ErrorCode.BADVERSION;
   return matchesVersion(version, node.version);
 }
 

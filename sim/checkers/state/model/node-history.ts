@@ -9,6 +9,14 @@ export interface NodeState extends StatPersisted {
   readonly numChildren: number;
 }
 
+/** `null` and empty data are different. */
+export function sameData(a: Data | undefined, b: Data | undefined): boolean {
+  if (a === b) return true;
+  if (!a || a.length !== b?.length) return false;
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return true;
+}
+
 /**
  * The czxid of all nodes in a tree that follows from answers alone. The zxids, times and ACLs in such a tree mean
  * nothing.

@@ -575,13 +575,16 @@ describe(`${NAME} beyond answers to reads`, () => {
   });
 });
 
-describe('a watch on the empty path', () => {
-  it.each([
-    ['', false],
-    ['/', true],
-  ])('of %j misses a change of the root, and breaks the promise: %s', (path, isBroken) => {
-    const alice = new Alice().watch('getChildren', path, z(2)).commit(createTxn('/b', 2)).reply(z(3));
-    expect(alice.isBroken).toBe(isBroken);
+const CONFIG = '/zookeeper/config';
+
+describe('a watch that misses a change', () => {
+  it.each<[WatchableRead['op'], string, boolean, TxnBody]>([
+    ['getChildren', '', false, createTxn('/b', 2)],
+    ['getChildren', '/', true, createTxn('/b', 2)],
+    ['getData', CONFIG, false, setDataTxn(CONFIG, 0)],
+    ['getChildren', CONFIG, true, createTxn(`${CONFIG}/b`, 1)],
+  ])('after %s of %j breaks the promise: %s', (op, path, isBroken, change) => {
+    expect(new Alice().watch(op, path, z(2)).commit(change).reconnect().reply(z(3)).isBroken).toBe(isBroken);
   });
 });
 

@@ -1,0 +1,77 @@
+/**
+ * How /zookeeper/config differs from other znodes. Txns change it like any other: reconfigurations, and the writes of a
+ * client that passes its ACL. But each server also writes its own members there, without a txn
+ * (ZKDatabase.initConfigInZKDatabase). That replaces the data and the mtime, sets the version to -1, and sets the mzxid
+ * to the version of the members. It leaves the ACL and the children alone. A standalone server never does it.
+ */
+import { configText } from '../../../../protocol/config.ts';
+import type { Data } from '../../../../protocol/database/txn.ts';
+import type { Zxid } from '../../../../protocol/zxid.ts';
+import type { RunPlan } from '../../../plan/plan.ts';
+import type { Configurations } from '../configurations.ts';
+import type { MemoryInspection } from '../inspection.ts';
+import type { Quorums } from '../quorums.ts';
+import type { Difference } from './differences.ts';
+import { type NodeState, sameData } from './node-history.ts';
+
+export const CONFIG_NODE = '/zookeeper/config';
+
+/** Whether the data and the Stat of a znode are each server's own, so that the committed txns do not tell them. */
+export const isPerServer = (path: string): boolean => path === CONFIG_NODE;
+
+interface Watch {
+  readonly path: string;
+  readonly kind: string;
+  readonly since: Zxid;
+  readonly due: Zxid;
+}
+
+/** Whether a watch is on such data. setWatches judges a watch on children by the pzxid, which is replicated. */
+export const watchesMembers = ({ path, kind }: Watch): boolean => isPerServer(path) && kind !== 'child';
+
+interface Sources {
+  readonly plan: RunPlan;
+  readonly quorums: Quorums;
+  readonly configurations: Configurations;
+  readonly model: { readonly tree: { at(path: string, zxid: Zxid): NodeState | undefined } };
+}
+
+/** Whether the mzxid may hide the change that is due. It shows only reconfigurations that no leader has forgotten. */
+export const mayHideChange = ({ configurations }: Sources, watch: Watch): boolean =>
+  watchesMembers(watch) &&
+  (configurations.lastCommittedAt(watch.due) !== watch.due || configurations.wasForgotten(watch.due));
+
+/** A new leader changes the data without a txn if it completes a reconfiguration whose txn was lost. */
+export const hasChangedWithoutTxn = ({ configurations }: Sources, watch: Watch): boolean =>
+  watchesMembers(watch) && configurations.hasChangedSince(watch.since);
+
+/** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone shows none. */
+const sharesMembers = ({ plan, quorums }: Sources): boolean =>
+  plan.ensemble.reconfigEnabled && quorums.voters.length > 1;
+
+/** Compares the data with the members at this zxid. What a client has set stays until the server writes there again. */
+export function configDataDiffer(
+  sources: Sources,
+  data: Data | undefined,
+  zxid: Zxid,
+): Difference | undefined {
+  if (!sharesMembers(sources)) return undefined;
+  const { model, configurations } = sources;
+  const node = model.tree.at(CONFIG_NODE, zxid);
+  const isOfClient = node !== undefined && node.mzxid > configurations.lastCommittedAt(zxid);
+  if (isOfClient && sameData(data ?? null, node.data)) return undefined;
+  return configurations.textDiffers(new TextDecoder().decode(data ?? undefined), zxid);
+}
+
+/** Compares the members that a server uses, and those in its tree. */
+export function membersDiffer(
+  sources: Sources,
+  server: MemoryInspection,
+  zxid: Zxid,
+): Difference | undefined {
+  if (!sharesMembers(sources)) return undefined;
+  return (
+    sources.configurations.textDiffers(configText(server.configuration), zxid) ??
+    configDataDiffer(sources, server.database.tree.getNode(CONFIG_NODE)?.data, zxid)
+  );
+}
