@@ -3,7 +3,7 @@ import { definitionOf } from '../../sim/plan/fault-kinds.ts';
 import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import { type NameOf, targetWord } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
-import { causeClause } from '../../sim/trace/causes.ts';
+import { causeClause } from '../../sim/trace/cause-clause.ts';
 
 /** One sentence for each fault, and one for the two entries that lose an answer. */
 export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>
@@ -29,10 +29,7 @@ function faultWords({ fault, ending, text }: TimelineEntry, nameOf: NameOf): str
   if (id === undefined) return `\`${text}\` was injected`;
   const [who = [], ...others] = sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
   const isPlural = who.some((noun) => /^(?:all|the) \w+s$/.test(noun));
-  const clause = causeClause(
-    { id, atMs: 0, who, others: others.length > 0 ? others.flat() : undefined },
-    isPlural,
-  );
+  const clause = causeClause({ id, who, others: others.length > 0 ? others.flat() : undefined }, isPlural);
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
   if (restartMs !== undefined) return `${clause}, and restarted ${timeText(restartMs)} later`;
   return ending?.kind === 'for' ? `${clause} for ${timeText(ending.ms)}` : clause;

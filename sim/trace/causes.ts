@@ -2,7 +2,6 @@
  * The catalogue of causes: why an ensemble or a client has no service, or is about to lose data. Reports of runs,
  * `check`, `history` and `logs` all take their words from here, so that they cannot contradict each other.
  */
-import { cutList, grouped } from '../kernel/numbers.ts';
 import type { Harm } from './harm.ts';
 import { OPERATION } from './operation-causes.ts';
 import type { RemedyId } from './remedies.ts';
@@ -43,12 +42,12 @@ interface CauseDefinition {
    * - `symptom`: a timeout, which mostly has a cause of its own.
    */
   readonly weight?: 'decisive' | 'mild' | 'symptom';
-  /** A clause about one occurrence in a run, without its time. Causes that no run has need none. */
+  /** A clause about one occurrence, without its time. Without it, `meaning` stands in. */
   readonly says?: (words: Words) => string;
 }
 
 /** The facts of a cause as words. `was`, `its` and `disk` agree with `who`. */
-type Words = Readonly<
+export type Words = Readonly<
   Record<'who' | 'was' | 'its' | 'disk' | 'others' | 'detail' | 'bytes' | 'limit', string>
 >;
 
@@ -94,8 +93,11 @@ const PROCESSES = {
     ),
   ),
   wrongClock: mild(down('The clock of a server was wrong.', ({ who }) => `the clock of ${who} went wrong`)),
-  threadDied: down('A thread of a server ended with an exception.', undefined),
-  outOfMemory: down('A thread of a server ran out of memory.', undefined),
+  threadDied: down(
+    'A thread of a server ended with an exception.',
+    ({ who, detail }) => `the ${detail} of ${who} died`,
+  ),
+  outOfMemory: down('A thread of a server ran out of memory.', ({ who }) => `${who} ran out of memory`),
   cannotStart: down(
     'A server could not load its data, or could not open its ports.',
     ({ who, detail }) => `${who} exited (${detail})`,
@@ -177,7 +179,10 @@ const NETWORK = {
       ({ who, detail }) => `${who} could not find ${detail} in the DNS`,
     ),
   ),
-  silence: down('A server sent nothing. It may have been paused, cut off or without power.', undefined),
+  silence: down(
+    'A server sent nothing. It may have been paused, cut off or without power.',
+    ({ who, was }) => `${who} ${was} silent (paused, overloaded, cut off or without power)`,
+  ),
   noConnection: down('An election got too few votes.', undefined),
 } as const;
 
@@ -225,7 +230,7 @@ const DISKS = {
 } as const satisfies Record<string, CauseDefinition>;
 
 const QUORUM = {
-  noQuorum: down('Too few voters were left.', undefined, 'moreVoters'),
+  noQuorum: down('Too few voters were left.', () => 'no quorum was left', 'moreVoters'),
   overload: symptom(
     down(
       'Leader and learner gave each other up, because an answer took longer than syncLimit.',
@@ -254,7 +259,7 @@ const QUORUM = {
   leaderLeft: symptom(
     down(
       'The leader gave up its role for another reason.',
-      ({ who, detail }) => `${who} stepped down (${detail})`,
+      ({ who, detail }) => `${who} stepped down${detail && ` (${detail})`}`,
     ),
   ),
   membersDiffer: down('The servers have different lists of members.', undefined, 'sameMembers'),
@@ -390,28 +395,3 @@ const CATALOGUE = {
 export type CauseId = keyof typeof CATALOGUE;
 
 export const CAUSES: Readonly<Record<CauseId, CauseDefinition>> = CATALOGUE;
-
-/** How many names of one side a clause has. */
-const MAX_NAMES = 3;
-
-/** `zk3 (the leader) crashed`. The names and the detail are a user's text. `isGroup`: one name means several. */
-export function causeClause(cause: Cause, isGroup = false): string {
-  const { id, who, leader, others, detail = '', bytes = 0, limit = 0 } = cause;
-  const isOne = who.length === 1 && !isGroup;
-  const names = (all: readonly string[]): string =>
-    cutList(
-      all.map((name) => (name === leader ? `${name} (the leader)` : name)),
-      MAX_NAMES,
-    );
-  const words = {
-    who: names(who),
-    was: isOne ? 'was' : 'were',
-    its: isOne ? 'its' : 'their',
-    disk: isOne ? 'disk' : 'disks',
-    others: others === undefined ? 'the others' : names(others),
-    detail,
-    bytes: grouped(bytes),
-    limit: grouped(limit),
-  };
-  return CAUSES[id].says?.(words) ?? CAUSES[id].meaning;
-}

@@ -1,16 +1,16 @@
 /**
  * Finds why an outage began, and why it lasted. Each function looks for one kind of reason, and `explain` joins them.
+ * Reasons are facts, which the catalogue of causes puts into words.
  */
 import type { Sid } from '../../../protocol/ids.ts';
-import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import { countOf, type Span } from '../facts.ts';
-import type { Cause, LoggedFault, LoggedOutage } from '../incident.ts';
-import { distinct, type FactOf, groupBy, named } from './fact-index.ts';
+import type { LoggedFault, LoggedOutage } from '../incident.ts';
+import { distinct, type FactIndex, type FactOf, groupBy } from './fact-index.ts';
 import { type Diagnosis, followersThatLeft } from './faults.ts';
 import { obstaclesIn } from './leaderless.ts';
 import type { Term } from './term-index.ts';
 import { ELECTION_MS, LACKS_VOTES_TIMEOUT_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
-import { faultPhrase, server, servers, theLeader, withError } from './words.ts';
+import { becauseText, idsOf, type Reason } from './words.ts';
 
 /** Faults are looked for during at least this time, because the logs may end right after an outage begins. */
 const SHORTEST_SEARCH_MS = 100;
@@ -21,122 +21,113 @@ const SHORTEST_SEARCH_MS = 100;
  */
 const CLOSED_LEADER_PORT = { attempts: 3, withinMs: 5000 };
 
-/** Code uses only `causes` and `sids`. The text is a clause that follows "because". */
-interface Reason {
-  readonly text: string;
-  readonly causes: readonly Cause[];
-  readonly sids: readonly (Sid | undefined)[];
-}
+/** A server's line about its exit and the closing of its connections may be this far apart, while the JVM ends. */
+const EXIT_MS = 2000;
 
-const reason = (cause: Cause, sids: Reason['sids'], text: string): Reason => ({
-  text,
-  causes: [cause],
-  sids,
-});
 const sidsOf = (items: readonly { readonly sid: Sid }[]): Sid[] => distinct(items.map(({ sid }) => sid));
-const causeOf = ({ kind, isGuess }: LoggedFault): Cause => (isGuess === true ? 'silence' : kind);
-const firstOfEachKindAndServer = (faults: readonly LoggedFault[]): LoggedFault[] =>
-  [...groupBy(faults, ({ kind, sid }) => `${kind} ${sid}`).values()].map(([first]) => first);
+const aboutLeader = ({ leader }: Term): Pick<Reason, 'who' | 'isLeader'> => ({
+  who: [leader],
+  isLeader: true,
+});
 
 // ---------------------------------------------------------------------------------------------- why an outage began
 
-/** A crash is named last, because the leader's other faults led up to it. */
-function faultsOfLeader({ facts, ensemble }: Diagnosis, leader: Sid, faults: readonly LoggedFault[]): Reason {
-  const subject = ensemble.isStandalone ? 'the only server' : theLeader(leader);
-  const ordered = firstOfEachKindAndServer(faults).sort(
-    (a, b) => Number(a.kind === 'crash') - Number(b.kind === 'crash'),
-  );
-  return {
-    text: `${subject} ${listed(ordered.map((fault) => faultPhrase(facts, fault)))}`,
-    causes: ordered.map(causeOf),
-    sids: [leader, ...ordered.flatMap(({ peers = [] }) => peers)],
-  };
+export function faultReason(facts: FactIndex, fault: LoggedFault): Reason {
+  const { kind, sid, from, to, peers, isGuess, isUnseen } = fault;
+  const brief: Reason = { id: kind, who: [sid], others: peers };
+  const lasting = { ...brief, forMs: to === undefined || isUnseen === true ? undefined : to - from };
+  if (isGuess === true) return { ...brief, id: 'silence' };
+  switch (kind) {
+    case 'crash':
+      if (facts.of('exited', sid).around(from, EXIT_MS).length > 0) return { ...lasting, sign: 'exit' };
+      // The others only see its connections close, which a proxy or a firewall can cause too.
+      return { ...lasting, sign: facts.hasLog(sid) ? 'end' : 'probableEnd' };
+    case 'pause': {
+      const isCollection = facts.of('jvmPause', sid).last(from, to)?.isCollection === true;
+      const fsync = facts.of('slowFsync', sid).last(from + SAME_EVENT_MS, to);
+      return { ...lasting, during: isCollection ? 'a garbage collection' : fsync && 'an fsync' };
+    }
+    case 'fullDisk':
+      return brief;
+    case 'failWrites':
+      return { ...brief, sign: 'logError' };
+    default:
+      return lasting;
+  }
 }
 
-/** Servers whose faults read the same share a clause: `servers 1 and 2 were down`. */
-function faultsOfFollowers(
-  { facts }: Diagnosis,
-  faults: readonly LoggedFault[],
-  lacksQuorum: boolean,
-): Reason {
-  const phraseOf = (fault: LoggedFault, isPlural = false): string =>
-    fault.kind === 'crash' ? `${isPlural ? 'were' : 'was'} down` : faultPhrase(facts, fault, isPlural);
-  const groups = groupBy(firstOfEachKindAndServer(faults), phraseOf);
-  const clauses = [...groups.values()].map(
-    (group) => `${servers(sidsOf(group))} ${phraseOf(group[0], group.length > 1)}`,
-  );
-  return {
-    text: `${listed(clauses)}${lacksQuorum ? ', which left no quorum' : ''}`,
-    causes: [...faults.map(causeOf), 'noQuorum'],
-    sids: sidsOf(faults),
-  };
+/** The first fault of each cause and server. */
+function faultReasons({ facts }: Diagnosis, faults: readonly LoggedFault[]): Reason[] {
+  const reasons = faults.map((fault) => faultReason(facts, fault));
+  return [...groupBy(reasons, ({ id, who }) => [id, who].join()).values()].map(([first]) => first);
 }
+
+/** A crash is named last, because the leader's other faults led up to it. */
+const faultsOfLeader = (diagnosis: Diagnosis, faults: readonly LoggedFault[]): Reason[] =>
+  faultReasons(diagnosis, faults)
+    .sort((a, b) => Number(a.id === 'crash') - Number(b.id === 'crash'))
+    .map((one, index) => ({ ...one, isLeader: index === 0, blamed: [...one.who, ...(one.others ?? [])] }));
+
+/** A follower may have been down for long, so its end is not described. */
+const faultsOfFollowers = (diagnosis: Diagnosis, { ofOthers, lacksQuorum }: Blame): Reason[] => [
+  ...faultReasons(diagnosis, ofOthers).map((one): Reason =>
+    one.id === 'crash' ? { id: 'crash', sign: 'absence', who: one.who } : one,
+  ),
+  { id: 'noQuorum', who: [], isImplied: !lacksQuorum },
+];
 
 /** An error that the leader logged in the last tick of its term. A full disk is left out, because it is a fault. */
-function errorOfLeader({ facts, ensemble }: Diagnosis, { leader, to }: Term): Reason | undefined {
+function errorOfLeader({ facts, ensemble }: Diagnosis, term: Term): Reason | undefined {
+  const { leader, to } = term;
   if (leader === undefined) return undefined;
   const errors = facts
     .of(['threadDied', 'exception', 'gaveUp'], leader)
     .between(to - ensemble.tickMs, to + SAME_EVENT_MS);
   const logged = (words: string): boolean =>
     errors.some((fact) => (fact.type === 'gaveUp' ? fact.reason : fact.error).includes(words));
-  if (logged('rolled over'))
-    return reason('zxidRollover', [leader], `${theLeader(leader)} had used up the zxids of its epoch`);
-  if (logged('OutOfMemory')) return reason('outOfMemory', [leader], `${theLeader(leader)} ran out of memory`);
+  if (logged('rolled over')) return { id: 'zxidRollover', ...aboutLeader(term) };
+  if (logged('OutOfMemory')) return { id: 'outOfMemory', ...aboutLeader(term) };
   const [first] = errors;
   if (first?.type !== 'threadDied' || first.how === 'diskFull') return undefined;
-  return reason('threadDied', [leader], withError(`the ${first.name} of ${server(leader)} died`, first));
+  return { id: 'threadDied', who: [leader], detail: first.name, error: first.error };
 }
 
 /** Describes the end of a term that no fault explains. The signs that say most about the cause are tried first. */
 function symptomOfEnd(diagnosis: Diagnosis, term: Term): Reason | undefined {
   const { facts, ensemble } = diagnosis;
-  const { leader, to } = term;
-  if (facts.of('reconfig').around(to, ensemble.tickMs).length > 0)
-    return reason('reconfig', [leader], `${theLeader(leader)} gave up its role in a reconfiguration`);
-  if (followersThatLeft(diagnosis, term).length > 0)
-    return reason('silence', [leader], `${theLeader(leader)} was silent for syncLimit ticks`);
+  if (facts.of('reconfig').around(term.to, ensemble.tickMs).length > 0)
+    return { id: 'reconfig', ...aboutLeader(term) };
+  if (followersThatLeft(diagnosis, term).length > 0) return { id: 'silence', ...aboutLeader(term) };
   return (
     timeoutsOfLeader(diagnosis, term) ??
-    errorOfFollowers(facts.of('leaderLost').around(to)) ??
+    errorOfFollowers(facts.of('leaderLost').around(term.to)) ??
     resignation(diagnosis, term)
   );
 }
 
 /** Followers that send nothing are silent. Followers that answer pings but acknowledge nothing are overloaded. */
-function timeoutsOfLeader({ ensemble, drops }: Diagnosis, { leader, to }: Term): Reason | undefined {
+function timeoutsOfLeader({ ensemble, drops }: Diagnosis, term: Term): Reason | undefined {
   const dropped = drops
-    .between(to, to + ensemble.detectionMs)
-    .filter((drop) => drop.leader === leader && drop.how !== 'closed');
+    .between(term.to, term.to + ensemble.detectionMs)
+    .filter(({ leader, how }) => leader === term.leader && how !== 'closed');
   if (dropped.length === 0) return undefined;
-  const learners = dropped.map(({ learner }) => learner);
+  const parties = { ...aboutLeader(term), blamed: dropped.map(({ learner }) => learner) };
   return dropped.some(({ how }) => how === 'silent')
-    ? reason('silence', learners, `${theLeader(leader)} heard nothing from its followers for syncLimit ticks`)
-    : reason(
-        'overload',
-        learners,
-        `${theLeader(leader)} got no acknowledgements for syncLimit ticks: its followers were overloaded or cut off`,
-      );
+    ? { id: 'silence', sign: 'noPings', ...parties }
+    : { id: 'overload', sign: 'noAcks', ...parties };
 }
 
 /** The leader says that it gave up. Without its log, the followers only see their connections close. */
-function resignation({ facts, ensemble }: Diagnosis, { leader, to }: Term): Reason | undefined {
-  const resigned = facts.of('gaveUp', leader).first(to - SAME_EVENT_MS, to + ensemble.detectionMs);
+function resignation({ facts, ensemble }: Diagnosis, term: Term): Reason | undefined {
+  const resigned = facts
+    .of('gaveUp', term.leader)
+    .first(term.to - SAME_EVENT_MS, term.to + ensemble.detectionMs);
   if (resigned?.why === 'noQuorum')
-    return reason('noQuorum', [], `${theLeader(leader)} had too few followers, and gave up`);
-  if (resigned !== undefined)
-    return reason(
-      'leaderLeft',
-      [leader],
-      `${theLeader(leader)} gave up${resigned.reason === '' ? '' : ` (${resigned.reason})`}`,
-    );
-  const losses = facts.of('leaderLost').around(to);
+    return { id: 'noQuorum', sign: 'fewFollowers', ...aboutLeader(term), blamed: [] };
+  if (resigned !== undefined) return { id: 'leaderLeft', ...aboutLeader(term), detail: resigned.reason };
+  const losses = facts.of('leaderLost').around(term.to);
   return losses.some(({ how }) => how === 'closed')
-    ? reason(
-        'leaderLeft',
-        [leader],
-        `${theLeader(leader)} closed its connections: it was stopped, or gave up`,
-      )
+    ? { id: 'leaderLeft', sign: 'closedConnections', ...aboutLeader(term) }
     : undefined;
 }
 
@@ -149,11 +140,7 @@ const isOwnError = ({ how, error, stage }: FactOf<'leaderLost'>): boolean =>
 
 function errorOfFollowers(losses: readonly FactOf<'leaderLost'>[]): Reason | undefined {
   const failed = losses.filter(isOwnError);
-  const [first] = failed;
-  return (
-    first &&
-    reason('cannotFollow', sidsOf(failed), withError(`${servers(sidsOf(failed))} could not follow`, first))
-  );
+  return failed[0] && { id: 'cannotFollow', who: sidsOf(failed), detail: failed[0].error };
 }
 
 // --------------------------------------------------------------------------------------------- why an outage lasted
@@ -172,37 +159,20 @@ function failedAttempts(
   const losses = facts.of('leaderLost').between(from, to);
   const failed = errorOfFollowers(losses);
   if (failed !== undefined) return failed;
-  // An early acknowledgement (ZOOKEEPER-4685) is a cause only if an attempt failed.
-  const early = facts
-    .of('earlyAck')
-    .between(from, to)
-    .map(({ peer }) => peer);
+  // An early acknowledgement is a cause only if an attempt failed.
+  const early = facts.of('earlyAck').between(from, to);
   if (early.length > 0 && resigned.length + losses.length > 0)
-    return reason(
-      'defect',
-      early,
-      `${servers(early)} acknowledged a txn before NEWLEADER, so that the new leader waited in vain for initLimit ticks`,
-    );
+    return { id: 'defect', who: early.map(({ peer }) => peer), detail: 'ZOOKEEPER-4685' };
   // Synchronization was too slow if a leader gave up on it, or if a learner timed out or was in it for initLimit ticks.
   const slow = resigned.filter(failedToSynchronize);
   const syncing = losses.filter(({ stage }) => stage === 'sync');
   const isLate = ({ sid, at, how }: FactOf<'leaderLost'>): boolean =>
     how === 'silent' || at - (facts.of('role', sid).last(from, at - 1)?.at ?? at) >= ensemble.initMs;
-  if (slow.length > 0 || syncing.some(isLate)) {
-    const times = slow.length > 1 ? ` (${counted(countOf(slow), 'attempt')})` : '';
-    return reason(
-      'initLimit',
-      sidsOf([...slow, ...syncing]),
-      `synchronization with the new leader took longer than initLimit${times}`,
-    );
-  }
+  if (slow.length > 0 || syncing.some(isLate))
+    return { id: 'initLimit', who: sidsOf([...slow, ...syncing]), attempts: countOf(slow) };
   const alone = sidsOf(resigned.filter(({ why }) => why === 'epoch'));
   if (alone.length === 0 || isExplained) return undefined;
-  return reason(
-    'noConnection',
-    alone,
-    `no quorum connected to the elected ${servers(alone)} within initLimit`,
-  );
+  return { id: 'noConnection', sign: 'noFollowers', who: alone };
 }
 
 /**
@@ -220,9 +190,7 @@ function votesOfIsolatedLeader(
     .of('vote')
     .between(from, Math.min(to, cut.to ?? Infinity) - REJOIN_MS)
     .find((one) => one.from === cut.sid && one.sid !== one.from);
-  return (
-    vote && reason('partition', [], `its votes still reached ${server(vote.sid)}, which delayed the election`)
-  );
+  return vote && { id: 'partition', sign: 'strayVotes', who: [], others: [vote.sid] };
 }
 
 /** A server seems to have another list of members if it counts a quorum where there is none. */
@@ -233,12 +201,7 @@ function differentMembers(diagnosis: Diagnosis, { from, to }: Span): Reason | un
     .between(from, to)
     .find((role) => followsWithoutQuorum(diagnosis, role));
   return (
-    early &&
-    reason(
-      'membersDiffer',
-      [early.sid],
-      `${server(early.sid)} ended an election with too few votes for ${ensemble.voters.length} servers, so it seems to have another list of members`,
-    )
+    early && { id: 'membersDiffer', sign: 'smallQuorum', who: [early.sid], limit: ensemble.voters.length }
   );
 }
 
@@ -276,18 +239,12 @@ function failedElection(
   const peers = distinct(failures.map(({ peer }) => peer));
   const [first] = failures;
   const [obstacle] = obstaclesIn(facts.logs, { from, to });
-  if (obstacle !== undefined)
-    return reason(
-      obstacle.cause === 'membersDiffer'
-        ? obstacle.cause
-        : obstacle.severity === 'fatal'
-          ? 'cannotFollow'
-          : 'noConnection',
-      [obstacle.sid],
-      `${server(obstacle.sid)} ${obstacle.predicate}`,
-    );
-  if (first !== undefined)
-    return reason('noConnection', peers, withError(`there was no connection to ${servers(peers)}`, first));
+  if (obstacle !== undefined) {
+    const { cause, severity, sid, predicate } = obstacle;
+    const id = cause === 'membersDiffer' ? cause : severity === 'fatal' ? 'cannotFollow' : 'noConnection';
+    return { id, sign: 'symptom', who: [sid], detail: predicate };
+  }
+  if (first !== undefined) return { id: 'noConnection', sign: 'noChannel', who: peers, error: first.error };
   const waiting = sidsOf(
     facts
       .of('noVotes')
@@ -296,19 +253,13 @@ function failedElection(
   );
   if (waiting.length === 0) return undefined;
   const unheard = ensemble.voters.filter((id) => id >= 0 && !waiting.includes(id) && !heardAt.has(id));
-  const whose = unheard.length > 0 ? `no votes from ${servers(unheard)}` : 'too few votes';
-  return reason(
-    'noConnection',
-    unheard.length > 0 ? unheard : waiting,
-    `${servers(waiting)} got ${whose} (servers were down or silent, or the election connections did not work)`,
-  );
+  if (unheard.length === 0) return { id: 'noConnection', sign: 'fewVotes', who: waiting };
+  return { id: 'noConnection', sign: 'noVotes', who: waiting, others: unheard, blamed: unheard };
 }
 
 function failedStarts({ facts }: Diagnosis, { from, to }: Span): Reason | undefined {
-  const sids = sidsOf(facts.of('noData').between(from, to));
-  return sids.length === 0
-    ? undefined
-    : reason('cannotStart', sids, `${servers(sids)} could not load the database`);
+  const who = sidsOf(facts.of('noData').between(from, to));
+  return who.length === 0 ? undefined : { id: 'cannotStart', sign: 'loadError', who };
 }
 
 /** Whether servers complained about votes or connections for longer than an election takes. */
@@ -366,25 +317,20 @@ export function explain(
   span: Span,
   term: Term | undefined,
 ): Pick<LoggedOutage, 'because' | 'causes' | 'servers' | 'faults'> {
-  const leader = term?.leader;
   const hasEnded = term !== undefined && term.to <= span.to;
   const error = hasEnded ? errorOfLeader(diagnosis, term) : undefined;
-  const { ofLeader, ofOthers, lacksQuorum, explainsBeginning } = blameOf(
-    diagnosis,
-    span,
-    term,
-    error !== undefined,
-  );
+  const blame = blameOf(diagnosis, span, term, error !== undefined);
+  const { ofLeader, ofOthers, lacksQuorum, explainsBeginning } = blame;
   const faults = [...ofLeader, ...ofOthers];
   const strayVotes = votesOfIsolatedLeader(diagnosis, span, ofLeader);
   const attempts = failedAttempts(diagnosis, span, lacksQuorum || strayVotes !== undefined);
   const explainsLength = lacksQuorum || strayVotes !== undefined || attempts !== undefined;
   const isElectionStuck = !explainsLength && (term === undefined || electionDragged(diagnosis, span));
   const reasons = [
-    leader !== undefined && ofLeader.length > 0 ? faultsOfLeader(diagnosis, leader, ofLeader) : undefined,
+    ...faultsOfLeader(diagnosis, ofLeader),
     error,
     hasEnded && !explainsBeginning ? symptomOfEnd(diagnosis, term) : undefined,
-    ofOthers.length > 0 ? faultsOfFollowers(diagnosis, ofOthers, lacksQuorum) : undefined,
+    ...(ofOthers.length > 0 ? faultsOfFollowers(diagnosis, blame) : []),
     lacksQuorum ? failedStarts(diagnosis, span) : undefined,
     strayVotes,
     attempts,
@@ -394,16 +340,11 @@ export function explain(
   ]
     .filter((one) => one !== undefined)
     // Followers that left with an error mostly fail with it again.
-    .filter(
-      (one, index, all) =>
-        one.causes[0] !== 'cannotFollow' ||
-        all.findIndex(({ causes }) => causes[0] === 'cannotFollow') === index,
-    );
-  const blamed = reasons.flatMap(({ sids }) => sids.flatMap((sid) => named(sid) ?? []));
+    .filter((one, _, all) => one.id !== 'cannotFollow' || one === all.find(({ id }) => id === one.id));
   return {
-    because: reasons.length === 0 ? undefined : distinct(reasons.map(({ text }) => text)).join(', and '),
-    causes: reasons.length === 0 ? ['unknown'] : distinct(reasons.flatMap(({ causes }) => causes)),
-    servers: distinct(blamed).sort((a, b) => a - b),
+    because: reasons.length === 0 ? undefined : becauseText(reasons, diagnosis.ensemble.isStandalone),
+    causes: reasons.length === 0 ? ['unknown'] : distinct(reasons.map(({ id }) => id)),
+    servers: idsOf(reasons.flatMap(({ who, blamed = who }) => blamed)),
     faults: faults.filter(({ sid }) => sid >= 0),
   };
 }

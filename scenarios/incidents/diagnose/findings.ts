@@ -4,14 +4,18 @@
  */
 import { counted, cutList, duration } from '../../../sim/kernel/numbers.ts';
 import { countOf, spanMs } from '../facts.ts';
-import type { Leaderless, LogFinding, LoggedOutage } from '../incident.ts';
-import { distinct, type FactOf, groupBy, Series, UNNAMED } from './fact-index.ts';
+import type { Leaderless, LogFinding, LoggedFault, LoggedOutage } from '../incident.ts';
+import { faultReason } from './causes.ts';
+import { distinct, type FactIndex, type FactOf, groupBy, Series, UNNAMED } from './fact-index.ts';
 import { type Diagnosis, wasPaused } from './faults.ts';
 import { MISSING_LINES_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
-import { faultPhrase, finding, leaderlessPhrase, perServer, server, theLeader, times } from './words.ts';
+import { finding, leaderlessPhrase, perServer, reasonClause, server, theLeader, times } from './words.ts';
 
 const longest = (delays: readonly { ms: number }[]): string =>
   `${delays.length > 1 ? 'up to ' : ''}${duration(delays.reduce((most, { ms }) => Math.max(most, ms), 0))}`;
+
+const faultFinding = (facts: FactIndex, fault: LoggedFault, rest: string): LogFinding =>
+  finding('servers', { at: fault.from, sid: fault.sid }, reasonClause(faultReason(facts, fault)) + rest);
 
 // ---------------------------------------------------------------------------------------------------- sessions
 
@@ -84,10 +88,8 @@ function absences(
       !isInOutage(since + SAME_EVENT_MS),
   );
   return [
-    ...perServer(
-      'servers',
-      lasting.map((fault) => ({ ...fault, at: fault.from })),
-      (first) => [`${faultPhrase(facts, first)}, and the logs do not show that it came back`],
+    ...[...groupBy(lasting, ({ sid }) => sid).values()].map(([first]) =>
+      faultFinding(facts, first, ', and the logs do not show that it came back'),
     ),
     ...perServer('servers', facts.of('jvmPause').all, (_, all) => [
       `was paused${times(all)} for ${longest(all)}${all.some(({ isCollection }) => isCollection) ? ', with garbage collections' : ', without a garbage collection'}`,
@@ -114,13 +116,8 @@ function harmlessFaults({ facts, faults }: Diagnosis, outages: readonly LoggedOu
         ? facts.of('jvmPause', fault.sid).all.length === 0
         : ['crash', 'isolate', 'partition'].includes(fault.kind)),
   );
-  return perServer(
-    'servers',
-    harmless.map((fault) => ({ ...fault, at: fault.from })),
-    (first, all) => [
-      `${faultPhrase(facts, first)}${all.length > 1 ? `, and ${counted(all.length - 1, 'time')} more` : ''}`,
-    ],
-    ({ kind }) => kind,
+  return [...groupBy(harmless, ({ sid, kind }) => `${sid} ${kind}`).values()].map(([first, ...more]) =>
+    faultFinding(facts, first, more.length > 0 ? `, and ${counted(more.length, 'time')} more` : ''),
   );
 }
 

@@ -1,28 +1,28 @@
-/** Puts causes and findings into words. No code reads these words back. */
+/** Puts findings into words, and gives names and lengths to the clauses of causes. No code reads these words back. */
 import type { Sid } from '../../../protocol/ids.ts';
-import { cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
+import { counted, cutList, duration, grouped } from '../../../sim/kernel/numbers.ts';
+import { causeClause, type Occurrence } from '../../../sim/trace/cause-clause.ts';
 import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';
-import type { Leaderless, LogFinding, LoggedFault } from '../incident.ts';
-import { distinct, type FactIndex, type FactOf, groupBy, named } from './fact-index.ts';
-import { SAME_EVENT_MS } from './thresholds.ts';
+import type { Cause, Leaderless, LogFinding } from '../incident.ts';
+import { distinct, type FactOf, groupBy, named } from './fact-index.ts';
 
 const MOST_SERVERS_NAMED = 9;
 /** From this length on, a fault is given in whole seconds, because its beginning is known only roughly. */
 const WHOLE_SECONDS_FROM_MS = 9500;
-/**
- * A server's line about its exit and the closing of its connections may be this far apart, while the JVM shuts down.
- */
-const EXIT_MS = 2000;
+
+/** The ids that the logs know, each once and in their order. */
+export const idsOf = (sids: readonly (Sid | undefined)[]): Sid[] =>
+  distinct(sids.flatMap((sid) => named(sid) ?? [])).sort((a, b) => a - b);
 
 /** `server 1`, `servers 1 and 3`. */
-export function servers(sids: readonly Sid[]): string {
-  const ids = distinct(sids.flatMap((sid) => named(sid) ?? [])).sort((a, b) => a - b);
+export function servers(sids: readonly (Sid | undefined)[]): string {
+  const ids = idsOf(sids);
   return ids.length === 0
     ? 'the server'
     : `${ids.length === 1 ? 'server' : 'servers'} ${cutList(ids.map(String), MOST_SERVERS_NAMED)}`;
 }
 
-export const server = (sid: Sid | undefined): string => servers(sid === undefined ? [] : [sid]);
+export const server = (sid: Sid | undefined): string => servers([sid]);
 
 /** `server 3, the leader,` as the subject of a sentence. */
 export const theLeader = (sid: Sid | undefined): string =>
@@ -30,7 +30,7 @@ export const theLeader = (sid: Sid | undefined): string =>
 
 export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
-export const withError = (text: string, { error }: LoggedError): string =>
+export const withError = (text: string, { error }: Pick<LoggedError, 'error'>): string =>
   error === '' ? text : `${text} (${error})`;
 
 /** ` 3 times`, or nothing if it happened once. */
@@ -64,39 +64,49 @@ export function leaderlessPhrase(stretch: Leaderless): string {
 const about = (ms: number): string =>
   `about ${ms < WHOLE_SECONDS_FROM_MS ? duration(ms) : `${grouped(Math.round(ms / 1000))} s`}`;
 
-/** Describes a fault with the words that follow the name of one server, or of several if `isPlural`. */
-export function faultPhrase(
-  facts: FactIndex,
-  { kind, sid, from, to, peers = [], isGuess, isUnseen }: LoggedFault,
-  isPlural = false,
-): string {
-  const [was, its] = isPlural ? ['were', 'their'] : ['was', 'its'];
-  const length = to === undefined || isUnseen === true ? '' : ` for ${about(to - from)}`;
-  if (isGuess === true) return `${was} silent (paused, overloaded, cut off or without power)`;
-  switch (kind) {
-    case 'crash': {
-      const hasExited = facts.of('exited', sid).around(from, EXIT_MS).length > 0;
-      // The others only see its connections close, which a proxy or a firewall can cause too.
-      const probably = facts.hasLog(sid) ? '' : 'probably ';
-      return `${hasExited ? 'exited' : `${was} ${probably}stopped or crashed`}${length === '' ? '' : ` (down${length})`}`;
-    }
-    case 'pause': {
-      const isCollection = facts.of('jvmPause', sid).last(from, to)?.isCollection === true;
-      if (isCollection) return `${was} paused${length} in a garbage collection`;
-      const fsync = facts.of('slowFsync', sid).last(from + SAME_EVENT_MS, to);
-      return `${was} paused${length}${fsync === undefined ? '' : ' during an fsync'}`;
-    }
-    case 'isolate':
-      return `${was} cut off from the others${length}`;
-    case 'partition':
-      return `${was} cut off from ${servers(peers)}${length}`;
-    case 'stallDisk':
-      return `waited for the disk${length}`;
-    case 'fullDisk':
-      return 'had a full disk';
-    case 'failWrites':
-      return `could not write ${its} transaction log`;
-  }
+/** What the logs show of one cause. */
+export interface Reason extends Pick<Occurrence, 'sign' | 'detail' | 'limit'> {
+  readonly id: Cause;
+  /** The servers that the clause is about. The logs may not name a leader. */
+  readonly who: readonly (Sid | undefined)[];
+  readonly isLeader?: boolean;
+  readonly others?: readonly Sid[] | undefined;
+  /** The servers that caused the outage, if they are not `who`. */
+  readonly blamed?: readonly (Sid | undefined)[];
+  readonly forMs?: number | undefined;
+  readonly during?: 'a garbage collection' | 'an fsync' | undefined;
+  readonly attempts?: number;
+  readonly error?: string;
+  /** The cause follows only from the other reasons, so it gets no clause. */
+  readonly isImplied?: boolean;
+}
+
+/** `isAlone`: the leader is a standalone server. */
+export function reasonClause(reason: Reason, isAlone = false): string {
+  const { id, who, isLeader = false, others = [], forMs, during, attempts = 0, error = '' } = reason;
+  const leader = isAlone ? 'the only server' : theLeader(who[0]);
+  const occurrence = {
+    ...reason,
+    // Logs do not tell whether an isolated server still reached its clients.
+    id: id === 'isolate' ? 'partition' : id,
+    who: [isLeader ? leader : servers(who)],
+    others: id === 'isolate' || others.length === 0 ? undefined : [servers(others)],
+  };
+  const words = [
+    causeClause(occurrence, idsOf(who).length > 1),
+    forMs !== undefined && (id === 'crash' ? `(down for ${about(forMs)})` : `for ${about(forMs)}`),
+    during !== undefined && `during ${during}`,
+    attempts > 1 && `(${counted(attempts, 'attempt')})`,
+  ];
+  return withError(words.filter(Boolean).join(' '), { error });
+}
+
+/** The words that follow "because". Servers whose reasons read the same share a clause: `servers 1 and 2 were down`. */
+export function becauseText(reasons: readonly Reason[], isAlone: boolean): string {
+  const said = reasons.filter(({ isImplied }) => isImplied !== true);
+  return [...groupBy(said, (one) => reasonClause({ ...one, who: [] })).values()]
+    .map((group) => reasonClause({ ...group[0], who: group.flatMap(({ who }) => who) }, isAlone))
+    .join(', and ');
 }
 
 /** The predicate follows the name of a server. */
@@ -111,14 +121,13 @@ export function finding(
   return { subject, at, sid: named(sid), text: sentence(text), ...(advice !== undefined && { advice }) };
 }
 
-/** Makes one finding for each server and kind. The finding has the time of the first item. */
+/** Makes one finding for each server. The finding has the time of the first item. */
 export function perServer<T extends Pick<FactOf, 'at' | 'sid'>>(
   subject: LogFinding['subject'],
   items: readonly T[],
   describe: (first: T, all: readonly T[]) => Description,
-  kindOf: (fact: T) => string = () => '',
 ): LogFinding[] {
-  return [...groupBy(items, (fact) => `${fact.sid} ${kindOf(fact)}`).values()].map((group) => {
+  return [...groupBy(items, ({ sid }) => sid).values()].map((group) => {
     const [predicate, advice] = describe(group[0], group);
     return finding(subject, group[0], `${server(group[0].sid)} ${predicate}`, advice);
   });

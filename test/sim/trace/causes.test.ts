@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { causeClause, CAUSES } from '../../../sim/trace/causes.ts';
+import { causeClause } from '../../../sim/trace/cause-clause.ts';
+import { CAUSES } from '../../../sim/trace/causes.ts';
 import { HARMS } from '../../../sim/trace/harm.ts';
 import { REMEDIES, remedyAction } from '../../../sim/trace/remedies.ts';
 import { code, table, withTables } from '../../support/manual/readme-table.ts';
@@ -36,7 +37,7 @@ describe('the catalogues of causes and remedies', () => {
     [['zk1', 'alice'], ['zk3'], 'zk1 and alice were cut off from zk3 (the leader)'],
     [['a', 'b', 'c', 'd', 'e'], ['zk1'], 'a, b, c and 2 more were cut off from zk1'],
   ])('give a clause about %j and %j', (who, others, clause) => {
-    expect(causeClause({ id: 'partition', atMs: 0, who, others, leader: 'zk3' })).toBe(clause);
+    expect(causeClause({ id: 'partition', who, others, leader: 'zk3' })).toBe(clause);
   });
 
   it('give a remedy with the value in use', () => {

@@ -23,13 +23,13 @@ const EXPECTED: readonly (readonly [string, Incident['verdict'], number[], RegEx
   ['confluent-scaled-up', 'unknown', [], /Server 2 refused clients, .* at least 40\.8 s/],
   ['epoch-loop', 'unknown', [], /Server 1 refused the leader .*less than accepted epoch/],
   ['follower-dropped', 'unknown', [], /1 session expired.*dropped a follower/],
-  ['initlimit-too-small', 'outage', [38], /took longer than initLimit/],
+  ['initlimit-too-small', 'outage', [38], /could not synchronize within initLimit/],
   ['leader-restart-39', 'outage', [0], /server 2, the leader, was probably stopped/],
   ['removed-servers-offline', 'outage', [230], /no connection to servers 3 and 4.*another list of members/],
   ['silent-node', 'unknown', [], /Server 3 had no leader .*too few votes/],
   ['slow-fsync', 'unknown', [], /Server 2 had a slow disk: fsync took 3\.9 s/],
   ['strimzi-no-connections', 'unknown', [], /Server 1 had no leader for at least 28\.8 s/],
-  ['too-many-znodes', 'outage', [20], /took longer than initLimit/],
+  ['too-many-znodes', 'outage', [20], /could not synchronize within initLimit/],
 ];
 
 describe.runIf(HAS_SHARED)('logs that people have posted', () => {

@@ -51,6 +51,17 @@ describe('a recorded incident', () => {
   });
 
   it.each([
+    [
+      'followers-disks-stalled',
+      /^the disks of servers \d and \d stalled for about .+, and no quorum was left$/,
+    ],
+    ['leader-cut-off-3.9.5', /^server \d, the leader, was cut off from the others for about \d+ s$/],
+    ['leader-killed', /^server \d, the leader, was stopped or crashed/],
+  ])('%s has its cause in words that say no more than its logs know', (name, words) => {
+    expect(incidentOf(logsNamed(name)).outages[0]?.because).toMatch(words);
+  });
+
+  it.each([
     ['leader-killed', 'ZOOKEEPER-4394'],
     ['leader-killed-3.4.14', 'ZOOKEEPER-3188'],
     ['two-servers-down-early-ack', 'ZOOKEEPER-4685'],

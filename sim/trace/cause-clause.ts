@@ -1,0 +1,57 @@
+/** Puts one occurrence of a cause into words, whether a run or the logs of real servers have shown it. */
+import { cutList, grouped } from '../kernel/numbers.ts';
+import { type Cause, CAUSES, type Words } from './causes.ts';
+
+const WHY_NO_VOTES = 'servers were down or silent, or the election connections did not work';
+
+/** Logs often show only a sign of a cause. The clause of the catalogue would then say more than they know. */
+const SIGNS = {
+  exit: ({ who }) => `${who} exited`,
+  end: ({ who, was }) => `${who} ${was} stopped or crashed`,
+  probableEnd: ({ who, was }) => `${who} ${was} probably stopped or crashed`,
+  absence: ({ who, was }) => `${who} ${was} down`,
+  closedConnections: ({ who }) => `${who} closed its connections: it was stopped, or gave up`,
+  logError: ({ who, its }) => `${who} could not write ${its} transaction log`,
+  loadError: ({ who }) => `${who} could not load the database`,
+  noPings: ({ who }) => `${who} heard nothing from its followers for syncLimit ticks`,
+  noAcks: ({ who }) =>
+    `${who} got no acknowledgements for syncLimit ticks: its followers were overloaded or cut off`,
+  fewFollowers: ({ who }) => `${who} had too few followers, and gave up`,
+  noFollowers: ({ who }) => `no quorum connected to the elected ${who} within initLimit`,
+  noChannel: ({ who }) => `there was no connection to ${who}`,
+  noVotes: ({ who, others }) => `${who} got no votes from ${others} (${WHY_NO_VOTES})`,
+  fewVotes: ({ who }) => `${who} got too few votes (${WHY_NO_VOTES})`,
+  strayVotes: ({ others }) => `its votes still reached ${others}, which delayed the election`,
+  smallQuorum: ({ who, limit }) =>
+    `${who} ended an election with too few votes for ${limit} servers, so it seems to have another list of members`,
+  symptom: ({ who, detail }) => `${who} ${detail}`,
+} satisfies Record<string, (words: Words) => string>;
+
+export interface Occurrence extends Omit<Cause, 'atMs'> {
+  readonly sign?: keyof typeof SIGNS | undefined;
+}
+
+/** How many names of one side a clause has. */
+const MAX_NAMES = 3;
+
+/** `zk3 (the leader) crashed`. The names and the detail are a user's text. `isGroup`: one name means several. */
+export function causeClause(cause: Occurrence, isGroup = false): string {
+  const { id, sign, who, leader, others, detail = '', bytes = 0, limit = 0 } = cause;
+  const isOne = who.length === 1 && !isGroup;
+  const names = (all: readonly string[]): string =>
+    cutList(
+      all.map((name) => (name === leader ? `${name} (the leader)` : name)),
+      MAX_NAMES,
+    );
+  const words = {
+    who: names(who),
+    was: isOne ? 'was' : 'were',
+    its: isOne ? 'its' : 'their',
+    disk: isOne ? 'disk' : 'disks',
+    others: others === undefined ? 'the others' : names(others),
+    detail,
+    bytes: grouped(bytes),
+    limit: grouped(limit),
+  };
+  return (sign === undefined ? CAUSES[id].says : SIGNS[sign])?.(words) ?? CAUSES[id].meaning;
+}
