@@ -3,18 +3,13 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import { asTimeline } from '../../sim/plan/chain.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import { Random } from '../../sim/kernel/random.ts';
-import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
+import type { Fault, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { withExternalClients } from '../serve/served-plan.ts';
 import { lasting, type TimedFault, when } from '../fuzz/generator/builders.ts';
 import { RandomSource } from '../fuzz/generator/random-source.ts';
-import {
-  CLIENT_FAULTS,
-  hasLength,
-  SERVER_FAULTS,
-  type FaultBuilder,
-} from '../fuzz/generator/client-faults.ts';
+import { built, CLIENT_FAULTS, SERVER_FAULTS, type FaultBuilder } from '../fuzz/generator/client-faults.ts';
 import {
   heldLearner,
   learnerRoles,
@@ -130,7 +125,7 @@ const lostSession: Draw = (drawing) => {
     return atClient(drawing, CLIENT_FAULTS.isolate, undefined, 0, long(drawing));
   const entered = early(random, activity.entries);
   // The target is a role and not a name, because another client may get the lock in each round.
-  return entry(
+  return built(
     CLIENT_FAULTS.isolate,
     { kind: 'anyHolder' },
     entered === undefined ? anyTrigger(drawing) : after(entered, 0),
@@ -170,7 +165,7 @@ const atServers =
     length: (drawing: Drawing) => number,
   ): Draw =>
   (drawing) =>
-    entry(
+    built(
       drawing.random.oneOf(builders),
       { kind: drawing.random.oneOf(roles) },
       anyTrigger(drawing),
@@ -253,18 +248,13 @@ function atClient(
   ms: number,
 ): TimedFault {
   if (request === undefined)
-    return entry(
+    return built(
       build,
       drawing.random.oneOf([...drawing.activity.clients.values()]),
       anyTrigger(drawing),
       ms,
     );
-  return entry(build, request.client, after(request.when, delayMs), ms);
-}
-
-function entry(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): TimedFault {
-  const timed = when(trigger, build([target], ms));
-  return hasLength(timed.fault) ? lasting(ms, timed) : timed;
+  return built(build, request.client, after(request.when, delayMs), ms);
 }
 
 /** Draws an item, and prefers early ones, because the program must still run when the fault has its effect. */

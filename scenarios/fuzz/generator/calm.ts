@@ -8,7 +8,7 @@ import type { TimedFault } from './builders.ts';
 import { CONTAINER_CHECK_MS, extraClient, repeated } from './extra-clients.ts';
 import { drawOutstandingLimit, type EnsembleSettings } from './settings.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { at, crashOf, dropOf } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, dropOf, lasting } from './builders.ts';
 import type { DrawnEnvironment } from './environment.ts';
 
 /** Longer than the longest session, and than initLimit. */
@@ -135,7 +135,7 @@ function delays(
   const faults: TimedFault[] = [];
   for (let atMs = random.int(1000, 3000); atMs + toleratedMs < durationMs && toleratedMs > 0;) {
     const ms = random.chance(0.6) ? toleratedMs : random.int(1, toleratedMs);
-    faults.push({ ...at(atMs, drawDelay(random)), ending: { kind: 'for', ms } });
+    faults.push(lasting(ms, at(atMs, drawDelay(random))));
     atMs += ms + random.int(settings.tickTime + 1, 6 * settings.tickTime);
   }
   return faults;
@@ -151,7 +151,7 @@ function drawDelay(random: RandomSource): Fault {
     { kind: 'pause', target },
     { kind: 'pause', target: [{ kind: 'client', name: 'idler' }] },
     { kind: 'stallDisk', target },
-    { kind: 'hold', between: [target, [{ kind: 'allServers' }]], oneWay: random.chance(0.5) },
+    { kind: 'hold', between: [target, ALL_SERVERS], oneWay: random.chance(0.5) },
   ]);
 }
 

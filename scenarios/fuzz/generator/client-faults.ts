@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { asTimeline } from '../../../sim/plan/chain.ts';
-import type { Ending, Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
 import type { ScenarioRun } from './scenarios.ts';
-import { ALL_SERVERS, crashOf, type TimedFault } from './builders.ts';
+import { crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
 import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 import { WithoutNeedlessFaults } from './needless-faults.ts';
@@ -22,15 +22,15 @@ export const CLIENT_FAULTS = {
   pause: (target) => ({ kind: 'pause', target }),
   isolate: (target) => ({ kind: 'isolate', target }),
   crash: (target, ms) => crashOf(target, { restartAfterMs: ms }),
-  disconnect: (target) => ({ kind: 'disconnect', between: [target, ALL_SERVERS], told: 'both' }),
+  disconnect: disconnectOf,
   expire: (target) => ({ kind: 'expire', target }),
 } as const satisfies Readonly<Record<string, FaultBuilder>>;
 
 /** The faults of servers that a client notices. */
 export const SERVER_FAULTS = {
-  crash: (target, ms) => crashOf(target, { restartAfterMs: ms }),
-  pause: (target) => ({ kind: 'pause', target }),
-  isolate: (target) => ({ kind: 'isolate', target }),
+  crash: CLIENT_FAULTS.crash,
+  pause: CLIENT_FAULTS.pause,
+  isolate: CLIENT_FAULTS.isolate,
 } as const satisfies Readonly<Record<string, FaultBuilder>>;
 
 /** A fault may come just after one of these events. Mostly a request is on its way then, and its answer is lost. */
@@ -109,19 +109,21 @@ function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
   );
   return fc
     .record({ injection, trigger: triggerOf(phase), ms: lengthOf(phase) })
-    .map(({ injection: { target, kind }, trigger, ms }) => {
-      const fault = kind([target], ms);
-      const ending: Ending | undefined = hasLength(fault) ? { kind: 'for', ms } : undefined;
-      return { fault, trigger: beforeCalm(trigger, ms, phase), ending };
-    });
+    .map(({ injection: { target, kind }, trigger, ms }) =>
+      built(kind, target, beforeCalm(trigger, ms, phase), ms),
+    );
 }
 
-export const hasLength = ({ kind }: Fault): boolean => kind === 'pause' || kind === 'isolate';
+/** A pause or an isolation ends after `ms`. A crash has that time in itself, and the other faults have no length. */
+export function built(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): TimedFault {
+  const timed = when(trigger, build([target], ms));
+  return timed.fault.kind === 'pause' || timed.fault.kind === 'isolate' ? lasting(ms, timed) : timed;
+}
 
 /** A fault comes at a drawn time, or at the next event of a client after that time. */
 function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
   const time = timeOf(phase);
-  const when = fc.record({
+  const atEvent = fc.record({
     event: fc.constantFrom(...EVENTS),
     on: clientOf(phase),
     count: fc.integer({ min: 1, max: 3 }),
@@ -130,7 +132,7 @@ function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
   });
   return fc.oneof(
     time.map((atMs) => ({ kind: 'at', atMs }) as const),
-    when.map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
+    atEvent.map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
   );
 }
 

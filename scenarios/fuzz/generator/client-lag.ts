@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Fault, Target, Trigger, When } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { ALL_SERVERS, later, type TimedFault } from './builders.ts';
+import { ALL_SERVERS, disconnectOf, lasting, later, type TimedFault, when } from './builders.ts';
 import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 
 export interface Lag {
@@ -52,12 +52,6 @@ export const learnerRoles = ({ servers }: EnsembleConfig): readonly ('anyFollowe
  */
 export const maxHeldMs = ({ tickTime, syncLimit }: EnsembleConfig, sessionMs: number): number =>
   Math.ceil(Math.min(sessionMs, syncLimit * tickTime) / 4);
-
-const disconnect = (client: Target): Fault => ({
-  kind: 'disconnect',
-  between: [[client], ALL_SERVERS],
-  told: 'both',
-});
 
 const mostlyNotAlone = fc.oneof({ withCrossShrink: true }, fc.constant(true), {
   weight: 9,
@@ -117,8 +111,8 @@ export function slowServers({ ensemble, clients }: RunPlan, phase: FaultPhase): 
     .map(({ isAlone, fault, start, delayMs, length }) => {
       const ms = fault === STALLED_DISKS ? Math.min(length, Math.ceil(halfSessionMs)) : length;
       const trigger = beforeCalm(start, Math.max(ms, delayMs), phase);
-      const loss = start.kind === 'when' ? [later(delayMs, disconnect(start.on))] : [];
-      return { isAlone, faults: [{ trigger, fault, ending: { kind: 'for', ms } }, ...loss] };
+      const loss = start.kind === 'when' ? [later(delayMs, disconnectOf([start.on]))] : [];
+      return { isAlone, faults: [lasting(ms, when(trigger, fault)), ...loss] };
     });
 }
 
@@ -149,7 +143,7 @@ export const lostAnswers = (phase: FaultPhase): fc.Arbitrary<Lag> =>
             fault: { kind: 'hold', between: [ALL_SERVERS, [request.on]], oneWay: true },
             ending: { kind: 'untilNext' },
           },
-          later(ms, disconnect(request.on)),
+          later(ms, disconnectOf([request.on])),
         ]),
     }));
 
@@ -176,11 +170,10 @@ export function learnerBehind({ ensemble, clients }: RunPlan, phase: FaultPhase)
         arbitrary: fc.record({ fromMs: fc.oneof(fc.constant(0), timeOf(phase)), times: upTo(MAX_HOLDS) }),
       }),
     })
-    .map(({ role, ms, start }) => ({
-      trigger: 'kind' in start ? beforeCalm(start, ms, phase) : repeatedly(start, ms, phase),
-      fault: heldLearner(role),
-      ending: { kind: 'for', ms },
-    }));
+    .map(({ role, ms, start }) => {
+      const trigger = 'kind' in start ? beforeCalm(start, ms, phase) : repeatedly(start, ms, phase);
+      return lasting(ms, when(trigger, heldLearner(role)));
+    });
 }
 
 /** Between two holds of this length, the learner has a quarter of that time to catch up. */

@@ -7,7 +7,7 @@ import type { TimedFault } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { ALL_SERVERS, at, crashOf, dropOf, later, when } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, dropOf, lasting, later, when } from './builders.ts';
 
 /** A client needs up to a second to reach its next server. A lag has to last longer, but not for syncLimit. */
 const LONGEST_LAG_MS = 2500;
@@ -73,7 +73,7 @@ function drawLag(
   const firstNews = { ...after({ event: 'answered' }, random.int(1, 2), drawDelay(random)), on: MOVER };
   const election = crashOf([{ kind: 'leader' }], { restartAfterMs: random.ms(10, 2000) });
   return [
-    { ...at(atMs, lag), ending: { kind: 'for', ms } },
+    lasting(ms, at(atMs, lag)),
     ...(random.chance(0.4) ? [when(firstNews, dropOf('mover'))] : moves),
     ...(random.chance(0.15) ? [later(random.ms(1, 300), drawTakeover(random))] : []),
     ...(random.chance(0.15) ? [later(random.ms(1, 300), election)] : []),
