@@ -84,6 +84,7 @@ public final class Clock {
   }
 
   /** A queue whose timeouts follow this clock. */
+  @SuppressWarnings("serial")
   static final class Queue<Element> extends LinkedBlockingQueue<Element> {
 
     @Override

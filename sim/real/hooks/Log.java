@@ -97,9 +97,9 @@ final class Log {
 
   /** The class and the line that have called the logger, as %C{1}@%L prints them. */
   private static String caller(String logger) {
-    StackWalker.StackFrame frame = StackWalker.getInstance().walk(frames ->
-      frames.filter(one -> one.getClassName().startsWith("org.apache.")).findFirst().orElse(null)
-    );
+    StackWalker.StackFrame frame = StackWalker.getInstance()
+      .walk(frames -> frames.filter(one -> one.getClassName().startsWith("org.apache.")).findFirst())
+      .orElse(null);
     String name = frame == null ? logger : frame.getClassName();
     int line = frame == null ? 0 : Math.max(0, frame.getLineNumber());
     return name.replaceAll("(\\w)\\w*\\.", IS_LOGBACK ? "$1." : "") + "@" + line;

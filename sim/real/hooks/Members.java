@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 final class Members {
 
   /** A hook needs a member that this release does not have. A static initializer passes an Error on as it is. */
+  @SuppressWarnings("serial")
   static final class Misfit extends LinkageError {
 
     Misfit(String member) {
