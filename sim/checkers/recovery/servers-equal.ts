@@ -1,12 +1,10 @@
-import { configText } from '../../../protocol/config.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { serverParty } from '../../trace/party.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { serversInTouch, type FinalServer, type FinalState } from '../state/final-state.ts';
-import type { Inspection, MemoryInspection } from '../state/inspection.ts';
-import { CONFIG_NODE } from '../state/model/argument-rules.ts';
-import type { Difference } from '../state/model/differences.ts';
+import type { Inspection } from '../state/inspection.ts';
+import { membersDiffer } from '../state/model/config-node.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { notJudgedText } from './liveness.rules.ts';
 import type { Stalls } from './stalls/stalls.ts';
@@ -66,9 +64,9 @@ export class ServersEqual extends PromiseChecker {
     );
     for (const server of servers)
       if (server.absence === undefined && (!server.up || inTouch.has(server.sid)))
-        this.#serves(server, servers);
-    this.#isCommitted(first);
-    for (const other of others) this.#isEqual(first, other);
+        this.#checkServing(server, servers);
+    this.#checkCommitted(first);
+    for (const other of others) this.#checkEqual(first, other);
   }
 
   override inspect(inspection: Inspection): void {
@@ -78,7 +76,8 @@ export class ServersEqual extends PromiseChecker {
     const history = this.context.states.historyOf(zxid);
     if (history === undefined) return;
     const difference =
-      this.context.states.differs(database, history) ?? this.#membersDiffer(inspection, history.committed);
+      this.context.states.differs(database, history) ??
+      membersDiffer(this.context, inspection, history.committed);
     if (difference === undefined) this.pass();
     else
       this.fail(
@@ -87,17 +86,7 @@ export class ServersEqual extends PromiseChecker {
       );
   }
 
-  /** Without reconfigEnabled, each server has the members in its own zoo.cfg. A server alone shows none. */
-  #membersDiffer({ database, configuration }: MemoryInspection, zxid: Zxid): Difference | undefined {
-    const { plan, quorums, configurations } = this.context;
-    if (!plan.ensemble.reconfigEnabled || quorums.voters.length < 2) return undefined;
-    return (
-      configurations.textDiffers(configText(configuration), zxid) ??
-      configurations.differs(database.tree.getNode(CONFIG_NODE)?.data ?? null, zxid)
-    );
-  }
-
-  #serves(server: FinalServer, servers: readonly FinalServer[]): void {
+  #checkServing(server: FinalServer, servers: readonly FinalServer[]): void {
     this.expect(server.serving, () => [
       { until: Infinity, parties: [serverParty(server.sid)] },
       rules.notServing.with({ server, settling: this.#settling }),
@@ -105,7 +94,7 @@ export class ServersEqual extends PromiseChecker {
     ]);
   }
 
-  #isCommitted(server: FinalServer): void {
+  #checkCommitted(server: FinalServer): void {
     const { log } = this.context;
     this.expect(log.positionOf(server.lastZxid) !== undefined, () => [
       { until: Infinity, zxids: [server.lastZxid, log.last], parties: [serverParty(server.sid)] },
@@ -113,7 +102,7 @@ export class ServersEqual extends PromiseChecker {
     ]);
   }
 
-  #isEqual(first: FinalServer, other: FinalServer): void {
+  #checkEqual(first: FinalServer, other: FinalServer): void {
     this.expect(this.#isSameHistory(first.lastZxid, other.lastZxid) && first.digest === other.digest, () => [
       {
         until: Infinity,
