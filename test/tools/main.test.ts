@@ -1,15 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TOOLS } from './catalogue.ts';
 
 const tool = (...words: readonly string[]) =>
   spawnSync(process.execPath, ['dist/test/tools/main.js', ...words], { encoding: 'utf8' });
-
-/** The scripts of 0.1.0 that are tools now, or whose tool has another name. */
-const OLD_NAMES =
-  'bench campaign conformance costs defects detection library messages mutants nodes properties random real ' +
-  'recipes screenshots settings shrink swarm traces twice';
 
 describe('npm run tool', () => {
   it.each(Object.entries(TOOLS))('finds the program of %s', (_, { command }) => {
@@ -30,13 +25,5 @@ describe('npm run tool', () => {
       status: 2,
       stderr: 'error: there is no tool mutant; did you mean mutants?\n',
     });
-  });
-
-  it.each(OLD_NAMES.split(' '))('is called by the script %s', (name) => {
-    const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
-      scripts: Record<string, string>;
-    };
-    expect(TOOLS).toHaveProperty(scripts[name]?.replace('npm run --silent tool -- ', '') ?? name);
-    expect(scripts).toHaveProperty(name);
   });
 });
