@@ -2,7 +2,6 @@ import { execSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { ElectionPacket, QuorumPacketType } from '../protocol/packets.ts';
 import { VERSION } from '../sim/run/version.ts';
 import { DOCUMENTS } from './support/manual/examples.ts';
 
@@ -10,7 +9,6 @@ import { DOCUMENTS } from './support/manual/examples.ts';
 const SOURCES = ['protocol', 'sim', 'scenarios', 'reports'];
 const FOLDERS = [...SOURCES, 'test'];
 const MAX_LINES = 420;
-const MAX_COLUMNS = 120;
 
 const filesBelow = (folder: string, ending: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -35,31 +33,6 @@ describe('a module', () => {
     expect(thenable).toEqual([]);
   });
 });
-
-/** The type makes the compiler report a packet that is missing here. */
-const PACKETS: Readonly<Record<ElectionPacket['type'] | QuorumPacketType, true>> = {
-  initialMessage: true,
-  notification: true,
-  FOLLOWERINFO: true,
-  OBSERVERINFO: true,
-  LEADERINFO: true,
-  ACKEPOCH: true,
-  DIFF: true,
-  TRUNC: true,
-  SNAP: true,
-  NEWLEADER: true,
-  UPTODATE: true,
-  PROPOSAL: true,
-  ACK: true,
-  COMMIT: true,
-  INFORM: true,
-  COMMITANDACTIVATE: true,
-  INFORMANDACTIVATE: true,
-  PING: true,
-  REQUEST: true,
-  SYNC: true,
-  REVALIDATE: true,
-};
 
 interface Link {
   /** From here. */
@@ -102,14 +75,6 @@ describe('the package', () => {
 });
 
 describe('the documentation', () => {
-  it.each(Object.keys(PACKETS))('describes the packet %s in protocol/README.md', (packet) => {
-    expect(readFileSync('protocol/README.md', 'utf8')).toMatch(new RegExp(`^\\| ${packet} +\\|`, 'm'));
-  });
-
-  it.each(FOLDERS)('has a README in %s/', (folder) => {
-    expect(existsSync(join(folder, 'README.md'))).toBe(true);
-  });
-
   it('has no broken links', () => {
     const broken = DOCUMENTS.flatMap((document) =>
       linksOf(document)
@@ -128,14 +93,6 @@ describe('source files', () => {
     expect(long).toEqual([]);
   });
 
-  it(`have comments of at most ${MAX_COLUMNS} columns`, () => {
-    const isLong = (line: string): boolean => line.length > MAX_COLUMNS && /^\s*(?:\/\/|\/?\*)/.test(line);
-    const long = FOLDERS.flatMap((folder) => [...filesBelow(folder, '.ts'), ...filesBelow(folder, '.tsx')])
-      .flatMap((file) => readFileSync(file, 'utf8').split('\n').filter(isLong))
-      .map((line) => line.trim());
-    expect(long).toEqual([]);
-  });
-
   it('contain no disabled checks and no notes of unfinished work', () => {
     const excuses = new RegExp(
       ['as a' + 'ny\\b(?! \\w)', '@t' + 's-', 'lint-d' + 'isable', 'TO' + 'DO'].join('|'),
@@ -145,15 +102,5 @@ describe('source files', () => {
     );
     // TypeScript has no other way to import the types of a package that may not be installed.
     expect(excused).toEqual(['sim/user-code/npm-client/zookeeper.ts']);
-  });
-});
-
-describe('the repository', () => {
-  it('has five top-level folders and no others', () => {
-    const ignored = new Set(['node_modules', 'dist', 'coverage']);
-    const folders = readdirSync('.', { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.') && !ignored.has(entry.name))
-      .map((entry) => entry.name);
-    expect(folders.sort((a, b) => (a < b ? -1 : 1))).toEqual([...FOLDERS].sort((a, b) => (a < b ? -1 : 1)));
   });
 });

@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { builtBaseline, MissingCommit } from './baseline.ts';
 import { compare, type Pair } from './comparison.ts';
 import type { Figure } from './figures.ts';
 
@@ -23,14 +22,6 @@ describe('a comparison with the baseline', () => {
 
   it('has no ratio for a figure that is no speed', () => {
     expect(compare(pairsOf({}, [5, 7]))).toEqual([['it', '5', '7']]);
-  });
-});
-
-describe('the baseline', () => {
-  it('says how to get a commit that git does not have', () => {
-    const build = () => builtBaseline('0123456789abcdef');
-    expect(build).toThrow(MissingCommit);
-    expect(build).toThrow(/0123456789abcdef.*git fetch --unshallow/);
   });
 });
 

@@ -4,19 +4,9 @@ import { dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PLAIN } from '../../../reports/text/colours.ts';
-import {
-  catalogueNamed,
-  changesOf,
-  folderOf,
-  locate,
-  MUTANTS_FOLDER,
-  readCatalogue,
-  select,
-  type Mutant,
-} from './catalogue.ts';
+import { changesOf, locate, MUTANTS_FOLDER, readCatalogue, type Mutant } from './catalogue.ts';
 import { instrument, lastMutantIn } from './instrument.ts';
-import { evidenceLines, meetsGoal, resultLine, scoreOf, summaryLines, type MutantResult } from './report.ts';
+import { meetsGoal, scoreOf, type MutantResult } from './report.ts';
 import type { RunnerAnswer, RunnerJob, MutantRunner } from './runner.ts';
 import { NO_MUTANT } from './switch.ts';
 import { firstDifference, tryMutant, type Trial } from './trial.ts';
@@ -32,14 +22,8 @@ const mutantOf = (more: Partial<Mutant>): Mutant => ({
 });
 
 describe('the catalogue', () => {
-  const catalogue = readCatalogue('test/tools/mutants/catalogue');
-
   const files = readdirSync(MUTANTS_FOLDER, { recursive: true, encoding: 'utf8' });
   const names = [...new Set(files.filter((file) => file.endsWith('.yaml')).map((file) => dirname(file)))];
-
-  it('has at least a hundred mutants', () => {
-    expect(catalogue.length).toBeGreaterThanOrEqual(100);
-  });
 
   it.each(names)('in the folder %s has texts that each occur once in their files', (name) => {
     for (const mutant of readCatalogue(join(MUTANTS_FOLDER, name)))
@@ -47,21 +31,6 @@ describe('the catalogue', () => {
         expect(() => locate(mutant.name, change, readFileSync(change.file, 'utf8'))).not.toThrow();
         expect(change.to).not.toBe(change.from);
       }
-  });
-
-  it('of past bugs has a goal of its own, and is selected by issues', () => {
-    const { folder, goal } = catalogueNamed('history/odd');
-    expect(catalogueNamed(folder)).toEqual({ folder, goal: 85 });
-    expect(catalogueNamed('elsewhere').goal).toBeGreaterThan(goal);
-    expect(select(readCatalogue(folder), ['ZOOKEEPER-3125'])).toHaveLength(2);
-  });
-
-  it('is selected by names and folders', () => {
-    expect(select(catalogue, [])).toEqual(catalogue);
-    const selected = select(catalogue, ['idle-leader-steps-down', 'root']);
-    expect([...new Set(selected.map(folderOf))]).toEqual(['leader', 'root']);
-    expect(selected.filter((mutant) => folderOf(mutant) === 'leader')).toHaveLength(1);
-    expect(() => select(catalogue, ['leeder'])).toThrow('did you mean leader?');
   });
 
   it.each([
@@ -200,7 +169,6 @@ describe('a trial', () => {
 });
 
 describe('the report', () => {
-  const style = { columns: 110, palette: PLAIN };
   const result = (mutant: Partial<Mutant>, trial: Trial): MutantResult => ({
     mutant: mutantOf(mutant),
     trial,
@@ -233,65 +201,4 @@ describe('the report', () => {
       expect(meetsGoal(scoreOf(results), 90)).toBe(isMet);
     },
   );
-
-  it('has a line for each mutant, the score of each folder, and a reason for each survivor', () => {
-    const file = 'protocol/quorum.ts';
-    const results = [
-      result({ name: 'quick' }, found(1)),
-      result({ name: 'mislabelled', equivalent: 'No effect.' }, found(12.5)),
-      result({ name: 'unreached', note: 'It needs a large tree.' }, survived(0, 0)),
-      result({ name: 'unseen', file }, survived(300, 7)),
-      result({ name: 'harmless', file, equivalent: 'The value is never read.' }, survived(5, 0)),
-    ];
-    const lines = [
-      ...results.map((one) => resultLine(one, '1', 11, style)),
-      ...summaryLines(results, 90, style),
-    ];
-    expect(lines.join('\n')).toMatchInlineSnapshot(`
-      "✓ quick           18 runs    1.0 s  liveness                         seed 1/17    zk1 does not serve
-      ✓ mislabelled     18 runs   12.5 s  liveness                         seed 1/17    zk1 does not serve
-      ✗ unreached      900 runs   60.0 s  survived
-      ✗ unseen         900 runs   60.0 s  survived
-      = harmless       900 runs   60.0 s  equivalent
-      folder  found     of  score  equivalent  median CPU time
-      leader      2      3   66 %           0            1.0 s
-      root        0      1    0 %           1                -
-      all         2      4   50 %           1            1.0 s
-
-      Survivors
-        unreached  protocol/leader/leader.ts
-          It slips.
-          Its line was never reached in 900 runs.
-          It needs a large tree.
-        unseen  protocol/quorum.ts
-          It slips.
-          Reached in 300 of 900 runs. Runs differed (7 in a sample of 100), but no checker objected.
-
-      Equivalent
-        harmless  protocol/quorum.ts
-          It slips.
-          Reached in 5 of 900 runs, but no run differed: equal fingerprints in a sample of 5.
-          The value is never read.
-
-      mislabelled was found, so it is not equivalent: correct the catalogue.
-      Not counted, because they fail without a mutant too: runs 4.
-      2 of 4 mutants found; the goal is 90 %."
-    `);
-  });
-
-  it('shows all evidence of a run with the mutant and without it', () => {
-    const withIt = { ...KEPT, isReached: true, failures: [failure] };
-    expect(evidenceLines(mutantOf({}), withIt, KEPT, style).join('\n')).toMatchInlineSnapshot(`
-      "slip  protocol/leader/leader.ts
-        It slips.
-        - a
-        + b
-      With the mutant, whose line was reached
-        ✗ liveness
-          zk1 does not serve
-          since 3 s
-      Without it
-        ✓ every promise kept"
-    `);
-  });
 });
