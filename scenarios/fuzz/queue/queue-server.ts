@@ -37,6 +37,8 @@ const NAMESPACE = 'zabsim';
 export const ANSWER_MS = 10_000;
 /** The pause between two attempts to connect, so that a server that is restarting is not flooded. */
 export const RETRY_MS = 1_000;
+/** The time for giving a batch back when the worker is stopped. A user or Kubernetes is waiting for the end. */
+export const GIVE_BACK_MS = 2_000;
 /** A connection that has not closed after this time is cut, because a user is waiting for the command to end. */
 const CLOSE_MS = 1_000;
 
@@ -97,13 +99,23 @@ export class QueueServer {
     }
   }
 
-  /** The worker begins to take batches at once, `concurrency` at a time. */
+  /**
+   * The worker begins to take batches at once, `concurrency` at a time. A batch that it is fetching is locked already,
+   * so `close` first lets that batch reach the processor.
+   */
   worker(concurrency: number, processor: BatchProcessor): Connected<BatchWorker> {
     const { options, backend, cut } = this.#connection();
     const times = { lockDuration: LOCK_MS, stalledInterval: LOCK_MS / 2, runRetryDelay: RETRY_MS };
     const all = { ...options, ...times, concurrency, name: `${NAMESPACE}-${BUILD_ID}` };
     const client: BatchWorker = new this.bull.Worker(QUEUE_NAME, processor, all, backend);
-    return { client, close: () => cut(client.close(true)) };
+    // Only a close without force waits for such a batch. It would then also wait for a silent server for ever.
+    const connections = client.getBackend();
+    connections.close = connections.close.bind(connections, true);
+    const close = async (): Promise<void> => {
+      await within(GIVE_BACK_MS, client.close()).catch(() => undefined);
+      await cut(connections.close());
+    };
+    return { client, close };
   }
 
   /** The message of an error in one line, and without the passwords, which a server may repeat in its answer. */

@@ -2,7 +2,14 @@ import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import type { QueueAddress } from './address.ts';
 import { batchIn, resultMessage } from './messages.ts';
-import { QueueServer, RETRY_MS, within, type BatchProcessor, type QueueNotice } from './queue-server.ts';
+import {
+  GIVE_BACK_MS,
+  QueueServer,
+  RETRY_MS,
+  within,
+  type BatchProcessor,
+  type QueueNotice,
+} from './queue-server.ts';
 import { WorkerPool } from './worker-pool.ts';
 
 interface QueueWorkerOptions {
@@ -40,15 +47,12 @@ export async function runQueueWorker(
   }
 }
 
-/** The time for giving a batch back when the worker is stopped. A user or Kubernetes is waiting for the end. */
-const GIVE_BACK_MS = 2_000;
-
 /**
  * The states of the worker:
  *
  * - connected: takes batches and runs them. Any error of the connection leads to disconnected.
  * - disconnected: finishes the batches that are under way, then tries to connect, every RETRY_MS.
- * - stopped: kills its processes, and gives their batches back.
+ * - stopped: kills its processes, and gives back their batches and those that it is fetching.
  */
 class QueueWorker {
   runs = 0;

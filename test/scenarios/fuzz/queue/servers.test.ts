@@ -1,12 +1,15 @@
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
 import { join, resolve } from 'node:path';
+import { pipeline } from 'node:stream';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { batchIn } from '../../../../scenarios/fuzz/queue/messages.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
 import { queueAddress } from '../../../../reports/cli/fuzz/queue-option.ts';
 import { QueueServer, type BatchQueue } from '../../../../scenarios/fuzz/queue/queue-server.ts';
+import { runQueueWorker } from '../../../../scenarios/fuzz/queue/queue-worker.ts';
+import { listen } from '../../../../sim/gateway/listen.ts';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { JOURNAL, timeless, upTo } from '../../../support/scenarios/campaigns.ts';
@@ -51,6 +54,19 @@ function runsIn({ folder }: Started): readonly number[] {
     .sort((a, b) => a - b);
 }
 
+/** The URL of a proxy for a server. It shows each answer to `onAnswer` before the client gets it. */
+async function proxyFor(serverUrl: string, onAnswer: (bytes: Buffer) => void): Promise<string> {
+  const url = new URL(serverUrl);
+  const { hostname, port } = url;
+  const proxy = createServer((client) => {
+    const server = connect(Number(port), hostname).on('data', onAnswer);
+    pipeline(client, server, client, () => undefined);
+  });
+  url.port = String(await listen(proxy, hostname, 0));
+  onTestFinished(() => void proxy.close());
+  return url.href;
+}
+
 describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
   let server: TestServer;
   beforeAll(async () => {
@@ -89,6 +105,19 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
     await until(async () => (await queue.getRanges(['active'], 0, -1)).some(isOwn));
     return { campaign, holder, isOwn };
   }
+
+  it('gets a batch back from a worker that is stopped while it fetches the batch', async () => {
+    const campaign = queued(PLAIN);
+    const stop = new AbortController();
+    // Only the answer that brings a job has its name.
+    const url = await proxyFor(server.url, (bytes) => bytes.includes('portion') && stop.abort());
+    expect(await runQueueWorker({ address: queueAddress(url, {}), jobs: 1 }, stop.signal)).toEqual({
+      runs: 0,
+    });
+    expect(await (await inspect()).getActiveCount()).toBe(0);
+    campaign.signal('SIGINT');
+    expect(await campaign.status).toBe(130);
+  });
 
   it('gives two campaigns at once the results of one machine, tells of a failure at once, and keeps no job', async () => {
     const { command } = containerOf('workers.yaml');
@@ -137,12 +166,8 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
   it('takes the batches back after Ctrl-C, and the campaign is resumed', async () => {
     const { campaign, holder, isOwn } = await heldCampaign(PLAIN);
     const queue = await inspect();
-    // A worker that is stopped while it fetches a batch leaves that one to the expiry of its lock. So the other worker
-    // is stopped only when it has made all runs but those of the held batch.
-    const held = (await queue.getActive()).find(({ id = '' }) => isOwn(id));
-    const heldRuns = batchIn(held?.id ?? '', held?.data)?.indexes.length ?? NaN;
     const other = worker();
-    await until(() => runsIn(campaign).length === RUNS - heldRuns);
+    await until(() => runsIn(campaign).length > 0);
     for (const one of [other, holder]) {
       one.signal('SIGINT');
       expect(await one.status).toBe(130);
