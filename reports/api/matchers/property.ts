@@ -42,6 +42,8 @@ export interface VitestTask {
   readonly timeout?: number;
   readonly result?: { readonly startTime?: number };
   readonly concurrent?: boolean;
+  /** Vitest aborts the signal when it gives the test up, for example at its time limit. */
+  readonly context?: { readonly signal?: AbortSignal };
   /** Between two tests, the running task is their group. */
   readonly tasks?: readonly VitestTask[];
 }
@@ -57,6 +59,15 @@ export const SHRINKING_STOPPED = `Shrinking stopped after ${PERCENT_OF_TIME_LIMI
 /** The test that Vitest runs now. Vitest does not promise this global, so a matcher's own task comes first. */
 export const runningTask = (): VitestTask | undefined =>
   (Reflect.get(globalThis, '__vitest_worker__') as { readonly current?: VitestTask } | undefined)?.current;
+
+/**
+ * The signal of the running test. Undefined if it may belong to another test that runs at the same time, or if it has
+ * ended an earlier attempt: Vitest keeps the signal when it retries a test.
+ */
+export function signalOfTest(): AbortSignal | undefined {
+  const { concurrent = false, context } = runningTask() ?? {};
+  return concurrent || context?.signal?.aborted === true ? undefined : context?.signal;
+}
 
 /** Is called when a property has failed. */
 export function noteTimeLimit({ timeout = 0, result }: VitestTask = {}): void {

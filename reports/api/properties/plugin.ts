@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { explain } from '../matchers/explain.ts';
-import { type Attempt, type Draw, shrinking, SHRINKING_STOPPED } from '../matchers/property.ts';
+import { type Attempt, type Draw, shrinking, SHRINKING_STOPPED, signalOfTest } from '../matchers/property.ts';
 import { tokenOf } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { DRAWS } from './property-runs.ts';
@@ -25,6 +25,7 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
 
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, Attempt>();
+  const signal = signalOfTest();
   let runsLeft = Infinity;
   return {
     decorateGenerate: (generate) => (random, runId) => {
@@ -38,6 +39,9 @@ function plugin(): fc.PluginInstance<unknown> {
     decorateRun: (run) => (values) => {
       const draw = drawIn(values);
       if (draw === undefined) return run(values);
+      // Vitest only stops waiting for a test that has timed out. Further runs would slow the next tests down, and delay
+      // the worker's answer to `stop`. If Vitest has ended by then, its worker reports that in an endless loop.
+      signal?.throwIfAborted();
       if (runsLeft-- <= 0) return null;
       draw.attempt = { others: othersIn(values as unknown[], draw) };
       attempts.set(values as object, draw.attempt);

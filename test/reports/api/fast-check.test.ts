@@ -1,7 +1,8 @@
+import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { faultsAround, fc, type ScenarioRun, scenarios } from '../../../reports/api/fast-check.ts';
 import {
@@ -278,5 +279,23 @@ describe('a property that fails', () => {
     const early = await failure(startedAgo(0), { seed: 1 });
     expect(early.numShrinks).toBeGreaterThan(0);
     expect(early.text).not.toContain('Shrinking stopped');
+  });
+});
+
+describe('a property whose test times out during a run', () => {
+  const clients = { alice: () => undefined };
+  let runs = 0;
+  let ended: Promise<void> | undefined;
+
+  it.fails('makes no further run', { timeout: 1 }, ({ signal }) => {
+    const waits = fc.asyncProperty(faultsAround(SHORT, clients), async () => {
+      if (++runs === 1) await once(signal, 'abort');
+    });
+    return (ended = fc.assert(waits));
+  });
+
+  afterAll(async () => {
+    await expect(ended).rejects.toThrow('Test timed out');
+    expect(runs).toBe(1);
   });
 });
