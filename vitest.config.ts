@@ -1,5 +1,6 @@
 import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { supportedFlags } from './scenarios/fuzz/campaign/process-worker.ts';
 import { OTHER_PROJECTS } from './test/tools/projects.ts';
 
@@ -24,6 +25,17 @@ const builtSimulator: Plugin = {
   },
 };
 
+/** The longest files of `npm run test:others` and of `npm test`. If one began late, the other workers would be idle. */
+const LONGEST = /\/(clean-install|rounds\/\w+|queue\/servers|fuzz\/swarm)\.test\.ts$/;
+
+/** In a fresh clone, Vitest knows no durations. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
+
 /** Time limits only end what hangs. They are so long that no test reaches them on a busy machine. */
 const HANGS_MS = 20 * 60_000;
 
@@ -32,14 +44,14 @@ const HANGS_MS = 20 * 60_000;
  * property tests new values.
  */
 export default defineConfig(({ mode }) => {
-  const project = (name: string, files: readonly string[], exclude: string[] = []): UserWorkspaceConfig => ({
+  const project = (name: string, files: readonly string[], exclude: string[]): UserWorkspaceConfig => ({
     plugins: mode === 'built' ? [builtSimulator] : [],
     test: {
       name,
       include: [...files],
       exclude,
       provide: { isFresh: mode === 'fresh' },
-      setupFiles: ['test/support/property-seed.ts'],
+      setupFiles: ['test/support/property-seed.ts', 'test/support/end-with-parent.ts'],
       server: { deps: { external: [/\/dist\/(protocol|sim|scenarios)\//] } },
       testTimeout: HANGS_MS,
       hookTimeout: HANGS_MS,
@@ -51,13 +63,17 @@ export default defineConfig(({ mode }) => {
       isolate: false,
     },
   });
-  const ofOthers = OTHER_PROJECTS.flatMap(({ files }) => files);
   return {
     test: {
-      projects: [
-        project('node', ['test/**/*.test.ts'], ofOthers),
-        ...OTHER_PROJECTS.map(({ name, files }) => project(name, files)),
-      ],
+      projects: [...OTHER_PROJECTS, { name: 'node', files: ['test/**/*.test.ts'] }].map(
+        ({ name, files }, index) =>
+          project(
+            name,
+            files,
+            OTHER_PROJECTS.slice(0, index).flatMap((earlier) => earlier.files),
+          ),
+      ),
+      sequence: { sequencer: LongestFirst },
       globalSetup: ['test/support/temporary-folder.ts'],
       teardownTimeout: HANGS_MS / 4,
       // Nobody waits for anything else meanwhile: on two cores the default leaves one idle.

@@ -3,7 +3,7 @@
  * [--store]`.
  *
  * Each wrong recipe has to be found, and each right recipe and service has to keep every promise in RUNS runs.
- * `--right` leaves the wrong recipes out. `--store` saves the run that finds each one, for `npm test`.
+ * `--right` leaves the wrong recipes out. `--store` saves the run that finds each one, for the tests.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

@@ -91,7 +91,7 @@ describe('The swarm', () => {
     ]);
   });
 
-  it.each(SEEDS.slice(0, 25))('keeps every promise with seed %s and ends live or excused', (seed) => {
+  it.each(SEEDS.slice(0, 200))('keeps every promise with seed %s and ends live or excused', (seed) => {
     const result = runSimulation({ ...drawSwarm(seed).plan, steps: 'judged' }, seed);
     expect(result.promises.filter((promise) => !promise.kept)).toEqual([]);
     expect(result.verdict).toBe('kept');
