@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { median, simulatedOutage, simulatedOutages } from './simulated.ts';
+import { median, simulatedOutages } from './simulated.ts';
 import { type Case, CASES, type Recorded, type Results, TIMES } from './table.ts';
 
 const RECORDED = JSON.parse(readFileSync('test/real/incidents/recorded.json', 'utf8')) as Recorded;
@@ -26,14 +26,9 @@ describe('outages of real servers', () => {
   it.each(Object.entries(RECORDED.ms))(
     'are reported with the length that real clients saw: %s, %i ms',
     (name, ms) => {
-      let [least, most] = [Infinity, -Infinity];
-      // It happened once, on a busy machine. Further seeds could only widen the range.
-      for (let seed = 1; seed <= SIMULATED && (ms < least || ms > most); seed++) {
-        const simulated = simulatedOutage(`incidents/${name}`, seed);
-        [least, most] = [Math.min(least, 0.9 * simulated), Math.max(most, 1.1 * simulated + 500)];
-      }
-      expect(ms).toBeGreaterThanOrEqual(least);
-      expect(ms).toBeLessThanOrEqual(most);
+      // It happened once, on a busy machine. So it is compared with single runs, and may have taken a little longer.
+      const isNear = (simulated: number): boolean => ms >= 0.9 * simulated && ms <= 1.1 * simulated + 500;
+      expect(simulatedOutages(`incidents/${name}`, SIMULATED)).toContainEqual(expect.toSatisfy(isNear));
     },
   );
 });

@@ -5,11 +5,12 @@ import { behavioursOf, releaseWithIssue } from '../../../protocol/release/releas
 import { libraryPath, defectNames } from '../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { RunResult } from '../../../sim/trace/result.ts';
+import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { promisesOf } from '../../support/sim/planted/planted.ts';
+import { STORED_EVIDENCE } from '../../support/sim/planted/rules.ts';
 import { line, withTables } from '../../support/manual/readme-table.ts';
 
 const ISSUES = defectNames();
@@ -105,28 +106,6 @@ describe('the library of known defects', () => {
     expect(idsInRow('never shown')).toEqual(ours.filter((issue) => !isShown(issue)));
   });
 
-  it.each(ISSUES)('breaks the promise that its scenario names with the defect of %s', (issue) => {
-    const plan = libraryPlan(issue);
-    for (const seed of SEEDS) {
-      const promises = promisesOf({ ...plan, release: issue }, seed);
-      const named = promises.find(({ name }) => name === plan.history?.breaks);
-      expect({ seed, kept: named?.kept, voidedBy: named?.voidedBy, unknown: named?.unknown }).toEqual({
-        seed,
-        kept: false,
-        voidedBy: undefined,
-        unknown: undefined,
-      });
-      expect(named?.evidence?.length).toBeGreaterThan(1);
-    }
-  });
-
-  it.each(ISSUES)('does the harm that its scenario states with the defect of %s', (issue) => {
-    const plan = libraryPlan(issue);
-    const { promises } = runSimulation({ ...plan, release: issue }, '1', { slices: false });
-    const harm = promises.find(({ name }) => name === plan.history?.breaks)?.harm;
-    expect(harm ?? 'not broken').toBe(plan.history?.harm);
-  });
-
   it.each(ISSUES)('keeps every promise without the defect of %s', (issue) => {
     for (const { seed, verdict, outsideModel } of runsOf(libraryPlan(issue)))
       expect({ seed, verdict, outsideModel }).toEqual({ seed, verdict: 'kept', outsideModel: [] });
@@ -161,5 +140,44 @@ describe('the library of known defects', () => {
   it('is part of the package', () => {
     const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: readonly string[] };
     expect(files).toContain('scenarios/history');
+  });
+});
+
+describe('a known defect', () => {
+  const known = new Map<string, readonly (PromiseResult | undefined)[]>();
+  /** The verdicts of three seeds on the promise that the scenario names. The tests share these runs. */
+  const verdictsOf = (issue: string) =>
+    getOrAdd(known, issue, () => {
+      const plan = { ...libraryPlan(issue), release: issue };
+      return [...SEEDS, 'three'].map((seed) =>
+        runSimulation(plan, seed, { slices: false }).promises.find(
+          ({ name }) => name === plan.history?.breaks,
+        ),
+      );
+    });
+  /** No run of Zabsim 0.1.0 could fail as these defects do. */
+  const NEVER_STORED = ['ZOOKEEPER-1427'];
+
+  it.each(ISSUES)(
+    'breaks the promise that its scenario names, and does the harm that it states: %s',
+    (issue) => {
+      for (const named of verdictsOf(issue).slice(0, SEEDS.length)) {
+        expect([named?.kept, named?.voidedBy, named?.unknown]).toEqual([false, undefined, undefined]);
+        expect(named?.evidence?.length).toBeGreaterThan(1);
+      }
+      expect(verdictsOf(issue)[0]?.harm ?? 'not broken').toBe(libraryPlan(issue).history?.harm);
+    },
+  );
+
+  it.each(ISSUES)('has the same shape with every seed, which is that of stored failures: %s', (issue) => {
+    const shapes = [...new Set(verdictsOf(issue).flatMap((named) => named?.shape ?? []))];
+    expect(shapes).toHaveLength(1);
+    expect(STORED_EVIDENCE.some(({ shape }) => shape === shapes[0])).toBe(!NEVER_STORED.includes(issue));
+  });
+
+  it('has another shape than a defect with other evidence', () => {
+    const apart = [1366, 1496, 1412, 1667, 4394, 4685, 1419, 1277, 790];
+    const shapes = apart.map((number) => verdictsOf(`ZOOKEEPER-${number}`)[0]?.shape);
+    expect(new Set(shapes).size).toBe(apart.length);
   });
 });

@@ -1,63 +1,12 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { sid } from '../../../protocol/ids.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
-import { defectNames } from '../../../scenarios/format/library.ts';
 import { rule, type Traits, withoutValues } from '../../../sim/checkers/rule.ts';
 import { digestsDiffer } from '../../../sim/checkers/promises/committed-logs-agree.rules.ts';
 import { noWrite } from '../../../sim/checkers/recovery/liveness.rules.ts';
 import type { FinalServer } from '../../../sim/checkers/state/final-state.ts';
 import { failureShape } from '../../../sim/evidence/failure-shape.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
-import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
-import { libraryPlan } from '../../support/scenarios/library-plan.ts';
-import { PLANTED } from '../../support/sim/planted/index.ts';
-import { promisesOf, runPlanted, SEEDS } from '../../support/sim/planted/planted.ts';
-import { ALL_RULES, STORED_EVIDENCE } from '../../support/sim/planted/rules.ts';
-
-/** The promise that a known defect is meant to break, if this seed breaks it. */
-function failuresOf(issue: string, seed: string): readonly PromiseResult[] {
-  const plan = { ...libraryPlan(issue), release: issue };
-  return promisesOf(plan, seed).filter((one) => isBroken(one) && one.name === plan.history?.breaks);
-}
-
-/** The tests share the first run of each defect. */
-const firstRuns = new Map<string, readonly PromiseResult[]>();
-const firstFailuresOf = (issue: string) => getOrAdd(firstRuns, issue, () => failuresOf(issue, '1'));
-const shapesIn = (failures: readonly Pick<PromiseResult, 'shape'>[]) => failures.map(({ shape }) => shape);
-
-/** No run of Zabsim 0.1.0 could fail as these defects do. */
-const NEVER_STORED = ['ZOOKEEPER-1427'];
-
-describe('the shape of a known defect', () => {
-  it.each(defectNames())('does not depend on the seed, and is that of stored failures: %s', (issue) => {
-    const failures = [...firstFailuresOf(issue), ...failuresOf(issue, '2'), ...failuresOf(issue, 'three')];
-    const shapes = [...new Set(shapesIn(failures))];
-    expect(shapes).toHaveLength(1);
-    expect(shapesIn(STORED_EVIDENCE).includes(shapes[0])).toBe(!NEVER_STORED.includes(issue));
-  });
-
-  it('differs between defects with different evidence', () => {
-    const apart = [1366, 1496, 1412, 1667, 4394, 4685, 1419, 1277, 790].map(
-      (number) => `ZOOKEEPER-${number}`,
-    );
-    expect(new Set(shapesIn(apart.flatMap(firstFailuresOf))).size).toBe(apart.length);
-  });
-});
-
-describe('another wording of every rule', () => {
-  afterEach(() => void vi.restoreAllMocks());
-
-  it('changes the evidence of a defect that breaks each promise, but not its rule or shape', () => {
-    const defects = [...new Map(PLANTED.map((defect) => [defect.breaks, defect])).values()];
-    const failures = () => defects.flatMap((defect) => runPlanted(defect, SEEDS.table).filter(isBroken));
-    const before = failures();
-    for (const one of ALL_RULES) vi.spyOn(one, 'text').mockReturnValue('in other words');
-    const after = failures();
-    expect(new Set(after.map(({ evidence }) => evidence?.[0]))).toEqual(new Set(['in other words']));
-    expect(shapesIn(after)).toEqual(shapesIn(before));
-    expect(after.map((one) => one.rule)).toEqual(before.map((one) => one.rule));
-  });
-});
+import { ALL_RULES } from '../../support/sim/planted/rules.ts';
 
 describe('the id of a rule', () => {
   const ids = ALL_RULES.map(({ id }) => id);

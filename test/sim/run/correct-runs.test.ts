@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
@@ -35,12 +36,16 @@ const RUNS = [
   ['attempt-outlasts-the-limit-by-rounding', '307931', 'clockChanged'],
 ] as const;
 
-describe('a run keeps every promise', () => {
+const planOf = (name: string): RunPlan => ({
+  ...libraryPlan(`test/testdata/correct-runs/${name}.yaml`),
+  steps: 'judged',
+});
+
+describe('a run keeps every promise and every step rule', () => {
   it.each(RUNS)('in %s', (name, seed, event) => {
     const events = new Set<string>();
     const sink = { onEvent: (_at: number, _party: number, { type }: { type: string }) => events.add(type) };
-    const plan = libraryPlan(`test/testdata/correct-runs/${name}.yaml`);
-    const { promises } = runSimulation(plan, seed, { sinks: [sink] });
+    const { promises } = runSimulation(planOf(name), seed, { sinks: [sink] });
     expect(promises.filter(({ kept }) => !kept)).toEqual([]);
     expect(events).toContain(event);
   });
@@ -51,7 +56,7 @@ describe('a run whose observers answer votes without a pause while TCP backs off
     ['votes-held-up', '25-swarm/2725'],
     ['votes-are-repeated-late', '30-swarm/8720'],
   ])('is not judged at the limit of events, in %s', (name, seed) => {
-    const { promises } = runSimulation(libraryPlan(`test/testdata/correct-runs/${name}.yaml`), seed);
+    const { promises } = runSimulation(planOf(name), seed);
     expect(promises.filter(({ kept }) => !kept).map(({ unknown }) => unknown)).toEqual([
       expect.stringContaining('still waited for TCP'),
     ]);
@@ -60,7 +65,7 @@ describe('a run whose observers answer votes without a pause while TCP backs off
 
 describe('a run that leaves the fault model only when a server starts', () => {
   it('voids the promise instead of breaking it', () => {
-    const plan = libraryPlan('test/testdata/correct-runs/damage-that-shows-at-the-start.yaml');
+    const plan = planOf('damage-that-shows-at-the-start');
     const { promises, verdict } = runSimulation(plan, 't4-disk/3801');
     expect(promises.filter(({ kept }) => !kept).map(({ name, voidedBy }) => [name, voidedBy])).toEqual([
       ['nothing-committed-lost', 'flipBit: zk5, in: snapshot at 3.705 s'],
@@ -71,8 +76,7 @@ describe('a run that leaves the fault model only when a server starts', () => {
 
 describe('a release with ZABSIM-26 never has a leader again', () => {
   it.each(RUNS.filter(([name]) => name.startsWith('joining-server')))('in %s', (name, seed) => {
-    const plan = libraryPlan(`test/testdata/correct-runs/${name}.yaml`);
-    const { promises } = runSimulation({ ...plan, release: 'ZABSIM-26' }, seed);
+    const { promises } = runSimulation({ ...planOf(name), release: 'ZABSIM-26' }, seed);
     expect(promises.filter(({ kept }) => !kept).map((promise) => promise.name)).toEqual(['liveness']);
   });
 });

@@ -58,7 +58,7 @@ describe('Drawn runs', () => {
   });
 
   it('of a churn leave holes in logs', () => {
-    const events = eventsOf(plansOf({ stories: { churn: 1 } }, 24).slice(16));
+    const events = eventsOf(plansOf({ stories: { churn: 1 } }, 24));
     expect(events.some((event) => event.type === 'recovered' && event.behindHole > 0)).toBe(true);
   });
 

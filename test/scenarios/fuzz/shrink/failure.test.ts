@@ -56,7 +56,7 @@ describe('A known defect that the fuzzer finds among more than three servers', (
 // Each whole run takes seconds.
 describe('A run whose election never ends', () => {
   it('shrinks to one whose election does not end either, although the attempts are cut short', () => {
-    const plan = { ...libraryPlan('ZOOKEEPER-1419'), release: 'ZOOKEEPER-1419', settlingMs: 150_000 };
+    const plan = { ...libraryPlan('ZOOKEEPER-1419'), release: 'ZOOKEEPER-1419', settlingMs: 300_000 };
     const shrunk = shrinkFailure({ plan, seed: '1', promise: 'liveness', hasTime: () => true });
     expect(shrunk.plan.ensemble.servers).toHaveLength(3);
     expect(shrunk.keepsShape).toBe(true);

@@ -5,8 +5,7 @@ import { Horizon } from '../../../../sim/checkers/state/horizon.ts';
 import { CheckerSuite } from '../../../../sim/checkers/index.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
-import type { TraceSink } from '../../../../sim/trace/trace-events.ts';
-import { promisesOf, replaceMethod } from '../../../support/sim/planted/planted.ts';
+import { all, promisesOf, replaceMethod } from '../../../support/sim/planted/planted.ts';
 import { linesOf } from '../../../support/sim/trace-builder.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
 
@@ -24,21 +23,34 @@ function judgeTwice(plan: RunPlan, seed: string) {
   const eager = new CheckerSuite(plan);
   let isEager = false;
   let moves = 0;
-  const sink: TraceSink = {
-    knowsSeats: true,
-    reads: (type) => eager.reads(type),
-    onEvent(at, party, event) {
-      isEager = true;
-      eager.onEvent(at, party, event);
-      isEager = false;
-    },
+  const eagerly = (read: () => void): void => {
+    isEager = true;
+    read();
+    isEager = false;
   };
-  const remove = replaceMethod(Horizon, 'isDue', (original) => (self, steps) => {
-    if (isEager) moves++;
-    return isEager || original(self, steps);
-  });
+  const remove = all(
+    replaceMethod(Horizon, 'isDue', (original) => (self, steps) => {
+      if (isEager) moves++;
+      return isEager || original(self, steps);
+    }),
+    // A further sink would get an event only after the inspection that the event causes.
+    replaceMethod(CheckerSuite, 'only', (original) => (self, ...route) => {
+      const [own, other] = [original(self, ...route), original(eager, ...route)];
+      return {
+        knowsSeats: true,
+        onEvent(...event) {
+          own.onEvent(...event);
+          eagerly(() => other.onEvent(...event));
+        },
+      };
+    }),
+    replaceMethod(CheckerSuite, 'inspect', (original) => (self, ...inspection) => {
+      original(self, ...inspection);
+      eagerly(() => original(eager, ...inspection));
+    }),
+  );
   try {
-    const run = new JudgedRun(plan, seed, { sinks: [sink] });
+    const run = new JudgedRun(plan, seed);
     // The details for the step rules are no events, so they do not pass the sinks.
     const { trace } = run.cluster;
     const readers = [trace.details, eager.details];
@@ -54,9 +66,9 @@ function judgeTwice(plan: RunPlan, seed: string) {
 
 /** table.test.ts does the same with the runs of all planted and known defects. */
 describe('checkers that forget as early as they can have the same verdicts', () => {
-  it.each(Array.from({ length: 100 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
-    // Only the checkers of the run itself get the results of inspections.
-    const plan = { ...drawSwarm(seed).plan, inspections: undefined, steps: 'judged' as const };
+  it.each(Array.from({ length: 300 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
+    const plan = { ...drawSwarm(seed).plan, steps: 'judged' as const };
+    expect(plan.inspections).toBeGreaterThan(0);
     const { promises, remembering, forgetting, moves } = judgeTwice(plan, seed);
     expect(moves).toBeGreaterThan(0);
     if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(remembering);

@@ -1,15 +1,43 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { PROMISES } from '../../../../sim/checkers/promise-names.ts';
+import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
+import { isBroken, type PromiseResult } from '../../../../sim/trace/result.ts';
 import { PLANTED } from '../../../support/sim/planted/index.ts';
-import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/sim/planted/planted.ts';
+import {
+  brokenOnes,
+  type PlantedDefect,
+  promisesOf,
+  runPlanted,
+  SEEDS,
+} from '../../../support/sim/planted/planted.ts';
+import { ALL_RULES } from '../../../support/sim/planted/rules.ts';
 import { CLIENTS_MOVE_AND_CLOSE } from '../../../support/sim/planted/small-plans.ts';
 
 const PLANS = [...new Set(PLANTED.map(({ plan }) => plan))];
 
+/** The tests share the run of each defect. */
+const runs = new Map<PlantedDefect, readonly PromiseResult[]>();
+const verdictsOf = (defect: PlantedDefect) => getOrAdd(runs, defect, () => runPlanted(defect, SEEDS.other));
+
 describe('the planted defect', () => {
   it.each(PLANTED)("'$name' breaks $breaks", (defect) => {
-    expect(brokenOnes(runPlanted(defect, SEEDS.other))).toContain(defect.breaks);
+    expect(brokenOnes(verdictsOf(defect))).toContain(defect.breaks);
+  });
+});
+
+describe('another wording of every rule', () => {
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('changes the evidence of a defect that breaks each promise, but not its rule or shape', () => {
+    const defects = [...new Map(PLANTED.map((defect) => [defect.breaks, defect])).values()];
+    const before = defects.flatMap(verdictsOf).filter(isBroken);
+    for (const one of ALL_RULES) vi.spyOn(one, 'text').mockReturnValue('in other words');
+    const after = defects.flatMap((defect) => runPlanted(defect, SEEDS.other)).filter(isBroken);
+    expect(new Set(after.map(({ evidence }) => evidence?.[0]))).toEqual(new Set(['in other words']));
+    expect(after.map(({ rule, shape }) => [rule, shape])).toEqual(
+      before.map(({ rule, shape }) => [rule, shape]),
+    );
   });
 });
 
