@@ -130,7 +130,7 @@ class QueueWorker {
       this.#onNotice({ kind: 'jobRefused' });
       throw new UnrecoverableError('a worker has found it malformed');
     }
-    const outcomes = await this.#pool.run(batch);
+    const outcomes = this.#isStopped ? undefined : await this.#pool.run(batch);
     if (outcomes === undefined) {
       // If giving it back fails, the batch goes to another worker when its lock has expired.
       await within(GIVE_BACK_MS, job.moveToWait(token)).catch(() => undefined);

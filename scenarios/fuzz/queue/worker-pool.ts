@@ -17,7 +17,6 @@ export class WorkerPool {
 
   /** Returns undefined if the pool is closed before the batch has ended. */
   async run({ draws, indexes, limits }: Batch): Promise<readonly FuzzOutcome[] | undefined> {
-    if (this.#isClosed) return undefined;
     const worker = await this.#take(limits);
     const outcomes: FuzzOutcome[] = [];
     while (outcomes.length < indexes.length && !this.#isClosed)
