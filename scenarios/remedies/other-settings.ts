@@ -19,7 +19,10 @@ const ofServers = (
   name: 'cnxTimeout' | 'maxNotificationInterval' | 'juteMaxBuffer' | 'maxClientCnxns',
 ): SettingInPlan => ({
   valuesIn: ({ ensemble }) => [ensemble[name]],
-  changed: (plan, to) => ({ ...plan, ensemble: { ...plan.ensemble, [name]: whole(to(plan.ensemble[name])) } }),
+  changed: (plan, to) => ({
+    ...plan,
+    ensemble: { ...plan.ensemble, [name]: whole(to(plan.ensemble[name])) },
+  }),
 });
 
 /** No limit can be less than one tick, so the ticks become shorter instead. */

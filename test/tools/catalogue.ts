@@ -16,7 +16,7 @@ const script = (path: string, ...first: readonly string[]): Tool['command'] =>
   node(`dist/test/${path}.js`, ...first);
 
 const vitest = (...first: readonly string[]): Tool['command'] =>
-  node('node_modules/vitest/vitest.mjs', 'run', '--project', 'node', ...first);
+  node('node_modules/vitest/vitest.mjs', 'run', '--project', 'node', '--project', 'system', ...first);
 
 const ZABSIM_RUN = ['dist/reports/cli/main.js', 'run'];
 
