@@ -68,5 +68,5 @@ function shrinkWith(
   }
 }
 
-export const isPage = ({ ensemble, timeline }: RunPlan): boolean =>
+const isPage = ({ ensemble, timeline }: RunPlan): boolean =>
   ensemble.servers.length <= FEW_SERVERS && timeline.length <= FEW_FAULTS;

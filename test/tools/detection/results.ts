@@ -8,13 +8,8 @@ export type Detection = number | { readonly atLeast: number };
 /** By base seed. */
 export type Detections = Readonly<Record<number, Detection>>;
 
-/** The commit with which the results `released` were measured. */
-export const RELEASED = '9105d272';
-
-/** By defect and strategy. `released` is the strategy `random` of the commit `RELEASED`. */
-export type Results = Readonly<
-  Record<string, Readonly<Partial<Record<StrategyName | 'released', Detections>>>>
->;
+/** By defect and strategy. */
+export type Results = Readonly<Record<string, Readonly<Partial<Record<StrategyName, Detections>>>>>;
 
 export function withDetection(
   results: Results,
