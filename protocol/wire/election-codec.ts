@@ -2,18 +2,16 @@
  * The packets of election connections (QuorumCnxManager, FastLeaderElection). Simulated servers pass packets as
  * objects, so only real servers need these bytes.
  */
-import { configText } from '../config.ts';
 import { configFromString } from '../dynamic-configuration.ts';
 import type { Sid } from '../ids.ts';
 import type { InitialMessage, Notification, ServerState } from '../packets.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { ustring } from './codec.ts';
 import { JuteReader } from './jute-reader.ts';
-import type { JuteWriter } from './jute-writer.ts';
 import { WireError } from './wire-error.ts';
 
 /** PROTOCOL_VERSION_V1 and V2. With V2 there may be several addresses, separated by `|`. The first one is used. */
-const PROTOCOL_VERSION = -65_536;
+export const PROTOCOL_VERSION = -65_536;
 const PROTOCOL_VERSION_V2 = -65_535;
 /** QuorumCnxManager.maxBuffer: the longest address. */
 const MAX_ADDRESS_LENGTH = 2048;
@@ -31,23 +29,17 @@ export function readInitialMessage(from: JuteReader): InitialMessage {
   return { type: 'initialMessage', sid, address };
 }
 
-export function writeInitialMessage(to: JuteWriter, { sid, address }: InitialMessage): void {
-  to.long(PROTOCOL_VERSION);
-  to.long(sid);
-  to.string(address);
-}
-
 /** QuorumCnxManager.PACKETMAXSIZE: the longest frame after the initial message. */
 export const MAX_NOTIFICATION_LENGTH = 512 * 1024;
 
 /** Their positions are their codes. */
-const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
+export const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
 
 /** The lengths of notifications without a peerEpoch, and without a version. */
 const WITHOUT_PEER_EPOCH = 28;
 const WITHOUT_VERSION = 40;
 /** Notification.CURRENTVERSION. From this version on, the configuration of the sender follows. */
-const VERSION = 2;
+export const VERSION = 2;
 
 /** The content of a frame. Throws a WireError if the receiver ignores it. */
 export function readNotification(frame: Uint8Array): Notification {
@@ -61,15 +53,4 @@ export function readNotification(frame: Uint8Array): Notification {
   const vote = { type: 'notification', state, leader, zxid, peerEpoch, electionEpoch } as const;
   if (frame.length <= WITHOUT_VERSION || from.int() < VERSION) return vote;
   return { ...vote, config: configFromString(ustring.read(from)) };
-}
-
-/** `configuration`: that of a server without reconfigEnabled. */
-export function writeNotification(to: JuteWriter, vote: Notification, configuration: string): void {
-  to.int(STATES.indexOf(vote.state));
-  to.long(vote.leader);
-  to.long(vote.zxid);
-  to.long(vote.electionEpoch);
-  to.long(vote.peerEpoch);
-  to.int(VERSION);
-  to.string(vote.config === undefined ? configuration : configText(vote.config));
 }

@@ -3,19 +3,17 @@
  * only real servers need these bytes.
  */
 import { OPERATIONS, type RequestBody } from '../client-packets.ts';
-import { configText } from '../config.ts';
 import type { Id } from '../database/txn.ts';
 import { configFromString } from '../dynamic-configuration.ts';
 import type { Sid } from '../ids.ts';
 import type { QuorumPacket, QuorumPacketType, TouchedSession } from '../packets.ts';
 import type { Snapshot } from '../storage/snapshot.ts';
-import { NO_TXNS, type Zxid } from '../zxid.ts';
+import type { Zxid } from '../zxid.ts';
 import { enumeration, int, readBuffer, session, ustring, vectorOrEmpty } from './codec.ts';
 import { type JuteReader } from './jute-reader.ts';
-import type { JuteWriter } from './jute-writer.ts';
 import { record } from './record.ts';
 import { request } from './requests.ts';
-import { readSnapshot, writeSnapshot } from './snapshot-codec.ts';
+import { readSnapshot } from './snapshot-codec.ts';
 import { txn } from './txn-codec.ts';
 import { WireError } from './wire-error.ts';
 
@@ -41,85 +39,13 @@ export const QUORUM_PACKET_CODES: Readonly<Record<QuorumPacketType, number>> = {
   ACKEPOCH: 18,
   INFORMANDACTIVATE: 19,
 };
-const packetType = enumeration(QUORUM_PACKET_CODES);
+export const packetType = enumeration(QUORUM_PACKET_CODES);
 
-/** LearnerInfo, and the answer of the leader. */
-const PROTOCOL_VERSION = 0x10000;
-const NO_ZXID = -1 as Zxid;
 /** The bytes that follow a snapshot. */
 export const SIGNATURE = 'BenWasHere';
 
-const ids = vectorOrEmpty(record<Id>({ scheme: ustring, id: ustring }));
-const touched = record<TouchedSession>({ sessionId: session, timeOut: int });
-
-// ------------------------------------------------------------------------------------------------ writing
-
-/** `configuration`: what NEWLEADER contains without reconfigEnabled. */
-export function writeQuorumPacket(to: JuteWriter, packet: QuorumPacket, configuration: string): void {
-  packetType.write(to, packet.type);
-  to.long(zxidOf(packet));
-  writeData(to, packet, configuration);
-  if (packet.type === 'REQUEST') ids.write(to, packet.authInfo);
-  else to.int(-1);
-  if (packet.type !== 'SNAP') return;
-  writeSnapshot(to, packet.snapshot);
-  to.string(SIGNATURE);
-}
-
-function zxidOf(packet: QuorumPacket): Zxid {
-  if ('zxid' in packet) return packet.zxid;
-  if ('txn' in packet) return packet.txn.zxid;
-  return packet.type === 'SYNC' ? NO_TXNS : NO_ZXID;
-}
-
-function writeData(to: JuteWriter, packet: QuorumPacket, configuration: string): void {
-  switch (packet.type) {
-    case 'FOLLOWERINFO':
-    case 'OBSERVERINFO':
-      return to.withLength(() => {
-        to.long(packet.sid);
-        to.int(PROTOCOL_VERSION);
-        to.long(packet.configVersion ?? NO_TXNS);
-      });
-    case 'LEADERINFO':
-      return to.withLength(() => to.int(PROTOCOL_VERSION));
-    case 'ACKEPOCH':
-      return to.withLength(() => to.int(packet.currentEpoch));
-    case 'NEWLEADER':
-      return to.string(packet.config === undefined ? configuration : configText(packet.config));
-    case 'PROPOSAL':
-    case 'INFORM':
-      return to.withLength(() => txn.write(to, packet.txn));
-    case 'COMMITANDACTIVATE':
-      return to.withLength(() => to.long(packet.designatedLeader));
-    case 'INFORMANDACTIVATE':
-      return to.withLength(() => {
-        to.long(packet.designatedLeader);
-        txn.write(to, packet.txn);
-      });
-    // ZooKeeper's leader sends null, which learners ignore. But a leader expects a list.
-    case 'PING':
-      return to.withLength(() => {
-        for (const one of packet.touched) touched.write(to, one);
-      });
-    case 'REQUEST':
-      return to.withLength(() => {
-        to.sessionId(packet.sessionId);
-        to.int(packet.cxid);
-        request.write(to, packet.body);
-      });
-    case 'REVALIDATE':
-      return to.withLength(() => {
-        to.sessionId(packet.sessionId);
-        if (packet.valid === undefined) to.int(packet.timeOut);
-        else to.boolean(packet.valid);
-      });
-    default:
-      return to.buffer(null);
-  }
-}
-
-// ------------------------------------------------------------------------------------------------ reading
+export const ids = vectorOrEmpty(record<Id>({ scheme: ustring, id: ustring }));
+export const touched = record<TouchedSession>({ sessionId: session, timeOut: int });
 
 /** Throws EndOfBytes if the packet has not arrived completely. */
 export function readQuorumPacket(from: JuteReader): QuorumPacket {

@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { sid } from '../../../protocol/ids.ts';
-import {
-  readInitialMessage,
-  readNotification,
-  writeInitialMessage,
-  writeNotification,
-} from '../../../protocol/wire/election-codec.ts';
+import { readInitialMessage, readNotification } from '../../../protocol/wire/election-codec.ts';
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
 import { EndOfBytes, WireError } from '../../../protocol/wire/wire-error.ts';
 import { CONFIGURATION, sampleNotification } from '../../support/protocol/wire-samples.ts';
 import { fromHex, toHex, vector, written } from '../../support/protocol/wire.ts';
+import { writeInitialMessage, writeNotification } from '../../support/protocol/packet-writers.ts';
 
 describe('the first message of an election connection', () => {
   const read = (digits: string) => readInitialMessage(new JuteReader(fromHex(digits.replaceAll(' ', ''))));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { QuorumPacket } from '../../../protocol/packets.ts';
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
-import { readQuorumPacket, writeQuorumPacket } from '../../../protocol/wire/quorum-codec.ts';
+import { readQuorumPacket } from '../../../protocol/wire/quorum-codec.ts';
 import { QuorumStream } from '../../../protocol/wire/quorum-stream.ts';
 import { EndOfBytes, WireError } from '../../../protocol/wire/wire-error.ts';
 import type { Snapshot } from '../../../protocol/storage/snapshot.ts';
@@ -11,6 +11,7 @@ import { sampleSnapshot } from '../../support/protocol/samples.ts';
 import { bytes } from '../../support/protocol/tree.ts';
 import { CONFIGURATION, sampleQuorumPackets } from '../../support/protocol/wire-samples.ts';
 import { fromHex, toHex, vector, written } from '../../support/protocol/wire.ts';
+import { writeQuorumPacket } from '../../support/protocol/packet-writers.ts';
 
 const read = (digits: string): QuorumPacket => readQuorumPacket(new JuteReader(fromHex(digits)));
 const bytesOf = (...packets: readonly QuorumPacket[]): Uint8Array =>

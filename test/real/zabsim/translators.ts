@@ -9,13 +9,12 @@ import {
   requestPacket,
   writeReply,
 } from '../../../protocol/wire/client-codec.ts';
-import { writeInitialMessage, writeNotification } from '../../../protocol/wire/election-codec.ts';
 import { ElectionStream } from '../../../protocol/wire/election-stream.ts';
 import { takeFourLetterWord, takeFrame } from '../../../protocol/wire/frames.ts';
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
 import { type JuteWriter } from '../../../protocol/wire/jute-writer.ts';
-import { writeQuorumPacket } from '../../../protocol/wire/quorum-codec.ts';
 import { QuorumStream } from '../../../protocol/wire/quorum-stream.ts';
+import { writeInitialMessage, writeNotification, writeQuorumPacket } from '../../support/protocol/packet-writers.ts';
 
 export interface Translator {
   /** Nobody may change `chunk` afterwards. */

@@ -6,7 +6,6 @@ import { sid } from '../../../../protocol/ids.ts';
 import type { QuorumPacket } from '../../../../protocol/packets.ts';
 import { writeReply } from '../../../../protocol/wire/client-codec.ts';
 import { JuteWriter } from '../../../../protocol/wire/jute-writer.ts';
-import { writeQuorumPacket } from '../../../../protocol/wire/quorum-codec.ts';
 import { QuorumStream } from '../../../../protocol/wire/quorum-stream.ts';
 import { txn as txnCodec } from '../../../../protocol/wire/txn-codec.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
@@ -17,6 +16,7 @@ import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import { commit, txn, zxid } from '../../../support/sim/worlds.ts';
+import { writeQuorumPacket } from '../../../support/protocol/packet-writers.ts';
 
 function bytesOf(write: (to: JuteWriter) => void): Buffer {
   const to = new JuteWriter();
