@@ -2,14 +2,11 @@ import { existsSync } from 'node:fs';
 
 /** The folders in which most tests make whole runs or start programs, and the slowest files of other folders. */
 const SLOW = [
-  'test/{real,support,tools}/**/*.test.ts',
-  'test/reports/{api,cli,manual,page/engine,page/model,serve}/**/*.test.ts',
-  'test/scenarios/{downtime,fuzz/*,history,hunt,serve}/**/*.test.ts',
-  'test/scenarios/incidents/{clients,diagnose,repeat}/*.test.ts',
+  'test/{real,reports,support,tools}/**/*.test.ts',
+  'test/scenarios/{downtime,fuzz/*,history,hunt,incidents,serve,yaml}/**/*.test.ts',
   'test/sim/{checkers/defects,checkers/user-code,faults,gateway,metrics,process,run,user-code}/**/*.test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
   'test/protocol/client/libraries/real-clients.test.ts',
-  'test/reports/text/{display-width,outages}.test.ts',
   'test/scenarios/{fuzz/saved-swarm,io/build-id}.test.ts',
   'test/scenarios/format/{loader,other-ensemble/*,write}.test.ts',
 ];

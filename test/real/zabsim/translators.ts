@@ -14,7 +14,11 @@ import { takeFourLetterWord, takeFrame } from '../../../protocol/wire/frames.ts'
 import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
 import { type JuteWriter } from '../../../protocol/wire/jute-writer.ts';
 import { QuorumStream } from '../../../protocol/wire/quorum-stream.ts';
-import { writeInitialMessage, writeNotification, writeQuorumPacket } from '../../support/protocol/packet-writers.ts';
+import {
+  writeInitialMessage,
+  writeNotification,
+  writeQuorumPacket,
+} from '../../support/protocol/packet-writers.ts';
 
 export interface Translator {
   /** Nobody may change `chunk` afterwards. */
