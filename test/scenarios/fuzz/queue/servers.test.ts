@@ -109,8 +109,8 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
   it('gets a batch back from a worker that is stopped while it fetches the batch', async () => {
     const campaign = queued(PLAIN);
     const stop = new AbortController();
-    // Only the answer that brings a job has its name.
-    const url = await proxyFor(server.url, (bytes) => bytes.includes('portion') && stop.abort());
+    // Only the answer that brings a job has the limits of its batch.
+    const url = await proxyFor(server.url, (bytes) => bytes.includes('heapMb') && stop.abort());
     expect(await runQueueWorker({ address: queueAddress(url, {}), jobs: 1 }, stop.signal)).toEqual({
       runs: 0,
     });
