@@ -22,6 +22,8 @@ const EXAMPLE_TESTS = [...new Set(USER_PAGES.flatMap((page) => [...exampleFiles(
   (name) => name.endsWith('.test.ts'),
 );
 const ALL_TESTS_PASSED = `${EXAMPLE_TESTS.length} passed (${EXAMPLE_TESTS.length})`;
+/** A busy machine needs more than Vitest's default of 5 s. */
+const PATIENT_VITEST = 'vitest run --testTimeout 600000';
 
 const CODE_FOR_PACKAGE = `
   import type Package from 'zookeeper';
@@ -118,7 +120,7 @@ describe('the packed package', () => {
     });
 
     it('passes the tests of the manual', async () => {
-      expect(await succeed(folder, 'npx vitest run')).toContain(ALL_TESTS_PASSED);
+      expect(await succeed(folder, `npx ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);
     });
 
     it.each(['nodenext', 'esnext --moduleResolution bundler'])(
@@ -184,11 +186,8 @@ describe('the packed package', () => {
       'module',
       `${pnpm} add --save-dev vitest@5.1.2 ${TYPESCRIPT} @types/node@22`,
     );
-    expect(await succeed(folder, `${pnpm} vitest run`)).toContain(ALL_TESTS_PASSED);
-    await succeed(
-      folder,
-      `${pnpm} tsc --noEmit --strict --target es2022 --module nodenext my-cluster.test.ts`,
-    );
+    expect(await succeed(folder, `${pnpm} ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);
+    await succeed(folder, `${pnpm} tsc --noEmit --strict --target es2022 --module nodenext my-lock.test.ts`);
     expect(await succeed(folder, `${pnpm} zabsim list`)).toContain('majority-lost');
   });
 

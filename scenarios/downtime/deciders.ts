@@ -4,7 +4,7 @@ import { compareVersions, NEWEST } from '../../protocol/release/versions.ts';
 import { definitionOf } from '../../protocol/settings.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { isShorter } from '../remedies/lost-time.ts';
+import { isWorthIt } from '../remedies/lost-time.ts';
 import { OTHER_SETTINGS } from '../remedies/other-settings.ts';
 import type { Sample } from './measure.ts';
 
@@ -63,7 +63,7 @@ export function votesOnWaits(sample: Sample, usual: Sample): readonly Vote[] {
   const vote = (ms: number, before: number, leastMs: number): Vote => {
     if (before === 0) return 'silent';
     if (ms === before) return 'unchanged';
-    return isShorter(ms, before) && ms < before - leastMs ? 'helps' : 'fails';
+    return isWorthIt(ms, before) && ms < before - leastMs ? 'helps' : 'fails';
   };
   return [
     vote(sample.everybodyMs, usual.everybodyMs, MARGIN.everybodyMs),

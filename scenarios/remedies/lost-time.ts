@@ -11,6 +11,9 @@ export const endOf = ({ fromMs, ms }: Outage): number => fromMs + ms;
 export const isShorter = (leftMs: number, ms: number): boolean =>
   ms - leftMs >= Math.min(SHORTER.share * ms, SHORTER.ms);
 
+/** Another setting has a price, so it must save a noticeable share of the wait. */
+export const isWorthIt = (leftMs: number, ms: number): boolean => leftMs <= (1 - SHORTER.share) * ms;
+
 /** Returns how many ms of `outage` are an outage of the same ensemble or client in another run too. */
 export function leftOf(outage: Outage, others: readonly Outage[]): number {
   const subjects = bySubject(others);

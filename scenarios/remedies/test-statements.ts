@@ -24,7 +24,7 @@ import {
   type Test,
   type Verdict,
 } from './further-runs.ts';
-import { endOf, isShorter, leftOf, SHORTER } from './lost-time.ts';
+import { endOf, isShorter, isWorthIt, leftOf, SHORTER } from './lost-time.ts';
 import { type Case, findingOf, isGraveFault, type Kind, withTimeOf } from './same-outage.ts';
 import { withSlownessTested } from './slow-writes.ts';
 
@@ -327,7 +327,8 @@ class Tester {
     const own = yield* this.#runs.run(remedy, 0, true);
     if (own === undefined || !isBetterInAll([{ run: own, one: { outage, kind, usual: this.#result } }]))
       return undefined;
-    const holds = (run: Service, one: Case): boolean => isWorthIt(leftIn(run, one.outage, kind), one.outage);
+    const holds = (run: Service, one: Case): boolean =>
+      isWorthIt(leftIn(run, one.outage, kind), one.outage.ms);
     const { is, held } = yield* this.#test(outage, kind, { difference: () => remedy, holds });
     if (is !== 'confirmed' || !isBetterInAll(held.filter(({ one }) => one.usual !== this.#result)))
       return undefined;
@@ -338,7 +339,7 @@ class Tester {
       const run = yield* this.#runs.run(remedy, variant);
       ms = run === undefined ? Infinity : leftIn(run, outage, kind);
     }
-    return isWorthIt(ms, outage) ? { ms, sessionsExpired: own.sessionsExpired } : undefined;
+    return isWorthIt(ms, outage.ms) ? { ms, sessionsExpired: own.sessionsExpired } : undefined;
   }
 
   #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
@@ -369,9 +370,6 @@ function guiltyIf(verdict: Verdict, fault: Cause, how: Guilty['how']): Guilty | 
   if (verdict === 'confirmed') return { faults: [fault], how };
   return verdict === 'unconfirmed' ? { faults: [fault], how: undefined } : undefined;
 }
-
-/** A remedy has a price, so it must save a noticeable share of the outage. */
-const isWorthIt = (leftMs: number, { ms }: Outage): boolean => leftMs <= (1 - SHORTER.share) * ms;
 
 /** A remedy must not just move the outage to another time, and must not cost sessions. */
 function isBetterInAll(runs: Answer<Case>['held']): boolean {
