@@ -9,6 +9,7 @@ import { DOCUMENTS } from './support/manual/examples.ts';
 const SOURCES = ['protocol', 'sim', 'scenarios', 'reports'];
 const FOLDERS = [...SOURCES, 'test'];
 const MAX_LINES = 420;
+const MAX_COLUMNS = 120;
 
 const filesBelow = (folder: string, ending: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -90,6 +91,14 @@ describe('source files', () => {
     const long = SOURCES.flatMap((folder) => filesBelow(folder, '.ts')).filter(
       (file) => linesOf(file) > MAX_LINES,
     );
+    expect(long).toEqual([]);
+  });
+
+  it(`have comments of at most ${MAX_COLUMNS} columns`, () => {
+    const isLong = (line: string): boolean => line.length > MAX_COLUMNS && /^\s*(?:\/\/|\/?\*)/.test(line);
+    const long = FOLDERS.flatMap((folder) => [...filesBelow(folder, '.ts'), ...filesBelow(folder, '.tsx')])
+      .flatMap((file) => readFileSync(file, 'utf8').split('\n').filter(isLong))
+      .map((line) => line.trim());
     expect(long).toEqual([]);
   });
 

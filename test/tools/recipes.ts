@@ -1,5 +1,5 @@
 /**
- * Measures the recipes of the manual: `npm run tool -- recipes [RUNS] [PATTERN OF NAMES] [--seed N] [--right] [--store]`.
+ * Measures the recipes: `npm run tool -- recipes [RUNS] [PATTERN OF NAMES] [--seed N] [--right] [--store]`.
  *
  * Each wrong recipe has to be found, and each right recipe and service has to keep every promise in RUNS runs.
  * `--right` leaves the wrong recipes out. `--store` saves the run that finds each one, for the tests.
