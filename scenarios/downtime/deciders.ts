@@ -49,7 +49,7 @@ export const tried = (plan: RunPlan, { setting, factor }: Trial): RunPlan =>
 export const valuesOf = (plan: RunPlan, setting: Setting): readonly number[] =>
   OTHER_SETTINGS[setting].valuesIn(plan);
 
-/** Less may be chance. A client sleeps for up to a second before it connects, so its wait needs the greater margin. */
+/** A smaller gain may be chance. A client needs more, because it sleeps for up to a second before it connects. */
 const MARGIN = { everybodyMs: 300, clientMs: 750 };
 
 /**

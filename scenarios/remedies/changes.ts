@@ -15,7 +15,7 @@ import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
 /** A remedy with its values, and the plan that has it. */
 export interface Change extends Pick<Remedy, 'from' | 'to'> {
   readonly plan: RunPlan;
-  /** All clients are changed, so that one run serves the outages of all. Only that run pays for the change. */
+  /** Changes all clients, so that one run serves the outages of all. `planWith` applies it, once for each remedy. */
   readonly ofClients?: (client: ClientPlan) => Partial<ClientPlan>;
 }
 

@@ -36,7 +36,7 @@ const SUSPECTS_INTERVAL: Micros = fromMs(500);
  */
 const CROWD = 100;
 
-/** The clients' interval grows by SAMPLE_INTERVAL for each so many, up to SUSPECTS_INTERVAL, to limit its cost. */
+/** Each further group of this many clients makes the samples of all clients rarer, which limits their cost. */
 const CLIENTS_PER_INTERVAL = 400;
 
 const KINDS = ['writes', 'reads'] as const;
@@ -60,7 +60,7 @@ export class Outages implements TraceSink {
   /** Each entry says how long an fsync took on the disks of a quorum, from its time until the next entry. */
   readonly #fsyncs: { readonly from: Micros; readonly ms: number }[] = [];
   readonly #clientsInterval: Micros;
-  /** When the servers are sampled next, and from when all clients are sampled with them. */
+  /** The time of the next sample of the servers, and the earliest time of the next sample of all clients. */
   #sampleAt: Micros = 0;
   #clientsAt: Micros = 0;
   /** When the suspects of all were last asked for, and whether an event may have changed them since. */

@@ -61,7 +61,7 @@ function parsePart(text: string): Parsed {
     return { problem: 'expected SETTING=VALUE, such as syncLimit=2 or release=3.9.5' };
   if (key === 'release') return parseRelease(value);
   if (key === 'sessionTimeout') {
-    // It has the form of its upper bound.
+    // A session timeout is written like maxSessionTimeout.
     const bound = parseSetting('maxSessionTimeout', key, value);
     return 'problem' in bound ? bound : { settings: {}, sessionMs: bound.settings.maxSessionTimeout };
   }
