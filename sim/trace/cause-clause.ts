@@ -21,6 +21,10 @@ const SIGNS = {
   noChannel: ({ who }) => `there was no connection to ${who}`,
   noVotes: ({ who, others }) => `${who} got no votes from ${others} (${WHY_NO_VOTES})`,
   fewVotes: ({ who }) => `${who} got too few votes (${WHY_NO_VOTES})`,
+  noLeaderPort: ({ who }) => `${who} could not connect to the leader`,
+  leaderLost: ({ who, its }) => `${who} lost ${its} connection to the leader`,
+  notFollowed: ({ who }) => `${who} could not follow the leader`,
+  unreached: ({ who, others }) => `${who} could not connect to ${others}`,
   strayVotes: ({ others }) => `its votes still reached ${others}, which delayed the election`,
   smallQuorum: ({ who, limit }) =>
     `${who} ended an election with too few votes for ${limit} servers, so it seems to have another list of members`,

@@ -80,11 +80,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[--help]',
     command: script('tools/mutants/main'),
   },
-  reach: {
-    does: 'measures which branches of protocol/ the fuzzer takes, and what meets which phase of a server',
-    usage: '[--help]',
-    command: script('tools/reach/main'),
-  },
   recipes: {
     does: 'runs wrong and right locks, elections and watchers',
     usage: '[RUNS [NAME]]',

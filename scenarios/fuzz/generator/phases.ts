@@ -1,6 +1,6 @@
 /**
  * The catalogue of the phases of a server: how a trace shows each, and how a run brings it about. `aimed` runs let
- * every operation and fault meet every phase, and `npm run tool -- reach` counts the pairs that have met.
+ * every operation and fault meet every phase.
  */
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';

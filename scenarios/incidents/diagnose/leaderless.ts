@@ -1,6 +1,7 @@
 /** Finds when each server had no leader, from its own lines alone. That is all that most excerpts can tell. */
 import type { Sid } from '../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
+import { causeClause, type Occurrence } from '../../../sim/trace/cause-clause.ts';
 import type { CauseId } from '../../../sim/trace/causes.ts';
 import { lastTimeOf, type Logs, type Span } from '../facts.ts';
 import type { Leaderless } from '../incident.ts';
@@ -57,6 +58,11 @@ export const obstaclesIn = ({ symptoms }: Logs, { from, to }: Span): Symptom[] =
       lastAt >= from - SAME_EVENT_MS,
   );
 
+function signOf(failed: FactOf<'leaderLost' | 'noLeaderPort'>): Occurrence['sign'] {
+  if (failed.type === 'noLeaderPort' || failed.stage === 'connect') return 'noLeaderPort';
+  return (failed.stage ?? 'broadcast') === 'broadcast' ? 'leaderLost' : 'notFollowed';
+}
+
 /** Why a server had no leader, if no symptom tells. */
 function reasonOf(signs: readonly FactOf[]): string | undefined {
   const failed = signs.find(
@@ -64,24 +70,16 @@ function reasonOf(signs: readonly FactOf[]): string | undefined {
       fact.type === 'leaderLost' || fact.type === 'noLeaderPort',
   );
   const unreached = signs.filter((fact): fact is FactOf<'noChannel'> => fact.type === 'noChannel');
-  const connections =
-    unreached[0] &&
-    withError(`it could not connect to ${servers(unreached.map(({ peer }) => peer))}`, unreached[0]);
-  const what =
-    failed?.type === 'noLeaderPort' || failed?.stage === 'connect'
-      ? 'could not connect to the leader'
-      : (failed?.stage ?? 'broadcast') === 'broadcast'
-        ? 'lost its connection to the leader'
-        : 'could not follow the leader';
-  const resigned = signs.find((fact) => fact.type === 'gaveUp');
+  const clause = (id: CauseId, sign: Occurrence['sign'], others?: string): string =>
+    causeClause({ id, sign, who: ['it'], others: others === undefined ? undefined : [others] });
+  const peers = servers(unreached.map(({ peer }) => peer));
+  const lacksVotes = signs.some((fact) => fact.type === 'noVotes' && fact.ms >= LACKS_VOTES_TIMEOUT_MS);
   const reasons = [
-    failed && withError(`it ${what}`, failed),
-    resigned?.why === 'noQuorum' ? 'it had too few followers, and gave up as the leader' : undefined,
-    connections ??
-      (signs.some((fact) => fact.type === 'noVotes' && fact.ms >= LACKS_VOTES_TIMEOUT_MS)
-        ? 'it got too few votes'
-        : undefined),
-  ].filter((text) => text !== undefined);
+    failed && withError(clause('cannotFollow', signOf(failed)), failed),
+    signs.find((fact) => fact.type === 'gaveUp')?.why === 'noQuorum' && clause('noQuorum', 'fewFollowers'),
+    unreached[0] && withError(clause('noConnection', 'unreached', peers), unreached[0]),
+    unreached.length === 0 && lacksVotes && clause('noConnection', 'fewVotes'),
+  ].filter((text) => typeof text === 'string');
   return reasons.length > 0 ? reasons.join(', and ') : undefined;
 }
 
