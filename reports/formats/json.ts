@@ -43,7 +43,7 @@ export function runJson(
     ...fields(result, 'outages', 'readOutages', 'sessionsExpired', 'expiredSessions', 'latency', 'peaks'),
     ...fields(result, 'release', 'config'),
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
-    ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm'),
+    ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java'),
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real && {

@@ -3,10 +3,9 @@ import type { RunPlan } from '../../sim/plan/plan.ts';
 import { realRefusals } from '../../sim/plan/real-refusals.ts';
 import { UsageError } from '../io/errors.ts';
 import type { Seeds } from '../io/seeds.ts';
-import { observe } from '../real/observation.ts';
 import { inRoundFolder } from '../real/round-folder.ts';
-import type { RealServers } from '../real/servers.ts';
-import { runRound } from '../../sim/real/round.ts';
+import { makeRound } from '../real/rounds.ts';
+import { isInLockstep, type RealServers } from '../real/servers.ts';
 import { figuresOf, type Sample, sampleOf } from './measure.ts';
 import type { Setup } from './plans.ts';
 import type { Row } from './table.ts';
@@ -18,8 +17,8 @@ export interface RoundsControl {
 }
 
 /** Throws UsageError if real servers cannot carry out the plan. */
-export function checkRealPlan(plan: RunPlan, { simulatedReleases }: RealServers): void {
-  const [refusal] = realRefusals(plan, simulatedReleases);
+export function checkRealPlan(plan: RunPlan, servers: RealServers): void {
+  const [refusal] = realRefusals(plan, servers.simulatedReleases, isInLockstep(servers));
   if (refusal !== undefined) throw new UsageError(`refused with --real. ${refusal.reason}`);
 }
 
@@ -34,16 +33,12 @@ export async function withRealRounds(
   const samples: Sample[] = [];
   for (let round = 0; round < rounds; round++) {
     const seed = seeds.at(round % seeds.count);
-    const options = {
-      launcher: servers.launcher,
-      signal,
-      onProgress: (atMs: number) => onProgress(round + 1, atMs),
-    };
-    const plan = await inRoundFolder(row.plan.name, signal, (folder) =>
-      runRound(row.plan, seed, { ...options, folder }),
+    const { name } = row.plan;
+    const options = { number: 1 + Math.floor(round / seeds.count), signal, onProgress: (atMs: number) => onProgress(round + 1, atMs) };
+    const { plan, observed } = await inRoundFolder(name, signal, (folder) =>
+      makeRound({ scenario: name, plan: row.plan, seed }, servers, { ...options, folder }),
     );
-    const { result } = await observe({ scenario: plan.name, plan, seed }, signal);
-    samples.push(sampleOf(setup, row.failure, plan, result));
+    samples.push(sampleOf(setup, row.failure, plan, observed.result));
   }
   return { ...row, real: figuresOf(samples) };
 }

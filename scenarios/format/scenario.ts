@@ -149,6 +149,10 @@ export const scenarioSchema = z
           .describe('The build of Zabsim. Only the same one must give the same run.'),
         fingerprint: z.string().regex(/^[0-9a-f]{16}$/, { error: '16 hexadecimal digits' }),
         test: z.string().optional().describe('The command that runs the test whose code the clients had.'),
+        real: z
+          .strictObject({ zookeeper: z.string(), jars: z.string(), jdk: z.string() })
+          .optional()
+          .describe('The real servers of the run: their release, the hash of their classes, and their JDK.'),
       })
       .optional()
       .describe('The run that this file was written for. `zabsim replay` compares its run with it.'),
@@ -297,7 +301,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   const { release, gaps, steps } = plan;
   const healthy = plan.healthy && { answersWithin: timeText(plan.healthy.answersWithinMs) };
   const history = plan.history && { ...plan.history };
-  const recorded = plan.recorded && { ...plan.recorded };
+  const recorded = plan.recorded && { ...plan.recorded, real: plan.recorded.real && { ...plan.recorded.real } };
   const nameOf = partyNamesOf(plan);
   const lines = [
     ...comment(header),

@@ -3,6 +3,7 @@ import { hasFailed, type TxnBody } from '../../protocol/database/txn.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { type Micros, toMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { runSimulation } from '../../sim/run/simulation.ts';
 import { partyNames, type PartyNames } from '../../sim/trace/party-names.ts';
 import { isServer, type Party, serverParty } from '../../sim/trace/party.ts';
 import { isBroken, type RunResult } from '../../sim/trace/result.ts';
@@ -39,11 +40,26 @@ export interface Observation {
 export const SHORT_SLICE = 200;
 
 /** Simulates the plan, or repeats its recorded round. Rejects with the reason of `signal` if that aborts. */
-export async function observe(run: RunRequest, signal: AbortSignal): Promise<Observation> {
+export async function observe(
+  run: RunRequest,
+  signal: AbortSignal,
+  onProgress?: (atMs: number) => void,
+): Promise<Observation> {
   const watcher = new Watcher(run.plan);
   const options = { slices: false, sinks: [watcher] };
-  const result = await runToEnd({ ...run, options, eventsPerSlice: SHORT_SLICE }, signal);
+  const onSlice = (): void => onProgress?.(toMs(watcher.now));
+  const result = await runToEnd({ ...run, options, eventsPerSlice: SHORT_SLICE, onSlice }, signal);
   if (result === undefined) throw signal.reason;
+  return observationOf(result, watcher);
+}
+
+/** The same without a pause, for a worker of a campaign. */
+export function observeAtOnce(plan: RunPlan, seed: string, sinks: readonly TraceSink[] = []): Observation {
+  const watcher = new Watcher(plan);
+  return observationOf(runSimulation(plan, seed, { slices: false, sinks: [watcher, ...sinks] }), watcher);
+}
+
+function observationOf(result: RunResult, watcher: Watcher): Observation {
   const sessions = result.expiredSessions.map(({ client, atMs }): Milestone => ({
     kind: 'session',
     client,
@@ -71,6 +87,7 @@ class Watcher implements TraceSink {
   readonly milestones: Milestone[] = [];
   readonly lostPaths = new Set<string>();
   starts = 0;
+  now: Micros = 0;
   readonly #nameOf: PartyNames;
   readonly #epochs = new Map<Party, number>();
   readonly #proposed = new Map<Zxid, readonly string[]>();
@@ -81,6 +98,7 @@ class Watcher implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    this.now = at;
     switch (event.type) {
       case 'started':
         if (isServer(party)) this.starts++;

@@ -1,5 +1,7 @@
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import type { RecordedServers, RunPlan } from '../../sim/plan/plan.ts';
+import { LockstepHost } from '../../sim/real/lockstep-host.ts';
 import { runRound } from '../../sim/real/round.ts';
+import { JudgedRun } from '../../sim/run/judged-run.ts';
 import type { RunRequest } from '../io/run-to-end.ts';
 import { OTHER_SEEDS } from '../replay/other-seeds.ts';
 import { compare, type Comparison } from './comparison.ts';
@@ -20,6 +22,8 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   /** The real time that the clock of the round did not count, because the machine was busy. */
   readonly lagMs: number;
   readonly wallMs: number;
+  /** Only in lockstep: what has to be the same for the same run. */
+  readonly lockstep?: RecordedServers | undefined;
   /** Where the logs and data of the servers are kept. Only if the round has failed or differs. */
   readonly folder?: string | undefined;
 }
@@ -37,6 +41,39 @@ type OnProgress = (progress: RoundProgress) => void;
 /** With so many seeds, what the simulator does in one run of five is missed in about 1 % of all comparisons. */
 const MOST_SEEDS = 20;
 
+interface RoundOptions {
+  readonly number: number;
+  /** An empty folder for the files of servers in real time. */
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  readonly onProgress: (atMs: number) => void;
+}
+
+/** Returns the plan with the recording of the round, and what the round has shown. */
+export async function makeRound(
+  run: RunRequest,
+  { runner }: RealServers,
+  { number, ...options }: RoundOptions,
+): Promise<{ readonly plan: RunPlan; readonly observed: Observation; readonly wallMs: number }> {
+  const startedMs = performance.now();
+  const wallMs = (): number => Math.round(performance.now() - startedMs);
+  if (!(runner instanceof LockstepHost)) {
+    const plan = await runRound(run.plan, run.seed, { ...options, launcher: runner });
+    return { plan, wallMs: wallMs(), observed: await observe({ ...run, plan }, options.signal) };
+  }
+  const answers: string[] = [];
+  const live = runner.attach(run.plan, { round: number, answers });
+  const observed = await observe({ ...run, plan: live }, options.signal, options.onProgress);
+  const real = { reports: [], lagMs: 0, lockstep: { round: number, answers } };
+  return { plan: { ...run.plan, real }, observed, wallMs: wallMs() };
+}
+
+/** Logs cost time, and few rounds need them. */
+function repeatWithLogs({ plan, seed }: RunRequest, host: LockstepHost, round: number, folder: string): void {
+  new JudgedRun(host.attach(plan, { round, hasLogs: true }), seed, { checkers: false }).runToEnd();
+  host.moveFiles(folder);
+}
+
 /** The rounds of one plan on real servers, with the simulated runs that they share. */
 export class Rounds {
   readonly #run: RunRequest;
@@ -45,7 +82,7 @@ export class Rounds {
   readonly #simulated: Observation[] = [];
   #count = 0;
 
-  /** The seed draws the delays of the network and the targets of faults. It decides nothing inside the servers. */
+  /** The seed draws the delays of the network and the targets of faults. In lockstep, it also decides all the rest. */
   constructor({ scenario, seed, plan }: RunRequest, servers: RealServers, signal: AbortSignal) {
     this.#run = { scenario, seed, plan: { ...plan, release: servers.simulatedRelease } };
     this.#servers = servers;
@@ -54,28 +91,28 @@ export class Rounds {
 
   /** Makes one more round. Rejects with the reason of the signal, or with RealServersError. */
   async next(onProgress: OnProgress): Promise<RecordedRound> {
-    const { launcher, release, simulatedRelease } = this.#servers;
+    const { runner, release, simulatedRelease } = this.#servers;
     const signal = this.#signal;
     const { name } = this.#run.plan;
+    const number = ++this.#count;
     return inRoundFolder(name, signal, async (folder) => {
-      const startedMs = performance.now();
-      const plan = await runRound(this.#run.plan, this.#run.seed, {
-        launcher,
+      const { plan, observed, wallMs } = await makeRound(this.#run, this.#servers, {
+        number,
         folder,
         signal,
         onProgress: (atMs) => onProgress({ atMs }),
       });
-      const wallMs = Math.round(performance.now() - startedMs);
-      const observed = await observe({ ...this.#run, plan }, signal);
       const comparison = await this.#compare(observed, onProgress);
       const suspects = await suspectsOf(plan, observed.result, signal);
       const lagMs = plan.real?.lagMs ?? 0;
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
+      if (isKept && runner instanceof LockstepHost) repeatWithLogs(this.#run, runner, number, folder);
       const round = {
         ...comparison,
         release,
         simulatedRelease,
-        number: ++this.#count,
+        number,
+        lockstep: runner instanceof LockstepHost ? runner.recorded : undefined,
         observed,
         suspects,
         lagMs,

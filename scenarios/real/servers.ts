@@ -1,14 +1,21 @@
 /** Finds the real ZooKeeper of a command, and decides which scenarios it can carry out. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
 import { exactName } from '../../protocol/release/release.ts';
 import { nearestVersion, NEWEST, VERSIONS } from '../../protocol/release/versions.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { realRefusals } from '../../sim/plan/real-refusals.ts';
-import { RealServersError } from '../../sim/real/errors.ts';
+import { explained, RealServersError } from '../../sim/real/errors.ts';
+import { findJars } from '../../sim/real/installation.ts';
 import { Launcher } from '../../sim/real/launcher.ts';
+import { lockstepClasses } from '../../sim/real/lockstep-classes.ts';
+import { LockstepHost } from '../../sim/real/lockstep-host.ts';
 import { namedPath } from '../format/library.ts';
 import { UsageError } from '../io/errors.ts';
 import { DISK } from '../io/files.ts';
+import { writing } from '../io/whole-file.ts';
 import { type Problem, sortProblems, toProblem } from '../yaml/problem.ts';
 import { YamlSource } from '../yaml/yaml-source.ts';
 
@@ -17,10 +24,15 @@ export interface ServerOptions {
   readonly zookeeper?: readonly string[] | undefined;
   /** The release that the caller expects to find. */
   readonly release?: string | undefined;
+  /** True for real time, even if the JDK can run in lockstep. */
+  readonly realTime?: boolean | undefined;
 }
 
 export interface RealServers {
-  readonly launcher: Launcher;
+  /** A LockstepHost runs them in virtual time, and a Launcher in real time. */
+  readonly runner: LockstepHost | Launcher;
+  /** Why the JDK cannot run in lockstep, if the caller has not asked for real time. */
+  readonly noLockstep?: string | undefined;
   /** The release of the ensemble, as its jar names it. */
   readonly release: string;
   /** The release that plans name: the same one, or the last before it that the simulator knows. */
@@ -38,40 +50,49 @@ export async function withRealServers<Result>(
   signal: AbortSignal,
   work: (servers: RealServers) => Promise<Result>,
 ): Promise<Result | undefined> {
-  let launcher: Launcher | undefined;
+  const { zookeeper = [], realTime = false } = options;
+  const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-lockstep-')));
+  let runner: RealServers['runner'] | undefined;
   try {
-    launcher = await Launcher.open(options.zookeeper ?? [], signal);
-    return await work(serversOf(launcher, options));
-  } catch (error) {
+    const classes = realTime ? undefined : await lockstepClasses(findJars(zookeeper), folder, signal);
+    runner = typeof classes === 'object' ? new LockstepHost(classes, folder) : await Launcher.open(zookeeper, signal);
+    return await work({ ...serversOf(runner, options), noLockstep: typeof classes === 'string' ? classes : undefined });
+  } catch (thrown) {
+    const error = explained(thrown);
     // Ctrl-C also reaches the JVMs, whose end may be noticed first.
     if (signal.aborted && (error === signal.reason || error instanceof RealServersError)) return undefined;
     throw error instanceof RealServersError ? new UsageError(error.message) : error;
   } finally {
-    await launcher?.close();
+    await runner?.close();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   }
 }
 
-function serversOf(launcher: Launcher, options: ServerOptions): RealServers {
-  const release = defined(launcher.releases[0], 'the release of the ensemble');
-  const simulatedReleases = launcher.releases.map((one) => nearestVersion(one) ?? NEWEST);
+export const isInLockstep = (servers: RealServers): servers is RealServers & { readonly runner: LockstepHost } =>
+  servers.runner instanceof LockstepHost;
+
+export function serversOf(runner: RealServers['runner'], options: ServerOptions = {}): RealServers {
+  const release = defined(runner.releases[0], 'the release of the ensemble');
+  const simulatedReleases = runner.releases.map((one) => nearestVersion(one) ?? NEWEST);
   const [simulatedRelease = NEWEST] = simulatedReleases;
   if (options.release !== undefined && exactName(options.release) !== exactName(release))
     throw new UsageError(
       `--release ${options.release}: the real servers are ZooKeeper ${release}, and the simulator runs the same release; leave --release out, or give that release with --zookeeper`,
     );
-  return { launcher, release, simulatedRelease, simulatedReleases };
+  return { runner, release, simulatedRelease, simulatedReleases };
 }
 
 /**
- * Why real servers cannot carry out the scenario, with the places in its file. Without `releases`, only what no
- * release can carry out is named, which needs no Java.
+ * Why real servers cannot carry out the scenario, with the places in its file. Without `servers`, only what none
+ * can carry out is named, which needs no Java.
  */
 export function refusalsOf(
   scenario: string,
   plan: RunPlan,
-  releases: readonly string[] = [NEWEST, ...VERSIONS],
+  servers?: RealServers,
 ): readonly Problem[] {
-  const refusals = realRefusals({ ...plan, release: releases[0] }, releases);
+  const releases = servers?.simulatedReleases ?? [NEWEST, ...VERSIONS];
+  const refusals = realRefusals({ ...plan, release: releases[0] }, releases, servers === undefined || isInLockstep(servers));
   if (refusals.length === 0) return [];
   const file = namedPath(scenario) ?? scenario;
   const content = DISK.read(file);

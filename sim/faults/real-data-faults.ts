@@ -1,5 +1,5 @@
 import type { DataFaultKind } from '../plan/fault-kinds.ts';
-import type { Damage } from '../process/real/jvm.ts';
+import type { Damage } from '../plan/real-recording.ts';
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server } from '../process/server.ts';
 import { type FaultHandlers, NO_TARGET, once, type PreparedFault } from './prepared-fault.ts';

@@ -144,6 +144,16 @@ export interface RecordedPlan {
   readonly fingerprint?: string | undefined;
   /** The command that runs the test whose code the clients had. */
   readonly test?: string | undefined;
+  /** Only if the run was on real servers. */
+  readonly real?: RecordedServers | undefined;
+}
+
+/** Real servers give the same run only with the same classes and the same JDK. Several releases have commas between. */
+export interface RecordedServers {
+  readonly zookeeper: string;
+  /** The hash of ZooKeeper's classes. */
+  readonly jars: string;
+  readonly jdk: string;
 }
 
 /** As in the `to:` of an expectation about answers. Other requests, such as sync and close, are neither. */

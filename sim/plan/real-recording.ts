@@ -1,5 +1,8 @@
-import type { Sid } from '../../protocol/ids.ts';
+import type { EnsembleConfig } from '../../protocol/config.ts';
+import type { Channel } from '../../protocol/host.ts';
+import type { ConnectionId, Sid } from '../../protocol/ids.ts';
 import type { Micros } from '../kernel/time.ts';
+import type { StatedDataPlan } from './environment-plan.ts';
 
 /**
  * Everything that the JVMs of real servers have reported in one round. The rest of such a run is simulated, so the
@@ -10,10 +13,70 @@ export interface RealRecording {
   readonly reports: readonly RecordedReport[];
   /** How much longer the round took than its clock shows, because it waited for the machine. */
   readonly lagMs: number;
+  /** Only for a round in virtual time, which has no `reports`. */
+  readonly lockstep?: Lockstep;
 }
+
+/**
+ * Real servers that run only when they are asked to. With `open`, they are at hand, and the plan can run with any seed
+ * and any change, as a simulated one can. `answers` are those of one run, in order.
+ */
+export type Lockstep = {
+  /** The number of the round. Each round has the same network and faults, and another order of the threads. */
+  readonly round: number;
+} & (
+  | { readonly open: (ensemble: EnsembleConfig, data: StatedDataPlan | undefined) => AskServer }
+  | { readonly answers: readonly string[] }
+);
+
+/** The answer has a line for each report. That of a turn ends with the time of the next alarm, or −1, and a `;`. */
+export type AskServer = (sid: Sid, request: ServerRequest) => string;
+
+type ServerRequest =
+  | { readonly kind: 'change'; readonly change: FileChange; readonly setup: JvmSetup }
+  /** With `setup`, a new process starts. Its threads run until all of them wait. */
+  | {
+      readonly kind: 'turn';
+      readonly setup: JvmSetup | undefined;
+      readonly commands: readonly Command[];
+      readonly turn: Turn;
+    };
+
+/** The two clocks of the server, the seed of its scheduler, and the time that a preempted thread loses. */
+export type Turn = readonly [elapsed: Micros, wall: Micros, seed: number, delay: Micros];
+
+export interface JvmSetup {
+  readonly config: EnsembleConfig;
+  /** Grows when the operator replaces a zoo.cfg that ZooKeeper may have edited, even by one with the same members. */
+  readonly edition: number;
+  /** As a plan names it. Undefined for the release of the ensemble. */
+  readonly release: string | undefined;
+}
+
+export type Command =
+  | readonly ['start' | 'threads']
+  | readonly ['clock', nowMs: number, rate: number, limitMs: number]
+  | readonly ['answer', question: number, succeeds: boolean]
+  | readonly ['diskFails' | 'slowCpu', boolean]
+  | readonly ['accept', ConnectionId, Channel, remoteHost: string]
+  | readonly ['connected' | 'closed' | 'writable' | 'partOfPacket', ConnectionId]
+  | readonly ['data', ConnectionId, Uint8Array];
+
+/** What a crash or a fault does to the data folder. Each damage is answered with the report `damaged`. */
+export type FileChange =
+  /** A log file keeps its length, and has zeros from `end` on. A file without `end` is deleted, and one with 0 is emptied. */
+  | { readonly kind: 'cut'; readonly files: readonly { readonly file: string; readonly end?: number }[] }
+  | { readonly kind: 'backup' }
+  | Damage;
+
+export type Damage =
+  | { readonly kind: 'wipe' | 'restore' | 'loseSnapshot' | 'loseLog' | 'flipBit snapshot' }
+  /** `draw` in [0, 1) chooses the record. */
+  | { readonly kind: 'flipBit log'; readonly draw: number }
+  | { readonly kind: 'copyData'; readonly source: Sid };
 
 /** The line is JSON; `sim/process/real/jvm.ts` has its type. */
 export type RecordedReport = readonly [at: Micros, sid: Sid, line: string];
 
-/** The clock of a real server is at most this far ahead of the trace, or behind it. */
+/** In real time, the clock of a real server is at most this far ahead of the trace, or behind it. */
 export const REAL_CLOCK_SKEW_MS = 100;

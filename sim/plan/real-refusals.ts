@@ -12,7 +12,6 @@ import { MAX_FRAME_LENGTH } from '../../protocol/wire/jute-reader.ts';
 import { grouped } from '../kernel/numbers.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
 import { type ClientPlan, hostOf } from './client-plan.ts';
-import { definitionOf } from './fault-kinds.ts';
 import type { TimelineEntry } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
 import { dataSizeText } from './text/quantities.ts';
@@ -27,7 +26,7 @@ export interface RealRefusal {
 /** False if there is nothing to refuse. */
 type Reason = string | false;
 
-/** Each server is a JVM on this machine, and the round takes real time. */
+/** All servers run on this machine. */
 const MAX_SERVERS = 15;
 /** Each server has the stated data in its heap and on the disk. */
 const MAX_DATA = { bytes: 2 ** 31, znodes: 10_000_000 };
@@ -53,23 +52,34 @@ export const unknownSettings = (ensemble: EnsembleConfig, release: string): read
   );
 
 /** `releases` are those of the jars that are at hand, and the first is that of the ensemble. */
-export const realRefusals = (plan: RunPlan, releases: readonly string[]): readonly RealRefusal[] => [
+export const realRefusals = (
+  plan: RunPlan,
+  releases: readonly string[],
+  isInLockstep = false,
+): readonly RealRefusal[] => [
   ...refusalsOfEnsemble(plan, releases),
   ...at(['dns'], plan.dns !== undefined && 'The names of real servers always resolve.'),
-  ...at(['data'], ...reasonsOfData(plan.data)),
-  ...at(['clocks'], plan.clocks.length > 0 && 'Real servers all read the same clock.'),
+  ...(isInLockstep ? [] : refusalsInRealTime(plan)),
   ...at(
     ['healthy'],
     plan.healthy !== undefined && 'This promise needs exact times, which real threads do not keep.',
   ),
   ...at(['inspections'], plan.inspections !== undefined && 'Only simulated servers can recover aside.'),
-  ...at(['duration'], plan.durationMs > HOUR_MS && 'A round takes real time, and can last an hour at most.'),
   ...at([], plan.tape !== undefined && 'A tape has the session ids and zxids of the simulated servers.'),
   ...plan.clients.flatMap((client) => at(['clients', client.name], ...reasonsOfClient(client))),
   ...plan.timeline.flatMap((entry, index) => at(['timeline', index], ...reasonsOfFault(entry, releases))),
   ...plan.expectations.flatMap((one, index) =>
     at(['expect', index], one.kind === 'event' && unreported(one.event)),
   ),
+];
+
+const ONE_CLOCK = 'In real time, all servers read the same clock. Lockstep, with Java 25, gives each its own.';
+
+const refusalsInRealTime = ({ data, clocks, durationMs, timeline }: RunPlan): readonly RealRefusal[] => [
+  ...at(['data'], ...reasonsOfData(data)),
+  ...at(['clocks'], clocks.length > 0 && ONE_CLOCK),
+  ...at(['duration'], durationMs > HOUR_MS && 'A round in real time can last an hour at most.'),
+  ...timeline.flatMap(({ fault }, index) => at(['timeline', index], fault.kind === 'clock' && ONE_CLOCK)),
 ];
 
 const at = (path: RealRefusal['path'], ...reasons: readonly Reason[]): readonly RealRefusal[] =>
@@ -82,7 +92,7 @@ function refusalsOfEnsemble(
   const [release = ''] = releases;
   const { servers, constants, purgeInterval } = ensemble;
   const ofServers = [
-    servers.length > MAX_SERVERS && `Each real server is a JVM, so there can be ${MAX_SERVERS} at most.`,
+    servers.length > MAX_SERVERS && `There can be ${MAX_SERVERS} real servers at most.`,
     isEnsembleOfOneVoter(ensemble) &&
       release.startsWith('3.4.') &&
       'Before 3.5, an ensemble needs two voters.',
@@ -127,11 +137,9 @@ function reasonsOfFault(
   { fault, trigger, ending }: TimelineEntry,
   releases: readonly string[],
 ): readonly Reason[] {
-  const { real } = definitionOf(fault.kind);
   const countsEffects = fault.kind === 'crash' && (fault.afterEffects ?? fault.afterWrites) !== undefined;
   const asksOtherPort = fault.kind === 'flood' && fault.sessions && fault.port !== 'client';
   return [
-    'refused' in real && real.refused,
     countsEffects && 'The effects and writes of a real server cannot be counted. Use `when` with an event.',
     asksOtherPort && 'A flood can ask real servers for sessions only on the client port.',
     fault.kind === 'restart' && missingRelease(fault.release, releases),

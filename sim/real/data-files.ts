@@ -1,4 +1,4 @@
-import { open, readdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import * as fs from 'node:fs';
 import { join } from 'node:path';
 import type { Sid } from '../../protocol/ids.ts';
 import type { Release } from '../../protocol/release/release.ts';
@@ -10,7 +10,7 @@ import { scanLogFile } from '../../protocol/wire/txn-log-codec.ts';
 import { WireError } from '../../protocol/wire/wire-error.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { damageOf, recoverableOf } from '../faults/data-faults.ts';
-import type { Damage, FileChange } from '../process/real/jvm.ts';
+import type { Damage, FileChange } from '../plan/real-recording.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 
 /** A file in memory. A log file is preallocated with zeros, which `bytes` mostly leaves out. */
@@ -38,27 +38,27 @@ export class DataFiles {
   }
 
   /** For a damage that has found something to change, returns what a restart would have found before and after it. */
-  async change(
+  change(
     change: FileChange,
     config: HistoryConfig,
     release: Release,
-  ): Promise<Omit<EventOf<'dataDamaged'>, 'type'> | undefined> {
+  ): Omit<EventOf<'dataDamaged'>, 'type'> | undefined {
     if (change.kind === 'cut') {
-      for (const { file, end } of change.files) await cut(join(this.#folder, file), end);
+      for (const { file, end } of change.files) cut(join(this.#folder, file), end);
       return undefined;
     }
-    const before = await readFolder(this.#folder);
+    const before = readFolder(this.#folder);
     if (change.kind === 'backup') {
       this.#backup = before;
       return undefined;
     }
-    const after = await this.#damage(change, before);
+    const after = this.#damage(change, before);
     if (after === undefined) return undefined;
     const recoverable = (folder: Folder) => recoverableOf(durableStateOf(folder), config, release);
     return damageOf(change.kind, recoverable(before), recoverable(after));
   }
 
-  async #damage(damage: Damage, folder: Folder): Promise<Folder | undefined> {
+  #damage(damage: Damage, folder: Folder): Folder | undefined {
     const newest = (kind: 'log' | 'snapshot'): DataFile | undefined => filesOf(folder, kind).at(-1);
     switch (damage.kind) {
       case 'wipe':
@@ -66,7 +66,7 @@ export class DataFiles {
       case 'restore':
         return this.#replace(this.#backup);
       case 'copyData':
-        return this.#replace(await readFolder(this.#folderOf(damage.source)));
+        return this.#replace(readFolder(this.#folderOf(damage.source)));
       case 'loseLog':
         return this.#delete(folder, newest('log'));
       case 'loseSnapshot':
@@ -86,62 +86,69 @@ export class DataFiles {
     }
   }
 
-  async #replace(folder: Folder): Promise<Folder> {
-    for (const name of await readdir(this.#folder)) await rm(join(this.#folder, name));
+  #replace(folder: Folder): Folder {
+    for (const name of fs.readdirSync(this.#folder)) fs.rmSync(join(this.#folder, name));
     for (const { name, bytes, length } of folder) {
-      await writeFile(join(this.#folder, name), bytes);
-      await truncate(join(this.#folder, name), length);
+      fs.writeFileSync(join(this.#folder, name), bytes);
+      fs.truncateSync(join(this.#folder, name), length);
     }
     return folder;
   }
 
-  async #delete(folder: Folder, file: DataFile | undefined): Promise<Folder | undefined> {
+  #delete(folder: Folder, file: DataFile | undefined): Folder | undefined {
     if (file === undefined) return undefined;
-    await rm(join(this.#folder, file.name));
+    fs.rmSync(join(this.#folder, file.name));
     return folder.filter((other) => other !== file);
   }
 
   /** Writes only that byte, because the server may be appending to the file. */
-  async #flipBit(folder: Folder, file: DataFile, at: number): Promise<Folder> {
+  #flipBit(folder: Folder, file: DataFile, at: number): Folder {
     const bytes = Buffer.from(file.bytes);
     bytes[at] = (bytes[at] ?? 0) ^ 1;
-    const handle = await open(join(this.#folder, file.name), 'r+');
-    await handle.write(bytes, at, 1, at).finally(() => handle.close());
+    const handle = fs.openSync(join(this.#folder, file.name), 'r+');
+    try {
+      fs.writeSync(handle, bytes, at, 1, at);
+    } finally {
+      fs.closeSync(handle);
+    }
     return folder.map((other) => (other === file ? { ...file, bytes } : other));
   }
 }
 
-async function cut(path: string, end: number | undefined): Promise<void> {
-  if (end === undefined) return rm(path, { force: true });
-  const { size } = await stat(path).catch(() => ({ size: 0 }));
+function cut(path: string, end: number | undefined): void {
+  if (end === undefined) return fs.rmSync(path, { force: true });
+  const size = fs.statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   if (size <= end) return;
-  await truncate(path, end);
-  await truncate(path, size);
+  fs.truncateSync(path, end);
+  if (end > 0) fs.truncateSync(path, size);
 }
 
 // ------------------------------------------------------------------------------------------------ reading
 
 /** A running server may rename or delete a file meanwhile. Such a file is left out. */
-async function readFolder(folder: string): Promise<Folder> {
-  const files = await Promise.all((await readdir(folder)).map((name) => readDataFile(folder, name)));
-  return files.filter((file) => file !== undefined);
+function readFolder(folder: string): Folder {
+  return fs
+    .readdirSync(folder)
+    .sort()
+    .flatMap((name) => readDataFile(folder, name) ?? []);
 }
 
-async function readDataFile(folder: string, name: string): Promise<DataFile | undefined> {
-  const handle = await open(join(folder, name)).catch(() => undefined);
-  if (handle === undefined) return undefined;
+function readDataFile(folder: string, name: string): DataFile | undefined {
+  let handle: number | undefined;
   try {
-    const { size: length } = await handle.stat();
+    handle = fs.openSync(join(folder, name), 'r');
+    const { size: length } = fs.fstatSync(handle);
     // A log file is read in ever larger parts, until its records end within the part.
     for (let wanted = name.startsWith('log.') ? CHUNK : length; ; wanted *= 4) {
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(Math.min(wanted, length)), {
-        position: 0,
-      });
-      const bytes = buffer.subarray(0, bytesRead);
+      const buffer = Buffer.alloc(Math.min(wanted, length));
+      const bytes = buffer.subarray(0, fs.readSync(handle, buffer, 0, buffer.length, 0));
       if (wanted >= length || scanLogFile(bytes).end === 'zeros') return { name, bytes, length };
     }
+  } catch (error) {
+    if (handle !== undefined) throw error;
+    return undefined;
   } finally {
-    await handle.close();
+    if (handle !== undefined) fs.closeSync(handle);
   }
 }
 

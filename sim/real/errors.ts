@@ -1,4 +1,26 @@
+import { WireError } from '../../protocol/wire/wire-error.ts';
+
 /** Real servers cannot be run here. The message says why, and what to install or to change. */
 export class RealServersError extends Error {
   override readonly name = 'RealServersError';
+}
+
+/** A thread of a server in lockstep runs on and on, and comes to no point at which another one could run. */
+export class ThreadNeverYields extends RealServersError {
+  constructor(server: string, thread: string, frames: readonly string[]) {
+    const end = frames.findIndex((frame) => frame.includes('zabsim.scheduler.Task.run'));
+    const own = frames.slice(0, end).filter((frame) => !/zabsim\.|reflect\.|Unknown Source/.test(frame));
+    const stack = own.map((frame) => `\n    at ${frame.replace('$zabsim', '')}`).join('');
+    super(`The thread ${thread} of the real server ${server} never yields.${stack}`);
+  }
+}
+
+/** A run reports whatever is thrown in it as a failed assertion. These errors are limits of `--real` instead. */
+export function explained(error: unknown): unknown {
+  for (let cause = error; cause instanceof Error; cause = cause.cause) {
+    if (cause instanceof RealServersError) return cause;
+    if (cause instanceof WireError)
+      return new RealServersError(`Zabsim cannot read what a real server has sent: ${cause.message}.`);
+  }
+  return error;
 }

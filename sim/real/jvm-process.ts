@@ -2,11 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Command } from '../process/real/jvm.ts';
+import type { Command } from '../plan/real-recording.ts';
 import type { RoundClock } from './round-clock.ts';
-import { JVM_ENVIRONMENT, JVM_OPTIONS, jdkProgram } from './launcher.ts';
-
-const LOG_FILE = 'zookeeper.log';
+import { JVM_ENVIRONMENT, JVM_OPTIONS, jdkProgram } from './installation.ts';
+import { commandLine, LOG_FILE } from './server-files.ts';
 
 export interface JvmListener {
   /** Gets the lines of JSON that the JVM writes, from its start until it is killed. */
@@ -80,10 +79,7 @@ export class JvmProcess {
       this.#clock.setCold(this, true);
       this.tellTime();
     }
-    const words = command.map((word) =>
-      word instanceof Uint8Array ? Buffer.from(word).toString('base64') : word,
-    );
-    this.#child.stdin?.write(`${words.join(' ')}\n`);
+    this.#child.stdin?.write(`${commandLine(command)}\n`);
     for (const line of early ?? []) this.#report(line);
   }
 

@@ -1,13 +1,12 @@
 import { defined } from '../../protocol/assert.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import { WireError } from '../../protocol/wire/wire-error.ts';
 import { asError } from '../kernel/errors.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import type { RecordedReport } from '../plan/real-recording.ts';
 import { runAtTheEndOf } from '../plan/tape.ts';
 import { JudgedRun } from '../run/judged-run.ts';
-import { RealServersError } from './errors.ts';
+import { explained, RealServersError } from './errors.ts';
 import type { Launcher } from './launcher.ts';
 import { RoundClock } from './round-clock.ts';
 import { ServerFolder } from './server-folder.ts';
@@ -131,7 +130,7 @@ class Round {
     try {
       this.#advance();
     } catch (error) {
-      this.end(explained(asError(error)));
+      this.end(asError(explained(error)));
     }
     this.#isBusy = false;
   }
@@ -157,12 +156,4 @@ class Round {
     const { queue } = this.#run.cluster;
     this.#run.runWhile(() => (queue.nextAt ?? Infinity) <= at);
   }
-}
-
-/** Bytes that Zabsim cannot read are a limit of `--real`, and no failed assertion. */
-function explained(error: Error): Error {
-  for (let cause: unknown = error; cause instanceof Error; cause = cause.cause)
-    if (cause instanceof WireError)
-      return new RealServersError(`Zabsim cannot read what a real server has sent: ${cause.message}.`);
-  return error;
 }

@@ -1,19 +1,80 @@
 /**
- * The configuration that a JVM gets. It is made from the plan, so no folder or unknown key of a user's zoo.cfg is in
- * it.
+ * The files and the command line that a server gets. They are made from the plan, so no folder or unknown key of a
+ * user's zoo.cfg is in them.
  */
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
-import { configText, type EnsembleConfig } from '../../protocol/config.ts';
+import { join } from 'node:path';
+import { configText, electionAddress, type EnsembleConfig, quorumAddress } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { initialConfiguration, isStandaloneEnabled } from '../../protocol/membership.ts';
 import { defaultOf, definitionOf, SETTING_NAMES, type SettingName } from '../../protocol/settings.ts';
+import { knownRelease } from '../plan/plan-release.ts';
+import type { Command, FileChange, JvmSetup } from '../plan/real-recording.ts';
+import { DataFiles } from './data-files.ts';
 
-/** The data directory, relative to the folder of the server, in which the JVM runs. */
-export const DATA_DIR = 'data';
+export const LOG_FILE = 'zookeeper.log';
+const DATA_DIR = 'data';
+
+/** The name of a host comes from the user, so it is no part of a path. */
+export const folderName = (sid: Sid): string => `server-${sid}`;
+
+/** The folder of one server, below that of its round. */
+export class ServerFiles {
+  readonly folder: string;
+  readonly #ensemble: EnsembleConfig;
+  readonly #sid: Sid;
+  readonly #data: DataFiles;
+  /** ZooKeeper edits its zoo.cfg in a reconfiguration, so the file is only written when the plan changes it. */
+  #zooCfg = '';
+  /** The folder as the JVM sees it from its working directory. */
+  readonly #path: string;
+
+  constructor(round: string, ensemble: EnsembleConfig, sid: Sid, path = '.') {
+    this.folder = join(round, folderName(sid));
+    this.#ensemble = ensemble;
+    this.#sid = sid;
+    this.#path = path;
+    this.#data = new DataFiles((of) => join(round, folderName(of), DATA_DIR, 'version-2'), sid);
+    mkdirSync(join(this.folder, DATA_DIR, 'version-2'), { recursive: true });
+    writeFileSync(join(this.folder, DATA_DIR, 'myid'), `${sid}\n`);
+    // zkServer-initialize.sh writes this file, so that the servers of a new ensemble vote.
+    if (!ensemble.dbAutocreate) writeFileSync(join(this.folder, DATA_DIR, 'initialize'), '');
+  }
+
+  hasZooCfgOf(setup: JvmSetup): boolean {
+    return this.#zooCfgOf(setup) === this.#zooCfg;
+  }
+
+  /** Writes the zoo.cfg. Returns the options for the JVM, and the arguments of ServerHooks. */
+  prepare(setup: JvmSetup): { readonly options: readonly string[]; readonly words: readonly string[] } {
+    if (!this.hasZooCfgOf(setup)) writeFileSync(join(this.folder, 'zoo.cfg'), this.#zooCfgOf(setup));
+    this.#zooCfg = this.#zooCfgOf(setup);
+    const own = [`zabsim.sid=${this.#sid}`, `zabsim.data=${join(this.#path, DATA_DIR)}`];
+    const addresses = this.#ensemble.servers.flatMap((spec) => [quorumAddress(spec), electionAddress(spec)]);
+    return {
+      options: [...own, ...systemProperties(setup.config)].map((property) => `-D${property}`),
+      words: [`${this.#path}/zoo.cfg`, ...addresses],
+    };
+  }
+
+  /** Returns the report of a damage. */
+  change(change: FileChange, { config, release }: JvmSetup, ofEnsemble: string | undefined): string | undefined {
+    const damage = this.#data.change(change, config, knownRelease(release ?? ofEnsemble));
+    return damage && JSON.stringify({ type: 'damaged', ...damage });
+  }
+
+  #zooCfgOf({ edition, config }: JvmSetup): string {
+    return `# Edition ${edition}\n${zooCfg(config, this.#sid, join(this.#path, DATA_DIR))}`;
+  }
+}
+
+export const commandLine = (command: Command): string =>
+  command.map((word) => (word instanceof Uint8Array ? Buffer.from(word).toString('base64') : word)).join(' ');
 
 const UNITS = { KiB: 1024, hours: 3_600_000 };
 
-export function zooCfg(config: EnsembleConfig, sid: Sid): string {
+export function zooCfg(config: EnsembleConfig, sid: Sid, dataDir = DATA_DIR): string {
   const self = config.servers.find((server) => server.sid === sid);
   const members = configText(initialConfiguration(config, sid)).split('\n').slice(0, -1);
   const settings = {
@@ -29,7 +90,7 @@ export function zooCfg(config: EnsembleConfig, sid: Sid): string {
     self?.clientAddress === undefined
       ? [`clientPort=${self?.clientPort === 0 ? 2181 : self?.clientPort}`]
       : [];
-  return [`dataDir=${DATA_DIR}`, ...clientPort, ...keys, ...members, ''].join('\n');
+  return [`dataDir=${dataDir}`, ...clientPort, ...keys, ...members, ''].join('\n');
 }
 
 export function systemProperties(config: EnsembleConfig): readonly string[] {
@@ -39,8 +100,6 @@ export function systemProperties(config: EnsembleConfig): readonly string[] {
     return property === undefined || isDefault ? [] : [`${property}=${valueOf(config, name)}`];
   });
   return [
-    // The plan's disk decides how long an fsync takes, and the disk of this machine must not add to that.
-    'zookeeper.forceSync=no',
     'zookeeper.admin.enableServer=false',
     'zookeeper.jmx.log4j.disable=true',
     'zookeeper.4lw.commands.whitelist=isro',
@@ -59,7 +118,7 @@ function valueOf(config: EnsembleConfig, name: SettingName): string {
 
 /** With this file (jdk.net.hosts.file), a JVM looks up no name in the DNS. No socket is opened to these addresses. */
 export function hostsFile(hosts: readonly string[]): string {
-  const names = hosts.filter((host) => isIP(host.replace(/^\[|\]$/g, '')) === 0 && host !== 'localhost');
+  const names = [...new Set(hosts)].filter((host) => isIP(host.replace(/^\[|\]$/g, '')) === 0 && host !== 'localhost');
   return ['127.0.0.1 localhost', ...names.map((name, index) => `127.1.0.${index + 1} ${name}`), ''].join(
     '\n',
   );

@@ -1,17 +1,16 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { messageOf } from '../kernel/errors.ts';
-import { knownRelease } from '../plan/plan-release.ts';
 import type { RunPlan } from '../plan/plan.ts';
+import type { Command, FileChange, JvmSetup } from '../plan/real-recording.ts';
 import { jarFor } from '../plan/real-refusals.ts';
-import type { Command, FileChange, Jvm, JvmSetup } from '../process/real/jvm.ts';
-import { DataFiles } from './data-files.ts';
+import type { Jvm } from '../process/real/jvm.ts';
 import { type JvmListener, JvmProcess } from './jvm-process.ts';
 import type { Launcher } from './launcher.ts';
 import type { RoundClock } from './round-clock.ts';
-import { DATA_DIR, hostsFile, systemProperties, zooCfg } from './server-files.ts';
+import { hostsFile, ServerFiles } from './server-files.ts';
 import { heapAndDataOptions, STATED_DATA_DIR } from './stated-data.ts';
 
 interface ServerFolderInit {
@@ -27,13 +26,10 @@ interface ServerFolderInit {
 /** The folder of one real server, and the JVMs that run in it, one after the other. */
 export class ServerFolder implements Jvm {
   readonly #init: ServerFolderInit;
-  readonly #folder: string;
-  readonly #files: DataFiles;
+  readonly #files: ServerFiles;
   #jvm: JvmProcess | undefined;
   #setup: JvmSetup | undefined;
-  /** ZooKeeper edits its zoo.cfg in a reconfiguration, so the file is only written when the plan changes it. */
-  #zooCfg = '';
-  /** The calls that wait until a JVM has ended, or until files have changed. */
+  /** The calls that wait until a JVM has ended. */
   #waiting: (() => Promise<void> | void)[] | undefined;
   #work: Promise<void> = Promise.resolve();
   /** From the call that kills a JVM on, its reports do not count, although the signal may have to wait. */
@@ -42,13 +38,8 @@ export class ServerFolder implements Jvm {
   constructor(init: ServerFolderInit) {
     const { plan, sid, folder } = init;
     this.#init = init;
-    this.#folder = folderOf(folder, sid);
-    this.#files = new DataFiles((of) => join(folderOf(folder, of), DATA_DIR, 'version-2'), sid);
-    mkdirSync(join(this.#folder, DATA_DIR, 'version-2'), { recursive: true });
-    writeFileSync(join(this.#folder, DATA_DIR, 'myid'), `${sid}\n`);
-    // zkServer-initialize.sh writes this file, so that the servers of a new ensemble vote.
-    if (!plan.ensemble.dbAutocreate) writeFileSync(join(this.#folder, DATA_DIR, 'initialize'), '');
-    writeFileSync(join(this.#folder, 'hosts'), hostsFile(hostsOf(plan)));
+    this.#files = new ServerFiles(folder, plan.ensemble, sid);
+    writeFileSync(join(this.#files.folder, 'hosts'), hostsFile(plan.ensemble.servers.map(({ host }) => host)));
   }
 
   /** Resolves when the first JVM waits for its start, with the reason if it has ended instead. */
@@ -59,13 +50,12 @@ export class ServerFolder implements Jvm {
 
   prepare(setup: JvmSetup): void {
     this.#inTurn(() => {
-      const text = `# Edition ${setup.edition}\n${zooCfg(setup.config, this.#init.sid)}`;
-      const isSame = text === this.#zooCfg && setup.release === this.#setup?.release;
+      const isSame = this.#files.hasZooCfgOf(setup) && setup.release === this.#setup?.release;
       if (this.#jvm?.isWaiting === true && isSame) return undefined;
       this.#jvm?.kill();
       return this.#jvm === undefined
-        ? this.#launch(setup, text)
-        : this.#jvm.ended.then(() => this.#launch(setup, text));
+        ? this.#launch(setup)
+        : this.#jvm.ended.then(() => this.#launch(setup));
     });
   }
 
@@ -89,11 +79,10 @@ export class ServerFolder implements Jvm {
   }
 
   changeFiles(change: FileChange): void {
-    this.#inTurn(async () => {
+    this.#inTurn(() => {
       const { plan, listener } = this.#init;
-      const { config, release = plan.release } = defined(this.#setup, 'the setup of a server');
-      const damage = await this.#files.change(change, config, knownRelease(release));
-      if (damage !== undefined) listener.onReport(JSON.stringify({ type: 'damaged', ...damage }));
+      const report = this.#files.change(change, defined(this.#setup, 'the setup of a server'), plan.release);
+      if (report !== undefined) listener.onReport(report);
     });
   }
 
@@ -104,29 +93,18 @@ export class ServerFolder implements Jvm {
     await this.#work;
     this.#jvm?.kill();
     await this.#jvm?.ended;
-    rmSync(join(this.#folder, STATED_DATA_DIR), { recursive: true, force: true });
+    rmSync(join(this.#files.folder, STATED_DATA_DIR), { recursive: true, force: true });
   }
 
-  #launch(setup: JvmSetup, text: string): void {
-    const { plan, sid, launcher, clock, listener } = this.#init;
-    if (text !== this.#zooCfg) writeFileSync(join(this.#folder, 'zoo.cfg'), text);
-    this.#zooCfg = text;
+  #launch(setup: JvmSetup): void {
+    const { plan, launcher, clock, listener } = this.#init;
     this.#setup = setup;
     const release = launcher.hooked[jarFor(setup.release, launcher.releases)] ?? launcher.hooked[0];
-    const properties = [
-      `zabsim.sid=${sid}`,
-      `zabsim.wallStartMs=${clock.wallStartMs}`,
-      'jdk.net.hosts.file=hosts',
-      ...systemProperties(setup.config),
-    ];
-    const options = [
-      ...heapAndDataOptions(plan.data),
-      ...properties.map((property) => `-D${property}`),
-      ...release.nextOptions(),
-    ];
+    const { options, words } = this.#files.prepare(setup);
+    const own = [`-Dzabsim.wallStartMs=${clock.wallStartMs}`, '-Djdk.net.hosts.file=hosts'];
     this.#jvm = new JvmProcess(
-      this.#folder,
-      [...options, 'zabsim.ServerHooks', './zoo.cfg', ...hostsOf(plan)],
+      this.#files.folder,
+      [...heapAndDataOptions(plan.data), ...own, ...options, ...release.nextOptions(), 'zabsim.ServerHooks', ...words],
       clock,
       {
         ...listener,
@@ -156,10 +134,3 @@ export class ServerFolder implements Jvm {
     this.#init.clock.release(this);
   }
 }
-
-/** The name of a host comes from the user, so it is no part of a path. */
-const folderOf = (round: string, sid: Sid): string => join(round, `server-${sid}`);
-
-const hostsOf = ({ ensemble }: RunPlan): readonly string[] => [
-  ...new Set(ensemble.servers.map(({ host }) => host)),
-];

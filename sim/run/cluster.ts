@@ -18,6 +18,7 @@ import type { RunPlan } from '../plan/plan.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { RecordedReport } from '../plan/real-recording.ts';
 import { type Jvm, NO_JVM } from '../process/real/jvm.ts';
+import { serversOf } from '../process/real/lockstep-jvm.ts';
 import { Proposals } from '../process/real/proposals.ts';
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server, ServerInit } from '../process/server.ts';
@@ -188,13 +189,14 @@ function createServers(
 ): readonly Server[] {
   const { ensemble: config, disks, processes, clocks, supervisor } = plan;
   const proposals = new Proposals();
+  const lockstep = plan.real?.lockstep && { ask: serversOf(plan.real.lockstep, plan), round: plan.real.lockstep.round };
   return config.servers.map((spec) => {
     const clock = clocks.find(({ sid }) => sid === spec.sid);
     const release = releaseOfServer(plan, spec.sid);
     const init = { spec, config, release, disks, processes, clock, supervisor, ...shared };
     if (plan.real === undefined) return new SimulatedServer(init);
     const releaseName = plan.serverReleases?.find(({ sid }) => sid === spec.sid)?.release;
-    return new RealServer({ ...init, jvm: jvmOf(spec.sid), proposals, releaseName });
+    return new RealServer({ ...init, jvm: lockstep ?? jvmOf(spec.sid), proposals, releaseName });
   });
 }
 

@@ -13,6 +13,7 @@ import { ExpectationWatcher } from './expectations/expectation-watcher.ts';
 import { serverAtEnd } from './expectations/final-expectations.ts';
 import { AbsentServers } from '../metrics/absent-servers.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
+import { javaEvidenceOf } from './java-evidence.ts';
 import { type Excerpt, JudgedRun, type RunOptions } from './judged-run.ts';
 import { ObserverLags } from '../metrics/observer-lag.ts';
 import { Outages } from '../metrics/outages.ts';
@@ -186,6 +187,7 @@ export class Simulation {
 
   #finish(): RunResult {
     const { queue, trace, network, processes } = this.cluster;
+    const java = this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
     const judged = this.#run.judge((promise, scope) => this.#excerptOf(promise, scope));
     const { liveness } = this.#run.settling;
     const outages = this.#outages.of('writes');
@@ -245,6 +247,7 @@ export class Simulation {
       ...(splitBrains.length > 0 && { splitBrains }),
       ...(absentServers.length > 0 && { absentServers }),
       ...(this.#storms.worst && { voteStorm: this.#storms.worst }),
+      ...(java.length > 0 && { java }),
       faults: this.#summary.faults.map((fault, index) => ({
         ...fault,
         key: this.cluster.faults.injections[index]?.key,

@@ -195,6 +195,13 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
       `loads ${dataSize(bytes)} from its disk: ${counted(znodes, 'znode')} and ${counted(txns, 'txn')}`,
     note: ({ bytes }) => `loads ${dataSize(bytes)}`,
   },
+  deadlock: {
+    fields: { threads: text },
+    kind: 'faults',
+    mattersTo: 'process',
+    isNarrated: true,
+    sentence: ({ threads }) => `is in a deadlock: ${threads}`,
+  },
   dataLoaded: {
     fields: {},
     kind: 'disk',

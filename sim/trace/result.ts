@@ -69,6 +69,8 @@ export interface RunResult {
   /** The members that did not serve when the fault phase ended. Missing if there was none. */
   readonly absentServers?: readonly AbsentServer[];
   readonly voteStorm?: VoteStorm;
+  /** Only on real servers, in order of time. Missing if there is none. */
+  readonly java?: readonly JavaEvidence[];
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
   /** Absent if there are none, or if the plan does not ask for them. */
@@ -405,4 +407,18 @@ export interface Peak {
     readonly perSecond: number;
     readonly fromMs: number;
   };
+}
+
+/** Threads of a real server: those of a deadlock, one that an exception has ended, or all of a server that is stuck. */
+export interface JavaEvidence {
+  readonly kind: 'deadlock' | 'uncaught' | 'stuck';
+  readonly server: string;
+  readonly atMs: number;
+  /** `state` is a predicate. `holds` has the monitors of the thread, and `stack` begins with the innermost frame. */
+  readonly threads: readonly {
+    readonly name: string;
+    readonly state: string;
+    readonly holds: readonly string[];
+    readonly stack: readonly string[];
+  }[];
 }

@@ -56,6 +56,8 @@ export type EnvironmentEvent =
   /** A server begins to load so much data that this takes time: a snapshot with `znodes`, and `txns` of its log. */
   | { readonly type: 'loadingData'; readonly bytes: number; readonly znodes: number; readonly txns: number }
   | { readonly type: 'dataLoaded' }
+  /** Threads of a real server wait for each other's locks. */
+  | { readonly type: 'deadlock'; readonly threads: string }
   /** All log records up to `zxid` are durable on this server. */
   | { readonly type: 'logFlushed'; readonly zxid: Zxid }
   /** This server's log now ends at `zxid`. */

@@ -89,7 +89,7 @@ async function runAll(
       possible.map(({ scenario }) => scenario),
       { config, release: servers.simulatedRelease },
     );
-    const runs = accepted(deps, sources.map(requestOf), servers.simulatedReleases);
+    const runs = accepted(deps, sources.map(requestOf), servers);
     const progress = showProgress(deps);
     const write: Write = (piece) => {
       progress.clear();
@@ -123,9 +123,9 @@ async function runAll(
 function accepted(
   deps: CommandLineDeps,
   runs: readonly RunRequest[],
-  releases?: readonly string[],
+  servers?: RealServers,
 ): readonly RunRequest[] {
-  const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, releases));
+  const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
   const left = runs.filter((_, index) => refusals[index]?.length === 0);
   const last = left.length === 0 ? refusals.pop() : undefined;
   for (const problems of refusals) deps.stderr.write(problemsText(problems));

@@ -1,10 +1,10 @@
 /** Keeps the bytecode of a script in a folder of the user. Whatever is wrong with the cache, it only costs time. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
+import { cacheFolder } from '../../../sim/real/cache-folder.ts';
 
 /** Each build has a file for each Node and its flags. Only the newest files stay. */
 const KEPT_FILES = 8;
@@ -20,7 +20,7 @@ export async function cachedScript(filename: string, parameters: readonly string
   try {
     // V8 checks only the length of the source, so the key includes its hash.
     const key = [process.version, process.arch, cachedDataVersionTag(), filename, hashOf(body)].join();
-    const path = join(ownFolder(), hashOf(key));
+    const path = join(cacheFolder('zabsim-bytecode'), hashOf(key));
     const file = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
     const cachedData = file.subarray(HASH_LENGTH);
     // V8 does not look for damage, and may crash on it.
@@ -50,19 +50,3 @@ async function stored(path: string, source: string, filename: string): Promise<S
   return script;
 }
 
-/** The cache is code that will run, so this throws if another user could write it. */
-function ownFolder(): string {
-  const given = process.env.XDG_CACHE_HOME ?? '';
-  const caches = isAbsolute(given) ? given : join(homedir(), '.cache');
-  const folder = join(caches, 'zabsim-bytecode');
-  // Windows has no such ids and modes, and its home folders are private.
-  const uid = process.getuid?.();
-  const isOwn = (path: string): boolean => uid === undefined || fs.statSync(path).uid === uid;
-  // Under sudo, the home folder may be that of another user.
-  for (const path of [caches, folder])
-    if (!fs.existsSync(path) && isOwn(dirname(path))) fs.mkdirSync(path, 0o700);
-  const stats = fs.lstatSync(folder);
-  const isPrivate = stats.isDirectory() && (uid === undefined || (stats.mode & 0o077) === 0);
-  if (!isPrivate || !isOwn(caches) || !isOwn(folder)) throw new Error(`${folder} is not private`);
-  return folder;
-}

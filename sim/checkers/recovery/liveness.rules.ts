@@ -68,6 +68,11 @@ export const noLeader = rule<Unsettled & { writtenAt: Micros }>(
   byLeader,
 );
 
+export const deadlock = rule<{ server: Party; threads: string; at: Micros }>('deadlock', (facts, words) => [
+  `${words.who(facts.server)} ran into a deadlock ${words.when(facts.at)}`,
+  ...facts.threads.split('; '),
+]);
+
 export const exemptionMissing = rule<{ available: readonly Sid[] }>('exemption-missing', ({ available }) => [
   'the run gives no exemption for an ensemble that cannot serve',
   `but ${setText(available)} can be up, which is not a quorum`,

@@ -14,7 +14,7 @@ import type { Violation } from '../rule.ts';
  * Promise: when a quorum is up and connected for the stated time, there is a leader and writes complete.
  * Source: Zab paper, liveness; TLA+ Liveness of Zab and of fast leader election. "The stated time" is the settling
  * phase: all faults have ended, and a client of its own, the probe, must get an answer to a write. Its deadline counts
- * only the time in which network, disks and threads owe nothing.
+ * only the time in which network, disks and threads owe nothing. Threads of a real server must never be in a deadlock.
  * Reads: the start of the settling phase, the probe's answers and the final states; the starts and ends of
  * processes, to verify exemptions; the packets between servers, to say what each of them waits for.
  * Cost: one comparison per answer, two map lookups per packet between servers.
@@ -35,6 +35,8 @@ export class Liveness extends PromiseChecker {
       if (party === this.context.probe && isWritten(event)) this.#writtenAt ??= this.now;
     },
     voteChanged: (party, vote) => void this.#votes.set(party, vote),
+    deadlock: (server, { threads }) =>
+      this.fail({ parties: [server] }, rules.deadlock.with({ server, threads, at: this.now })),
     settlingBegan: () => {
       this.#settlingBegan = this.now;
     },

@@ -1,10 +1,10 @@
 /** The interface between a real server in the simulation and its JVM. `sim/real/hooks` has the JVM's side. */
-import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { ApplyCause } from '../../../protocol/events.ts';
 import type { Channel } from '../../../protocol/host.ts';
 import type { ConnectionId, Sid } from '../../../protocol/ids.ts';
 import type { ServerState } from '../../../protocol/packets.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
+import type { Command, FileChange, JvmSetup } from '../../plan/real-recording.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 
 /** The process and the data folder of one real server. No call answers; the answers come as reports. */
@@ -15,6 +15,8 @@ export interface Jvm {
   signal(signal: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL'): void;
   /** The change takes place after the earlier calls have had their effect, and before the next start. */
   changeFiles(change: FileChange): void;
+  /** Only in lockstep: the time that the server has asked for has come. */
+  onAlarm?(): void;
 }
 
 /** A recorded round needs no JVM. */
@@ -24,36 +26,6 @@ export const NO_JVM: Jvm = {
   signal: () => undefined,
   changeFiles: () => undefined,
 };
-
-export interface JvmSetup {
-  readonly config: EnsembleConfig;
-  /** Grows when the operator replaces a zoo.cfg that ZooKeeper may have edited, even by one with the same members. */
-  readonly edition: number;
-  /** As a plan names it. Undefined for the release of the ensemble. */
-  readonly release: string | undefined;
-}
-
-export type Command =
-  | readonly ['start']
-  | readonly ['clock', nowMs: number, rate: number, limitMs: number]
-  | readonly ['answer', question: number, succeeds: boolean]
-  | readonly ['diskFails' | 'slowCpu', boolean]
-  | readonly ['accept', ConnectionId, Channel, remoteHost: string]
-  | readonly ['connected' | 'closed' | 'writable' | 'partOfPacket', ConnectionId]
-  | readonly ['data', ConnectionId, Uint8Array];
-
-/** What a crash or a fault does to the data folder. Each damage is answered with the report `damaged`. */
-export type FileChange =
-  /** A log file keeps its length, and has zeros from `end` on. A file without `end` is deleted. */
-  | { readonly kind: 'cut'; readonly files: readonly { readonly file: string; readonly end?: number }[] }
-  | { readonly kind: 'backup' }
-  | Damage;
-
-export type Damage =
-  | { readonly kind: 'wipe' | 'restore' | 'loseSnapshot' | 'loseLog' | 'flipBit snapshot' }
-  /** `draw` in [0, 1) chooses the record. */
-  | { readonly kind: 'flipBit log'; readonly draw: number }
-  | { readonly kind: 'copyData'; readonly source: Sid };
 
 /** Bytes in JSON. */
 export type Base64 = string;
@@ -72,14 +44,24 @@ export type SocketReport =
   /** The next watch event on this connection comes from this txn, or from none if the zxid is −1. */
   | ReportOf<'watchFired', { id: ConnectionId; zxid: Zxid }>;
 
+/** Each `file` is in the folder `version-2`. */
 export type DiskReport =
-  | Question<'createLog', { file: string }>
+  | Question<'createFile', { file: string; replaces: boolean }>
   /** The record ends at the position `end` of the file. It may still be in a buffer of the JVM. */
   | ReportOf<'appended', { txn: Base64; file: string; end: number }>
-  | Question<'fsync' | 'writeEpoch'>
-  | Question<'truncate', { zxid: Zxid }>
-  | Question<'writeSnapshot', { zxid: Zxid; file: string; replaces: boolean }>
-  | Question<'closeSnapshot', { zxid: Zxid; file: string; bytes: number; fsync: boolean }>;
+  /** The kernel has the log file up to `end`. */
+  | ReportOf<'written', { file: string; end: number }>
+  | Question<'sync', { file: string; bytes: number }>
+  | Question<'rename', { file: string; to: string }>
+  | Question<'truncate' | 'writeSnapshot', { zxid: Zxid }>
+  | Question<'closeSnapshot', { zxid: Zxid; file: string }>;
+
+/** `state` is a predicate, such as "sleeps". The stack begins with the innermost frame. */
+export type ReportedThread = readonly [name: string, state: string, holds: string[], stack: string[]];
+
+export type ThreadReport =
+  | ReportOf<'deadlock' | 'threads', { threads: readonly ReportedThread[] }>
+  | ReportOf<'uncaught', { thread: string; error: string; stack: string[] }>;
 
 /** These reports are complete trace events. */
 type EventReport = EventOf<
@@ -124,6 +106,7 @@ export type PeerReport =
   | ReportOf<'trouble', { reason: string; isOfPacket?: boolean }>
   | ReportOf<'shutdown', { reason?: string }>;
 
+/** Each time for the stated data is −1 in lockstep, where the time of the simulator counts. */
 type ProcessReport =
   | Question<'catchUp'>
   /** A thread wants to run on a slow CPU. */
@@ -141,7 +124,7 @@ type ProcessReport =
   | ReportOf<'exited', { code: number }>
   | ReportOf<'damaged', Omit<EventOf<'dataDamaged'>, 'type'>>;
 
-export type Report = SocketReport | DiskReport | PeerReport | ProcessReport;
+export type Report = SocketReport | DiskReport | PeerReport | ProcessReport | ThreadReport;
 
 export function fromBase64(text: Base64): Uint8Array {
   const binary = atob(text);

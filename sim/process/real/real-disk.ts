@@ -7,12 +7,16 @@ import { type CrashDraw, WRITE_BACK } from '../../disk/log-files.ts';
 import { sum } from '../../kernel/numbers.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
+import type { FileChange } from '../../plan/real-recording.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
-import type { DiskReport, FileChange, Jvm } from './jvm.ts';
+import type { DiskReport, Jvm } from './jvm.ts';
 import type { Proposals } from './proposals.ts';
 
 /** The length of the header of a log file (FileHeader). */
 const LOG_HEADER = 16;
+const SYNCED: Micros = -1;
+
+const isSnapshot = (file: string): boolean => file.startsWith('snapshot.');
 
 /** A record that no fsync has covered yet. */
 interface UnflushedRecord {
@@ -22,6 +26,8 @@ interface UnflushedRecord {
   readonly end: number;
 }
 
+type Of<Type extends DiskReport['type']> = Extract<DiskReport, { readonly type: Type }>;
+type Writing = Omit<Operation, 'kind'>;
 type Cut = Extract<FileChange, { kind: 'cut' }>['files'][number];
 
 /**
@@ -31,18 +37,16 @@ type Cut = Extract<FileChange, { kind: 'cut' }>['files'][number];
 export class RealDisk extends Device {
   readonly #jvm: Jvm;
   readonly #proposals: Proposals;
-  /** The log files that the running process has created, each with the end of its last record. */
-  readonly #ends = new Map<string, number>();
+  /** The log files that the running process has created: the end of the last record, and what the kernel has. */
+  readonly #logFiles = new Map<string, { end: number; written: number }>();
   #unflushed: UnflushedRecord[] = [];
-  /** How many of the unflushed records the JVM has handed to the kernel. */
-  #written = 0;
   /**
    * With forceSync=no: the flushed records that are only in the page cache, and the last txn before them.
    * Differs: the records of an earlier process count as durable.
    */
   #cached: { readonly records: UnflushedRecord[]; readonly after: Zxid; readonly until: Micros } | undefined;
-  /** The snapshots that are only in the page cache, each with the time at which it becomes durable. */
-  readonly #cachedSnapshots = new Map<string, Micros>();
+  /** The other files, each with the time at which the kernel writes it by itself, or with SYNCED. */
+  readonly #durableAt = new Map<string, Micros>();
   /** Set during a truncation: the last zxid that it keeps. */
   #cutAfterZxid: Zxid | undefined;
   #isRefusing = false;
@@ -84,17 +88,20 @@ export class RealDisk extends Device {
   /** `answer` lets the thread go on. */
   onReport(report: DiskReport, answer: (question: number, succeeds: boolean) => void): void {
     if (report.type === 'appended') return this.#onAppended(report);
+    if (report.type === 'written') return this.#onWritten(report);
     const done = (): void => answer(report.question, true);
     const failed = (): void => answer(report.question, false);
     const writing = { steps: [], done, failed, fails: () => this.refusesData };
     switch (report.type) {
-      case 'createLog':
-        this.#ends.set(report.file, LOG_HEADER);
+      case 'createFile':
+        this.#onCreated(report);
         return done();
-      case 'fsync':
-        return this.#fsync(writing);
-      case 'writeEpoch':
-        return this.operate({ ...writing, kind: 'epoch', write: 'epoch' });
+      case 'sync':
+        return this.#sync(report, writing);
+      case 'rename':
+        this.#durableAt.set(report.to, this.#durableAt.get(report.file) ?? SYNCED);
+        this.#durableAt.delete(report.file);
+        return done();
       case 'truncate':
         this.#cutAfterZxid = report.zxid;
         this.#forgetFiles();
@@ -105,7 +112,7 @@ export class RealDisk extends Device {
           fails: () => this.failsWrites,
         });
       case 'writeSnapshot':
-        return this.#beginSnapshot(report, writing);
+        return this.#beginSnapshot(report.zxid, writing);
       case 'closeSnapshot':
         return this.#closeSnapshot(report, writing);
       default:
@@ -119,7 +126,7 @@ export class RealDisk extends Device {
     else if (event.type === 'logTruncated') this.#endLogAt(event.zxid);
     else if (event.type === 'dataDamaged' && event.lastZxid !== event.before && !event.refuses)
       this.#endLogAt(event.lastZxid);
-    else if (event.type === 'recovered' && this.#ends.size === 0) {
+    else if (event.type === 'recovered' && this.#logFiles.size === 0) {
       this.#endLogAt(event.lastZxid);
       Object.assign(this.#epochs, { acceptedEpoch: event.acceptedEpoch, currentEpoch: event.currentEpoch });
     } else if (event.type === 'writeFailed') this.hasFailed = true;
@@ -133,25 +140,54 @@ export class RealDisk extends Device {
 
   // -------------------------------------------------------------------------------------------- writes
 
-  #onAppended({ txn: bytes, file, end }: Extract<DiskReport, { type: 'appended' }>): void {
+  /**
+   * A snapshot that replaces one of the same name counts as durable, like the first and empty one of a new server.
+   * Differs: a loss of power could destroy these too, and the server would then refuse to start.
+   */
+  #onCreated({ file, replaces }: Of<'createFile'>): void {
+    const countsAsDurable = isSnapshot(file) && (replaces || file === 'snapshot.0');
+    if (file.startsWith('log.')) this.#logFiles.set(file, { end: LOG_HEADER, written: 0 });
+    else this.#durableAt.set(file, countsAsDurable ? this.now : this.now + WRITE_BACK);
+  }
+
+  #onAppended({ txn: bytes, file, end }: Of<'appended'>): void {
     const txn = this.#proposals.read(bytes);
-    this.#unflushed.push({ zxid: txn.zxid, file, start: this.#ends.get(file) ?? LOG_HEADER, end });
-    this.#ends.set(file, end);
+    const { end: start = LOG_HEADER, written = 0 } = this.#logFiles.get(file) ?? {};
+    this.#unflushed.push({ zxid: txn.zxid, file, start, end });
+    this.#logFiles.set(file, { end, written });
     this.#log.push(txn);
   }
 
-  #fsync(writing: Omit<Operation, 'kind'>): void {
-    const covered = [...this.#unflushed];
-    this.#written = covered.length;
+  #onWritten({ file, end }: Of<'written'>): void {
+    const log = this.#logFiles.get(file);
+    if (log !== undefined) log.written = end;
+  }
+
+  /** Whether the JVM has handed the whole record to the kernel. */
+  #isWritten({ file, end }: UnflushedRecord): boolean {
+    return end <= (this.#logFiles.get(file)?.written ?? 0);
+  }
+
+  #sync({ file, bytes }: Of<'sync'>, writing: Writing): void {
+    if (file.startsWith('log.')) return this.#syncLog(file, writing);
     const done = (): void => {
-      this.#unflushed = this.#unflushed.filter((record) => !covered.includes(record));
-      this.#written = 0;
-      if (!this.forceSync) this.#cache(covered);
-      const zxid = covered.at(-1)?.zxid;
+      this.#durableAt.set(file, SYNCED);
+      writing.done();
+    };
+    if (isSnapshot(file)) this.operate({ ...writing, kind: 'snapshot', bytes, done, fails: () => false });
+    else this.operate({ ...writing, kind: 'epoch', write: 'epoch', done });
+  }
+
+  #syncLog(file: string, writing: Writing): void {
+    const covered = new Set(this.#unflushed.filter((record) => record.file === file && this.#isWritten(record)));
+    const done = (): void => {
+      this.#unflushed = this.#unflushed.filter((record) => !covered.has(record));
+      if (!this.forceSync) this.#cache([...covered]);
+      const zxid = [...covered].at(-1)?.zxid;
       if (zxid !== undefined) this.record({ type: 'logFlushed', zxid: (this.flushedZxid = zxid) });
       writing.done();
     };
-    const bytes = sum(covered.map(({ start, end }) => end - start));
+    const bytes = sum(covered, ({ start, end }) => end - start);
     this.operate({ ...writing, kind: 'flush', write: 'log', bytes, done });
   }
 
@@ -164,40 +200,26 @@ export class RealDisk extends Device {
   #losePageCache(): void {
     if (this.#cached === undefined || this.now >= this.#cached.until) return;
     this.#unflushed = [...this.#cached.records, ...this.#unflushed];
-    this.#written += this.#cached.records.length;
     this.flushedZxid = this.#cached.after;
   }
 
-  /**
-   * A snapshot that replaces one of the same name counts as durable, like the first and empty one of a new server.
-   * Differs: a loss of power could destroy these too, and the server would then refuse to start.
-   */
-  #beginSnapshot(
-    { zxid, file, replaces }: Extract<DiskReport, { type: 'writeSnapshot' }>,
-    writing: Omit<Operation, 'kind'>,
-  ): void {
+  #beginSnapshot(zxid: Zxid, writing: Writing): void {
     if (this.refusesData)
       return this.operateInPageCache({ ...writing, kind: 'snapshot', write: 'snapshot', fails: () => true });
-    if (!replaces && zxid > NO_TXNS) this.#cachedSnapshots.set(file, Infinity);
     this.record({ type: 'snapshotStarted', zxid });
     writing.done();
   }
 
-  #closeSnapshot(
-    { zxid, file, bytes, fsync }: Extract<DiskReport, { type: 'closeSnapshot' }>,
-    writing: Omit<Operation, 'kind'>,
-  ): void {
+  /** A sync has taken the time of the disk already. */
+  #closeSnapshot({ zxid, file }: Of<'closeSnapshot'>, writing: Writing): void {
+    const durable = this.#durableAt.get(file) === SYNCED;
     const done = (): void => {
-      if (fsync) this.#cachedSnapshots.delete(file);
-      else if (this.#cachedSnapshots.get(file) === Infinity)
-        this.#cachedSnapshots.set(file, this.now + WRITE_BACK);
       this.#snapshots.add(zxid);
-      this.record({ type: 'snapshotWritten', zxid, durable: fsync });
+      this.record({ type: 'snapshotWritten', zxid, durable });
       writing.done();
     };
-    const operation = { ...writing, kind: 'snapshot', done, fails: () => false } as const;
-    if (fsync) this.operate({ ...operation, bytes });
-    else this.operateInPageCache(operation);
+    if (durable) done();
+    else this.operateInPageCache({ ...writing, kind: 'snapshot', done, fails: () => false });
   }
 
   // -------------------------------------------------------------------------------------------- the end of a process
@@ -206,13 +228,16 @@ export class RealDisk extends Device {
   crash(lose: Loss): Omit<EventOf<'crashed'>, 'type'> {
     const draw = this.cancelOperations();
     if (lose !== 'none') this.#losePageCache();
-    const written = this.#unflushed.slice(0, this.#written);
-    const kept = lose === 'none' ? this.#unflushed.length : keptOf(written.length, lose, draw);
-    const logs = [...this.#ends].map(([file, end]) => this.#cutOf(file, end, kept, lose));
-    this.#jvm.changeFiles({ kind: 'cut', files: [...logs, ...this.#lostSnapshots(lose, draw)] });
+    const written = this.#unflushed.filter((record) => this.#isWritten(record));
+    const kept = lose === 'none' ? written.length : keptOf(written.length, lose, draw);
+    const torn = lose === 'torn' ? written[kept] : undefined;
+    const logs = [...this.#logFiles].map(([file, { end }]) =>
+      lose === 'none' ? { file, end } : this.#cutOf(file, end, written.slice(0, kept), torn),
+    );
+    this.#jvm.changeFiles({ kind: 'cut', files: [...logs, ...this.#lostFiles(lose, draw)] });
     const result = {
       lost: this.#unflushed.length - kept,
-      durableZxid: written.slice(0, kept).at(-1)?.zxid ?? this.flushedZxid,
+      durableZxid: Math.max(written[kept - 1]?.zxid ?? NO_TXNS, this.flushedZxid) as Zxid,
       ...(this.#cutAfterZxid !== undefined && { cutAfterZxid: this.#cutAfterZxid }),
     };
     this.#forgetFiles();
@@ -227,28 +252,27 @@ export class RealDisk extends Device {
   }
 
   /** Even without a loss, a file ends after its last reported record: the JVM runs on until the signal reaches it. */
-  #cutOf(file: string, end: number, kept: number, lose: Loss): Cut {
-    const firstLost = this.#unflushed.slice(kept).find((record) => record.file === file);
+  #cutOf(file: string, end: number, kept: readonly UnflushedRecord[], torn: UnflushedRecord | undefined): Cut {
+    const firstLost = this.#unflushed.find((record) => record.file === file && !kept.includes(record));
     if (firstLost === undefined) return { file, end };
-    const isTorn = lose === 'torn' && firstLost === this.#unflushed[kept] && kept < this.#written;
-    if (isTorn) return { file, end: Math.floor((firstLost.start + firstLost.end) / 2) };
+    if (firstLost === torn) return { file, end: Math.floor((torn.start + torn.end) / 2) };
     return firstLost.start > LOG_HEADER ? { file, end: firstLost.start } : { file };
   }
 
-  #lostSnapshots(lose: Loss, draw: CrashDraw): readonly Cut[] {
-    const cached = [...this.#cachedSnapshots].filter(([, durableAt]) => durableAt > this.now);
-    this.#cachedSnapshots.clear();
+  /** A snapshot is lost as a whole. A small file keeps its name, as on ext4 and XFS, but not its bytes. */
+  #lostFiles(lose: Loss, draw: CrashDraw): readonly Cut[] {
+    const cached = [...this.#durableAt].filter(([, durableAt]) => durableAt > this.now);
+    this.#durableAt.clear();
     if (lose === 'none') return [];
     return cached
       .filter((_, index) => lose === 'all' || draw('snapshot', index) >= 0.5)
-      .map(([file]) => ({ file }));
+      .map(([file]) => (isSnapshot(file) || file.endsWith('.tmp') ? { file } : { file, end: 0 }));
   }
 
   #forgetFiles(): void {
-    this.#ends.clear();
+    this.#logFiles.clear();
     this.#cached = undefined;
     this.#unflushed = [];
-    this.#written = 0;
   }
 }
 

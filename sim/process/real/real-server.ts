@@ -3,26 +3,37 @@ import type { Channel, ExitCode } from '../../../protocol/host.ts';
 import type { ConnectionId } from '../../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../../protocol/membership.ts';
 import type { QuorumPeerDetails } from '../../../protocol/quorum-peer-view.ts';
-import { isLittle, NO_DATA, together } from '../../../protocol/storage/data-amount.ts';
+import { type DataAmount, isLittle, NO_DATA, together } from '../../../protocol/storage/data-amount.ts';
 import type { StorageView } from '../../../protocol/storage/storage-view.ts';
 import type { Distribution } from '../../kernel/distributions.ts';
-import { fromMs, type Micros } from '../../kernel/time.ts';
+import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
+import { loadingMs, serializingMs, snapMs } from '../../plan/data-times.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
+import type { AskServer, Turn } from '../../plan/real-recording.ts';
+import type { JavaEvidence } from '../../trace/result.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import type { ServerEffect } from '../effects.ts';
 import { Server, type ServerInit } from '../server.ts';
-import type { Jvm, Report } from './jvm.ts';
+import { WALL_START_MS } from '../simulated-process.ts';
+import type { Jvm, Report, ThreadReport } from './jvm.ts';
+import { LockstepJvm } from './lockstep-jvm.ts';
 import type { Proposals } from './proposals.ts';
 import { RealDisk } from './real-disk.ts';
 import { RealPeer } from './real-peer.ts';
 import type { Sockets } from './sockets.ts';
 
 interface RealServerInit extends ServerInit {
-  readonly jvm: Jvm;
+  readonly jvm: Jvm | { readonly ask: AskServer; readonly round: number };
   readonly proposals: Proposals;
   /** The name of the release that the server starts with, if it is not that of the ensemble. */
   readonly releaseName: string | undefined;
 }
+
+const ALARM = 'jvm';
+/** The keys of the draws for a turn. Questions have keys from 1 on. */
+const DRAWS = { delay: -2, seed: -3 };
+/** A server that fails at each start must not fill the result. */
+const MOST_EVIDENCE = 5;
 
 /** Expectations know these errors of ZooKeeper's log by the words of the trace. */
 const ERRORS: readonly (readonly [inLog: string, inTrace: string])[] = [
@@ -41,6 +52,8 @@ export class RealServer extends Server {
   override configuration: ConfigurationFiles | undefined = undefined;
   readonly jvm: Jvm;
   readonly #proposals: Proposals;
+  /** The deadlocks and uncaught exceptions of its processes, and what `dumpThreads` has found. */
+  readonly javaEvidence: JavaEvidence[] = [];
   #lastError = '';
   #hasExited = false;
   #zooCfgEdition = 0;
@@ -49,10 +62,29 @@ export class RealServer extends Server {
 
   constructor(init: RealServerInit) {
     super(init);
-    this.jvm = init.jvm;
+    this.jvm = 'ask' in init.jvm ? this.#inLockstep(init.jvm.ask, init.jvm.round) : init.jvm;
     this.#proposals = init.proposals;
     this.releaseName = init.releaseName;
-    this.disk = new RealDisk(this.deviceInit, init.jvm, init.proposals);
+    this.disk = new RealDisk(this.deviceInit, this.jvm, init.proposals);
+  }
+
+  #inLockstep(ask: AskServer, round: number): Jvm {
+    const { queue } = this.context;
+    return new LockstepJvm({
+      ask: (request) => ask(this.sid, request),
+      schedule: (step) => this.scheduleStep(queue.now, step),
+      nextTurn: (): Turn => [
+        this.clock.elapsed(queue.now),
+        fromMs(WALL_START_MS) + this.clock.wall(queue.now),
+        Math.floor(this.draws.draw(this.sid, DRAWS.seed, queue.now, this.incarnation, round) * 2 ** 53),
+        this.draw(this.#stageDelay ?? this.init.processes.stage, DRAWS.delay),
+      ],
+      setAlarm: (elapsed) =>
+        elapsed === undefined
+          ? this.recorder.cancelTimer(ALARM)
+          : this.recorder.setTimer(ALARM, toMs(elapsed - this.clock.elapsed(queue.now))),
+      onReport: (report) => (report.type === 'damaged' ? this.#onDamaged(report) : this.#handle(report)),
+    });
   }
 
   override get details(): QuorumPeerDetails | undefined {
@@ -173,14 +205,19 @@ export class RealServer extends Server {
       case 'close':
       case 'watchFired':
         return this.peer?.sockets.onReport(report);
-      case 'createLog':
+      case 'createFile':
       case 'appended':
-      case 'fsync':
-      case 'writeEpoch':
+      case 'written':
+      case 'sync':
+      case 'rename':
       case 'truncate':
       case 'writeSnapshot':
       case 'closeSnapshot':
         return this.disk.onReport(report, (question, succeeds) => this.#answer(question, succeeds));
+      case 'deadlock':
+      case 'uncaught':
+      case 'threads':
+        return this.#onThreads(report);
       case 'catchUp':
         return this.#answer(report.question, true);
       case 'schedule':
@@ -194,9 +231,9 @@ export class RealServer extends Server {
       case 'hasStatedData':
         return this.#answer(report.question, this.init.statedData.amount.bytes > 0);
       case 'work':
-        return this.#answer(report.question, true, fromMs(report.ms));
+        return this.#answer(report.question, true, fromMs(this.#statedMs(report.ms, serializingMs)));
       case 'paceSnap':
-        return this.init.statedData.setSnapMs(this.party, report.ms);
+        return this.init.statedData.setSnapMs(this.party, this.#statedMs(report.ms, snapMs));
       case 'error':
         this.#lastError = report.message;
         return;
@@ -213,7 +250,28 @@ export class RealServer extends Server {
     const amount = together(this.peer?.takeLoaded() ?? NO_DATA, stated);
     const answer = (): void => this.#answer(question, true);
     if (isLittle(amount)) answer();
-    else this.load(amount, statedMs ?? 0, answer);
+    else this.load(amount, this.#statedMs(statedMs ?? 0, loadingMs), answer);
+  }
+
+  #statedMs(measured: number, simulated: (amount: DataAmount) => number): number {
+    return measured < 0 ? Math.round(simulated(this.init.statedData.planned)) : measured;
+  }
+
+  /** Adds where each thread waits to `javaEvidence`. The run must be over, because the threads run once more. */
+  dumpThreads(): void {
+    if (this.isUp && this.jvm instanceof LockstepJvm) this.jvm.dumpThreads();
+  }
+
+  #onThreads(report: ThreadReport): void {
+    const threads =
+      report.type === 'uncaught'
+        ? [{ name: report.thread, state: `ended with ${report.error}`, holds: [], stack: report.stack }]
+        : report.threads.map(([name, state, holds, stack]) => ({ name, state, holds, stack }));
+    const kind = report.type === 'threads' ? 'stuck' : report.type;
+    if (kind !== 'uncaught' || this.javaEvidence.length < MOST_EVIDENCE)
+      this.javaEvidence.push({ kind, server: this.name, atMs: toMs(this.context.queue.now), threads });
+    if (kind === 'deadlock')
+      this.recorder.emit({ type: 'deadlock', threads: threads.map(({ name, state }) => `${name} ${state}`).join('; ') });
   }
 
   /** The answer is a step of its own, so that a fault which the operation has triggered comes before it. */

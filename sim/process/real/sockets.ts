@@ -124,7 +124,7 @@ export class Sockets implements ClientProcess {
     this.#init.jvm.send('closed', id);
   }
 
-  onTimer(timer: string): never {
-    return unreachable(timer as never, 'a real server, whose timers are in its JVM');
+  onTimer(): void {
+    this.#init.jvm.onAlarm?.();
   }
 }

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import zabsim.Members.Variable;
 
 /**
- * ZooKeeper serves clients with NIO, whose sockets cannot be replaced. So its client port is a free port on loopback,
- * and each connection from the simulated network is bridged to that port.
+ * ZooKeeper serves clients with NIO. In lockstep, its channels are virtual. In real time, its client port is a free
+ * port on loopback, and each connection from the simulated network is bridged to that port.
  */
 final class ClientHooks {
 
@@ -52,6 +52,13 @@ final class ClientHooks {
   private static final ThreadLocal<Boolean> IS_CONNECTING = ThreadLocal.withInitial(() -> false);
   private static volatile int port;
 
+  interface VirtualPort {
+    void onConnection(Connection connection, InetSocketAddress from) throws IOException;
+  }
+
+  /** Null in real time. */
+  static VirtualPort virtualPort;
+
   private ClientHooks() {}
 
   static void register() {
@@ -65,7 +72,7 @@ final class ClientHooks {
     // Differs: the client port stays when a reconfiguration names another one.
     if (Members.since(5)) Hooks.around(method(FACTORY, "reconfigure"), call -> null);
     Hooks.after(method(FACTORY, "start"), call -> {
-      Files.writeString(Path.of(PORT_FILE), ProcessHandle.current().pid() + " " + port);
+      if (virtualPort == null) Files.writeString(Path.of(PORT_FILE), ProcessHandle.current().pid() + " " + port);
       Link.report("listen: channel", "client");
     });
     registerConnections();
@@ -122,12 +129,20 @@ final class ClientHooks {
     return address == null ? null : BRIDGES.get(address);
   }
 
-  static void accept(Connection connection, String host) {
+  /** Each host gets a loopback address of its own, because maxClientCnxns counts by address. */
+  static void accept(Connection connection, String host) throws IOException {
     if (!HOSTS.contains(host)) HOSTS.add(host);
     int number = 2 + HOSTS.indexOf(host);
+    InetAddress address = InetAddress.getByAddress(new byte[] { 127, 0, (byte) (number >> 8), (byte) number });
+    if (virtualPort != null) {
+      InetSocketAddress from = new InetSocketAddress(address, VirtualSocket.portOf(connection));
+      BRIDGES.put(from, new Bridge(connection, host));
+      virtualPort.onConnection(connection, from);
+      return;
+    }
     Link.daemon("to-server", () -> {
       try (SocketChannel channel = SocketChannel.open()) {
-        bindToOwnAddress(channel, number);
+        bind(channel, address);
         BRIDGES.put(channel.getLocalAddress(), new Bridge(connection, host));
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true).connect(new InetSocketAddress("127.0.0.1", port));
         Link.daemon("to-client", () -> copyToClient(channel, connection));
@@ -138,12 +153,9 @@ final class ClientHooks {
     });
   }
 
-  /** Each host gets a loopback address of its own, because maxClientCnxns counts by address. */
-  private static void bindToOwnAddress(SocketChannel channel, int number) throws IOException {
+  private static void bind(SocketChannel channel, InetAddress address) throws IOException {
     try {
-      channel.bind(
-        new InetSocketAddress(InetAddress.getByAddress(new byte[] { 127, 0, (byte) (number >> 8), (byte) number }), 0)
-      );
+      channel.bind(new InetSocketAddress(address, 0));
     } catch (IOException onlyOneLoopbackAddress) {
       channel.bind(new InetSocketAddress("127.0.0.1", 0));
     }

@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * ZooKeeper reads the clock of the round, which is real time unless the machine falls behind (round-clock.ts). Weaver
- * redirects the calls of the three public methods from the JDK to this class.
+ * redirects the calls of the three public methods from the JDK to this class. In lockstep, the JDK's own clock is
+ * virtual.
  */
 public final class Clock {
 
@@ -16,14 +17,19 @@ public final class Clock {
   /** These classes and their members decide when a timeout is over. All others ask common.Time. */
   static final List<String> USERS = List.of(
     ".common.Time",
+    ".server.persistence.FileTxnLog",
     ".server.quorum.Leader",
     ".server.quorum.Learner",
     ".server.quorum.LearnerHandler",
     ".server.quorum.Observer"
   );
 
+  static final boolean IS_VIRTUAL = Boolean.getBoolean("zabsim.lockstep");
+
   /** Zabsim tells the time more often than this. A longer silence means that the JVM or Zabsim was stopped. */
   private static final long LONGEST_SILENCE = TimeUnit.MILLISECONDS.toNanos(300);
+  /** A double has a time of several days only to about a nanosecond. */
+  private static final double ROUNDING_MS = 1e-4;
   /** ZooKeeper takes an elapsed time of 0 for none. */
   private static final long UPTIME_MS = 1_000_000_000;
   private static final long WALL_START_MS = Long.getLong("zabsim.wallStartMs", 0);
@@ -44,6 +50,7 @@ public final class Clock {
 
   /** The time of the round as far as it is known. It never goes back. */
   static synchronized double lastKnownMs() {
+    if (IS_VIRTUAL) return System.nanoTime() / 1e6;
     shownMs = Math.max(shownMs, Math.min(limitMs, toldMs + ((System.nanoTime() - toldAt) * rate) / 1e6));
     return shownMs;
   }
@@ -56,7 +63,7 @@ public final class Clock {
 
   /** The real time to wait before looking at the clock again, or 0 if the deadline has come. */
   static long realMsUntil(double deadlineMs) {
-    return (long) Math.ceil(Math.max(0, deadlineMs - nowMs()));
+    return (long) Math.ceil(Math.max(0, deadlineMs - nowMs() - ROUNDING_MS));
   }
 
   /** Waits at a monitor. An interrupt ends this wait only, and stays pending. */
@@ -71,11 +78,11 @@ public final class Clock {
   }
 
   public static long nanoTime() {
-    return UPTIME_MS * 1_000_000 + (long) (nowMs() * 1e6);
+    return IS_VIRTUAL ? System.nanoTime() : UPTIME_MS * 1_000_000 + (long) (nowMs() * 1e6);
   }
 
   public static long currentTimeMillis() {
-    return WALL_START_MS + (long) nowMs();
+    return IS_VIRTUAL ? System.currentTimeMillis() : WALL_START_MS + (long) nowMs();
   }
 
   public static void sleep(long ms) throws InterruptedException {

@@ -35,8 +35,12 @@ final class Connection {
   private final Deque<byte[]> received = new ArrayDeque<>();
   private int alreadyRead;
   private volatile double heardAtMs;
+  /** The bytes since the network last said that it has room, or −1 after a write to a connection that has ended. */
   private int unflushed;
   private boolean isFlushing;
+  private boolean hasFilledBuffer;
+  /** Tells a selector that a read or a write may be possible now. */
+  volatile Runnable onChange = () -> {};
 
   private Connection(int id, State state) {
     this.id = id;
@@ -48,7 +52,7 @@ final class Connection {
     return new Connection(OPENED.incrementAndGet(), State.CONNECTING);
   }
 
-  static void obey(String[] words) {
+  static void obey(String[] words) throws IOException {
     int id = Integer.parseInt(words[1]);
     if (words[0].equals("accept")) {
       Connection accepted = new Connection(id, State.OPEN);
@@ -58,7 +62,9 @@ final class Connection {
       return;
     }
     Connection connection = OPEN.get(id);
-    if (connection != null) connection.on(words);
+    if (connection == null) return;
+    connection.on(words);
+    connection.onChange.run();
   }
 
   private synchronized void on(String[] words) {
@@ -82,6 +88,14 @@ final class Connection {
         throw new IllegalArgumentException(words[0]);
     }
     notifyAll();
+  }
+
+  synchronized boolean isReadable() {
+    return !received.isEmpty() || state != State.OPEN;
+  }
+
+  synchronized boolean isFull() {
+    return isFlushing && state == State.OPEN;
   }
 
   /** Returns whether the connection is open. The network decides when an attempt has taken too long. */
@@ -110,8 +124,8 @@ final class Connection {
 
   /** Returns whether a read would not block. */
   private synchronized boolean awaitBytes(long realMs) {
-    if (received.isEmpty() && state == State.OPEN) Clock.await(this, realMs);
-    return !received.isEmpty() || state != State.OPEN;
+    if (!isReadable()) Clock.await(this, realMs);
+    return isReadable();
   }
 
   private synchronized int take(byte[] bytes, int offset, int length) throws SocketException {
@@ -129,20 +143,27 @@ final class Connection {
     return received.isEmpty() ? 0 : received.peek().length - alreadyRead;
   }
 
-  /** As with TCP, the first write after the peer has closed the connection succeeds. */
+  /** Blocks while the socket is full. As with TCP, the first write after the peer has closed the connection succeeds. */
   synchronized void write(byte[] bytes, int offset, int length) throws SocketException {
+    while (isFull()) Clock.await(this, 0);
     if (state == State.CLOSED) throw new SocketException("Socket closed");
     if (unflushed < 0) throw new SocketException("Broken pipe");
     unflushed = state == State.OPEN ? unflushed + length : -1;
     if (state == State.OPEN) Link.report("send: id, bytes", id, Arrays.copyOfRange(bytes, offset, offset + length));
+    if (unflushed >= SEND_BUFFER) askForRoom();
   }
 
+  /** The network gets a large packet, such as a snapshot, only with its last byte. So the writer waits for it here. */
   synchronized void flush() {
-    if (unflushed < SEND_BUFFER) return;
+    if (hasFilledBuffer && !isFlushing && state == State.OPEN) askForRoom();
+    hasFilledBuffer = false;
+    while (isFull()) Clock.await(this, 0);
+  }
+
+  private void askForRoom() {
     unflushed = 0;
-    isFlushing = true;
+    isFlushing = hasFilledBuffer = true;
     Link.report("flush: id", id);
-    while (isFlushing && state == State.OPEN) Clock.await(this, 0);
   }
 
   synchronized void close() {

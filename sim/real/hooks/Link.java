@@ -14,6 +14,7 @@ import java.util.StringTokenizer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +27,10 @@ final class Link {
   /** JavaScript represents integers up to this one exactly. */
   private static final long MAX_SAFE_INTEGER = (1L << 53) - 1;
 
-  private static final OutputStream REPORTS = new FileOutputStream(FileDescriptor.out);
+  /** In lockstep, ServerProcess collects the reports, and passes the commands on. */
+  static Consumer<String> reports = Link::print;
+
+  private static final OutputStream OUTPUT = Clock.IS_VIRTUAL ? null : new FileOutputStream(FileDescriptor.out);
   private static final AtomicInteger QUESTIONS = new AtomicInteger();
   private static final Map<Integer, CompletableFuture<Boolean>> ANSWERS = new ConcurrentHashMap<>();
   private static final CompletableFuture<Void> START = new CompletableFuture<>();
@@ -40,7 +44,7 @@ final class Link {
 
   /** The header has the type and the names of the values, as in "commit: zxid, acks". A null is left out. */
   static void report(String header, Object... values) {
-    write(object(header, values).append("}\n"));
+    reports.accept(object(header, values).append("}\n").toString());
   }
 
   /** Reports what the thread is about to do, and waits for the answer. False means that it fails. */
@@ -48,7 +52,7 @@ final class Link {
     int question = QUESTIONS.incrementAndGet();
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     ANSWERS.put(question, answer);
-    write(object(header, values).append(",\"question\":").append(question).append("}\n"));
+    reports.accept(object(header, values).append(",\"question\":").append(question).append("}\n").toString());
     return answer.join();
   }
 
@@ -67,7 +71,7 @@ final class Link {
 
   /** The JVM is launched ahead of time, because that takes longer than a plan allows. Here it waits for its start. */
   static void awaitStart() {
-    report("ready");
+    if (!Clock.IS_VIRTUAL) report("ready");
     START.join();
     Log.release();
   }
@@ -86,16 +90,22 @@ final class Link {
 
   static void readCommands() {
     try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      for (String line = commands.readLine(); line != null; line = commands.readLine()) obey(line.split(" "));
-    } catch (RuntimeException e) {
-      fail("a command", e);
+      for (String line = commands.readLine(); line != null; line = commands.readLine()) obey(line);
     } catch (IOException e) {
       // Zabsim has ended.
     }
     Runtime.getRuntime().halt(1);
   }
 
-  private static void obey(String[] words) {
+  static void obey(String command) {
+    try {
+      obey(command.split(" "));
+    } catch (IOException | RuntimeException e) {
+      fail("a command", e);
+    }
+  }
+
+  private static void obey(String[] words) throws IOException {
     switch (words[0]) {
       case "start":
         START.complete(null);
@@ -111,16 +121,16 @@ final class Link {
         ANSWERS.remove(Integer.valueOf(words[1])).complete(Boolean.valueOf(words[2]));
         break;
       case "diskFails":
-        DiskHooks.refusesData = Boolean.parseBoolean(words[1]);
+        DiskFile.refusesData = Boolean.parseBoolean(words[1]);
         break;
       default:
         Connection.obey(words);
     }
   }
 
-  private static synchronized void write(StringBuilder line) {
+  private static synchronized void print(String line) {
     try {
-      REPORTS.write(line.toString().getBytes(StandardCharsets.US_ASCII));
+      OUTPUT.write(line.getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {
       Runtime.getRuntime().halt(1);
     }
@@ -131,7 +141,7 @@ final class Link {
     StringBuilder text = new StringBuilder("{\"type\":\"" + names.nextToken() + '"');
     for (Object value : values) {
       String name = names.nextToken();
-      if (value != null) text.append(",\"" + name + "\":" + json(value));
+      if (value != null) text.append(",\"").append(name).append("\":").append(json(value));
     }
     return text;
   }

@@ -4,6 +4,7 @@ import static zabsim.Members.invoke;
 import static zabsim.Members.method;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.text.SimpleDateFormat;
@@ -22,11 +23,13 @@ import java.util.Set;
 final class Log {
 
   private static final Set<String> LEVELS = Set.of("info", "warn", "error");
-  private static final SimpleDateFormat TIME = new SimpleDateFormat("yyyy-MM-dd HH:mm:ss,SSS", Locale.ROOT);
   private static final String SID = System.getProperty("zabsim.sid", "");
   /** Since 3.8, ZooKeeper comes with Logback. That abbreviates packages, and only the main thread knows the myid. */
   private static final boolean IS_LOGBACK = Members.since(8);
 
+  /** Null if nobody will read the log. */
+  static PrintStream file = System.err;
+  private static SimpleDateFormat times;
   /** The entries of a JVM that was launched ahead of time. They get the time of its start, and are null after it. */
   private static List<String> held = new ArrayList<>();
 
@@ -60,31 +63,37 @@ final class Log {
     return method.getReturnType() == String.class ? logger : null;
   }
 
-  static void write(String logger, String level, Object[] arguments) throws Throwable {
+  private static void write(String logger, String level, Object[] arguments) throws Throwable {
     boolean hasArray = arguments.length == 2 && arguments[1] instanceof Object[];
     Object[] values = hasArray ? (Object[]) arguments[1] : Arrays.copyOfRange(arguments, 1, arguments.length);
     Object last = values.length == 0 ? null : values[values.length - 1];
     Throwable cause = last instanceof Throwable ? (Throwable) last : null;
     String message = invoke(MESSAGE, invoke(FORMAT, null, arguments[0], values));
+    // The message is always made, because the code of ZooKeeper that it calls may wait for a lock.
+    if (file != null) print(entry(logger, level, message, cause));
+    // ServiceUtils logs an error of its own just before the process ends.
+    if (level.equals("ERROR") && !logger.endsWith(".ServiceUtils")) {
+      Link.report("error: message", cause == null ? withoutFolder(message) : describe(cause));
+    }
+  }
+
+  private static String entry(String logger, String level, String message, Throwable cause) {
     String thread = Thread.currentThread().getName();
     String myid = IS_LOGBACK && !thread.equals("main") ? "" : SID;
     StringBuilder text = new StringBuilder(
       " [myid:" + myid + "] - " + level + (level.length() < 5 ? "  [" : " [") + thread + ":" + caller(logger) + "] - "
     );
     text.append(message).append('\n');
-    for (Throwable one = cause; one != null; one = one.getCause()) appendTrace(
-      text.append(one == cause ? "" : "Caused by: "),
-      one
-    );
-    print(text.toString());
-    // ServiceUtils logs an error of its own just before the process ends.
-    if (level.equals("ERROR") && !logger.endsWith(".ServiceUtils")) {
-      Link.report("error: message", cause == null ? message : describe(cause));
+    for (Throwable one = cause; one != null; one = one.getCause()) {
+      text.append(one == cause ? "" : "Caused by: ").append(one).append('\n');
+      for (String frame : framesOf(one.getStackTrace())) text.append("\tat ").append(frame).append('\n');
     }
+    return text.toString();
   }
 
   private static synchronized void print(String entry) {
-    if (held == null) System.err.print(TIME.format(new Date(Clock.currentTimeMillis())) + entry);
+    if (times == null) times = new SimpleDateFormat("yyyy-MM-dd HH:mm:ss,SSS", Locale.ROOT);
+    if (held == null) file.print(times.format(new Date(Clock.currentTimeMillis())) + entry);
     else held.add(entry);
   }
 
@@ -105,16 +114,21 @@ final class Log {
     return name.replaceAll("(\\w)\\w*\\.", IS_LOGBACK ? "$1." : "") + "@" + line;
   }
 
-  /** The trace leaves out the frames of the hooks. */
-  private static void appendTrace(StringBuilder text, Throwable cause) {
-    text.append(cause).append('\n');
-    for (StackTraceElement frame : cause.getStackTrace()) {
-      boolean isOfHook = frame.getClassName().startsWith("zabsim.") || frame.getClassName().contains(".reflect.");
-      if (!isOfHook && frame.getLineNumber() != -1) text
-        .append("\tat ")
-        .append(frame.toString().replace(Hooks.ORIGINAL, ""))
-        .append('\n');
+  /** Leaves out the frames of the hooks, and those below the thread. */
+  static List<String> framesOf(StackTraceElement[] stack) {
+    List<String> frames = new ArrayList<>();
+    for (StackTraceElement frame : stack) {
+      String type = frame.getClassName();
+      if (type.equals("zabsim.scheduler.Task") && frame.getMethodName().equals("run")) break;
+      boolean isOfHook = type.startsWith("zabsim.") || type.contains(".reflect.") || type.startsWith("jdk.internal.vm.");
+      if (!isOfHook && frame.getLineNumber() != -1) frames.add(frame.toString().replace(Hooks.ORIGINAL, ""));
     }
+    return frames;
+  }
+
+  /** The temporary folder has another name in each run. */
+  static String withoutFolder(String text) {
+    return text.replace(System.getProperty("user.dir") + "/", "");
   }
 
   /** The message of the innermost cause, or its class if it is not an IOException or has no message. */
@@ -122,6 +136,6 @@ final class Log {
     Throwable cause = error;
     while (cause.getCause() != null) cause = cause.getCause();
     boolean isPlain = cause instanceof IOException && cause.getMessage() != null;
-    return isPlain ? cause.getMessage() : cause.toString();
+    return withoutFolder(isPlain ? cause.getMessage() : cause.toString());
   }
 }

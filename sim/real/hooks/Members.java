@@ -98,6 +98,8 @@ final class Members {
   /** Such as 3.8.0. */
   static final String RELEASE = release();
 
+  private static final int MINOR = RELEASE.startsWith("3.") ? Integer.parseInt(RELEASE.split("\\.")[1]) : Integer.MAX_VALUE;
+
   private static String release() {
     try {
       return Members.<String>invoke(method(".Version", "getVersion"), null).replaceFirst("-.*", "");
@@ -110,6 +112,6 @@ final class Members {
 
   /** Whether the release is 3.minor.0 or a later one. */
   static boolean since(int minor) {
-    return Integer.parseInt(RELEASE.split("\\.")[1]) >= minor;
+    return MINOR >= minor;
   }
 }

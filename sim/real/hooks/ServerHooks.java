@@ -20,17 +20,23 @@ public final class ServerHooks {
 
   /** The ZooKeeperServer, if it is a standalone one. */
   private static volatile Object standalone;
+  private static Throwable lastUncaught;
   /** Releases before 3.5 have neither. */
   private static Variable committedMembers;
   private static Variable proposedMembers;
 
   private ServerHooks() {}
 
-  /** The arguments are the zoo.cfg, and the hosts of all servers. */
+  /** The arguments are the zoo.cfg, and the quorum and election addresses of all servers. */
   public static void main(String[] arguments) throws Throwable {
     System.setOut(System.err);
     Link.daemon("commands", Link::readCommands);
-    VirtualSocket.install(Arrays.copyOfRange(arguments, 1, arguments.length));
+    VirtualSocket.install();
+    run(arguments);
+  }
+
+  static void run(String[] arguments) throws Throwable {
+    VirtualSocket.knowHosts(Arrays.copyOfRange(arguments, 1, arguments.length));
     Hooks.register();
     Hooks.connect();
     Runtime.getRuntime().addShutdownHook(new Thread(Log::release));
@@ -70,6 +76,15 @@ public final class ServerHooks {
     boolean isOfLog = cause instanceof IOException && thread.startsWith("SyncThread");
     String reason = isOfLog ? "the log cannot be written" : Log.describe(cause);
     Link.report("trouble: reason, isOfPacket", reason, thread.startsWith("CommitProcessor"));
+    reportUncaught(thread, cause);
+  }
+
+  /** An exception has ended a thread. A ZooKeeperCriticalThread is told of it once more. */
+  static synchronized void reportUncaught(String thread, Throwable error) {
+    if (error == lastUncaught) return;
+    lastUncaught = error;
+    String text = Log.withoutFolder(error.toString());
+    Link.report("uncaught: thread, error, stack", thread, text, Log.framesOf(error.getStackTrace()));
   }
 
   /** A server reads no data before its start, so faults may change its files until then. */
@@ -132,6 +147,7 @@ public final class ServerHooks {
       " ProposalRequestProcessor FollowerRequestProcessor SendAckRequestProcessor AckRequestProcessor";
 
     static void run() {
+      if (Clock.IS_VIRTUAL) return;
       for (String name : CLASSES.split(" ")) Members.type(".server.quorum." + name).getDeclaredClasses();
       ManagementFactory.getPlatformMBeanServer();
     }

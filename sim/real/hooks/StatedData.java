@@ -29,13 +29,15 @@ import java.util.zip.CheckedOutputStream;
  * The data that a scenario states. They are a second DataTree with a snapshot file of its own, so that no client and no
  * report has them. Whenever the server loads, saves or sends its tree, ZooKeeper's code does the same with this one.
  * The clock of the round stands still meanwhile, and the CPU time of the work counts instead. So a busy machine changes
- * little.
+ * little. In lockstep, no CPU time may count, so there is no second tree, and Zabsim takes the simulator's times.
  */
 final class StatedData {
 
   private static final long BYTES = Long.getLong("zabsim.dataBytes", 0);
   private static final long ZNODES = Long.getLong("zabsim.dataZnodes", 0);
   private static final int CHILDREN = 1000;
+  /** Stands for the time that the simulator would take. */
+  private static final long SIMULATED = -1;
   private static final File FOLDER = new File("stated-data");
   private static final File SNAPSHOT = new File(FOLDER, "snapshot.0");
   /** A crash may come at any time, so the snapshot gets its name when it is complete. */
@@ -68,7 +70,7 @@ final class StatedData {
 
   static void register() {
     Hooks.before(method(".server.ZKDatabase", "serializeSnapshot"), call -> {
-      if (areThere()) Link.report("paceSnap: ms", whileClockStands(StatedData::send));
+      if (areThere()) Link.report("paceSnap: ms", Clock.IS_VIRTUAL ? SIMULATED : whileClockStands(StatedData::send));
     });
   }
 
@@ -100,7 +102,7 @@ final class StatedData {
   }
 
   static long bytesOnDisk() {
-    return SNAPSHOT.length();
+    return Clock.IS_VIRTUAL ? Long.getLong("zabsim.snapshotBytes") : SNAPSHOT.length();
   }
 
   /**
@@ -142,6 +144,7 @@ final class StatedData {
 
   /** The clock goes on for a moment before it stands still. */
   private static long msLeftOf(Timed work) {
+    if (Clock.IS_VIRTUAL) return SIMULATED;
     double began = Clock.nowMs();
     long ms = whileClockStands(work);
     return Math.max(0, ms - (long) (Clock.nowMs() - began));

@@ -28,7 +28,7 @@ final class TreeHooks {
   private static final String TREE = ".server.DataTree";
   private static final String DATABASE = ".server.ZKDatabase";
   private static final String SNAPSHOTS = ".server.persistence.FileSnap";
-  private static final File DATA = new File("data/version-2");
+  private static final File DATA = new File(System.getProperty("zabsim.data"), "version-2");
   private static final Method NODE = method(TREE, "getNode");
   private static final Method CHILDREN = method(".server.DataNode", "getChildren");
   private static final Variable LAST_ZXID = field(TREE, "lastProcessedZxid");

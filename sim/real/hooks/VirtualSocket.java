@@ -28,8 +28,8 @@ final class VirtualSocket extends SocketImpl {
   private static final int FIRST_EPHEMERAL_PORT = 32768;
   /** The open ports, by their channels. */
   private static final Map<String, VirtualSocket> LISTENERS = new ConcurrentHashMap<>();
-  /** The hosts as the plan writes them. */
-  private static final Map<InetAddress, String> HOSTS = new HashMap<>();
+  /** The addresses as the plan writes them. Two names may be those of one host, so the port belongs to the key. */
+  private static final Map<InetSocketAddress, String> ADDRESSES = new HashMap<>();
 
   private final Map<Integer, Object> options = new ConcurrentHashMap<>(Map.of(SO_TIMEOUT, 0, SO_LINGER, -1));
   private final Queue<Connection> backlog = new ConcurrentLinkedQueue<>();
@@ -38,10 +38,18 @@ final class VirtualSocket extends SocketImpl {
   private volatile String listensTo;
 
   @SuppressWarnings("deprecation")
-  static void install(String[] hosts) throws IOException {
-    for (String host : hosts) HOSTS.put(InetAddress.getByName(host), host);
+  static void install() throws IOException {
     Socket.setSocketImplFactory(VirtualSocket::new);
     ServerSocket.setSocketFactory(VirtualSocket::new);
+  }
+
+  /** Each word is the address of a server, such as zk1:2888. */
+  static void knowHosts(String[] addresses) throws IOException {
+    for (String address : addresses) {
+      int colon = address.lastIndexOf(':');
+      InetAddress host = InetAddress.getByName(address.substring(0, colon));
+      ADDRESSES.put(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), address);
+    }
   }
 
   static void accept(Connection connection, String channel) {
@@ -57,9 +65,16 @@ final class VirtualSocket extends SocketImpl {
 
   /** An accepted socket knows the address of its peer, but not the name. */
   private static InetAddress addressOf(String host) throws IOException {
-    for (Map.Entry<InetAddress, String> known : HOSTS.entrySet())
-      if (known.getValue().equals(host)) return InetAddress.getByAddress(known.getKey().getAddress());
+    for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
+      if (known.getValue().startsWith(host + ":")) {
+        return InetAddress.getByAddress(known.getKey().getAddress().getAddress());
+      }
     return InetAddress.getLoopbackAddress();
+  }
+
+  /** The port from which an accepted connection comes. */
+  static int portOf(Connection connection) {
+    return FIRST_EPHEMERAL_PORT + (-connection.id % FIRST_EPHEMERAL_PORT);
   }
 
   /** QuorumCnxManager has all election connections. */
@@ -76,9 +91,8 @@ final class VirtualSocket extends SocketImpl {
     port = to.getPort();
     double began = Clock.nowMs();
     connection = Connection.unconnected();
-    if (
-      connection.connect(HOSTS.getOrDefault(address, to.getHostString()) + ":" + port, channelOfCaller(), timeoutMs)
-    ) return;
+    String name = ADDRESSES.getOrDefault(to, to.getHostString() + ":" + port);
+    if (connection.connect(name, channelOfCaller(), timeoutMs)) return;
     connection.close();
     if (Clock.nowMs() - began > timeoutMs * 0.9) throw new SocketTimeoutException("Connect timed out");
     throw new ConnectException("Connection refused");
@@ -116,7 +130,7 @@ final class VirtualSocket extends SocketImpl {
     accepted.connection = backlog.poll();
     if (accepted.connection == null) throw new SocketException("Socket closed");
     accepted.address = addressOf(accepted.connection.peerHost);
-    accepted.port = FIRST_EPHEMERAL_PORT + (-accepted.connection.id % FIRST_EPHEMERAL_PORT);
+    accepted.port = portOf(accepted.connection);
     accepted.localport = localport;
   }
 

@@ -13,7 +13,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +28,8 @@ import java.util.stream.Collectors;
 /**
  * Writes a copy of each class of ZooKeeper that has hooks. A hooked method keeps its code under another name, and a new
  * method with its old name calls Hooks.call. The new code has no branches, so it needs no stack map, and no library for
- * bytecode (The Java Virtual Machine Specification, chapter 4).
+ * bytecode, which a JDK before 24 lacks (The Java Virtual Machine Specification, chapter 4). The classes that write
+ * files get DiskFile, by instructions of the same length.
  *
  * <p>The arguments are the folder of the compiled hooks, and the jar for them and the woven classes. The first line of
  * the output is the release; a second line says what is missing.
@@ -51,8 +54,28 @@ public final class Weaver {
   private static final int RETURN = 0xb1;
   private static final int INVOKEVIRTUAL = 0xb6;
   private static final int INVOKESTATIC = 0xb8;
+  private static final int INVOKESPECIAL = 0xb7;
+  private static final int NEW = 0xbb;
   private static final int ANEWARRAY = 0xbd;
   private static final int CHECKCAST = 0xc0;
+  private static final int TABLESWITCH = 0xaa;
+  private static final int LOOKUPSWITCH = 0xab;
+  private static final int WIDE = 0xc4;
+  private static final int IINC = 0x84;
+  /** The lengths of the other instructions, by their opcodes. */
+  private static final String INSTRUCTION_LENGTHS =
+    "1111111111111111232332222211111111111111111111111111112222211111" +
+    "1111111111111111111111111111111111111111111111111111111111111111" +
+    "1111311111111111111111111333333333333333320011111133333335532311" +
+    "3311043355";
+  /** The classes that write the files of the data folder. */
+  private static final List<String> WRITERS = List.of(
+    ".common.AtomicFileOutputStream",
+    ".server.persistence.FileSnap",
+    ".server.persistence.FileTxnLog",
+    ".server.persistence.FileTxnSnapLog",
+    ".server.persistence.FilePadding"
+  );
   /** The number, the object, the array twice, an index, and a long. */
   private static final int MAX_STACK = 7;
 
@@ -80,7 +103,7 @@ public final class Weaver {
       return;
     }
     try (JarOutputStream jar = new JarOutputStream(new FileOutputStream(arguments[1]))) {
-      for (File hook : new File(arguments[0], "zabsim").listFiles()) {
+      for (File hook : new File(arguments[0], "zabsim").listFiles(File::isFile)) {
         jar.putNextEntry(new JarEntry("zabsim/" + hook.getName()));
         Files.copy(hook.toPath(), jar);
       }
@@ -98,6 +121,8 @@ public final class Weaver {
       Collectors.groupingBy(Method::getDeclaringClass)
     );
     for (Class<?> type : clockUsers) hooked.putIfAbsent(type, List.of());
+    for (String writer : WRITERS) hooked.putIfAbsent(Members.type(writer), List.of());
+    if (Members.since(6)) hooked.putIfAbsent(Members.type(".server.persistence.SnapStream"), List.of());
     for (Class<?> type : hooked.keySet()) {
       String name = nameOf(type) + ".class";
       jar.putNextEntry(new JarEntry(name));
@@ -122,7 +147,11 @@ public final class Weaver {
       String signature = texts.get(u2(at + 2)) + texts.get(u2(at + 4));
       for (Method method : hooked)
         if (signature.equals(method.getName() + descriptorOf(method))) wrap(method, at, new DataOutputStream(added));
-      skipMember();
+      skip(6);
+      for (int attributes = u2(); attributes > 0; attributes--) {
+        if (texts.get(u2()).equals("Code")) redirectToDisk(file.position() + 12, file.getInt(file.position() + 8));
+        skip(file.getInt());
+      }
     }
     file.putShort(8, (short) constants).putShort(countAt, (short) (count + hooked.size()));
     ByteArrayOutputStream woven = new ByteArrayOutputStream();
@@ -144,6 +173,48 @@ public final class Weaver {
         file.putShort(at, (short) clock);
       }
     }
+  }
+
+  /** Each `new FileOutputStream(file)` makes a DiskFile, and the calls that make a file durable go there too. */
+  private void redirectToDisk(int start, int length) throws IOException {
+    Deque<Integer> creations = new ArrayDeque<>();
+    for (int at = start; at < start + length; at += lengthOfInstruction(at, start)) {
+      int opcode = Byte.toUnsignedInt(file.get(at));
+      if (opcode == NEW) creations.push(at);
+      String called = opcode == INVOKEVIRTUAL || opcode == INVOKESPECIAL ? calledBy(at) : "";
+      Integer creation = called.contains(".<init>") ? creations.poll() : null;
+      if (creation != null && called.equals("java/io/FileOutputStream.<init>(Ljava/io/File;)V")) {
+        file.putShort(creation + 1, (short) type(DiskFile.class));
+        file.putShort(at + 1, (short) method(DiskFile.class, "<init>", void.class, File.class));
+      }
+      for (Method own : DiskFile.class.getDeclaredMethods())
+        if (Modifier.isPublic(own.getModifiers()) && Modifier.isStatic(own.getModifiers()) && replaces(own, called)) {
+          int index = method(DiskFile.class, own.getName(), own.getReturnType(), own.getParameterTypes());
+          file.put(at, (byte) INVOKESTATIC).putShort(at + 1, (short) index);
+        }
+    }
+  }
+
+  /** The first parameter of the static method is the object whose method was called. */
+  private static boolean replaces(Method own, String called) {
+    return called.startsWith(nameOf(own.getParameterTypes()[0]) + "." + own.getName() + "(");
+  }
+
+  /** Such as java/io/File.delete()Z. */
+  private String calledBy(int instruction) {
+    int reference = positions.get(u2(instruction + 1));
+    int nameAndType = positions.get(u2(reference + 2));
+    String owner = texts.get(u2(positions.get(u2(reference))));
+    return owner + "." + texts.get(u2(nameAndType)) + texts.get(u2(nameAndType + 2));
+  }
+
+  private int lengthOfInstruction(int at, int start) {
+    int opcode = Byte.toUnsignedInt(file.get(at));
+    int table = start + ((at - start + 4) & ~3);
+    if (opcode == TABLESWITCH) return table - at + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
+    if (opcode == LOOKUPSWITCH) return table - at + 8 + 8 * file.getInt(table + 4);
+    if (opcode == WIDE) return Byte.toUnsignedInt(file.get(at + 1)) == IINC ? 6 : 4;
+    return INSTRUCTION_LENGTHS.charAt(opcode) - '0';
   }
 
   /** Writes the new method, and makes the one at this position private, with another name. */

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { jdkProgram } from '../../../sim/real/launcher.ts';
+import { jdkProgram } from '../../../sim/real/installation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 
 /** The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. */

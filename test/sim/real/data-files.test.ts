@@ -9,7 +9,7 @@ import { JuteWriter } from '../../../protocol/wire/jute-writer.ts';
 import { writeSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
 import { scanLogFile, writeLogHeader, writeLogRecord } from '../../../protocol/wire/txn-log-codec.ts';
 import { makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
-import type { FileChange } from '../../../sim/process/real/jvm.ts';
+import type { FileChange } from '../../../sim/plan/real-recording.ts';
 import { DataFiles } from '../../../sim/real/data-files.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { txn } from '../../support/sim/worlds.ts';

@@ -296,6 +296,7 @@ export const sampleEvents: { readonly [T in TraceEventType]: TraceEvent & { read
   logFlushed: { type: 'logFlushed', zxid },
   logTruncated: { type: 'logTruncated', zxid },
   loadingData: { type: 'loadingData', bytes: 5_000_000, znodes: 2000, txns: 30 },
+  deadlock: { type: 'deadlock', threads: 'main waits to lock a Leader, which SyncThread:1 holds' },
   dataLoaded: { type: 'dataLoaded' },
   logsDeleted: { type: 'logsDeleted' },
   epochWritten: { type: 'epochWritten', file: 'currentEpoch', epoch: 4 },

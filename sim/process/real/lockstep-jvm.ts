@@ -1,0 +1,98 @@
+import { defined } from '../../../protocol/assert.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+import type { AskServer, Command, FileChange, JvmSetup, Lockstep, Turn } from '../../plan/real-recording.ts';
+import type { Jvm, Report } from './jvm.ts';
+
+/** Begins a run on the servers that are at hand, or repeats their answers. */
+export function serversOf(lockstep: Lockstep, { ensemble, data }: RunPlan): AskServer {
+  if ('open' in lockstep) return lockstep.open(ensemble, data);
+  let next = 0;
+  return () => defined(lockstep.answers[next++], 'the next answer in the recording of real servers');
+}
+
+/** The machine of the server. */
+interface Machine {
+  ask(request: Parameters<AskServer>[1]): string;
+  /** The step runs at this very time, or after a pause, unless the process ends first. */
+  schedule(step: () => void): void;
+  nextTurn(): Turn;
+  /** The time is on the monotonic clock. */
+  setAlarm(elapsed: Micros | undefined): void;
+  onReport(report: Report): void;
+}
+
+/**
+ * A real server in virtual time. When it has commands or its alarm rings, it gets a turn: its threads run until all of
+ * them wait. Each report of the turn is then a step of its own, so a fault can fall between any two.
+ */
+export class LockstepJvm implements Jvm {
+  readonly #machine: Machine;
+  #setup: JvmSetup | undefined;
+  #isNew = true;
+  #commands: Command[] = [];
+  #isDue = false;
+  /** A pause may reorder steps, so each one takes the oldest report. */
+  #reports: string[] = [];
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  /** What was meant for the last process is dropped. */
+  prepare(setup: JvmSetup): void {
+    this.#setup = setup;
+    this.#isNew = true;
+    this.#commands = [];
+    this.#reports = [];
+    this.#isDue = false;
+  }
+
+  send(...command: Command): void {
+    this.#commands.push(command);
+    this.onAlarm();
+  }
+
+  /** A process that gets no turn does not run. */
+  signal(): void {
+    this.#isDue = false;
+  }
+
+  changeFiles(change: FileChange): void {
+    const report = this.#machine.ask({ kind: 'change', change, setup: defined(this.#setup, 'a setup') });
+    if (report !== '') this.#machine.onReport(JSON.parse(report) as Report);
+  }
+
+  onAlarm(): void {
+    if (!this.#isDue) this.#machine.schedule(this.#takeTurn);
+    this.#isDue = true;
+  }
+
+  dumpThreads(): void {
+    this.#commands = [['threads']];
+    const line = this.#turn().find((one) => one.startsWith('{"type":"threads"'));
+    if (line !== undefined) this.#machine.onReport(JSON.parse(line) as Report);
+  }
+
+  readonly #takeTurn = (): void => {
+    this.#isDue = false;
+    const lines = this.#turn();
+    const alarm = Number.parseInt(lines.pop() ?? '');
+    this.#machine.setAlarm(alarm < 0 ? undefined : alarm);
+    for (const line of lines) {
+      this.#reports.push(line);
+      this.#machine.schedule(this.#report);
+    }
+  };
+
+  readonly #report = (): void => {
+    this.#machine.onReport(JSON.parse(defined(this.#reports.shift(), 'a report')) as Report);
+  };
+
+  #turn(): string[] {
+    const request = { setup: this.#isNew ? this.#setup : undefined, commands: this.#commands };
+    this.#isNew = false;
+    this.#commands = [];
+    return this.#machine.ask({ kind: 'turn', ...request, turn: this.#machine.nextTurn() }).split('\n');
+  }
+}

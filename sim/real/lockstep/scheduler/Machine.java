@@ -1,0 +1,205 @@
+package zabsim.scheduler;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
+import java.net.SocketImpl;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import jdk.internal.vm.annotation.ChangesCurrentThread;
+
+/**
+ * One process of a server: its threads, its static fields and its system properties. It runs only in turns, in which
+ * no time passes.
+ */
+public final class Machine {
+
+  /** The server's side of the link to Zabsim. Each method is called in a thread of the server. */
+  public interface Listener {
+    void onUncaught(String thread, Throwable error);
+
+    void onDeadlock(List<ThreadState> threads);
+
+    void onExit(int code);
+
+    void onFailure(String what, Throwable cause);
+  }
+
+  /** One in so many places of the code is one at which threads of this process lose time, and so often they do. */
+  private static final int PLACES_PER_SLOW_ONE = 64;
+  private static final int PASSES_PER_DELAY = 3;
+  /** At one in so many points, another thread that is ready may run first. */
+  private static final int POINTS_PER_SWITCH = 32;
+  /** A thread that works on and on takes time, and ever more of it. So a busy wait costs little CPU. */
+  private static final int POINTS_PER_SLICE = 20_000;
+  private static final long FIRST_SLICE_NANOS = 100_000;
+  private static final long LONGEST_SLICE_NANOS = 100_000_000;
+  /** Threads that wake each other without end would keep the time from passing. */
+  private static final int STEPS_PER_TURN = 20_000;
+
+  private static final MethodHandle SET_CURRENT_THREAD = setCurrentThread();
+
+  public final Queue<String> commands = new ArrayDeque<>();
+  public final StringBuilder reports = new StringBuilder();
+  public Listener listener;
+  public Supplier<SocketImpl> sockets;
+
+  final List<Task> tasks = new ArrayList<>();
+  final List<Task> ready = new ArrayList<>();
+  final Monitors monitors = new Monitors(this);
+  /** The static fields of each class, by its number. Null until the class is initialized. */
+  Object[][] statics = new Object[0][];
+  /** The code has random numbers of its own, so that its draws do not change the order of the threads. */
+  SplittableRandom choices, randomOfCode;
+  int threadNames;
+
+  private final Properties properties;
+  private final Thread main;
+  private Thread.UncaughtExceptionHandler defaultHandler;
+  private Task reader;
+  private int slowPlaces = -1;
+  private long delayNanos;
+  private int exitCode;
+  private boolean hasEnded;
+
+  public Machine(Runnable code, Properties properties) {
+    this.properties = properties;
+    main = new Thread(code, "main");
+    start(main);
+  }
+
+  public static Machine current() {
+    return Vm.running.machine;
+  }
+
+  void start(Thread thread) {
+    Task task = new Task(this, thread);
+    tasks.add(task);
+    ready.add(task);
+  }
+
+  Task taskOf(Thread thread) {
+    for (Task task : tasks) if (task.thread == thread) return task;
+    return null;
+  }
+
+  /**
+   * Runs the threads until all of them wait. A thread that is preempted loses `delayMicros`. Returns the time of the
+   * next alarm, or −1. All times are in µs, and all but `wallMicros` are on the monotonic clock.
+   */
+  public long turn(long micros, long wallMicros, long seed, long delayMicros) throws Throwable {
+    Vm.nanos = 1000 * micros;
+    Vm.wallMillis = Math.floorDiv(wallMicros, 1000);
+    choices = new SplittableRandom(seed);
+    randomOfCode = choices.split();
+    if (slowPlaces < 0) slowPlaces = choices.nextInt(Integer.MAX_VALUE);
+    delayNanos = 1000 * delayMicros;
+    System.setProperties(properties);
+    Thread.setDefaultUncaughtExceptionHandler(defaultHandler);
+    if (reader != null && !commands.isEmpty()) reader.wake();
+    for (Task task : tasks) if (task.deadline <= Vm.nanos) task.wake();
+    for (int steps = 0; steps < STEPS_PER_TURN && !ready.isEmpty() && !hasEnded; steps++) step();
+    defaultHandler = Thread.getDefaultUncaughtExceptionHandler();
+    long alarm = ready.isEmpty() ? Task.NEVER : Vm.nanos + LONGEST_SLICE_NANOS;
+    for (Task task : tasks) alarm = Math.min(alarm, task.deadline);
+    return alarm == Task.NEVER || hasEnded ? -1 : Math.ceilDiv(alarm, 1000);
+  }
+
+  private void step() throws Throwable {
+    Task task = ready.remove(ready.size() == 1 ? 0 : choices.nextInt(ready.size()));
+    Vm.progress++;
+    run(task);
+    if (task.isDone()) onEnded(task);
+    else if (task.state == Task.State.BLOCKED || task.state == Task.State.PARKED) {
+      List<ThreadState> cycle = ThreadState.deadlockOf(task);
+      if (cycle != null) start(new Thread(() -> listener.onDeadlock(cycle), "zabsim-deadlock"));
+    }
+  }
+
+  /** Thread.currentThread() is the thread of the task meanwhile, as with a virtual thread (VirtualThread.mount). */
+  @ChangesCurrentThread
+  private static void run(Task task) throws Throwable {
+    Thread carrier = Thread.currentThread();
+    Vm.running = task;
+    SET_CURRENT_THREAD.invokeExact(carrier, task.thread);
+    try {
+      task.run();
+    } finally {
+      SET_CURRENT_THREAD.invokeExact(carrier, carrier);
+      Vm.running = null;
+    }
+  }
+
+  private static MethodHandle setCurrentThread() {
+    try {
+      Method method = Thread.class.getDeclaredMethod("setCurrentThread", Thread.class);
+      method.setAccessible(true);
+      return MethodHandles.lookup().unreflect(method);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A JVM ends with its last thread that is no daemon. */
+  private void onEnded(Task task) {
+    tasks.remove(task);
+    if (task.thread.isDaemon()) return;
+    for (Task other : tasks) if (!other.thread.isDaemon()) return;
+    start(new Thread(() -> exit(exitCode), "zabsim-exit"));
+  }
+
+  /** A thread is about to do something that other threads can see. `place` stands for that place in the code. */
+  void mayPreempt(Task task, int place) {
+    if (++task.points % POINTS_PER_SLICE == 0) {
+      long nanos = (task.points / POINTS_PER_SLICE) * FIRST_SLICE_NANOS;
+      task.suspend(Task.State.PREEMPTED, Math.min(nanos, LONGEST_SLICE_NANOS));
+    } else if (isSlow(place) && !task.wasPreempted && choices.nextInt(PASSES_PER_DELAY) == 0) {
+      task.wasPreempted = true;
+      task.suspend(delayNanos > 0 ? Task.State.PREEMPTED : Task.State.READY, delayNanos > 0 ? delayNanos : Task.NEVER);
+    } else if (!ready.isEmpty() && choices.nextInt(POINTS_PER_SWITCH) == 0) task.suspend(Task.State.READY, Task.NEVER);
+  }
+
+  /** A race needs a delay at one certain place, which is likelier if each process has a few such places. */
+  private boolean isSlow(int place) {
+    return (((place ^ slowPlaces) * 0x9e3779b97f4a7c15L) >>> 40) % PLACES_PER_SLOW_ONE == 0;
+  }
+
+  /** Waits for the next command of Zabsim. */
+  public String nextCommand() {
+    reader = Vm.running;
+    while (commands.isEmpty()) reader.suspend(Task.State.SLEEPING, Task.NEVER);
+    reader = null;
+    return commands.remove();
+  }
+
+  public List<ThreadState> threads() {
+    return tasks.stream().filter(task -> task != Vm.running).map(ThreadState::of).toList();
+  }
+
+  void onUncaught(Thread thread, Throwable error) {
+    if (thread == main) exitCode = 1;
+    listener.onUncaught(thread.getName(), error);
+    try {
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
+    } catch (Throwable ofHandler) {
+      // The JVM ignores it too.
+    }
+  }
+
+  /** Does not return. */
+  void exit(int code) {
+    listener.onExit(code);
+    hasEnded = true;
+    Vm.running.suspend(Task.State.SLEEPING, Task.NEVER);
+  }
+
+  void fail(String what, Throwable cause) {
+    hasEnded = true;
+    listener.onFailure(what, cause);
+  }
+}

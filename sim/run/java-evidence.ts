@@ -1,0 +1,17 @@
+import { RealServer } from '../process/real/real-server.ts';
+import type { Server } from '../process/server.ts';
+import type { JavaEvidence } from '../trace/result.ts';
+import type { Settling } from './settling.ts';
+
+/** What the threads of real servers have run into. A server is stuck if it runs, and has not caught up at the end. */
+export function javaEvidenceOf(servers: readonly Server[], settling: Settling): readonly JavaEvidence[] {
+  const real = servers.filter((server) => server instanceof RealServer);
+  if (real.length === 0) return [];
+  const { finalState: final, liveness } = settling;
+  const newest = Math.max(...final.servers.map(({ lastZxid }) => lastZxid));
+  const behind = final.servers.filter(({ serving, lastZxid }) => !serving || lastZxid < newest);
+  const isStuck = ({ sid }: Server): boolean =>
+    behind.length === 0 ? !liveness.live : behind.some((server) => server.sid === sid);
+  if (final.excuse === undefined) for (const server of real.filter(isStuck)) server.dumpThreads();
+  return real.flatMap(({ javaEvidence }) => javaEvidence).sort((a, b) => a.atMs - b.atMs);
+}
