@@ -21,6 +21,7 @@ import {
   JVM_FLAGS,
   option,
   realOptions,
+  serverOptions,
   RELEASE,
   repeatable,
   SCENARIO,
@@ -29,6 +30,7 @@ import {
   timeOption,
 } from './shared-options.ts';
 
+const IN_LOCKSTEP = 'make the runs on real ZooKeeper servers; this needs Java 25';
 const ON_REAL_SERVERS = 'run on real ZooKeeper servers, and compare with the simulator';
 const ROUNDS = 'how often to run the scenario; by default once';
 
@@ -64,7 +66,6 @@ export const replay = (command: Command): Command =>
       .option(...CONFIG)
       .option('--profile <name>', 'for a run of a campaign: the profile of that campaign')
       .option('--strategy <name>', 'for a run of a campaign: the strategy of that campaign'),
-    ['profile', 'strategy'],
   );
 
 /** The options that `run` and `replay` have in common. */
@@ -78,6 +79,7 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
     )
     .option(...JUNIT)
     .option('--verbose', 'list every promise, expectation and server, not only those that need attention')
+    .option('--causes', 'with --real: test the causes of outages and try remedies, which takes further runs')
     .option('--no-causes', 'skip the further runs that test the causes of outages and try remedies')
     .addOption(
       option(
@@ -95,7 +97,7 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
     );
 
 export const view = (command: Command): Command =>
-  command
+  serverOptions(command, 'show a round on real ZooKeeper servers', ['swarm'])
     .argument('[scenario]', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED, or else 1'))
     .option(...RELEASE)
@@ -120,7 +122,7 @@ export const check = (command: Command): Command =>
     .option('--json', 'print one line of JSON per file, and nothing else');
 
 export const why = (command: Command): Command =>
-  command
+  serverOptions(command, IN_LOCKSTEP)
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--futures <n>', 'how often the run is continued from each moment', wholeNumber(5), 40)
@@ -129,7 +131,7 @@ export const why = (command: Command): Command =>
     .option(...JSON_OBJECT);
 
 export const doctor = (command: Command): Command =>
-  command
+  serverOptions(command, IN_LOCKSTEP, ['node'])
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--runs <n>', 'how often to make the run in this process', wholeNumber(2), 2)
@@ -270,7 +272,7 @@ export const downtime = (command: Command): Command =>
         'also write the scenario of each failure, for `zabsim run` and `zabsim view`',
       )
       .option(...JSON_OBJECT),
-    'also let each failure happen to real ZooKeeper servers, and compare; this takes some minutes',
+    'also let each failure happen to real ZooKeeper servers, and compare',
     'how often each failure happens; by default once',
     ['data', 'znodes'],
   );

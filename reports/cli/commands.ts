@@ -70,6 +70,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'output-formats.md',
         addOptions: options.view,
         load: async () => (await import('./view.ts')).viewRun,
+        loadReal: async () => (await import('./real/one-run.ts')).viewOnRealServers,
       },
       {
         name: 'check',
@@ -116,6 +117,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'repeat-a-failure.md',
         addOptions: options.why,
         load: async () => (await import('./why.ts')).showWhy,
+        loadReal: async () => (await import('./real/one-run.ts')).whyOnRealServers,
       },
       {
         name: 'doctor',
@@ -125,6 +127,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'concepts.md',
         addOptions: options.doctor,
         load: async () => (await import('./doctor.ts')).runDoctor,
+        loadReal: async () => (await import('./real/one-run.ts')).doctorOnRealServers,
       },
     ],
   },

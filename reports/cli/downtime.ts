@@ -5,7 +5,6 @@ import { type DowntimeOptions, type LoadedSetup, loadSetup } from '../../scenari
 import { type Row, simulateRow } from '../../scenarios/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
-import { withRealServers } from '../../scenarios/real/servers.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
 import { printable } from '../text/display-width.ts';
@@ -15,7 +14,7 @@ import { filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { showProgress, withProgress } from './progress.ts';
-import type { RealOptions } from './real/kept-round.ts';
+import { type RealOptions, withServers } from './real/servers.ts';
 import { tableStyle } from './terminal-output.ts';
 
 interface Options extends DowntimeOptions, RealOptions {
@@ -51,7 +50,7 @@ export async function showRealDowntime(
   loadSetup(file, options);
   const { seeds, rounds = 1 } = options;
   const signal = deps.interruptSignal();
-  const status = await withRealServers(options, signal, async (servers) => {
+  return withServers(deps, options, async (servers) => {
     const loaded = loadSetup(file, { ...options, release: servers.simulatedRelease });
     const { setup } = loaded;
     checkRealPlan(setup.plan, servers);
@@ -71,7 +70,6 @@ export async function showRealDowntime(
     }
     return report(deps, { file, setup, seeds, rows, realRelease: servers.release }, options);
   });
-  return status ?? ExitStatus.INTERRUPTED;
 }
 
 function simulateRows(

@@ -33,7 +33,7 @@ export async function replayScenario(
   word: string,
   { profile, strategy, ...options }: RunOptions & DrawOptions,
 ): Promise<ExitStatus> {
-  const run = existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
+  const run = campaignRunOf(word);
   if (run === undefined) {
     if ((profile ?? strategy) !== undefined)
       throw new UsageError(
@@ -48,6 +48,10 @@ export async function replayScenario(
   // The file has the release of the campaign.
   return typeof found === 'string' ? replayFile(deps, found, { ...options, release: undefined }) : found;
 }
+
+/** A file or a scenario of that name comes first. */
+export const campaignRunOf = (word: string): ReturnType<typeof campaignRunIn> =>
+  existsSync(word) || namedPath(word) !== undefined ? undefined : campaignRunIn(word);
 
 async function replayFile(deps: CommandLineDeps, scenario: string, options: RunOptions): Promise<ExitStatus> {
   if (!existsSync(scenario) && /^\.zabsim[/\\]/.test(scenario))
@@ -65,7 +69,12 @@ async function replayFile(deps: CommandLineDeps, scenario: string, options: RunO
   const [run] = runs;
   // A run with another seed cannot be compared with the recorded one.
   if (recorded === undefined || run?.result.seed !== recorded.seed) return runStatus;
-  const replay = { ...run, recorded, release: options.release };
+  const replay = { ...run, recorded, release: options.release, real: undefined };
+  return judgeAndPrint(deps, replay, options, isCut);
+}
+
+export async function judgeAndPrint(deps: CommandLineDeps, replay: Replay, options: RunOptions, isCut = false): Promise<ExitStatus> {
+  const { scenario } = replay.result;
   const outcome = await withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
     judgeReplay(replay, deps.interruptSignal(), (seed) =>
       progress.update(() => `${scenario}  seed ${seed} of ${OTHER_SEEDS.length} others`),
@@ -84,6 +93,10 @@ function checkReplayable(scenario: string, plan: RunPlan, seed: string | undefin
   if (needsProgram(plan))
     throw new UsageError(
       `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand(scenario, ['COMMAND'])}`,
+    );
+  if (plan.recorded?.real !== undefined)
+    throw new UsageError(
+      `${scenario} is a failure of real servers of ZooKeeper ${plan.recorded.real.zookeeper}; add --real to repeat it, or simulate it with \`run\``,
     );
   if (plan.recorded === undefined && seed === undefined)
     throw new UsageError(

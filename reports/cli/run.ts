@@ -200,8 +200,8 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
 }
 
 /** Undefined if the user has interrupted the further runs. */
-async function withTestedCauses(
-  { deps, progress }: RunContext,
+export async function withTestedCauses(
+  { deps, progress }: Pick<RunContext, 'deps' | 'progress'>,
   scenario: string,
   { plan, result }: RunRecord,
 ): Promise<RunResult | undefined> {

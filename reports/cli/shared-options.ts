@@ -50,17 +50,17 @@ export const repeatable = (word: string, before: readonly string[] = []): readon
 ];
 
 /** `excludes`: the options of the command that mean nothing on real servers. */
-export const realOptions = (
-  command: Command,
-  does: string,
-  rounds: string,
-  excludes: string[] = [],
-): Command =>
+export const serverOptions = (command: Command, does: string, excludes: string[] = []): Command =>
   command
     .addOption(new Option('--real', does).conflicts(excludes))
     .option(
       '--zookeeper <path>',
       "with --real: an unpacked release, a folder with jars, or a class path; by default ZOOKEEPER_HOME, or else Debian's package. Repeat it for the releases of restarts",
       repeatable,
-    )
+    );
+
+/** The same for a command that makes rounds, also in real time. */
+export const realOptions = (command: Command, does: string, rounds: string, excludes: string[] = []): Command =>
+  serverOptions(command, does, excludes)
+    .addOption(new Option('--real-time', 'like --real, but in real time, with a JVM for each server, as before Java 25').implies({ real: true }).conflicts(excludes))
     .option('--rounds <n>', `with --real: ${rounds}`, wholeNumber(1));

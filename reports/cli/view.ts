@@ -28,7 +28,11 @@ export async function viewRun(
   const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_SEED;
   const { plan } = source.planOf(seed);
   const request = runRequest({ scenario: source.scenario, seed, plan });
-  const path = deps.pages.writeTemporary(`${plan.name}.html`, pageWith(deps.pages.built(), [request]));
+  return showPage(deps, plan.name, pageWith(deps.pages.built(), [request]), open);
+}
+
+export async function showPage(deps: CommandLineDeps, name: string, html: string, open: boolean): Promise<ExitStatus> {
+  const path = deps.pages.writeTemporary(`${name}.html`, html);
   deps.stdout.write(`${path}\n`);
   if (open) await openPage(deps, path);
   return ExitStatus.PASSED;

@@ -13,7 +13,7 @@ import { loadRun, type OneRunOptions } from './load.ts';
 import { withProgress } from './progress.ts';
 import { textStyle } from './terminal-output.ts';
 
-interface WhyOptions extends OneRunOptions {
+export interface WhyOptions extends OneRunOptions {
   readonly futures: number;
   readonly json?: boolean;
 }
@@ -22,12 +22,11 @@ const CANNOT_RUN_CODE =
   '`zabsim why` cannot run the code of the clients: the file has only what they did in one run';
 
 /** `zabsim why`: finds the moment at which it became likely that a run would break its promise. */
-export async function showWhy(
-  deps: CommandLineDeps,
-  scenario: string,
-  { futures, json = false, ...options }: WhyOptions,
-): Promise<ExitStatus> {
-  const run = loadRun(deps, scenario, options);
+export const showWhy = (deps: CommandLineDeps, scenario: string, options: WhyOptions): Promise<ExitStatus> =>
+  explainAndPrint(deps, loadRun(deps, scenario, options), options);
+
+export async function explainAndPrint(deps: CommandLineDeps, run: RunRequest, { futures, json = false }: WhyOptions): Promise<ExitStatus> {
+  const { scenario } = run;
   const outcome = await withProgress(deps, 'why  running the scenario', (progress) =>
     explainRun({ ...run, futures }, deps.interruptSignal(), {
       onRecordedClients: () =>

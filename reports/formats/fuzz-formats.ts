@@ -12,6 +12,7 @@ import {
 } from '../text/fuzz-text.ts';
 import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
+import type { RealReport } from '../../scenarios/fuzz/campaign/real-settings.ts';
 
 interface WithCommand {
   /** The shell command that repeats the run. */
@@ -26,8 +27,18 @@ export interface FuzzJson extends CampaignReport {
 
 export const fuzzJson = (report: CampaignReport): FuzzJson => ({
   ...report,
+  ...(report.real && { real: realJson(report, report.real) }),
   failures: report.failures.map((failure) => ({ ...failure, reproduce: failureCommand(report, failure) })),
   troubles: report.troubles.map((error) => ({ ...error, reproduce: errorCommand(report, error) })),
+});
+
+/** It has the fields of a campaign in real time too. */
+const realJson = ({ release, troubles }: CampaignReport, real: RealReport) => ({
+  ...real,
+  release: real.servers.zookeeper.split(',')[0],
+  simulatedRelease: release,
+  agrees: !real.differences.some(({ kind }) => kind === 'promise' || kind === 'expectation'),
+  errors: troubles.map(({ index, seed, file, error }) => ({ index, seed, file, message: error })),
 });
 
 /** A campaign as a test suite with one test case per promise, run or file that has findings. */

@@ -24,7 +24,7 @@ export function runRequest({
   seed,
   plan,
   real,
-}: Omit<UnfinishedRun, 'timeline'> & { readonly real?: Round | undefined }): RunRequest {
+}: Omit<UnfinishedRun, 'timeline'> & { readonly real?: Pick<Round, 'release' | 'number'> | undefined }): RunRequest {
   if (real !== undefined) {
     const round = { release: real.release, number: real.number, recording: JSON.stringify(plan.real) };
     return { scenario: plan.name, text: writeScenario(plan), seed, faults: [], real: round };

@@ -95,10 +95,10 @@ export const savedRunHeader: FileHeader = (run, path) => {
   if ('failure' in run) return failureHeader(run.failure, run.evidence, path);
   const { seed, error = 'without an error message' } = run.error;
   return [
-    `${run.description} This is a defect of Zabsim, not of ZooKeeper.`,
-    `  ${error}`,
+    run.real === undefined ? `${run.description} This is a defect of Zabsim, not of ZooKeeper.` : run.description,
+    ...error.split('\n').map((line) => `  ${line}`),
     '',
-    `To repeat this run:    ${reproduceCommand({ scenario: path, seed })}`,
+    `To repeat this run:    ${reproduceCommand({ scenario: path, seed, real: run.real })}`,
   ];
 };
 
@@ -113,9 +113,9 @@ function failureHeader(failure: FailureToSave, evidence: readonly string[], path
     `The seed ${JSON.stringify(seed)} drew ${planSizeText(drawn)}.`,
     ...shrinkLines(failure),
     '',
-    `To repeat this run:    ${replayCommand(path)}`,
-    `To see it as a page:   ${viewFileCommand(path)}`,
-    `To see all its events: ${reproduceCommand({ scenario: path, seed })} --trace`,
+    `To repeat this run:    ${replayCommand(path, foundBy.real)}`,
+    `To see it as a page:   ${viewFileCommand(path, foundBy.real)}`,
+    `To see all its events: ${reproduceCommand({ scenario: path, seed, real: foundBy.real })} --trace`,
   ];
 }
 

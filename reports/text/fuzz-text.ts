@@ -24,6 +24,8 @@ import {
 } from './reproduce.ts';
 import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
+import { differencesLines } from './real/differences-text.ts';
+import { suspectsText } from './real/words.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
@@ -42,6 +44,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     briefLines(brief, style),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     notJudgedLines(report, style),
+    report.real === undefined ? [] : differencesLines(report.real, report.runs, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
@@ -111,21 +114,22 @@ function costText(report: CampaignReport): string {
 /** Names the known defects that are responsible for a failure, in lines of at most `width` columns. */
 export function explanationLines(
   promise: string,
-  { brokenBy, unexplained }: DefectExplanation,
+  { brokenBy, unexplained, suspects }: DefectExplanation,
   release: string | undefined,
   width = Infinity,
 ): readonly string[] {
+  if (suspects !== undefined) return suspectsText(suspects).flatMap((line) => wrap(line, width));
   if (unexplained === undefined) return causeLines([promise], brokenBy, release, width);
   return wrap(`It is unknown whether ${promise} was broken by known defects: ${unexplained}.`, width);
 }
 
 /** The command that repeats a failure: from its file, or without a file as a run of the campaign. */
 export const failureCommand = (report: CampaignReport, { file, index }: ReportedFailure): string =>
-  file === undefined ? fuzzCommand({ ...report, index }) : replayCommand(file);
+  file === undefined ? fuzzCommand({ ...report, index }) : replayCommand(file, report.real);
 
 /** The command that repeats a run without a verdict. */
 export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
-  file === undefined ? fuzzCommand({ ...report, index }) : reproduceCommand({ scenario: file, seed });
+  file === undefined ? fuzzCommand({ ...report, index }) : reproduceCommand({ scenario: file, seed, real: report.real });
 
 /** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
 const withoutFileLines = (
@@ -165,7 +169,7 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
         ...withoutFileLines(report, failure),
       ],
       reproduce: failureCommand(report, failure),
-      ...(failure.file !== undefined && { view: viewFileCommand(failure.file) }),
+      ...(failure.file !== undefined && { view: viewFileCommand(failure.file, report.real) }),
       ...briefly(report, failure),
     })),
     ...regressions.flatMap((regression) => regressionFinding(report, regression, width) ?? []),
@@ -175,8 +179,7 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
     ...errors.map((error): FuzzFinding => ({
       kind: 'error',
       subject: `run ${error.seed}`,
-      summary: errorText(error),
-      evidence: [],
+      ...(report.real === undefined ? { summary: errorText(error), evidence: [] } : { summary: 'ended with an error', evidence: error.error?.split('\n') ?? [] }),
       cause: withoutFileLines(report, error),
       reproduce: errorCommand(report, error),
     })),
@@ -198,8 +201,8 @@ function regressionFinding(
 ): FuzzFinding | undefined {
   if (regression.state !== 'troubled' && regression.state !== 'failing') return undefined;
   const { file, seed } = regression;
-  const run = seed === undefined ? undefined : { scenario: file, seed };
-  const reproduce = run === undefined ? replayCommand(file) : reproduceCommand(run);
+  const run = seed === undefined ? undefined : { scenario: file, seed, real: report.real };
+  const reproduce = run === undefined ? replayCommand(file, report.real) : reproduceCommand(run);
   if (regression.state === 'troubled')
     return { kind: 'error', subject: file, summary: errorText(regression), evidence: [], reproduce };
   // A regression that the campaign has found again is already among its failures.
@@ -207,7 +210,7 @@ function regressionFinding(
   const { promise: subject } = regression;
   const evidence = [...meaningTexts(regression), ...regression.evidence];
   const cause = explanationLines(subject, regression, report.release, width);
-  const view = run === undefined ? viewFileCommand(file) : viewCommand(run);
+  const view = run === undefined ? viewFileCommand(file, report.real) : viewCommand(run);
   const otherSeed =
     seed === undefined ? '' : `: kept with the recorded seed, but broken with the seed ${seed}`;
   return {

@@ -1,6 +1,7 @@
 import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/replay/judge-replay.ts';
 import { OTHER_SEEDS } from '../../scenarios/replay/other-seeds.ts';
+import type { RecordedServers } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { buildText, doctorCommand, reproduceCommand, seedsCommand } from './reproduce.ts';
@@ -17,7 +18,7 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
 
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
   const { scenario, config, seed, fingerprint } = replay.result;
-  const run = { scenario, config, release: replay.release };
+  const run = { scenario, config, release: replay.release, real: replay.real };
   const count = OTHER_SEEDS.length;
   const promise = 'promise' in outcome ? promiseWords(outcome.promise) : '';
   switch (outcome.kind) {
@@ -46,7 +47,7 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
       return [
         `fixed: ${promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
         ...differenceLines(replay),
-        `to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`,
+        ...(replay.real === undefined ? [`to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`] : []),
       ];
     case 'interrupted':
       return [`interrupted: ${promise} is not broken with the recorded seed, but may be with others`];
@@ -79,18 +80,21 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
-  doctorCommand(replay.result.scenario),
+  doctorCommand(replay.result.scenario, replay.real),
 ];
 
 function differenceLines(replay: Replay): readonly string[] {
   const { result, recorded, release } = replay;
   const runBy = [
-    buildText(result),
+    buildText(result) + serversText(replay.real?.servers),
     ...(release === undefined ? [] : [`with ZooKeeper ${release}`]),
     ...(result.config === undefined ? [] : [`with the ensemble of ${result.config}`]),
   ].join(' ');
-  return [fingerprintLine(replay), `recorded by ${buildText(recorded)}; run by ${runBy}`];
+  return [fingerprintLine(replay), `recorded by ${buildText(recorded)}${serversText(recorded.real)}; run by ${runBy}`];
 }
+
+const serversText = (servers: RecordedServers | undefined): string =>
+  servers === undefined ? '' : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}`;
 
 const fingerprintLine = ({ result: { fingerprint }, recorded }: Replay): string =>
   fingerprint === recorded.fingerprint

@@ -7,7 +7,15 @@ interface NamedRun {
   readonly scenario: string;
   readonly config?: string | undefined;
   readonly release?: string | undefined;
+  readonly real?: OnRealServers;
 }
+
+/** Given for a run on real servers. `paths` are the values of `--zookeeper`. */
+type OnRealServers = { readonly paths: readonly string[] } | undefined;
+
+/** The jars decide the release of real servers. */
+const serverWords = ({ real, release }: Pick<NamedRun, 'real' | 'release'>): readonly string[] =>
+  real === undefined ? option('--release', release) : ['--real', ...real.paths.flatMap((path) => option('--zookeeper', path))];
 
 /** The shell command that reproduces a run. */
 export const reproduceCommand = (run: NamedRun & { readonly seed: string }): string =>
@@ -17,51 +25,52 @@ export const reproduceCommand = (run: NamedRun & { readonly seed: string }): str
 export const viewCommand = (run: NamedRun & { readonly seed: string }): string =>
   command(run, '--seed', run.seed, 'view');
 
-/** Rounds on real servers differ anyway, so no seed is drawn for them. */
+/** No seed is drawn for real servers, because in real time their rounds differ anyway. */
 export const DEFAULT_REAL_SEED = '1';
 
-interface RealRun extends Omit<NamedRun, 'release'> {
+interface RealRun extends Omit<NamedRun, 'release' | 'real'> {
+  readonly realTime?: boolean | undefined;
   readonly seed: string | undefined;
   readonly zookeeper: readonly string[] | undefined;
   readonly rounds?: number | undefined;
 }
 
-/** The shell command that makes new rounds on real servers. The seed only gives them the same network and targets. */
-export const realCommand = ({ scenario, config, seed, zookeeper = [], rounds }: RealRun): string =>
+/** The shell command that makes rounds on real servers. In real time, the seed only gives the same network and targets. */
+export const realCommand = ({ scenario, config, seed, zookeeper = [], rounds, realTime }: RealRun): string =>
   zabsimCommand([
     'run',
     scenario,
-    '--real',
+    realTime === true ? '--real-time' : '--real',
     ...zookeeper.flatMap((path) => option('--zookeeper', path)),
     ...option('--rounds', rounds?.toString()),
     ...option('--config', config),
     ...option('--seed', seed === DEFAULT_REAL_SEED ? undefined : seed),
   ]);
 
-/** The commands to go on with after a run. No command repeats a round on real servers, or opens it. */
+/** The commands to go on with after a run. No command repeats a round in real time. */
 export const nextCommands = ({
   result,
   real,
 }: Pick<RunRecord, 'result' | 'real'>): { view?: string; reproduce: string } =>
   real === undefined
     ? { view: viewCommand(result), reproduce: reproduceCommand(result) }
-    : { reproduce: `${real.command}  # new rounds; none repeats` };
+    : { reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command };
 
 /** The shell command that opens a failure file in the browser, at the moment of the broken promise. */
-export const viewFileCommand = (file: string): string => zabsimCommand(['view', file]);
+export const viewFileCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['view', file, ...serverWords({ real })]);
 
 /** The shell command that replays a failure file. */
-export const replayCommand = (file: string): string => zabsimCommand(['replay', file]);
+export const replayCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['replay', file, ...serverWords({ real })]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string): string => zabsimCommand(['doctor', file]);
+export const doctorCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['doctor', file, ...serverWords({ real })]);
 
 /** The shell command that runs a program with the faults of a file. */
 export const repeatCommand = (file: string, program: readonly string[]): string =>
   zabsimCommand(['hunt', ...option('--repeat', file), '--', ...program]);
 
 /** The options that determine the ensemble of a hunt. With `repeat`, that file has it. */
-export interface HuntWords extends Omit<NamedRun, 'scenario'> {
+export interface HuntWords extends Omit<NamedRun, 'scenario' | 'real'> {
   readonly seed: string;
   readonly servers?: number | undefined;
   readonly repeat?: string | undefined;
@@ -94,6 +103,7 @@ export interface CampaignWords {
   readonly profile: string;
   readonly strategy: StrategyName;
   readonly release?: string | undefined;
+  readonly real?: OnRealServers;
   readonly shard?: Shard | undefined;
   readonly length: { readonly runs: number } | { readonly timeMs: number };
 }
@@ -131,10 +141,10 @@ const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] =>
   ...drawWords(draws),
 ];
 
-const drawWords = ({ profile, strategy, release }: Draws): readonly string[] => [
+const drawWords = ({ profile, strategy, ...servers }: Draws): readonly string[] => [
   ...option('--strategy', strategy === DEFAULT_STRATEGY ? undefined : strategy),
   ...option('--profile', profile === 'default' ? undefined : profile),
-  ...option('--release', release),
+  ...serverWords(servers),
 ];
 
 /** Only sh can set a variable in front of a command, so npx sets NODE_OPTIONS for Jest. */
@@ -170,7 +180,7 @@ export const nodeCommand = (words: readonly string[]): string => otherCommand(['
 export const seedsCommand = (run: NamedRun, seeds: string): string => command(run, '--seeds', seeds);
 
 function command(
-  { scenario, config, release }: NamedRun,
+  { scenario, config, ...servers }: NamedRun,
   name: string,
   value: string,
   verb: 'run' | 'view' = 'run',
@@ -180,7 +190,7 @@ function command(
     scenario,
     ...option('--config', config),
     ...option(name, value),
-    ...option('--release', release),
+    ...serverWords(servers),
   ]);
 }
 

@@ -16,6 +16,7 @@ import { resultText } from './result-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
+import { javaLines } from './real/java-text.ts';
 
 /** A terminal has about so many lines. */
 const SCREEN_LINES = 40;
@@ -50,6 +51,7 @@ export function runLines(record: RunRecord, style: TextStyle): string[] {
     ...(style.verbose === true || !areEqual(result.servers) ? serversText(result, timeline, style) : []),
     ...(znode === undefined ? [] : znodeHistoryLines(znode.path, znode.steps, style)),
     ...promisesText(result, style),
+    ...javaLines(result, style),
   ];
 }
 
@@ -67,7 +69,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
     ...titleLines(run.scenario, run.plan, usable(style)),
     ...setupAndTimeline(run, usable(style)),
     warning(`Interrupted after ${at} of virtual time: nothing is proven.`),
-    strong(reproduceCommand({ ...run.plan, ...run })),
+    strong(reproduceCommand({ ...run.plan, ...run, real: undefined })),
   ]);
 }
 
@@ -84,7 +86,8 @@ function setupAndTimeline(
   const { columns, palette } = style;
   const { ensemble, release, description } = plan;
   const settings = [
-    plan.real === undefined ? `seed ${printable(seed)}` : 'real servers',
+    ...(plan.real === undefined ? [] : ['real servers']),
+    ...(plan.real === undefined || plan.real.lockstep !== undefined ? [`seed ${printable(seed)}`] : []),
     `zoo.cfg: tickTime ${ensemble.tickTime}`,
     `initLimit ${ensemble.initLimit}`,
     `syncLimit ${ensemble.syncLimit}`,

@@ -1,9 +1,10 @@
-import { isBroken, outcomeOfPromise, type BrokenBy } from '../../sim/trace/result.ts';
+import { type RunResult, isBroken, outcomeOfPromise, type BrokenBy } from '../../sim/trace/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
+import type { RealTotals } from './campaign/real-settings.ts';
 
 /** A promise that a run has broken, with its first contradiction. */
 export interface BrokenPromise {
@@ -35,6 +36,8 @@ export interface FuzzOutcome {
   readonly wallMs: number;
   /** The message, if the run threw an error. */
   readonly error?: string;
+  /** Only on real servers: where the run differs from the simulator. */
+  readonly real?: RealTotals;
 }
 
 /** Makes one run of a campaign. Never throws. The caller measures the time. */
@@ -44,6 +47,15 @@ export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOut
   try {
     const result = simulation.runToEnd();
     assert(result !== undefined, 'the run did not end');
+    return outcomeOf(index, seed, result, coverage);
+  } catch (error) {
+    const atMs = error instanceof SimulationFailure ? error.atMs : 0;
+    const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
+    return { ...base, kind: 'threw', error: messageOf(error) };
+  }
+}
+
+export function outcomeOf(index: number, seed: string, result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>, coverage: Coverage): Omit<FuzzOutcome, 'wallMs'> {
     const broken = result.promises.filter(isBroken).map(({ name, evidence = [], rule, shape = name }) => ({
       promise: name,
       evidence,
@@ -55,11 +67,6 @@ export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOut
     const notJudged = result.promises.find((promise) => outcomeOfPromise(promise) === 'unknown')?.unknown;
     const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
     return notJudged === undefined ? outcome : { ...outcome, notJudged };
-  } catch (error) {
-    const atMs = error instanceof SimulationFailure ? error.atMs : 0;
-    const base = { index, seed, broken: [], coverage: reached(coverage), events: 0, virtualMs: atMs };
-    return { ...base, kind: 'threw', error: messageOf(error) };
-  }
 }
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>

@@ -40,6 +40,9 @@ export function knownDefectsOf(plan: RunPlan): readonly string[] {
   return ISSUES.filter((issue) => issues.has(issue));
 }
 
+/** No run of real servers can be made without one of their defects. */
+export const removableDefectsOf = (plan: RunPlan): readonly string[] => (plan.real === undefined ? knownDefectsOf(plan) : []);
+
 /**
  * Finds out which known defects are responsible for the broken promises of a run: runs the same seed without all of
  * them, and then without each one that can cause such a failure. Returns the promises with `brokenBy`.
@@ -52,7 +55,7 @@ export function* explainBrokenPromises(
   promises: readonly PromiseResult[],
   suspects?: readonly string[],
 ): Reruns<readonly PromiseResult[]> {
-  const known = knownDefectsOf(plan);
+  const known = removableDefectsOf(plan);
   const defects = suspects === undefined ? known : known.filter((defect) => suspects.includes(defect));
   if (defects.length === 0) return promises;
   const search = new DefectSearch(plan, defects);

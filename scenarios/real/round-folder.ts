@@ -24,7 +24,7 @@ export async function inRoundFolder<Result>(
   try {
     return await work(folder);
   } catch (error) {
-    if (signal.aborted || !(error instanceof RealServersError)) throw error;
+    if (signal.aborted || !(error instanceof RealServersError) || fs.readdirSync(folder).length === 0) throw error;
     throw new RealServersError(
       `${error.message}\nThe logs of the servers are in ${keepRoundFolder(folder, name)}`,
     );
@@ -51,7 +51,7 @@ export function keepRoundFolder(folder: string, name: string): string {
   return kept;
 }
 
-function moveContent(from: string, to: string): void {
+export function moveContent(from: string, to: string): void {
   for (const entry of fs.readdirSync(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)];
     try {

@@ -1,3 +1,5 @@
+import { mkdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { RecordedServers, RunPlan } from '../../sim/plan/plan.ts';
 import { LockstepHost } from '../../sim/real/lockstep-host.ts';
 import { runRound } from '../../sim/real/round.ts';
@@ -6,7 +8,7 @@ import type { RunRequest } from '../io/run-to-end.ts';
 import { OTHER_SEEDS } from '../replay/other-seeds.ts';
 import { compare, type Comparison } from './comparison.ts';
 import { type Observation, observe } from './observation.ts';
-import { inRoundFolder, keepRoundFolder } from './round-folder.ts';
+import { inRoundFolder, keepRoundFolder, moveContent } from './round-folder.ts';
 import type { RealServers } from './servers.ts';
 import { suspectsOf } from './suspects.ts';
 
@@ -68,10 +70,13 @@ export async function makeRound(
   return { plan: { ...run.plan, real }, observed, wallMs: wallMs() };
 }
 
-/** Logs cost time, and few rounds need them. */
-function repeatWithLogs({ plan, seed }: RunRequest, host: LockstepHost, round: number, folder: string): void {
+/** Repeats a round with logs, which cost time, and moves the files of its servers to `folder`. */
+export function keepFiles({ plan, seed }: RunRequest, host: LockstepHost, round: number, folder: string): void {
   new JudgedRun(host.attach(plan, { round, hasLogs: true }), seed, { checkers: false }).runToEnd();
-  host.moveFiles(folder);
+  for (const ofServer of host.serverFolders) {
+    mkdirSync(join(folder, basename(ofServer)));
+    moveContent(ofServer, join(folder, basename(ofServer)));
+  }
 }
 
 /** The rounds of one plan on real servers, with the simulated runs that they share. */
@@ -102,11 +107,11 @@ export class Rounds {
         signal,
         onProgress: (atMs) => onProgress({ atMs }),
       });
-      const comparison = await this.#compare(observed, onProgress);
+      const comparison = await this.compare(observed, onProgress);
       const suspects = await suspectsOf(plan, observed.result, signal);
       const lagMs = plan.real?.lagMs ?? 0;
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
-      if (isKept && runner instanceof LockstepHost) repeatWithLogs(this.#run, runner, number, folder);
+      if (isKept && runner instanceof LockstepHost) keepFiles(this.#run, runner, number, folder);
       const round = {
         ...comparison,
         release,
@@ -130,14 +135,14 @@ export class Rounds {
   }
 
   /** Simulates further seeds as long as the round shows something that none of them has shown. */
-  async #compare(observed: Observation, onProgress: OnProgress): Promise<Comparison> {
+  async compare(observed: Observation, onProgress?: OnProgress): Promise<Comparison> {
     const { plan, seed } = this.#run;
     const seeds = [...new Set([seed, ...OTHER_SEEDS])].slice(this.#simulated.length, MOST_SEEDS);
     const isExplained = (): boolean =>
       this.#simulated.length > 0 && compare(plan, observed, this.#simulated).differences.length === 0;
     for (const other of seeds) {
       if (isExplained()) break;
-      onProgress({ seeds: this.#simulated.length + 1 });
+      onProgress?.({ seeds: this.#simulated.length + 1 });
       this.#simulated.push(await observe({ ...this.#run, seed: other }, this.#signal));
     }
     return compare(plan, observed, this.#simulated);

@@ -1,6 +1,6 @@
 /** Finds the known defect of a release that explains a finding. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { knownDefectsOf, repairedPlan } from '../history/responsible-defects.ts';
+import { removableDefectsOf, repairedPlan } from '../history/responsible-defects.ts';
 import type { Answer, Claim, Difference, Finding, FurtherRuns, Test } from './further-runs.ts';
 
 export const repairOf = (plan: RunPlan, defects: readonly string[]): Difference => ({
@@ -17,7 +17,7 @@ export function* blameDefects<Case>(
   finding: Finding<Case>,
   holds: Claim<Case>['holds'],
 ): Test<Blame<Case>> {
-  const known = knownDefectsOf(plan);
+  const known = removableDefectsOf(plan);
   if (known.length === 0) return { is: 'refuted', held: [] };
   const test = (defects: readonly string[]): Test<Answer<Case>> =>
     runs.test(finding, { difference: () => repairOf(plan, defects), holds });

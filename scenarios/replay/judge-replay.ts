@@ -1,5 +1,6 @@
 /** Decides what the replay of a failure file or of a tape has shown. */
-import type { RecordedPlan, RunPlan } from '../../sim/plan/plan.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { RecordedPlan, RecordedServers, RunPlan } from '../../sim/plan/plan.ts';
 import { type BrokenBy, isBroken, type RunResult } from '../../sim/trace/result.ts';
 import { findResponsibleDefects } from '../history/runs/defect-finder.ts';
 import { runToEnd } from '../io/run-to-end.ts';
@@ -12,6 +13,8 @@ export interface Replay {
   readonly recorded: RecordedPlan;
   /** The release that servers and clients ran instead of the one in the file. */
   readonly release: string | undefined;
+  /** The real servers of the run, and the values of `--zookeeper` that gave them. */
+  readonly real?: { readonly servers: RecordedServers; readonly paths: readonly string[] } | undefined;
 }
 
 type FailureOutcome = { readonly promise: string } & (
@@ -80,7 +83,8 @@ function judgeTape(replay: Replay): TapeOutcome['kind'] {
 const breaks = ({ promises }: RunResult, promise: string): boolean =>
   promises.some((each) => each.name === promise && isBroken(each));
 
-const mustBeSameRun = ({ result, recorded, release }: Replay): boolean =>
+const mustBeSameRun = ({ result, recorded, release, real }: Replay): boolean =>
+  isDeepStrictEqual(recorded.real, real?.servers) &&
   release === undefined &&
   result.config === undefined &&
   recorded.build !== undefined &&

@@ -26,8 +26,8 @@ export interface FaultDefinition {
   readonly harm: 'none' | 'disables' | 'mayExit' | 'damagesData';
   /** What a report calls the fault if it causes an outage. Undefined if it cannot cause one. */
   readonly cause: CauseId | undefined;
-  /** What it does to real servers, or why a scenario with it cannot run on them. */
-  readonly real: { readonly does: string } | { readonly refused: string };
+  /** What it does to real servers. */
+  readonly real: string;
   /** Without an earlier fault of this kind it has no effect. */
   readonly needsEarlier?: 'hold' | 'backup' | 'pause';
   /** By their names in a plan. */
@@ -39,8 +39,8 @@ type Definition = Partial<FaultDefinition> &
   Pick<FaultDefinition, 'description' | 'targetKind' | 'cause' | 'real'>;
 
 /** Real servers are machines on the simulated network, and their threads wait for the simulated disk. */
-const AS_SIMULATED = { does: 'The same as to simulated servers.' };
-const ON_FILES = { does: 'The same, to the real files in the data directory.' };
+const AS_SIMULATED = 'The same as to simulated servers.';
+const ON_FILES = 'The same, to the real files in the data directory.';
 
 const restartAfterMs = optional(
   'time',
@@ -57,9 +57,7 @@ const PROCESS_FAULTS = {
   crash: {
     description:
       'The process dies. With `power: lost` so does its machine: peers are not told, and writes that no fsync covered may be lost.',
-    real: {
-      does: 'SIGKILL. A loss of power then cuts the log files back towards their last fsync, and deletes snapshots that are not durable yet.',
-    },
+    real: 'As SIGKILL. A loss of power then takes from the files what no sync has made durable.',
     cause: 'crash',
     targetKind: 'runningProcesses',
     harm: 'disables',
@@ -78,9 +76,7 @@ const PROCESS_FAULTS = {
   },
   restart: {
     description: 'Starts a process again. One that is running is stopped first.',
-    real: {
-      does: 'SIGKILL if it runs. Then another JVM starts on the same data directory, with the jars of the release and the new zoo.cfg.',
-    },
+    real: 'A crash if it runs. Then another process starts on the same data directory, with the jars of the release and the new zoo.cfg.',
     cause: 'restart',
     targetKind: 'processes',
     parameters: {
@@ -95,7 +91,7 @@ const PROCESS_FAULTS = {
   },
   pause: {
     description: 'Nothing runs and sockets stay open, as in a stop-the-world garbage collection.',
-    real: { does: 'SIGSTOP.' },
+    real: 'No thread runs. In real time: SIGSTOP.',
     cause: 'pause',
     targetKind: 'runningProcesses',
     lasts: 'always',
@@ -103,16 +99,14 @@ const PROCESS_FAULTS = {
   },
   resume: {
     description: 'Ends pauses.',
-    real: { does: 'SIGCONT.' },
+    real: 'The threads go on. In real time: SIGCONT.',
     cause: undefined,
     targetKind: 'processes',
     needsEarlier: 'pause',
   },
   slowCpu: {
     description: 'Each thread runs only after a delay.',
-    real: {
-      does: 'The threads that prepare, log and answer requests, or write a snapshot, wait when they wake up.',
-    },
+    real: 'The threads that prepare, log and answer requests, or write a snapshot, wait when they wake up.',
     cause: 'slowCpu',
     targetKind: 'runningServers',
     lasts: 'always',
@@ -244,7 +238,7 @@ const NETWORK_FAULTS = {
 const DISK_FAULTS = {
   slowDisk: {
     description: 'Makes fsyncs and writes slow.',
-    real: { does: 'The thread that flushes a log, or writes a snapshot or an epoch file, waits.' },
+    real: 'The thread that flushes a log, or writes a snapshot or an epoch file, waits.',
     cause: 'slowDisk',
     targetKind: 'runningServers',
     lasts: 'always',
@@ -253,7 +247,7 @@ const DISK_FAULTS = {
   },
   stallDisk: {
     description: 'Requests to the disk wait until the stall ends.',
-    real: { does: 'The thread that flushes a log, or writes a snapshot or an epoch file, waits.' },
+    real: 'The thread that flushes a log, or writes a snapshot or an epoch file, waits.',
     cause: 'stallDisk',
     targetKind: 'runningServers',
     lasts: 'always',
@@ -261,7 +255,7 @@ const DISK_FAULTS = {
   },
   fullDisk: {
     description: 'No space is left: writes fail, but files can be deleted and truncated.',
-    real: { does: 'Writes throw an IOException. A write to the log may fill its last block first.' },
+    real: 'Writes throw an IOException. A write to the log may fill its last block first.',
     cause: 'fullDisk',
     targetKind: 'runningServers',
     lasts: 'always',
@@ -269,7 +263,7 @@ const DISK_FAULTS = {
   },
   failWrites: {
     description: 'Every write and fsync fails.',
-    real: { does: 'Writes throw an IOException. A write to the log may fill its last block first.' },
+    real: 'Writes throw an IOException. A write to the log may fill its last block first.',
     cause: 'failWrites',
     targetKind: 'runningServers',
     lasts: 'always',
@@ -369,7 +363,7 @@ const CATALOGUE = {
   ...DATA_FAULTS,
   clock: {
     description: 'The clocks of the targets are wrong.',
-    real: { refused: 'Real servers all read the same clock.' },
+    real: 'The same as to simulated servers, but only in lockstep.',
     cause: 'wrongClock',
     targetKind: 'runningServers',
     lasts: 'sometimes',

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { assert, defined } from '../../protocol/assert.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
@@ -17,6 +17,8 @@ import { commandLine, folderName, hostsFile, LOG_FILE, ServerFiles } from './ser
 
 const OPTIONS = [
   '-Xmx2g',
+  // This JVM runs for longer than one in real time, so it compiles code as soon as any other does.
+  '-XX:CompileThresholdScaling=1',
   // Standard output has the answers.
   '-XX:+DisplayVMOutputToStderr',
   '-Xlog:disable',
@@ -54,6 +56,11 @@ export class LockstepHost {
     return this.classes.releases.map(({ release }) => release);
   }
 
+  /** A worker makes a host of its own from these. The owner of this host removes the folder. */
+  get forWorkers(): { readonly classes: LockstepClasses; readonly folder: string } {
+    return { classes: this.classes, folder: dirname(this.#folder) };
+  }
+
   /** What a failure file records of these servers. */
   get recorded(): RecordedServers {
     const { jdk, releases } = this.classes;
@@ -67,10 +74,9 @@ export class LockstepHost {
     return { ...plan, real: { reports: [], lagMs: 0, lockstep: { round: options.round ?? 1, open } } };
   }
 
-  /** Moves the folders of the servers of the last run there. */
-  moveFiles(to: string): void {
-    for (const [sid, { folder }] of this.#servers) fs.renameSync(folder, join(to, folderName(sid)));
-    this.#servers = new Map();
+  /** The folders of the servers of the last run. */
+  get serverFolders(): readonly string[] {
+    return [...this.#servers.values()].map(({ folder }) => folder);
   }
 
   /** A later run starts another JVM. */
@@ -173,7 +179,7 @@ class Pipes {
   exchange(request: string): string {
     let answer = '';
     try {
-      fs.writeFileSync(this.#requests, request);
+      for (let at = 0; at < request.length; ) at += fs.writeSync(this.#requests, request.slice(at), null, 'latin1');
     } catch {
       return answer;
     }

@@ -119,7 +119,7 @@ it(`what faults do to real servers stands in the documentation (otherwise run: $
   const page = 'reports/manual/real-servers.md';
   const effectOf = (kind: Kind): string => {
     const { real } = definitionOf(kind);
-    return 'does' in real ? real.does : `Refused. ${real.refused}`;
+    return real;
   };
   const rows = [...new Set(FAULT_KINDS.map(effectOf))].map((effect) => [
     FAULT_KINDS.filter((kind) => effectOf(kind) === effect)

@@ -27,23 +27,9 @@ import {
 export const fuzz = (command: Command): Command =>
   realOptions(
     campaignOptions(command),
-    'make short runs on real ZooKeeper servers, by default 20, and report where they differ from the simulator',
+    'make the runs on real ZooKeeper servers, by default 20, and also report where they differ from the simulator',
     'how many rounds a run gets if it differs; by default 2',
-    [
-      'bail',
-      'strategy',
-      'shard',
-      'queue',
-      'queueTimeout',
-      'junit',
-      'report',
-      'failures',
-      'journal',
-      'resume',
-      'shrinkTime',
-      'runTimeout',
-      'runMemory',
-    ],
+    ['queue', 'queueTimeout', 'report'],
   );
 
 const campaignOptions = (command: Command): Command =>

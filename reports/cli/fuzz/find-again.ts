@@ -7,6 +7,7 @@ import type { ExitStatus } from '../exit-status.ts';
 import { DEFAULT_FAILURES, DEFAULT_LIMITS, durationMs } from '../option-values.ts';
 import { withProgress } from '../progress.ts';
 import { openReports, publish } from './publish.ts';
+import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 
 export interface DrawOptions {
   readonly profile?: string | undefined;
@@ -27,12 +28,13 @@ export async function findAgain(
   deps: CommandLineDeps,
   { seed, index }: { readonly seed: string; readonly index: number },
   { profile, strategy, release, json = false, junit }: DrawOptions,
+  servers: Pick<CampaignOptions, 'real' | 'host' | 'release'> = {},
 ): Promise<string | ExitStatus> {
   const { shrinkTime, runTimeout, runMemory } = DEFAULT_LIMITS;
   const limits = { timeoutMs: durationMs(runTimeout), heapMb: runMemory };
   const files = filesOf(deps);
   const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
-  const options = { seed, only: index, profile, strategy, release, ...where };
+  const options = { seed, only: index, profile, strategy, release, ...where, ...servers };
   const { report } = await withProgress(deps, 'drawing the run again, and shrinking it', () =>
     runCampaign(options, deps.interruptSignal(), { fileHeader: savedRunHeader }),
   );

@@ -24,7 +24,7 @@ import { checkPaths, openReports, publish, type PublishOptions, type ReportFiles
 import { queueAddress } from './queue-option.ts';
 
 /** The flags of `zabsim fuzz`. Times are in ms. */
-interface FuzzFlags extends PublishOptions {
+export interface FuzzFlags extends PublishOptions {
   readonly runs?: number;
   readonly time?: number;
   readonly seed?: string;
@@ -47,9 +47,13 @@ interface FuzzFlags extends PublishOptions {
 }
 
 /** `zabsim fuzz`: runs the failures of earlier campaigns again, then many new plans, and reports what was found. */
-export async function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatus> {
+export function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatus> {
+  return fuzzOn({}, deps, flags);
+}
+
+export async function fuzzOn(servers: Pick<CampaignOptions, 'real' | 'host' | 'release'>, deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatus> {
   const files = filesOf(deps);
-  const options = { ...campaignOptions(deps, flags), files };
+  const options = { ...campaignOptions(deps, flags), ...servers, files };
   checkFiles(files, flags, options);
   const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);

@@ -13,6 +13,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
+import type { RealReport } from '../../../scenarios/fuzz/campaign/real-settings.ts';
 
 export interface PublishOptions {
   readonly json?: boolean;
@@ -75,7 +76,16 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  return STATUS[campaignVerdict(report)];
+  return report.real === undefined ? STATUS[campaignVerdict(report)] : statusOnRealServers(report, report.real);
+}
+
+/** A promise that only the simulator breaks fails the campaign too. An error may be one of the jars, not of Zabsim. */
+function statusOnRealServers(report: CampaignReport, { differences }: RealReport): ExitStatus {
+  const verdict = campaignVerdict(report);
+  if (verdict === 'interrupted') return ExitStatus.INTERRUPTED;
+  const isBroken = verdict === 'broken' || report.failures.length > 0;
+  if (isBroken || differences.some(({ kind, stable }) => stable && kind === 'promise')) return ExitStatus.FAILED;
+  return verdict === 'error' ? ExitStatus.USAGE : ExitStatus.PASSED;
 }
 
 const STATUS = {

@@ -5,7 +5,7 @@ import type { RealCampaignReport } from '../../../scenarios/real/campaign-report
 import { runRealCampaign } from '../../../scenarios/real/campaign.ts';
 import { isDisagreement } from '../../../scenarios/real/comparison.ts';
 import { newKeptFolder } from '../../../scenarios/real/round-folder.ts';
-import { withRealServers } from '../../../scenarios/real/servers.ts';
+import { isInLockstep, type RealServers } from '../../../scenarios/real/servers.ts';
 import { realCampaignJson } from '../../formats/real-json.ts';
 import { campaignProgressText, realCampaignText, type RunCommand } from '../../text/real/campaign-text.ts';
 import { realCommand } from '../../text/reproduce.ts';
@@ -14,30 +14,45 @@ import { ExitStatus } from '../exit-status.ts';
 import { showProgress } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 import { textStyle } from '../terminal-output.ts';
-import { fillKeptRound, type RealOptions, saveForRealServers } from './kept-round.ts';
+import { fillKeptRound, saveForRealServers } from './kept-round.ts';
+import { hostOf, type RealOptions, withServers } from './servers.ts';
+import { type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
+import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
+import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 
-/** The flags of `zabsim fuzz` that apply to real servers. `time` is in ms. */
-interface RealFuzzFlags extends RealOptions {
-  readonly runs?: number;
-  readonly time?: number;
-  readonly only?: number;
-  readonly seed?: string;
-  readonly jobs?: number;
-  readonly profile?: string;
-  readonly release?: string;
-  readonly json?: boolean;
-  readonly verbose?: boolean;
-}
+type RealFuzzFlags = FuzzFlags & RealOptions;
 
 const DEFAULTS = { runs: 20, rounds: 2, profile: 'default' } as const;
 /** All rounds pass their bytes through this one process, and each has up to five JVMs. */
 const MOST_DEFAULT_JOBS = 4;
 
-/** `zabsim fuzz --real`. */
+/** These need runs that repeat. */
+const ONLY_IN_LOCKSTEP = ['bail', 'strategy', 'shard', 'junit', 'journal', 'resume'] as const;
+
+/** `zabsim fuzz --real`. In lockstep it is a campaign like any other. */
 export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFlags): Promise<ExitStatus> {
-  const { time, only, runs = DEFAULTS.runs, zookeeper, verbose = false } = flags;
+  const profile = await readProfile(flags.profile ?? DEFAULTS.profile);
+  return withServers(deps, flags, (servers) => {
+    const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined);
+    if (needed === undefined && !isInLockstep(servers)) return fuzzInRealTime(deps, flags, servers, profile);
+    const hasLength = flags.time !== undefined || flags.resume === true;
+    const { runs = hasLength ? undefined : DEFAULTS.runs } = flags;
+    return fuzzOn(campaignOn(servers, flags, `--${needed}`), deps, { ...flags, ...(runs !== undefined && { runs }) });
+  });
+}
+
+/** The options of the engine for these servers. `what` needs lockstep. */
+export function campaignOn(servers: RealServers, options: RealOptions, what: string): Pick<CampaignOptions, 'real' | 'host' | 'release'> {
+  const { zookeeper: paths = [], rounds = DEFAULTS.rounds } = options;
+  const host = hostOf(servers, what);
+  const real = { paths, servers: host.recorded, releases: servers.simulatedReleases, rounds };
+  return { host, real, release: servers.simulatedRelease };
+}
+
+async function fuzzInRealTime(deps: CommandLineDeps, flags: RealFuzzFlags, servers: RealServers, profile: Profile): Promise<ExitStatus> {
+  const { time, only, runs = DEFAULTS.runs, zookeeper, realTime, verbose = false } = flags;
   const options = {
-    profile: await readProfile(flags.profile ?? DEFAULTS.profile),
+    profile,
     seed: givenSeed(flags, deps) ?? drawnSeed(deps),
     length: time === undefined ? { runs: only === undefined ? runs : 1 } : { timeMs: time },
     first: only ?? 0,
@@ -46,8 +61,7 @@ export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFl
   };
   const signal = deps.interruptSignal();
   const progress = showProgress(deps);
-  const report = await withRealServers(flags, signal, (servers) =>
-    runRealCampaign(servers, options, signal, {
+  const report = await runRealCampaign(servers, options, signal, {
       keep: (recorded, folder) => fillKeptRound(deps, recorded, folder, flags),
       save(run) {
         const scenario = join(newKeptFolder(run.plan.name), 'scenario.yaml');
@@ -55,10 +69,8 @@ export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFl
         return scenario;
       },
       onProgress: (state) => progress.update(() => campaignProgressText(state)),
-    }),
-  ).finally(() => progress.clear());
-  if (report === undefined) return ExitStatus.INTERRUPTED;
-  const commandOf: RunCommand = ({ file, seed }) => realCommand({ scenario: file, seed, zookeeper });
+    }).finally(() => progress.clear());
+  const commandOf: RunCommand = ({ file, seed }) => realCommand({ scenario: file, seed, zookeeper, realTime });
   deps.stdout.write(
     flags.json === true
       ? realCampaignJson(report)

@@ -9,12 +9,7 @@ import { traceText } from '../../formats/trace/trace-formats.ts';
 import { realCommand } from '../../text/reproduce.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
-
-/** The options that all commands have for real servers. */
-export interface RealOptions {
-  readonly zookeeper?: readonly string[];
-  readonly rounds?: number;
-}
+import type { RealOptions } from './servers.ts';
 
 /** Adds the scenario, the page and the trace to the folder of a kept round. Returns the path of the scenario. */
 export async function fillKeptRound(
@@ -46,8 +41,8 @@ export async function fillKeptRound(
 export function saveForRealServers(
   deps: CommandLineDeps,
   { scenario, seed, plan }: RunRequest,
-  { zookeeper }: RealOptions,
+  { zookeeper, realTime }: RealOptions,
 ): void {
-  const header = `New rounds on real servers: ${realCommand({ scenario, seed, zookeeper })}`;
+  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, realTime })}`;
   filesOf(deps).write(scenario, writeScenario(plan, header));
 }

@@ -1,30 +1,31 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
-import { exactName } from '../../../protocol/release/release.ts';
-import { findDefect, loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
 import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
-import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import { findDefect, loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
-import { loadPlanSources, type PlanSource } from '../../../scenarios/load/sources.ts';
 import { type Round, Rounds } from '../../../scenarios/real/rounds.ts';
-import { type RealServers, refusalsOf, withRealServers } from '../../../scenarios/real/servers.ts';
+import { isInLockstep, type RealServers } from '../../../scenarios/real/servers.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 import { realDefectJson } from '../../formats/real-json.ts';
 import { printable } from '../../text/display-width.ts';
-import { problemsText } from '../../text/problem-text.ts';
 import { roundProgressText, roundsReporter } from '../../text/real/rounds-text.ts';
 import type { Reporter, Write } from '../../text/reporter.ts';
-import { DEFAULT_REAL_SEED, realCommand } from '../../text/reproduce.ts';
+import { realCommand } from '../../text/reproduce.ts';
 import { despiteErrors, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { loadSources, scenariosIn } from '../load.ts';
-import { openOutputs, type TextReporter } from '../outputs.ts';
+import { type DrawOptions, findAgain } from '../fuzz/find-again.ts';
+import { scenariosIn } from '../load.ts';
+import { type OpenReport, openOutputs, type TextReporter } from '../outputs.ts';
 import { showProgress } from '../progress.ts';
-import { openReports, type RunContext, runOnce, type RunOptions } from '../run.ts';
-import { givenSeed } from '../seeds.ts';
+import { campaignRunOf, judgeAndPrint } from '../replay.ts';
+import { openReports, type RunContext, runOnce, type RunOptions, withTestedCauses } from '../run.ts';
 import { openTraces, traceFilter } from '../traces.ts';
-import { fillKeptRound, type RealOptions } from './kept-round.ts';
+import { campaignOn } from './fuzz.ts';
+import { fillKeptRound } from './kept-round.ts';
+import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
 
-type RealRunOptions = RunOptions & RealOptions;
+type RealRunOptions = RunOptions & RealOptions & { readonly isReplay?: boolean };
 
 export async function runOnRealServers(
   deps: CommandLineDeps,
@@ -35,14 +36,25 @@ export async function runOnRealServers(
   return runAll(deps, scenariosIn(deps, names), options);
 }
 
-/** A round has no fingerprint to compare, so the report says whether the recorded promise is broken. */
+/**
+ * A failure of servers in lockstep has to give its fingerprint again. Of any other failure, the report says in how many
+ * rounds the recorded promise is broken.
+ */
 export async function replayOnRealServers(
   deps: CommandLineDeps,
-  scenario: string,
-  options: RealRunOptions,
+  word: string,
+  options: RealRunOptions & DrawOptions,
 ): Promise<ExitStatus> {
-  if (isCutShort(filesOf(deps), scenario)) throw new UsageError(`${scenario} is not whole: ${CUT_SHORT}`);
-  return runAll(deps, [scenario], options);
+  const run = campaignRunOf(word);
+  if (run !== undefined)
+    return withServers(deps, options, async (servers) => {
+      const found = await findAgain(deps, run, options, campaignOn(servers, options, `a run such as ${word}`));
+      return typeof found === 'string' ? runOn(servers, deps, [found], { ...options, isReplay: true }) : found;
+    });
+  if ((options.profile ?? options.strategy) !== undefined)
+    throw new UsageError('--profile and --strategy can only be used with a run of a campaign, such as 75/3');
+  if (isCutShort(filesOf(deps), word)) throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
+  return runAll(deps, [word], { ...options, isReplay: true });
 }
 
 export async function defectOnRealServers(
@@ -74,86 +86,69 @@ async function runAll(
   options: RealRunOptions,
   text: TextReporter = roundsReporter,
 ): Promise<ExitStatus> {
-  const requestOf = (source: PlanSource): RunRequest => {
-    const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
-    return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
-  };
-  const { config, traceOnly } = options;
-  const possible = accepted(deps, loadSources(deps, names, { config }).map(requestOf));
-  if (traceOnly !== undefined) for (const { plan } of possible) traceFilter(traceOnly, plan);
+  const possible = realRuns(deps, names, options);
+  if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
   const reports = openReports(filesOf(deps), options);
-  const status = await withRealServers(options, deps.interruptSignal(), async (servers) => {
+  const status = await withServers(deps, options, (servers) => {
     for (const run of possible) deps.stderr.write(releaseNote(run, servers));
-    // The release decides how a zoo.cfg is read.
-    const { sources } = loadPlanSources(
-      possible.map(({ scenario }) => scenario),
-      { config, release: servers.simulatedRelease },
-    );
-    const runs = accepted(deps, sources.map(requestOf), servers);
-    const progress = showProgress(deps);
-    const write: Write = (piece) => {
-      progress.clear();
-      deps.stdout.write(piece);
-    };
-    const traces = openTraces(deps, options, reports, write);
-    const outputs = openOutputs(deps, options, reports, write, text);
-    const context = { deps, outputs, progress, traces, path: options.path };
-    try {
-      let hasFailed = false;
-      for (const run of runs) if (!(await passesRounds(context, run, servers, options))) hasFailed = true;
-      return runs.length < names.length
-        ? ExitStatus.USAGE
-        : hasFailed
-          ? ExitStatus.FAILED
-          : ExitStatus.PASSED;
-    } catch (error) {
-      // After an error, the reports would look whole, although rounds are missing.
-      if (!deps.interruptSignal().aborted) for (const { file } of reports) file.discard();
-      throw error;
-    } finally {
-      progress.clear();
-      despiteErrors([() => outputs.end(), () => traces.end()]);
-    }
+    return runOn(servers, deps, possible.map(({ scenario }) => scenario), options, { reports, text });
   });
-  if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
-  return status ?? ExitStatus.INTERRUPTED;
+  return status !== ExitStatus.INTERRUPTED && possible.length < names.length ? ExitStatus.USAGE : status;
 }
 
-/** Prints why the others are refused. Throws BadInput if all are. */
-function accepted(
+async function runOn(
+  servers: RealServers,
   deps: CommandLineDeps,
-  runs: readonly RunRequest[],
-  servers?: RealServers,
-): readonly RunRequest[] {
-  const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
-  const left = runs.filter((_, index) => refusals[index]?.length === 0);
-  const last = left.length === 0 ? refusals.pop() : undefined;
-  for (const problems of refusals) deps.stderr.write(problemsText(problems));
-  if (last !== undefined) throw new BadInput(last);
-  return left;
-}
-
-function releaseNote({ scenario, plan: { release } }: RunRequest, servers: RealServers): string {
-  if (release === undefined || exactName(release) === servers.simulatedRelease) return '';
-  const note = `note: ${scenario} names the release ${release}, but runs as ${servers.release}, which the real servers have`;
-  return `${printable(note)}\n`;
+  names: readonly string[],
+  options: RealRunOptions,
+  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter } = { reports: openReports(filesOf(deps), options), text: roundsReporter },
+): Promise<ExitStatus> {
+  const runs = realRuns(deps, names, options, servers);
+  if (options.causes === true) hostOf(servers, '--causes');
+  const progress = showProgress(deps);
+  const write: Write = (piece) => {
+    progress.clear();
+    deps.stdout.write(piece);
+  };
+  const traces = openTraces(deps, options, reports, write);
+  const outputs = openOutputs(deps, options, reports, write, text);
+  const context = { deps, outputs, progress, traces, path: options.path };
+  const results: RunResult[] = [];
+  try {
+    for (const run of runs) results.push(...(await makeRounds(context, run, servers, options)));
+  } catch (error) {
+    // After an error, the reports would look whole, although rounds are missing.
+    if (!deps.interruptSignal().aborted) for (const { file } of reports) file.discard();
+    throw error;
+  } finally {
+    progress.clear();
+    despiteErrors([() => outputs.end(), () => traces.end()]);
+  }
+  const [{ plan, seed }, [result]] = [runs[0], results];
+  const { recorded } = plan;
+  if (options.isReplay === true && isInLockstep(servers) && recorded?.real !== undefined && recorded.seed === seed && result) {
+    const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
+    return judgeAndPrint(deps, { plan: servers.runner.attach(plan), result, recorded, release: undefined, real }, options);
+  }
+  if (runs.length < names.length) return ExitStatus.USAGE;
+  return results.every(({ verdict }) => verdict === 'kept') ? ExitStatus.PASSED : ExitStatus.FAILED;
 }
 
 /** Rejects with the reason of the interrupt, after it has reported the rounds that had ended. */
-async function passesRounds(
+async function makeRounds(
   context: Omit<RunContext, 'onRun'>,
   run: RunRequest,
   servers: RealServers,
   options: RealRunOptions,
-): Promise<boolean> {
+): Promise<readonly RunResult[]> {
   const { deps, outputs, progress } = context;
-  const { rounds: count = 1, zookeeper, config } = options;
+  const { rounds: count = 1, zookeeper, config, realTime } = options;
   const { scenario, plan } = run;
   const signal = deps.interruptSignal();
   const rounds = new Rounds(run, servers, signal);
   const seed = run.seed === plan.recorded?.seed ? undefined : run.seed;
-  const command = realCommand({ scenario, seed, config, zookeeper, rounds: options.rounds });
-  let passes = true;
+  const command = realCommand({ scenario, seed, config, zookeeper, realTime, rounds: options.rounds });
+  const results: RunResult[] = [];
   try {
     for (let number = 1; number <= count; number++) {
       const title = `round ${number} of ${count} on ZooKeeper ${servers.release}`;
@@ -164,16 +159,15 @@ async function passesRounds(
       if (round.folder !== undefined) await fillKeptRound(deps, recorded, round.folder, options);
       const record = await runOnce(context, { ...run, plan: recorded.plan }, () => `${title}  reporting`);
       if (!('result' in record)) throw signal.reason;
-      outputs.onRun({
-        ...record,
-        result: { ...record.result, wallMs: round.wallMs },
-        real: { ...round, command },
-      });
-      if (record.result.verdict !== 'kept') passes = false;
+      const live = options.causes === true && hostOf(servers, '--causes').attach(plan, { round: number });
+      const tested = live ? await withTestedCauses(context, scenario, { ...record, plan: live }) : record.result;
+      if (tested === undefined) throw signal.reason;
+      outputs.onRun({ ...record, result: { ...tested, wallMs: round.wallMs }, real: { ...round, command } });
+      results.push(tested);
     }
   } finally {
     progress.clear();
     outputs.endScenario();
   }
-  return passes;
+  return results;
 }

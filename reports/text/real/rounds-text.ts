@@ -21,6 +21,7 @@ import { commandText, runLines } from '../terminal.ts';
 import { BROKEN, KEPT, promisesText } from '../verdict-text.ts';
 import { answerText, caveatsOf, type Trial } from './answer.ts';
 import { differenceText, partingText, subjectText, valuesText } from './words.ts';
+import { javaLines } from './java-text.ts';
 
 export function roundProgressText(reached: RoundProgress, { durationMs }: RunPlan): string {
   if ('seeds' in reached) return `comparing with ${counted(reached.seeds, 'simulated seed')}`;
@@ -59,7 +60,7 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
     ({ agrees, observed }) => agrees && observed.result.promises.every(({ kept }) => kept),
   );
   const colour = shown.result.verdict !== 'kept' ? 'bad' : isGood ? 'good' : 'warning';
-  const details = isBrief ? promisesText(shown.result, style) : runLines(shown, style);
+  const details = isBrief ? [...promisesText(shown.result, style), ...javaLines(shown.result, style)] : runLines(shown, style);
   const title = `Round ${shown.real?.number ?? 1} of ${rounds.length}`;
   return joinLines([
     ...wrap(answerText(trial), columns).map((line) => palette.strong(palette[colour](line))),
@@ -75,7 +76,7 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
         ? []
         : [`The logs, data, trace and page of round ${number} are in ${printable(folder)}`],
     ),
-    commandText(shown.real?.command ?? '', 'new rounds; none repeats', style),
+    commandText(shown.real?.command ?? '', shown.real?.lockstep === undefined ? 'new rounds; none repeats' : `fingerprint ${shown.result.fingerprint}`, style),
   ]);
 }
 

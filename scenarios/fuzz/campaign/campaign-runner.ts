@@ -137,6 +137,7 @@ export class CampaignRunner {
       profile,
       strategy,
       ...(release !== undefined && { release }),
+      ...(settings.real && { real: { paths: settings.real.paths, servers: settings.real.servers, ...this.#totals.real } }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),
       ...(shard !== undefined && { shard }),
@@ -238,7 +239,8 @@ export class CampaignRunner {
     const { settings, options, files, callbacks } = this.#context;
     const { seed, promise, index } = group;
     const file = await this.#save(seed, async () => {
-      const plans = 'plan' in shrunk ? shrunk : { ...shrunk, ...notShrunk(await this.#drawnPlan(index)) };
+      const onServers = (plan: RunPlan): RunPlan => options.host?.attach(plan) ?? plan;
+      const plans = 'plan' in shrunk ? shrunk : { ...shrunk, ...notShrunk(onServers(await this.#drawnPlan(index))) };
       const failure = { ...plans, seed, promise, foundBy: { ...settings, index } };
       return saveFailure({ files, path: options.failures, header: callbacks.fileHeader }, failure);
     });
@@ -252,7 +254,7 @@ export class CampaignRunner {
     const { options, files, callbacks } = this.#context;
     const folder = { files, path: join(dirname(options.failures), 'troubles'), header: callbacks.fileHeader };
     const file = await this.#save(error.seed, async () =>
-      saveRunError(folder, error, await this.#drawnPlan(error.index)),
+      saveRunError(folder, error, await this.#drawnPlan(error.index), this.#draws.real),
     );
     if (file !== undefined) this.#errorFiles.set(error.index, file);
   }

@@ -1,5 +1,6 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
+import { joinRealTotals, type RealTotals } from './real-settings.ts';
 
 /** Runs that probably show the same defect: they break the same promise, and their failures have one shape. */
 export interface FailureGroup {
@@ -46,7 +47,13 @@ export class CampaignTotals {
   );
   readonly #groups = new FailureGroups<FailureGroup>();
   readonly #errors: RunError[] = [];
+  readonly #real: RealTotals[] = [];
+  #rounds = 0;
   notJudged: NotJudgedRuns | undefined;
+
+  get real(): RealTotals {
+    return { ...joinRealTotals(this.#real), rounds: this.#rounds };
+  }
 
   get runs(): number {
     return this.#runs;
@@ -75,6 +82,8 @@ export class CampaignTotals {
 
   add(outcome: FuzzOutcome): void {
     this.#runs++;
+    this.#rounds += outcome.real?.rounds ?? 0;
+    if (outcome.real?.differences[0] !== undefined) this.#real.push(outcome.real);
     this.#events += outcome.events;
     this.#virtualMs += outcome.virtualMs;
     for (const [name, times] of Object.entries(outcome.coverage))

@@ -88,7 +88,7 @@ class Campaign {
 
   constructor(context: CampaignContext) {
     const { only, limits, jobs = availableParallelism() } = context.options;
-    const { createWorker = () => new ProcessWorker(limits) } = context.options;
+    const { host, createWorker = () => Object.assign(new ProcessWorker(limits), { servers: host?.forWorkers }) } = context.options;
     this.#context = context;
     this.#workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker());
   }
@@ -120,7 +120,7 @@ class Campaign {
     const regressions = await runRegressions(
       files,
       options.failures,
-      settings.release,
+      settings,
       async (plan, seed) => {
         this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
         const outcome = await unlessAborted(signal, () => worker.replay({ kind: 'replay', plan, seed }));

@@ -9,6 +9,7 @@ import type { RunError } from './campaign-totals.ts';
 import type { DefectExplanation } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
 import type { RecordedResult } from './worker-jobs.ts';
+import type { RealSettings } from './real-settings.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
 export interface FailureToSave extends DefectExplanation {
@@ -26,7 +27,7 @@ export interface FailureToSave extends DefectExplanation {
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The campaign, and the number of the run in it. */
-  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release'> & {
+  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | 'real'> & {
     readonly index: number;
   };
 }
@@ -34,7 +35,7 @@ export interface FailureToSave extends DefectExplanation {
 /** The run that a file holds. `evidence` is that of the shrunk plan. */
 type SavedRun =
   | { readonly failure: FailureToSave; readonly evidence: readonly string[] }
-  | { readonly error: RunError; readonly description: string };
+  | { readonly error: RunError; readonly description: string; readonly real?: RealSettings | undefined };
 
 /** Returns the lines of the comment at the top of the file at `path`. */
 export type FileHeader = (run: SavedRun, path: string) => readonly string[];
@@ -59,7 +60,7 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
     ...failure.plan,
     name: promise,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,
-    recorded: { seed, promise, version, build, fingerprint },
+    recorded: { seed, promise, version, build, fingerprint, real: failure.foundBy.real?.servers },
   };
   return writePlan(folder, plan, { failure, evidence });
 }
@@ -78,9 +79,10 @@ const ERROR_PLANS = {
 } as const;
 
 /** Writes the plan of a run without a verdict as a scenario file: `FOLDER/<hash>-<kind>.yaml`. */
-export function saveRunError(folder: RunFolder, error: RunError, drawn: RunPlan): Promise<string> {
-  const { name, description } = ERROR_PLANS[error.kind];
-  return writePlan(folder, { ...drawn, name, description }, { error, description });
+export function saveRunError(folder: RunFolder, error: RunError, drawn: RunPlan, real?: RealSettings): Promise<string> {
+  const { name, description: simulated } = ERROR_PLANS[error.kind];
+  const description = real === undefined ? simulated : 'A generated run on real servers that ended with an error.';
+  return writePlan(folder, { ...drawn, name, description }, { error, description, real });
 }
 
 /** The name of a file has eight digits of its hash, and more only if another file has that name. */

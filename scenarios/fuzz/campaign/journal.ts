@@ -26,12 +26,13 @@ export interface SavedFailure extends DefectExplanation {
 
 export const savedFailure = (
   file: string,
-  { harm, meaning, brokenBy, unexplained }: DefectExplanation = {},
+  { harm, meaning, brokenBy, unexplained, suspects, folder }: DefectExplanation = {},
 ): SavedFailure => ({
   file,
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
   ...(brokenBy !== undefined && { brokenBy }),
   ...(unexplained !== undefined && { unexplained }),
+  ...(suspects !== undefined && { suspects, folder }),
 });
 
 /**

@@ -8,6 +8,7 @@ import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-tot
 import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { roundOf, WHOLE } from './shard.ts';
+import { joinRealTotals } from './real-settings.ts';
 
 interface ShardFile {
   readonly path: string;
@@ -76,6 +77,7 @@ const isReport = objectWith({
   profile: isText,
   strategy: isText,
   release: optional(isText),
+  real: optional(objectWith({ paths: listOf(isText), servers: objectWith({ zookeeper: isText, jars: isText }), rounds: isCount, differences: listOf(objectWith({ index: isCount, seed: isText, file: isText })) })),
   build: optional(isText),
   builds: optional(listOf(isText)),
   asked: json.isLength,
@@ -92,11 +94,13 @@ const isReport = objectWith({
 });
 
 /** These fields must be the same in all shards. Version and build may differ, and `builds` then says so. */
-const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'only'] as const;
+const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'real', 'only'] as const;
 
 function checkSameCampaign([first]: readonly ShardFile[], { path, report }: ShardFile): void {
+  const valueOf = (of: CampaignReport | undefined, key: (typeof SAME_IN_ALL_SHARDS)[number]): string =>
+    valueText(key === 'real' ? of?.real?.servers.jars : of?.[key]);
   for (const key of SAME_IN_ALL_SHARDS) {
-    const [one, other] = [valueText(first?.report[key]), valueText(report[key])];
+    const [one, other] = [valueOf(first?.report, key), valueOf(report, key)];
     if (one !== other)
       throw new UsageError(
         `${first?.path} and ${path} are of different campaigns: ${key} ${one} and ${other}`,
@@ -135,7 +139,7 @@ function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
 }
 
 function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
-  const { version, seed, profile, strategy, release, asked, only } = defined(reports[0], 'a report');
+  const { version, seed, profile, strategy, release, real, asked, only } = defined(reports[0], 'a report');
   const build = reports[0]?.build;
   const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
   const total = (field: 'runs' | 'events' | 'virtualMs'): number => sum(reports, (report) => report[field]);
@@ -152,6 +156,7 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
     profile,
     strategy,
     ...(release !== undefined && { release }),
+    ...(real && { real: { paths: real.paths, servers: real.servers, ...joinRealTotals(reports.flatMap((report) => report.real ?? [])) } }),
     asked,
     ...(only !== undefined && { only }),
     interrupted: reports.some(({ interrupted }) => interrupted),

@@ -6,6 +6,7 @@ import type { QueueNotice } from '../queue/queue-server.ts';
 import type { FileHeader } from './failure-files.ts';
 import type { CampaignSettings, GivenSettings } from './settings.ts';
 import type { FuzzWorker, WorkerLimits } from './worker-jobs.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 
 export interface CampaignOptions extends GivenSettings {
   /** Makes only the run with this number. Such a campaign has no journal and runs no regressions. */
@@ -25,6 +26,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly shrinkMs: number;
   /** Lets the workers of a queue make the runs. The workers on this machine then only replay and shrink. */
   readonly queue?: QueueOptions | undefined;
+  /** The servers of a campaign whose settings have `real`. */
+  readonly host?: LockstepHost | undefined;
   /** By default the real disk. */
   readonly files?: Files;
   /** By default each worker is a `ProcessWorker`. */

@@ -13,6 +13,7 @@ import type {
   ShrinkJob,
   WorkerJob,
   WorkerLimits,
+  WorkerServers,
 } from './worker-jobs.ts';
 
 /** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
@@ -51,6 +52,8 @@ export class ProcessWorker implements FuzzWorker {
   readonly #entry: URL;
   #process: JobProcess<WorkerJob> | undefined;
   #isClosed = false;
+  /** Set for a campaign on real servers. */
+  servers: WorkerServers | undefined;
 
   constructor(limits: WorkerLimits, flags = workerFlags(), entry = builtEntry()) {
     this.#limits = limits;
@@ -109,7 +112,7 @@ export class ProcessWorker implements FuzzWorker {
   async #reply<Result>(job: WorkerJob | undefined, timeoutMs: number): Promise<ProcessReply<Result>> {
     if (this.#isClosed) return { kind: 'threw', error: 'the worker was closed' };
     const child = (this.#process ??= new JobProcess(this.#entry, this.#flags, this.#limits.heapMb));
-    const reply = await child.reply<Result>(job, timeoutMs);
+    const reply = await child.reply<Result>(job && { ...job, servers: this.servers }, timeoutMs);
     if ('result' in reply) return reply;
     await child.end();
     this.#process = undefined;

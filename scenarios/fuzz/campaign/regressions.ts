@@ -1,5 +1,6 @@
 /** A regression is a failure file of an earlier campaign. Each campaign runs the regressions again first. */
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { Files } from '../../io/node-files.ts';
@@ -8,12 +9,15 @@ import type { FuzzOutcome } from '../run-one.ts';
 import { runErrorOf } from './campaign-totals.ts';
 import { CUT_SHORT, isCutShort } from './failure-files.ts';
 import type { Regression } from './report.ts';
+import type { GivenSettings } from './settings.ts';
 
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
-/** The name of the release that runs if none is given. */
-const DEFAULT_RELEASE = 'default';
+type Servers = Pick<GivenSettings, 'release' | 'real'>;
+
+/** A failure of real servers means nothing for the simulator, and the other way round. */
+const releaseText = (release = 'default', real?: object): string => (real === undefined ? release : `${release} on real servers`);
 /** The folder for fixed failures, inside the folder of failures. */
 const FIXED_FOLDER = 'fixed';
 
@@ -25,12 +29,12 @@ const FIXED_FOLDER = 'fixed';
 export async function runRegressions(
   files: Files,
   folder: string,
-  release: string | undefined,
+  servers: Servers,
   run: PlanRunner,
 ): Promise<readonly Regression[]> {
   const regressions: Regression[] = [];
   for (const name of files.list(folder).filter((file) => file.endsWith('.yaml'))) {
-    const regression = await runRegression(files, folder, name, release ?? DEFAULT_RELEASE, run);
+    const regression = await runRegression(files, folder, name, servers, run);
     if (regression === undefined) break;
     regressions.push(regression);
   }
@@ -41,7 +45,7 @@ async function runRegression(
   files: Files,
   folder: string,
   name: string,
-  release: string,
+  { release, real }: Servers,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
   const file = join(folder, name);
@@ -55,10 +59,10 @@ async function runRegression(
   const { recorded } = plan;
   if (recorded?.promise === undefined)
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
-  const { release: failedRelease = DEFAULT_RELEASE } = plan;
-  if (failedRelease !== release) return { file, state: 'otherRelease', release: failedRelease };
+  const failedRelease = releaseText(plan.release, recorded.real);
+  if (failedRelease !== releaseText(release, real)) return { file, state: 'otherRelease', release: failedRelease };
   const { promise } = recorded;
-  const isSameBuild = recorded.build === BUILD_ID;
+  const isSameBuild = recorded.build === BUILD_ID && isDeepStrictEqual(recorded.real, real?.servers);
   const others = isSameBuild || repeatsCode(plan) ? [] : OTHER_SEEDS;
   for (const seed of [recorded.seed, ...others]) {
     const outcome = await run(plan, seed);

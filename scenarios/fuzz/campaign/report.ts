@@ -6,6 +6,7 @@ import type { StrategyName } from '../search/strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
 import type { Shard } from './shard.ts';
+import type { RealReport } from './real-settings.ts';
 
 export interface CampaignReport {
   readonly version: string;
@@ -18,6 +19,8 @@ export interface CampaignReport {
   readonly strategy: StrategyName;
   /** The release that servers and clients ran, if it was not the default. */
   readonly release?: string;
+  /** Only if the runs were on real servers. */
+  readonly real?: RealReport;
   /** The length of the campaign, all shards together. */
   readonly asked: CampaignLength;
   /** The number of the only run that was made. */
@@ -59,6 +62,9 @@ export interface DefectExplanation extends Partial<Meaning> {
   readonly brokenBy?: BrokenBy | undefined;
   /** Why the search for the defects has no result. */
   readonly unexplained?: string | undefined;
+  /** Only on real servers: the known defects that violate the same rule, and the folder with the logs and data. */
+  readonly suspects?: readonly string[] | undefined;
+  readonly folder?: string | undefined;
 }
 
 /** A failure file of an earlier campaign, and what happened when it was run again. */

@@ -7,6 +7,7 @@ import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/prof
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../search/strategies.ts';
 import type { Shard, Sharded } from './shard.ts';
 import type { Draws } from './worker-jobs.ts';
+import type { RealSettings } from './real-settings.ts';
 
 /** The length of a campaign, all shards together. */
 export type CampaignLength = { readonly runs: number } | { readonly timeMs: number };
@@ -27,6 +28,8 @@ export interface CampaignSettings extends Sharded {
   readonly profileContent: Profile;
   readonly strategy: StrategyName;
   readonly release?: string;
+  /** Only if the runs are on real servers. */
+  readonly real?: RealSettings;
   readonly shard?: Shard;
   readonly length: CampaignLength;
 }
@@ -38,6 +41,7 @@ export interface GivenSettings {
   readonly profile?: string | undefined;
   readonly strategy?: string | undefined;
   readonly release?: string | undefined;
+  readonly real?: RealSettings | undefined;
   readonly shard?: Shard | undefined;
   readonly length?: CampaignLength | undefined;
 }
@@ -46,13 +50,14 @@ export type CheckedSettings = Partial<Omit<CampaignSettings, 'version' | 'build'
 
 /** Looks the names up and reads the profile. Throws UsageError for an unknown name, and BadInput for a bad profile. */
 export async function checkSettings(given: GivenSettings): Promise<CheckedSettings> {
-  const { seed, profile, strategy, release, shard, length } = given;
+  const { seed, profile, strategy, release, real, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
   return {
     ...(seed !== undefined && { seed }),
     ...(profile !== undefined && { profile, profileContent: await readProfile(profile) }),
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
+    ...(real !== undefined && { real }),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
   };
@@ -127,6 +132,8 @@ export function resumedSettings(
   for (const key of SAME_WHEN_RESUMED)
     if (given[key] !== undefined && !isSame(given[key], started[key]))
       throw differentSetting(key, started[key], given[key]);
+  if (!isSame(given.real?.servers, started.real?.servers))
+    throw differentSetting('--real', started.real?.servers, given.real?.servers);
   if (!isOfOtherBuild && !isSame(profileContent, started.profileContent))
     throw new UsageError(`--resume: the profile ${started.profile} has changed since the campaign started`);
   const { length = started.length } = given;
@@ -153,9 +160,10 @@ function differentSetting(name: string, started: unknown, given: unknown): Usage
   );
 }
 
-export const drawsOf = ({ profileContent, strategy, seed, release }: CampaignSettings): Draws => ({
+export const drawsOf = ({ profileContent, strategy, seed, release, real }: CampaignSettings): Draws => ({
   profile: profileContent,
   strategy,
   seed,
   ...(release !== undefined && { release }),
+  ...(real !== undefined && { real }),
 });

@@ -7,9 +7,13 @@ import type { ShrunkFailure } from '../shrink/failure.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
+import type { LockstepClasses } from '../../../sim/real/lockstep-classes.ts';
+import { UsageError } from '../../io/errors.ts';
+import { fitPlan, MOST_DRAWS } from '../../real/fit-plan.ts';
+import type { RealSettings } from './real-settings.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
-export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob;
+export type WorkerJob = (RunJob | ReplayJob | ExplainJob | ShrinkJob) & { readonly servers?: WorkerServers | undefined };
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
 export interface Draws {
@@ -17,6 +21,13 @@ export interface Draws {
   readonly strategy: StrategyName;
   readonly seed: string;
   readonly release?: string | undefined;
+  readonly real?: RealSettings | undefined;
+}
+
+/** With these, a worker does its jobs on real servers. Its JVM works below `folder`. */
+export interface WorkerServers {
+  readonly classes: LockstepClasses;
+  readonly folder: string;
 }
 
 /** A run that the worker draws itself. */
@@ -87,8 +98,14 @@ export interface FuzzWorker {
   close(): Promise<void>;
 }
 
-export function drawnRun({ draws: { profile, strategy, seed, release }, index }: NumberedRun): PlannedRun {
+export function drawnRun({ draws: { profile, strategy, seed, release, real }, index }: NumberedRun): PlannedRun {
   const spec = drawRunSpec(profile, strategy, seed, index);
   const plan = planOf(spec.draft, spec.seed);
-  return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };
+  if (real === undefined) return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };
+  for (let draw = 0; draw < MOST_DRAWS; draw++) {
+    const { draft } = draw === 0 ? spec : drawRunSpec(profile, strategy, spec.seed, draw);
+    const fitted = fitPlan(planOf(draft, spec.seed), real.releases, true);
+    if (fitted !== undefined) return { plan: fitted, seed: spec.seed };
+  }
+  throw new UsageError(`--profile: real servers can carry out none of ${MOST_DRAWS} drawn runs`);
 }

@@ -6,22 +6,27 @@ import { setImmediate } from 'node:timers/promises';
 import { STOP_SIGNALS } from '../../io/signals.ts';
 import type { WorkerJob } from './worker-jobs.ts';
 import { explainRun, makeRun, shrinkRun } from './worker-tasks.ts';
+import type { RealTasks } from '../../real/worker-tasks.ts';
+
+let onRealServers: RealTasks | undefined;
 
 async function work(job: WorkerJob): Promise<void> {
+  if (job.servers !== undefined) onRealServers ??= new (await import('../../real/worker-tasks.ts')).RealTasks(job.servers);
+  const tasks = onRealServers ?? { makeRun, explainRun, shrinkRun };
   switch (job.kind) {
     case 'run':
       for (const index of job.indexes) {
-        const outcome = makeRun({ draws: job.draws, index });
+        const outcome = await tasks.makeRun({ draws: job.draws, index });
         await reply(outcome);
         if (outcome.kind !== 'kept') return;
       }
       return;
     case 'replay':
-      return reply(makeRun(job));
+      return reply(await tasks.makeRun(job));
     case 'explain':
-      return reply(explainRun(job));
+      return reply(await tasks.explainRun(job));
     case 'shrink':
-      return reply(shrinkRun(job));
+      return reply(tasks.shrinkRun(job));
   }
 }
 

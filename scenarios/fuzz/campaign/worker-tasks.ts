@@ -15,7 +15,7 @@ import {
   type ShrinkJob,
 } from './worker-jobs.ts';
 
-const planned = (run: NumberedRun | PlannedRun): PlannedRun => ('plan' in run ? run : drawnRun(run));
+export const planned = (run: NumberedRun | PlannedRun): PlannedRun => ('plan' in run ? run : drawnRun(run));
 
 /** The time of the outcome includes drawing the plan. The plan of a failure file counts as run 0. */
 export function makeRun(run: NumberedRun | PlannedRun): FuzzOutcome {
@@ -33,10 +33,9 @@ export function explainRun({ run, promise }: ExplainJob): DefectExplanation {
   return { ...(harm && meaning && { harm, meaning }), ...(brokenBy && { brokenBy }) };
 }
 
-export function shrinkRun(job: ShrinkJob): ExplainedFailure {
+export function shrinkRun(job: ShrinkJob, { plan: drawn, seed } = drawnRun(job)): ExplainedFailure {
   const { promise, defects = [], timeMs } = job;
   const endMs = performance.now() + timeMs;
-  const { plan: drawn, seed } = drawnRun(job);
   const hasTime = (): boolean => performance.now() < endMs;
   const shrunk = shrinkFailure({ plan: drawn, seed, promise, defects, hasTime });
   const result = new Simulation(shrunk.plan, seed, { slices: false }).advance(Infinity);

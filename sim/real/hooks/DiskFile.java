@@ -89,9 +89,9 @@ public final class DiskFile extends FileOutputStream {
     if (!Link.ask("sync: file, bytes", name, written + STATED_BYTES.get())) throw noSpace();
   }
 
-  /** The size fails as a real force does, if the channel is closed or the thread was interrupted. */
+  /** If the channel is closed or the thread was interrupted, `size` throws what a real force would. */
   public static void force(FileChannel channel, boolean withMetadata) throws IOException {
-    channel.size();
+    if (!channel.isOpen() || Thread.currentThread().isInterrupted()) channel.size();
     for (DiskFile file : OPEN) if (file.getChannel() == channel) file.sync();
   }
 

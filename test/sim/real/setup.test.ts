@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sid } from '../../../protocol/ids.ts';
-import { definitionOf, FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
 import { realRefusals } from '../../../sim/plan/real-refusals.ts';
 import { Launcher } from '../../../sim/real/launcher.ts';
 import { hostsFile, systemProperties, zooCfg } from '../../../sim/real/server-files.ts';
@@ -96,8 +95,10 @@ describe('real servers', () => {
     expect(refusal?.reason).toContain('is not a host name');
   });
 
-  it('carry out every fault but a wrong clock', () => {
-    expect(FAULT_KINDS.filter((kind) => 'refused' in definitionOf(kind).real)).toEqual(['clock']);
+  it('carry out a wrong clock only in lockstep', () => {
+    const plan = planOf(scenario(THREE, 'timeline: [{ at: 1s, clock: zk1, jump: 5s }]'));
+    expect(realRefusals(plan, ['3.8.0'], true)).toEqual([]);
+    expect(realRefusals(plan, ['3.8.0'], false)).toMatchObject([{ path: ['timeline', 0, 'clock'] }]);
   });
 });
 

@@ -7,6 +7,7 @@ import { loadText } from '../../../scenarios/format/loader.ts';
 import { runToEnd } from '../../../scenarios/io/run-to-end.ts';
 import { SHORT_SLICE } from '../../../scenarios/real/observation.ts';
 import type { RealServers } from '../../../scenarios/real/servers.ts';
+import type { Launcher } from '../../../sim/real/launcher.ts';
 import { runRound } from '../../../sim/real/round.ts';
 import { recordingOf, stamp } from '../../scenarios/incidents/diagnose/variants.ts';
 import { drawIncident } from './draw.ts';
@@ -14,6 +15,7 @@ import { JavaClient } from './java-client.ts';
 import { type DrawnTruth, Witness } from './witness.ts';
 
 export interface Release extends RealServers {
+  readonly launcher: Launcher;
   readonly clientClassPath: string;
 }
 

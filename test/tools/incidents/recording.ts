@@ -2,10 +2,11 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defined } from '../../../protocol/assert.ts';
+import { assert, defined } from '../../../protocol/assert.ts';
 import { withRealServers } from '../../../scenarios/real/servers.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
+import { Launcher } from '../../../sim/real/launcher.ts';
 import { print, rowPrinter } from '../print.ts';
 import { compileClient } from './java-client.ts';
 import { record, type Release } from './record.ts';
@@ -27,11 +28,13 @@ export async function recordAll(
 ): Promise<number | undefined> {
   const path = options.zookeeper[releases.length];
   if (path === undefined) return recordWith(releases, options);
-  return withRealServers({ zookeeper: [path] }, options.signal, async (servers) => {
+  return withRealServers({ zookeeper: [path], realTime: true }, options.signal, async (servers) => {
+    const { runner: launcher } = servers;
+    assert(launcher instanceof Launcher, 'real clients need servers in real time');
     const classes = mkdtempSync(join(tmpdir(), 'zabsim-client-'));
     try {
-      const clientClassPath = await compileClient(servers.launcher, classes);
-      return await recordAll(options, [...releases, { ...servers, clientClassPath }]);
+      const clientClassPath = await compileClient(launcher, classes);
+      return await recordAll(options, [...releases, { ...servers, launcher, clientClassPath }]);
     } finally {
       rmSync(classes, { recursive: true });
     }

@@ -2,8 +2,10 @@ package zabsim.host;
 
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.lang.reflect.Method;
@@ -54,7 +56,14 @@ public final class Host {
     for (String classPath : classPaths) host.releases.add(loaderOf(List.of(classPath.split(":"))));
     Thread carrier = Thread.currentThread();
     Thread.ofPlatform().daemon().start(() -> watch(carrier));
-    BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    // PERF: a reader would ask the kernel after each read whether there is more.
+    InputStream input = new FileInputStream(FileDescriptor.in) {
+      @Override
+      public int available() {
+        return 0;
+      }
+    };
+    BufferedReader requests = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
     for (String line = requests.readLine(); line != null; line = requests.readLine()) host.obey(line);
     Runtime.getRuntime().halt(0);
   }

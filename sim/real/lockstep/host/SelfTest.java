@@ -34,7 +34,8 @@ public final class SelfTest {
     List<String> sorted = first.stream().map(line -> line.split(" ")[0]).sorted().toList();
     List<String> expected = List.of("join@4", "poll@1", "pool@1", "sleep@1", "timer@1");
     if (!sorted.equals(expected)) throw new IllegalStateException("threads woke as " + sorted + ", not " + expected);
-    if (!first.equals(run(1))) throw new IllegalStateException("the same seed gave another run");
+    List<String> again = run(1);
+    if (!first.equals(again)) throw new IllegalStateException("one seed gave " + first + " and " + again);
     if (first.equals(run(2))) throw new IllegalStateException("another seed gave the same run");
   }
 

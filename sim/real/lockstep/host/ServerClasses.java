@@ -20,10 +20,10 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The classes of ZooKeeper and of the hooks on a class path. The first one of each name counts, as in a JVM. */
+/** The classes of ZooKeeper, the hooks and what they hook on a class path. The first one of each name counts, as in a JVM. */
 final class ServerClasses {
 
-  private static final Pattern NAMES = Pattern.compile("(org/apache/(zookeeper|jute)|zabsim)/.*\\.class");
+  private static final Pattern NAMES = Pattern.compile("((org/apache/(zookeeper|jute)|zabsim)/.*|org/slf4j/LoggerFactory)\\.class");
 
   final Map<String, ClassModel> byName = new TreeMap<>();
   private final Map<String, byte[]> bytes = new TreeMap<>();
@@ -64,7 +64,9 @@ final class ServerClasses {
   /** The same classes have the same hash, whichever jars hold them. */
   String hash() throws NoSuchAlgorithmException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
-    bytes.values().forEach(digest::update);
+    bytes.forEach((name, file) -> {
+      if (name.startsWith("org/apache/")) digest.update(file);
+    });
     return HexFormat.of().formatHex(digest.digest(), 0, 8);
   }
 

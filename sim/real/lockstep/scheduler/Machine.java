@@ -30,9 +30,10 @@ public final class Machine {
     void onFailure(String what, Throwable cause);
   }
 
-  /** One in so many places of the code is one at which threads of this process lose time, and so often they do. */
+  /** One in so many places of the code is one at which threads of this process lose time. */
   private static final int PLACES_PER_SLOW_ONE = 64;
-  private static final int PASSES_PER_DELAY = 3;
+  /** At first they do so at every second pass. Each delay costs a turn, so they become rarer after each so many. */
+  private static final int DELAYS_PER_RATE = 16;
   /** At one in so many points, another thread that is ready may run first. */
   private static final int POINTS_PER_SWITCH = 32;
   /** A thread that works on and on takes time, and ever more of it. So a busy wait costs little CPU. */
@@ -63,6 +64,7 @@ public final class Machine {
   private Thread.UncaughtExceptionHandler defaultHandler;
   private Task reader;
   private int slowPlaces = -1;
+  private int delays;
   private long delayNanos;
   private int exitCode;
   private boolean hasEnded;
@@ -158,7 +160,8 @@ public final class Machine {
     if (++task.points % POINTS_PER_SLICE == 0) {
       long nanos = (task.points / POINTS_PER_SLICE) * FIRST_SLICE_NANOS;
       task.suspend(Task.State.PREEMPTED, Math.min(nanos, LONGEST_SLICE_NANOS));
-    } else if (isSlow(place) && !task.wasPreempted && choices.nextInt(PASSES_PER_DELAY) == 0) {
+    } else if (isSlow(place) && !task.wasPreempted && choices.nextInt(2 + delays / DELAYS_PER_RATE) == 0) {
+      delays++;
       task.wasPreempted = true;
       task.suspend(delayNanos > 0 ? Task.State.PREEMPTED : Task.State.READY, delayNanos > 0 ? delayNanos : Task.NEVER);
     } else if (!ready.isEmpty() && choices.nextInt(POINTS_PER_SWITCH) == 0) task.suspend(Task.State.READY, Task.NEVER);

@@ -20,7 +20,7 @@ public final class Vm {
   static Task running;
   static long nanos, wallMillis;
   /** Grows whenever a thread comes to a point at which another one could run. */
-  public static volatile int progress;
+  public static int progress;
 
   private Vm() {}
 
@@ -199,6 +199,12 @@ public final class Vm {
 
   public static Instant now() {
     return Instant.ofEpochMilli(wallMillis);
+  }
+
+  /** A class of a library is initialized only in the first run of a JVM, so its generator must not cost a draw. */
+  public static long newSeed() {
+    boolean isOnce = StackWalker.getInstance().walk(all -> all.anyMatch(one -> one.getMethodName().equals("<clinit>")));
+    return isOnce ? 0 : nextLong();
   }
 
   public static long nextLong() {

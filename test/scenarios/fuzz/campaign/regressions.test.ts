@@ -21,7 +21,7 @@ async function regressionsIn(disk: Readonly<Record<string, string>>, run = simul
   const regressions = await runRegressions(
     nodeFiles(() => undefined),
     folder,
-    release,
+    { release },
     run,
   );
   return { regressions, files: filesIn(folder), at: (name: string) => join(folder, name) };
@@ -114,7 +114,7 @@ describe('the failure files of earlier campaigns', () => {
       await runRegressions(
         nodeFiles(() => undefined),
         join(newFolder(), 'none'),
-        DEFECT,
+        { release: DEFECT },
         simulate,
       ),
     ).toEqual([]);

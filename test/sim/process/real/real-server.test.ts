@@ -63,23 +63,30 @@ const appended = (n: number): Report => ({
 
 /** Txn 1 is flushed at 1.1 s. The fsync of txn 2 begins at 1.95 s, and txn 3 is only in the JVM's buffer. */
 const WRITES: readonly (readonly [number, Report])[] = [
-  [900, { type: 'createLog', file: 'log.1', question: 1 }],
+  [900, { type: 'createFile', file: 'log.1', replaces: false, question: 1 }],
   [950, appended(1)],
-  [1000, { type: 'fsync', question: 2 }],
+  [999, { type: 'written', file: 'log.1', end: 116 }],
+  [1000, { type: 'sync', file: 'log.1', bytes: 116, question: 2 }],
   [1900, appended(2)],
-  [1950, { type: 'fsync', question: 3 }],
+  [1949, { type: 'written', file: 'log.1', end: 216 }],
+  [1950, { type: 'sync', file: 'log.1', bytes: 216, question: 3 }],
   [1960, appended(3)],
 ];
 
 describe('a real server', () => {
   it.each([
-    ['power: kept', 316, { lost: 0, durableZxid: 2 }],
+    ['power: kept', 316, { lost: 1, durableZxid: 2 }],
     ['power: lost, lose: all', 116, { lost: 2, durableZxid: 1 }],
     ['power: lost, lose: torn', 166, { lost: 2, durableZxid: 1 }],
   ])('that crashes with %s keeps %d bytes of its log', (how, end, crashed) => {
     const { calls, events } = run(`{ at: 2s, crash: zk1, ${how} }`, WRITES);
     expect(calls.slice(-2)).toEqual(['SIGKILL', { kind: 'cut', files: [{ file: 'log.1', end }] }]);
     expect(events.at(-1)).toEqual({ type: 'crashed', ...crashed });
+  });
+
+  it('loses at a loss of power what it has written but not synced', () => {
+    const { calls } = run('{ at: 2s, crash: zk1, power: lost, lose: all }', WRITES.slice(0, 3));
+    expect(calls.at(-1)).toEqual({ kind: 'cut', files: [{ file: 'log.1' }] });
   });
 
   it('loses a log file of which no record was flushed', () => {
@@ -98,7 +105,7 @@ describe('a real server', () => {
       ],
     ],
   ])('with the timeline [%s] hears of its fsync: %j', (timeline, heard) => {
-    const { calls } = run(timeline, WRITES.slice(0, 3));
+    const { calls } = run(timeline, WRITES.slice(0, 4));
     expect(calls).toEqual([['slowCpu', false], 'start', ['answer', 1, true], ...heard]);
   });
 

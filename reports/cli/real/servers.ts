@@ -1,0 +1,82 @@
+/** What all commands with `--real` do first: they open the servers, and load the scenarios for them. */
+import { exactName } from '../../../protocol/release/release.ts';
+import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
+import { loadPlanSources } from '../../../scenarios/load/sources.ts';
+import { isInLockstep, type RealServers, refusalsOf, type ServerOptions, withRealServers } from '../../../scenarios/real/servers.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { printable } from '../../text/display-width.ts';
+import { problemsText } from '../../text/problem-text.ts';
+import { DEFAULT_REAL_SEED } from '../../text/reproduce.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import { ExitStatus } from '../exit-status.ts';
+import { loadSources } from '../load.ts';
+import { showProgress } from '../progress.ts';
+import { givenSeed } from '../seeds.ts';
+
+/** The options that all commands have for real servers. */
+export interface RealOptions extends ServerOptions {
+  readonly rounds?: number;
+}
+
+export async function withServers(
+  deps: CommandLineDeps,
+  options: ServerOptions,
+  work: (servers: RealServers) => Promise<ExitStatus>,
+): Promise<ExitStatus> {
+  const progress = showProgress(deps);
+  const timer = setInterval(() => progress.update(() => 'fitting the hooks to Java and ZooKeeper'), 200);
+  const onReady = (): void => {
+    clearInterval(timer);
+    progress.clear();
+  };
+  const status = await withRealServers(options, deps.interruptSignal(), (servers) => {
+    onReady();
+    if (servers.noLockstep !== undefined)
+      deps.stderr.write(
+        `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With Java 25, a seed repeats a round, and failures are shrunk.\n`,
+      );
+    return work(servers);
+  }).finally(onReady);
+  if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
+  return status ?? ExitStatus.INTERRUPTED;
+}
+
+/** Throws UsageError in real time. */
+export function hostOf(servers: RealServers, what: string): LockstepHost {
+  if (isInLockstep(servers)) return servers.runner;
+  throw new UsageError(`with --real, ${what} needs servers in lockstep, which need Java 25 or later in JAVA_HOME`);
+}
+
+/**
+ * Loads the scenarios, and prints why some are refused. Throws BadInput if all are. Without `servers`, that needs no
+ * Java. With them, the release of the jars decides how a zoo.cfg is read.
+ */
+export function realRuns(
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: { readonly seed?: string; readonly config?: string | undefined },
+  servers?: RealServers,
+): readonly [RunRequest, ...RunRequest[]] {
+  const { config } = options;
+  const sources =
+    servers === undefined
+      ? loadSources(deps, names, { config })
+      : loadPlanSources(names, { config, release: servers.simulatedRelease }).sources;
+  const runs = sources.map((source): RunRequest => {
+    const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
+    return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
+  });
+  const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
+  const [first, ...others] = runs.filter((_, index) => refusals[index]?.length === 0);
+  const last = first === undefined ? refusals.pop() : undefined;
+  for (const problems of refusals) deps.stderr.write(problemsText(problems));
+  if (first === undefined) throw new BadInput(last ?? []);
+  return [first, ...others];
+}
+
+export function releaseNote({ scenario, plan: { release } }: RunRequest, servers: RealServers): string {
+  if (release === undefined || exactName(release) === servers.simulatedRelease) return '';
+  const note = `note: ${scenario} names the release ${release}, but runs as ${servers.release}, which the real servers have`;
+  return `${printable(note)}\n`;
+}

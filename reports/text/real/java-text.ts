@@ -1,0 +1,35 @@
+/** What the threads of real servers have run into, in the form of a thread dump. */
+import { counted, duration } from '../../../sim/kernel/numbers.ts';
+import type { JavaEvidence, RunResult } from '../../../sim/trace/result.ts';
+import type { TextStyle } from '../colours.ts';
+import { printable } from '../display-width.ts';
+
+/** `--verbose` and `--json` have everything. */
+const MOST = { frames: 8, evidence: 4 };
+
+/** A run that keeps its promises shows nothing unasked, because faults of the disk end threads too. */
+export function javaLines({ java = [], verdict }: RunResult, { palette, verbose = false }: TextStyle): string[] {
+  if (verdict === 'kept' && !verbose) return [];
+  const weighted = java.toSorted((a, b) => Number(b.kind === 'deadlock') - Number(a.kind === 'deadlock'));
+  const shown = verbose ? weighted : weighted.slice(0, MOST.evidence);
+  const more = java.length - shown.length;
+  return [
+    ...shown.flatMap((one) => ['', palette.strong(printable(titleOf(one))), ...threadLines(one, verbose).map(printable)]),
+    ...(more > 0 ? ['', palette.faint(`--verbose shows ${counted(more, 'more stack trace')}.`)] : []),
+  ];
+}
+
+function titleOf({ kind, server, atMs }: JavaEvidence): string {
+  if (kind === 'stuck') return `Where the threads of ${server} wait at the end`;
+  return `${kind === 'deadlock' ? 'A deadlock' : 'An uncaught exception'} in ${server} at ${duration(atMs)}`;
+}
+
+/** Of a stuck server, each thread has only its innermost frame in ZooKeeper. Idle threads of pools have none. */
+function threadLines({ kind, threads }: JavaEvidence, verbose: boolean): string[] {
+  return threads.flatMap(({ name, state, holds, stack }) => {
+    const own = stack.filter((frame) => frame.startsWith('org.apache.'));
+    const frames = verbose ? stack : kind === 'stuck' ? own.slice(0, 1) : stack.slice(0, MOST.frames);
+    const held = holds.length > 0 ? `, and holds ${holds.join(', ')}` : '';
+    return frames.length === 0 && kind === 'stuck' ? [] : [`  "${name}" ${state}${held}`, ...frames.map((frame) => `      at ${frame}`)];
+  });
+}

@@ -1,0 +1,39 @@
+/** Takes from a drawn plan what real servers cannot carry out. */
+import type { EnsembleConfig } from '../../protocol/config.ts';
+import { withDefaults } from '../../protocol/settings.ts';
+import { withTimeline } from '../../sim/plan/edit-plan.ts';
+import type { RunPlan } from '../../sim/plan/plan.ts';
+import { realRefusals, unknownSettings } from '../../sim/plan/real-refusals.ts';
+
+export const MOST_DRAWS = 500;
+
+/** Undefined if the run makes no sense without what would be refused. */
+export function fitPlan(drawn: RunPlan, releases: readonly string[], isInLockstep: boolean): RunPlan | undefined {
+  const ensemble = { ...withKnownSettings(drawn.ensemble, releases[0]), purgeInterval: 0, constants: undefined };
+  const whole = {
+    ...drawn,
+    ensemble,
+    release: releases[0],
+    healthy: undefined,
+    inspections: undefined,
+    disks: { ...drawn.disks, halfWrittenFiles: undefined },
+    steps: undefined,
+    clocks: isInLockstep ? drawn.clocks : [],
+  };
+  const refusals = realRefusals(whole, releases, isInLockstep);
+  const timeline = whole.timeline.filter(
+    (_, index) => !refusals.some(({ path }) => path[0] === 'timeline' && path[1] === index),
+  );
+  const hasLostAllFaults = timeline.length === 0 && whole.timeline.length > 0;
+  const hasLostReconfig = drawn.ensemble.reconfigEnabled && !ensemble.reconfigEnabled;
+  const isRefused = refusals.some(({ path }) => path[0] !== 'timeline');
+  return hasLostAllFaults || hasLostReconfig || isRefused ? undefined : withTimeline(whole, timeline);
+}
+
+function withKnownSettings(ensemble: EnsembleConfig, release = ''): EnsembleConfig {
+  const defaults = withDefaults({ tickTime: ensemble.tickTime });
+  const unknown = unknownSettings(ensemble, release);
+  const known = { ...ensemble, ...Object.fromEntries(unknown.map((name) => [name, defaults[name]])) };
+  // A read-only server needs local sessions.
+  return { ...known, readOnlyModeEnabled: known.readOnlyModeEnabled && known.localSessionsEnabled };
+}
