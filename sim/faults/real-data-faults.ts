@@ -1,3 +1,4 @@
+import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { DataFaultKind } from '../plan/fault-kinds.ts';
 import type { Damage } from '../plan/real-recording.ts';
 import { RealServer } from '../process/real/real-server.ts';
@@ -7,13 +8,13 @@ import { type FaultHandlers, NO_TARGET, once, type PreparedFault } from './prepa
 /** The faults of `data-faults.ts`, done to the files of real servers. The damage is in the trace once it is done. */
 export const REAL_DATA_FAULTS: FaultHandlers<DataFaultKind> = {
   flipBit: (fault, { servers, draw }) =>
-    once(real(servers(fault.target)), ({ jvm }) =>
+    once(having(fault.in === 'log' ? 'log' : 'snapshot', servers(fault.target)), ({ jvm }) =>
       jvm.changeFiles(
         fault.in === 'log' ? { kind: 'flipBit log', draw: draw() } : { kind: 'flipBit snapshot' },
       ),
     ),
-  loseSnapshot: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
-  loseLog: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
+  loseSnapshot: (fault, { servers }) => damageStopped(having('snapshot', servers(fault.target)), fault, { kind: fault.kind }),
+  loseLog: (fault, { servers }) => damageStopped(having('log', servers(fault.target)), fault, { kind: fault.kind }),
   wipe: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   restore: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   backup: (fault, { servers }) =>
@@ -29,6 +30,12 @@ export const REAL_DATA_FAULTS: FaultHandlers<DataFaultKind> = {
 
 const real = (servers: readonly Server[]): readonly RealServer[] =>
   servers.filter((server) => server instanceof RealServer);
+
+/** A server that has no such file is no target. Files that a fault has copied are only known by their last txn. */
+const having = (file: 'log' | 'snapshot', servers: readonly Server[]): readonly RealServer[] =>
+  real(servers).filter(
+    ({ disk: { view } }) => view.flushedZxid > NO_TXNS || (file === 'snapshot' && view.snapshots.length > 0),
+  );
 
 const damageStopped = (
   servers: readonly Server[],

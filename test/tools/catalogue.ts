@@ -97,9 +97,14 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: script('tools/real-data'),
   },
   'real-defects': {
-    does: 'counts the rounds in which real servers show each known defect',
+    does: 'finds the seeds with which real servers show each known defect',
     usage: '--zookeeper PATH… [ISSUE…]',
     command: script('tools/real-defects/main'),
+  },
+  lockstep: {
+    does: 'measures whether real servers in lockstep repeat, and what they cost',
+    usage: 'twice|memory|speed …',
+    command: script('tools/lockstep'),
   },
   incidents: {
     does: 'records drawn incidents on real servers, and scores `zabsim logs` on cuts of their logs',

@@ -47,7 +47,7 @@ export class Configurations extends TraceReader {
     const version = versionIn(text);
     const newest = this.lastCommittedAt(zxid);
     if (version < newest && !this.wasForgotten(newest)) return oldConfiguration.with({ version, newest });
-    return text === this.#texts.get(version) ? undefined : otherConfiguration.with({ version });
+    return sortedLines(text) === this.#texts.get(version) ? undefined : otherConfiguration.with({ version });
   }
 
   /** The last reconfiguration in the committed history that ends in this zxid. */
@@ -79,9 +79,12 @@ export class Configurations extends TraceReader {
 
   #add(configuration: Configuration): void {
     const { version } = configuration;
-    if (!this.#texts.has(version)) this.#texts.set(version, configText(configuration));
+    if (!this.#texts.has(version)) this.#texts.set(version, sortedLines(configText(configuration)));
   }
 }
 
 const versionIn = (text: string): Zxid =>
   Number.parseInt(/^version=([0-9a-f]+)$/m.exec(text)?.[1] ?? '0', 16) as Zxid;
+
+/** ZooKeeper promises no order of the members. */
+const sortedLines = (text: string): string => text.split('\n').sort().join('\n');

@@ -49,6 +49,8 @@ export class RealPeer implements ObservedPeer {
   serverState: ServerState = 'LOOKING';
   #zabState: ZabState = 'ELECTION';
   isServing = false;
+  /** A leader counts as serving from here on, as in the simulator, so that roles mean the same at each event. */
+  #isEstablished = false;
   isReadOnly = false;
   /** The reports of a real server do not tell. */
   readonly refusesToCommit = false;
@@ -121,13 +123,13 @@ export class RealPeer implements ObservedPeer {
   }
 
   get view(): QuorumPeerView {
-    const { serverState, isServing, isReadOnly } = this;
+    const { serverState, isReadOnly } = this;
     const { lastZxid: lastProcessedZxid, digest } = this.#tree;
     return {
       serverState,
       zabState: this.#zabState,
       isStandalone: this.#isStandalone,
-      isServing,
+      isServing: this.isServing || this.#isEstablished,
       isReadOnly,
       lastProcessedZxid,
       digest,
@@ -284,6 +286,7 @@ export class RealPeer implements ObservedPeer {
       }
       case 'establish':
         this.#exchanges.epoch = report.epoch;
+        this.#isEstablished = true;
         return this.#host.emit({
           type: 'established',
           epoch: report.epoch,
@@ -368,6 +371,7 @@ export class RealPeer implements ObservedPeer {
     if (this.isServing)
       this.#host.emit({ type: 'stoppedServing', reason: this.#trouble ?? 'its role has ended' });
     this.isServing = false;
+    this.#isEstablished = false;
     this.#outstanding.clear();
     this.#exchanges.onRoleEnded();
   }

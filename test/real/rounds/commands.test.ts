@@ -1,15 +1,13 @@
 /** The commands of reports/manual/real-servers.md, on the ZooKeeper that Zabsim finds by itself: Debian's 3.8.0. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import type { ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { findBrowser } from '../../reports/page/browser/find-browser.ts';
 import { PageDriver } from '../../reports/page/browser/page-driver.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
-
-const MAIN = resolve('dist/reports/cli/main.js');
+import { zabsimIn } from './command.ts';
 
 const SHORT = `name: short
 description: A client writes once.
@@ -19,31 +17,17 @@ clients:
 duration: 5s
 `;
 
-interface Command extends Ended {
-  readonly folder: string;
-}
-
-/** Also checks that the command leaves no temporary file. `onStderr` can interrupt it. */
+/** Debian's JDK is too old for lockstep. */
 async function zabsim(
   words: string,
   disk: Readonly<Record<string, string>> = {},
   onStderr: (child: ChildProcess) => void = () => undefined,
-): Promise<Command> {
-  const [folder, temporary] = [newFolder(disk), newFolder()];
-  const env = { PATH: process.env.PATH, TMPDIR: temporary };
-  const child = spawn(process.execPath, [MAIN, ...words.split(' ')], { cwd: folder, env });
-  let [stdout, stderr] = ['', ''];
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr += text;
-    if (!child.killed) onStderr(child);
-  });
-  const [status] = (await once(child, 'close')) as [number];
-  expect(readdirSync(temporary)).toEqual([]);
-  return { status, stdout, stderr, folder };
+): Promise<Ended & { readonly folder: string }> {
+  const folder = newFolder(disk);
+  return { ...(await zabsimIn({ folder, onStderr, javaHome: '/usr/lib/jvm/default-java' }, words)), folder };
 }
 
-describe('on real servers', () => {
+describe('on real servers in real time', () => {
   // Whether the round passes is chance: 3.8.0 may run into ZOOKEEPER-4394 when the old leader returns.
   it('run reports a round, and its page shows the same round', async () => {
     const { status, stdout, stderr, folder } = await zabsim(
@@ -51,6 +35,7 @@ describe('on real servers', () => {
     );
     expect(stdout).toMatch(/^Real servers, ZooKeeper 3.8.0: .* in 1 of 1\s+round/s);
     expect(stdout).not.toContain('--seed');
+    expect(stderr).toMatch(/^note: rounds take real time .* With Java 25/m);
     expect(stderr).toContain('round 1 of 1 on ZooKeeper 3.8.0');
     const json = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')) as {
       fingerprint: string;

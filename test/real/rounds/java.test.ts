@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { jdkProgram } from '../../../sim/real/installation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { DEBIANS_JAR, runJdk } from './java-25.ts';
 
 /** The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. */
 const SOURCES = ['sim', 'test'].flatMap((folder) =>
@@ -11,12 +10,23 @@ const SOURCES = ['sim', 'test'].flatMap((folder) =>
     .filter((name) => name.endsWith('.java'))
     .map((name) => join(folder, name)),
 );
+const SCHEDULER = 'sim/real/lockstep/scheduler';
 
-// The launcher ignores warnings, so that a user's newer JDK cannot fail on a new one.
+// The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
+const compile = (...words: readonly string[]): string =>
+  runJdk('javac', '-Xlint:all,-path', '-Werror', '-proc:none', ...words);
+
+// Zabsim ignores warnings, so that a user's newer JDK cannot fail on a new one.
 it('our Java compiles without a warning', () => {
-  // The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
-  const options = ['-Xlint:all,-path', '-Werror', '-proc:none', '-cp', '/usr/share/java/zookeeper.jar'];
-  const words = [...options, '-d', newFolder(), ...SOURCES];
-  const { status, stderr } = spawnSync(jdkProgram('javac') ?? 'javac', words, { encoding: 'utf8' });
-  expect(status, stderr).toBe(0);
+  const base = newFolder();
+  const inBase = SOURCES.filter((file) => file.startsWith(SCHEDULER));
+  const others = SOURCES.filter((file) => !inBase.includes(file));
+  const patched = [`--patch-module=java.base=${base}`, '--add-exports=java.base/zabsim.scheduler=ALL-UNNAMED'];
+  expect(compile(`--patch-module=java.base=${SCHEDULER}`, '-d', base, ...inBase)).toBe('');
+  expect(compile(...patched, '-cp', DEBIANS_JAR, '-d', newFolder(), ...others)).toBe('');
+});
+
+it('the hooks need no more than Java 11', () => {
+  const hooks = SOURCES.filter((file) => file.startsWith('sim/real/hooks'));
+  expect(compile('--release', '11', '-d', newFolder(), ...hooks)).toBe('');
 });

@@ -1,9 +1,8 @@
 /** Rounds on the ZooKeeper that Zabsim finds by itself: Debian's 3.8.0. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { Launcher } from '../../../sim/real/launcher.ts';
@@ -12,6 +11,7 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { MAIN, statesIn } from './command.ts';
 
 /** Alice writes only while no server synchronizes, because 3.8.0 has defects there that a round can hit by chance. */
 const scenario = (rest: string, ensemble = 'servers: [zk1, zk2, zk3], tickTime: 500ms'): string => `name: test
@@ -145,23 +145,11 @@ describe('a release whose classes differ from what a hook expects', () => {
   });
 });
 
-/** The states of the processes that run in this folder or below it: `T` is stopped. */
-function statesIn(folder: string): readonly string[] {
-  return readdirSync('/proc').flatMap((pid) => {
-    try {
-      const isBelow = readlinkSync(join('/proc', pid, 'cwd')).startsWith(folder);
-      return isBelow ? [/\) (\w)/.exec(readFileSync(join('/proc', pid, 'stat'), 'utf8'))?.[1] ?? ''] : [];
-    } catch {
-      return [];
-    }
-  });
-}
-
 describe('after SIGKILL of Zabsim', () => {
   it('no JVM stays, not even a paused one', async () => {
     const text = scenario('timeline: [{ at: 2s, pause: zk1 }]').replace('duration: 7s', 'duration: 1h');
     const folder = newFolder({ 'paused.yaml': text });
-    const words = [resolve('dist/reports/cli/main.js'), 'run', 'paused.yaml', '--real'];
+    const words = [MAIN, 'run', 'paused.yaml', '--real-time'];
     const child = spawn(process.execPath, words, {
       cwd: folder,
       env: { ...process.env, TMPDIR: folder },

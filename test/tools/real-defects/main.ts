@@ -4,9 +4,9 @@
  *
  * - `--zookeeper PATH`: one for each release. A defect runs on the first one with which the simulator shows it.
  * - `--seed 1`: the seed of the first round. Each further round has the next one.
- * - `--jobs 1`: how many rounds run at once.
+ * - `--most 20`: how many seeds are tried for a defect that the first five do not show.
  *
- * Results are written to test/tools/real-defects/results.json, and from there to the table in the manual.
+ * Results are written to test/tools/real-defects/results.json, and from there to the table in its README.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -21,26 +21,23 @@ const { values, positionals } = parseArgs({
   options: {
     zookeeper: { type: 'string', multiple: true, default: [] },
     seed: { type: 'string', default: '1' },
-    jobs: { type: 'string', default: '1' },
+    most: { type: 'string', default: '20' },
   },
 });
 const all = loadKnownDefects();
-const waiting = positionals.length > 0 ? positionals.map((word) => findDefect(all, word)) : [...all];
-const interrupted = new AbortController();
-const { signal } = interrupted;
-process.once('SIGINT', () => interrupted.abort());
+const defects = positionals.length > 0 ? positionals.map((word) => findDefect(all, word)) : all;
+const { signal } = new AbortController();
 
 /** Opens one release after the other, and measures while all are open. */
 async function withReleases(paths: readonly string[], releases: readonly RealServers[]): Promise<unknown> {
   const [path, ...others] = paths;
-  if (path === undefined)
-    return Promise.all(Array.from({ length: Number(values.jobs) }, () => work(releases)));
+  if (path === undefined) return work(releases);
   return withRealServers({ zookeeper: [path] }, signal, (one) => withReleases(others, [...releases, one]));
 }
 
-async function work(releases: readonly RealServers[]): Promise<void> {
-  for (let defect = waiting.shift(); defect !== undefined; defect = waiting.shift()) {
-    const result = await measure(defect, releases, { firstSeed: Number(values.seed), signal, print });
+function work(releases: readonly RealServers[]): void {
+  for (const defect of defects) {
+    const result = measure(defect, releases, { firstSeed: Number(values.seed), mostSeeds: Number(values.most), print });
     if (result === undefined) continue;
     writeFileSync(
       RESULTS_FILE,

@@ -1,9 +1,8 @@
+import { assert } from '../../../protocol/assert.ts';
 import { exactName } from '../../../protocol/release/release.ts';
 import { VERSIONS } from '../../../protocol/release/versions.ts';
 import type { KnownDefect } from '../../../scenarios/history/known-defect.ts';
-import { removeRoundFolder } from '../../../scenarios/real/round-folder.ts';
-import { Rounds } from '../../../scenarios/real/rounds.ts';
-import type { RealServers } from '../../../scenarios/real/servers.ts';
+import { isInLockstep, type RealServers } from '../../../scenarios/real/servers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { realRefusals } from '../../../sim/plan/real-refusals.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -12,16 +11,16 @@ import { type Count, type Result, ROUNDS } from './table.ts';
 
 interface Options {
   readonly firstSeed: number;
-  readonly signal: AbortSignal;
+  readonly mostSeeds: number;
   readonly print: (line: string) => void;
 }
 
 /** Undefined if none of the releases has the defect. */
-export async function measure(
+export function measure(
   defect: KnownDefect,
   releases: readonly RealServers[],
   options: Options,
-): Promise<Result | undefined> {
+): Result | undefined {
   const has = ({ simulatedRelease }: RealServers): boolean => defect.versions.includes(simulatedRelease);
   const seeds = Array.from({ length: ROUNDS }, (_, index) => String(options.firstSeed + index));
   const rulesWith = (release: string): readonly string[] =>
@@ -32,20 +31,20 @@ export async function measure(
     rulesWith(one.simulatedRelease).some((rule) => rules.includes(rule));
   const having = releases.filter(has).find(shows) ?? releases.find(has);
   if (having === undefined) return undefined;
-  const [refusal] = realRefusals(defect.plan, having.simulatedReleases);
+  const [refusal] = realRefusals(defect.plan, having.simulatedReleases, true);
   if (refusal !== undefined) return { refused: refusal.reason };
   if (defect.onlyWith !== undefined) return { refused: 'A scenario cannot set the property that it needs.' };
   const repaired = releases
     .filter((one) => !has(one) && ageOf(one) > ageOf(having))
     .toSorted((a, b) => ageOf(a) - ageOf(b))
     .at(-1);
-  const count = (servers: RealServers): Promise<Count> =>
+  const count = (servers: RealServers): Count =>
     countRounds({ defect, rules, seeds, servers }, options);
-  const result = { having: await count(having) };
+  const result = { having: count(having) };
   // If the release with the defect does not show it, the repaired one can prove nothing.
-  return repaired === undefined || result.having.shown === 0
+  return repaired === undefined || result.having.seed === undefined
     ? result
-    : { ...result, repaired: await count(repaired) };
+    : { ...result, repaired: count(repaired) };
 }
 
 const ageOf = ({ simulatedRelease }: RealServers): number =>
@@ -65,33 +64,20 @@ interface Series {
   readonly servers: RealServers;
 }
 
-async function countRounds(
-  { defect, rules, seeds, servers }: Series,
-  { signal, print }: Options,
-): Promise<Count> {
-  const { id, plan } = defect;
-  let [shown, otherRule, incomplete] = [0, 0, 0];
-  for (const seed of seeds) {
-    const { round } = await new Rounds({ scenario: id, seed, plan }, servers, signal).next(() => undefined);
-    const broken = brokenIn(round.observed.result, defect);
-    const isShown = rules.includes(broken?.rule ?? '');
-    const struck = (result: RunResult): readonly string[] => result.faults.map(({ text }) => text);
-    const missed = struck(simulate(plan, servers.simulatedRelease, seed)).filter(
-      (text) => !struck(round.observed.result).includes(text),
-    );
-    if (isShown) shown++;
-    else if (broken !== undefined) otherRule++;
-    else if (missed.length > 0) incomplete++;
-    const isExpected = isShown ? defect.versions.includes(servers.simulatedRelease) : round.agrees;
-    if (isExpected && round.folder !== undefined) removeRoundFolder(round.folder);
-    const notes = [
-      ...(broken === undefined ? [] : [`${broken.rule}: ${broken.evidence?.[0]}`]),
-      ...missed.map((text) => `no ${text}`),
-      ...(isExpected ? [] : [round.folder]),
-    ];
-    print(
-      [`${id} on ${servers.release}, seed ${seed}: ${isShown ? 'shown' : 'not shown'}`, ...notes].join('; '),
-    );
-  }
-  return { release: servers.release, shown, ...(otherRule > 0 && { otherRule }), incomplete };
+/** If none of the first seeds shows a defect that the release has, further ones are tried until one does. */
+function countRounds({ defect, rules, seeds, servers }: Series, { firstSeed, mostSeeds, print }: Options): Count {
+  assert(isInLockstep(servers), 'this tool needs Java 25 in JAVA_HOME');
+  const plan = servers.runner.attach({ ...defect.plan, release: servers.simulatedRelease });
+  const ruleWith = (seed: string): string | undefined =>
+    brokenIn(runSimulation(plan, seed, { slices: false }), defect)?.rule;
+  const broken = seeds.map(ruleWith);
+  const shown = seeds.filter((_, index) => rules.includes(broken[index] ?? ''));
+  const other = seeds.filter((seed, index) => broken[index] !== undefined && !shown.includes(seed));
+  let [seed] = [...shown, ...other];
+  const end = defect.versions.includes(servers.simulatedRelease) ? firstSeed + mostSeeds : 0;
+  for (let next = firstSeed + ROUNDS; seed === undefined && next < end; next++)
+    if (rules.includes(ruleWith(String(next)) ?? '')) seed = String(next);
+  const count = { release: servers.release, shown: shown.length, otherRule: other.length, seed };
+  print(`${defect.id} ${JSON.stringify(count)}`);
+  return count;
 }

@@ -18,9 +18,9 @@ it('a scenario that claims to show its defect on real servers has broken its pro
   const isProven = (issue: string): boolean => {
     const result = results[issue];
     if (result === undefined || 'refused' in result) return false;
-    const { release, shown, otherRule = 0 } = result.having;
+    const { release, seed } = result.having;
     return (
-      shown + otherRule > 0 && libraryPlan(issue).history?.reproduced?.releases.includes(release) === true
+      seed !== undefined && libraryPlan(issue).history?.reproduced?.releases.includes(release) === true
     );
   };
   expect(claims.length).toBeGreaterThan(0);

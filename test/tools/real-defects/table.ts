@@ -9,7 +9,6 @@ export const RESULTS_FILE = 'test/tools/real-defects/results.json';
 export const PAGE = 'test/tools/real-defects/README.md';
 
 export const ROUNDS = 5;
-const MOST_ROUNDS = 3;
 /** The releases that the manual names. The table says which of their defects it lacks. */
 const RELEASES = ['3.4.14', '3.6.3', '3.8.0', '3.9.4'];
 
@@ -17,10 +16,10 @@ const RELEASES = ['3.4.14', '3.6.3', '3.8.0', '3.9.4'];
 export interface Count {
   readonly release: string;
   readonly shown: number;
-  /** The rounds that broke the promise, but by another rule than the simulator. Missing if there are none. */
-  readonly otherRule?: number;
-  /** The rounds that did not show the defect, and lacked a fault that the simulated run has. */
-  readonly incomplete: number;
+  /** The rounds that broke the promise, but by another rule than the simulator. */
+  readonly otherRule: number;
+  /** The first seed that broke the promise. */
+  readonly seed?: string | undefined;
 }
 
 export type Result = { readonly having: Count; readonly repaired?: Count } | { readonly refused: string };
@@ -36,7 +35,7 @@ export function pageWith(page: string, results: Results): Promise<string> {
     const result = results[id];
     return result === undefined || 'refused' in result ? [] : [{ id, promise, ...result }];
   });
-  const shown = tried.filter(({ having }) => having.shown >= MOST_ROUNDS);
+  const shown = tried.filter(({ having }) => having.seed !== undefined);
   const repaired = shown.flatMap((row) => row.repaired ?? []);
   const refused = defects.flatMap(({ id }) => {
     const result = results[id];
@@ -47,13 +46,13 @@ export function pageWith(page: string, results: Results): Promise<string> {
   );
   const paragraphs = [
     wrapped(
-      `Of ${tried.length} defects that were measured, ${shown.length} show in at least ${MOST_ROUNDS} of ${ROUNDS} rounds. ` +
+      `Of ${tried.length} defects that were measured, ${shown.length} have a seed that shows them. ` +
         `${repaired.length} of these were also run on a repaired release, and ` +
         `${repaired.filter((count) => count.shown === 0).length} of them show in no round there.`,
     ),
     table(
-      ['defect', 'promise', 'release with it', 'shown', 'repaired release', 'shown'],
-      tried.map((row) => [row.id, row.promise, ...cellsOf(row.having), ...cellsOf(row.repaired)]),
+      ['defect', 'promise', 'release with it', 'shown', 'seed', 'repaired release', 'shown'],
+      tried.map((row) => [row.id, row.promise, ...cellsOf(row.having), row.having.seed ?? '', ...cellsOf(row.repaired)]),
     ),
     ...(refused.length === 0 ? [] : ['Real servers cannot carry out these scenarios:', refused.join('\n')]),
     ...(untried.length === 0 ? [] : [wrapped(`Not measured: ${listed(untried.map(({ id }) => id))}.`)]),
@@ -64,10 +63,6 @@ export function pageWith(page: string, results: Results): Promise<string> {
 
 function cellsOf(count: Count | undefined): readonly string[] {
   if (count === undefined) return ['', ''];
-  const { release, shown, otherRule = 0, incomplete } = count;
-  const notes = [
-    ...(otherRule > 0 ? [`${otherRule} by another rule`] : []),
-    ...(incomplete > 0 ? [`${incomplete} incomplete`] : []),
-  ];
-  return [release, [`${shown} of ${ROUNDS}`, ...notes].join('; ')];
+  const { release, shown, otherRule } = count;
+  return [release, `${shown} of ${ROUNDS}${otherRule > 0 ? `; ${otherRule} by another rule` : ''}`];
 }

@@ -40,6 +40,8 @@ public final class Machine {
   private static final int POINTS_PER_SLICE = 20_000;
   private static final long FIRST_SLICE_NANOS = 100_000;
   private static final long LONGEST_SLICE_NANOS = 100_000_000;
+  /** A loop that fails again and again without a wait takes twice the time for each pass, up to this. */
+  private static final long LONGEST_RETRY_NANOS = 1_000_000_000;
   /** Threads that wake each other without end would keep the time from passing. */
   private static final int STEPS_PER_TURN = 20_000;
 
@@ -157,7 +159,11 @@ public final class Machine {
 
   /** A thread is about to do something that other threads can see. `place` stands for that place in the code. */
   void mayPreempt(Task task, int place) {
-    if (++task.points % POINTS_PER_SLICE == 0) {
+    if (task.owedNanos > 0) {
+      long nanos = task.owedNanos;
+      task.owedNanos = 0;
+      task.suspend(Task.State.PREEMPTED, nanos);
+    } else if (++task.points % POINTS_PER_SLICE == 0) {
       long nanos = (task.points / POINTS_PER_SLICE) * FIRST_SLICE_NANOS;
       task.suspend(Task.State.PREEMPTED, Math.min(nanos, LONGEST_SLICE_NANOS));
     } else if (isSlow(place) && !task.wasPreempted && choices.nextInt(2 + delays / DELAYS_PER_RATE) == 0) {
@@ -165,6 +171,13 @@ public final class Machine {
       task.wasPreempted = true;
       task.suspend(delayNanos > 0 ? Task.State.PREEMPTED : Task.State.READY, delayNanos > 0 ? delayNanos : Task.NEVER);
     } else if (!ready.isEmpty() && choices.nextInt(POINTS_PER_SWITCH) == 0) task.suspend(Task.State.READY, Task.NEVER);
+  }
+
+  /** The running thread has logged an error. The first ones cost no time. */
+  public void onError() {
+    Task task = Vm.running;
+    int doublings = ++task.errors - 4;
+    if (doublings >= 0) task.owedNanos = Math.min(FIRST_SLICE_NANOS << Math.min(doublings, 20), LONGEST_RETRY_NANOS);
   }
 
   /** A race needs a delay at one certain place, which is likelier if each process has a few such places. */

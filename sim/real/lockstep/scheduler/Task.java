@@ -43,6 +43,9 @@ final class Task extends Continuation {
   int atomic;
   /** How many preemption points it has passed since it last waited of its own accord. */
   long points;
+  /** How many errors it has logged since then, and the time that it still has to lose for the last one. */
+  int errors;
+  long owedNanos;
   boolean wasPreempted;
 
   Task(Machine machine, Thread thread) {
@@ -84,7 +87,7 @@ final class Task extends Continuation {
     deadline = timeoutNanos >= NEVER / 2 ? NEVER : Vm.nanos + timeoutNanos;
     if (why == State.READY) machine.ready.add(this);
     else if (why != State.PREEMPTED && why != State.BLOCKED) {
-      points = 0;
+      points = owedNanos = errors = 0;
       wasPreempted = false;
     }
     Continuation.yield(SCOPE);

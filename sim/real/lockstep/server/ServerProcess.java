@@ -27,7 +27,10 @@ public final class ServerProcess implements Machine.Listener {
     Machine machine = Machine.current();
     machine.listener = new ServerProcess();
     machine.sockets = VirtualSocket::new;
-    Link.reports = machine.reports::append;
+    Link.reports = report -> {
+      machine.reports.append(report);
+      if (report.startsWith("{\"type\":\"error\"")) machine.onError();
+    };
     ClientHooks.virtualPort = VirtualChannel.Port::onConnection;
     try {
       String log = System.getProperty("zabsim.log");

@@ -1,0 +1,40 @@
+package org.apache.zookeeper;
+
+/** The defects that Plant.java puts into ZooKeeper. */
+public final class Planted {
+
+  private static final Object LEFT = new Object();
+  private static final Object RIGHT = new Object();
+  private static int passes;
+
+  private Planted() {}
+
+  public static void leftThenRight() {
+    synchronized (LEFT) {
+      synchronized (RIGHT) {
+        passes++;
+      }
+    }
+  }
+
+  public static void rightThenLeft() {
+    synchronized (RIGHT) {
+      synchronized (LEFT) {
+        passes++;
+      }
+    }
+  }
+
+  public static void spin() {
+    while (passes >= 0) passes = 0;
+  }
+
+  /** This fails if another server, or an earlier process, shares the static field or the property. */
+  public static void once() {
+    if (passes++ > 0 || System.setProperty("planted", "set") != null) throw new IllegalStateException("shared");
+  }
+
+  public static void fail() {
+    throw new IllegalStateException("planted");
+  }
+}

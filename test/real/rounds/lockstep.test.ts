@@ -1,0 +1,127 @@
+/** Debian's ZooKeeper 3.8.0 in virtual time. */
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { isInLockstep, withRealServers } from '../../../scenarios/real/servers.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
+import type { TraceSink } from '../../../sim/trace/trace-events.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { readResults } from '../../tools/real-defects/table.ts';
+import { JAVA_25, planted } from './java-25.ts';
+
+const THREE = 'servers: [zk1, zk2, zk3], tickTime: 500ms';
+const WRITER = 'clients: { app: { does: [{ every: 100ms, from: 1s, create: /n-, sequential: true }] } }';
+const scenario = (rest: string, ensemble = THREE): RunPlan =>
+  planOf(`name: test\ndescription: A test.\ngenerated: true\nensemble: { ${ensemble} }\n${rest}`);
+const CRASH = scenario(`${WRITER}\ntimeline: [{ at: 2s, crash: leader, restartAfter: 2s }]\nduration: 3s`);
+
+const brokenIn = ({ promises }: RunResult): readonly string[] => promises.filter(isBroken).map(({ name }) => name);
+
+const runOn = (host: LockstepHost, plan: RunPlan, seed = '1', options = {}): RunResult =>
+  runSimulation(host.attach({ ...plan, release: '3.8.0' }, options), seed, { slices: false });
+
+function withHost(zookeeper: readonly string[], work: (host: LockstepHost) => unknown): Promise<unknown> {
+  vi.stubEnv('JAVA_HOME', JAVA_25);
+  return withRealServers({ zookeeper }, new AbortController().signal, async (servers) => {
+    if (!isInLockstep(servers)) throw new Error(servers.noLockstep);
+    return await work(servers.runner);
+  });
+}
+
+describe('servers in lockstep', () => {
+  let host: LockstepHost;
+  beforeAll(async () => {
+    let release = (): void => undefined;
+    let ended: Promise<unknown> | undefined;
+    host = await new Promise((resolve, reject) => {
+      ended = withHost([], (opened) => {
+        resolve(opened);
+        return new Promise<void>((done) => (release = done));
+      }).catch(reject);
+    });
+    return () => {
+      release();
+      return ended;
+    };
+  });
+
+  it('give a seed the same run in a new JVM, after other runs, with logs, and from their recording', () => {
+    const answers: string[] = [];
+    const { fingerprint } = runOn(host, CRASH, '1', { answers });
+    expect(runOn(host, CRASH, '2').fingerprint).not.toBe(fingerprint);
+    expect(runOn(host, CRASH, '1', { round: 2 }).fingerprint).not.toBe(fingerprint);
+    expect(runOn(host, CRASH, '1', { hasLogs: true }).fingerprint).toBe(fingerprint);
+    host.close();
+    expect(runOn(host, CRASH).fingerprint).toBe(fingerprint);
+    const real = { reports: [], lagMs: 0, lockstep: { round: 1, answers } };
+    expect(runSimulation({ ...CRASH, release: '3.8.0', real }, '1').fingerprint).toBe(fingerprint);
+  });
+
+  it('read their own wall clock', () => {
+    const timeline = 'timeline: [{ at: 500ms, clock: all, jump: 1h }]';
+    const times: number[] = [];
+    const sink: TraceSink = {
+      onEvent(_at, _party, event) {
+        if (event.type === 'proposed') times.push(event.txn.time);
+      },
+    };
+    runSimulation(host.attach(scenario(`${WRITER}\n${timeline}\nduration: 2s`)), '1', { sinks: [sink] });
+    const hours = ((times.at(-1) ?? 0) - Date.UTC(2026, 0, 1)) / 3_600_000;
+    expect(hours).toBeCloseTo(1, 2);
+  });
+
+  it('keep every promise if ZooKeeper lists the members in another order than by their numbers', () => {
+    const servers = 'servers: [{ name: a, id: 10 }, { name: b, id: 20 }, { name: c, id: 30 }], reconfigEnabled: true';
+    const plan = scenario('clients: { app: { does: [{ at: 2s, get: /zookeeper/config }] } }\nduration: 3s', servers);
+    expect(runOn(host, plan).verdict).toBe('kept');
+  });
+
+  it.each([
+    ['the leader as soon as it is established', '{ when: { event: established }, pause: leader, for: 1s }', 1],
+    ['no server with a flipped bit in a log that is not there', '{ at: 0s, flipBit: zk2 }', 0],
+    ['a server with a flipped bit in its log', '{ at: 1500ms, flipBit: zk2 }', 1],
+  ])('let a fault strike %s, as in the simulator', (_, fault, count) => {
+    const plan = scenario(`${WRITER}\ntimeline: [${fault}]\nduration: 2s`);
+    const struck = ({ faults }: RunResult): number => faults.flatMap((one) => one.struck).length;
+    expect([struck(runOn(host, plan)), struck(runSimulation(plan, '1'))]).toEqual([count, count]);
+  });
+
+  const stored = Object.entries(readResults()).flatMap(([id, result]) =>
+    'having' in result && result.having.release === '3.8.0' && result.having.seed !== undefined
+      ? [[id, result.having.seed] as const]
+      : [],
+  );
+
+  // After a change of the scheduler or the hooks, `npm run tool -- real-defects` finds new seeds.
+  it.each(stored)('show %s with its stored seed %s', (id, seed) => {
+    const plan = libraryPlan(id);
+    expect(brokenIn(runOn(host, plan, seed))).toContain(plan.history?.breaks);
+  });
+});
+
+describe('a changed ZooKeeper in lockstep', () => {
+  it('has static fields and system properties for each process', () =>
+    withHost([planted('quorum/QuorumPeer.run=once')], (host) => {
+      expect(runOn(host, CRASH)).toMatchObject({ verdict: 'kept', leaders: [{ epoch: 1 }, { epoch: 2 }] });
+    }));
+
+  it('shows an uncaught exception with its stack, and where the stuck servers wait', () =>
+    withHost([planted('quorum/FastLeaderElection$Messenger$WorkerSender.process=fail')], (host) => {
+      const { java = [] } = runOn(host, scenario('duration: 1s\nsettling: 5s'));
+      const stacks = (kind: string): string => JSON.stringify(java.filter((one) => one.kind === kind));
+      expect(stacks('uncaught')).toMatch(/IllegalStateException: planted.*Planted\.fail/);
+      expect(stacks('stuck')).toContain('FastLeaderElection.lookForLeader');
+    }));
+
+  it('lets time pass in a loop that fails without a wait', () =>
+    withHost([planted('quorum/FastLeaderElection.lookForLeader=fail')], (host) => {
+      expect(brokenIn(runOn(host, scenario('duration: 1s\nsettling: 60s')))).toEqual(['liveness']);
+    }));
+
+  it('ends the run with the stack of a thread that never yields', () =>
+    expect(withHost([planted('quorum/Leader.lead=spin')], (host) => runOn(host, CRASH))).rejects.toThrow(
+      /Planted\.spin.*Leader\.lead/s,
+    ));
+});
