@@ -73,7 +73,12 @@ async function replayFile(deps: CommandLineDeps, scenario: string, options: RunO
   return judgeAndPrint(deps, replay, options, isCut);
 }
 
-export async function judgeAndPrint(deps: CommandLineDeps, replay: Replay, options: RunOptions, isCut = false): Promise<ExitStatus> {
+export async function judgeAndPrint(
+  deps: CommandLineDeps,
+  replay: Replay,
+  options: RunOptions,
+  isCut = false,
+): Promise<ExitStatus> {
   const { scenario } = replay.result;
   const outcome = await withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
     judgeReplay(replay, deps.interruptSignal(), (seed) =>

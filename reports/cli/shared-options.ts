@@ -60,7 +60,19 @@ export const serverOptions = (command: Command, does: string, excludes: string[]
     );
 
 /** The same for a command that makes rounds, also in real time. */
-export const realOptions = (command: Command, does: string, rounds: string, excludes: string[] = []): Command =>
+export const realOptions = (
+  command: Command,
+  does: string,
+  rounds: string,
+  excludes: string[] = [],
+): Command =>
   serverOptions(command, does, excludes)
-    .addOption(new Option('--real-time', 'like --real, but in real time, with a JVM for each server, as before Java 25').implies({ real: true }).conflicts(excludes))
+    .addOption(
+      new Option(
+        '--real-time',
+        'like --real, but in real time, with a JVM for each server, as before Java 25',
+      )
+        .implies({ real: true })
+        .conflicts(excludes),
+    )
     .option('--rounds <n>', `with --real: ${rounds}`, wholeNumber(1));

@@ -31,7 +31,12 @@ export async function viewRun(
   return showPage(deps, plan.name, pageWith(deps.pages.built(), [request]), open);
 }
 
-export async function showPage(deps: CommandLineDeps, name: string, html: string, open: boolean): Promise<ExitStatus> {
+export async function showPage(
+  deps: CommandLineDeps,
+  name: string,
+  html: string,
+  open: boolean,
+): Promise<ExitStatus> {
   const path = deps.pages.writeTemporary(`${name}.html`, html);
   deps.stdout.write(`${path}\n`);
   if (open) await openPage(deps, path);

@@ -25,7 +25,11 @@ const CANNOT_RUN_CODE =
 export const showWhy = (deps: CommandLineDeps, scenario: string, options: WhyOptions): Promise<ExitStatus> =>
   explainAndPrint(deps, loadRun(deps, scenario, options), options);
 
-export async function explainAndPrint(deps: CommandLineDeps, run: RunRequest, { futures, json = false }: WhyOptions): Promise<ExitStatus> {
+export async function explainAndPrint(
+  deps: CommandLineDeps,
+  run: RunRequest,
+  { futures, json = false }: WhyOptions,
+): Promise<ExitStatus> {
   const { scenario } = run;
   const outcome = await withProgress(deps, 'why  running the scenario', (progress) =>
     explainRun({ ...run, futures }, deps.interruptSignal(), {

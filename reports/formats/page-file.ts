@@ -24,7 +24,9 @@ export function runRequest({
   seed,
   plan,
   real,
-}: Omit<UnfinishedRun, 'timeline'> & { readonly real?: Pick<Round, 'release' | 'number'> | undefined }): RunRequest {
+}: Omit<UnfinishedRun, 'timeline'> & {
+  readonly real?: Pick<Round, 'release' | 'number'> | undefined;
+}): RunRequest {
   if (real !== undefined) {
     const round = { release: real.release, number: real.number, recording: JSON.stringify(plan.real) };
     return { scenario: plan.name, text: writeScenario(plan), seed, faults: [], real: round };

@@ -95,7 +95,9 @@ export const savedRunHeader: FileHeader = (run, path) => {
   if ('failure' in run) return failureHeader(run.failure, run.evidence, path);
   const { seed, error = 'without an error message' } = run.error;
   return [
-    run.real === undefined ? `${run.description} This is a defect of Zabsim, not of ZooKeeper.` : run.description,
+    run.real === undefined
+      ? `${run.description} This is a defect of Zabsim, not of ZooKeeper.`
+      : run.description,
     ...error.split('\n').map((line) => `  ${line}`),
     '',
     `To repeat this run:    ${reproduceCommand({ scenario: path, seed, real: run.real })}`,

@@ -129,7 +129,9 @@ export const failureCommand = (report: CampaignReport, { file, index }: Reported
 
 /** The command that repeats a run without a verdict. */
 export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
-  file === undefined ? fuzzCommand({ ...report, index }) : reproduceCommand({ scenario: file, seed, real: report.real });
+  file === undefined
+    ? fuzzCommand({ ...report, index })
+    : reproduceCommand({ scenario: file, seed, real: report.real });
 
 /** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
 const withoutFileLines = (
@@ -179,7 +181,9 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
     ...errors.map((error): FuzzFinding => ({
       kind: 'error',
       subject: `run ${error.seed}`,
-      ...(report.real === undefined ? { summary: errorText(error), evidence: [] } : { summary: 'ended with an error', evidence: error.error?.split('\n') ?? [] }),
+      ...(report.real === undefined
+        ? { summary: errorText(error), evidence: [] }
+        : { summary: 'ended with an error', evidence: error.error?.split('\n') ?? [] }),
       cause: withoutFileLines(report, error),
       reproduce: errorCommand(report, error),
     })),

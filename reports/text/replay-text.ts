@@ -47,7 +47,9 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
       return [
         `fixed: ${promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
         ...differenceLines(replay),
-        ...(replay.real === undefined ? [`to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`] : []),
+        ...(replay.real === undefined
+          ? [`to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`]
+          : []),
       ];
     case 'interrupted':
       return [`interrupted: ${promise} is not broken with the recorded seed, but may be with others`];
@@ -90,11 +92,16 @@ function differenceLines(replay: Replay): readonly string[] {
     ...(release === undefined ? [] : [`with ZooKeeper ${release}`]),
     ...(result.config === undefined ? [] : [`with the ensemble of ${result.config}`]),
   ].join(' ');
-  return [fingerprintLine(replay), `recorded by ${buildText(recorded)}${serversText(recorded.real)}; run by ${runBy}`];
+  return [
+    fingerprintLine(replay),
+    `recorded by ${buildText(recorded)}${serversText(recorded.real)}; run by ${runBy}`,
+  ];
 }
 
 const serversText = (servers: RecordedServers | undefined): string =>
-  servers === undefined ? '' : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}`;
+  servers === undefined
+    ? ''
+    : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}`;
 
 const fingerprintLine = ({ result: { fingerprint }, recorded }: Replay): string =>
   fingerprint === recorded.fingerprint

@@ -15,7 +15,9 @@ type OnRealServers = { readonly paths: readonly string[] } | undefined;
 
 /** The jars decide the release of real servers. */
 const serverWords = ({ real, release }: Pick<NamedRun, 'real' | 'release'>): readonly string[] =>
-  real === undefined ? option('--release', release) : ['--real', ...real.paths.flatMap((path) => option('--zookeeper', path))];
+  real === undefined
+    ? option('--release', release)
+    : ['--real', ...real.paths.flatMap((path) => option('--zookeeper', path))];
 
 /** The shell command that reproduces a run. */
 export const reproduceCommand = (run: NamedRun & { readonly seed: string }): string =>
@@ -54,16 +56,21 @@ export const nextCommands = ({
 }: Pick<RunRecord, 'result' | 'real'>): { view?: string; reproduce: string } =>
   real === undefined
     ? { view: viewCommand(result), reproduce: reproduceCommand(result) }
-    : { reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command };
+    : {
+        reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command,
+      };
 
 /** The shell command that opens a failure file in the browser, at the moment of the broken promise. */
-export const viewFileCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['view', file, ...serverWords({ real })]);
+export const viewFileCommand = (file: string, real?: OnRealServers): string =>
+  zabsimCommand(['view', file, ...serverWords({ real })]);
 
 /** The shell command that replays a failure file. */
-export const replayCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['replay', file, ...serverWords({ real })]);
+export const replayCommand = (file: string, real?: OnRealServers): string =>
+  zabsimCommand(['replay', file, ...serverWords({ real })]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string, real?: OnRealServers): string => zabsimCommand(['doctor', file, ...serverWords({ real })]);
+export const doctorCommand = (file: string, real?: OnRealServers): string =>
+  zabsimCommand(['doctor', file, ...serverWords({ real })]);
 
 /** The shell command that runs a program with the faults of a file. */
 export const repeatCommand = (file: string, program: readonly string[]): string =>

@@ -34,7 +34,11 @@ export async function withRealRounds(
   for (let round = 0; round < rounds; round++) {
     const seed = seeds.at(round % seeds.count);
     const { name } = row.plan;
-    const options = { number: 1 + Math.floor(round / seeds.count), signal, onProgress: (atMs: number) => onProgress(round + 1, atMs) };
+    const options = {
+      number: 1 + Math.floor(round / seeds.count),
+      signal,
+      onProgress: (atMs: number) => onProgress(round + 1, atMs),
+    };
     const { plan, observed } = await inRoundFolder(name, signal, (folder) =>
       makeRound({ scenario: name, plan: row.plan, seed }, servers, { ...options, folder }),
     );

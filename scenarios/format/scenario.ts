@@ -301,7 +301,10 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   const { release, gaps, steps } = plan;
   const healthy = plan.healthy && { answersWithin: timeText(plan.healthy.answersWithinMs) };
   const history = plan.history && { ...plan.history };
-  const recorded = plan.recorded && { ...plan.recorded, real: plan.recorded.real && { ...plan.recorded.real } };
+  const recorded = plan.recorded && {
+    ...plan.recorded,
+    real: plan.recorded.real && { ...plan.recorded.real },
+  };
   const nameOf = partyNamesOf(plan);
   const lines = [
     ...comment(header),

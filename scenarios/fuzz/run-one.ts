@@ -55,18 +55,23 @@ export function runOne(index: number, seed: string, plan: RunPlan): Omit<FuzzOut
   }
 }
 
-export function outcomeOf(index: number, seed: string, result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>, coverage: Coverage): Omit<FuzzOutcome, 'wallMs'> {
-    const broken = result.promises.filter(isBroken).map(({ name, evidence = [], rule, shape = name }) => ({
-      promise: name,
-      evidence,
-      ...(rule !== undefined && { rule }),
-      shape,
-    }));
-    const kind = broken.length > 0 ? 'broken' : 'kept';
-    const { events, virtualMs } = result;
-    const notJudged = result.promises.find((promise) => outcomeOfPromise(promise) === 'unknown')?.unknown;
-    const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
-    return notJudged === undefined ? outcome : { ...outcome, notJudged };
+export function outcomeOf(
+  index: number,
+  seed: string,
+  result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>,
+  coverage: Coverage,
+): Omit<FuzzOutcome, 'wallMs'> {
+  const broken = result.promises.filter(isBroken).map(({ name, evidence = [], rule, shape = name }) => ({
+    promise: name,
+    evidence,
+    ...(rule !== undefined && { rule }),
+    shape,
+  }));
+  const kind = broken.length > 0 ? 'broken' : 'kept';
+  const { events, virtualMs } = result;
+  const notJudged = result.promises.find((promise) => outcomeOfPromise(promise) === 'unknown')?.unknown;
+  const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
+  return notJudged === undefined ? outcome : { ...outcome, notJudged };
 }
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>

@@ -41,7 +41,8 @@ export function knownDefectsOf(plan: RunPlan): readonly string[] {
 }
 
 /** No run of real servers can be made without one of their defects. */
-export const removableDefectsOf = (plan: RunPlan): readonly string[] => (plan.real === undefined ? knownDefectsOf(plan) : []);
+export const removableDefectsOf = (plan: RunPlan): readonly string[] =>
+  plan.real === undefined ? knownDefectsOf(plan) : [];
 
 /**
  * Finds out which known defects are responsible for the broken promises of a run: runs the same seed without all of

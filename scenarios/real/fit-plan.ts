@@ -8,8 +8,16 @@ import { realRefusals, unknownSettings } from '../../sim/plan/real-refusals.ts';
 export const MOST_DRAWS = 500;
 
 /** Undefined if the run makes no sense without what would be refused. */
-export function fitPlan(drawn: RunPlan, releases: readonly string[], isInLockstep: boolean): RunPlan | undefined {
-  const ensemble = { ...withKnownSettings(drawn.ensemble, releases[0]), purgeInterval: 0, constants: undefined };
+export function fitPlan(
+  drawn: RunPlan,
+  releases: readonly string[],
+  isInLockstep: boolean,
+): RunPlan | undefined {
+  const ensemble = {
+    ...withKnownSettings(drawn.ensemble, releases[0]),
+    purgeInterval: 0,
+    constants: undefined,
+  };
   const whole = {
     ...drawn,
     ensemble,

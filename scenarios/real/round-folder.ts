@@ -24,7 +24,8 @@ export async function inRoundFolder<Result>(
   try {
     return await work(folder);
   } catch (error) {
-    if (signal.aborted || !(error instanceof RealServersError) || fs.readdirSync(folder).length === 0) throw error;
+    if (signal.aborted || !(error instanceof RealServersError) || fs.readdirSync(folder).length === 0)
+      throw error;
     throw new RealServersError(
       `${error.message}\nThe logs of the servers are in ${keepRoundFolder(folder, name)}`,
     );

@@ -71,7 +71,12 @@ export async function makeRound(
 }
 
 /** Repeats a round with logs, which cost time, and moves the files of its servers to `folder`. */
-export function keepFiles({ plan, seed }: RunRequest, host: LockstepHost, round: number, folder: string): void {
+export function keepFiles(
+  { plan, seed }: RunRequest,
+  host: LockstepHost,
+  round: number,
+  folder: string,
+): void {
   new JudgedRun(host.attach(plan, { round, hasLogs: true }), seed, { checkers: false }).runToEnd();
   for (const ofServer of host.serverFolders) {
     mkdirSync(join(folder, basename(ofServer)));

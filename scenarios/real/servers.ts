@@ -55,8 +55,14 @@ export async function withRealServers<Result>(
   let runner: RealServers['runner'] | undefined;
   try {
     const classes = realTime ? undefined : await lockstepClasses(findJars(zookeeper), folder, signal);
-    runner = typeof classes === 'object' ? new LockstepHost(classes, folder) : await Launcher.open(zookeeper, signal);
-    return await work({ ...serversOf(runner, options), noLockstep: typeof classes === 'string' ? classes : undefined });
+    runner =
+      typeof classes === 'object'
+        ? new LockstepHost(classes, folder)
+        : await Launcher.open(zookeeper, signal);
+    return await work({
+      ...serversOf(runner, options),
+      noLockstep: typeof classes === 'string' ? classes : undefined,
+    });
   } catch (thrown) {
     const error = explained(thrown);
     // Ctrl-C also reaches the JVMs, whose end may be noticed first.
@@ -68,8 +74,9 @@ export async function withRealServers<Result>(
   }
 }
 
-export const isInLockstep = (servers: RealServers): servers is RealServers & { readonly runner: LockstepHost } =>
-  servers.runner instanceof LockstepHost;
+export const isInLockstep = (
+  servers: RealServers,
+): servers is RealServers & { readonly runner: LockstepHost } => servers.runner instanceof LockstepHost;
 
 export function serversOf(runner: RealServers['runner'], options: ServerOptions = {}): RealServers {
   const release = defined(runner.releases[0], 'the release of the ensemble');
@@ -86,13 +93,13 @@ export function serversOf(runner: RealServers['runner'], options: ServerOptions 
  * Why real servers cannot carry out the scenario, with the places in its file. Without `servers`, only what none
  * can carry out is named, which needs no Java.
  */
-export function refusalsOf(
-  scenario: string,
-  plan: RunPlan,
-  servers?: RealServers,
-): readonly Problem[] {
+export function refusalsOf(scenario: string, plan: RunPlan, servers?: RealServers): readonly Problem[] {
   const releases = servers?.simulatedReleases ?? [NEWEST, ...VERSIONS];
-  const refusals = realRefusals({ ...plan, release: releases[0] }, releases, servers === undefined || isInLockstep(servers));
+  const refusals = realRefusals(
+    { ...plan, release: releases[0] },
+    releases,
+    servers === undefined || isInLockstep(servers),
+  );
   if (refusals.length === 0) return [];
   const file = namedPath(scenario) ?? scenario;
   const content = DISK.read(file);

@@ -55,7 +55,14 @@ export class RealTasks {
       const error = explained(thrown);
       const kind = error instanceof ThreadNeverYields ? 'hung' : 'threw';
       const nothing = { broken: [], coverage: {}, events: 0, virtualMs: 0 };
-      return { index, seed, kind, error: messageOf(error), ...nothing, wallMs: performance.now() - startedMs };
+      return {
+        index,
+        seed,
+        kind,
+        error: messageOf(error),
+        ...nothing,
+        wallMs: performance.now() - startedMs,
+      };
     }
   }
 
@@ -75,7 +82,11 @@ export class RealTasks {
   }
 
   /** A run that differs gets further rounds, as long as a difference is in each of them. */
-  async #compare(plan: RunPlan, first: Observation, { draws, index }: NumberedRun): Promise<FuzzOutcome['real']> {
+  async #compare(
+    plan: RunPlan,
+    first: Observation,
+    { draws, index }: NumberedRun,
+  ): Promise<FuzzOutcome['real']> {
     const { seed } = first.result;
     const rounds = new Rounds({ scenario: plan.name, plan, seed }, this.#servers, signal);
     const { differences, parting } = await rounds.compare(first);
@@ -88,7 +99,10 @@ export class RealTasks {
     const folder = this.#keep(plan, seed);
     const ofRun = { index, seed, file: join(folder, SCENARIO), folder, rounds: made, parting, lagMs: 0 };
     const isStable = (one: (typeof differences)[number]): boolean => made > 1 && repeated.includes(one);
-    return { rounds: made, differences: differences.map((one): RealDifference => ({ ...one, stable: isStable(one), ...ofRun })) };
+    return {
+      rounds: made,
+      differences: differences.map((one): RealDifference => ({ ...one, stable: isStable(one), ...ofRun })),
+    };
   }
 
   /** Returns a new folder with the scenario, and with the logs and data of its servers. */

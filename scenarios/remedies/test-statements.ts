@@ -65,7 +65,9 @@ const RAISED_BY: Partial<Record<CauseId, RemedyId>> = {
 
 /** A recording holds only what code, outside programs or real servers did in its own run. */
 const canRunAgain = ({ real, tape, clients }: RunPlan): boolean =>
-  (real === undefined || (real.lockstep !== undefined && 'open' in real.lockstep)) && tape === undefined && clients.every(({ code, external }) => !code && !external);
+  (real === undefined || (real.lockstep !== undefined && 'open' in real.lockstep)) &&
+  tape === undefined &&
+  clients.every(({ code, external }) => !code && !external);
 
 /**
  * Returns the result with tested causes, with remedies, and with the reason of slow writes. `cost` replaces the

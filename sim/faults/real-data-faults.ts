@@ -13,8 +13,10 @@ export const REAL_DATA_FAULTS: FaultHandlers<DataFaultKind> = {
         fault.in === 'log' ? { kind: 'flipBit log', draw: draw() } : { kind: 'flipBit snapshot' },
       ),
     ),
-  loseSnapshot: (fault, { servers }) => damageStopped(having('snapshot', servers(fault.target)), fault, { kind: fault.kind }),
-  loseLog: (fault, { servers }) => damageStopped(having('log', servers(fault.target)), fault, { kind: fault.kind }),
+  loseSnapshot: (fault, { servers }) =>
+    damageStopped(having('snapshot', servers(fault.target)), fault, { kind: fault.kind }),
+  loseLog: (fault, { servers }) =>
+    damageStopped(having('log', servers(fault.target)), fault, { kind: fault.kind }),
   wipe: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   restore: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   backup: (fault, { servers }) =>

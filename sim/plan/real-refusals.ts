@@ -73,7 +73,8 @@ export const realRefusals = (
   ),
 ];
 
-const ONE_CLOCK = 'In real time, all servers read the same clock. Lockstep, with Java 25, gives each its own.';
+const ONE_CLOCK =
+  'In real time, all servers read the same clock. Lockstep, with Java 25, gives each its own.';
 
 const refusalsInRealTime = ({ data, clocks, durationMs, timeline }: RunPlan): readonly RealRefusal[] => [
   ...at(['data'], ...reasonsOfData(data)),

@@ -118,7 +118,14 @@ export const javaSources = (...folders: readonly string[]): readonly string[] =>
 /** The compiler is that of `java`, because a `javac` on the PATH may belong to a newer JDK. */
 export const compile = (words: readonly string[], signal?: AbortSignal): Promise<string> =>
   runJava(
-    ['-m', 'jdk.compiler/com.sun.tools.javac.Main', '-nowarn', '-proc:none', '-XDstringConcat=inline', ...words],
+    [
+      '-m',
+      'jdk.compiler/com.sun.tools.javac.Main',
+      '-nowarn',
+      '-proc:none',
+      '-XDstringConcat=inline',
+      ...words,
+    ],
     signal,
   );
 
@@ -137,7 +144,9 @@ export async function weave(
       `${path} has no jar of ZooKeeper's server. Install ${INSTALL_ZOOKEEPER}. The archive of a release must be the one whose name ends in -bin.`,
     );
   if (compareVersions(release, OLDEST_RELEASE) < 0)
-    throw new RealServersError(`${path} is ZooKeeper ${release}. Real servers need ${OLDEST_RELEASE} or a later release.`);
+    throw new RealServersError(
+      `${path} is ZooKeeper ${release}. Real servers need ${OLDEST_RELEASE} or a later release.`,
+    );
   if (missing !== undefined)
     throw new RealServersError(
       `ZooKeeper ${release} in ${path} lacks the class ${missing}. Name the whole release, with the jars in its folder lib.`,
@@ -162,7 +171,8 @@ export class JavaFailed extends RealServersError {
 export async function runJava(words: readonly string[], signal?: AbortSignal): Promise<string> {
   try {
     const java = jdkProgram('java') ?? 'java';
-    return (await promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal })).stdout;
+    return (await promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal }))
+      .stdout;
   } catch (error) {
     signal?.throwIfAborted();
     const { stderr = '', message } = error as Error & { readonly stderr?: string };

@@ -16,7 +16,11 @@ export interface LockstepClasses {
   /** The options of the JVM, with its class path. */
   readonly options: readonly string[];
   /** The first is that of the ensemble. `hash` is that of ZooKeeper's classes, without the hooks. */
-  readonly releases: readonly { readonly release: string; readonly hash: string; readonly classPath: string }[];
+  readonly releases: readonly {
+    readonly release: string;
+    readonly hash: string;
+    readonly classPath: string;
+  }[];
 }
 
 /** Returns the reason if this JDK cannot run in lockstep. `temporary` stands in for a cache that cannot be used. */
@@ -29,7 +33,11 @@ export async function lockstepClasses(
   if (!(Number.parseInt(jdk) >= OLDEST_JAVA)) return `this is Java ${jdk}`;
   const cache = new Cache(temporary);
   const sources = javaSources('hooks', 'lockstep/scheduler', 'lockstep/server', 'lockstep/host');
-  const key = [jdk, ...stampsOf(jdkProgram('java') ?? ''), ...sources.map((file) => fs.readFileSync(file, 'utf8'))];
+  const key = [
+    jdk,
+    ...stampsOf(jdkProgram('java') ?? ''),
+    ...sources.map((file) => fs.readFileSync(file, 'utf8')),
+  ];
   let ofJdk: string;
   try {
     ofJdk = await cache.folder(key, (folder) => prepareJdk(folder, signal));
@@ -73,13 +81,24 @@ const optionsFor = (folder: string): readonly string[] => [
 async function prepareJdk(folder: string, signal?: AbortSignal): Promise<void> {
   const [base, classes] = [join(folder, 'base'), join(folder, 'classes')];
   const scheduler = javaSources('lockstep/scheduler');
-  await compile([`--patch-module=java.base=${dirname(scheduler[0] ?? '')}`, '-d', base, ...scheduler], signal);
-  await compile([...patchedBy(folder), '-d', classes, ...javaSources('hooks', 'lockstep/server', 'lockstep/host')], signal);
+  await compile(
+    [`--patch-module=java.base=${dirname(scheduler[0] ?? '')}`, '-d', base, ...scheduler],
+    signal,
+  );
+  await compile(
+    [...patchedBy(folder), '-d', classes, ...javaSources('hooks', 'lockstep/server', 'lockstep/host')],
+    signal,
+  );
   await runJava(['-cp', classes, 'zabsim.host.JdkRewriter', base], signal);
   await runJava([...optionsFor(folder), 'zabsim.host.SelfTest'], signal);
 }
 
-async function prepareRelease(jars: Jars, ofJdk: string, folder: string, signal?: AbortSignal): Promise<void> {
+async function prepareRelease(
+  jars: Jars,
+  ofJdk: string,
+  folder: string,
+  signal?: AbortSignal,
+): Promise<void> {
   const [hooks, woven] = [join(ofJdk, 'classes'), join(folder, 'woven.jar')];
   const release = await weave(jars, { hooks, woven }, signal);
   const words = ['zabsim.host.ServerRewriter', join(folder, 'server.jar'), woven, ...jars.entries];
@@ -91,7 +110,9 @@ async function prepareRelease(jars: Jars, ofJdk: string, folder: string, signal?
 function stampsOf(path: string): readonly string[] {
   const stats = fs.statSync(path, { throwIfNoEntry: false });
   if (stats?.isDirectory() !== true) return [[path, stats?.size, stats?.mtimeMs, stats?.ctimeMs].join()];
-  const classes = fs.readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.class'));
+  const classes = fs
+    .readdirSync(path, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.class'));
   return [path, ...classes.sort().flatMap((name) => stampsOf(join(path, name)))];
 }
 

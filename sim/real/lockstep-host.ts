@@ -93,15 +93,20 @@ export class LockstepHost {
     );
     this.#servers = servers;
     fs.writeFileSync(join(this.#folder, 'hosts'), hostsFile(ensemble.servers.map(({ host }) => host)));
-    const stated = [`-Dzabsim.dataBytes=${data?.bytes ?? 0}`, `-Dzabsim.snapshotBytes=${amountOfStated(data).bytes}`];
+    const stated = [
+      `-Dzabsim.dataBytes=${data?.bytes ?? 0}`,
+      `-Dzabsim.snapshotBytes=${amountOfStated(data).bytes}`,
+    ];
     let text = 'run\n';
     answers?.splice(0);
     const ask: AskServer = (sid, request) => {
       assert(servers === this.#servers, 'a later run has taken the real servers');
       const files = defined(servers.get(sid), `server ${sid}`);
-      if (request.kind === 'change') return files.change(request.change, request.setup, this.#planned[0]) ?? '';
+      if (request.kind === 'change')
+        return files.change(request.change, request.setup, this.#planned[0]) ?? '';
       const log = hasLogs ? [`-Dzabsim.log=${join(folderName(sid), LOG_FILE)}`] : [];
-      if (request.setup !== undefined) text += `start ${sid} ${this.#startLine(files, request.setup, [...stated, ...log])}\n`;
+      if (request.setup !== undefined)
+        text += `start ${sid} ${this.#startLine(files, request.setup, [...stated, ...log])}\n`;
       for (const command of request.commands) text += `send ${sid} ${commandLine(command)}\n`;
       const lines = `${text}turn ${sid} ${request.turn.join(' ')}\n`;
       text = '';
@@ -179,11 +184,12 @@ class Pipes {
   exchange(request: string): string {
     let answer = '';
     try {
-      for (let at = 0; at < request.length; ) at += fs.writeSync(this.#requests, request.slice(at), null, 'latin1');
+      for (let at = 0; at < request.length;)
+        at += fs.writeSync(this.#requests, request.slice(at), null, 'latin1');
     } catch {
       return answer;
     }
-    for (let count; (count = fs.readSync(this.#answers, this.#buffer)) > 0; ) {
+    for (let count; (count = fs.readSync(this.#answers, this.#buffer)) > 0;) {
       answer += this.#buffer.toString('latin1', 0, count);
       if (this.#buffer[count - 1] === NEW_LINE && answer.endsWith(';\n')) return answer.slice(0, -1);
     }
@@ -203,7 +209,8 @@ const NEW_LINE = 10;
 function namedPipe(folder: string): { readonly reader: number; readonly writer: number } {
   const path = join(folder, 'pipe');
   const { status, error, stderr } = spawnSync('mkfifo', [path], { encoding: 'utf8' });
-  if (status !== 0) throw new RealServersError(`mkfifo failed: ${error?.message ?? stderr.trim()}. Try --real-time.`);
+  if (status !== 0)
+    throw new RealServersError(`mkfifo failed: ${error?.message ?? stderr.trim()}. Try --real-time.`);
   const both = fs.openSync(path, 'r+');
   const ends = { reader: fs.openSync(path, 'r'), writer: fs.openSync(path, 'w') };
   fs.closeSync(both);

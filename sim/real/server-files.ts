@@ -59,7 +59,11 @@ export class ServerFiles {
   }
 
   /** Returns the report of a damage. */
-  change(change: FileChange, { config, release }: JvmSetup, ofEnsemble: string | undefined): string | undefined {
+  change(
+    change: FileChange,
+    { config, release }: JvmSetup,
+    ofEnsemble: string | undefined,
+  ): string | undefined {
     const damage = this.#data.change(change, config, knownRelease(release ?? ofEnsemble));
     return damage && JSON.stringify({ type: 'damaged', ...damage });
   }
@@ -118,7 +122,9 @@ function valueOf(config: EnsembleConfig, name: SettingName): string {
 
 /** With this file (jdk.net.hosts.file), a JVM looks up no name in the DNS. No socket is opened to these addresses. */
 export function hostsFile(hosts: readonly string[]): string {
-  const names = [...new Set(hosts)].filter((host) => isIP(host.replace(/^\[|\]$/g, '')) === 0 && host !== 'localhost');
+  const names = [...new Set(hosts)].filter(
+    (host) => isIP(host.replace(/^\[|\]$/g, '')) === 0 && host !== 'localhost',
+  );
   return ['127.0.0.1 localhost', ...names.map((name, index) => `127.1.0.${index + 1} ${name}`), ''].join(
     '\n',
   );

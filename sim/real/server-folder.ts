@@ -39,7 +39,10 @@ export class ServerFolder implements Jvm {
     const { plan, sid, folder } = init;
     this.#init = init;
     this.#files = new ServerFiles(folder, plan.ensemble, sid);
-    writeFileSync(join(this.#files.folder, 'hosts'), hostsFile(plan.ensemble.servers.map(({ host }) => host)));
+    writeFileSync(
+      join(this.#files.folder, 'hosts'),
+      hostsFile(plan.ensemble.servers.map(({ host }) => host)),
+    );
   }
 
   /** Resolves when the first JVM waits for its start, with the reason if it has ended instead. */
@@ -53,9 +56,7 @@ export class ServerFolder implements Jvm {
       const isSame = this.#files.hasZooCfgOf(setup) && setup.release === this.#setup?.release;
       if (this.#jvm?.isWaiting === true && isSame) return undefined;
       this.#jvm?.kill();
-      return this.#jvm === undefined
-        ? this.#launch(setup)
-        : this.#jvm.ended.then(() => this.#launch(setup));
+      return this.#jvm === undefined ? this.#launch(setup) : this.#jvm.ended.then(() => this.#launch(setup));
     });
   }
 
@@ -104,7 +105,14 @@ export class ServerFolder implements Jvm {
     const own = [`-Dzabsim.wallStartMs=${clock.wallStartMs}`, '-Djdk.net.hosts.file=hosts'];
     this.#jvm = new JvmProcess(
       this.#files.folder,
-      [...heapAndDataOptions(plan.data), ...own, ...options, ...release.nextOptions(), 'zabsim.ServerHooks', ...words],
+      [
+        ...heapAndDataOptions(plan.data),
+        ...own,
+        ...options,
+        ...release.nextOptions(),
+        'zabsim.ServerHooks',
+        ...words,
+      ],
       clock,
       {
         ...listener,

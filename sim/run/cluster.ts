@@ -189,7 +189,10 @@ function createServers(
 ): readonly Server[] {
   const { ensemble: config, disks, processes, clocks, supervisor } = plan;
   const proposals = new Proposals();
-  const lockstep = plan.real?.lockstep && { ask: serversOf(plan.real.lockstep, plan), round: plan.real.lockstep.round };
+  const lockstep = plan.real?.lockstep && {
+    ask: serversOf(plan.real.lockstep, plan),
+    round: plan.real.lockstep.round,
+  };
   return config.servers.map((spec) => {
     const clock = clocks.find(({ sid }) => sid === spec.sid);
     const release = releaseOfServer(plan, spec.sid);

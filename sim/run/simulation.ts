@@ -187,7 +187,8 @@ export class Simulation {
 
   #finish(): RunResult {
     const { queue, trace, network, processes } = this.cluster;
-    const java = this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
+    const java =
+      this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
     const judged = this.#run.judge((promise, scope) => this.#excerptOf(promise, scope));
     const { liveness } = this.#run.settling;
     const outages = this.#outages.of('writes');

@@ -42,7 +42,12 @@ const withHost = (work: (host: LockstepHost, releases: readonly string[]) => unk
 
 async function twice(host: LockstepHost, releases: readonly string[]): Promise<void> {
   const real = { paths: [], servers: host.recorded, releases, rounds: 1 };
-  const draws = { profile: await readProfile('default'), strategy: 'random', seed: values.seed, real } as const;
+  const draws = {
+    profile: await readProfile('default'),
+    strategy: 'random',
+    seed: values.seed,
+    real,
+  } as const;
   const fingerprintOf = (index: number): string => {
     const { plan, seed } = drawnRun({ draws, index });
     try {
@@ -58,7 +63,9 @@ async function twice(host: LockstepHost, releases: readonly string[]): Promise<v
   host.close();
   const second = indexes.toReversed().map(fingerprintOf).reverse();
   const others = indexes.filter((index) => first[index] === '' || first[index] !== second[index]);
-  print(`${indexes.length - others.length} of ${indexes.length} runs were the same. Others: ${others.join(' ')}`);
+  print(
+    `${indexes.length - others.length} of ${indexes.length} runs were the same. Others: ${others.join(' ')}`,
+  );
   process.exitCode = Number(others.length > 0);
 }
 
@@ -68,7 +75,15 @@ const processesWith = (mark: string): readonly (readonly [pid: string, fields: r
     try {
       if (!readFileSync(`/proc/${pid}/environ`, 'latin1').includes(mark)) return [];
       const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-      return [[pid, stat.slice(stat.lastIndexOf(') ') + 2).split(' ').map(Number)] as const];
+      return [
+        [
+          pid,
+          stat
+            .slice(stat.lastIndexOf(') ') + 2)
+            .split(' ')
+            .map(Number),
+        ] as const,
+      ];
     } catch {
       return [];
     }
@@ -88,7 +103,9 @@ duration: 3s`);
     if ((index + 1) % 100 > 0) continue;
     const children = processesWith('').filter(([, fields]) => fields[FIELD.parent] === process.pid);
     const jvm = sum(children, ([, fields]) => defined(fields[FIELD.residentPages], 'the pages')) / 256;
-    print(`${index + 1} runs: JVM ${Math.round(jvm)} MB, Node ${Math.round(process.memoryUsage.rss() / 2 ** 20)} MB`);
+    print(
+      `${index + 1} runs: JVM ${Math.round(jvm)} MB, Node ${Math.round(process.memoryUsage.rss() / 2 ** 20)} MB`,
+    );
   }
 }
 
@@ -97,11 +114,18 @@ async function cpuSeconds(...words: readonly string[]): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-speed-'));
   const paths = values.zookeeper.flatMap((path) => ['--zookeeper', resolve(path)]);
   const command = [resolve('dist/reports/cli/main.js'), ...words, '--seed', values.seed, ...paths];
-  const child = spawn(process.execPath, command, { cwd: folder, env: { ...process.env, MARK: folder }, stdio: 'ignore' });
+  const child = spawn(process.execPath, command, {
+    cwd: folder,
+    env: { ...process.env, MARK: folder },
+    stdio: 'ignore',
+  });
   const ticks = new Map<string, number>();
   const timer = setInterval(() => {
     for (const [pid, fields] of processesWith(`MARK=${folder}`))
-      ticks.set(pid, sum([FIELD.userTicks, FIELD.systemTicks], (at) => fields[at] ?? 0));
+      ticks.set(
+        pid,
+        sum([FIELD.userTicks, FIELD.systemTicks], (at) => fields[at] ?? 0),
+      );
   }, 100);
   const [status] = (await once(child, 'exit')) as [number];
   clearInterval(timer);
@@ -115,12 +139,15 @@ async function cpuSeconds(...words: readonly string[]): Promise<number> {
 async function speed(): Promise<void> {
   // The first command fills the cache of rewritten classes.
   await withHost(() => undefined);
-  const share = (await cpuSeconds('run', 'first', '--real')) / (await cpuSeconds('run', 'first', '--real-time'));
+  const share =
+    (await cpuSeconds('run', 'first', '--real')) / (await cpuSeconds('run', 'first', '--real-time'));
   const perRun = async (runs: number, ...flags: readonly string[]): Promise<number> =>
     (await cpuSeconds('fuzz', ...flags, '--runs', String(runs), '--jobs', '1', '--rounds', '1')) / runs;
   const lockstep = await perRun(indexes.length, '--real', '--shrink-time', '1ms');
   const factor = (await perRun(Math.ceil(indexes.length / 10), '--real-time')) / lockstep;
-  print(`run first needs ${Math.round(100 * share)} % of the CPU time; a campaign makes ${factor.toFixed(1)} times the runs.`);
+  print(
+    `run first needs ${Math.round(100 * share)} % of the CPU time; a campaign makes ${factor.toFixed(1)} times the runs.`,
+  );
 }
 
 const [part = ''] = positionals;

@@ -21,7 +21,11 @@ export const OTHER_PROJECTS = [
     needs: "npm's registry and both servers",
     files: ['test/clean-install.test.ts', 'test/reports/manual/long-examples.test.ts'],
   },
-  { name: 'real', needs: "Java 25, Debian's JDK and ZooKeeper, and Chromium", files: ['test/real/rounds/*.test.ts'] },
+  {
+    name: 'real',
+    needs: "Java 25, Debian's JDK and ZooKeeper, and Chromium",
+    files: ['test/real/rounds/*.test.ts'],
+  },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
   { name: 'browser', needs: 'Chromium', files: ['test/reports/page/browser/*.test.ts'] },
   { name: 'system', needs: 'more time', files: SLOW },

@@ -51,7 +51,11 @@ export function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatu
   return fuzzOn({}, deps, flags);
 }
 
-export async function fuzzOn(servers: Pick<CampaignOptions, 'real' | 'host' | 'release'>, deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatus> {
+export async function fuzzOn(
+  servers: Pick<CampaignOptions, 'real' | 'host' | 'release'>,
+  deps: CommandLineDeps,
+  flags: FuzzFlags,
+): Promise<ExitStatus> {
   const files = filesOf(deps);
   const options = { ...campaignOptions(deps, flags), ...servers, files };
   checkFiles(files, flags, options);

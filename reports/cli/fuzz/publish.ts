@@ -76,7 +76,9 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  return report.real === undefined ? STATUS[campaignVerdict(report)] : statusOnRealServers(report, report.real);
+  return report.real === undefined
+    ? STATUS[campaignVerdict(report)]
+    : statusOnRealServers(report, report.real);
 }
 
 /** A promise that only the simulator breaks fails the campaign too. An error may be one of the jars, not of Zabsim. */
@@ -84,7 +86,8 @@ function statusOnRealServers(report: CampaignReport, { differences }: RealReport
   const verdict = campaignVerdict(report);
   if (verdict === 'interrupted') return ExitStatus.INTERRUPTED;
   const isBroken = verdict === 'broken' || report.failures.length > 0;
-  if (isBroken || differences.some(({ kind, stable }) => stable && kind === 'promise')) return ExitStatus.FAILED;
+  if (isBroken || differences.some(({ kind, stable }) => stable && kind === 'promise'))
+    return ExitStatus.FAILED;
   return verdict === 'error' ? ExitStatus.USAGE : ExitStatus.PASSED;
 }
 

@@ -37,19 +37,31 @@ export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFl
     if (needed === undefined && !isInLockstep(servers)) return fuzzInRealTime(deps, flags, servers, profile);
     const hasLength = flags.time !== undefined || flags.resume === true;
     const { runs = hasLength ? undefined : DEFAULTS.runs } = flags;
-    return fuzzOn(campaignOn(servers, flags, `--${needed}`), deps, { ...flags, ...(runs !== undefined && { runs }) });
+    return fuzzOn(campaignOn(servers, flags, `--${needed}`), deps, {
+      ...flags,
+      ...(runs !== undefined && { runs }),
+    });
   });
 }
 
 /** The options of the engine for these servers. `what` needs lockstep. */
-export function campaignOn(servers: RealServers, options: RealOptions, what: string): Pick<CampaignOptions, 'real' | 'host' | 'release'> {
+export function campaignOn(
+  servers: RealServers,
+  options: RealOptions,
+  what: string,
+): Pick<CampaignOptions, 'real' | 'host' | 'release'> {
   const { zookeeper: paths = [], rounds = DEFAULTS.rounds } = options;
   const host = hostOf(servers, what);
   const real = { paths, servers: host.recorded, releases: servers.simulatedReleases, rounds };
   return { host, real, release: servers.simulatedRelease };
 }
 
-async function fuzzInRealTime(deps: CommandLineDeps, flags: RealFuzzFlags, servers: RealServers, profile: Profile): Promise<ExitStatus> {
+async function fuzzInRealTime(
+  deps: CommandLineDeps,
+  flags: RealFuzzFlags,
+  servers: RealServers,
+  profile: Profile,
+): Promise<ExitStatus> {
   const { time, only, runs = DEFAULTS.runs, zookeeper, realTime, verbose = false } = flags;
   const options = {
     profile,
@@ -62,15 +74,16 @@ async function fuzzInRealTime(deps: CommandLineDeps, flags: RealFuzzFlags, serve
   const signal = deps.interruptSignal();
   const progress = showProgress(deps);
   const report = await runRealCampaign(servers, options, signal, {
-      keep: (recorded, folder) => fillKeptRound(deps, recorded, folder, flags),
-      save(run) {
-        const scenario = join(newKeptFolder(run.plan.name), 'scenario.yaml');
-        saveForRealServers(deps, { ...run, scenario }, flags);
-        return scenario;
-      },
-      onProgress: (state) => progress.update(() => campaignProgressText(state)),
-    }).finally(() => progress.clear());
-  const commandOf: RunCommand = ({ file, seed }) => realCommand({ scenario: file, seed, zookeeper, realTime });
+    keep: (recorded, folder) => fillKeptRound(deps, recorded, folder, flags),
+    save(run) {
+      const scenario = join(newKeptFolder(run.plan.name), 'scenario.yaml');
+      saveForRealServers(deps, { ...run, scenario }, flags);
+      return scenario;
+    },
+    onProgress: (state) => progress.update(() => campaignProgressText(state)),
+  }).finally(() => progress.clear());
+  const commandOf: RunCommand = ({ file, seed }) =>
+    realCommand({ scenario: file, seed, zookeeper, realTime });
   deps.stdout.write(
     flags.json === true
       ? realCampaignJson(report)

@@ -27,7 +27,9 @@ const withRealRun = (
   work: (run: RunRequest, servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> => {
   realRuns(deps, [scenario], options);
-  return withServers(deps, options, (servers) => work(realRuns(deps, [scenario], options, servers)[0], servers));
+  return withServers(deps, options, (servers) =>
+    work(realRuns(deps, [scenario], options, servers)[0], servers),
+  );
 };
 
 function round(deps: CommandLineDeps, run: RunRequest, servers: RealServers): ReturnType<typeof makeRound> {
@@ -82,10 +84,13 @@ export const doctorOnRealServers = (
       await runToEnd({ ...run, plan: again.plan, options: comparison.second }, deps.interruptSignal());
       const results = [first.observed.result, again.observed.result] as const;
       const difference = comparison.difference();
-      if (difference !== undefined) deps.stdout.write(differentText(run, results, difference, textStyle(deps)));
+      if (difference !== undefined)
+        deps.stdout.write(differentText(run, results, difference, textStyle(deps)));
       return ExitStatus.INTERNAL_ERROR;
     }
     deps.stdout.write(sameText(run, first.observed.result, options.runs, textStyle(deps)));
-    deps.stdout.write(`The same in a new JVM, with ZooKeeper ${servers.release} on Java ${host.recorded.jdk}.\n`);
+    deps.stdout.write(
+      `The same in a new JVM, with ZooKeeper ${servers.release} on Java ${host.recorded.jdk}.\n`,
+    );
     return ExitStatus.PASSED;
   });

@@ -48,8 +48,15 @@ export async function replayOnRealServers(
   const run = campaignRunOf(word);
   if (run !== undefined)
     return withServers(deps, options, async (servers) => {
-      const found = await findAgain(deps, run, options, campaignOn(servers, options, `a run such as ${word}`));
-      return typeof found === 'string' ? runOn(servers, deps, [found], { ...options, isReplay: true }) : found;
+      const found = await findAgain(
+        deps,
+        run,
+        options,
+        campaignOn(servers, options, `a run such as ${word}`),
+      );
+      return typeof found === 'string'
+        ? runOn(servers, deps, [found], { ...options, isReplay: true })
+        : found;
     });
   if ((options.profile ?? options.strategy) !== undefined)
     throw new UsageError('--profile and --strategy can only be used with a run of a campaign, such as 75/3');
@@ -91,7 +98,13 @@ async function runAll(
   const reports = openReports(filesOf(deps), options);
   const status = await withServers(deps, options, (servers) => {
     for (const run of possible) deps.stderr.write(releaseNote(run, servers));
-    return runOn(servers, deps, possible.map(({ scenario }) => scenario), options, { reports, text });
+    return runOn(
+      servers,
+      deps,
+      possible.map(({ scenario }) => scenario),
+      options,
+      { reports, text },
+    );
   });
   return status !== ExitStatus.INTERRUPTED && possible.length < names.length ? ExitStatus.USAGE : status;
 }
@@ -101,7 +114,10 @@ async function runOn(
   deps: CommandLineDeps,
   names: readonly string[],
   options: RealRunOptions,
-  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter } = { reports: openReports(filesOf(deps), options), text: roundsReporter },
+  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter } = {
+    reports: openReports(filesOf(deps), options),
+    text: roundsReporter,
+  },
 ): Promise<ExitStatus> {
   const runs = realRuns(deps, names, options, servers);
   if (options.causes === true) hostOf(servers, '--causes');
@@ -126,9 +142,19 @@ async function runOn(
   }
   const [{ plan, seed }, [result]] = [runs[0], results];
   const { recorded } = plan;
-  if (options.isReplay === true && isInLockstep(servers) && recorded?.real !== undefined && recorded.seed === seed && result) {
+  if (
+    options.isReplay === true &&
+    isInLockstep(servers) &&
+    recorded?.real !== undefined &&
+    recorded.seed === seed &&
+    result
+  ) {
     const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
-    return judgeAndPrint(deps, { plan: servers.runner.attach(plan), result, recorded, release: undefined, real }, options);
+    return judgeAndPrint(
+      deps,
+      { plan: servers.runner.attach(plan), result, recorded, release: undefined, real },
+      options,
+    );
   }
   if (runs.length < names.length) return ExitStatus.USAGE;
   return results.every(({ verdict }) => verdict === 'kept') ? ExitStatus.PASSED : ExitStatus.FAILED;
@@ -160,7 +186,9 @@ async function makeRounds(
       const record = await runOnce(context, { ...run, plan: recorded.plan }, () => `${title}  reporting`);
       if (!('result' in record)) throw signal.reason;
       const live = options.causes === true && hostOf(servers, '--causes').attach(plan, { round: number });
-      const tested = live ? await withTestedCauses(context, scenario, { ...record, plan: live }) : record.result;
+      const tested = live
+        ? await withTestedCauses(context, scenario, { ...record, plan: live })
+        : record.result;
       if (tested === undefined) throw signal.reason;
       outputs.onRun({ ...record, result: { ...tested, wallMs: round.wallMs }, real: { ...round, command } });
       results.push(tested);

@@ -3,7 +3,13 @@ import { exactName } from '../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import { loadPlanSources } from '../../../scenarios/load/sources.ts';
-import { isInLockstep, type RealServers, refusalsOf, type ServerOptions, withRealServers } from '../../../scenarios/real/servers.ts';
+import {
+  isInLockstep,
+  type RealServers,
+  refusalsOf,
+  type ServerOptions,
+  withRealServers,
+} from '../../../scenarios/real/servers.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
 import { problemsText } from '../../text/problem-text.ts';
@@ -45,7 +51,9 @@ export async function withServers(
 /** Throws UsageError in real time. */
 export function hostOf(servers: RealServers, what: string): LockstepHost {
   if (isInLockstep(servers)) return servers.runner;
-  throw new UsageError(`with --real, ${what} needs servers in lockstep, which need Java 25 or later in JAVA_HOME`);
+  throw new UsageError(
+    `with --real, ${what} needs servers in lockstep, which need Java 25 or later in JAVA_HOME`,
+  );
 }
 
 /**

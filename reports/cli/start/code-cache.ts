@@ -49,4 +49,3 @@ async function stored(path: string, source: string, filename: string): Promise<S
   for (const old of files.slice(KEPT_FILES)) fs.rmSync(old);
   return script;
 }
-

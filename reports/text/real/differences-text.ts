@@ -10,11 +10,19 @@ import { differenceText, realServersText } from './words.ts';
 const MOST_RUNS = 3;
 
 /** Chance may explain a difference that a second round has not shown, so only `--verbose` lists those. */
-export function differencesLines(real: RealReport, runs: number, { columns, palette, verbose = false }: TextStyle): string[] {
+export function differencesLines(
+  real: RealReport,
+  runs: number,
+  { columns, palette, verbose = false }: TextStyle,
+): string[] {
   const { servers, differences } = real;
-  const runsOf = (all: RealReport['differences']): readonly number[] => [...new Set(all.map(({ index }) => index))];
+  const runsOf = (all: RealReport['differences']): readonly number[] => [
+    ...new Set(all.map(({ index }) => index)),
+  ];
   const stable = differences.filter((one) => one.stable);
-  const listed = verbose ? runsOf(differences) : runsOf([...stable.filter(({ kind }) => kind === 'promise'), ...stable]).slice(0, MOST_RUNS);
+  const listed = verbose
+    ? runsOf(differences)
+    : runsOf([...stable.filter(({ kind }) => kind === 'promise'), ...stable]).slice(0, MOST_RUNS);
   const summary =
     differences.length === 0
       ? 'no run differed from the simulator.'
@@ -24,7 +32,10 @@ export function differencesLines(real: RealReport, runs: number, { columns, pale
     ...listed.flatMap((index) => {
       const own = differences.filter((one) => one.index === index);
       const command = own[0] && reproduceCommand({ scenario: own[0].file, seed: own[0].seed, real });
-      return [...hanging(`  run ${index}: `, own.map(differenceText).join('; '), columns), `    ${palette.strong(command ?? '')}`];
+      return [
+        ...hanging(`  run ${index}: `, own.map(differenceText).join('; '), columns),
+        `    ${palette.strong(command ?? '')}`,
+      ];
     }),
   ];
 }

@@ -8,13 +8,20 @@ import { printable } from '../display-width.ts';
 const MOST = { frames: 8, evidence: 4 };
 
 /** A run that keeps its promises shows nothing unasked, because faults of the disk end threads too. */
-export function javaLines({ java = [], verdict }: RunResult, { palette, verbose = false }: TextStyle): string[] {
+export function javaLines(
+  { java = [], verdict }: RunResult,
+  { palette, verbose = false }: TextStyle,
+): string[] {
   if (verdict === 'kept' && !verbose) return [];
   const weighted = java.toSorted((a, b) => Number(b.kind === 'deadlock') - Number(a.kind === 'deadlock'));
   const shown = verbose ? weighted : weighted.slice(0, MOST.evidence);
   const more = java.length - shown.length;
   return [
-    ...shown.flatMap((one) => ['', palette.strong(printable(titleOf(one))), ...threadLines(one, verbose).map(printable)]),
+    ...shown.flatMap((one) => [
+      '',
+      palette.strong(printable(titleOf(one))),
+      ...threadLines(one, verbose).map(printable),
+    ]),
     ...(more > 0 ? ['', palette.faint(`--verbose shows ${counted(more, 'more stack trace')}.`)] : []),
   ];
 }
@@ -30,6 +37,8 @@ function threadLines({ kind, threads }: JavaEvidence, verbose: boolean): string[
     const own = stack.filter((frame) => frame.startsWith('org.apache.'));
     const frames = verbose ? stack : kind === 'stuck' ? own.slice(0, 1) : stack.slice(0, MOST.frames);
     const held = holds.length > 0 ? `, and holds ${holds.join(', ')}` : '';
-    return frames.length === 0 && kind === 'stuck' ? [] : [`  "${name}" ${state}${held}`, ...frames.map((frame) => `      at ${frame}`)];
+    return frames.length === 0 && kind === 'stuck'
+      ? []
+      : [`  "${name}" ${state}${held}`, ...frames.map((frame) => `      at ${frame}`)];
   });
 }

@@ -60,7 +60,9 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
     ({ agrees, observed }) => agrees && observed.result.promises.every(({ kept }) => kept),
   );
   const colour = shown.result.verdict !== 'kept' ? 'bad' : isGood ? 'good' : 'warning';
-  const details = isBrief ? [...promisesText(shown.result, style), ...javaLines(shown.result, style)] : runLines(shown, style);
+  const details = isBrief
+    ? [...promisesText(shown.result, style), ...javaLines(shown.result, style)]
+    : runLines(shown, style);
   const title = `Round ${shown.real?.number ?? 1} of ${rounds.length}`;
   return joinLines([
     ...wrap(answerText(trial), columns).map((line) => palette.strong(palette[colour](line))),
@@ -76,7 +78,13 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
         ? []
         : [`The logs, data, trace and page of round ${number} are in ${printable(folder)}`],
     ),
-    commandText(shown.real?.command ?? '', shown.real?.lockstep === undefined ? 'new rounds; none repeats' : `fingerprint ${shown.result.fingerprint}`, style),
+    commandText(
+      shown.real?.command ?? '',
+      shown.real?.lockstep === undefined
+        ? 'new rounds; none repeats'
+        : `fingerprint ${shown.result.fingerprint}`,
+      style,
+    ),
   ]);
 }
 

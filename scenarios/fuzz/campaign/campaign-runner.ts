@@ -137,7 +137,9 @@ export class CampaignRunner {
       profile,
       strategy,
       ...(release !== undefined && { release }),
-      ...(settings.real && { real: { paths: settings.real.paths, servers: settings.real.servers, ...this.#totals.real } }),
+      ...(settings.real && {
+        real: { paths: settings.real.paths, servers: settings.real.servers, ...this.#totals.real },
+      }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),
       ...(shard !== undefined && { shard }),
@@ -240,7 +242,8 @@ export class CampaignRunner {
     const { seed, promise, index } = group;
     const file = await this.#save(seed, async () => {
       const onServers = (plan: RunPlan): RunPlan => options.host?.attach(plan) ?? plan;
-      const plans = 'plan' in shrunk ? shrunk : { ...shrunk, ...notShrunk(onServers(await this.#drawnPlan(index))) };
+      const plans =
+        'plan' in shrunk ? shrunk : { ...shrunk, ...notShrunk(onServers(await this.#drawnPlan(index))) };
       const failure = { ...plans, seed, promise, foundBy: { ...settings, index } };
       return saveFailure({ files, path: options.failures, header: callbacks.fileHeader }, failure);
     });

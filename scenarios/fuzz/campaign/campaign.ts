@@ -88,7 +88,10 @@ class Campaign {
 
   constructor(context: CampaignContext) {
     const { only, limits, jobs = availableParallelism() } = context.options;
-    const { host, createWorker = () => Object.assign(new ProcessWorker(limits), { servers: host?.forWorkers }) } = context.options;
+    const {
+      host,
+      createWorker = () => Object.assign(new ProcessWorker(limits), { servers: host?.forWorkers }),
+    } = context.options;
     this.#context = context;
     this.#workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker());
   }
@@ -117,16 +120,11 @@ class Campaign {
     const [worker] = this.#workers;
     if (earlier?.regressions !== undefined) return earlier.regressions;
     if (options.only !== undefined || worker === undefined) return [];
-    const regressions = await runRegressions(
-      files,
-      options.failures,
-      settings,
-      async (plan, seed) => {
-        this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
-        const outcome = await unlessAborted(signal, () => worker.replay({ kind: 'replay', plan, seed }));
-        return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
-      },
-    );
+    const regressions = await runRegressions(files, options.failures, settings, async (plan, seed) => {
+      this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
+      const outcome = await unlessAborted(signal, () => worker.replay({ kind: 'replay', plan, seed }));
+      return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
+    });
     if (!signal.aborted) journal?.regressionsEnded(regressions);
     return regressions;
   }

@@ -79,9 +79,15 @@ const ERROR_PLANS = {
 } as const;
 
 /** Writes the plan of a run without a verdict as a scenario file: `FOLDER/<hash>-<kind>.yaml`. */
-export function saveRunError(folder: RunFolder, error: RunError, drawn: RunPlan, real?: RealSettings): Promise<string> {
+export function saveRunError(
+  folder: RunFolder,
+  error: RunError,
+  drawn: RunPlan,
+  real?: RealSettings,
+): Promise<string> {
   const { name, description: simulated } = ERROR_PLANS[error.kind];
-  const description = real === undefined ? simulated : 'A generated run on real servers that ended with an error.';
+  const description =
+    real === undefined ? simulated : 'A generated run on real servers that ended with an error.';
   return writePlan(folder, { ...drawn, name, description }, { error, description, real });
 }
 

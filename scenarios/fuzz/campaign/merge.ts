@@ -77,7 +77,14 @@ const isReport = objectWith({
   profile: isText,
   strategy: isText,
   release: optional(isText),
-  real: optional(objectWith({ paths: listOf(isText), servers: objectWith({ zookeeper: isText, jars: isText }), rounds: isCount, differences: listOf(objectWith({ index: isCount, seed: isText, file: isText })) })),
+  real: optional(
+    objectWith({
+      paths: listOf(isText),
+      servers: objectWith({ zookeeper: isText, jars: isText }),
+      rounds: isCount,
+      differences: listOf(objectWith({ index: isCount, seed: isText, file: isText })),
+    }),
+  ),
   build: optional(isText),
   builds: optional(listOf(isText)),
   asked: json.isLength,
@@ -156,7 +163,13 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
     profile,
     strategy,
     ...(release !== undefined && { release }),
-    ...(real && { real: { paths: real.paths, servers: real.servers, ...joinRealTotals(reports.flatMap((report) => report.real ?? [])) } }),
+    ...(real && {
+      real: {
+        paths: real.paths,
+        servers: real.servers,
+        ...joinRealTotals(reports.flatMap((report) => report.real ?? [])),
+      },
+    }),
     asked,
     ...(only !== undefined && { only }),
     interrupted: reports.some(({ interrupted }) => interrupted),

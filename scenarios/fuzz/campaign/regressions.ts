@@ -17,7 +17,8 @@ export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | 
 type Servers = Pick<GivenSettings, 'release' | 'real'>;
 
 /** A failure of real servers means nothing for the simulator, and the other way round. */
-const releaseText = (release = 'default', real?: object): string => (real === undefined ? release : `${release} on real servers`);
+const releaseText = (release = 'default', real?: object): string =>
+  real === undefined ? release : `${release} on real servers`;
 /** The folder for fixed failures, inside the folder of failures. */
 const FIXED_FOLDER = 'fixed';
 
@@ -60,7 +61,8 @@ async function runRegression(
   if (recorded?.promise === undefined)
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
   const failedRelease = releaseText(plan.release, recorded.real);
-  if (failedRelease !== releaseText(release, real)) return { file, state: 'otherRelease', release: failedRelease };
+  if (failedRelease !== releaseText(release, real))
+    return { file, state: 'otherRelease', release: failedRelease };
   const { promise } = recorded;
   const isSameBuild = recorded.build === BUILD_ID && isDeepStrictEqual(recorded.real, real?.servers);
   const others = isSameBuild || repeatsCode(plan) ? [] : OTHER_SEEDS;

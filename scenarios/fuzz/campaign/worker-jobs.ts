@@ -13,7 +13,9 @@ import { fitPlan, MOST_DRAWS } from '../../real/fit-plan.ts';
 import type { RealSettings } from './real-settings.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
-export type WorkerJob = (RunJob | ReplayJob | ExplainJob | ShrinkJob) & { readonly servers?: WorkerServers | undefined };
+export type WorkerJob = (RunJob | ReplayJob | ExplainJob | ShrinkJob) & {
+  readonly servers?: WorkerServers | undefined;
+};
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
 export interface Draws {
@@ -98,10 +100,14 @@ export interface FuzzWorker {
   close(): Promise<void>;
 }
 
-export function drawnRun({ draws: { profile, strategy, seed, release, real }, index }: NumberedRun): PlannedRun {
+export function drawnRun({
+  draws: { profile, strategy, seed, release, real },
+  index,
+}: NumberedRun): PlannedRun {
   const spec = drawRunSpec(profile, strategy, seed, index);
   const plan = planOf(spec.draft, spec.seed);
-  if (real === undefined) return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };
+  if (real === undefined)
+    return { plan: release === undefined ? plan : { ...plan, release }, seed: spec.seed };
   for (let draw = 0; draw < MOST_DRAWS; draw++) {
     const { draft } = draw === 0 ? spec : drawRunSpec(profile, strategy, spec.seed, draw);
     const fitted = fitPlan(planOf(draft, spec.seed), real.releases, true);

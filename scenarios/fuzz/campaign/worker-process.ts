@@ -11,7 +11,8 @@ import type { RealTasks } from '../../real/worker-tasks.ts';
 let onRealServers: RealTasks | undefined;
 
 async function work(job: WorkerJob): Promise<void> {
-  if (job.servers !== undefined) onRealServers ??= new (await import('../../real/worker-tasks.ts')).RealTasks(job.servers);
+  if (job.servers !== undefined)
+    onRealServers ??= new (await import('../../real/worker-tasks.ts')).RealTasks(job.servers);
   const tasks = onRealServers ?? { makeRun, explainRun, shrinkRun };
   switch (job.kind) {
     case 'run':

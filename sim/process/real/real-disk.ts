@@ -179,7 +179,9 @@ export class RealDisk extends Device {
   }
 
   #syncLog(file: string, writing: Writing): void {
-    const covered = new Set(this.#unflushed.filter((record) => record.file === file && this.#isWritten(record)));
+    const covered = new Set(
+      this.#unflushed.filter((record) => record.file === file && this.#isWritten(record)),
+    );
     const done = (): void => {
       this.#unflushed = this.#unflushed.filter((record) => !covered.has(record));
       if (!this.forceSync) this.#cache([...covered]);
@@ -252,7 +254,12 @@ export class RealDisk extends Device {
   }
 
   /** Even without a loss, a file ends after its last reported record: the JVM runs on until the signal reaches it. */
-  #cutOf(file: string, end: number, kept: readonly UnflushedRecord[], torn: UnflushedRecord | undefined): Cut {
+  #cutOf(
+    file: string,
+    end: number,
+    kept: readonly UnflushedRecord[],
+    torn: UnflushedRecord | undefined,
+  ): Cut {
     const firstLost = this.#unflushed.find((record) => record.file === file && !kept.includes(record));
     if (firstLost === undefined) return { file, end };
     if (firstLost === torn) return { file, end: Math.floor((torn.start + torn.end) / 2) };

@@ -271,7 +271,10 @@ export class RealServer extends Server {
     if (kind !== 'uncaught' || this.javaEvidence.length < MOST_EVIDENCE)
       this.javaEvidence.push({ kind, server: this.name, atMs: toMs(this.context.queue.now), threads });
     if (kind === 'deadlock')
-      this.recorder.emit({ type: 'deadlock', threads: threads.map(({ name, state }) => `${name} ${state}`).join('; ') });
+      this.recorder.emit({
+        type: 'deadlock',
+        threads: threads.map(({ name, state }) => `${name} ${state}`).join('; '),
+      });
   }
 
   /** The answer is a step of its own, so that a fault which the operation has triggered comes before it. */

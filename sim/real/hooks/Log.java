@@ -85,7 +85,10 @@ final class Log {
     );
     text.append(message).append('\n');
     for (Throwable one = cause; one != null; one = one.getCause()) {
-      text.append(one == cause ? "" : "Caused by: ").append(one).append('\n');
+      text
+        .append(one == cause ? "" : "Caused by: ")
+        .append(one)
+        .append('\n');
       for (String frame : framesOf(one.getStackTrace())) text.append("\tat ").append(frame).append('\n');
     }
     return text.toString();
@@ -120,7 +123,8 @@ final class Log {
     for (StackTraceElement frame : stack) {
       String type = frame.getClassName();
       if (type.equals("zabsim.scheduler.Task") && frame.getMethodName().equals("run")) break;
-      boolean isOfHook = type.startsWith("zabsim.") || type.contains(".reflect.") || type.startsWith("jdk.internal.vm.");
+      boolean isOfHook =
+        type.startsWith("zabsim.") || type.contains(".reflect.") || type.startsWith("jdk.internal.vm.");
       if (!isOfHook && frame.getLineNumber() != -1) frames.add(frame.toString().replace(Hooks.ORIGINAL, ""));
     }
     return frames;

@@ -98,7 +98,9 @@ final class Members {
   /** Such as 3.8.0. */
   static final String RELEASE = release();
 
-  private static final int MINOR = RELEASE.startsWith("3.") ? Integer.parseInt(RELEASE.split("\\.")[1]) : Integer.MAX_VALUE;
+  private static final int MINOR = RELEASE.startsWith("3.")
+    ? Integer.parseInt(RELEASE.split("\\.")[1])
+    : Integer.MAX_VALUE;
 
   private static String release() {
     try {

@@ -21,7 +21,10 @@ it('our Java compiles without a warning', () => {
   const base = newFolder();
   const inBase = SOURCES.filter((file) => file.startsWith(SCHEDULER));
   const others = SOURCES.filter((file) => !inBase.includes(file));
-  const patched = [`--patch-module=java.base=${base}`, '--add-exports=java.base/zabsim.scheduler=ALL-UNNAMED'];
+  const patched = [
+    `--patch-module=java.base=${base}`,
+    '--add-exports=java.base/zabsim.scheduler=ALL-UNNAMED',
+  ];
   expect(compile(`--patch-module=java.base=${SCHEDULER}`, '-d', base, ...inBase)).toBe('');
   expect(compile(...patched, '-cp', DEBIANS_JAR, '-d', newFolder(), ...others)).toBe('');
 });

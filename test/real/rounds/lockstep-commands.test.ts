@@ -17,7 +17,8 @@ timeline: [{ at: 2s, crash: all, power: lost, lose: all, restartAfter: 500ms }]
 duration: 4s
 `;
 /** Short runs without much load. */
-const PROFILE = 'participants: { 3: 1 }\nduration: 2s..3s\nclients: 3\nworkloads: [registers]\nfaults: { isolate: 1 }\nactions: 1\n';
+const PROFILE =
+  'participants: { 3: 1 }\nduration: 2s..3s\nclients: 3\nworkloads: [registers]\nfaults: { isolate: 1 }\nactions: 1\n';
 
 const inNewFolder = (): { folder: string; zabsim: (words: string) => Promise<Ended> } => {
   const folder = newFolder({ 'power.yaml': POWER, 'short.yaml': PROFILE });
@@ -29,7 +30,8 @@ describe('in lockstep', () => {
   it('run prints a command that gives the same fingerprint, which doctor confirms', async () => {
     const { zabsim } = inNewFolder();
     const { status, stdout, stderr } = await zabsim('run power.yaml --real --seed 7');
-    const [, fingerprint] = /npx zabsim run power.yaml --real --seed 7 +# fingerprint (\w+)/.exec(stdout) ?? [];
+    const [, fingerprint] =
+      /npx zabsim run power.yaml --real --seed 7 +# fingerprint (\w+)/.exec(stdout) ?? [];
     expect([status, fingerprint?.length, stderr.includes('note:')]).toEqual([0, 16, false]);
     const doctor = await zabsim('doctor power.yaml --real --seed 7 --runs 2');
     expect(doctor.stdout).toContain(fingerprint);
@@ -70,8 +72,11 @@ describe('in lockstep', () => {
   ])('%s is found, shrunk and replayed', async (_, changes, promise, only, evidence) => {
     const { folder, zabsim } = inNewFolder();
     const real = `--real --zookeeper ${planted(...changes)}`;
-    const found = await zabsim(`fuzz ${real} --profile short.yaml --seed 1 --only ${only} --shrink-time 10s --json`);
-    const { file = '' } = (JSON.parse(found.stdout) as FuzzJson).failures.find((one) => one.promise === promise) ?? {};
+    const found = await zabsim(
+      `fuzz ${real} --profile short.yaml --seed 1 --only ${only} --shrink-time 10s --json`,
+    );
+    const { file = '' } =
+      (JSON.parse(found.stdout) as FuzzJson).failures.find((one) => one.promise === promise) ?? {};
     expect(readFileSync(join(folder, file), 'utf8')).toMatch(/It was shrunk in .*jars: \w+, jdk: 25/s);
     const { status, stdout } = await zabsim(`replay ${file} ${real}`);
     expect([found.status, status]).toEqual([1, 1]);
@@ -83,7 +88,11 @@ describe('in lockstep', () => {
   it('no JVM stays after SIGKILL of Zabsim', async () => {
     const folder = newFolder({ 'long.yaml': POWER.replace('duration: 4s', 'duration: 1h') });
     const env = { ...process.env, TMPDIR: join(folder), JAVA_HOME: JAVA_25 };
-    const child = spawn(process.execPath, [MAIN, 'run', 'long.yaml', '--real'], { cwd: folder, env, stdio: 'ignore' });
+    const child = spawn(process.execPath, [MAIN, 'run', 'long.yaml', '--real'], {
+      cwd: folder,
+      env,
+      stdio: 'ignore',
+    });
     await expect.poll(() => statesIn(join(folder, 'zabsim-lockstep-'))).not.toEqual([]);
     child.kill('SIGKILL');
     await expect.poll(() => statesIn(folder)).toEqual([]);

@@ -17,7 +17,8 @@ const scenario = (rest: string, ensemble = THREE): RunPlan =>
   planOf(`name: test\ndescription: A test.\ngenerated: true\nensemble: { ${ensemble} }\n${rest}`);
 const CRASH = scenario(`${WRITER}\ntimeline: [{ at: 2s, crash: leader, restartAfter: 2s }]\nduration: 3s`);
 
-const brokenIn = ({ promises }: RunResult): readonly string[] => promises.filter(isBroken).map(({ name }) => name);
+const brokenIn = ({ promises }: RunResult): readonly string[] =>
+  promises.filter(isBroken).map(({ name }) => name);
 
 const runOn = (host: LockstepHost, plan: RunPlan, seed = '1', options = {}): RunResult =>
   runSimulation(host.attach({ ...plan, release: '3.8.0' }, options), seed, { slices: false });
@@ -73,13 +74,21 @@ describe('servers in lockstep', () => {
   });
 
   it('keep every promise if ZooKeeper lists the members in another order than by their numbers', () => {
-    const servers = 'servers: [{ name: a, id: 10 }, { name: b, id: 20 }, { name: c, id: 30 }], reconfigEnabled: true';
-    const plan = scenario('clients: { app: { does: [{ at: 2s, get: /zookeeper/config }] } }\nduration: 3s', servers);
+    const servers =
+      'servers: [{ name: a, id: 10 }, { name: b, id: 20 }, { name: c, id: 30 }], reconfigEnabled: true';
+    const plan = scenario(
+      'clients: { app: { does: [{ at: 2s, get: /zookeeper/config }] } }\nduration: 3s',
+      servers,
+    );
     expect(runOn(host, plan).verdict).toBe('kept');
   });
 
   it.each([
-    ['the leader as soon as it is established', '{ when: { event: established }, pause: leader, for: 1s }', 1],
+    [
+      'the leader as soon as it is established',
+      '{ when: { event: established }, pause: leader, for: 1s }',
+      1,
+    ],
     ['no server with a flipped bit in a log that is not there', '{ at: 0s, flipBit: zk2 }', 0],
     ['a server with a flipped bit in its log', '{ at: 1500ms, flipBit: zk2 }', 1],
   ])('let a fault strike %s, as in the simulator', (_, fault, count) => {

@@ -218,7 +218,11 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
       txns: 'those that it replays',
     },
   ],
-  deadlock: ['server', "Threads of a real server wait for each other's locks.", { threads: 'who waits for what' }],
+  deadlock: [
+    'server',
+    "Threads of a real server wait for each other's locks.",
+    { threads: 'who waits for what' },
+  ],
   dataLoaded: ['server', 'It has loaded these data.'],
   logFlushed: ['server', 'An fsync of the log has ended.', { zxid: 'the last durable txn' }],
   logTruncated: ['server', 'The log on the disk was truncated.', { zxid: 'its last txn now' }],

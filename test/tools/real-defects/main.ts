@@ -37,7 +37,11 @@ async function withReleases(paths: readonly string[], releases: readonly RealSer
 
 function work(releases: readonly RealServers[]): void {
   for (const defect of defects) {
-    const result = measure(defect, releases, { firstSeed: Number(values.seed), mostSeeds: Number(values.most), print });
+    const result = measure(defect, releases, {
+      firstSeed: Number(values.seed),
+      mostSeeds: Number(values.most),
+      print,
+    });
     if (result === undefined) continue;
     writeFileSync(
       RESULTS_FILE,

@@ -38,8 +38,7 @@ export function measure(
     .filter((one) => !has(one) && ageOf(one) > ageOf(having))
     .toSorted((a, b) => ageOf(a) - ageOf(b))
     .at(-1);
-  const count = (servers: RealServers): Count =>
-    countRounds({ defect, rules, seeds, servers }, options);
+  const count = (servers: RealServers): Count => countRounds({ defect, rules, seeds, servers }, options);
   const result = { having: count(having) };
   // If the release with the defect does not show it, the repaired one can prove nothing.
   return repaired === undefined || result.having.seed === undefined
@@ -65,7 +64,10 @@ interface Series {
 }
 
 /** If none of the first seeds shows a defect that the release has, further ones are tried until one does. */
-function countRounds({ defect, rules, seeds, servers }: Series, { firstSeed, mostSeeds, print }: Options): Count {
+function countRounds(
+  { defect, rules, seeds, servers }: Series,
+  { firstSeed, mostSeeds, print }: Options,
+): Count {
   assert(isInLockstep(servers), 'this tool needs Java 25 in JAVA_HOME');
   const plan = servers.runner.attach({ ...defect.plan, release: servers.simulatedRelease });
   const ruleWith = (seed: string): string | undefined =>

@@ -19,9 +19,7 @@ it('a scenario that claims to show its defect on real servers has broken its pro
     const result = results[issue];
     if (result === undefined || 'refused' in result) return false;
     const { release, seed } = result.having;
-    return (
-      seed !== undefined && libraryPlan(issue).history?.reproduced?.releases.includes(release) === true
-    );
+    return seed !== undefined && libraryPlan(issue).history?.reproduced?.releases.includes(release) === true;
   };
   expect(claims.length).toBeGreaterThan(0);
   expect(claims.filter((issue) => !isProven(issue))).toEqual([]);

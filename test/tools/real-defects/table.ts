@@ -52,7 +52,13 @@ export function pageWith(page: string, results: Results): Promise<string> {
     ),
     table(
       ['defect', 'promise', 'release with it', 'shown', 'seed', 'repaired release', 'shown'],
-      tried.map((row) => [row.id, row.promise, ...cellsOf(row.having), row.having.seed ?? '', ...cellsOf(row.repaired)]),
+      tried.map((row) => [
+        row.id,
+        row.promise,
+        ...cellsOf(row.having),
+        row.having.seed ?? '',
+        ...cellsOf(row.repaired),
+      ]),
     ),
     ...(refused.length === 0 ? [] : ['Real servers cannot carry out these scenarios:', refused.join('\n')]),
     ...(untried.length === 0 ? [] : [wrapped(`Not measured: ${listed(untried.map(({ id }) => id))}.`)]),

@@ -55,7 +55,9 @@ public final class Host {
     Host host = new Host();
     for (String classPath : classPaths) host.releases.add(loaderOf(List.of(classPath.split(":"))));
     Thread carrier = Thread.currentThread();
-    Thread.ofPlatform().daemon().start(() -> watch(carrier));
+    Thread.ofPlatform()
+      .daemon()
+      .start(() -> watch(carrier));
     // PERF: a reader would ask the kernel after each read whether there is more.
     InputStream input = new FileInputStream(FileDescriptor.in) {
       @Override

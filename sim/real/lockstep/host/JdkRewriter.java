@@ -67,7 +67,12 @@ public final class JdkRewriter {
         String name = base.relativize(file).toString();
         boolean isRedirected = REDIRECTED.matcher(name).matches();
         String prefix = name.replace(".class", ".");
-        if (!isRedirected && REPLACED.keySet().stream().noneMatch(method -> method.startsWith(prefix))) continue;
+        if (
+          !isRedirected &&
+          REPLACED.keySet()
+            .stream()
+            .noneMatch(method -> method.startsWith(prefix))
+        ) continue;
         if (Files.isDirectory(file)) continue;
         Files.createDirectories(folder.resolve(name).getParent());
         Files.write(folder.resolve(name), rewrite(FILES.parse(file), isRedirected, vm));

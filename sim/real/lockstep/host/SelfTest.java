@@ -31,7 +31,11 @@ public final class SelfTest {
         Runtime.getRuntime().halt(1);
       });
     List<String> first = run(1);
-    List<String> sorted = first.stream().map(line -> line.split(" ")[0]).sorted().toList();
+    List<String> sorted = first
+      .stream()
+      .map(line -> line.split(" ")[0])
+      .sorted()
+      .toList();
     List<String> expected = List.of("join@4", "poll@1", "pool@1", "sleep@1", "timer@1");
     if (!sorted.equals(expected)) throw new IllegalStateException("threads woke as " + sorted + ", not " + expected);
     List<String> again = run(1);

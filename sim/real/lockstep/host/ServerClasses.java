@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 /** The classes of ZooKeeper, the hooks and what they hook on a class path. The first one of each name counts, as in a JVM. */
 final class ServerClasses {
 
-  private static final Pattern NAMES = Pattern.compile("((org/apache/(zookeeper|jute)|zabsim)/.*|org/slf4j/LoggerFactory)\\.class");
+  private static final Pattern NAMES = Pattern.compile(
+    "((org/apache/(zookeeper|jute)|zabsim)/.*|org/slf4j/LoggerFactory)\\.class"
+  );
 
   final Map<String, ClassModel> byName = new TreeMap<>();
   private final Map<String, byte[]> bytes = new TreeMap<>();

@@ -88,9 +88,15 @@ public final class ServerRewriter {
 
   private void addMembers(ClassBuilder to, int number) {
     if (statics.areThere()) statics.addMethods(to, number);
-    String parent = type.superclass().map(one -> one.asInternalName()).orElse("");
+    String parent = type
+      .superclass()
+      .map(one -> one.asInternalName())
+      .orElse("");
     boolean inheritsIdentity = parent.equals("java/lang/Object") || parent.equals("java/lang/Thread");
-    boolean hasOwn = type.methods().stream().anyMatch(method -> method.methodName().equalsString("hashCode"));
+    boolean hasOwn = type
+      .methods()
+      .stream()
+      .anyMatch(method -> method.methodName().equalsString("hashCode"));
     if (inheritsIdentity && !hasOwn && !Statics.isInterface(type)) addHashCode(to);
   }
 
@@ -139,7 +145,11 @@ public final class ServerRewriter {
         code.loadConstant(place++).invokestatic(Redirects.VM, "point", MethodTypeDesc.of(CD_void, CD_int));
       }
       switch (element) {
-        case FieldInstruction access when field != null && Statics.isMoved(field) -> Statics.access(code, access, field);
+        case FieldInstruction access when field != null && Statics.isMoved(field) -> Statics.access(
+          code,
+          access,
+          field
+        );
         case InvokeInstruction call when OF_PROCESS.contains(Redirects.nameOf(call)) -> {
           code.invokestatic(PROCESS, call.name() + call.owner().asSymbol().displayName(), call.typeSymbol());
         }
@@ -156,7 +166,7 @@ public final class ServerRewriter {
       return switch (element) {
         case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
         case InvokeInstruction call -> !call.name().equalsString(INIT_NAME) &&
-        Redirects.nameOf(call).matches("java/util/(concurrent/(?!TimeUnit)|Queue\\.).*|java/lang/Thread\\.start");
+          Redirects.nameOf(call).matches("java/util/(concurrent/(?!TimeUnit)|Queue\\.).*|java/lang/Thread\\.start");
         default -> field != null && field.flags().has(AccessFlag.VOLATILE);
       };
     }

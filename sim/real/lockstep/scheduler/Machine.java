@@ -194,7 +194,11 @@ public final class Machine {
   }
 
   public List<ThreadState> threads() {
-    return tasks.stream().filter(task -> task != Vm.running).map(ThreadState::of).toList();
+    return tasks
+      .stream()
+      .filter(task -> task != Vm.running)
+      .map(ThreadState::of)
+      .toList();
   }
 
   void onUncaught(Thread thread, Throwable error) {

@@ -42,7 +42,9 @@ public record ThreadState(String name, String waitsFor, List<String> holds, Stac
       return monitor == null ? null : monitor.owner;
     }
     boolean waitsForEver = task.state == Task.State.PARKED && task.deadline == Task.NEVER;
-    if (!waitsForEver || !(LockSupport.getBlocker(task.thread) instanceof AbstractOwnableSynchronizer lock)) return null;
+    if (
+      !waitsForEver || !(LockSupport.getBlocker(task.thread) instanceof AbstractOwnableSynchronizer lock)
+    ) return null;
     return task.machine.taskOf((Thread) UNSAFE.getReference(lock, OWNER));
   }
 

@@ -70,7 +70,7 @@ public final class Vm {
   private static Object[] initialize(int number, int count, MethodHandle initializer) {
     Machine machine = running.machine;
     if (number >= machine.statics.length) machine.statics = Arrays.copyOf(machine.statics, 2 * number + 1);
-    Object[] fields = machine.statics[number] = new Object[count];
+    Object[] fields = (machine.statics[number] = new Object[count]);
     beginAtomic();
     try {
       initializer.invokeExact();
