@@ -38,7 +38,7 @@ const LAYERS = {
     ['io'],
     ['zoo-cfg'],
     ['format'],
-    ['history', 'replay', 'doctor'],
+    ['history', 'replay', 'doctor', 'compare'],
     ['remedies'],
     ['fuzz'],
     ['load'],

@@ -116,7 +116,7 @@ async function writeWorker() {
     platform: 'node',
     // Dependencies stay in their own packages, with their licences.
     external: (id) => !id.startsWith('.') && !isAbsolute(id),
-    output: { file: `${folder}/worker-bundle.js`, format: 'esm', comments: false, codeSplitting: false },
+    output: { file: `${folder}/worker-bundle.js`, format: 'esm', comments: false },
     logLevel: 'warn',
   });
 }

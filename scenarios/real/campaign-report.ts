@@ -1,6 +1,6 @@
 /** The result of `zabsim fuzz --real`. */
 import type { PromiseResult } from '../../sim/trace/result.ts';
-import { type Difference, isDisagreement, type Parting } from './comparison.ts';
+import { type Difference, isDisagreement, type Parting } from '../compare/comparison.ts';
 import type { Round } from './rounds.ts';
 import type { RealServers } from './servers.ts';
 

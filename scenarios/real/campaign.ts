@@ -9,7 +9,7 @@ import { UsageError } from '../io/errors.ts';
 import type { RunRequest } from '../io/run-to-end.ts';
 import { CannotWrite } from '../io/whole-file.ts';
 import type { Finding, RealCampaignReport } from './campaign-report.ts';
-import { isSameSubject } from './comparison.ts';
+import { isSameSubject } from '../compare/comparison.ts';
 import { drawRealPlan } from './draw.ts';
 import { type RecordedRound, type Round, Rounds } from './rounds.ts';
 import type { RealServers } from './servers.ts';

@@ -4,8 +4,8 @@ import { drawDraft } from '../fuzz/generator/draft.ts';
 import { planOf } from '../fuzz/generator/plan.ts';
 import type { Profile } from '../fuzz/generator/profiles.ts';
 import { UsageError } from '../io/errors.ts';
-import { fitPlan, MOST_DRAWS } from './fit-plan.ts';
-import { observe } from './observation.ts';
+import { fitPlan, MOST_DRAWS } from '../fuzz/fit-plan.ts';
+import { observe } from '../compare/observation.ts';
 
 /** With shorter ticks, a JVM that loads its classes misses heartbeats. */
 const SHORTEST_TICK_MS = 200;

@@ -9,8 +9,7 @@ const KEPT_ROUNDS = join('.zabsim', 'real');
 
 const newRoundFolder = (): string => writing(tmpdir(), () => fs.mkdtempSync(join(tmpdir(), 'zabsim-round-')));
 
-export const removeRoundFolder = (folder: string): void =>
-  fs.rmSync(folder, { recursive: true, force: true });
+const removeRoundFolder = (folder: string): void => fs.rmSync(folder, { recursive: true, force: true });
 
 /**
  * Gives `work` a temporary folder. If real servers fail, their files are kept under `name`, and the error says where.

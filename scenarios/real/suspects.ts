@@ -4,7 +4,7 @@ import { isBroken, type PromiseResult, type RunResult } from '../../sim/trace/re
 import { defectNames } from '../format/library.ts';
 import { loadScenario } from '../format/loader.ts';
 import { knownDefectsOf } from '../history/responsible-defects.ts';
-import { observe } from './observation.ts';
+import { observe } from '../compare/observation.ts';
 
 /** The others are often its consequences. */
 const firstBroken = ({ promises }: RunResult): PromiseResult | undefined =>

@@ -42,7 +42,7 @@ type ServerRequest =
       readonly turn: Turn;
     };
 
-/** The two clocks of the server, the seed of its scheduler, and the time that a preempted thread loses. */
+/** The clocks of the server, the seed of its scheduler, and what a preempted thread loses: −1 on a frozen clock. */
 export type Turn = readonly [elapsed: Micros, wall: Micros, seed: number, delay: Micros];
 
 export interface JvmSetup {

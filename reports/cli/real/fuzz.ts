@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readProfile } from '../../../scenarios/fuzz/campaign/settings.ts';
 import type { RealCampaignReport } from '../../../scenarios/real/campaign-report.ts';
 import { runRealCampaign } from '../../../scenarios/real/campaign.ts';
-import { isDisagreement } from '../../../scenarios/real/comparison.ts';
+import { isDisagreement } from '../../../scenarios/compare/comparison.ts';
 import { newKeptFolder } from '../../../scenarios/real/round-folder.ts';
 import { isInLockstep, type RealServers } from '../../../scenarios/real/servers.ts';
 import { realCampaignJson } from '../../formats/real-json.ts';

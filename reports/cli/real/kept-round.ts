@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { type RunRequest, runToEnd } from '../../../scenarios/io/run-to-end.ts';
-import { SHORT_SLICE } from '../../../scenarios/real/observation.ts';
+import { SHORT_SLICE } from '../../../scenarios/compare/observation.ts';
 import type { RecordedRound } from '../../../scenarios/real/rounds.ts';
 import { pageWith, runRequest } from '../../formats/page-file.ts';
 import { TraceReader } from '../../formats/trace/trace-entry.ts';

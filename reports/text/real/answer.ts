@@ -1,7 +1,7 @@
 /** The first lines of a report about real servers. */
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
-import { type Fact, factsOf, NEVER_FIRED, NOT_JUDGED } from '../../../scenarios/real/comparison.ts';
-import { LOST_WRITES, type Observation } from '../../../scenarios/real/observation.ts';
+import { type Fact, factsOf, NEVER_FIRED, NOT_JUDGED } from '../../../scenarios/compare/comparison.ts';
+import { LOST_WRITES, type Observation } from '../../../scenarios/compare/observation.ts';
 import type { Round } from '../../../scenarios/real/rounds.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';

@@ -6,8 +6,8 @@ import {
   factsOf,
   isSameSubject,
   OUTAGE_TOLERANCE,
-} from '../../../scenarios/real/comparison.ts';
-import type { Observation } from '../../../scenarios/real/observation.ts';
+} from '../../../scenarios/compare/comparison.ts';
+import type { Observation } from '../../../scenarios/compare/observation.ts';
 import type { Round, RoundProgress } from '../../../scenarios/real/rounds.ts';
 import { counted, duration } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';

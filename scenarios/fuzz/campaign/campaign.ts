@@ -90,7 +90,7 @@ class Campaign {
     const { only, limits, jobs = availableParallelism() } = context.options;
     const {
       host,
-      createWorker = () => Object.assign(new ProcessWorker(limits), { servers: host?.forWorkers }),
+      createWorker = () => (host ? ProcessWorker.on(host.forWorkers, limits) : new ProcessWorker(limits)),
     } = context.options;
     this.#context = context;
     this.#workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker());

@@ -50,15 +50,24 @@ export class ProcessWorker implements FuzzWorker {
   readonly #limits: WorkerLimits;
   readonly #flags: readonly string[];
   readonly #entry: URL;
+  readonly #servers: WorkerServers | undefined;
   #process: JobProcess<WorkerJob> | undefined;
   #isClosed = false;
-  /** Set for a campaign on real servers. */
-  servers: WorkerServers | undefined;
 
-  constructor(limits: WorkerLimits, flags = workerFlags(), entry = builtEntry()) {
+  constructor(limits: WorkerLimits, flags = workerFlags(), entry = builtEntry(), servers?: WorkerServers) {
     this.#limits = limits;
     this.#flags = flags;
     this.#entry = entry;
+    this.#servers = servers;
+  }
+
+  static on(servers: WorkerServers, limits: WorkerLimits): ProcessWorker {
+    return new ProcessWorker(
+      limits,
+      undefined,
+      new URL('../../real/worker-process.js', builtEntry()),
+      servers,
+    );
   }
 
   async *run(job: RunJob): AsyncGenerator<FuzzOutcome, undefined> {
@@ -112,7 +121,7 @@ export class ProcessWorker implements FuzzWorker {
   async #reply<Result>(job: WorkerJob | undefined, timeoutMs: number): Promise<ProcessReply<Result>> {
     if (this.#isClosed) return { kind: 'threw', error: 'the worker was closed' };
     const child = (this.#process ??= new JobProcess(this.#entry, this.#flags, this.#limits.heapMb));
-    const reply = await child.reply<Result>(job && { ...job, servers: this.servers }, timeoutMs);
+    const reply = await child.reply<Result>(job && { ...job, servers: this.#servers }, timeoutMs);
     if ('result' in reply) return reply;
     await child.end();
     this.#process = undefined;

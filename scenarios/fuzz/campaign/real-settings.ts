@@ -1,6 +1,6 @@
 /** What a campaign on real servers has besides the usual settings and results. */
 import type { RecordedServers } from '../../../sim/plan/plan.ts';
-import type { Difference, Parting } from '../../real/comparison.ts';
+import type { Difference, Parting } from '../../compare/comparison.ts';
 
 export interface RealSettings {
   /** The values of `--zookeeper`, for the commands that the report prints. */

@@ -9,7 +9,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
 import type { LockstepClasses } from '../../../sim/real/lockstep-classes.ts';
 import { UsageError } from '../../io/errors.ts';
-import { fitPlan, MOST_DRAWS } from '../../real/fit-plan.ts';
+import { fitPlan, MOST_DRAWS } from '../fit-plan.ts';
 import type { RealSettings } from './real-settings.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */

@@ -87,4 +87,8 @@ const versionIn = (text: string): Zxid =>
   Number.parseInt(/^version=([0-9a-f]+)$/m.exec(text)?.[1] ?? '0', 16) as Zxid;
 
 /** ZooKeeper promises no order of the members. */
-const sortedLines = (text: string): string => text.split('\n').sort().join('\n');
+const sortedLines = (text: string): string =>
+  text
+    .split('\n')
+    .sort((a, b) => Number(a > b) - Number(a < b))
+    .join('\n');

@@ -57,7 +57,7 @@ export type DiskReport =
   | Question<'closeSnapshot', { zxid: Zxid; file: string }>;
 
 /** `state` is a predicate, such as "sleeps". The stack begins with the innermost frame. */
-export type ReportedThread = readonly [name: string, state: string, holds: string[], stack: string[]];
+type ReportedThread = readonly [name: string, state: string, holds: string[], stack: string[]];
 
 export type ThreadReport =
   | ReportOf<'deadlock' | 'threads', { threads: readonly ReportedThread[] }>

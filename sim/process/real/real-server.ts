@@ -77,7 +77,9 @@ export class RealServer extends Server {
         this.clock.elapsed(queue.now),
         fromMs(WALL_START_MS) + this.clock.wall(queue.now),
         Math.floor(this.draws.draw(this.sid, DRAWS.seed, queue.now, this.incarnation, round) * 2 ** 53),
-        this.draw(this.#stageDelay ?? this.init.processes.stage, DRAWS.delay),
+        this.clock.rates.elapsed === 0
+          ? -1
+          : this.draw(this.#stageDelay ?? this.init.processes.stage, DRAWS.delay),
       ],
       setAlarm: (elapsed) =>
         elapsed === undefined

@@ -129,7 +129,7 @@ export class ClientStream implements Stream {
     const op = this.#takePending(packet.xid);
     const stat =
       op === 'create2' && packet.body !== undefined ? this.#statOfCreated?.(packet.zxid) : undefined;
-    return (stat === undefined ? packet : { ...packet, body: { ...packet.body, stat } }) as ServerPacket;
+    return stat === undefined ? packet : { ...packet, body: { ...packet.body, stat } };
   }
 
   #takePending(xid: number): OpName | undefined {

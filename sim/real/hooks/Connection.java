@@ -38,7 +38,7 @@ final class Connection {
   /** The bytes since the network last said that it has room, or −1 after a write to a connection that has ended. */
   private int unflushed;
   private boolean isFlushing;
-  private boolean hasFilledBuffer;
+  private boolean wasLarge;
   /** Tells a selector that a read or a write may be possible now. */
   volatile Runnable onChange = () -> {};
 
@@ -145,25 +145,22 @@ final class Connection {
 
   /** Blocks while the socket is full. As with TCP, the first write after the peer has closed the connection succeeds. */
   synchronized void write(byte[] bytes, int offset, int length) throws SocketException {
-    while (isFull()) Clock.await(this, 0);
+    awaitRoom();
     if (state == State.CLOSED) throw new SocketException("Socket closed");
     if (unflushed < 0) throw new SocketException("Broken pipe");
     unflushed = state == State.OPEN ? unflushed + length : -1;
     if (state == State.OPEN) Link.report("send: id, bytes", id, Arrays.copyOfRange(bytes, offset, offset + length));
-    if (unflushed >= SEND_BUFFER) askForRoom();
-  }
-
-  /** The network gets a large packet, such as a snapshot, only with its last byte. So the writer waits for it here. */
-  synchronized void flush() {
-    if (hasFilledBuffer && !isFlushing && state == State.OPEN) askForRoom();
-    hasFilledBuffer = false;
-    while (isFull()) Clock.await(this, 0);
-  }
-
-  private void askForRoom() {
+    // The network gets a large packet, such as a snapshot, only with its last byte, which any write may have.
+    boolean mayEndLargePacket = wasLarge && state == State.OPEN;
+    wasLarge = length >= SEND_BUFFER / 4;
+    if (unflushed < SEND_BUFFER && !mayEndLargePacket) return;
     unflushed = 0;
-    isFlushing = hasFilledBuffer = true;
+    isFlushing = true;
     Link.report("flush: id", id);
+  }
+
+  synchronized void awaitRoom() {
+    while (isFull()) Clock.await(this, 0);
   }
 
   synchronized void close() {

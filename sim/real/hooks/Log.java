@@ -29,6 +29,8 @@ final class Log {
 
   /** Null if nobody will read the log. */
   static PrintStream file = System.err;
+  /** In lockstep, the scheduler hears of each exception that is logged. */
+  static Runnable onException = () -> {};
   private static SimpleDateFormat times;
   /** The entries of a JVM that was launched ahead of time. They get the time of its start, and are null after it. */
   private static List<String> held = new ArrayList<>();
@@ -71,6 +73,7 @@ final class Log {
     String message = invoke(MESSAGE, invoke(FORMAT, null, arguments[0], values));
     // The message is always made, because the code of ZooKeeper that it calls may wait for a lock.
     if (file != null) print(entry(logger, level, message, cause));
+    if (cause != null) onException.run();
     // ServiceUtils logs an error of its own just before the process ends.
     if (level.equals("ERROR") && !logger.endsWith(".ServiceUtils")) {
       Link.report("error: message", cause == null ? withoutFolder(message) : describe(cause));

@@ -182,11 +182,7 @@ final class VirtualSocket extends SocketImpl {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         connection.write(bytes, offset, length);
-      }
-
-      @Override
-      public void flush() {
-        connection.flush();
+        connection.awaitRoom();
       }
 
       @Override

@@ -9,8 +9,9 @@ public final class Planted {
 
   private Planted() {}
 
-  public static void leftThenRight() {
+  public static void leftThenRight() throws InterruptedException {
     synchronized (LEFT) {
+      Thread.sleep(5);
       synchronized (RIGHT) {
         passes++;
       }

@@ -41,7 +41,7 @@ describe('in lockstep', () => {
   it('why and view take real servers', async () => {
     const { zabsim } = inNewFolder();
     const real = `power.yaml --seed 7 --real --zookeeper ${planted(EMPTY_COMMIT)}`;
-    expect((await zabsim(`why ${real} --futures 2`)).stdout).toContain('quorum-commits');
+    expect((await zabsim(`why ${real} --futures 5`)).stdout).toContain('quorum-commits');
     expect(await zabsim(`view ${real} --no-open`)).toMatchObject({ status: 0, stdout: /\.html/ });
   });
 

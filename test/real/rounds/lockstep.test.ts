@@ -61,7 +61,7 @@ describe('servers in lockstep', () => {
   });
 
   it('read their own wall clock', () => {
-    const timeline = 'timeline: [{ at: 500ms, clock: all, jump: 1h }]';
+    const timeline = 'timeline: [{ at: 500ms, clock: all, step: 1h }]';
     const times: number[] = [];
     const sink: TraceSink = {
       onEvent(_at, _party, event) {
@@ -71,6 +71,10 @@ describe('servers in lockstep', () => {
     runSimulation(host.attach(scenario(`${WRITER}\n${timeline}\nduration: 2s`)), '1', { sinks: [sink] });
     const hours = ((times.at(-1) ?? 0) - Date.UTC(2026, 0, 1)) / 3_600_000;
     expect(hours).toBeCloseTo(1, 2);
+  });
+
+  it.each(['frozen-clock', 'snapshot-over-a-slow-link'])('meet the expectations of %s', (name) => {
+    expect(runOn(host, libraryPlan(name)).expectations.filter(({ met }) => !met)).toEqual([]);
   });
 
   it('keep every promise if ZooKeeper lists the members in another order than by their numbers', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { compare } from '../../../scenarios/real/comparison.ts';
-import { type Milestone, type Observation, observe } from '../../../scenarios/real/observation.ts';
+import { compare } from '../../../scenarios/compare/comparison.ts';
+import { type Milestone, type Observation, observe } from '../../../scenarios/compare/observation.ts';
 import { suspectsOf } from '../../../scenarios/real/suspects.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import {

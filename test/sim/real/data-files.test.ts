@@ -54,29 +54,29 @@ describe('the files of a real server', () => {
       { kind: 'copyData', source: sid(2) },
       { lastZxid: makeZxid(1, 1), refuses: false },
     ],
-  ])('tell what a restart finds before and after %j', async (damage, after) => {
+  ])('tell what a restart finds before and after %j', (damage, after) => {
     const { change } = twoServers();
-    expect(await change(damage)).toMatchObject({ what: damage.kind, before: LAST, beforeEpoch: 1, ...after });
+    expect(change(damage)).toMatchObject({ what: damage.kind, before: LAST, beforeEpoch: 1, ...after });
   });
 
-  it('come back from a backup with their preallocated length', async () => {
+  it('come back from a backup with their preallocated length', () => {
     const { folder, change } = twoServers();
-    await change({ kind: 'backup' });
-    await change({ kind: 'wipe' });
+    change({ kind: 'backup' });
+    change({ kind: 'wipe' });
     expect(readdirSync(folder)).toEqual([]);
-    expect(await change({ kind: 'restore' })).toMatchObject({ before: NO_TXNS, lastZxid: LAST });
+    expect(change({ kind: 'restore' })).toMatchObject({ before: NO_TXNS, lastZxid: LAST });
     expect(statSync(join(folder, LOG)).size).toBe(PREALLOCATED);
   });
 
-  it('report no damage if there is nothing to damage', async () => {
+  it('report no damage if there is nothing to damage', () => {
     const { change } = twoServers();
-    await change({ kind: 'wipe' });
-    expect(await change({ kind: 'flipBit log', draw: 0 })).toBeUndefined();
+    change({ kind: 'wipe' });
+    expect(change({ kind: 'flipBit log', draw: 0 })).toBeUndefined();
   });
 
-  it('have zeros after a cut, and lose a file that has no end', async () => {
+  it('have zeros after a cut, and lose a file that has no end', () => {
     const { folder, change } = twoServers();
-    await change({ kind: 'cut', files: [{ file: LOG, end: logOf(2).length }, { file: 'snapshot.0' }] });
+    change({ kind: 'cut', files: [{ file: LOG, end: logOf(2).length }, { file: 'snapshot.0' }] });
     const log = readFileSync(join(folder, LOG));
     expect([log.length, scanLogFile(log).starts.length, scanLogFile(log).end]).toEqual([
       PREALLOCATED,

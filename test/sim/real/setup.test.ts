@@ -96,7 +96,7 @@ describe('real servers', () => {
   });
 
   it('carry out a wrong clock only in lockstep', () => {
-    const plan = planOf(scenario(THREE, 'timeline: [{ at: 1s, clock: zk1, jump: 5s }]'));
+    const plan = planOf(scenario(THREE, 'timeline: [{ at: 1s, clock: zk1, step: 5s }]'));
     expect(realRefusals(plan, ['3.8.0'], true)).toEqual([]);
     expect(realRefusals(plan, ['3.8.0'], false)).toMatchObject([{ path: ['timeline', 0, 'clock'] }]);
   });

@@ -1,6 +1,6 @@
 /** Made-up runs for the comparison of real servers with the simulator. */
-import { compare } from '../../../scenarios/real/comparison.ts';
-import type { Milestone, Observation } from '../../../scenarios/real/observation.ts';
+import { compare } from '../../../scenarios/compare/comparison.ts';
+import type { Milestone, Observation } from '../../../scenarios/compare/observation.ts';
 import type { Round } from '../../../scenarios/real/rounds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';

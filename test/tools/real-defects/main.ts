@@ -29,10 +29,11 @@ const defects = positionals.length > 0 ? positionals.map((word) => findDefect(al
 const { signal } = new AbortController();
 
 /** Opens one release after the other, and measures while all are open. */
-async function withReleases(paths: readonly string[], releases: readonly RealServers[]): Promise<unknown> {
+async function withReleases(paths: readonly string[], releases: readonly RealServers[]): Promise<void> {
   const [path, ...others] = paths;
-  if (path === undefined) return work(releases);
-  return withRealServers({ zookeeper: [path] }, signal, (one) => withReleases(others, [...releases, one]));
+  if (path === undefined) work(releases);
+  else
+    await withRealServers({ zookeeper: [path] }, signal, (one) => withReleases(others, [...releases, one]));
 }
 
 function work(releases: readonly RealServers[]): void {

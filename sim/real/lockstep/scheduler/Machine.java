@@ -93,8 +93,9 @@ public final class Machine {
   }
 
   /**
-   * Runs the threads until all of them wait. A thread that is preempted loses `delayMicros`. Returns the time of the
-   * next alarm, or −1. All times are in µs, and all but `wallMicros` are on the monotonic clock.
+   * Runs the threads until all of them wait. Returns the time of the next alarm, or −1. All times are in µs, and all
+   * but `wallMicros` are on the monotonic clock. A thread that is preempted loses `delayMicros`. That is negative while
+   * the clock is frozen, which stops timers, but no thread.
    */
   public long turn(long micros, long wallMicros, long seed, long delayMicros) throws Throwable {
     Vm.nanos = 1000 * micros;
@@ -106,7 +107,8 @@ public final class Machine {
     System.setProperties(properties);
     Thread.setDefaultUncaughtExceptionHandler(defaultHandler);
     if (reader != null && !commands.isEmpty()) reader.wake();
-    for (Task task : tasks) if (task.deadline <= Vm.nanos) task.wake();
+    for (Task task : tasks)
+      if (task.deadline <= Vm.nanos || (delayMicros < 0 && task.state == Task.State.PREEMPTED)) task.wake();
     for (int steps = 0; steps < STEPS_PER_TURN && !ready.isEmpty() && !hasEnded; steps++) step();
     defaultHandler = Thread.getDefaultUncaughtExceptionHandler();
     long alarm = ready.isEmpty() ? Task.NEVER : Vm.nanos + LONGEST_SLICE_NANOS;
@@ -173,10 +175,10 @@ public final class Machine {
     } else if (!ready.isEmpty() && choices.nextInt(POINTS_PER_SWITCH) == 0) task.suspend(Task.State.READY, Task.NEVER);
   }
 
-  /** The running thread has logged an error. The first ones cost no time. */
-  public void onError() {
+  /** The running thread has logged an exception. The first ones cost no time. */
+  public void onException() {
     Task task = Vm.running;
-    int doublings = ++task.errors - 4;
+    int doublings = ++task.exceptions - 4;
     if (doublings >= 0) task.owedNanos = Math.min(FIRST_SLICE_NANOS << Math.min(doublings, 20), LONGEST_RETRY_NANOS);
   }
 

@@ -43,8 +43,8 @@ final class Task extends Continuation {
   int atomic;
   /** How many preemption points it has passed since it last waited of its own accord. */
   long points;
-  /** How many errors it has logged since then, and the time that it still has to lose for the last one. */
-  int errors;
+  /** How many exceptions it has logged since then, and the time that it still has to lose for the last one. */
+  int exceptions;
   long owedNanos;
   boolean wasPreempted;
 
@@ -87,7 +87,7 @@ final class Task extends Continuation {
     deadline = timeoutNanos >= NEVER / 2 ? NEVER : Vm.nanos + timeoutNanos;
     if (why == State.READY) machine.ready.add(this);
     else if (why != State.PREEMPTED && why != State.BLOCKED) {
-      points = owedNanos = errors = 0;
+      points = owedNanos = exceptions = 0;
       wasPreempted = false;
     }
     Continuation.yield(SCOPE);

@@ -27,10 +27,8 @@ public final class ServerProcess implements Machine.Listener {
     Machine machine = Machine.current();
     machine.listener = new ServerProcess();
     machine.sockets = VirtualSocket::new;
-    Link.reports = report -> {
-      machine.reports.append(report);
-      if (report.startsWith("{\"type\":\"error\"")) machine.onError();
-    };
+    Link.reports = machine.reports::append;
+    Log.onException = machine::onException;
     ClientHooks.virtualPort = VirtualChannel.Port::onConnection;
     try {
       String log = System.getProperty("zabsim.log");

@@ -1,6 +1,7 @@
-/** The jobs of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own. */
+/** The program of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { defined } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { explained, ThreadNeverYields } from '../../sim/real/errors.ts';
@@ -8,6 +9,7 @@ import { LockstepHost } from '../../sim/real/lockstep-host.ts';
 import { writeScenario } from '../format/scenario.ts';
 import type { RealDifference } from '../fuzz/campaign/real-settings.ts';
 import type { DefectExplanation } from '../fuzz/campaign/report.ts';
+import { serveJobs } from '../fuzz/campaign/serve-jobs.ts';
 import {
   drawnRun,
   type ExplainedFailure,
@@ -21,8 +23,8 @@ import { planned, shrinkRun } from '../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../fuzz/run-one.ts';
 import { writing } from '../io/whole-file.ts';
-import { isSameSubject } from './comparison.ts';
-import { type Observation, observeAtOnce } from './observation.ts';
+import { isSameSubject } from '../compare/comparison.ts';
+import { type Observation, observeAtOnce } from '../compare/observation.ts';
 import { newKeptFolder } from './round-folder.ts';
 import { keepFiles, Rounds } from './rounds.ts';
 import { type RealServers, serversOf } from './servers.ts';
@@ -30,8 +32,9 @@ import { suspectsOf } from './suspects.ts';
 
 /** The campaign ends a worker whose work it no longer needs. */
 const { signal } = new AbortController();
+const SCENARIO = 'scenario.yaml';
 
-export class RealTasks {
+class RealTasks {
   readonly #host: LockstepHost;
   readonly #servers: RealServers;
 
@@ -116,4 +119,5 @@ export class RealTasks {
   }
 }
 
-const SCENARIO = 'scenario.yaml';
+let tasks: RealTasks | undefined;
+await serveJobs(({ servers }) => (tasks ??= new RealTasks(defined(servers, 'the real servers'))));
