@@ -37,7 +37,7 @@ interface RealRun extends Omit<NamedRun, 'release' | 'real'> {
   readonly rounds?: number | undefined;
 }
 
-/** The shell command that makes rounds on real servers. In real time, the seed only gives the same network and targets. */
+/** The shell command that makes rounds on real servers. In real time, the seed only fixes the network. */
 export const realCommand = ({ scenario, config, seed, zookeeper = [], rounds, realTime }: RealRun): string =>
   zabsimCommand([
     'run',

@@ -29,7 +29,8 @@ clients:
           { members: 'server.3=zk3:2888:3888;2181,server.4=zk4:2888:3888;2181,server.5=zk5:2888:3888;2181' }
 timeline:
   - { at: 3s, partition: [[zk3], [zk1, zk2]], for: 3s }
-  - { at: 3200ms, disconnect: [zk3, [zk4, zk5]] }
+  - { at: 3200ms, disconnect: [zk3, zk4] }
+  - { at: 3230ms, disconnect: [zk3, zk5] }
   - { at: 4500ms, crash: zk3, restartAfter: 4s }
   - { at: 4500ms, partition: [[zk1, zk2], [zk4, zk5]], for: 3s }
 duration: 8s

@@ -37,7 +37,7 @@ timeline:
   - { at: 4s, disconnect: [[zk1, zk2], zk3], told: first }
   - when: { event: snapshotStarted, on: zk3, since: 4s }
     slowCpu: zk3
-    stage: 2s
+    stage: { uniform: [1500ms, 2500ms] }
     until: { event: stoppedServing, on: zk3 }
 duration: 10s
 settling: 10s

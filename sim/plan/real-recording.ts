@@ -64,7 +64,7 @@ export type Command =
 
 /** What a crash or a fault does to the data folder. Each damage is answered with the report `damaged`. */
 export type FileChange =
-  /** A log file keeps its length, and has zeros from `end` on. A file without `end` is deleted, and one with 0 is emptied. */
+  /** A log keeps its length, and has zeros from `end` on. A file without `end` is deleted; one with 0 is emptied. */
   | { readonly kind: 'cut'; readonly files: readonly { readonly file: string; readonly end?: number }[] }
   | { readonly kind: 'backup' }
   | Damage;

@@ -1,6 +1,6 @@
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server } from '../process/server.ts';
-import type { JavaEvidence } from '../trace/result.ts';
+import type { JavaEvidence } from '../trace/java-evidence.ts';
 import type { Settling } from './settling.ts';
 
 /** What the threads of real servers have run into. A server is stuck if it runs, and has not caught up at the end. */

@@ -9,6 +9,7 @@ import type { Liveness } from './liveness.ts';
 import type { AbsentServer, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
+import type { JavaEvidence } from './java-evidence.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -407,18 +408,4 @@ export interface Peak {
     readonly perSecond: number;
     readonly fromMs: number;
   };
-}
-
-/** Threads of a real server: those of a deadlock, one that an exception has ended, or all of a server that is stuck. */
-export interface JavaEvidence {
-  readonly kind: 'deadlock' | 'uncaught' | 'stuck';
-  readonly server: string;
-  readonly atMs: number;
-  /** `state` is a predicate. `holds` has the monitors of the thread, and `stack` begins with the innermost frame. */
-  readonly threads: readonly {
-    readonly name: string;
-    readonly state: string;
-    readonly holds: readonly string[];
-    readonly stack: readonly string[];
-  }[];
 }

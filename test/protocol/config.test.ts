@@ -12,6 +12,11 @@ describe('the data of /zookeeper/config', () => {
     ]);
   });
 
+  it('have the order of a HashMap', () => {
+    const servers = serverSpecs(3).map((server) => ({ ...server, sid: sid(10 * server.sid) }));
+    expect(configText({ servers }).match(/(?<=^server\.)\d+/gm)).toEqual(['20', '10', '30']);
+  });
+
   it('have the groups, and the weight of every voter, if quorums are hierarchical', () => {
     const groups = new Map([
       [2, [sid(3)]],

@@ -10,7 +10,7 @@ import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import { loadingMs, serializingMs, snapMs } from '../../plan/data-times.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
 import type { AskServer, Turn } from '../../plan/real-recording.ts';
-import type { JavaEvidence } from '../../trace/result.ts';
+import type { JavaEvidence } from '../../trace/java-evidence.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import type { ServerEffect } from '../effects.ts';
 import { Server, type ServerInit } from '../server.ts';

@@ -98,16 +98,18 @@ describe('real servers', () => {
   it('carry out a wrong clock only in lockstep', () => {
     const plan = planOf(scenario(THREE, 'timeline: [{ at: 1s, clock: zk1, step: 5s }]'));
     expect(realRefusals(plan, ['3.8.0'], true)).toEqual([]);
-    expect(realRefusals(plan, ['3.8.0'], false)).toMatchObject([{ path: ['timeline', 0, 'clock'] }]);
+    expect(realRefusals(plan, ['3.8.0'], false)).toMatchObject([{ path: ['timeline', 0] }]);
   });
 });
 
 describe('the launcher', () => {
   afterEach(() => void vi.unstubAllEnvs());
 
-  it('says to install a JDK if JAVA_HOME has no compiler', async () => {
+  it('says so if JAVA_HOME has no compiler', async () => {
     vi.stubEnv('JAVA_HOME', newFolder({ 'bin/java': '' }));
-    await expect(Launcher.open(['zookeeper.jar'])).rejects.toThrow(/install a JDK, version 11 or later/);
+    await expect(Launcher.open(['zookeeper.jar'])).rejects.toThrow(
+      /^JAVA_HOME is .*, which has no bin\/javac/,
+    );
   });
 
   it('names a path that does not exist', async () => {
