@@ -11,7 +11,7 @@ describe('a command for real servers', () => {
     ['run --real', 'no scenario is given'],
     ['run quiet.yaml --real --rounds 0', 'at least 1'],
     ['run quiet.yaml --real --seeds 1..3', "'--real' cannot be used with option '--seeds"],
-    ['fuzz --real --resume', "'--real' cannot be used with option '--resume'"],
+    ['fuzz --real --queue', "'--real' cannot be used with option '--queue"],
     ['history --real', '--real needs an issue'],
   ])('rejects %s', async (words, message) => {
     const { status, stdout, stderr } = await zabsim(words);
