@@ -122,6 +122,8 @@ export const compile = (words: readonly string[], signal?: AbortSignal): Promise
       '-m',
       'jdk.compiler/com.sun.tools.javac.Main',
       '-nowarn',
+      '-encoding',
+      'UTF-8',
       '-proc:none',
       '-XDstringConcat=inline',
       ...words,

@@ -35,6 +35,12 @@ public final class Planted {
     if (passes++ > 0 || System.setProperty("planted", "set") != null) throw new IllegalStateException("shared");
   }
 
+  @SuppressWarnings("restricted")
+  public static void loadAndDraw() throws InterruptedException {
+    System.loadLibrary("prefs");
+    Thread.sleep(new java.util.Random().nextInt(100));
+  }
+
   public static void fail() {
     throw new IllegalStateException("planted");
   }

@@ -120,6 +120,11 @@ describe('a changed ZooKeeper in lockstep', () => {
       expect(runOn(host, CRASH)).toMatchObject({ verdict: 'kept', leaders: [{ epoch: 1 }, { epoch: 2 }] });
     }));
 
+  it('draws the same numbers in the run in which the JVM loads a native library', () =>
+    withHost([planted('quorum/QuorumPeer.run=loadAndDraw')], (host) => {
+      expect(runOn(host, CRASH).fingerprint).toBe(runOn(host, CRASH).fingerprint);
+    }));
+
   it('shows an uncaught exception with its stack, and where the stuck servers wait', () =>
     withHost([planted('quorum/FastLeaderElection$Messenger$WorkerSender.process=fail')], (host) => {
       const { java = [] } = runOn(host, scenario('duration: 1s\nsettling: 5s'));

@@ -43,7 +43,7 @@ public final class JdkRewriter {
       Map.entry("java/io/File.lastModified()J", "currentTimeMillis"),
       Map.entry("java/time/Instant.now()Ljava/time/Instant;", "now"),
       Map.entry("java/security/SecureRandom.nextBytes([B)V", "nextBytes"),
-      Map.entry("java/util/Random.seedUniquifier()J", "newSeed"),
+      Map.entry("java/util/Random.seedUniquifier()J", "nextLong"),
       Map.entry("java/util/Collections.shuffle(Ljava/util/List;)V", "shuffle"),
       Map.entry("java/util/concurrent/ThreadLocalRandom.nextSeed()J", "nextLong"),
       Map.entry(

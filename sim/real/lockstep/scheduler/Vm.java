@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import jdk.internal.misc.InnocuousThread;
@@ -201,31 +202,40 @@ public final class Vm {
     return Instant.ofEpochMilli(wallMillis);
   }
 
-  /** A class of a library is initialized only in the first run of a JVM, so its generator must not cost a draw. */
-  public static long newSeed() {
-    boolean isOnce = StackWalker.getInstance().walk(all -> all.anyMatch(one -> one.getMethodName().equals("<clinit>")));
-    return isOnce ? 0 : nextLong();
+  /** A JVM initializes a class, and loads a native library, only in its first run. So that must not cost a draw. */
+  private static boolean isOnce() {
+    return StackWalker.getInstance().walk(frames ->
+      frames
+        .map(StackWalker.StackFrame::getMethodName)
+        .anyMatch(name -> name.equals("<clinit>") || name.equals("loadLibrary"))
+    );
+  }
+
+  private static SplittableRandom random() {
+    return isOnce() ? new SplittableRandom(0) : running.machine.randomOfCode;
   }
 
   public static long nextLong() {
-    return running.machine.randomOfCode.nextLong();
+    return random().nextLong();
   }
 
   public static double nextDouble() {
-    return running.machine.randomOfCode.nextDouble();
+    return random().nextDouble();
   }
 
   public static void nextBytes(Object generator, byte[] bytes) {
-    running.machine.randomOfCode.nextBytes(bytes);
+    random().nextBytes(bytes);
   }
 
   public static void shuffle(List<?> list) {
-    Collections.shuffle(list, running.machine.randomOfCode);
+    Collections.shuffle(list, random());
   }
 
   /** The hash code of an object whose class has none of its own. `known` is 0 the first time. */
   public static int identityHash(int known) {
-    return known != 0 || task() == null ? known : running.machine.randomOfCode.nextInt(1, Integer.MAX_VALUE);
+    return known != 0 || task() == null || isOnce()
+      ? known
+      : running.machine.randomOfCode.nextInt(1, Integer.MAX_VALUE);
   }
 
   /** A file system lists a folder in any order. */
