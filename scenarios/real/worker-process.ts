@@ -80,7 +80,8 @@ class RealTasks {
     const drawn = drawnRun(job);
     const shrunk = shrinkRun(job, { ...drawn, plan: this.#host.attach(drawn.plan) });
     const plan = { ...shrunk.plan, real: undefined };
-    const folder = this.#keep({ ...plan, name: job.promise }, drawn.seed);
+    const folder = keepScenario({ ...plan, name: job.promise }, drawn.seed);
+    writing(folder, () => keepFiles({ scenario: plan.name, plan, seed: drawn.seed }, this.#host, 1, folder));
     return { ...shrunk, plan, drawn: drawn.plan, folder };
   }
 
@@ -99,7 +100,8 @@ class RealTasks {
       repeated = repeated.filter((one) => again.differences.some((other) => isSameSubject(one, other)));
     }
     if (differences.length === 0) return { rounds: made, differences: [] };
-    const folder = this.#keep(plan, seed);
+    // Many runs differ, and the seed brings their logs and data back.
+    const folder = keepScenario(plan, seed);
     const ofRun = { index, seed, file: join(folder, SCENARIO), folder, rounds: made, parting, lagMs: 0 };
     const isStable = (one: (typeof differences)[number]): boolean => made > 1 && repeated.includes(one);
     return {
@@ -107,16 +109,15 @@ class RealTasks {
       differences: differences.map((one): RealDifference => ({ ...one, stable: isStable(one), ...ofRun })),
     };
   }
+}
 
-  /** Returns a new folder with the scenario, and with the logs and data of its servers. */
-  #keep(plan: RunPlan, seed: string): string {
-    const folder = newKeptFolder(plan.name);
-    writing(folder, () => {
-      writeFileSync(join(folder, SCENARIO), writeScenario(plan, `The run has the seed ${seed}.`));
-      keepFiles({ scenario: plan.name, plan, seed }, this.#host, 1, folder);
-    });
-    return folder;
-  }
+/** Returns a new folder with the scenario. */
+function keepScenario(plan: RunPlan, seed: string): string {
+  const folder = newKeptFolder(plan.name);
+  writing(folder, () =>
+    writeFileSync(join(folder, SCENARIO), writeScenario(plan, `The run has the seed ${seed}.`)),
+  );
+  return folder;
 }
 
 let tasks: RealTasks | undefined;

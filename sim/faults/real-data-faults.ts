@@ -8,8 +8,8 @@ import { type FaultHandlers, NO_TARGET, once, type PreparedFault } from './prepa
 /** The faults of `data-faults.ts`, done to the files of real servers. The damage is in the trace once it is done. */
 export const REAL_DATA_FAULTS: FaultHandlers<DataFaultKind> = {
   flipBit: (fault, { servers, draw }) =>
-    once(having(fault.in === 'log' ? 'log' : 'snapshot', servers(fault.target)), ({ jvm }) =>
-      jvm.changeFiles(
+    once(having(fault.in === 'log' ? 'log' : 'snapshot', servers(fault.target)), (server) =>
+      server.changeFiles(
         fault.in === 'log' ? { kind: 'flipBit log', draw: draw() } : { kind: 'flipBit snapshot' },
       ),
     ),
@@ -20,7 +20,7 @@ export const REAL_DATA_FAULTS: FaultHandlers<DataFaultKind> = {
   wipe: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   restore: (fault, { servers }) => damageStopped(servers(fault.target), fault, { kind: fault.kind }),
   backup: (fault, { servers }) =>
-    once(real(servers(fault.target)), ({ jvm }) => jvm.changeFiles({ kind: fault.kind })),
+    once(real(servers(fault.target)), (server) => server.changeFiles({ kind: fault.kind })),
   copyData: (fault, { servers }) => {
     const targets = servers(fault.target);
     const [source] = servers([fault.source]);
@@ -46,6 +46,6 @@ const damageStopped = (
 ): PreparedFault =>
   once(real(servers), (server) => {
     server.crash('none', false);
-    server.jvm.changeFiles(damage);
+    server.changeFiles(damage);
     if (restartAfterMs !== undefined) server.boot(restartAfterMs);
   });

@@ -113,7 +113,7 @@ duration: 3s`);
 async function cpuSeconds(...words: readonly string[]): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-speed-'));
   const paths = values.zookeeper.flatMap((path) => ['--zookeeper', resolve(path)]);
-  const command = [resolve('dist/reports/cli/main.js'), ...words, '--seed', values.seed, ...paths];
+  const command = [resolve('dist/reports/cli/main.js'), ...words, ...paths];
   const child = spawn(process.execPath, command, {
     cwd: folder,
     env: { ...process.env, MARK: folder },
@@ -142,7 +142,18 @@ async function speed(): Promise<void> {
   const share =
     (await cpuSeconds('run', 'first', '--real')) / (await cpuSeconds('run', 'first', '--real-time'));
   const perRun = async (runs: number, ...flags: readonly string[]): Promise<number> =>
-    (await cpuSeconds('fuzz', ...flags, '--runs', String(runs), '--jobs', '1', '--rounds', '1')) / runs;
+    (await cpuSeconds(
+      'fuzz',
+      ...flags,
+      '--runs',
+      String(runs),
+      '--jobs',
+      '1',
+      '--rounds',
+      '1',
+      '--seed',
+      values.seed,
+    )) / runs;
   const lockstep = await perRun(indexes.length, '--real', '--shrink-time', '1ms');
   const factor = (await perRun(Math.ceil(indexes.length / 10), '--real-time')) / lockstep;
   print(

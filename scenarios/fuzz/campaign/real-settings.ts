@@ -12,7 +12,7 @@ export interface RealSettings {
   readonly rounds: number;
 }
 
-/** `stable`: each of several rounds has this difference. `folder` has the scenario, and the logs and data. */
+/** `stable`: each of several rounds has this difference. `folder` has the scenario. */
 export interface RealDifference extends Difference {
   readonly stable: boolean;
   readonly index: number;

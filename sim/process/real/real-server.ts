@@ -9,7 +9,7 @@ import type { Distribution } from '../../kernel/distributions.ts';
 import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import { loadingMs, serializingMs, snapMs } from '../../plan/data-times.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
-import type { AskServer, Turn } from '../../plan/real-recording.ts';
+import type { AskServer, FileChange, JvmSetup, Turn } from '../../plan/real-recording.ts';
 import type { JavaEvidence } from '../../trace/java-evidence.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import type { ServerEffect } from '../effects.ts';
@@ -114,8 +114,17 @@ export class RealServer extends Server {
 
   /** A JVM takes longer to launch than a plan allows for a boot, so the next one is launched as early as possible. */
   #prepare(): void {
-    if (this.isUp || this.isLost) return;
-    this.jvm.prepare({ config: this.config, edition: this.#zooCfgEdition, release: this.releaseName });
+    if (!this.isUp && !this.isLost) this.jvm.prepare(this.#setup);
+  }
+
+  get #setup(): JvmSetup {
+    return { config: this.config, edition: this.#zooCfgEdition, release: this.releaseName };
+  }
+
+  /** A server that has never started has a folder too. */
+  changeFiles(change: FileChange): void {
+    if (!this.isUp) this.jvm.prepare(this.#setup);
+    this.jvm.changeFiles(change);
   }
 
   protected override forgetConfiguration(): void {

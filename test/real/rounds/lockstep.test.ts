@@ -101,6 +101,12 @@ describe('servers in lockstep', () => {
     expect([struck(runOn(host, plan)), struck(runSimulation(plan, '1'))]).toEqual([count, count]);
   });
 
+  it('let a fault change the data of a server that has never started', () => {
+    const timeline = 'timeline: [{ at: 1500ms, copyData: zk3, source: zk1 }, { at: 1600ms, restart: zk3 }]';
+    const plan = scenario(`${WRITER}\nstartLater: [zk3]\n${timeline}\nduration: 3s`);
+    expect(runOn(host, plan)).toMatchObject({ verdict: 'kept', faults: [{ struck: ['zk3'] }, {}] });
+  });
+
   const stored = Object.entries(readResults()).flatMap(([id, result]) =>
     'having' in result && result.having.release === '3.8.0' && result.having.seed !== undefined
       ? [[id, result.having.seed] as const]
