@@ -103,7 +103,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   lockstep: {
     does: 'measures whether real servers in lockstep repeat, and what they cost',
-    usage: 'twice|memory|speed …',
+    usage: 'twice|memory|first|campaign',
     command: script('tools/lockstep'),
   },
   incidents: {

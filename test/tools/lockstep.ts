@@ -3,7 +3,7 @@
  *
  * - `twice`: makes drawn runs, then again in a new JVM and in the reverse order, and compares the fingerprints.
  * - `memory`: makes short runs with a crash in one JVM, and prints the resident memory.
- * - `speed`: the CPU time of `run first --real` and of a campaign, beside `--real-time`.
+ * - `first`, `campaign`: the CPU time of `run first --real` and of `fuzz --real`, beside `--real-time`.
  *
  * Options: `--runs 200`, `--seed 1`, `--zookeeper PATH`.
  */
@@ -59,10 +59,10 @@ async function twice(host: LockstepHost, releases: readonly string[]): Promise<v
       return '';
     }
   };
-  const first = indexes.map(fingerprintOf);
+  const forward = indexes.map(fingerprintOf);
   host.close();
-  const second = indexes.toReversed().map(fingerprintOf).reverse();
-  const others = indexes.filter((index) => first[index] === '' || first[index] !== second[index]);
+  const backward = indexes.toReversed().map(fingerprintOf).reverse();
+  const others = indexes.filter((index) => forward[index] === '' || forward[index] !== backward[index]);
   print(
     `${indexes.length - others.length} of ${indexes.length} runs were the same. Others: ${others.join(' ')}`,
   );
@@ -135,32 +135,28 @@ async function cpuSeconds(...words: readonly string[]): Promise<number> {
   return seconds;
 }
 
-/** Real time makes a tenth of the runs. No run gets a second round, and none is shrunk. */
-async function speed(): Promise<void> {
-  // The first command fills the cache of rewritten classes.
-  await withHost(() => undefined);
+/** The first command only fills the caches. */
+async function first(): Promise<void> {
+  await cpuSeconds('run', 'first', '--real');
   const share =
     (await cpuSeconds('run', 'first', '--real')) / (await cpuSeconds('run', 'first', '--real-time'));
+  print(`Lockstep needs ${Math.round(100 * share)} % of the CPU time.`);
+}
+
+/** Real time makes a tenth of the runs. No run gets a second round, and none is shrunk. */
+async function campaign(): Promise<void> {
+  await withHost(() => undefined);
+  const options = ['--jobs', '1', '--rounds', '1', '--seed', values.seed];
   const perRun = async (runs: number, ...flags: readonly string[]): Promise<number> =>
-    (await cpuSeconds(
-      'fuzz',
-      ...flags,
-      '--runs',
-      String(runs),
-      '--jobs',
-      '1',
-      '--rounds',
-      '1',
-      '--seed',
-      values.seed,
-    )) / runs;
+    (await cpuSeconds('fuzz', ...flags, '--runs', String(runs), ...options)) / runs;
   const lockstep = await perRun(indexes.length, '--real', '--shrink-time', '1ms');
   const factor = (await perRun(Math.ceil(indexes.length / 10), '--real-time')) / lockstep;
-  print(
-    `run first needs ${Math.round(100 * share)} % of the CPU time; a campaign makes ${factor.toFixed(1)} times the runs.`,
-  );
+  print(`Lockstep makes ${factor.toFixed(1)} times the runs.`);
 }
 
 const [part = ''] = positionals;
-if (part === 'speed') await speed();
-else await withHost(defined({ twice, memory }[part], 'one of twice, memory and speed'));
+const PARTS = { twice: () => withHost(twice), memory: () => withHost(memory), first, campaign };
+await defined(
+  new Map<string, () => Promise<unknown>>(Object.entries(PARTS)).get(part),
+  'one of twice, memory, first and campaign',
+)();
