@@ -21,6 +21,7 @@ final class Redirects {
     "java/lang/System.currentTimeMillis",
     "java/lang/Thread.interrupt0",
     "java/lang/Thread.holdsLock",
+    "java/lang/ref/Cleaner.register",
     "jdk/internal/misc/Unsafe.park",
     "jdk/internal/misc/Unsafe.unpark"
   );

@@ -1,12 +1,14 @@
 package zabsim.scheduler;
 
 import java.lang.invoke.MethodHandle;
+import java.lang.ref.Cleaner;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.Timer;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import jdk.internal.misc.InnocuousThread;
@@ -179,6 +181,11 @@ public final class Vm {
       thread.setDaemon(false);
       return thread;
     };
+  }
+
+  /** The JDK's cleaner would keep the tasks of a timer, and so the whole server, after its process has ended. */
+  public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+    return isInServer() && object instanceof Timer ? action::run : cleaner.register(object, action);
   }
 
   public static void exitProcess(Runtime runtime, int code) {
