@@ -103,5 +103,5 @@ it('in real time too, a server whose commit() is empty loses its writes', async 
   const { status, stdout } = await inNewFolder().zabsim(
     `run power.yaml --real-time --zookeeper ${planted(EMPTY_COMMIT)} --json`,
   );
-  expect([status, stdout]).toEqual([1, expect.stringMatching(/"nothing-committed-lost","status":"broken"/)]);
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/"nothing-committed-lost","kept":false/)]);
 });

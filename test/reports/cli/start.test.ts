@@ -114,7 +114,13 @@ describe('the bundle of the command line', () => {
 
   it('warns of a source that is newer, but only in a clone', () => {
     const root = newFolder();
-    for (const path of [MAIN, BUNDLE, 'dist/reports/cli/start', 'package.json'])
+    for (const path of [
+      MAIN,
+      BUNDLE,
+      'dist/reports/cli/start',
+      'dist/sim/real/cache-folder.js',
+      'package.json',
+    ])
       fs.cpSync(path, join(root, path), { recursive: true });
     for (const folder of ['protocol/leader', 'sim', 'scenarios', 'reports'])
       fs.mkdirSync(join(root, folder), { recursive: true });
