@@ -42,7 +42,9 @@ describe('in lockstep', () => {
     const { zabsim } = inNewFolder();
     const real = `power.yaml --seed 7 --real --zookeeper ${planted(EMPTY_COMMIT)}`;
     expect((await zabsim(`why ${real} --futures 5`)).stdout).toContain('quorum-commits');
-    expect(await zabsim(`view ${real} --no-open`)).toMatchObject({ status: 0, stdout: /\.html/ });
+    const { status, stdout } = await zabsim(`view ${real} --no-open`);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/\.html\n$/);
   });
 
   it('the shards of a campaign, one of them resumed, add up to the whole campaign', async () => {
