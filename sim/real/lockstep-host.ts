@@ -17,7 +17,7 @@ import { commandLine, folderName, hostsFile, LOG_FILE, ServerFiles } from './ser
 
 const OPTIONS = [
   '-Xmx2g',
-  // This JVM runs for longer than one in real time, so it compiles code as soon as any other does.
+  // This JVM makes many runs, so it keeps the JDK's default threshold for compiling code.
   '-XX:CompileThresholdScaling=1',
   // Standard output has the answers.
   '-XX:+DisplayVMOutputToStderr',
@@ -38,7 +38,7 @@ interface RunOptions {
   readonly answers?: string[];
 }
 
-/** One JVM that runs real servers in virtual time, one run after the other. `lockstep/host/Host.java` is its side. */
+/** One JVM that runs real servers in virtual time, one run after the other. `lockstep/host/Host.java` runs in it. */
 export class LockstepHost {
   readonly classes: LockstepClasses;
   readonly #folder: string;

@@ -3,7 +3,7 @@ export interface JavaEvidence {
   readonly kind: 'deadlock' | 'uncaught' | 'stuck';
   readonly server: string;
   readonly atMs: number;
-  /** `state` is a predicate. `holds` has the monitors of the thread, and `stack` begins with the innermost frame. */
+  /** `state` says what the thread does, and `holds` has its monitors. `stack` begins with the innermost frame. */
   readonly threads: readonly {
     readonly name: string;
     readonly state: string;

@@ -81,7 +81,7 @@ export async function publish(
     : statusOnRealServers(report, report.real);
 }
 
-/** A promise that only the simulator breaks fails the campaign too. An error may be one of the jars, not of Zabsim. */
+/** A promise that only the simulator breaks fails the campaign too. An error may come from the user's jars. */
 function statusOnRealServers(report: CampaignReport, { differences }: RealReport): ExitStatus {
   const verdict = campaignVerdict(report);
   if (verdict === 'interrupted') return ExitStatus.INTERRUPTED;

@@ -8,7 +8,7 @@ import { printable } from '../display-width.ts';
 /** `--verbose` and `--json` have everything. */
 const MOST = { frames: 8, evidence: 4 };
 
-/** A run that keeps its promises shows nothing unasked, because faults of the disk end threads too. */
+/** A run that keeps its promises shows this only with `--verbose`, because disk faults end threads too. */
 export function javaLines(
   { java = [], verdict }: RunResult,
   { palette, verbose = false }: TextStyle,

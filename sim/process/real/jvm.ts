@@ -56,7 +56,7 @@ export type DiskReport =
   | Question<'truncate' | 'writeSnapshot', { zxid: Zxid }>
   | Question<'closeSnapshot', { zxid: Zxid; file: string }>;
 
-/** `state` is a predicate, such as "sleeps". The stack begins with the innermost frame. */
+/** `state` says what the thread does, such as "sleeps". The stack begins with the innermost frame. */
 type ReportedThread = readonly [name: string, state: string, holds: string[], stack: string[]];
 
 export type ThreadReport =
