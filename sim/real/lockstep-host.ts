@@ -22,9 +22,10 @@ const OPTIONS = [
   // Standard output has the answers.
   '-XX:+DisplayVMOutputToStderr',
   '-Xlog:disable',
-  // Each run has its own hosts file.
+  // Each run has its own hosts file, and Host.beginRun empties the cache of names.
+  '--add-opens=java.base/java.net=ALL-UNNAMED',
   '-Djdk.net.hosts.file=hosts',
-  '-Dsun.net.inetaddr.ttl=0',
+  '-Dsun.net.inetaddr.ttl=-1',
   '-Dsun.net.inetaddr.negative.ttl=0',
   '-Dzabsim.lockstep=true',
 ];

@@ -76,6 +76,9 @@ export class ServerFiles {
 export const commandLine = (command: Command): string =>
   command.map((word) => (word instanceof Uint8Array ? Buffer.from(word).toString('base64') : word)).join(' ');
 
+/** Nobody reads the metrics, and their counters would take most of the preemptions of a thread in lockstep. */
+const NO_METRICS = 'metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider';
+
 const UNITS = { KiB: 1024, hours: 3_600_000 };
 
 export function zooCfg(config: EnsembleConfig, sid: Sid, dataDir = DATA_DIR): string {
@@ -94,7 +97,7 @@ export function zooCfg(config: EnsembleConfig, sid: Sid, dataDir = DATA_DIR): st
     self?.clientAddress === undefined
       ? [`clientPort=${self?.clientPort === 0 ? 2181 : self?.clientPort}`]
       : [];
-  return [`dataDir=${dataDir}`, ...clientPort, ...keys, ...members, ''].join('\n');
+  return [`dataDir=${dataDir}`, ...clientPort, ...keys, NO_METRICS, ...members, ''].join('\n');
 }
 
 export function systemProperties(config: EnsembleConfig): readonly string[] {

@@ -132,6 +132,7 @@ async function cpuSeconds(...words: readonly string[]): Promise<number> {
   rmSync(folder, { recursive: true });
   const seconds = sum(ticks.values(), (count) => count) / 100;
   print(`${words.join(' ')}: ${seconds.toFixed(1)} s of CPU, status ${status}`);
+  assert(status <= 1, 'the command has not done its work');
   return seconds;
 }
 

@@ -60,6 +60,14 @@ describe('servers in lockstep', () => {
     expect(runSimulation({ ...CRASH, release: '3.8.0', real }, '1').fingerprint).toBe(fingerprint);
   });
 
+  it('repeat the first run of a JVM in which ZooKeeper uses a parallel stream', () => {
+    const does =
+      '{ every: 20ms, from: 1s, getAllChildrenNumber: / }, { every: 20ms, from: 1s, create: /n-, sequential: true }';
+    const plan = scenario(`clients: { app: { does: [${does}] } }\nduration: 2s`);
+    host.close();
+    expect(runOn(host, plan).fingerprint).toBe(runOn(host, plan).fingerprint);
+  });
+
   it('read their own wall clock', () => {
     const timeline = 'timeline: [{ at: 500ms, clock: all, step: 1h }]';
     const times: number[] = [];

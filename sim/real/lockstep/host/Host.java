@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
 import java.net.MalformedURLException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -87,9 +89,16 @@ public final class Host {
     }
   }
 
-  private void beginRun() {
+  private void beginRun() throws ReflectiveOperationException {
     servers.clear();
+    forgetHosts();
     if (++runs % RUNS_PER_COLLECTION == 0) System.gc();
+  }
+
+  private static void forgetHosts() throws ReflectiveOperationException {
+    Field cache = InetAddress.class.getDeclaredField("cache");
+    cache.setAccessible(true);
+    ((Map<?, ?>) cache.get(null)).clear();
   }
 
   /** The words are those of a command line, after the number of the release. */

@@ -156,6 +156,10 @@ public final class ServerRewriter {
         case InvokeInstruction call when Redirects.nameOf(call).startsWith("java/io/File.list") -> {
           code.with(call).dup().invokestatic(Redirects.VM, "sort", MethodTypeDesc.of(CD_void, CD_Object.arrayType()));
         }
+        // The JVM has one pool for parallel streams, whose threads would belong to the first server that needs them.
+        case InvokeInstruction call when call.name().equalsString("parallelStream") -> {
+          code.invoke(call.opcode(), call.owner().asSymbol(), "stream", call.typeSymbol(), call.isInterface());
+        }
         case ReturnInstruction end when runsOnce -> code.invokestatic(Redirects.VM, "endAtomic", MTD_void).with(end);
         default -> code.with(element);
       }
