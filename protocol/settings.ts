@@ -181,8 +181,14 @@ const SETTINGS = {
   },
   snapSizeLimit: {
     value: { type: 'bytes', default: 4 * 2 ** 30, min: 0 },
-    inZooKeeper: { property: 'zookeeper.snapSizeLimitInKb', reader: 'getLong', since: '3.6.0', unit: 'KiB' },
-    description: 'Approximate length of the log between snapshots; 0B: unlimited.',
+    inZooKeeper: {
+      property: 'zookeeper.snapSizeLimitInKb',
+      reader: 'getLong',
+      since: '3.6.0',
+      unit: 'KiB',
+      below: 2 ** 50,
+    },
+    description: 'Approximate length of the log between snapshots; 0B: unlimited, but see ZABSIM-28.',
   },
   trustEmptySnapshot: {
     value: { type: 'flag', default: false },

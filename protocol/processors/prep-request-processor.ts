@@ -45,7 +45,7 @@ export class PrepRequestProcessor {
     this.#context = context;
     this.#sessions = sessions;
     this.#ensemble = ensemble;
-    this.#changes = new OutstandingChanges(() => context.database.tree);
+    this.#changes = new OutstandingChanges(() => context.database.tree, context.release);
   }
 
   /** The number of ChangeRecords whose txn is not applied yet. */

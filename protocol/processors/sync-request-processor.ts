@@ -15,7 +15,7 @@ const POLL_TIMER = 'sync/poll';
 
 type Context = Pick<
   ServerContext,
-  'host' | 'timers' | 'stages' | 'storage' | 'snapshots' | 'config' | 'random'
+  'host' | 'timers' | 'stages' | 'storage' | 'snapshots' | 'config' | 'random' | 'release'
 >;
 
 export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
@@ -88,8 +88,11 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
     this.#context.stages.unregister('SyncRequestProcessor');
   }
 
+  /** Differs: a snapSizeLimit of 0 is no limit. SyncRequestProcessor.resetSnapshotStats divides by it (ZABSIM-28). */
   #step(): void {
     if (this.#isFlushing || this.#isStopped || this.#queued.size === 0) return;
+    const { config, release } = this.#context;
+    if (config.snapSizeLimit === 0 && release.zeroSnapSizeLimitIsFatal) return this.#fail('division by zero');
     while (!this.#shouldFlush()) {
       const item = this.#queued.shift();
       if (item === undefined) return this.#poll();
@@ -135,7 +138,7 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
     this.#context.timers.cancel(POLL_TIMER);
     this.#context.storage.flush(
       () => this.#onFlushed(batch),
-      () => this.#onFlushFailed(),
+      () => this.#fail('the log cannot be written'),
     );
   }
 
@@ -174,9 +177,9 @@ export class SyncRequestProcessor<Item extends Request | Txn = Txn> {
    * ZooKeeperCriticalThread.handleException: the thread dies, and the queued txns are neither logged nor
    * acknowledged.
    */
-  #onFlushFailed(): void {
+  #fail(reason: string): void {
     this.#hasFailed = true;
     this.#queued.clear();
-    if (!this.#isStopped) this.#notifyStopping('the log cannot be written');
+    if (!this.#isStopped) this.#notifyStopping(reason);
   }
 }

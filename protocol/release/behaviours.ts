@@ -248,6 +248,17 @@ const BEHAVIOURS = {
     does: 'The leader deletes a persistent znode that has just replaced an unused container or a znode with a TTL.',
     in: [{ first: '3.5.3', last: NEWEST }],
   },
+  rootHasTwoChangeRecords: {
+    issue: 'ZABSIM-27',
+    does: 'If a change of the root and a create or delete below it are outstanding together, the leader expects a wrong digest. All servers report a digest mismatch, although their trees are right.',
+    // Before, a txn has no digest.
+    in: [{ first: '3.6.0', last: NEWEST }],
+  },
+  readOnlyRefusalsOvertakeReads: {
+    issue: 'ZABSIM-29',
+    does: 'A read-only server refuses a write before it has answered earlier reads of that client, which then loses its connection.',
+    in: [{ first: '3.4.0', last: NEWEST }],
+  },
   // ------------------------------------------------------------------------------------- reconfigurations
   ...RECONFIG_BEHAVIOURS,
   // ------------------------------------------------------------------------------------- storage and recovery

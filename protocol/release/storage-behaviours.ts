@@ -79,6 +79,19 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.5.3', last: NEWEST },
     ],
   },
+  failedHeaderEndsFsyncs: {
+    issue: 'ZABSIM-30',
+    does: 'If a server cannot write the header of a new log file, it later acknowledges the txns in that file without an fsync.',
+    in: [
+      { first: '3.4.9', last: '3.4.14' },
+      { first: '3.5.3', last: NEWEST },
+    ],
+  },
+  zeroSnapSizeLimitIsFatal: {
+    issue: 'ZABSIM-28',
+    does: 'With snapSizeLimitInKb=0, which is to turn that limit off, the thread that logs txns divides by zero. The server never acknowledges a txn.',
+    in: [{ first: '3.6.0', last: NEWEST }],
+  },
   snapshotsOutliveTheirRole: {
     issue: 'ZABSIM-7',
     does: "A fuzzy snapshot continues when the server's role ends. It then includes uncommitted txns, but has the zxid of an earlier one.",

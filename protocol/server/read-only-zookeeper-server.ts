@@ -49,13 +49,20 @@ export class ReadOnlyZooKeeperServer extends ZooKeeperServer {
     this.context.stages.wake('ReadOnlyRequestProcessor');
   }
 
-  /** ReadOnlyRequestProcessor. PrepRequestProcessor follows it, but would find the session valid. */
+  /**
+   * ReadOnlyRequestProcessor. PrepRequestProcessor follows it, but would find the session valid.
+   * Differs: the answers keep the order of the requests. In ZooKeeper this thread refuses a write while earlier reads
+   * still wait for the next thread (ZABSIM-29).
+   */
   #processRequests(): void {
+    const waiting: Request[] = [];
     for (let request = this.#submitted.shift(); request !== undefined; request = this.#submitted.shift()) {
       const { body, isLocalSession } = request;
       if (body.op === 'sync' || (needsTxn(body) && !isLocalSession)) this.#refuse(request);
+      else if (this.context.release.readOnlyRefusalsOvertakeReads) waiting.push(request);
       else this.finalRequest(request);
     }
+    for (const request of waiting) this.finalRequest(request);
   }
 
   #refuse({ connection, cxid }: Request): void {

@@ -52,6 +52,8 @@ export class Storage {
   #flushedZxid: Zxid;
   #whenFlushed: { readonly zxid: Zxid; readonly then: Continuation } | undefined;
   #hasLostTxns = false;
+  /** The open log file is missing in FileTxnLog.streamsToFlush. */
+  #skipsFsync = false;
   /** When the snapshots were written that no fsync has covered, ms. */
   readonly #unsyncedSince = new Map<Zxid, number>();
   #txnCount = 0;
@@ -171,6 +173,7 @@ export class Storage {
 
   #startNewFile(): void {
     this.#completedLength += this.log.currentLength;
+    this.#skipsFsync = false;
     this.log.roll();
     this.#host.write('rollLog');
   }
@@ -188,6 +191,7 @@ export class Storage {
       done();
       this.#continueIfFlushed();
     };
+    if (this.#skipsFsync && this.#writes.log.length === 0) return onFlushed();
     this.#writes.log.push({ done: onFlushed, failed });
     this.#host.write('flushLog');
   }
@@ -251,6 +255,7 @@ export class Storage {
       this.#deleteSnapshots(this.#snapshots.filter((snapshot) => snapshot.zxid > last).reverse());
     }
     this.log.truncate(zxid);
+    this.#skipsFsync = false;
     if (this.#flushedZxid > zxid) this.#flushedZxid = zxid;
     this.#completedLength = 0;
     this.#writes.truncation.push({ done, failed });
@@ -340,11 +345,15 @@ export class Storage {
    * The txns after the last flush are lost, and the log file ends with a part of the first one.
    * Differs: the next txn begins a new file. ZooKeeper continues in the same one, and no restart finds what it writes
    * behind the incomplete record (ZABSIM-9).
+   * Differs: each file gets its fsyncs. FileTxnLog.append lists a file for them only after it has written the header,
+   * and does not try that again (ZABSIM-30).
    */
   #loseUnflushed(): void {
     if (this.log.lastZxid <= this.#flushedZxid) return;
     this.log.tearAfter(this.#flushedZxid, this.#release.emptyLogsPreventTheStart);
     this.#hasLostTxns = true;
+    this.#skipsFsync = this.log.currentLength === 0 && this.#release.failedHeaderEndsFsyncs;
+    if (this.#skipsFsync) return;
     if (!this.#release.logContinuesAfterTornRecord) this.#startNewFile();
   }
 

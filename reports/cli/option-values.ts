@@ -5,6 +5,9 @@ import { parseSeedRange, type Seeds } from '../../scenarios/io/seeds.ts';
 import { parseAmount, TIME_UNITS } from '../../sim/plan/text/quantities.ts';
 import type { AutoShard } from './fuzz/ci-shard.ts';
 
+/** The flag of an option that commander calls `allowKnown`. */
+export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+
 /**
  * Reads the values of command line options. Each function throws InvalidArgumentError, which says what was
  * expected.
@@ -15,6 +18,12 @@ export const DEFAULT_CONTROL_PORT = 2180;
 export const DEFAULT_FAILURES = '.zabsim/failures';
 /** The limits of a campaign. `replay` draws and shrinks one of its runs with the same ones. */
 export const DEFAULT_LIMITS = { shrinkTime: '60s', runTimeout: '60s', runMemory: 1024 };
+
+/** Real servers that elect without end take minutes to reach the limit of events. */
+export const REAL_RUN_TIMEOUT = '10m';
+
+export const runTimeoutMs = (isReal: boolean): number =>
+  durationMs(isReal ? REAL_RUN_TIMEOUT : DEFAULT_LIMITS.runTimeout);
 
 export const wholeNumber =
   (least: number) =>

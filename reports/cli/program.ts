@@ -10,6 +10,7 @@ import { internalErrorText } from '../text/internal-error-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { typedWords } from '../text/shell-words.ts';
 import { COMMAND_GROUPS, type CommandDefinition } from './commands.ts';
+import { flagOf } from './option-values.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
 import { withPlacesInModules } from './start/bundle.ts';
@@ -44,8 +45,8 @@ function loaderFor(
 ): typeof load {
   if (loadReal === undefined) return load;
   if ('real' in options) return loadReal;
-  const stray = ['zookeeper', 'rounds'].find((name) => name in options);
-  if (stray !== undefined) throw new UsageError(`--${stray} can only be used with --real`);
+  const stray = ['zookeeper', 'rounds', 'baseline', 'allowKnown'].find((name) => name in options);
+  if (stray !== undefined) throw new UsageError(`${flagOf(stray)} can only be used with --real`);
   return load;
 }
 

@@ -13,6 +13,7 @@ import {
 import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
 import type { RealReport } from '../../scenarios/fuzz/campaign/real-settings.ts';
+import { type Standing, standingOf } from '../../scenarios/fuzz/campaign/standing.ts';
 
 interface WithCommand {
   /** The shell command that repeats the run. */
@@ -21,14 +22,18 @@ interface WithCommand {
 
 /** The object that `zabsim fuzz --json` prints. Fields may be added, never renamed. */
 export interface FuzzJson extends CampaignReport {
-  readonly failures: readonly (ReportedFailure & WithCommand)[];
+  readonly failures: readonly (ReportedFailure & WithCommand & { readonly standing?: Standing })[];
   readonly troubles: readonly (ReportedError & WithCommand)[];
 }
 
 export const fuzzJson = (report: CampaignReport): FuzzJson => ({
   ...report,
   ...(report.real && { real: realJson(report, report.real) }),
-  failures: report.failures.map((failure) => ({ ...failure, reproduce: failureCommand(report, failure) })),
+  failures: report.failures.map((failure) => ({
+    ...failure,
+    ...(report.real && { standing: standingOf(failure) }),
+    reproduce: failureCommand(report, failure),
+  })),
   troubles: report.troubles.map((error) => ({ ...error, reproduce: errorCommand(report, error) })),
 });
 
@@ -37,7 +42,10 @@ const realJson = ({ release, troubles }: CampaignReport, real: RealReport) => ({
   ...real,
   release: real.servers.zookeeper.split(',')[0],
   simulatedRelease: release,
-  agrees: !real.differences.some(({ kind }) => kind === 'promise' || kind === 'expectation'),
+  ...(real.baseline === undefined &&
+    real.allowsKnown !== true && {
+      agrees: !real.differences.some(({ kind }) => kind === 'promise' || kind === 'expectation'),
+    }),
   errors: troubles.map(({ index, seed, file, error }) => ({ index, seed, file, message: error })),
 });
 
@@ -60,7 +68,10 @@ export function fuzzSuite(report: CampaignReport): Suite {
 }
 
 function caseWithoutFindings(report: CampaignReport): TestCase {
-  const passed = { className: 'zabsim.fuzz', name: 'every promise kept' };
+  const passed = {
+    className: 'zabsim.fuzz',
+    name: report.failures.length > 0 ? 'no new failure' : 'every promise kept',
+  };
   if (report.runs > 0) return passed;
   const message = `${amountText(report)}. ${campaignVerdictText(report)}`;
   // A campaign with fewer runs than shards leaves some of them without work, which is no error.

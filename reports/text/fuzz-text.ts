@@ -1,12 +1,14 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
 import type { RunError } from '../../scenarios/fuzz/campaign/campaign-totals.ts';
-import type {
-  CampaignReport,
-  DefectExplanation,
-  Regression,
-  ReportedError,
-  ReportedFailure,
+import {
+  type CampaignReport,
+  countedOf,
+  type DefectExplanation,
+  type Regression,
+  type ReportedError,
+  type ReportedFailure,
 } from '../../scenarios/fuzz/campaign/report.ts';
+import { type Attribution, buildWith } from '../../scenarios/fuzz/campaign/standing.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import type { TextStyle } from './colours.ts';
@@ -24,27 +26,32 @@ import {
 } from './reproduce.ts';
 import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
-import { differencesLines } from './real/differences-text.ts';
+import { differencesLines, uncaughtLines } from './real/differences-text.ts';
+import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
 import { suspectsText } from './real/words.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const style = usable(given);
   const { columns: width, palette, verbose = false } = style;
-  const findings = campaignFindings(report, width - INDENT.length);
+  const findings = campaignFindings(withoutKnown(report), width - INDENT.length);
   const brief = verbose ? [] : findings.filter(({ row }) => row !== undefined).slice(1);
   const withoutFindings =
     report.runs === 0 ? ([UNKNOWN, palette.warning] as const) : ([KEPT, palette.good] as const);
-  const [mark, colour] = findings.length === 0 ? withoutFindings : [BROKEN, palette.bad];
+  const [mark, colour] = campaignFindings(report).length === 0 ? withoutFindings : [BROKEN, palette.bad];
   const builds = buildsText(report);
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
+    standingAnswerLines(report, style),
     verbose ? coverageLines(report, style) : [],
     ...findings.filter((finding) => !brief.includes(finding)).map((finding) => findingText(finding, style)),
     briefLines(brief, style),
+    ...standingTables(report, (failure) => failureCommand(report, failure), style),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
     notJudgedLines(report, style),
-    report.real === undefined ? [] : differencesLines(report.real, report.runs, style),
+    report.real === undefined
+      ? []
+      : [...differencesLines(report.real, report.runs, style), ...uncaughtLines(report.real, style)],
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
@@ -124,8 +131,14 @@ export function explanationLines(
 }
 
 /** The command that repeats a failure: from its file, or without a file as a run of the campaign. */
-export const failureCommand = (report: CampaignReport, { file, index }: ReportedFailure): string =>
-  file === undefined ? fuzzCommand({ ...report, index }) : replayCommand(file, report.real);
+export function failureCommand(
+  report: CampaignReport,
+  failure: Attribution & Pick<ReportedFailure, 'file' | 'index'>,
+): string {
+  const { file, index } = failure;
+  const real = buildWith(failure, report.real);
+  return file === undefined ? fuzzCommand({ ...report, real, index }) : replayCommand(file, real);
+}
 
 /** The command that repeats a run without a verdict. */
 export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
@@ -159,13 +172,13 @@ export interface FuzzFinding extends Partial<Pick<Meaning, 'harm'>> {
 
 /** The failures and the regressions that are not fixed, the worst first, and the errors. Causes wrap at `width`. */
 export function campaignFindings(report: CampaignReport, width?: number): readonly FuzzFinding[] {
-  const { failures, troubles: errors, remembered: regressions, runs, release } = report;
+  const { failures, troubles: errors, remembered: regressions, runs, release } = countedOf(report);
   const findings = [
     ...failures.toSorted(bySeverity).map((failure): FuzzFinding => ({
       kind: 'failure',
       subject: failure.promise,
       summary: `broken in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
-      evidence: [...meaningTexts(failure), ...failure.evidence],
+      evidence: [...meaningTexts(failure), ...failure.evidence, ...trialTexts(failure)],
       cause: [
         ...explanationLines(failure.promise, failure, release, width),
         ...withoutFileLines(report, failure),
@@ -212,7 +225,7 @@ function regressionFinding(
   // A regression that the campaign has found again is already among its failures.
   if (report.failures.some((failure) => failure.file === file)) return undefined;
   const { promise: subject } = regression;
-  const evidence = [...meaningTexts(regression), ...regression.evidence];
+  const evidence = [...meaningTexts(regression), ...regression.evidence, ...trialTexts(regression)];
   const cause = explanationLines(subject, regression, report.release, width);
   const view = run === undefined ? viewFileCommand(file, report.real) : viewCommand(run);
   const otherSeed =
@@ -237,7 +250,7 @@ function errorText({ kind, error = 'no error message' }: Pick<RunError, 'kind' |
 
 /** `2 failures, 1 run without a verdict: quorum-commits (ZOOKEEPER-3911), atomicity.` */
 export function campaignVerdictText(report: CampaignReport): string {
-  const { failures, remembered: regressions, runs } = report;
+  const { failures, remembered: regressions, runs } = countedOf(report);
   const findings = campaignFindings(report);
   const errors = findings.filter(({ kind }) => kind === 'error').length;
   const notFixed = findings.length - errors - failures.length;
@@ -251,6 +264,9 @@ export function campaignVerdictText(report: CampaignReport): string {
   if (counts.length > 0)
     return `${counts.join(', ')}${names.size === 0 ? '' : `: ${[...names].join(', ')}`}.`;
   if (runs === 0) return 'Nothing is proven.';
+  if (report.real?.baseline !== undefined) return `No new failure in ${counted(runs, 'run')}.`;
+  if (report.failures.length > 0 || report.remembered.length > regressions.length)
+    return `No unexplained failure in ${counted(runs, 'run')}.`;
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
   return report.notJudged === undefined
     ? `Every promise was kept in ${all}.`

@@ -1,13 +1,20 @@
-import { type RunResult, isBroken, outcomeOfPromise, type BrokenBy } from '../../sim/trace/result.ts';
+import {
+  type PromiseResult,
+  type RunResult,
+  isBroken,
+  outcomeOfPromise,
+  type BrokenBy,
+} from '../../sim/trace/result.ts';
 import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
 import type { RealTotals } from './campaign/real-settings.ts';
+import type { Judged } from './campaign/standing.ts';
 
 /** A promise that a run has broken, with its first contradiction. */
-export interface BrokenPromise {
+export interface BrokenPromise extends Judged {
   readonly promise: string;
   readonly evidence: readonly string[];
   /** Missing in the journals of 0.1.0. */
@@ -36,7 +43,7 @@ export interface FuzzOutcome {
   readonly wallMs: number;
   /** The message, if the run threw an error. */
   readonly error?: string;
-  /** Only on real servers: where the run differs from the simulator. */
+  /** Only on real servers: where the run differs from the simulator or the baseline. */
   readonly real?: RealTotals;
 }
 
@@ -61,18 +68,25 @@ export function outcomeOf(
   result: Pick<RunResult, 'promises' | 'events' | 'virtualMs'>,
   coverage: Coverage,
 ): Omit<FuzzOutcome, 'wallMs'> {
-  const broken = result.promises.filter(isBroken).map(({ name, evidence = [], rule, shape = name }) => ({
-    promise: name,
-    evidence,
-    ...(rule !== undefined && { rule }),
-    shape,
-  }));
+  const broken = result.promises.filter(isBroken).map(brokenPromiseOf);
   const kind = broken.length > 0 ? 'broken' : 'kept';
   const { events, virtualMs } = result;
   const notJudged = result.promises.find((promise) => outcomeOfPromise(promise) === 'unknown')?.unknown;
   const outcome = { index, seed, kind, broken, coverage: reached(coverage), events, virtualMs } as const;
   return notJudged === undefined ? outcome : { ...outcome, notJudged };
 }
+
+export const brokenPromiseOf = ({
+  name,
+  evidence = [],
+  rule,
+  shape = name,
+}: PromiseResult): BrokenPromise => ({
+  promise: name,
+  evidence,
+  ...(rule !== undefined && { rule }),
+  shape,
+});
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>
   Object.fromEntries([...coverage.counts].filter(([, times]) => times > 0));

@@ -14,10 +14,11 @@ const zookeeper = (...numbers: readonly number[]): string[] => numbers.map((numb
 /** A defect that is not listed may do any harm. */
 const ISSUES: Readonly<Record<Exclude<Harm, 'any'>, readonly string[]>> = {
   delay: zookeeper(1413, 2678, 3188, 3756),
-  standstill: ['ZABSIM-2', 'ZABSIM-22', 'ZABSIM-26', ...zookeeper(1506, 2164, 3320, 3991, 4728)],
+  standstill: ['ZABSIM-2', 'ZABSIM-22', 'ZABSIM-26', 'ZABSIM-28', ...zookeeper(1506, 2164, 3320, 3991, 4728)],
   answers: [
     'ZABSIM-5',
     'ZABSIM-8',
+    'ZABSIM-29',
     ...zookeeper(710, 1366, 1392, 1412, 1667, 1675, 2590, 2886, 3253, 3593),
     ...zookeeper(4466, 4471, 4472, 4508, 4799, 4921),
   ],

@@ -99,6 +99,11 @@ export class Rounds {
     this.#signal = signal;
   }
 
+  /** The simulated runs that the comparisons have needed so far. */
+  get simulated(): readonly Observation[] {
+    return this.#simulated;
+  }
+
   /** Makes one more round. Rejects with the reason of the signal, or with RealServersError. */
   async next(onProgress: OnProgress): Promise<RecordedRound> {
     const { runner, release, simulatedRelease } = this.#servers;
@@ -141,15 +146,20 @@ export class Rounds {
 
   /** Simulates further seeds as long as the round shows something that none of them has shown. */
   async compare(observed: Observation, onProgress?: OnProgress): Promise<Comparison> {
-    const { plan, seed } = this.#run;
-    const seeds = [...new Set([seed, ...OTHER_SEEDS])].slice(this.#simulated.length, MOST_SEEDS);
-    const isExplained = (): boolean =>
-      this.#simulated.length > 0 && compare(plan, observed, this.#simulated).differences.length === 0;
-    for (const other of seeds) {
-      if (isExplained()) break;
+    const comparison = (): Comparison => compare(this.#run.plan, observed, this.#simulated);
+    await this.simulateUntil(
+      () => this.#simulated.length > 0 && comparison().differences.length === 0,
+      onProgress,
+    );
+    return comparison();
+  }
+
+  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress): Promise<void> {
+    const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, MOST_SEEDS);
+    for (const seed of seeds) {
+      if (isEnough()) break;
       onProgress?.({ seeds: this.#simulated.length + 1 });
-      this.#simulated.push(await observe({ ...this.#run, seed: other }, this.#signal));
+      this.#simulated.push(await observe({ ...this.#run, seed }, this.#signal));
     }
-    return compare(plan, observed, this.#simulated);
   }
 }

@@ -6,9 +6,9 @@ import { loadScenario } from '../format/loader.ts';
 import { knownDefectsOf } from '../history/responsible-defects.ts';
 import { observe } from '../compare/observation.ts';
 
-/** The others are often its consequences. */
-const firstBroken = ({ promises }: RunResult): PromiseResult | undefined =>
-  promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))[0];
+/** The earliest is first. The others are often its consequences. */
+export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly PromiseResult[] =>
+  promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
 
 /**
  * The known defects of the plan's releases whose own scenarios violate the same rule as the first broken promise. They
@@ -19,7 +19,7 @@ export async function suspectsOf(
   result: RunResult,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const broken = firstBroken(result);
+  const [broken] = brokenInOrder(result);
   if (broken === undefined) return [];
   const withScenario = defectNames();
   const suspects: string[] = [];

@@ -1,4 +1,4 @@
-/** The program of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own. */
+/** The program of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own for each build. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
@@ -6,10 +6,12 @@ import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { explained, ThreadNeverYields } from '../../sim/real/errors.ts';
 import { LockstepHost } from '../../sim/real/lockstep-host.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
 import { writeScenario } from '../format/scenario.ts';
-import type { RealDifference } from '../fuzz/campaign/real-settings.ts';
+import type { RealDifference, RealTotals, Uncaught } from '../fuzz/campaign/real-settings.ts';
 import type { DefectExplanation } from '../fuzz/campaign/report.ts';
 import { serveJobs } from '../fuzz/campaign/serve-jobs.ts';
+import type { Side } from '../fuzz/campaign/standing.ts';
 import {
   drawnRun,
   type ExplainedFailure,
@@ -17,6 +19,7 @@ import {
   type NumberedRun,
   type PlannedRun,
   type ShrinkJob,
+  type WorkerJob,
   type WorkerServers,
 } from '../fuzz/campaign/worker-jobs.ts';
 import { planned, shrinkRun } from '../fuzz/campaign/worker-tasks.ts';
@@ -25,6 +28,7 @@ import { type FuzzOutcome, outcomeOf } from '../fuzz/run-one.ts';
 import { writing } from '../io/whole-file.ts';
 import { isSameSubject } from '../compare/comparison.ts';
 import { type Observation, observeAtOnce } from '../compare/observation.ts';
+import { besideBaseline, besideSimulator, isShown, simulatedCause } from './attribution.ts';
 import { newKeptFolder } from './round-folder.ts';
 import { keepFiles, Rounds } from './rounds.ts';
 import { type RealServers, serversOf } from './servers.ts';
@@ -34,26 +38,33 @@ import { suspectsOf } from './suspects.ts';
 const { signal } = new AbortController();
 const SCENARIO = 'scenario.yaml';
 
+type Judgement = Pick<FuzzOutcome, 'broken' | 'real'>;
+
 class RealTasks {
   readonly #host: LockstepHost;
   readonly #servers: RealServers;
+  readonly #baseline: LockstepHost | undefined;
 
-  constructor({ classes, folder }: WorkerServers) {
-    this.#host = new LockstepHost(classes, folder);
-    this.#servers = serversOf(this.#host);
+  constructor(host: LockstepHost, baseline?: LockstepHost) {
+    this.#host = host;
+    this.#servers = serversOf(host);
+    this.#baseline = baseline;
   }
 
-  /** A drawn run is compared with the simulator too. */
-  async makeRun(run: NumberedRun | PlannedRun): Promise<FuzzOutcome> {
+  /** The run of a trial, which names its side, is compared with nothing. */
+  async makeRun(run: (NumberedRun | PlannedRun) & Pick<WorkerJob, 'side'>): Promise<FuzzOutcome> {
     const startedMs = performance.now();
     const { plan, seed } = planned(run);
     const index = 'index' in run ? run.index : 0;
     const coverage = new Coverage();
     try {
       const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage]);
-      const real = 'draws' in run && (await this.#compare({ ...plan, name: `fuzz-${index}` }, observed, run));
-      const outcome = outcomeOf(index, seed, observed.result, coverage);
-      return { ...outcome, ...(real && { real }), wallMs: performance.now() - startedMs };
+      const judged =
+        run.side === undefined && (await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run));
+      const outcome = { ...outcomeOf(index, seed, observed.result, coverage), ...judged };
+      const real = outcome.real && { ...outcome.real, uncaught: uncaughtIn(observed.result, index) };
+      const kind = outcome.broken.length > 0 ? 'broken' : 'kept';
+      return { ...outcome, ...(real && { real }), kind, wallMs: performance.now() - startedMs };
     } catch (thrown) {
       const error = explained(thrown);
       const kind = error instanceof ThreadNeverYields ? 'hung' : 'threw';
@@ -69,11 +80,14 @@ class RealTasks {
     }
   }
 
-  async explainRun({ run, promise }: ExplainJob): Promise<DefectExplanation> {
+  async explainRun({ run, promise, side }: ExplainJob): Promise<DefectExplanation> {
     const { plan, seed } = planned(run);
     const { result } = observeAtOnce(this.#host.attach(plan), seed);
-    const { harm, meaning } = result.promises.find(({ name }) => name === promise) ?? {};
-    return { ...(harm && meaning && { harm, meaning }), suspects: await suspectsOf(plan, result, signal) };
+    const { harm, meaning, rule } = result.promises.find(({ name }) => name === promise) ?? {};
+    // The trial decides about a failure of one build. A drawn run gets its cause when it has been shrunk.
+    const suspects = side === undefined ? await suspectsOf(plan, result, signal) : [];
+    const brokenBy = side === undefined && 'plan' in run && simulatedCause(plan, promise, rule);
+    return { ...(harm && meaning && { harm, meaning }), suspects, ...(brokenBy && { brokenBy }) };
   }
 
   shrinkRun(job: ShrinkJob): ExplainedFailure {
@@ -82,17 +96,35 @@ class RealTasks {
     const plan = { ...shrunk.plan, real: undefined };
     const folder = keepScenario({ ...plan, name: job.promise }, drawn.seed);
     writing(folder, () => keepFiles({ scenario: plan.name, plan, seed: drawn.seed }, this.#host, 1, folder));
-    return { ...shrunk, plan, drawn: drawn.plan, folder };
+    const brokenBy = job.side === undefined && simulatedCause(plan, job.promise, shrunk.rule);
+    return { ...shrunk, plan, drawn: drawn.plan, folder, ...(brokenBy && { brokenBy }) };
+  }
+
+  async #judge(plan: RunPlan, first: Observation, run: NumberedRun | PlannedRun): Promise<Judgement> {
+    const { result } = first;
+    if (this.#baseline !== undefined) {
+      const other = observeAtOnce(this.#baseline.attach(plan), result.seed).result;
+      const broken = besideBaseline(result, other);
+      const real = { rounds: 1, differences: [], changed: Number(other.fingerprint !== result.fingerprint) };
+      return 'draws' in run
+        ? { broken, real }
+        : { broken: broken.filter(({ origin }) => origin !== 'baseline') };
+    }
+    const rounds = new Rounds({ scenario: plan.name, plan, seed: result.seed }, this.#servers, signal);
+    const isCompared = 'draws' in run && run.draws.real?.allowsKnown !== true;
+    const real = isCompared ? await this.#compare(rounds, plan, first, run) : { rounds: 1, differences: [] };
+    await rounds.simulateUntil(() => isShown(result, rounds.simulated));
+    return { broken: besideSimulator(plan, result, rounds.simulated), real };
   }
 
   /** A run that differs gets further rounds, as long as a difference is in each of them. */
   async #compare(
+    rounds: Rounds,
     plan: RunPlan,
     first: Observation,
     { draws, index }: NumberedRun,
-  ): Promise<FuzzOutcome['real']> {
+  ): Promise<RealTotals> {
     const { seed } = first.result;
-    const rounds = new Rounds({ scenario: plan.name, plan, seed }, this.#servers, signal);
     const { differences, parting } = await rounds.compare(first);
     let [made, repeated] = [1, differences];
     while (made < (draws.real?.rounds ?? 1) && repeated.length > 0) {
@@ -111,6 +143,15 @@ class RealTasks {
   }
 }
 
+function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {
+  const threads = java.flatMap(({ kind, threads: ended }) => (kind === 'uncaught' ? ended : []));
+  const all = threads.map(({ state, stack }) => {
+    const frame = stack.find((one) => one.startsWith('org.apache.')) ?? stack[0] ?? '';
+    return [frame, { frame, state, index, runs: 1 }] as const;
+  });
+  return [...new Map(all).values()];
+}
+
 /** Returns a new folder with the scenario. */
 function keepScenario(plan: RunPlan, seed: string): string {
   const folder = newKeptFolder(plan.name);
@@ -120,5 +161,14 @@ function keepScenario(plan: RunPlan, seed: string): string {
   return folder;
 }
 
-let tasks: RealTasks | undefined;
-await serveJobs(({ servers }) => (tasks ??= new RealTasks(defined(servers, 'the real servers'))));
+let tasks: Readonly<Record<Side, RealTasks>> | undefined;
+
+/** A JVM starts only with its first run. */
+function tasksOf({ classes, baseline, folder }: WorkerServers): Readonly<Record<Side, RealTasks>> {
+  const [host, other] = [new LockstepHost(classes, folder), baseline && new LockstepHost(baseline, folder)];
+  return { patch: new RealTasks(host, other), baseline: new RealTasks(other ?? host) };
+}
+
+await serveJobs(
+  ({ servers, side = 'patch' }) => (tasks ??= tasksOf(defined(servers, 'the real servers')))[side],
+);

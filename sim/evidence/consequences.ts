@@ -148,6 +148,9 @@ export const OF_RULES: Readonly<Record<string, Consequence>> = {
   ...OF_STEP_RULES,
   'leader-lacks-txn': LOST_BY_LEADER,
   'leader-has-unproposed': DATA_DIFFER,
+  'txn-has-wrong-digest': {
+    text: 'The servers report a digest mismatch although their data are right, which is a false alarm for operators.',
+  },
   'log-not-durable': {
     text: 'Committed changes were not on the disks of a quorum, so one more failure can lose them.',
     mayHideLoss: true,

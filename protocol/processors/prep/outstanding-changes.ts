@@ -12,6 +12,7 @@ import type { StatPersisted } from '../../database/stat.ts';
 import type { Acl } from '../../database/txn.ts';
 import type { SessionId } from '../../ids.ts';
 import { NO_TXNS, type Zxid } from '../../zxid.ts';
+import { DEFAULT_RELEASE, type Release } from '../../release/release.ts';
 
 /** What a record needs to know of a node besides its Stat. */
 interface NodeContent {
@@ -72,6 +73,7 @@ export class ChangeRecord implements StatPersisted, NodeContent {
 
 export class OutstandingChanges {
   readonly #tree: () => DataTree;
+  readonly #release: Release;
   /** Oldest first. */
   readonly #records = new Set<ChangeRecord>();
   readonly #newest = new Map<string, ChangeRecord>();
@@ -80,8 +82,17 @@ export class OutstandingChanges {
   /** Only while a multi is being prepared. */
   #multi: Multi | undefined = undefined;
 
-  constructor(tree: () => DataTree) {
+  constructor(tree: () => DataTree, release: Release = DEFAULT_RELEASE) {
     this.#tree = tree;
+    this.#release = release;
+  }
+
+  /**
+   * Differs: both names of the root stand for the same record. In ZooKeeper each has its own, which does not know the
+   * changes of the other, so the digest of the txn is wrong (ZABSIM-27).
+   */
+  #keyOf(path: string): string {
+    return path === ROOT && !this.#release.rootHasTwoChangeRecords ? '' : path;
   }
 
   get size(): number {
@@ -100,7 +111,7 @@ export class OutstandingChanges {
 
   /** PrepRequestProcessor.getRecordForPath. Undefined if the node does not exist. */
   recordFor(path: string): ChangeRecord | undefined {
-    const outstanding = this.#newest.get(nameOf(path));
+    const outstanding = this.#newest.get(this.#keyOf(path));
     if (outstanding !== undefined) return outstanding.isDeleted ? undefined : outstanding;
     const node = this.#tree().getNode(path);
     return node && new ChangeRecord(NO_TXNS, path, node, node, node.numChildren);
@@ -108,8 +119,8 @@ export class OutstandingChanges {
 
   /** PrepRequestProcessor.addChangeRecord and precalculateDigest. */
   add(record: ChangeRecord): void {
-    const path = nameOf(record.path);
-    if (!record.isDeleted) record.digest = nodeDigest(path, record.content, record);
+    const path = this.#keyOf(record.path);
+    if (!record.isDeleted) record.digest = nodeDigest(nameOf(path), record.content, record);
     const before = this.#newest.get(path);
     const digestBefore = (before ?? this.#tree().getNode(path))?.digest ?? 0;
     this.#digest = addDigest(removeDigest(this.treeDigest, digestBefore), record.digest);
@@ -152,7 +163,7 @@ export class OutstandingChanges {
     for (const record of this.#records) {
       if (record.zxid > zxid) break;
       this.#records.delete(record);
-      const path = nameOf(record.path);
+      const path = this.#keyOf(record.path);
       if (this.#newest.get(path) === record) this.#newest.delete(path);
     }
   }
@@ -166,10 +177,5 @@ interface Multi {
   readonly digest: number;
 }
 
-/**
- * The root is `/` as a node and `''` as a parent.
- * Differs: both names stand for the same record. In ZooKeeper each has its own, which does not know the
- * changes of the other. After a setData of `/` that follows an outstanding create below it, all servers
- * report a wrong digest.
- */
+/** The root is `/` as a node, and `''` as a parent and in a digest (DigestCalculator.calculateDigest). */
 const nameOf = (path: string): string => (path === ROOT ? '' : path);

@@ -1,11 +1,12 @@
 /** The options of the commands for campaigns. Each exported function has the name of its command. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   DEFAULT_FAILURES,
   DEFAULT_LIMITS,
   durationMs,
   jobs,
   pageFile,
+  REAL_RUN_TIMEOUT,
   shard,
   wholeNumber,
 } from '../option-values.ts';
@@ -30,7 +31,19 @@ export const fuzz = (command: Command): Command =>
     'make the runs on real ZooKeeper servers, by default 20, and also report where they differ from the simulator',
     'how many rounds a run gets if it differs; by default 2',
     ['queue', 'queueTimeout', 'report'],
-  );
+  )
+    .addOption(
+      new Option(
+        '--baseline <path>',
+        'with --real: the build without your patch, given like --zookeeper. Only failures that it does not have give status 1',
+      ).conflicts(['allowKnown', 'rounds']),
+    )
+    .addOption(
+      new Option(
+        '--allow-known',
+        'with --real: only failures that no known defect of the release explains give status 1, and differences from the simulator are not looked for',
+      ).conflicts('rounds'),
+    );
 
 const campaignOptions = (command: Command): Command =>
   command
@@ -100,7 +113,11 @@ const campaignOptions = (command: Command): Command =>
       ),
     )
     .addOption(
-      timeOption('--run-timeout <time>', 'a run that takes longer counts as hung', DEFAULT_LIMITS.runTimeout),
+      option(
+        '--run-timeout <time>',
+        `a run that takes longer counts as hung; by default ${DEFAULT_LIMITS.runTimeout}, or ${REAL_RUN_TIMEOUT} with --real`,
+        durationMs,
+      ),
     )
     .option(
       '--run-memory <MiB>',

@@ -4,7 +4,7 @@ import { savedRunHeader } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, DEFAULT_LIMITS, durationMs } from '../option-values.ts';
+import { DEFAULT_FAILURES, DEFAULT_LIMITS, durationMs, runTimeoutMs } from '../option-values.ts';
 import { withProgress } from '../progress.ts';
 import { openReports, publish } from './publish.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
@@ -30,8 +30,8 @@ export async function findAgain(
   { profile, strategy, release, json = false, junit }: DrawOptions,
   servers: Pick<CampaignOptions, 'real' | 'host' | 'release'> = {},
 ): Promise<string | ExitStatus> {
-  const { shrinkTime, runTimeout, runMemory } = DEFAULT_LIMITS;
-  const limits = { timeoutMs: durationMs(runTimeout), heapMb: runMemory };
+  const { shrinkTime, runMemory } = DEFAULT_LIMITS;
+  const limits = { timeoutMs: runTimeoutMs(servers.real !== undefined), heapMb: runMemory };
   const files = filesOf(deps);
   const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
   const options = { seed, only: index, profile, strategy, release, ...where, ...servers };

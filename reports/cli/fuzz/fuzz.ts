@@ -15,7 +15,7 @@ import {
 import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES } from '../option-values.ts';
+import { DEFAULT_FAILURES, runTimeoutMs } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';
@@ -39,7 +39,7 @@ export interface FuzzFlags extends PublishOptions {
   readonly resume?: boolean;
   readonly journal?: string;
   readonly shrinkTime: number;
-  readonly runTimeout: number;
+  readonly runTimeout?: number;
   readonly runMemory: number;
   /** The URL, or true if the URL is in ZABSIM_QUEUE. */
   readonly queue?: string | true;
@@ -52,12 +52,12 @@ export function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatu
 }
 
 export async function fuzzOn(
-  servers: Pick<CampaignOptions, 'real' | 'host' | 'release'>,
+  servers: Pick<CampaignOptions, 'real' | 'host' | 'baseline' | 'release'>,
   deps: CommandLineDeps,
   flags: FuzzFlags,
 ): Promise<ExitStatus> {
   const files = filesOf(deps);
-  const options = { ...campaignOptions(deps, flags), ...servers, files };
+  const options = { ...campaignOptions(deps, flags, servers.real !== undefined), ...servers, files };
   checkFiles(files, flags, options);
   const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);
@@ -88,7 +88,7 @@ export async function fuzzOn(
   return status;
 }
 
-function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags): CampaignOptions {
+function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
   const { runs, time, seed, only, jobs, profile, strategy, release, failures, resume, journal, queue } =
     flags;
   return {
@@ -105,7 +105,7 @@ function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags): CampaignOptio
     shard: shardOption(deps, flags),
     length: time !== undefined ? { timeMs: time } : runs !== undefined ? { runs } : undefined,
     shrinkMs: flags.shrinkTime,
-    limits: { timeoutMs: flags.runTimeout, heapMb: flags.runMemory },
+    limits: { timeoutMs: flags.runTimeout ?? runTimeoutMs(isReal), heapMb: flags.runMemory },
     queue:
       queue === undefined
         ? undefined

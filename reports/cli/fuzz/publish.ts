@@ -1,4 +1,4 @@
-import { campaignVerdict, type CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
+import { campaignVerdict, countedOf, type CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { fuzzJob, fuzzJson, fuzzSuite } from '../../formats/fuzz-formats.ts';
 import { fuzzText } from '../../text/fuzz-text.ts';
 import type { OutputFile } from '../../../scenarios/io/whole-file.ts';
@@ -85,7 +85,7 @@ export async function publish(
 function statusOnRealServers(report: CampaignReport, { differences }: RealReport): ExitStatus {
   const verdict = campaignVerdict(report);
   if (verdict === 'interrupted') return ExitStatus.INTERRUPTED;
-  const isBroken = verdict === 'broken' || report.failures.length > 0;
+  const isBroken = verdict === 'broken' || countedOf(report).failures.length > 0;
   if (isBroken || differences.some(({ kind, stable }) => stable && kind === 'promise'))
     return ExitStatus.FAILED;
   return verdict === 'error' ? ExitStatus.USAGE : ExitStatus.PASSED;

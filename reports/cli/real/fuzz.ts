@@ -11,6 +11,7 @@ import { campaignProgressText, realCampaignText, type RunCommand } from '../../t
 import { realCommand } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
+import { flagOf } from '../option-values.ts';
 import { showProgress } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 import { textStyle } from '../terminal-output.ts';
@@ -19,15 +20,27 @@ import { hostOf, type RealOptions, withServers } from './servers.ts';
 import { type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
+import type { RealSettings } from '../../../scenarios/fuzz/campaign/real-settings.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 
-type RealFuzzFlags = FuzzFlags & RealOptions;
+type RealFuzzFlags = FuzzFlags & RealOptions & { readonly baseline?: string; readonly allowKnown?: boolean };
 
 const DEFAULTS = { runs: 20, rounds: 2, profile: 'default' } as const;
 /** All rounds pass their bytes through this one process, and each has up to five JVMs. */
 const MOST_DEFAULT_JOBS = 4;
 
 /** These need runs that repeat. */
-const ONLY_IN_LOCKSTEP = ['bail', 'strategy', 'shard', 'junit', 'journal', 'resume'] as const;
+const ONLY_IN_LOCKSTEP = [
+  'bail',
+  'strategy',
+  'shard',
+  'junit',
+  'journal',
+  'resume',
+  'baseline',
+  'allowKnown',
+] as const;
 
 /** `zabsim fuzz --real`. In lockstep it is a campaign like any other. */
 export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFlags): Promise<ExitStatus> {
@@ -37,9 +50,22 @@ export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFl
     if (needed === undefined && !isInLockstep(servers)) return fuzzInRealTime(deps, flags, servers, profile);
     const hasLength = flags.time !== undefined || flags.resume === true;
     const { runs = hasLength ? undefined : DEFAULTS.runs } = flags;
-    return fuzzOn(campaignOn(servers, flags, `--${needed}`), deps, {
-      ...flags,
-      ...(runs !== undefined && { runs }),
+    const campaign = campaignOn(servers, flags, flagOf(needed ?? 'real'));
+    const fuzz = (real: Partial<RealSettings>, baseline?: LockstepHost): Promise<ExitStatus> =>
+      fuzzOn({ ...campaign, real: { ...campaign.real, ...real }, baseline }, deps, {
+        ...flags,
+        ...(runs !== undefined && { runs }),
+      });
+    if (flags.baseline === undefined) return fuzz({ allowsKnown: flags.allowKnown });
+    // The releases of restarts are the same for both builds.
+    const paths = [flags.baseline, ...(flags.zookeeper ?? []).slice(1)];
+    return withServers(deps, { zookeeper: paths }, (other) => {
+      const host = hostOf(other, '--baseline');
+      if (host.recorded.jars === campaign.real.servers.jars)
+        throw new UsageError(
+          `--baseline: ${flags.baseline} has the same classes as the patched build; in a class path, the patched classes must come first`,
+        );
+      return fuzz({ baseline: { paths, servers: host.recorded } }, host);
     });
   });
 }
@@ -49,7 +75,7 @@ export function campaignOn(
   servers: RealServers,
   options: RealOptions,
   what: string,
-): Pick<CampaignOptions, 'real' | 'host' | 'release'> {
+): Pick<CampaignOptions, 'host' | 'release'> & { readonly real: RealSettings } {
   const { zookeeper: paths = [], rounds = DEFAULTS.rounds } = options;
   const host = hostOf(servers, what);
   const real = { paths, servers: host.recorded, releases: servers.simulatedReleases, rounds };

@@ -1,4 +1,4 @@
-/** Where the runs of a campaign in lockstep differ from the simulator. */
+/** What a campaign in lockstep shows besides failures: differences from the simulator or baseline, and exceptions. */
 import type { RealReport } from '../../../scenarios/fuzz/campaign/real-settings.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
@@ -15,7 +15,16 @@ export function differencesLines(
   runs: number,
   { columns, palette, verbose = false }: TextStyle,
 ): string[] {
-  const { servers, differences } = real;
+  const { servers, differences, baseline, changed = 0 } = real;
+  const about = `${realServersText({ release: servers.zookeeper })} on Java ${servers.jdk}`;
+  if (baseline !== undefined) {
+    const caveat = changed === 0 ? ' Either it changes no behaviour, or no run has reached it.' : '';
+    return wrap(
+      `${about}: the patch changed the course of ${grouped(changed)} of ${counted(runs, 'run')}.${caveat}`,
+      columns,
+    );
+  }
+  if (real.allowsKnown === true) return wrap(`${about}.`, columns);
   const runsOf = (all: RealReport['differences']): readonly number[] => [
     ...new Set(all.map(({ index }) => index)),
   ];
@@ -28,7 +37,7 @@ export function differencesLines(
       ? 'no run differed from the simulator.'
       : `${grouped(runsOf(differences).length)} of ${counted(runs, 'run')} differed from the simulator, ${grouped(runsOf(stable).length)} of them in each of several rounds.`;
   return [
-    ...wrap(`${realServersText({ release: servers.zookeeper })} on Java ${servers.jdk}: ${summary}`, columns),
+    ...wrap(`${about}: ${summary}`, columns),
     ...listed.flatMap((index) => {
       const own = differences.filter((one) => one.index === index);
       const command = own[0] && reproduceCommand({ scenario: own[0].file, seed: own[0].seed, real });
@@ -37,5 +46,20 @@ export function differencesLines(
         `    ${palette.strong(command ?? '')}`,
       ];
     }),
+  ];
+}
+
+export function uncaughtLines(
+  { uncaught = [] }: RealReport,
+  { columns, verbose = false }: TextStyle,
+): string[] {
+  if (uncaught.length === 0) return [];
+  const summary = `Exceptions ended threads at ${counted(uncaught.length, 'place')}`;
+  if (!verbose) return wrap(`${summary} (--verbose lists them).`, columns);
+  return [
+    `${summary}:`,
+    ...uncaught.flatMap(({ frame, state, index, runs }) =>
+      hanging('  ', `${frame}, in ${counted(runs, 'run')}, first in run ${index}: ${state}`, columns),
+    ),
   ];
 }

@@ -16,9 +16,12 @@ import {
   type CampaignReport,
   type DefectExplanation,
   type Regression,
+  type ReportedFailure,
 } from './report.ts';
+import { realReportOf } from './real-settings.ts';
 import { drawsOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
+import { buildWith, failsCampaign, isExcused, type Judged, sideOf } from './standing.ts';
 import type { Draws, ExplainedFailure, FuzzWorker } from './worker-jobs.ts';
 
 /** The part of a campaign that a queue needs to have its runs made on other machines. */
@@ -107,8 +110,9 @@ export class CampaignRunner {
   /** Saves the failures that have no file yet as they were drawn. The results of jobs that end later are ignored. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    for (const group of this.#failures)
-      if (!this.#savedFailures.has(groupKey(group))) await this.#saveFailure(group, {});
+    for (const group of this.#failuresToSave)
+      if (!this.#savedFailures.has(groupKey(group)) && group.origin !== 'baseline')
+        await this.#saveFailure(group, {});
   }
 
   progress(): CampaignProgress {
@@ -137,9 +141,7 @@ export class CampaignRunner {
       profile,
       strategy,
       ...(release !== undefined && { release }),
-      ...(settings.real && {
-        real: { paths: settings.real.paths, servers: settings.real.servers, ...this.#totals.real },
-      }),
+      ...(settings.real && { real: realReportOf(settings.real, this.#totals.real) }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),
       ...(shard !== undefined && { shard }),
@@ -153,7 +155,7 @@ export class CampaignRunner {
       virtualMs,
       coverage,
       ...(notJudged && { notJudged }),
-      failures: this.#failures.map((group) => ({ ...group, ...this.#savedFailures.get(groupKey(group)) })),
+      failures: this.#failures.map((group) => this.#reported(group)),
       troubles: errors.map((error) => {
         const file = this.#errorFiles.get(error.index);
         return file === undefined ? error : { ...error, file };
@@ -165,14 +167,37 @@ export class CampaignRunner {
   /** Whether `--bail` ends the campaign. Runs before the failed one still end, so it is the same with any workers. */
   get #bails(): boolean {
     if (this.#context.options.bail !== true) return false;
-    const { failures, errors } = this.#totals;
-    const isNotFixed = ({ state }: Regression): boolean => state === 'failing' || state === 'troubled';
-    return failures.length + errors.length > 0 || this.#regressions.some(isNotFixed);
+    const isNotFixed = (one: Regression): boolean =>
+      one.state === 'troubled' || (one.state === 'failing' && this.#fails(one));
+    return (
+      this.#firstFailed !== undefined || this.#totals.errors.length > 0 || this.#regressions.some(isNotFixed)
+    );
+  }
+
+  #fails(failure: Judged): boolean {
+    return failsCampaign(failure, this.#draws.real);
+  }
+
+  /** The number of the first run that fails the campaign. */
+  get #firstFailed(): number | undefined {
+    // With `allowsKnown`, a failure that seems unexplained may turn out to be known when it has been shrunk.
+    const isJudged = (group: FailureGroup): boolean =>
+      this.#draws.real?.allowsKnown !== true || this.#savedFailures.has(groupKey(group));
+    return this.#totals.failures.find((group) => isJudged(group) && this.#fails(this.#reported(group)))
+      ?.index;
   }
 
   get #failures(): readonly FailureGroup[] {
-    const { failures } = this.#totals;
-    return this.#bails ? failures.filter(({ index }) => index === failures[0]?.index) : failures;
+    const last = (this.#bails ? this.#firstFailed : undefined) ?? Infinity;
+    return this.#totals.failures.filter(({ index }) => index <= last);
+  }
+
+  get #failuresToSave(): readonly FailureGroup[] {
+    return this.#failures.filter((group) => !isExcused(group, this.#draws.real));
+  }
+
+  #reported(group: FailureGroup): ReportedFailure {
+    return { ...group, ...this.#savedFailures.get(groupKey(group)) };
   }
 
   /** Includes the time before the campaign was resumed. */
@@ -215,7 +240,7 @@ export class CampaignRunner {
    * the first of the group, and the file would depend on the speed of the workers. Undefined if no failure is ready.
    */
   #shrinkNext(worker: FuzzWorker): Promise<void> | undefined {
-    const group = this.#failures.find((one) => !this.#handledGroups.has(groupKey(one)));
+    const group = this.#failuresToSave.find((one) => !this.#handledGroups.has(groupKey(one)));
     if (group === undefined || !this.#batches.haveAllEndedBefore(group.index)) return undefined;
     this.#handledGroups.add(groupKey(group));
     return this.#shrink(worker, group);
@@ -224,9 +249,10 @@ export class CampaignRunner {
   async #shrink(worker: FuzzWorker, group: FailureGroup): Promise<void> {
     const { options, journal, callbacks } = this.#context;
     const { index, promise, seed } = group;
-    const timeMs = options.shrinkMs;
-    const shrunk = await worker.shrink({ kind: 'shrink', draws: this.#draws, index, promise, timeMs });
-    if (this.#isStopped) return;
+    const job = { draws: this.#draws, index, promise, timeMs: options.shrinkMs, side: sideOf(group) };
+    const shrunk = await worker.shrink({ kind: 'shrink', ...job });
+    // Only a worker can run the baseline.
+    if (this.#isStopped || (group.origin === 'baseline' && !('plan' in shrunk))) return;
     const saved = await this.#saveFailure(group, shrunk);
     if (saved === undefined) return;
     // The journal omits a failure that could not be shrunk, so a resumed campaign tries again.
@@ -244,7 +270,12 @@ export class CampaignRunner {
       const onServers = (plan: RunPlan): RunPlan => options.host?.attach(plan) ?? plan;
       const plans =
         'plan' in shrunk ? shrunk : { ...shrunk, ...notShrunk(onServers(await this.#drawnPlan(index))) };
-      const failure = { ...plans, seed, promise, foundBy: { ...settings, index } };
+      const failure = {
+        ...plans,
+        seed,
+        promise,
+        foundBy: { ...settings, real: buildWith(group, settings.real), index },
+      };
       return saveFailure({ files, path: options.failures, header: callbacks.fileHeader }, failure);
     });
     if (file === undefined) return undefined;

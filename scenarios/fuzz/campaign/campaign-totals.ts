@@ -1,9 +1,10 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
 import { joinRealTotals, type RealTotals } from './real-settings.ts';
+import type { Attribution } from './standing.ts';
 
 /** Runs that probably show the same defect: they break the same promise, and their failures have one shape. */
-export interface FailureGroup {
+export interface FailureGroup extends Attribution {
   readonly promise: string;
   /** Missing if the first run of the group was made by 0.1.0. */
   readonly rule?: string;
@@ -48,11 +49,10 @@ export class CampaignTotals {
   readonly #groups = new FailureGroups<FailureGroup>();
   readonly #errors: RunError[] = [];
   readonly #real: RealTotals[] = [];
-  #rounds = 0;
   notJudged: NotJudgedRuns | undefined;
 
   get real(): RealTotals {
-    return { ...joinRealTotals(this.#real), rounds: this.#rounds };
+    return joinRealTotals(this.#real);
   }
 
   get runs(): number {
@@ -82,8 +82,7 @@ export class CampaignTotals {
 
   add(outcome: FuzzOutcome): void {
     this.#runs++;
-    this.#rounds += outcome.real?.rounds ?? 0;
-    if (outcome.real?.differences[0] !== undefined) this.#real.push(outcome.real);
+    if (outcome.real !== undefined) this.#real.push(outcome.real);
     this.#events += outcome.events;
     this.#virtualMs += outcome.virtualMs;
     for (const [name, times] of Object.entries(outcome.coverage))
@@ -92,11 +91,13 @@ export class CampaignTotals {
     if (error !== undefined) this.#errors.push(error);
     const { index, seed, notJudged: why } = outcome;
     if (why !== undefined) this.notJudged = joinNotJudged(this.notJudged, { runs: 1, index, seed, why });
-    for (const { promise, rule, shape, evidence } of outcome.broken)
+    for (const { promise, rule, shape, evidence, origin, defects } of outcome.broken)
       this.#groups.add({
         promise,
         ...(rule !== undefined && { rule }),
         shape,
+        ...(origin !== undefined && { origin }),
+        ...(defects !== undefined && { defects }),
         index,
         seed,
         evidence,
@@ -110,10 +111,12 @@ export function runErrorOf({ kind, index, seed, error }: FuzzOutcome): RunError 
   return { kind, index, seed, ...(error !== undefined && { error }) };
 }
 
-export const groupKey = ({ promise, shape }: Pick<FailureGroup, 'promise' | 'shape'>): string =>
-  JSON.stringify([promise, shape]);
+export type GroupName = Pick<FailureGroup, 'promise' | 'shape' | 'origin'>;
 
-/** Joins the groups that have the same promise and shape. */
+export const groupKey = ({ promise, shape, origin }: GroupName): string =>
+  JSON.stringify([promise, shape, origin]);
+
+/** Joins the groups that have the same key. */
 export class FailureGroups<Group extends FailureGroup> {
   readonly #byKey = new Map<string, Group>();
 

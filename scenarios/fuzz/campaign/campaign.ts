@@ -88,10 +88,10 @@ class Campaign {
 
   constructor(context: CampaignContext) {
     const { only, limits, jobs = availableParallelism() } = context.options;
-    const {
-      host,
-      createWorker = () => (host ? ProcessWorker.on(host.forWorkers, limits) : new ProcessWorker(limits)),
-    } = context.options;
+    const { host, baseline } = context.options;
+    const servers = host && { ...host.forWorkers, baseline: baseline?.classes };
+    const { createWorker = () => (servers ? ProcessWorker.on(servers, limits) : new ProcessWorker(limits)) } =
+      context.options;
     this.#context = context;
     this.#workers = Array.from({ length: only === undefined ? jobs : 1 }, () => createWorker());
   }

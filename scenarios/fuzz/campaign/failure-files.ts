@@ -27,7 +27,8 @@ export interface FailureToSave extends DefectExplanation {
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The campaign, and the number of the run in it. */
-  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | 'real'> & {
+  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release'> & {
+    readonly real?: RealSettings | undefined;
     readonly index: number;
   };
 }

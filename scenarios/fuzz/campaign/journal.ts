@@ -3,7 +3,7 @@ import { currentShape, shapeOfStoredEvidence } from '../../../sim/evidence/store
 import type { Files } from '../../io/node-files.ts';
 import { CannotWrite, type OutputFile } from '../../io/whole-file.ts';
 import type { BrokenPromise, FuzzOutcome } from '../run-one.ts';
-import type { FailureGroup } from './campaign-totals.ts';
+import type { GroupName } from './campaign-totals.ts';
 import * as json from './json-checks.ts';
 import type { CampaignNotice, CampaignOptions } from './options.ts';
 import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
@@ -16,8 +16,7 @@ type JournalEntry =
       Partial<Pick<CampaignSettings, 'version'>>)
   | { readonly kind: 'retried'; readonly failures: readonly Regression[] }
   | { readonly kind: 'run'; readonly ms: number; readonly outcome: FuzzOutcome }
-  | ({ readonly kind: 'saved'; readonly ms: number } & SavedFailure &
-      Pick<FailureGroup, 'promise' | 'shape'>);
+  | ({ readonly kind: 'saved'; readonly ms: number } & SavedFailure & GroupName);
 
 /** The file of a failure, and the defects that are responsible for the failure. */
 export interface SavedFailure extends DefectExplanation {
@@ -26,13 +25,14 @@ export interface SavedFailure extends DefectExplanation {
 
 export const savedFailure = (
   file: string,
-  { harm, meaning, brokenBy, unexplained, suspects, folder }: DefectExplanation = {},
+  { harm, meaning, brokenBy, unexplained, suspects, folder, trial }: DefectExplanation = {},
 ): SavedFailure => ({
   file,
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
   ...(brokenBy !== undefined && { brokenBy }),
   ...(unexplained !== undefined && { unexplained }),
   ...(suspects !== undefined && { suspects, folder }),
+  ...(trial !== undefined && { trial }),
 });
 
 /**
@@ -70,8 +70,8 @@ export class Journal {
     this.#append({ kind: 'run', ms: Math.round(ms), outcome });
   }
 
-  failureSaved(group: Pick<FailureGroup, 'promise' | 'shape'>, saved: SavedFailure, ms: number): void {
-    this.#append({ kind: 'saved', ms: Math.round(ms), promise: group.promise, shape: group.shape, ...saved });
+  failureSaved({ promise, shape, origin }: GroupName, saved: SavedFailure, ms: number): void {
+    this.#append({ kind: 'saved', ms: Math.round(ms), promise, shape, ...(origin && { origin }), ...saved });
   }
 
   close(): void {

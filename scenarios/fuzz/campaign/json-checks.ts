@@ -40,10 +40,15 @@ export const isShard: JsonCheck = (value) =>
     (number) => isCount(number) && Number(number) >= 1 && Number(number) <= MAX_SHARDS,
   );
 
+const isTally = objectWith({ seeds: isCount, failed: isCount });
+
 export const EXPLANATION = {
   harm: optional((value) => SEVERITIES.some((harm) => harm === value)),
   meaning: optional(isText),
   brokenBy: optional(objectWith({ defects: listOf(isText) })),
+  origin: optional((value) => ['patch', 'baseline', 'both', 'known'].some((origin) => origin === value)),
+  defects: optional(listOf(isText)),
+  trial: optional(objectWith({ patch: isTally, baseline: isTally })),
 };
 
 export const isBrokenPromise = objectWith({

@@ -8,7 +8,7 @@ import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-tot
 import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { roundOf, WHOLE } from './shard.ts';
-import { joinRealTotals } from './real-settings.ts';
+import { identityOf, joinRealTotals, realReportOf } from './real-settings.ts';
 
 interface ShardFile {
   readonly path: string;
@@ -70,6 +70,7 @@ function readText(files: Files, path: string): string {
 const { isCount, isNumber, isText, listOf, objectWith, optional } = json;
 const isRun = objectWith({ index: isCount, seed: isText, reproduce: isText, file: optional(isText) });
 const isGroup = objectWith({ shape: isText, runs: isCount });
+const BUILD = { paths: listOf(isText), servers: objectWith({ zookeeper: isText, jars: isText }) };
 
 /** Checks the fields that merging needs. */
 const isReport = objectWith({
@@ -79,8 +80,10 @@ const isReport = objectWith({
   release: optional(isText),
   real: optional(
     objectWith({
-      paths: listOf(isText),
-      servers: objectWith({ zookeeper: isText, jars: isText }),
+      ...BUILD,
+      baseline: optional(objectWith(BUILD)),
+      changed: optional(isCount),
+      uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
       rounds: isCount,
       differences: listOf(objectWith({ index: isCount, seed: isText, file: isText })),
     }),
@@ -105,7 +108,7 @@ const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', '
 
 function checkSameCampaign([first]: readonly ShardFile[], { path, report }: ShardFile): void {
   const valueOf = (of: CampaignReport | undefined, key: (typeof SAME_IN_ALL_SHARDS)[number]): string =>
-    valueText(key === 'real' ? of?.real?.servers.jars : of?.[key]);
+    valueText(key === 'real' ? identityOf(of?.real) : of?.[key]);
   for (const key of SAME_IN_ALL_SHARDS) {
     const [one, other] = [valueOf(first?.report, key), valueOf(report, key)];
     if (one !== other)
@@ -163,13 +166,7 @@ function mergedReport(reports: readonly CampaignReport[]): CampaignReport {
     profile,
     strategy,
     ...(release !== undefined && { release }),
-    ...(real && {
-      real: {
-        paths: real.paths,
-        servers: real.servers,
-        ...joinRealTotals(reports.flatMap((report) => report.real ?? [])),
-      },
-    }),
+    ...(real && { real: realReportOf(real, joinRealTotals(reports.flatMap((report) => report.real ?? []))) }),
     asked,
     ...(only !== undefined && { only }),
     interrupted: reports.some(({ interrupted }) => interrupted),

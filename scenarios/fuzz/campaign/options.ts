@@ -28,6 +28,7 @@ export interface CampaignOptions extends GivenSettings {
   readonly queue?: QueueOptions | undefined;
   /** The servers of a campaign whose settings have `real`. */
   readonly host?: LockstepHost | undefined;
+  readonly baseline?: LockstepHost | undefined;
   /** By default the real disk. */
   readonly files?: Files;
   /** By default each worker is a `ProcessWorker`. */

@@ -4,10 +4,12 @@ import type { FuzzOutcome } from '../run-one.ts';
 import { seedOfRun } from '../search/strategies.ts';
 import { JobProcess, type ProcessError, type ProcessReply } from './job-process.ts';
 import type { DefectExplanation } from './report.ts';
+import { makeTrial, type Side, sideOf, type Trial } from './standing.ts';
 import type {
   ExplainedFailure,
   ExplainJob,
   FuzzWorker,
+  PlannedRun,
   ReplayJob,
   RunJob,
   ShrinkJob,
@@ -15,6 +17,8 @@ import type {
   WorkerLimits,
   WorkerServers,
 } from './worker-jobs.ts';
+
+type Violated = { readonly promise: string; readonly rule?: string | undefined };
 
 /** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
 export function builtEntry(): URL {
@@ -90,20 +94,28 @@ export class ProcessWorker implements FuzzWorker {
     const outcome = outcomeIn(await this.#reply(job, this.#limits.timeoutMs), 0, seed, startedMs);
     const failure = outcome.broken.find(({ promise }) => promise === plan.recorded?.promise);
     if (failure === undefined) return outcome;
-    const explanation = await this.#explain({ plan, seed }, failure.promise);
+    const side = sideOf(failure);
+    const explanation = await this.#explain({ plan, seed }, failure.promise, side);
+    const trial = side && (await this.#trial(side, job, failure));
     return {
       ...outcome,
-      broken: outcome.broken.map((one) => (one === failure ? { ...one, ...explanation } : one)),
+      broken: outcome.broken.map((one) =>
+        one === failure ? { ...one, ...explanation, ...(trial && { trial }) } : one,
+      ),
     };
   }
 
   async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
-    const { draws, index, promise, timeMs } = job;
-    const explanation = await this.#explain({ draws, index }, promise);
+    const { draws, index, promise, timeMs, side } = job;
+    const explanation = await this.#explain({ draws, index }, promise, side);
     const task = { ...job, defects: explanation.brokenBy?.defects ?? [] };
     // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
     const reply = await this.#reply<ExplainedFailure>(task, timeMs + 2 * this.#limits.timeoutMs);
-    return 'result' in reply ? { ...reply.result, ...explanation } : explanation;
+    if ('error' in reply) return explanation;
+    const { plan, rule } = reply.result;
+    const trial =
+      side && (await this.#trial(side, { plan, seed: seedOfRun(draws.seed, index) }, { promise, rule }));
+    return { ...reply.result, ...explanation, ...(trial && { trial }) };
   }
 
   async close(): Promise<void> {
@@ -111,8 +123,19 @@ export class ProcessWorker implements FuzzWorker {
     await this.#process?.end();
   }
 
-  async #explain(run: ExplainJob['run'], promise: string): Promise<DefectExplanation> {
-    const job = { kind: 'explain', run, promise } as const;
+  /** Each run has the time limit for itself, so the speed of the machine does not decide. */
+  #trial(side: Side, { plan, seed }: PlannedRun, { promise, rule }: Violated): Promise<Trial> {
+    return makeTrial(side, seed, async (on, next) => {
+      const job = { kind: 'replay', plan, seed: next, side: on } as const;
+      const { kind, broken } = outcomeIn(await this.#reply(job, this.#limits.timeoutMs), 0, next, 0);
+      // A run without a verdict must not count as evidence that the other build is free of the failure.
+      if (kind !== 'kept' && kind !== 'broken') return on !== side;
+      return broken.some((one) => one.promise === promise && one.rule === rule);
+    });
+  }
+
+  async #explain(run: ExplainJob['run'], promise: string, side?: Side): Promise<DefectExplanation> {
+    const job = { kind: 'explain', run, promise, side } as const;
     const reply = await this.#reply<DefectExplanation>(job, this.#limits.timeoutMs);
     return 'error' in reply ? { unexplained: whyUnexplained(reply) } : reply.result;
   }

@@ -7,6 +7,7 @@ import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts
 import type { CampaignLength } from './settings.ts';
 import type { Shard } from './shard.ts';
 import type { RealReport } from './real-settings.ts';
+import { type Attribution, failsCampaign, type Trial } from './standing.ts';
 
 export interface CampaignReport {
   readonly version: string;
@@ -65,19 +66,22 @@ export interface DefectExplanation extends Partial<Meaning> {
   /** Only on real servers: the known defects that violate the same rule, and the folder with the logs and data. */
   readonly suspects?: readonly string[] | undefined;
   readonly folder?: string | undefined;
+  /** Only with a baseline. */
+  readonly trial?: Trial | undefined;
 }
 
 /** A failure file of an earlier campaign, and what happened when it was run again. */
 export type Regression = { readonly file: string } & (
-  | (DefectExplanation & {
-      readonly state: 'failing';
-      readonly promise: string;
-      readonly evidence: readonly string[];
-      readonly rule?: string;
-      readonly shape: string;
-      /** The seed that breaks the promise, if the recorded seed does not. */
-      readonly seed?: string;
-    })
+  | (DefectExplanation &
+      Attribution & {
+        readonly state: 'failing';
+        readonly promise: string;
+        readonly evidence: readonly string[];
+        readonly rule?: string;
+        readonly shape: string;
+        /** The seed that breaks the promise, if the recorded seed does not. */
+        readonly seed?: string;
+      })
   /** The plan keeps its promise with its own seed and with `otherSeeds` others, so the file was moved. */
   | {
       readonly state: 'fixed';
@@ -109,9 +113,17 @@ export const runsPerSecond = (runs: number, seconds: number): number =>
 
 /** The verdict of a campaign. An error counts before a failure, because a defect of Zabsim may hide failures. */
 export function campaignVerdict(report: CampaignReport): 'interrupted' | 'error' | 'broken' | 'kept' {
+  const { failures, troubles, remembered } = countedOf(report);
   const hasRegression = (state: Regression['state']): boolean =>
-    report.remembered.some((regression) => regression.state === state);
+    remembered.some((regression) => regression.state === state);
   if (report.interrupted) return 'interrupted';
-  if (report.troubles.length > 0 || hasRegression('troubled')) return 'error';
-  return report.failures.length > 0 || hasRegression('failing') ? 'broken' : 'kept';
+  if (troubles.length > 0 || hasRegression('troubled')) return 'error';
+  return failures.length > 0 || hasRegression('failing') ? 'broken' : 'kept';
 }
+
+/** The report without the failures of real servers that do not fail the campaign. */
+export const countedOf = (report: CampaignReport): CampaignReport => ({
+  ...report,
+  failures: report.failures.filter((failure) => failsCampaign(failure, report.real)),
+  remembered: report.remembered.filter((one) => one.state !== 'failing' || failsCampaign(one, report.real)),
+});

@@ -7,7 +7,7 @@ import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/prof
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../search/strategies.ts';
 import type { Shard, Sharded } from './shard.ts';
 import type { Draws } from './worker-jobs.ts';
-import type { RealSettings } from './real-settings.ts';
+import { identityOf, type RealSettings } from './real-settings.ts';
 
 /** The length of a campaign, all shards together. */
 export type CampaignLength = { readonly runs: number } | { readonly timeMs: number };
@@ -132,8 +132,8 @@ export function resumedSettings(
   for (const key of SAME_WHEN_RESUMED)
     if (given[key] !== undefined && !isSame(given[key], started[key]))
       throw differentSetting(key, started[key], given[key]);
-  if (!isSame(given.real?.servers, started.real?.servers))
-    throw differentSetting('--real', started.real?.servers, given.real?.servers);
+  if (!isSame(identityOf(given.real), identityOf(started.real)))
+    throw differentSetting('--real', identityOf(started.real), identityOf(given.real));
   if (!isOfOtherBuild && !isSame(profileContent, started.profileContent))
     throw new UsageError(`--resume: the profile ${started.profile} has changed since the campaign started`);
   const { length = started.length } = given;

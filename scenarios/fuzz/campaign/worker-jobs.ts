@@ -11,10 +11,13 @@ import type { LockstepClasses } from '../../../sim/real/lockstep-classes.ts';
 import { UsageError } from '../../io/errors.ts';
 import { fitPlan, MOST_DRAWS } from '../fit-plan.ts';
 import type { RealSettings } from './real-settings.ts';
+import type { Side } from './standing.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type WorkerJob = (RunJob | ReplayJob | ExplainJob | ShrinkJob) & {
   readonly servers?: WorkerServers | undefined;
+  /** In a campaign with a baseline, only this build does the job. */
+  readonly side?: Side | undefined;
 };
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
@@ -29,6 +32,7 @@ export interface Draws {
 /** With these, a worker does its jobs on real servers. Its JVM works below `folder`. */
 export interface WorkerServers {
   readonly classes: LockstepClasses;
+  readonly baseline?: LockstepClasses | undefined;
   readonly folder: string;
 }
 
@@ -57,6 +61,8 @@ export interface ShrinkJob extends NumberedRun {
   /** The responsible known defects. The worker finds them before it shrinks the run. */
   readonly defects?: readonly string[];
   readonly timeMs: number;
+  /** The only build that has failed, if there is a baseline. */
+  readonly side?: Side | undefined;
 }
 
 /** Finds the harm of a broken promise, and the known defects that are responsible for it. */
@@ -64,6 +70,7 @@ export interface ExplainJob {
   readonly kind: 'explain';
   readonly run: NumberedRun | PlannedRun;
   readonly promise: string;
+  readonly side?: Side | undefined;
 }
 
 /** Runs the plan of a failure file. */
@@ -79,6 +86,8 @@ export interface ExplainedFailure extends ShrunkFailure, DefectExplanation {
   readonly drawn: RunPlan;
   /** The worker runs the shrunk plan, because the campaign would have to load the simulator for that. */
   readonly result?: RecordedResult;
+  /** The rule that the shrunk plan violates. */
+  readonly rule?: string | undefined;
 }
 
 export interface WorkerLimits {

@@ -40,5 +40,6 @@ export function shrinkRun(job: ShrinkJob, { plan: drawn, seed } = drawnRun(job))
   const shrunk = shrinkFailure({ plan: drawn, seed, promise, defects, hasTime });
   const result = new Simulation(shrunk.plan, seed, { slices: false }).advance(Infinity);
   const { promises, version, fingerprint } = defined(result, 'the result of the shrunk run');
-  return { ...shrunk, drawn, result: { promises, version, build: BUILD_ID, fingerprint } };
+  const { rule } = promises.find(({ name }) => name === promise) ?? {};
+  return { ...shrunk, drawn, rule, result: { promises, version, build: BUILD_ID, fingerprint } };
 }

@@ -158,7 +158,7 @@ export class LeaderRole implements Role, LinkOwner {
     if (this.#hasReason || this.#errorAt === now || this.discovery.isOvertaken) return true;
     if (this.established === undefined) return plan.dns !== undefined;
     const counter = lastProposed === undefined ? plan.ensemble.initialCounter : counterOf(lastProposed);
-    return counter >= MAX_COUNTER - 1 || server.mayHave('rootQuotaIsFatal');
+    return counter >= MAX_COUNTER - 1 || server.mayLoseThread;
   }
 
   /** The leader and the followers that certainly count. A tick is two halves of whole milliseconds. */

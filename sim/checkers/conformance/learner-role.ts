@@ -174,7 +174,7 @@ export class LearnerRole implements Role, End {
     this.checkDeadlines();
     if (this.#hasReason || this.#isTruncating) return;
     if (this.#wait === 'connection' && this.#failedAttempts >= MAX_ATTEMPTS) return;
-    if (server.mayHave('rootQuotaIsFatal') || server.mayHave('epochsComeFromTheLog')) return;
+    if (server.mayLoseThread || server.mayHave('epochsComeFromTheLog')) return;
     const limit = this.#limit - (this.#wait === 'connection' ? this.#retryDelay : 0);
     server.checkWaited(this.#wait, this.#since, limit, reason, this.leader);
   }

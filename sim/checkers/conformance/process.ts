@@ -63,6 +63,13 @@ export class Process {
     return hasBehaviour(this.context.plan, behaviour);
   }
 
+  /** Whether a known defect may end a critical thread, and so a role, at any time. */
+  get mayLoseThread(): boolean {
+    const dividesByZero =
+      this.context.plan.ensemble.snapSizeLimit === 0 && this.mayHave('zeroSnapSizeLimitIsFatal');
+    return dividesByZero || this.mayHave('rootQuotaIsFatal');
+  }
+
   /** Counts a comparison. The evidence shows the events of this process, and those that concern `other`. */
   expect(promise: PromiseName, isKept: boolean, violation: () => Violation, other?: Party | Scope): void {
     this.#judges.get(promise)?.expect(isKept, () => [this.#scope(other), { ...violation(), isOfStep: true }]);

@@ -100,3 +100,10 @@ export const digestUnlikeTxn = rule<OfTxn & { digest: number; expected: number }
     `but the txn says that it has to be ${expected.toString(16)}`,
   ],
 );
+export const txnHasWrongDigest = rule<OfTxn & { digest: number; expected: number }>(
+  'txn-has-wrong-digest',
+  ({ server, txn, digest, expected }, { who, when }) => [
+    `the leader expected the digest ${expected.toString(16)} after ${zxidAndText(txn)}`,
+    `but ${who(server)} had the right znodes ${when()}, and their digest is ${digest.toString(16)}`,
+  ],
+);

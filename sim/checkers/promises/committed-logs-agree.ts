@@ -61,6 +61,7 @@ export class CommittedLogsAgree extends PromiseChecker {
   readonly #digests = new Tail<{ readonly digest: number; readonly reporter: Party }>();
   readonly #oldTxns = new Checksums();
   readonly #oldDigests = new Checksums();
+  #hasWrongTree = false;
 
   constructor(context: CheckerContext) {
     super(context);
@@ -165,11 +166,14 @@ export class CommittedLogsAgree extends PromiseChecker {
   #checkExpectedDigest(party: Party, txn: Txn, digest: number): void {
     const expected = txn.digest ?? digest;
     if (expected === digest) return this.pass();
-    this.fail(
+    const [scope, facts] = [
       { zxids: [txn.zxid], parties: [party] },
-      rules.digestUnlikeTxn.with({ server: party, txn, digest, expected }),
-      ...this.#explain(party),
-    );
+      { server: party, txn, digest, expected },
+    ];
+    // To compare a tree costs much, and a wrong one fails with every later txn.
+    this.#hasWrongTree ||= !this.context.states.hasRightZnodes(party);
+    if (this.#hasWrongTree) this.fail(scope, rules.digestUnlikeTxn.with(facts), ...this.#explain(party));
+    else this.fail(scope, rules.txnHasWrongDigest.with(facts));
   }
 
   #checkOldDigest(party: Party, position: number, zxid: Zxid, digest: number): void {

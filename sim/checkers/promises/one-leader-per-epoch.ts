@@ -59,10 +59,6 @@ export class OneLeaderPerEpoch extends PromiseChecker {
       this.#heardLeading.delete(party);
       this.#rounds.delete(party);
     },
-    // QuorumPeer.restartLeaderElection: with new members, a real server counts its rounds from 1 again.
-    configurationWritten: (party) => {
-      if (this.context.plan.real !== undefined) this.#rounds.delete(party);
-    },
     roundStarted: (party, { round }) => this.#onRound(party, round),
     elected: (party, event) => this.#onElected(party, event),
     voteChanged: (party, vote) => this.#onVote(party, vote),
@@ -114,7 +110,9 @@ export class OneLeaderPerEpoch extends PromiseChecker {
   #onRound(party: Party, round: number): void {
     this.#votes.delete(party);
     const last = this.#rounds.get(party);
-    if (last === undefined) return;
+    const { real, ensemble } = this.context.plan;
+    // QuorumPeer.startLeaderElection: some time after a change of the members, a real server counts from 1 again.
+    if (last === undefined || (round === 1 && real !== undefined && ensemble.reconfigEnabled)) return;
     this.expect(round > last, () => [
       { parties: [party] },
       rules.roundRepeated.with({ server: party, round, last }),

@@ -93,15 +93,23 @@ export class ExpectedStates extends TraceReader {
    * tree may be some txns further than its digest, because the events of a step come after the whole step.
    */
   explainDigests(...servers: readonly Party[]): readonly Note[] {
-    const findings = [...new Set(servers)].flatMap((server) => {
-      const tree = this.znodesOf(server);
-      const history = tree && this.historyOf(tree.lastProcessedZxid);
-      if (tree === undefined || history === undefined) return [];
-      const difference = digestedPartDiffers(tree, new TreeAfter(this.#sources.model.tree, history));
-      return [{ server, zxid: tree.lastProcessedZxid, difference }];
-    });
+    const findings = [...new Set(servers)].flatMap((server) => this.#compareTree(server) ?? []);
     const wrong = findings.filter(({ difference }) => difference !== undefined);
     return (wrong.length > 0 ? wrong : findings).map(comparedTree);
+  }
+
+  /** False also if that is unknown. */
+  hasRightZnodes(server: Party): boolean {
+    const compared = this.#compareTree(server);
+    return compared !== undefined && compared.difference === undefined;
+  }
+
+  #compareTree(server: Party): Parameters<typeof comparedTree>[0] | undefined {
+    const tree = this.znodesOf(server);
+    const history = tree && this.historyOf(tree.lastProcessedZxid);
+    if (tree === undefined || history === undefined) return undefined;
+    const difference = digestedPartDiffers(tree, new TreeAfter(this.#sources.model.tree, history));
+    return { server, zxid: tree.lastProcessedZxid, difference };
   }
 
   #sessionsAfter({ committed, uncommitted }: KnownHistory): ReadonlyMap<SessionId, number> {

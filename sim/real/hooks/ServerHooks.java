@@ -95,9 +95,16 @@ public final class ServerHooks {
       Warmup.run();
       Link.awaitStart();
     });
-    Hooks.after(method(PEER, "loadDataBase"), call -> {
+    Hooks.around(method(PEER, "loadDataBase"), call -> {
+      try {
+        call.proceed();
+      } catch (RuntimeException e) {
+        if (!Link.ask("cannotLoad")) Runtime.getRuntime().halt(1);
+        throw e;
+      }
       Link.report("recover: acceptedEpoch, currentEpoch", accepted.of(call.self), current.of(call.self));
       if (Members.since(5)) reportMembers(call.self, false);
+      return null;
     });
   }
 

@@ -2,7 +2,7 @@ import { defined } from '../../../../protocol/assert.ts';
 import type { Password } from '../../../../protocol/client-packets.ts';
 import { NO_SESSION, type SessionId } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
-import type { Zxid } from '../../../../protocol/zxid.ts';
+import { makeZxid, type Zxid } from '../../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import { isClient, type Party } from '../../../trace/party.ts';
@@ -50,7 +50,8 @@ export class Handshakes extends CheckerPart {
       else if (packet.type === 'connectResponse') this.#onResponse(party, from, connection, packet);
     },
     // A standalone server stays in its epoch, although it may have lost a closeSession with its last process.
-    established: (_party, { standalone }) => {
+    established: (party, { epoch, standalone }) => {
+      this.#led.set(party, epoch);
       if (standalone) for (const session of this.#sessions.values()) session.closingInEpoch = undefined;
     },
     proposed: (_party, { epoch, txn }) => {
@@ -58,6 +59,8 @@ export class Handshakes extends CheckerPart {
       if (session !== undefined) session.closingInEpoch = epoch;
     },
   };
+  /** By server: the last epoch that it has led. */
+  readonly #led = new Map<Party, number>();
   /** The requests without a response, by client and connection. */
   readonly #requests = new Map<Party, Map<number, ConnectRequest>>();
   readonly #sessions = new Map<SessionId, KnownSession>();
@@ -162,7 +165,12 @@ export class Handshakes extends CheckerPart {
   /** A real server reads a request some time after it has arrived, and may apply txns before. */
   #mayHaveCaughtUp(server: Party, lastZxidSeen: Zxid): boolean {
     const { plan, servers } = this.context;
-    return plan.real !== undefined && (servers.service(server)?.lastZxid ?? lastZxidSeen) >= lastZxidSeen;
+    // Leader.startZkServer moves the tree to the start of the epoch only after the server has begun to serve.
+    const isCovered = lastZxidSeen <= makeZxid(this.#led.get(server) ?? 0, 0);
+    return (
+      plan.real !== undefined &&
+      (isCovered || (servers.service(server)?.lastZxid ?? lastZxidSeen) >= lastZxidSeen)
+    );
   }
 
   /** The timeout that a server must grant to a client that asks for this one. */
