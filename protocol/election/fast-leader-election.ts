@@ -347,11 +347,12 @@ export class FastLeaderElection {
 
   /**
    * Differs: a server joins a leader that has a quorum of the committed configuration. In ZooKeeper it also needs one
-   * of a reconfiguration that it has proposed in vain, and may never get it.
+   * of a reconfiguration that it has proposed in vain, and may never get it (ZABSIM-32).
    */
   #isFollowed(votes: ReadonlyMap<Sid, Vote>, vote: Vote): boolean {
-    const { verifier } = this.#context;
-    return this.#getVoteTracker(votes, vote, [verifier]).hasQuorum && this.#checkLeader(votes, vote);
+    const { verifier, release } = this.#context;
+    const verifiers = release.joiningNeedsTheProposedMembers ? undefined : [verifier];
+    return this.#getVoteTracker(votes, vote, verifiers).hasQuorum && this.#checkLeader(votes, vote);
   }
 
   /**

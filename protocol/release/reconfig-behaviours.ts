@@ -55,6 +55,11 @@ export const RECONFIG_BEHAVIOURS = {
     does: 'A server that looks for a leader sends its vote of the last election, as if it were new, to servers without a vote.',
     in: ALL,
   },
+  joiningNeedsTheProposedMembers: {
+    issue: 'ZABSIM-32',
+    does: 'A server that has proposed new members in vain joins the next leader only if a quorum of these members follows it too, which may never happen.',
+    in: ALL,
+  },
   joiningServerBlocksTheElection: {
     issue: 'ZABSIM-26',
     does: 'If a reconfiguration needs a joining server that has logged more than all voters, no leader is established again.',

@@ -79,6 +79,11 @@ export const STORAGE_BEHAVIOURS = {
       { first: '3.5.3', last: NEWEST },
     ],
   },
+  truncationKeepsTheNextTxn: {
+    issue: 'ZABSIM-33',
+    does: 'A TRUNC to a zxid that a server has only in a snapshot leaves the first txn after it in the log, and so in the tree.',
+    in: [{ first: '3.4.0', last: NEWEST }],
+  },
   failedHeaderEndsFsyncs: {
     issue: 'ZABSIM-30',
     does: 'If a server cannot write the header of a new log file, it later acknowledges the txns in that file without an fsync.',

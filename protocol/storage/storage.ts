@@ -245,8 +245,8 @@ export class Storage {
   /**
    * FileTxnLog.truncate: removes every txn after `zxid` from the log.
    * Differs: also deletes newer snapshots, but always keeps the oldest one, because a server cannot start without
-   * any. ZooKeeper keeps all snapshots, so the removed txns come back when the tree is loaded (ZOOKEEPER-4837). If
-   * the log does not contain `zxid` itself, ZooKeeper also keeps the first txn after it.
+   * any. ZooKeeper keeps all snapshots, so the removed txns come back when the tree is loaded (ZOOKEEPER-4837).
+   * Differs: if the log does not contain `zxid` itself, ZooKeeper keeps the first txn after it (ZABSIM-33).
    */
   truncate(zxid: Zxid, done: Continuation, failed: Continuation): void {
     if (!this.#release.truncationKeepsNewerSnapshots) {
@@ -254,12 +254,14 @@ export class Storage {
       const last = oldest > zxid ? oldest : zxid;
       this.#deleteSnapshots(this.#snapshots.filter((snapshot) => snapshot.zxid > last).reverse());
     }
-    this.log.truncate(zxid);
+    const [next] = this.#release.truncationKeepsTheNextTxn ? this.log.from(zxid) : [];
+    const end = next?.zxid ?? zxid;
+    this.log.truncate(end);
     this.#skipsFsync = false;
-    if (this.#flushedZxid > zxid) this.#flushedZxid = zxid;
+    if (this.#flushedZxid > end) this.#flushedZxid = end;
     this.#completedLength = 0;
     this.#writes.truncation.push({ done, failed });
-    this.#host.write('truncateLog', zxid);
+    this.#host.write('truncateLog', end);
   }
 
   /** Whether the tree can be restored as it was at `zxid`. */

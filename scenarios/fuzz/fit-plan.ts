@@ -1,5 +1,5 @@
 /** Takes from a drawn plan what real servers cannot carry out. */
-import type { EnsembleConfig } from '../../protocol/config.ts';
+import { DEFAULT_CONFIG, type EnsembleConfig } from '../../protocol/config.ts';
 import { withDefaults } from '../../protocol/settings.ts';
 import { withTimeline } from '../../sim/plan/edit-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
@@ -14,7 +14,7 @@ export function fitPlan(
   isInLockstep: boolean,
 ): RunPlan | undefined {
   const ensemble = {
-    ...withKnownSettings(drawn.ensemble, releases[0]),
+    ...withKnownSettings({ ...drawn.ensemble, snapSizeLimit: snapSizeLimitOf(drawn) }, releases[0]),
     purgeInterval: 0,
     constants: undefined,
   };
@@ -37,6 +37,13 @@ export function fitPlan(
   const isRefused = refusals.some(({ path }) => path[0] !== 'timeline');
   return hasLostAllFaults || hasLostReconfig || isRefused ? undefined : withTimeline(whole, timeline);
 }
+
+/**
+ * With a limit of 0, real servers elect for a minute of CPU time and do nothing else (ZABSIM-28). So only one in eight
+ * such runs keeps it, which is enough to find the defect.
+ */
+const snapSizeLimitOf = ({ ensemble: { snapSizeLimit }, durationMs }: RunPlan): number =>
+  snapSizeLimit === 0 && durationMs % 8 !== 0 ? DEFAULT_CONFIG.snapSizeLimit : snapSizeLimit;
 
 function withKnownSettings(ensemble: EnsembleConfig, release = ''): EnsembleConfig {
   const defaults = withDefaults({ tickTime: ensemble.tickTime });

@@ -14,7 +14,14 @@ const zookeeper = (...numbers: readonly number[]): string[] => numbers.map((numb
 /** A defect that is not listed may do any harm. */
 const ISSUES: Readonly<Record<Exclude<Harm, 'any'>, readonly string[]>> = {
   delay: zookeeper(1413, 2678, 3188, 3756),
-  standstill: ['ZABSIM-2', 'ZABSIM-22', 'ZABSIM-26', 'ZABSIM-28', ...zookeeper(1506, 2164, 3320, 3991, 4728)],
+  standstill: [
+    'ZABSIM-2',
+    'ZABSIM-22',
+    'ZABSIM-26',
+    'ZABSIM-28',
+    'ZABSIM-32',
+    ...zookeeper(1506, 2164, 3320, 3991, 4728),
+  ],
   answers: [
     'ZABSIM-5',
     'ZABSIM-8',

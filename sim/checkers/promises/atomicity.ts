@@ -1,7 +1,9 @@
-import { needsTxn } from '../../../protocol/client-packets.ts';
-import type { Txn } from '../../../protocol/database/txn.ts';
+import { type MultiOp, needsTxn, type RequestBody } from '../../../protocol/client-packets.ts';
+import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { hasBehaviour } from '../../plan/plan-release.ts';
 import { allFaults } from '../../plan/plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -188,7 +190,7 @@ export class Atomicity extends PromiseChecker {
     const { tree } = this.context.model;
     const { authInfo, body } = operation;
     if (authInfo === undefined) return { kind: 'unknown' };
-    return expectedOutcome(body, txn.body, {
+    const outcome = expectedOutcome(body, txn.body, {
       tree,
       working: new WorkingTree(tree, txn.zxid, txn.time),
       sessionId: txn.sessionId,
@@ -196,7 +198,25 @@ export class Atomicity extends PromiseChecker {
       permits: (acl, perm) => this.context.permits(operation, acl, perm) === true,
       exceedsQuota: (path, change) => this.context.quotas.isExceeded(txn.zxid, path, change),
     });
+    const { plan } = this.context;
+    const isOld = plan.real !== undefined && hasBehaviour(plan, 'reconfigIsUnknown');
+    const isExcused =
+      isOld && txnDiffers(txn.body, outcome) !== undefined && mayDifferIn34(body, txn.body, outcome);
+    return isExcused ? { kind: 'unknown' } : outcome;
   }
+}
+
+/**
+ * The PrepRequestProcessor of 3.4 accepts more paths, stores an ACL in another order or unchecked, and makes its checks
+ * in another order. So only real servers of later releases are held to the rules for these.
+ */
+function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: Outcome): boolean {
+  const ops: readonly (RequestBody | MultiOp)[] = request.op === 'multi' ? request.ops : [request];
+  const outcomes = outcome.kind === 'multi' ? outcome.prepared : [outcome];
+  const [err] = outcomes.flatMap((one) => (one.kind === 'failed' ? [one.err] : []));
+  if (err !== undefined)
+    return hasFailed(txn) || err === ErrorCode.BADARGUMENTS || err === ErrorCode.INVALIDACL;
+  return !hasFailed(txn) && ops.some((op) => 'acl' in op && op.acl.some(({ scheme }) => scheme !== 'world'));
 }
 
 /** The operation, its txn, and everything else that happened to the same znode. */

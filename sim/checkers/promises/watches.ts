@@ -313,7 +313,8 @@ export class Watches extends PromiseChecker {
   #wrongRestoredEvent(received: rules.ReceivedEvent): Violation | undefined {
     const { triggered } = received;
     const { eventType } = received.event;
-    if (triggered.length === 0) return rules.eventWithoutWatch.with(received);
+    if (triggered.length === 0)
+      return this.#isEarlyConfigEvent(received) ? undefined : rules.eventWithoutWatch.with(received);
     if (!triggered.some((watch) => this.#hasChanged(watch))) return rules.eventWithoutChange.with(received);
     const cause = triggered.find(({ kind }) => EVENTS_OF_SET_WATCHES[kind].includes(eventType));
     if (cause === undefined) return rules.eventUnlikeWatch.with(received);
@@ -321,6 +322,15 @@ export class Watches extends PromiseChecker {
     if (isUnknown || triggered.some(({ changes }) => (changes & CHANGES_SINCE[eventType]) !== 0))
       return undefined;
     return rules.eventUnlikeChange.with(received);
+  }
+
+  /** QuorumPeer.processReconfig sets the new members before their txn does, so a persistent watch gets two events. */
+  #isEarlyConfigEvent({ client, event }: rules.ReceivedEvent): boolean {
+    return (
+      this.context.plan.real !== undefined &&
+      configNode.isPerServer(event.path) &&
+      this.#persistent.covers(client, event)
+    );
   }
 
   /**

@@ -65,6 +65,9 @@ export class ServerStream implements Stream {
 /** Returns the Stat that a znode had right after the txn that created it. */
 export type StatOfCreated = (zxid: Zxid) => Stat | undefined;
 
+/** ReplyHeader: the xid, the zxid and the error. */
+const REPLY_HEADER_BYTES = 16;
+
 export class ClientStream implements Stream {
   readonly #received = new ByteQueue();
   /** Only for a release without create2. It gets a create, and the reply gets its Stat from the server's tree. */
@@ -110,32 +113,35 @@ export class ClientStream implements Stream {
     const packets: ServerPacket[] = [];
     // The client decides whether a reply is too long for it.
     for (let frame; (frame = takeFrame(this.#received, Infinity)) !== undefined;)
-      packets.push(this.#readFrame(new JuteReader(frame)));
+      packets.push(this.#readFrame(new JuteReader(frame), frame.length === REPLY_HEADER_BYTES));
     return packets;
   }
 
-  #readFrame(from: JuteReader): ServerPacket {
+  #readFrame(from: JuteReader, isBare: boolean): ServerPacket {
     if (this.#next === 'connectResponse') {
       this.#next = 'reply';
       const { readOnly, ...response } = connectResponse.read(from);
       return readOnly === true ? { ...response, readOnly } : response;
     }
-    const asked = (xid: number): OpName => this.#pending.get(xid)?.[0] ?? 'ping';
+    // ZOOKEEPER-3253: a request can have the xid of pings, whose replies overtake its own.
+    const asked = (xid: number): OpName =>
+      this.#pending.get(xid)?.find((op) => xid !== PING_XID || (op === 'ping') === isBare) ?? 'ping';
     const isOld = this.#statOfCreated !== undefined;
     const operationOf = (xid: number): OpName => (isOld && asked(xid) === 'create2' ? 'create' : asked(xid));
     // ZOOKEEPER-3253: a request can have the xid of watch events. The hook announces each true watch event.
     const packet = readReply(from, operationOf, this.watchZxids.length > 0);
     if (packet.type === 'watcherEvent') return { ...packet, zxid: this.watchZxids.shift() ?? packet.zxid };
-    const op = this.#takePending(packet.xid);
+    const op = asked(packet.xid);
+    this.#dropPending(packet.xid, op);
     const stat =
       op === 'create2' && packet.body !== undefined ? this.#statOfCreated?.(packet.zxid) : undefined;
     return stat === undefined ? packet : { ...packet, body: { ...packet.body, stat } };
   }
 
-  #takePending(xid: number): OpName | undefined {
-    const ops = this.#pending.get(xid);
-    if (ops?.length === 1 && xid !== PING_XID) this.#pending.delete(xid);
-    return ops?.shift();
+  #dropPending(xid: number, op: OpName): void {
+    const ops = this.#pending.get(xid) ?? [];
+    ops.splice(Math.max(0, ops.indexOf(op)), 1);
+    if (ops.length === 0 && xid !== PING_XID) this.#pending.delete(xid);
   }
 }
 

@@ -1,12 +1,12 @@
 /** The commands of reports/manual/real-servers.md with Java 25, on Debian's ZooKeeper 3.8.0. */
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { MAIN, statesIn, zabsimIn } from './command.ts';
-import { JAVA_25, planted } from './java-25.ts';
+import { DEBIANS_JAR, JAVA_25, planted } from './java-25.ts';
 
 const POWER = `name: power
 description: All servers lose power.
@@ -47,19 +47,22 @@ describe('in lockstep', () => {
     expect(stdout).toMatch(/\.html\n$/);
   });
 
-  it('the shards of a campaign, one of them resumed, add up to the whole campaign', async () => {
-    const { zabsim } = inNewFolder();
+  it('the shards of a campaign, one of them resumed, merge into the whole campaign', async () => {
+    const { folder, zabsim } = inNewFolder();
     const fuzz = 'fuzz --real --profile short.yaml --seed 1 --rounds 1 --shrink-time 1ms --json';
-    const totals = async (words: string): Promise<readonly number[]> => {
-      const { runs, events, virtualMs } = JSON.parse((await zabsim(`${fuzz} ${words}`)).stdout) as FuzzJson;
-      return [runs, events, Math.round(virtualMs)];
+    const totals = ({ stdout }: Ended): readonly unknown[] => {
+      const { runs, events, real } = JSON.parse(stdout) as FuzzJson;
+      return [runs, events, real?.rounds];
     };
-    const whole = await totals('--runs 4 --jobs 2');
-    const first = await totals('--runs 4 --shard 1/2 --jobs 1');
-    await totals('--runs 2 --shard 2/2 --jobs 1');
-    const second = await totals('--runs 4 --shard 2/2 --jobs 1 --resume');
+    const whole = totals(await zabsim(`${fuzz} --runs 4 --jobs 2`));
+    writeFileSync(join(folder, '1.json'), (await zabsim(`${fuzz} --runs 4 --shard 1/2 --jobs 1`)).stdout);
+    await zabsim(`${fuzz} --runs 2 --shard 2/2 --jobs 1`);
+    writeFileSync(
+      join(folder, '2.json'),
+      (await zabsim(`${fuzz} --runs 4 --shard 2/2 --jobs 1 --resume`)).stdout,
+    );
     expect(whole[0]).toBe(4);
-    for (const at of [0, 1]) expect((first[at] ?? 0) + (second[at] ?? 0)).toBe(whole[at]);
+    expect(totals(await zabsim('merge 1.json 2.json --json'))).toEqual(whole);
   });
 
   it.each([
@@ -87,18 +90,79 @@ describe('in lockstep', () => {
     expect((await zabsim(`replay ${file}`)).stderr).toContain('add --real');
   });
 
-  it('no JVM stays after SIGKILL of Zabsim', async () => {
-    const folder = newFolder({ 'long.yaml': POWER.replace('duration: 4s', 'duration: 1h') });
-    const env = { ...process.env, TMPDIR: join(folder), JAVA_HOME: JAVA_25 };
-    const child = spawn(process.execPath, [MAIN, 'run', 'long.yaml', '--real'], {
-      cwd: folder,
-      env,
-      stdio: 'ignore',
-    });
-    await expect.poll(() => statesIn(join(folder, 'zabsim-lockstep-'))).not.toEqual([]);
-    child.kill('SIGKILL');
-    await expect.poll(() => statesIn(folder)).toEqual([]);
+  it.each(['run long.yaml --real', 'fuzz --real --runs 1000 --jobs 1'])(
+    'no JVM stays after SIGKILL of %s',
+    async (words) => {
+      const folder = newFolder({ 'long.yaml': POWER.replace('duration: 4s', 'duration: 1h') });
+      const env = { ...process.env, TMPDIR: join(folder), JAVA_HOME: JAVA_25 };
+      const child = spawn(process.execPath, [MAIN, ...words.split(' ')], {
+        cwd: folder,
+        env,
+        stdio: 'ignore',
+      });
+      await expect.poll(() => statesIn(join(folder, 'zabsim-lockstep-'))).not.toEqual([]);
+      child.kill('SIGKILL');
+      await expect.poll(() => statesIn(folder)).toEqual([]);
+    },
+  );
+});
+
+describe('a campaign on a patched ZooKeeper', () => {
+  const FUZZ = 'fuzz --real --profile short.yaml --seed 1 --only 1 --shrink-time 3s';
+  const standings = async (words: string): Promise<readonly unknown[]> => {
+    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --json ${words}`);
+    return [status, ...new Set((JSON.parse(stdout) as FuzzJson).failures.map(({ standing }) => standing))];
+  };
+
+  it('calls a planted bug new, also when it finds its failure file again', async () => {
+    const { zabsim } = inNewFolder();
+    const builds = `--zookeeper ${planted(EMPTY_COMMIT)} --baseline ${DEBIANS_JAR}`;
+    const found = await zabsim(`${FUZZ} ${builds}`);
+    expect(found.stdout).toMatch(/^In 1 run, the patch breaks quorum-commits and repairs nothing/);
+    const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);
+    expect((JSON.parse(again.stdout) as FuzzJson).remembered).toMatchObject([
+      { state: 'failing', trial: { patch: { failed: 7 }, baseline: { failed: 0 } } },
+    ]);
+    expect([found.status, again.status]).toEqual([1, 1]);
   });
+
+  it('passes a patch that repairs a bug', async () => {
+    expect(await standings(`--baseline ${planted(EMPTY_COMMIT)}`)).toEqual([0, 'repaired']);
+  });
+
+  it('passes a harmless patch, although both builds fail', async () => {
+    const patched = planted(EMPTY_COMMIT, 'quorum/QuorumPeer.run=once');
+    expect(await standings(`--zookeeper ${patched} --baseline ${planted(EMPTY_COMMIT)}`)).toEqual([
+      0,
+      'both',
+    ]);
+  });
+
+  it('does not take a planted bug for a known defect that violates the same rule', async () => {
+    expect(await standings(`--zookeeper ${planted(EMPTY_COMMIT)} --allow-known`)).toEqual([1, 'unexplained']);
+  });
+
+  it('refuses a baseline with the same classes', async () => {
+    const { status, stderr } = await inNewFolder().zabsim(`${FUZZ} --baseline ${DEBIANS_JAR}`);
+    expect([status, stderr]).toEqual([2, expect.stringContaining('the patched classes must come first')]);
+  });
+});
+
+it('rounds take real time, with the reason, on a JDK whose classes cannot be rewritten', async () => {
+  const folder = newFolder({
+    'one.yaml': 'name: one\ndescription: One server.\nensemble: { servers: [zk1] }\nduration: 1s\n',
+  });
+  const failure = 'case "$*" in *JdkRewriter*) echo "this JDK lacks Thread.alive" >&2; exit 1;; esac';
+  mkdirSync(join(folder, 'bin'));
+  for (const name of ['java', 'javac'])
+    writeFileSync(join(folder, 'bin', name), `#!/bin/sh\n${failure}\nexec ${JAVA_25}/bin/${name} "$@"\n`, {
+      mode: 0o755,
+    });
+  const { status, stderr } = await zabsimIn({ folder, javaHome: folder }, 'run one.yaml --real');
+  expect([status, stderr]).toEqual([
+    0,
+    expect.stringMatching(/note: rounds take real time.*lacks Thread\.alive/),
+  ]);
 });
 
 it('in real time too, a server whose commit() is empty loses its writes', async () => {

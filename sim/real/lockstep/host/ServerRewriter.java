@@ -33,14 +33,17 @@ public final class ServerRewriter {
   private final ServerClasses classes;
   private final ClassModel type;
   private final Statics statics;
-  /** No thread is preempted in a hook, so that it reports what it has seen. */
+  /**
+   * No thread is preempted in a hook, so that it reports what it has seen. The same holds for a hooked class of a
+   * library, which static initializers call.
+   */
   private final boolean isHook;
 
   private ServerRewriter(ServerClasses classes, ClassModel type) {
     this.classes = classes;
     this.type = type;
     statics = new Statics(type);
-    isHook = type.thisClass().asInternalName().startsWith("zabsim/");
+    isHook = !type.thisClass().asInternalName().startsWith("org/apache/");
   }
 
   public static void main(String[] arguments) throws Exception {

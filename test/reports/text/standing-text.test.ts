@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { fuzzJson, fuzzSuite } from '../../../reports/formats/fuzz-formats.ts';
+import { PLAIN } from '../../../reports/text/colours.ts';
+import { fuzzText } from '../../../reports/text/fuzz-text.ts';
+import type { RealReport } from '../../../scenarios/fuzz/campaign/real-settings.ts';
+import {
+  type CampaignReport,
+  campaignVerdict,
+  type ReportedFailure,
+} from '../../../scenarios/fuzz/campaign/report.ts';
+import { reportOf } from '../../support/scenarios/campaigns.ts';
+
+const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
+const REAL: RealReport = { paths: ['patched'], servers, rounds: 8, differences: [] };
+const WITH_BASELINE = { ...REAL, baseline: { paths: ['plain'], servers }, changed: 5 };
+const [ALWAYS, NEVER] = [
+  { seeds: 7, failed: 7 },
+  { seeds: 20, failed: 0 },
+];
+
+const failure = (promise: string, more: Partial<ReportedFailure>): ReportedFailure => ({
+  promise,
+  rule: 'rule',
+  shape: promise,
+  index: 1,
+  seed: '7/1',
+  evidence: [`evidence of ${promise}`],
+  runs: 2,
+  ...more,
+});
+const NEW = failure('atomicity', {
+  origin: 'patch',
+  trial: { patch: ALWAYS, baseline: NEVER },
+  file: 'new.yaml',
+});
+const OTHERS = [
+  failure('liveness', { origin: 'baseline', trial: { patch: NEVER, baseline: ALWAYS }, file: 'old.yaml' }),
+  failure('watches', { origin: 'both' }),
+  failure('session-reads', { origin: 'patch' }),
+];
+const KNOWN = failure('watches', { origin: 'known', defects: ['ZOOKEEPER-4466'] });
+
+const textOf = (report: CampaignReport): string => fuzzText(report, { columns: 200, palette: PLAIN });
+
+describe('the report of a campaign with a baseline', () => {
+  const report = reportOf({ real: WITH_BASELINE, failures: [NEW, ...OTHERS] });
+
+  it('says first what the patch breaks and repairs, what both builds break, and what is undecided', () => {
+    expect(textOf(report).split('\n')[0]).toBe(
+      'In 8 runs, the patch breaks atomicity and repairs liveness; both builds break watches. Undecided: session-reads.',
+    );
+  });
+
+  it('repeats a repaired failure on the baseline, and a new one on the patch', () => {
+    expect(textOf(report)).toContain('replay old.yaml --real --zookeeper plain');
+    expect(textOf(report)).toContain('replay new.yaml --real --zookeeper patched');
+  });
+
+  it('fails only for the new failure, also in JUnit', () => {
+    const without = { ...report, failures: OTHERS };
+    expect([campaignVerdict(report), campaignVerdict(without)]).toEqual(['broken', 'kept']);
+    expect(fuzzSuite(report).cases.map(({ name }) => name)).toEqual(['atomicity']);
+    expect(textOf(without)).toMatch(/✔ No new failure in 8 runs\.\n$/);
+  });
+
+  it('has the standing of each failure in JSON, and does not claim that the simulator agrees', () => {
+    const { failures, real } = fuzzJson(report);
+    expect(failures.map(({ standing }) => standing)).toEqual(['new', 'repaired', 'both', 'undecided']);
+    expect(real).not.toHaveProperty('agrees');
+  });
+});
+
+describe('the report of a campaign without a baseline', () => {
+  it('shows the evidence of an unexplained failure, and a row for a known one', () => {
+    const text = textOf(reportOf({ real: REAL, failures: [KNOWN, failure('atomicity', {})] }));
+    expect(text).toMatch(/^1 unexplained failure, and 1 that known defects of the release explain\./);
+    expect(text).toMatch(/evidence of atomicity.*\n {2}watches\/rule +2 runs +ZOOKEEPER-4466\n/s);
+    expect(text).not.toContain('evidence of watches');
+  });
+
+  it('passes with known failures only if they are allowed', () => {
+    const last = (real: RealReport): string | undefined =>
+      textOf(reportOf({ real, failures: [KNOWN] }))
+        .split('\n')
+        .at(-2);
+    expect(last(REAL)).toBe('✘ 1 failure: watches.');
+    expect(last({ ...REAL, allowsKnown: true })).toBe('✔ No unexplained failure in 8 runs.');
+  });
+});
