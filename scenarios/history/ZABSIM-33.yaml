@@ -27,7 +27,7 @@ clients:
 timeline:
   - { at: 2500ms, restart: zk1 }
   - { at: 3950ms, partition: [[zk1, zk5], [zk2, zk3, zk4]], for: 500ms }
-  - { at: 4200ms, crash: [zk1, zk5] }
+  - { at: 4200ms, crash: [zk1, zk5], power: lost }
   - { at: 7s, restart: zk1 }
 duration: 9s
 settling: 20s

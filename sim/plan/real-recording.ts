@@ -54,7 +54,7 @@ export interface JvmSetup {
 }
 
 export type Command =
-  | readonly ['start' | 'threads']
+  | readonly ['start' | 'threads' | 'dataDamaged']
   | readonly ['clock', nowMs: number, rate: number, limitMs: number]
   | readonly ['answer', question: number, succeeds: boolean]
   | readonly ['diskFails' | 'slowCpu', boolean]

@@ -4,16 +4,18 @@
  * - `twice`: makes drawn runs, then again in a new JVM and in the reverse order, and compares the fingerprints.
  * - `memory`: makes short runs with a crash in one JVM, and prints the resident memory.
  * - `first`, `campaign`: the CPU time of `run first --real` and of `fuzz --real`, beside `--real-time`.
+ * - `agreement`: the share of drawn runs that differ stably from the simulator. It fails above `--most 0.01`.
  *
  * Options: `--runs 200`, `--seed 1`, `--zookeeper PATH`.
  */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { assert, defined } from '../../protocol/assert.ts';
+import type { FuzzJson } from '../../reports/formats/fuzz-formats.ts';
 import { readProfile } from '../../scenarios/fuzz/campaign/settings.ts';
 import { drawnRun } from '../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { isInLockstep, withRealServers } from '../../scenarios/real/servers.ts';
@@ -29,9 +31,11 @@ const { values, positionals } = parseArgs({
   options: {
     runs: { type: 'string', default: '200' },
     seed: { type: 'string', default: '1' },
+    most: { type: 'string', default: '0.01' },
     zookeeper: { type: 'string', multiple: true, default: [] },
   },
 });
+const MAIN = resolve('dist/reports/cli/main.js');
 const indexes = Array.from({ length: Number(values.runs) }, (_, index) => index);
 
 const withHost = (work: (host: LockstepHost, releases: readonly string[]) => unknown): Promise<unknown> =>
@@ -113,7 +117,7 @@ duration: 3s`);
 async function cpuSeconds(...words: readonly string[]): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'zabsim-speed-'));
   const paths = values.zookeeper.flatMap((path) => ['--zookeeper', resolve(path)]);
-  const command = [resolve('dist/reports/cli/main.js'), ...words, ...paths];
+  const command = [MAIN, ...words, ...paths];
   const child = spawn(process.execPath, command, {
     cwd: folder,
     env: { ...process.env, MARK: folder },
@@ -147,17 +151,42 @@ async function first(): Promise<void> {
 /** Real time makes a tenth of the runs. No run gets a second round, and none is shrunk. */
 async function campaign(): Promise<void> {
   await withHost(() => undefined);
-  const options = ['--jobs', '1', '--rounds', '1', '--seed', values.seed];
+  const options = ['--jobs', '1', '--seed', values.seed];
   const perRun = async (runs: number, ...flags: readonly string[]): Promise<number> =>
     (await cpuSeconds('fuzz', ...flags, '--runs', String(runs), ...options)) / runs;
-  const lockstep = await perRun(indexes.length, '--real', '--shrink-time', '1ms');
-  const factor = (await perRun(Math.ceil(indexes.length / 10), '--real-time')) / lockstep;
-  print(`Lockstep makes ${factor.toFixed(1)} times the runs.`);
+  const realTime = await perRun(Math.ceil(indexes.length / 10), '--real-time', '--rounds', '1');
+  for (const flag of ['--rounds=1', '--allow-known']) {
+    const factor = realTime / (await perRun(indexes.length, '--real', '--shrink-time', '1ms', flag));
+    print(`With ${flag}, lockstep makes ${factor.toFixed(1)} times the runs.`);
+  }
+}
+
+function agreement(): void {
+  const paths = values.zookeeper.flatMap((path) => ['--zookeeper', path]);
+  const words = [
+    'fuzz',
+    '--real',
+    ...paths,
+    '--runs',
+    values.runs,
+    '--seed',
+    values.seed,
+    '--shrink-time',
+    '10s',
+  ];
+  const options = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: Infinity } as const;
+  const { stdout } = spawnSync(process.execPath, [MAIN, ...words, '--json'], options);
+  const { runs, real, failures, troubles } = JSON.parse(stdout) as FuzzJson;
+  const stable = new Set(real?.differences.flatMap((one) => (one.stable ? [one.index] : [])));
+  for (const { shape, reproduce } of failures.filter(({ standing }) => standing === 'unexplained'))
+    print(`unexplained: ${shape}: ${reproduce}`);
+  print(`${stable.size} of ${runs} runs differ stably, and ${troubles.length} have no verdict.`);
+  process.exitCode = Number(stable.size > Number(values.most) * runs || troubles.length > 0);
 }
 
 const [part = ''] = positionals;
-const PARTS = { twice: () => withHost(twice), memory: () => withHost(memory), first, campaign };
+const PARTS = { twice: () => withHost(twice), memory: () => withHost(memory), first, campaign, agreement };
 await defined(
-  new Map<string, () => Promise<unknown>>(Object.entries(PARTS)).get(part),
-  'one of twice, memory, first and campaign',
+  new Map<string, () => unknown>(Object.entries(PARTS)).get(part),
+  'one of twice, memory, first, campaign and agreement',
 )();

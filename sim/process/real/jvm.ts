@@ -113,8 +113,6 @@ type ProcessReport =
   | Question<'schedule'>
   /** The server has read its own tree. `statedMs`: the CPU time for the stated data, if its disk has them. */
   | Question<'load', { statedMs?: number }>
-  /** The server has failed to read its data. The answer says whether its process goes on. */
-  | Question<'cannotLoad'>
   /** The answer says whether snapshots have stated data at this moment. */
   | Question<'hasStatedData'>
   /** The thread waits for the CPU time that it has spent on the stated data. */

@@ -56,8 +56,6 @@ export class RealServer extends Server {
   readonly javaEvidence: JavaEvidence[] = [];
   #lastError = '';
   #hasExited = false;
-  /** A fault has damaged the data of the running process. */
-  #hasDamagedData = false;
   #zooCfgEdition = 0;
   /** Set by the fault slowCpu. */
   #stageDelay: Distribution | undefined;
@@ -149,7 +147,7 @@ export class RealServer extends Server {
       knowsCreate2,
     });
     this.#lastError = '';
-    this.#hasExited = this.#hasDamagedData = false;
+    this.#hasExited = false;
     this.disk.onStart();
     jvm.send('slowCpu', this.#stageDelay !== undefined);
     jvm.send('start');
@@ -202,7 +200,7 @@ export class RealServer extends Server {
 
   /** A running server has gone on logging since its files were read. */
   #onDamaged(report: Omit<EventOf<'dataDamaged'>, 'type'>): void {
-    this.#hasDamagedData ||= report.refuses;
+    if (this.isUp && report.refuses) this.jvm.send('dataDamaged');
     const isIntact = this.isUp && report.lastZxid === report.before;
     const { flushedZxid } = this.disk;
     const positions = isIntact && { before: flushedZxid, lastZxid: flushedZxid };
@@ -242,9 +240,6 @@ export class RealServer extends Server {
         );
       case 'load':
         return this.#onLoad(report);
-      // Differs: with data that a fault has damaged, the process ends. It would try to read them again without end.
-      case 'cannotLoad':
-        return this.#answer(report.question, !this.#hasDamagedData);
       case 'hasStatedData':
         return this.#answer(report.question, this.init.statedData.amount.bytes > 0);
       case 'work':

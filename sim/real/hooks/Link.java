@@ -120,6 +120,9 @@ final class Link {
       case "answer":
         ANSWERS.remove(Integer.valueOf(words[1])).complete(Boolean.valueOf(words[2]));
         break;
+      case "dataDamaged":
+        ServerHooks.hasDamagedData = true;
+        break;
       case "diskFails":
         DiskFile.refusesData = Boolean.parseBoolean(words[1]);
         break;

@@ -20,6 +20,8 @@ public final class ServerHooks {
 
   /** The ZooKeeperServer, if it is a standalone one. */
   private static volatile Object standalone;
+  /** A fault has damaged the data of the running process. */
+  static volatile boolean hasDamagedData;
   private static Throwable lastUncaught;
   /** Releases before 3.5 have neither. */
   private static Variable committedMembers;
@@ -99,7 +101,8 @@ public final class ServerHooks {
       try {
         call.proceed();
       } catch (RuntimeException e) {
-        if (!Link.ask("cannotLoad")) Runtime.getRuntime().halt(1);
+        // Differs: the process ends. It would try to read the damaged data again without end.
+        if (hasDamagedData) Runtime.getRuntime().halt(1);
         throw e;
       }
       Link.report("recover: acceptedEpoch, currentEpoch", accepted.of(call.self), current.of(call.self));

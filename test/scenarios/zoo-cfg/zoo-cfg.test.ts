@@ -227,7 +227,8 @@ describe('a zoo.cfg', () => {
     ['txnLogSizeLimitInKb=2', { txnLogSizeLimit: 2048 }],
     ['txnLogSizeLimitInKb=-1', { txnLogSizeLimit: 0 }],
     ['snapSizeLimitInKb=2', { snapSizeLimit: 2048 }],
-    ['snapSizeLimitInKb=-1', { snapSizeLimit: 0 }],
+    // Unlike 0, this turns the limit off in every release (ZABSIM-28).
+    ['snapSizeLimitInKb=-1', { snapSizeLimit: 2 ** 50 }],
     ['snapshot.trust.empty=True', { trustEmptySnapshot: true }],
     ['snapshot.trust.empty=yes', { trustEmptySnapshot: false }],
     ['autopurge.snapRetainCount=1', { snapRetainCount: 3 }],

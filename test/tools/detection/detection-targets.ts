@@ -97,6 +97,12 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-20', profile: 'reconfig' },
   { issue: 'ZABSIM-24', profile: 'disk' },
   { issue: 'ZABSIM-25', profile: 'features' },
+  { issue: 'ZABSIM-27', profile: 'features' },
+  { issue: 'ZABSIM-28', profile: 'disk' },
+  { issue: 'ZABSIM-29', profile: 'sessions' },
+  { issue: 'ZABSIM-30', profile: 'disk' },
+  { issue: 'ZABSIM-32', profile: 'reconfig' },
+  { issue: 'ZABSIM-33', profile: 'recovery' },
 ];
 
 /** `3911` is ZOOKEEPER-3911. */
