@@ -1,4 +1,4 @@
-# Looks for false alarms, each night with seeds that no earlier night has used.
+# Looks for false alarms and for differences from real servers, each night with seeds that no earlier night has used.
 name: Nightly
 
 on:
@@ -35,3 +35,24 @@ jobs:
           path: .zabsim/alarms
           include-hidden-files: true
           if-no-files-found: ignore
+
+  real-servers:
+    runs-on: ubuntu-latest
+    container: node:20-bookworm
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends zookeeper
+      - run: npm ci
+      # The limit is above the share in reports/manual/measurements.md, so the job fails if the model gets worse.
+      - run: npm run --silent tool -- lockstep agreement --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.15
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: real-servers
+          path: .zabsim
+          include-hidden-files: true

@@ -22,6 +22,8 @@ import type { SettlingProbe } from './settling-probe.ts';
 const CHECK_INTERVAL_MS = 50;
 /** Limits what a run costs. An ensemble that reaches it is not judged, unless its elections go on without a pause. */
 const MAX_EVENTS = 500_000;
+/** An event of real servers costs five times as much, so a storm of votes that changes no vote ends sooner there. */
+const MAX_EVENTS_OF_REAL_STORM = 100_000;
 /** A run gets at least so many more events when its work is made fast. */
 const FAST_EVENTS = 100_000;
 /** When work is made fast, each piece of it takes at most this share of a tick. */
@@ -52,6 +54,7 @@ export class Settling implements TraceSink {
   #lastEvent = Infinity;
   /** How many events had been processed when a server last changed its vote. */
   #lastVote = -Infinity;
+  #eventsBefore = 0;
   #beganAt: Micros = 0;
   /** What the probe's write has waited for. */
   #waitedFor: WaitedFor | undefined;
@@ -69,6 +72,7 @@ export class Settling implements TraceSink {
     trace.addSink(this);
     this.#record('settlingBegan');
     this.#beganAt = queue.now;
+    this.#eventsBefore = queue.processed;
     this.#lastEvent = queue.processed + MAX_EVENTS;
     this.#deadline = new Deadline(plan, queue);
     queue.watch(this.#deadline);
@@ -164,7 +168,10 @@ export class Settling implements TraceSink {
   /** Returns false if the time is up. */
   #goOn(deadline: Deadline): boolean {
     const { queue, plan } = this.#cluster;
-    const isUsedUp = queue.processed >= this.#lastEvent;
+    const isStorm =
+      plan.real !== undefined &&
+      queue.processed - Math.max(this.#eventsBefore, this.#lastVote) >= MAX_EVENTS_OF_REAL_STORM;
+    const isUsedUp = isStorm || queue.processed >= this.#lastEvent;
     if (!isUsedUp && !deadline.hasPassed) return true;
     const waitsForTcp = isUsedUp && deadline.owes('retransmission');
     const waitedFor = waitsForTcp ? 'retransmission' : deadline.waitedFor(queue.now - this.#beganAt);

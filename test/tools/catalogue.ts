@@ -108,7 +108,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   lockstep: {
     does: 'measures whether real servers in lockstep repeat, and what they cost',
-    usage: 'twice|memory|first|campaign',
+    usage: 'twice|memory|first|campaign|agreement',
     command: script('tools/lockstep'),
   },
   incidents: {

@@ -174,8 +174,11 @@ function agreement(): void {
     '--shrink-time',
     '10s',
   ];
-  const options = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: Infinity } as const;
-  const { stdout } = spawnSync(process.execPath, [MAIN, ...words, '--json'], options);
+  const { stdout } = spawnSync(process.execPath, [MAIN, ...words, '--json'], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+    maxBuffer: Infinity,
+  });
   const { runs, real, failures, troubles } = JSON.parse(stdout) as FuzzJson;
   const stable = new Set(real?.differences.flatMap((one) => (one.stable ? [one.index] : [])));
   for (const { shape, reproduce } of failures.filter(({ standing }) => standing === 'unexplained'))

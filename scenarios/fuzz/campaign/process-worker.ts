@@ -18,7 +18,10 @@ import type {
   WorkerServers,
 } from './worker-jobs.ts';
 
-type Violated = { readonly promise: string; readonly rule?: string | undefined };
+interface Violated {
+  readonly promise: string;
+  readonly rule?: string | undefined;
+}
 
 /** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
 export function builtEntry(): URL {

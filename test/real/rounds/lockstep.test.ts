@@ -1,4 +1,5 @@
 /** Debian's ZooKeeper 3.8.0 in virtual time. */
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { isInLockstep, withRealServers } from '../../../scenarios/real/servers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -120,6 +121,13 @@ describe('servers in lockstep', () => {
       ? [[id, result.having.seed] as const]
       : [],
   );
+
+  it('show ZABSIM-31, which the simulator lacks, with the seed that its README names', () => {
+    const file = 'scenarios/history/real/ZABSIM-31.yaml';
+    const [, seed] =
+      /ZABSIM-31\.yaml --real --seed (\d+)/.exec(readFileSync('scenarios/history/README.md', 'utf8')) ?? [];
+    expect(brokenIn(runOn(host, planOf(readFileSync(file, 'utf8')), seed))).toContain('servers-equal');
+  });
 
   // After a change of the scheduler or the hooks, `npm run tool -- real-defects` finds new seeds.
   it.each(stored)('show %s with its stored seed %s', (id, seed) => {
