@@ -3,8 +3,8 @@ name: zabsim-28
 description: >
   ZooKeeper's manual says that a snapSizeLimitInKb that is not positive turns this limit off. With 0, the thread that
   logs txns ends with an ArithmeticException, because SyncRequestProcessor.resetSnapshotStats divides by half the limit.
-  The servers elect leader after leader, and no client gets a session. A negative value works. Releases since 3.6.0 have
-  this defect.
+  No client gets a session, and the servers of an ensemble elect leader after leader. A negative value works. Releases
+  since 3.6.0 have this defect.
 history:
   issue: ZABSIM-28
   title: With snapSizeLimitInKb=0, no server logs a txn
@@ -12,7 +12,7 @@ history:
   harm: serviceDown
   reproduced: { releases: [3.8.0, 3.9.4] }
 ensemble:
-  servers: [zk1, zk2, zk3]
+  servers: [zk1]
   tickTime: 500ms
   snapSizeLimit: 0B
 clients:

@@ -11,7 +11,7 @@ history:
   title: A log file whose first write has failed is never synced
   breaks: nothing-committed-lost
   harm: dataLost
-  reproduced: { releases: [3.8.0, 3.9.4] }
+  reproduced: { releases: [3.9.4] }
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms

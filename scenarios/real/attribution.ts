@@ -12,13 +12,19 @@ import { brokenInOrder } from './suspects.ts';
 const violates = ({ promises }: RunResult, { name, rule }: PromiseResult): boolean =>
   promises.some((one) => isBroken(one) && one.name === name && one.rule === rule);
 
-/** Whether simulated runs violate each rule that the real run does, up to the first that has done harm. */
+/** The details from the first one with a value are left out, because real servers give reasons in other words. */
+const outlineOf = ({ shape = '' }: PromiseResult): string => shape.replace(/(\(|, )\w+=.*|\)$/s, '');
+
+const failsAlike = ({ promises }: RunResult, broken: PromiseResult): boolean =>
+  promises.some((one) => isBroken(one) && outlineOf(one) === outlineOf(broken));
+
+/** Whether simulated runs have each failure of the real run, up to the first that has done harm. */
 export function isShown(result: RunResult, simulated: readonly Observation[]): boolean {
   const all = brokenInOrder(result);
   const harmful = all.findIndex(({ harm }) => harm !== 'none');
   return all
     .slice(0, harmful < 0 ? all.length : harmful + 1)
-    .every((broken) => simulated.some((run) => violates(run.result, broken)));
+    .every((broken) => simulated.some((run) => failsAlike(run.result, broken)));
 }
 
 /** A run with more events never settles, and costs a hundred times as much as one that does. */
@@ -44,7 +50,7 @@ function defectsIn(
 const DEFECTS = new Map<string | undefined, readonly string[]>();
 
 /**
- * A failure is known if known defects make a simulated run of the plan violate the same rule. If it has done harm, it
+ * A failure is known if known defects make a simulated run of the plan fail in the same way. If it has done harm, it
  * also explains the later failures of its run.
  */
 export function besideSimulator(
@@ -53,7 +59,7 @@ export function besideSimulator(
   simulated: readonly Observation[],
 ): readonly BrokenPromise[] {
   const defectsOf = (broken: PromiseResult): readonly string[] => {
-    const same = simulated.find((run) => violates(run.result, broken))?.result;
+    const same = simulated.find((run) => failsAlike(run.result, broken))?.result;
     if (same === undefined) return [];
     const defects = DEFECTS.get(broken.shape) ?? defectsIn(plan, same, broken);
     return defects.length === 0 ? [] : getOrAdd(DEFECTS, broken.shape, () => defects);

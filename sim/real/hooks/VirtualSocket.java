@@ -63,6 +63,15 @@ final class VirtualSocket extends SocketImpl {
     }
   }
 
+  /** After a reconfiguration has changed a port, a peer may give it with the IP address instead of the name. */
+  private static String hostOf(InetSocketAddress target) {
+    for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
+      if (known.getKey().getAddress().getHostAddress().equals(target.getHostString())) {
+        return known.getValue().substring(0, known.getValue().lastIndexOf(':'));
+      }
+    return target.getHostString();
+  }
+
   /** An accepted socket knows the address of its peer, but not the name. */
   private static InetAddress addressOf(String host) throws IOException {
     for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
@@ -91,7 +100,7 @@ final class VirtualSocket extends SocketImpl {
     port = to.getPort();
     double began = Clock.nowMs();
     connection = Connection.unconnected();
-    String name = ADDRESSES.getOrDefault(to, to.getHostString() + ":" + port);
+    String name = ADDRESSES.containsKey(to) ? ADDRESSES.get(to) : hostOf(to) + ":" + port;
     if (connection.connect(name, channelOfCaller(), timeoutMs)) return;
     connection.close();
     if (Clock.nowMs() - began > timeoutMs * 0.9) throw new SocketTimeoutException("Connect timed out");

@@ -47,6 +47,16 @@ describe('in lockstep', () => {
     expect(stdout).toMatch(/\.html\n$/);
   });
 
+  // The nightly workflow compares new runs.
+  it('a handful of drawn runs agree with the simulator', async () => {
+    const { stdout } = await inNewFolder().zabsim(
+      'fuzz --real --seed 2 --runs 5 --jobs 1 --shrink-time 1ms --json',
+    );
+    const { runs, real, failures, troubles } = JSON.parse(stdout) as FuzzJson;
+    expect([runs, troubles, real?.differences.filter(({ stable }) => stable)]).toEqual([5, [], []]);
+    expect(failures.filter(({ standing }) => standing !== 'known')).toEqual([]);
+  });
+
   it('the shards of a campaign, one of them resumed, merge into the whole campaign', async () => {
     const { folder, zabsim } = inNewFolder();
     const fuzz = 'fuzz --real --profile short.yaml --seed 1 --rounds 1 --shrink-time 1ms --json';

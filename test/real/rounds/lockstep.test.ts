@@ -96,6 +96,24 @@ describe('servers in lockstep', () => {
     expect(runOn(host, plan).verdict).toBe('kept');
   });
 
+  const RECONFIGURABLE = `${THREE}, reconfigEnabled: true, skipACL: true`;
+
+  it('keep every promise, although a persistent watch gets two events for a reconfiguration', () => {
+    const does = "{ at: 2s, addWatch: /, recursive: true }, { at: 3s, reconfig: { remove: '99' } }";
+    const plan = scenario(`clients: { app: { does: [${does}] } }\nduration: 4s`, RECONFIGURABLE);
+    expect(brokenIn(runOn(host, plan))).toEqual([]);
+  });
+
+  it('keep every promise after an election port has changed, although their rounds begin again', () => {
+    const plan = scenario(
+      `clients: { app: { does: [{ at: 3s, reconfig: { add: 'server.1=zk1:2888:3988;2181' } }] } }
+timeline: [{ at: 1s, crash: leader, restartAfter: 0s }, { at: 4s, crash: leader, restartAfter: 0s }]
+duration: 5s`,
+      RECONFIGURABLE,
+    );
+    expect(brokenIn(runOn(host, plan))).toEqual([]);
+  });
+
   it.each([
     [
       'the leader as soon as it is established',

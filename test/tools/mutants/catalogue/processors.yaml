@@ -26,7 +26,7 @@
   mistake: Txns are acknowledged although their flush has failed.
   file: protocol/processors/sync-request-processor.ts
   from: |-
-    this.#onFlushFailed()
+    this.#fail('the log cannot be written')
   to: |-
     this.#onFlushed(batch)
 

@@ -18,9 +18,9 @@
   mistake: A TRUNC leaves one txn too many on the disk.
   file: protocol/storage/storage.ts
   from: |-
-    this.#host.write('truncateLog', zxid);
+    this.#host.write('truncateLog', end);
   to: |-
-    this.#host.write('truncateLog', (zxid + 1) as Zxid);
+    this.#host.write('truncateLog', (end + 1) as Zxid);
 
 - name: log-sync-from-later-log
   mistake: A leader synchronizes a learner from a log that begins after the learner's last txn.

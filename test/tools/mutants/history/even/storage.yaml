@@ -4,20 +4,11 @@
   fix: '0a7c3b057'
   file: protocol/storage/storage.ts
   from: |-
-    this.log.truncate(zxid);
-    if (this.#flushedZxid > zxid) this.#flushedZxid = zxid;
-    this.#completedLength = 0;
-    this.#writes.truncation.push({ done, failed });
-    this.#host.write('truncateLog', zxid);
+    const end = next?.zxid ?? zxid;
   to: |-
     const file = this.log.files.findLast(({ records }) => (records.at(0)?.zxid ?? Infinity) <= zxid);
     const buffered = file?.records.filter((txn) => txn.zxid > zxid).slice(0, 64);
-    const end = buffered?.at(-1)?.zxid ?? zxid;
-    this.log.truncate(end);
-    if (this.#flushedZxid > end) this.#flushedZxid = end;
-    this.#completedLength = 0;
-    this.#writes.truncation.push({ done, failed });
-    this.#host.write('truncateLog', end);
+    const end = buffered?.at(-1)?.zxid ?? next?.zxid ?? zxid;
   note: 64 records stand for the rest of a buffer of 8 KiB.
 
 - name: 874-replay-skips-the-committed-log

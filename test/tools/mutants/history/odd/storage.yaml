@@ -23,7 +23,7 @@
   fix: 'f08e26fc1'
   file: protocol/processors/sync-request-processor.ts
   from: |-
-    if (!this.#isStopped) this.#notifyStopping('the log cannot be written');
+    if (!this.#isStopped) this.#notifyStopping(reason);
   to: ''
 
 - name: 1269-replayed-multi-leaves-the-parent
@@ -72,10 +72,10 @@
   fix: '43eedab16'
   file: protocol/storage/storage.ts
   from: |-
-    this.log.truncate(zxid);
+    this.log.truncate(end);
   to: |-
     if (this.log.currentLength > 0) mutation.marks.add(this);
-    this.log.truncate(zxid);
+    this.log.truncate(end);
   also:
     - file: protocol/storage/storage.ts
       from: |-
