@@ -78,23 +78,10 @@ describe('the library of known defects', () => {
     },
   );
 
-  it('has the ids that the manual names as shown on real servers, and as never shown', () => {
-    const page = readFileSync('reports/manual/real-servers.md', 'utf8');
-    /** Reads a row that ends with `| 4 | ZABSIM-1 to 3, 7 |`. */
-    const idsInRow = (start: string): readonly string[] => {
-      const [, count, list = ''] =
-        new RegExp(`^\\| ${start}.*\\| (\\d+) +\\| ZABSIM-(.*?) +\\|$`, 'm').exec(page) ?? [];
-      const ids = list.split(', ').flatMap((range) => {
-        const [first = 0, last = first] = range.split(' to ').map(Number);
-        return Array.from({ length: last - first + 1 }, (_, i) => `ZABSIM-${first + i}`);
-      });
-      expect(ids).toHaveLength(Number(count));
-      return ids;
-    };
-    const ours = ISSUES.filter(isOurs).toSorted(byNumber);
-    const isShown = (issue: string): boolean => libraryPlan(issue).history?.reproduced !== undefined;
-    expect(idsInRow('also shown')).toEqual(ours.filter(isShown));
-    expect(idsInRow('never shown')).toEqual(ours.filter((issue) => !isShown(issue)));
+  it('has as many own defects as the manual says, and real servers have shown each', () => {
+    const ours = ISSUES.filter(isOurs);
+    expect(readFileSync('reports/manual/real-servers.md', 'utf8')).toContain(`[${ours.length} of these]`);
+    expect(ours.filter((issue) => libraryPlan(issue).history?.reproduced === undefined)).toEqual([]);
   });
 
   it.each(ISSUES)('keeps every promise without the defect of %s', (issue) => {

@@ -97,6 +97,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-20', profile: 'reconfig' },
   { issue: 'ZABSIM-24', profile: 'disk' },
   { issue: 'ZABSIM-25', profile: 'features' },
+  { issue: 'ZABSIM-26', profile: 'reconfig' },
   { issue: 'ZABSIM-27', profile: 'features' },
   { issue: 'ZABSIM-28', profile: 'disk' },
   { issue: 'ZABSIM-29', profile: 'sessions' },
