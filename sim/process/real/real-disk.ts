@@ -90,7 +90,10 @@ export class RealDisk extends Device {
     if (report.type === 'appended') return this.#onAppended(report);
     if (report.type === 'written') return this.#onWritten(report);
     const done = (): void => answer(report.question, true);
-    const failed = (): void => answer(report.question, false);
+    const failed = (): void => {
+      this.hasFailed = true;
+      answer(report.question, false);
+    };
     const writing = { steps: [], done, failed, fails: () => this.refusesData };
     switch (report.type) {
       case 'createFile':

@@ -6,7 +6,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
-import type { TraceSink } from '../../../sim/trace/trace-events.ts';
+import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { readResults } from '../../tools/real-defects/table.ts';
@@ -48,6 +48,13 @@ describe('servers in lockstep', () => {
       return ended;
     };
   });
+
+  function traceOf(plan: RunPlan) {
+    const records: { readonly at: number; readonly party: number; readonly event: TraceEvent }[] = [];
+    const sink: TraceSink = { onEvent: (at, party, event) => void records.push({ at, party, event }) };
+    const live = host.attach({ ...plan, release: '3.8.0' });
+    return { records, broken: brokenIn(runSimulation(live, '1', { slices: false, sinks: [sink] })) };
+  }
 
   it('give a seed the same run in a new JVM, after other runs, with logs, and from their recording', () => {
     const answers: string[] = [];
@@ -101,17 +108,33 @@ describe('servers in lockstep', () => {
   it('keep every promise, although a persistent watch gets two events for a reconfiguration', () => {
     const does = "{ at: 2s, addWatch: /, recursive: true }, { at: 3s, reconfig: { remove: '99' } }";
     const plan = scenario(`clients: { app: { does: [${does}] } }\nduration: 4s`, RECONFIGURABLE);
-    expect(brokenIn(runOn(host, plan))).toEqual([]);
+    const { records, broken } = traceOf(plan);
+    const ofConfig = records.filter(
+      ({ event }) => event.type === 'watchEvent' && event.path === '/zookeeper/config',
+    );
+    expect([ofConfig.length, broken]).toEqual([2, []]);
   });
 
-  it('keep every promise after an election port has changed, although their rounds begin again', () => {
+  it('keep every promise after an election port has changed, although election rounds start at 1 again', () => {
     const plan = scenario(
       `clients: { app: { does: [{ at: 3s, reconfig: { add: 'server.1=zk1:2888:3988;2181' } }] } }
 timeline: [{ at: 1s, crash: leader, restartAfter: 0s }, { at: 4s, crash: leader, restartAfter: 0s }]
 duration: 5s`,
       RECONFIGURABLE,
     );
-    expect(brokenIn(runOn(host, plan))).toEqual([]);
+    const { records, broken } = traceOf(plan);
+    const rounds = records.flatMap(({ at, party, event }) =>
+      event.type === 'roundStarted' && party === 1 && at > 3_000_000 ? [event.round] : [],
+    );
+    expect([rounds[0], broken]).toEqual([1, []]);
+  });
+
+  it('are started again if they exit over a snapshot that fails after the faults have ended', () => {
+    const faults =
+      '{ at: 2s, crash: all, restartAfter: 0s }, { at: 2s, failWrites: zk3 }, { at: 2s, slowDisk: zk3, fsync: 1s }';
+    const { records, broken } = traceOf(scenario(`${WRITER}\ntimeline: [${faults}]\nduration: 2800ms`));
+    const exits = records.filter(({ at, event }) => event.type === 'exited' && at > 2_800_000);
+    expect([exits.length, broken]).toEqual([1, []]);
   });
 
   it.each([
