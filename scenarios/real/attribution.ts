@@ -12,7 +12,10 @@ import { brokenInOrder } from './suspects.ts';
 const violates = ({ promises }: RunResult, { name, rule }: PromiseResult): boolean =>
   promises.some((one) => isBroken(one) && one.name === name && one.rule === rule);
 
-/** The details from the first one with a value are left out, because real servers give reasons in other words. */
+/**
+ * Shortens `rule(learner, reason=…)` to `rule(learner`. Real servers word their reasons differently, so the values in a
+ * shape cannot be compared.
+ */
 const outlineOf = ({ shape = '' }: PromiseResult): string => shape.replace(/(\(|, )\w+=.*|\)$/s, '');
 
 const failsAlike = ({ promises }: RunResult, broken: PromiseResult): boolean =>

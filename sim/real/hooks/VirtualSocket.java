@@ -63,7 +63,7 @@ final class VirtualSocket extends SocketImpl {
     }
   }
 
-  /** After a reconfiguration has changed a port, a peer may give it with the IP address instead of the name. */
+  /** Returns the host's name in the plan. After a port has changed, ZooKeeper may know only the IP address. */
   private static String hostOf(InetSocketAddress target) {
     for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
       if (known.getKey().getAddress().getHostAddress().equals(target.getHostString())) {

@@ -47,8 +47,8 @@ describe('in lockstep', () => {
     expect(stdout).toMatch(/\.html\n$/);
   });
 
-  // The nightly workflow compares new runs.
-  it('a handful of drawn runs agree with the simulator', async () => {
+  // This seed was chosen because its runs agree, so the test only notices a change. Other seeds have differences.
+  it('five fixed runs have no stable difference from the simulator', async () => {
     const { stdout } = await inNewFolder().zabsim(
       'fuzz --real --seed 2 --runs 5 --jobs 1 --shrink-time 1ms --json',
     );
