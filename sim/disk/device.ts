@@ -41,6 +41,8 @@ export interface Operation {
   readonly write?: DiskWrite;
   /** The number of bytes written before the fsync. Counted only if the disk's throughput is limited. */
   readonly bytes?: number;
+  /** The number of fsyncs, if there are several. */
+  readonly fsyncs?: number;
   /** How long the server takes to produce the bytes, in whole ms. */
   readonly serializationMs?: number;
   /** Changes to the files, spread evenly over the operation's time. The last one takes place at its end. */
@@ -226,10 +228,20 @@ export abstract class Device {
     this.#inProgress.add(scheduled);
   }
 
-  #duration({ kind, bytes = 0, serializationMs = 0 }: Operation): Micros {
-    const { now } = this.#init.queue;
-    const nth = this.#nth.next(DRAWS[kind], now);
-    const fsync = this.#draws.time(this.speed.fsync, this.#init.sid, DRAWS[kind], now, nth);
+  #fsyncTime(kind: Kind): Micros {
+    const { now } = this;
+    return this.#draws.time(
+      this.speed.fsync,
+      this.#init.sid,
+      DRAWS[kind],
+      now,
+      this.#nth.next(DRAWS[kind], now),
+    );
+  }
+
+  #duration({ kind, bytes = 0, fsyncs = 1, serializationMs = 0 }: Operation): Micros {
+    let fsync = this.#fsyncTime(kind);
+    for (let count = 1; count < fsyncs; count++) fsync += this.#fsyncTime(kind);
     const isUnsynced = kind === 'flush' && !this.forceSync;
     const duration = isUnsynced ? UNSYNCED_FLUSH : fsync + this.transferTime(bytes) + fromMs(serializationMs);
     return this.refusesData ? Math.max(duration, FASTEST_FAILURE) : duration;

@@ -28,6 +28,8 @@ export class Disk extends Device implements ServerDisk {
 
   /** The number of bytes appended since the last flush was requested. Counted only if the throughput is limited. */
   #unflushedBytes = 0;
+  /** FileTxnLog.streamsToFlush: the newest file of the last flush, and those that were begun since then. */
+  #streamsToFlush = 0;
   /** Counts the failures of the log. A flush that was requested before the last failure fails too. */
   #logFailures = 0;
   /** A write to the log has failed and the server does not know it yet. What it writes until then is lost too. */
@@ -52,6 +54,7 @@ export class Disk extends Device implements ServerDisk {
 
   appendTxn(txn: Txn): void {
     if (this.#isLogBroken) return;
+    if (!this.files.logs.hasOpenFile) this.#streamsToFlush++;
     this.files.logs.append(txn);
     if (this.speed.throughput !== undefined) this.#unflushedBytes += sizeOfTxn(txn);
   }
@@ -60,14 +63,18 @@ export class Disk extends Device implements ServerDisk {
     this.files.logs.roll();
   }
 
+  /** FileTxnLog.commit syncs one file after the other, so each snapshot costs the log a further fsync. */
   flushLog(): void {
     const { logs } = this.files;
     const { end } = logs;
+    const fsyncs = this.#streamsToFlush;
+    this.#streamsToFlush = Math.min(1, fsyncs);
     const failures = this.#isLogBroken ? LOST : this.#logFailures;
     this.operate({
       kind: 'flush',
       write: 'log',
       bytes: this.#takeUnflushedBytes(),
+      fsyncs,
       steps: [() => logs.flush(end, this.forceSync ? undefined : this.now)],
       done: () => this.record({ type: 'logFlushed', zxid: logs.lastFlushed }),
       fails: () => failures !== this.#logFailures || this.refusesData,
@@ -105,6 +112,7 @@ export class Disk extends Device implements ServerDisk {
     const { logs } = this.files;
     const { end } = logs;
     logs.roll();
+    this.#streamsToFlush = 0;
     const cut = (index: number) => (): void => {
       if (this.failsWrites) return;
       logs.cut(index, zxid);
@@ -128,6 +136,7 @@ export class Disk extends Device implements ServerDisk {
   deleteLogs(): void {
     const { logs } = this.files;
     logs.roll();
+    this.#streamsToFlush = 0;
     this.#removals++;
     this.operate({
       kind: 'deleteLogs',
@@ -232,6 +241,7 @@ export class Disk extends Device implements ServerDisk {
     const draw = this.cancelOperations();
     const { now } = this;
     this.#unflushedBytes = 0;
+    this.#streamsToFlush = 0;
     this.#isLogBroken = false;
     this.#removals = 0;
     const lost = this.files.crash(now, lose, draw, this.#epochWrites[0]);

@@ -61,6 +61,10 @@ export class LogFiles {
     this.#open = undefined;
   }
 
+  get hasOpenFile(): boolean {
+    return this.#open !== undefined;
+  }
+
   get end(): LogPosition {
     const last = this.#logs.at(-1);
     return { file: last?.index ?? -1, records: last?.records.length ?? 0 };

@@ -40,6 +40,7 @@ interface Sources {
  * - whatever a checker names in `oldestNeeded`
  *
  * A server that is down holds nothing back otherwise: checksums are enough to judge what it replays when it returns.
+ * An observer serves its old tree until it has applied its DIFF, and that tree is not compared if it is forgotten.
  * Nothing is forgotten if clients have code, whose promises look back from the end of the run, or once the log has
  * forked.
  */

@@ -58,7 +58,7 @@ describe('a full disk', () => {
     world.disk.truncateLog(zxid(3));
     world.disk.deleteSnapshot(zxid(7));
     world.runAll();
-    expect(world.notes).toEqual(['30 no log', '40 no epoch', '50 no snapshot', '60 truncation']);
+    expect(world.notes).toEqual(['40 no log', '50 no epoch', '60 no snapshot', '70 truncation']);
     expect([world.logs, world.snapshots]).toEqual([[[1, 2], [3]], []]);
     expect(world.recorder.records.filter(({ event }) => event.type === 'writeFailed')).toHaveLength(3);
   });
@@ -91,7 +91,7 @@ describe('a failing disk', () => {
     world.disk.truncateLog(zxid(1));
     world.runAll();
     expect([world.notes, world.logs]).toEqual([
-      ['20 no truncation'],
+      ['30 no truncation'],
       [
         [1, 2],
         [3, 4],
@@ -103,10 +103,10 @@ describe('a failing disk', () => {
     const world = new DiskWorld();
     world.fill([1, 2], [3, 4]);
     world.disk.truncateLog(zxid(1));
-    world.run(15);
+    world.run(25);
     world.disk.failsWrites = true;
-    world.run(20);
-    expect([world.notes, world.logs]).toEqual([['20 no truncation'], [[1, 2]]]);
+    world.run(30);
+    expect([world.notes, world.logs]).toEqual([['30 no truncation'], [[1, 2]]]);
     expect(world.disk.crash('none')).toMatchObject({ cutAfterZxid: zxid(1) });
   });
 
@@ -160,7 +160,10 @@ describe('the log, after a failed flush,', () => {
     world.append(2);
     world.disk.flushLog();
     world.runAll();
-    expect([world.notes, world.logs]).toEqual([['20 no log', '30 no log', '40 log'], logs]);
+    expect([world.notes, world.logs]).toEqual([
+      ['20 no log', '30 no log', isRolled ? '50 log' : '40 log'],
+      logs,
+    ]);
     expect(world.disk.durableState().logs[0]).toMatchObject({ isTorn: true });
   });
 

@@ -35,6 +35,17 @@ describe('a disk', () => {
     expect(world.logs).toEqual([[1], [2]]);
   });
 
+  it('takes an fsync for each file that was begun since the last flush, and for the one before', () => {
+    const world = new DiskWorld();
+    for (const [counter, rolls] of [false, true, false, true, true].entries()) {
+      if (rolls) world.disk.rollLog();
+      world.append(counter + 1);
+      if (counter !== 3) world.disk.flushLog();
+    }
+    world.runAll();
+    expect(world.notes).toEqual(['10 log', '30 log', '40 log', '70 log']);
+  });
+
   it('completes operations one after another, in the order of the requests', () => {
     const world = new DiskWorld();
     world.append(1);
@@ -170,7 +181,7 @@ describe('truncating the log', () => {
       const world = new DiskWorld();
       world.fill([1, 2], [3, 4], [5, 6]);
       world.disk.truncateLog(zxid(1));
-      world.run(10 + ms);
+      world.run(30 + ms);
       world.disk.crash('all');
       world.runAll();
       return [world.logs, world.notes.length];
@@ -203,7 +214,7 @@ describe('truncating the log', () => {
       world.disk.deleteLogs();
       world.append(9);
       world.disk.flushLog();
-      world.run(10 + ms);
+      world.run(20 + ms);
       world.disk.crash('none');
       return [world.logs, world.recorder.records.at(-1)?.event.type];
     });

@@ -5,6 +5,7 @@ import { Horizon } from '../../../../sim/checkers/state/horizon.ts';
 import { CheckerSuite } from '../../../../sim/checkers/index.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
+import { serverParty } from '../../../../sim/trace/party.ts';
 import { all, promisesOf, replaceMethod } from '../../../support/sim/planted/planted.ts';
 import { linesOf } from '../../../support/sim/trace-builder.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
@@ -23,6 +24,12 @@ function judgeTwice(plan: RunPlan, seed: string) {
   const eager = new CheckerSuite(plan);
   let isEager = false;
   let moves = 0;
+  let horizon: Horizon | undefined;
+  const observers = new Set(
+    plan.ensemble.servers.flatMap(({ sid, learnerType }) =>
+      learnerType === 'OBSERVER' ? [serverParty(sid)] : [],
+    ),
+  );
   const eagerly = (read: () => void): void => {
     isEager = true;
     read();
@@ -30,7 +37,10 @@ function judgeTwice(plan: RunPlan, seed: string) {
   };
   const remove = all(
     replaceMethod(Horizon, 'isDue', (original) => (self, steps) => {
-      if (isEager) moves++;
+      if (isEager) {
+        moves++;
+        horizon = self;
+      }
       return isEager || original(self, steps);
     }),
     // A further sink would get an event only after the inspection that the event causes.
@@ -44,9 +54,13 @@ function judgeTwice(plan: RunPlan, seed: string) {
         },
       };
     }),
-    replaceMethod(CheckerSuite, 'inspect', (original) => (self, ...inspection) => {
-      original(self, ...inspection);
-      eagerly(() => original(eager, ...inspection));
+    replaceMethod(CheckerSuite, 'inspect', (original) => (self, at, inspection) => {
+      // Only an observer that has just returned may show a tree that is forgotten (horizon.ts).
+      const isTooOld =
+        inspection.kind === 'memory' && horizon?.hasForgotten(inspection.database.lastProcessedZxid) === true;
+      if (isTooOld && observers.has(inspection.server)) return;
+      original(self, at, inspection);
+      eagerly(() => original(eager, at, inspection));
     }),
   );
   try {
