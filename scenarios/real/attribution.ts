@@ -30,27 +30,36 @@ export function isShown(result: RunResult, simulated: readonly Observation[]): b
     .every((broken) => simulated.some((run) => failsAlike(run.result, broken)));
 }
 
-/** A run with more events never settles, and costs a hundred times as much as one that does. */
-const STUCK_EVENTS = 50_000;
+/** With these, the ensemble never settles. Such a run may cost a hundred times as much as one that does. */
+const isStuck = (promise: string): boolean => promise === 'liveness' || promise === 'servers-equal';
 
 const simulatorViolates = (plan: RunPlan, seed: string, promise: string, rule = ''): boolean =>
   new JudgedRun(plan, seed).runUntilBroken(promise)?.rule === rule;
 
-/** `responsibleFor` repairs one defect after the other, and most of these runs would be stuck again. */
-function defectsIn(
-  plan: RunPlan,
-  { seed, events }: RunResult,
-  { name, rule }: PromiseResult,
-): readonly string[] {
-  const candidates = events > STUCK_EVENTS ? knownDefectsOf(plan) : [];
-  const alone = candidates.find((defect) =>
-    simulatorViolates(withOnlyDefects(plan, [defect]), seed, name, rule),
-  );
-  return alone === undefined ? (responsibleFor(name, plan, seed)?.defects ?? []) : [alone];
-}
+/** The defects that have explained each rule in this process. */
+const EXPLAINING = new Map<string | undefined, Set<string>>();
 
-/** The search for the defects takes many runs, so a process makes it once for each shape. */
-const DEFECTS = new Map<string | undefined, readonly string[]>();
+/**
+ * `responsibleFor` takes many runs, so the defects of earlier failures are first tried alone. In a stuck run all are,
+ * because most runs of that search would be stuck again.
+ */
+function causeIn(
+  plan: RunPlan,
+  seed: string,
+  promise: string,
+  rule: string | undefined,
+): BrokenBy | undefined {
+  const earlier = getOrAdd(EXPLAINING, rule, () => new Set<string>());
+  const known = knownDefectsOf(plan);
+  const candidates = new Set([...earlier, ...(isStuck(promise) ? known : [])]);
+  const alone = [...candidates].find(
+    (defect) =>
+      known.includes(defect) && simulatorViolates(withOnlyDefects(plan, [defect]), seed, promise, rule),
+  );
+  const cause = alone === undefined ? responsibleFor(promise, plan, seed) : { defects: [alone] };
+  for (const defect of cause?.defects ?? []) earlier.add(defect);
+  return cause;
+}
 
 /**
  * A failure is known if known defects make a simulated run of the plan fail in the same way. If it has done harm, it
@@ -63,9 +72,7 @@ export function besideSimulator(
 ): readonly BrokenPromise[] {
   const defectsOf = (broken: PromiseResult): readonly string[] => {
     const same = simulated.find((run) => failsAlike(run.result, broken))?.result;
-    if (same === undefined) return [];
-    const defects = DEFECTS.get(broken.shape) ?? defectsIn(plan, same, broken);
-    return defects.length === 0 ? [] : getOrAdd(DEFECTS, broken.shape, () => defects);
+    return (same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects) ?? [];
   };
   let earlier: readonly string[] = [];
   return brokenInOrder(result).map((broken) => {
@@ -82,7 +89,7 @@ export function simulatedCause(
   rule: string | undefined,
 ): BrokenBy | undefined {
   const seed = OTHER_SEEDS.find((one) => simulatorViolates(plan, one, promise, rule));
-  return seed === undefined ? undefined : responsibleFor(promise, plan, seed);
+  return seed === undefined ? undefined : causeIn(plan, seed, promise, rule);
 }
 
 /** Of the failures that only one build has, the first is enough. The others are mostly its consequences. */

@@ -42,6 +42,11 @@ type OnProgress = (progress: RoundProgress) => void;
 
 /** With so many seeds, what the simulator does in one run of five is missed in about 1 % of all comparisons. */
 const MOST_SEEDS = 20;
+/** A run that elects without end costs a hundred times as much, so no further seed follows so many of these. */
+const MOST_ENDLESS = 3;
+
+const isEndless = ({ milestones }: Observation): boolean =>
+  milestones.filter(({ kind }) => kind === 'leader').length > 100;
 
 interface RoundOptions {
   readonly number: number;
@@ -145,19 +150,20 @@ export class Rounds {
   }
 
   /** Simulates further seeds as long as the round shows something that none of them has shown. */
-  async compare(observed: Observation, onProgress?: OnProgress): Promise<Comparison> {
+  async compare(observed: Observation, onProgress?: OnProgress, most = MOST_SEEDS): Promise<Comparison> {
     const comparison = (): Comparison => compare(this.#run.plan, observed, this.#simulated);
     await this.simulateUntil(
       () => this.#simulated.length > 0 && comparison().differences.length === 0,
       onProgress,
+      most,
     );
     return comparison();
   }
 
-  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress): Promise<void> {
-    const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, MOST_SEEDS);
+  async simulateUntil(isEnough: () => boolean, onProgress?: OnProgress, most = MOST_SEEDS): Promise<void> {
+    const seeds = [...new Set([this.#run.seed, ...OTHER_SEEDS])].slice(this.#simulated.length, most);
     for (const seed of seeds) {
-      if (isEnough()) break;
+      if (isEnough() || this.#simulated.filter(isEndless).length >= MOST_ENDLESS) break;
       onProgress?.({ seeds: this.#simulated.length + 1 });
       this.#simulated.push(await observe({ ...this.#run, seed }, this.#signal));
     }

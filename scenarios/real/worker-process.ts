@@ -26,7 +26,7 @@ import { planned, shrinkRun } from '../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../fuzz/run-one.ts';
 import { writing } from '../io/whole-file.ts';
-import { isSameSubject } from '../compare/comparison.ts';
+import { type Comparison, isSameSubject } from '../compare/comparison.ts';
 import { type Observation, observeAtOnce } from '../compare/observation.ts';
 import { besideBaseline, besideSimulator, isShown, simulatedCause } from './attribution.ts';
 import { newKeptFolder } from './round-folder.ts';
@@ -37,6 +37,8 @@ import { suspectsOf } from './suspects.ts';
 /** The campaign ends a worker whose work it no longer needs. */
 const { signal } = new AbortController();
 const SCENARIO = 'scenario.yaml';
+/** Few of the usual seeds may have the same leader in the same epoch, and so few tell little about what it can do. */
+const SEEDS_IF_STABLE = 100;
 
 type Judgement = Pick<FuzzOutcome, 'broken' | 'real'>;
 
@@ -127,10 +129,12 @@ class RealTasks {
     const { seed } = first.result;
     const { differences, parting } = await rounds.compare(first);
     let [made, repeated] = [1, differences];
-    while (made < (draws.real?.rounds ?? 1) && repeated.length > 0) {
-      const again = await rounds.compare(observeAtOnce(this.#host.attach(plan, { round: ++made }), seed));
+    const keepThoseOf = (again: Comparison): void => {
       repeated = repeated.filter((one) => again.differences.some((other) => isSameSubject(one, other)));
-    }
+    };
+    while (made < (draws.real?.rounds ?? 1) && repeated.length > 0)
+      keepThoseOf(await rounds.compare(observeAtOnce(this.#host.attach(plan, { round: ++made }), seed)));
+    if (made > 1 && repeated.length > 0) keepThoseOf(await rounds.compare(first, undefined, SEEDS_IF_STABLE));
     if (differences.length === 0) return { rounds: made, differences: [] };
     // Many runs differ, and the seed brings their logs and data back.
     const folder = keepScenario(plan, seed);

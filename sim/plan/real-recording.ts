@@ -22,7 +22,7 @@ export interface RealRecording {
  * and any change, as a simulated one can. `answers` are those of one run, in order.
  */
 export type Lockstep = {
-  /** The number of the round. Each round has the same network and faults, and another order of the threads. */
+  /** The number of the round. Each round has the same faults, but another timing and order of the threads. */
   readonly round: number;
 } & (
   | { readonly open: (ensemble: EnsembleConfig, data: StatedDataPlan | undefined) => AskServer }

@@ -120,12 +120,19 @@ export const groupKey = ({ promise, shape, origin }: GroupName): string =>
 export class FailureGroups<Group extends FailureGroup> {
   readonly #byKey = new Map<string, Group>();
 
-  /** The joined group keeps the seed and the evidence of the run with the lower number. */
+  /** The joined group keeps the seed and the evidence of the run with the lower number, and the defects of both. */
   add(group: Group): void {
     const key = groupKey(group);
     const before = this.#byKey.get(key);
     const first = before !== undefined && before.index <= group.index ? before : group;
-    this.#byKey.set(key, { ...first, runs: group.runs + (before?.runs ?? 0) });
+    const defects = [...new Set([...(before?.defects ?? []), ...(group.defects ?? [])])].sort((a, b) =>
+      a < b ? -1 : 1,
+    );
+    this.#byKey.set(key, {
+      ...first,
+      ...(defects.length > 0 && { defects }),
+      runs: group.runs + (before?.runs ?? 0),
+    });
   }
 
   /** In ascending order of their run numbers. */

@@ -53,7 +53,8 @@ export type DiskReport =
   | ReportOf<'written', { file: string; end: number }>
   | Question<'sync', { file: string; bytes: number }>
   | Question<'rename', { file: string; to: string }>
-  | Question<'truncate' | 'writeSnapshot', { zxid: Zxid }>
+  | Question<'truncate', { zxid: Zxid }>
+  | Question<'writeSnapshot', { zxid: Zxid; inBackground: boolean }>
   | Question<'closeSnapshot', { zxid: Zxid; file: string }>;
 
 /** `state` says what the thread does, such as "sleeps". The stack begins with the innermost frame. */

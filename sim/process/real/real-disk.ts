@@ -115,7 +115,7 @@ export class RealDisk extends Device {
           fails: () => this.failsWrites,
         });
       case 'writeSnapshot':
-        return this.#beginSnapshot(report.zxid, writing);
+        return this.#beginSnapshot(report, writing);
       case 'closeSnapshot':
         return this.#closeSnapshot(report, writing);
       default:
@@ -208,10 +208,10 @@ export class RealDisk extends Device {
     this.flushedZxid = this.#cached.after;
   }
 
-  #beginSnapshot(zxid: Zxid, writing: Writing): void {
+  #beginSnapshot({ zxid, inBackground }: Of<'writeSnapshot'>, writing: Writing): void {
     if (this.refusesData)
       return this.operateInPageCache({ ...writing, kind: 'snapshot', write: 'snapshot', fails: () => true });
-    this.record({ type: 'snapshotStarted', zxid });
+    if (inBackground) this.record({ type: 'snapshotStarted', zxid });
     writing.done();
   }
 

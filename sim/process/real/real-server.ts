@@ -30,8 +30,10 @@ interface RealServerInit extends ServerInit {
 }
 
 const ALARM = 'jvm';
-/** The keys of the draws for a turn. Questions have keys from 1 on. */
-const DRAWS = { delay: -2, seed: -3 };
+/** The keys of the draws in lockstep. Questions have keys from 1 on. */
+const DRAWS = { delay: -2, seed: -3, boot: -4 };
+/** In a further round each start is up to so much later, as in real time. Else it would repeat each coincidence. */
+const MOST_SHIFT_MS = 20;
 /** A server that fails at each start must not fill the result. */
 const MOST_EVIDENCE = 5;
 
@@ -54,6 +56,7 @@ export class RealServer extends Server {
   readonly #proposals: Proposals;
   /** The deadlocks and uncaught exceptions of its processes, and what `dumpThreads` has found. */
   readonly javaEvidence: JavaEvidence[] = [];
+  readonly #round: number;
   #lastError = '';
   #hasExited = false;
   #zooCfgEdition = 0;
@@ -62,13 +65,18 @@ export class RealServer extends Server {
 
   constructor(init: RealServerInit) {
     super(init);
-    this.jvm = 'ask' in init.jvm ? this.#inLockstep(init.jvm.ask, init.jvm.round) : init.jvm;
+    this.#round = 'ask' in init.jvm ? init.jvm.round : 1;
+    this.jvm = 'ask' in init.jvm ? this.#inLockstep(init.jvm.ask) : init.jvm;
     this.#proposals = init.proposals;
     this.releaseName = init.releaseName;
     this.disk = new RealDisk(this.deviceInit, this.jvm, init.proposals);
   }
 
-  #inLockstep(ask: AskServer, round: number): Jvm {
+  #drawOfRound(key: number): number {
+    return this.draws.draw(this.sid, key, this.context.queue.now, this.incarnation, this.#round);
+  }
+
+  #inLockstep(ask: AskServer): Jvm {
     const { queue } = this.context;
     return new LockstepJvm({
       ask: (request) => ask(this.sid, request),
@@ -76,7 +84,7 @@ export class RealServer extends Server {
       nextTurn: (): Turn => [
         this.clock.elapsed(queue.now),
         fromMs(WALL_START_MS) + this.clock.wall(queue.now),
-        Math.floor(this.draws.draw(this.sid, DRAWS.seed, queue.now, this.incarnation, round) * 2 ** 53),
+        Math.floor(this.#drawOfRound(DRAWS.seed) * 2 ** 53),
         this.clock.rates.elapsed === 0
           ? -1
           : this.draw(this.#stageDelay ?? this.init.processes.stage, DRAWS.delay),
@@ -108,7 +116,7 @@ export class RealServer extends Server {
   // -------------------------------------------------------------------------------------------- start and end
 
   override boot(delayMs = 0): void {
-    super.boot(delayMs);
+    super.boot(delayMs + (this.#round === 1 ? 0 : MOST_SHIFT_MS * this.#drawOfRound(DRAWS.boot)));
     this.#prepare();
   }
 

@@ -96,7 +96,7 @@ final class DiskHooks {
       // The snapshot with which a server begins on an empty disk lacks the stated data.
       boolean hasStatedData = (zxid > 0 || file.exists()) && StatedData.areThere();
       if (hasStatedData) Link.ask("work: ms", StatedData.save());
-      write("writeSnapshot: zxid", zxid);
+      write("writeSnapshot: zxid, inBackground", zxid, Thread.currentThread().getName().equals("Snapshot Thread"));
       long statedBytes = hasStatedData ? StatedData.bytesOnDisk() : 0;
       call.proceedWith(DiskFile.STATED_BYTES, statedBytes);
       Link.report("snapshotTaken: zxid, nodes", zxid, invoke(countNodes, call.argument(0)));

@@ -121,7 +121,7 @@ public final class ServerHooks {
     });
     Hooks.before(method(".server.SyncRequestProcessor", "processRequest"), call -> {
       Object header = standalone == null ? null : Txns.headerOf(call.argument(0));
-      if (header != null) Txns.reportProposal(standalone, Txns.zxidOf(header), Txns.ofRequest(call.argument(0)));
+      if (header != null) Txns.reportProposal(standalone, Txns.zxidOf(header), Txns.withDigest(call.argument(0)));
     });
     Hooks.before(method(".server.PrepRequestProcessor", "pRequest"), call -> Link.schedule(false));
     Hooks.before(method(".server.FinalRequestProcessor", "processRequest"), call -> {

@@ -29,6 +29,7 @@ final class Txns {
   private static final Method SERIALIZE = method("org.apache.jute.Record", "serialize");
   private static final Variable HEADER = field(".server.Request", "hdr");
   private static final Variable BODY = field(".server.Request", "txn");
+  private static final Variable DIGEST = Members.since(6) ? field(".server.Request", "txnDigest") : null;
   private static final Variable ZXID = field(".txn.TxnHeader", "zxid");
   private static final Variable CHANGES = field(SERVER, "outstandingChanges");
   private static final Variable CHANGE_ZXID = field(SERVER + "$ChangeRecord", "zxid");
@@ -50,6 +51,11 @@ final class Txns {
 
   static byte[] ofRequest(Object request) throws Throwable {
     return serialize(HEADER.of(request), BODY.of(request));
+  }
+
+  /** As in a PROPOSAL, the digest follows the txn. */
+  static byte[] withDigest(Object request) throws Throwable {
+    return serialize(HEADER.of(request), BODY.of(request), DIGEST == null ? null : DIGEST.of(request));
   }
 
   static byte[] serialize(Object... records) throws Throwable {

@@ -49,11 +49,15 @@ describe('servers in lockstep', () => {
     };
   });
 
-  function traceOf(plan: RunPlan) {
+  function traceOf(plan: RunPlan, options = {}) {
     const records: { readonly at: number; readonly party: number; readonly event: TraceEvent }[] = [];
     const sink: TraceSink = { onEvent: (at, party, event) => void records.push({ at, party, event }) };
-    const live = host.attach({ ...plan, release: '3.8.0' });
+    const live = host.attach({ ...plan, release: '3.8.0' }, options);
     return { records, broken: brokenIn(runSimulation(live, '1', { slices: false, sinks: [sink] })) };
+  }
+
+  function timesOf(type: string, plan: RunPlan, options = {}): readonly number[] {
+    return traceOf(plan, options).records.filter(({ event }) => event.type === type).map(({ at }) => at);
   }
 
   it('give a seed the same run in a new JVM, after other runs, with logs, and from their recording', () => {
@@ -66,6 +70,25 @@ describe('servers in lockstep', () => {
     expect(runOn(host, CRASH).fingerprint).toBe(fingerprint);
     const real = { reports: [], lagMs: 0, lockstep: { round: 1, answers } };
     expect(runSimulation({ ...CRASH, release: '3.8.0', real }, '1').fingerprint).toBe(fingerprint);
+  });
+
+  it('start a little later in a further round, so that a coincidence does not repeat', () => {
+    const [first, second] = [1, 2].map((round) => timesOf('recovered', CRASH, { round })[0] ?? NaN);
+    expect(second).not.toBe(first);
+    expect(Math.abs((second ?? NaN) - (first ?? NaN))).toBeLessThan(30_000);
+  });
+
+  it('say that a snapshot has started only if it runs in the background, as simulated ones do', () => {
+    expect(timesOf('snapshotWritten', CRASH)).not.toEqual([]);
+    expect(timesOf('snapshotStarted', CRASH)).toEqual([]);
+    const often = scenario(`${WRITER}\nduration: 2s`, `${THREE}, snapCount: 4`);
+    expect(timesOf('snapshotStarted', often)).not.toEqual([]);
+  });
+
+  it('show the wrong digest of ZABSIM-27 on a standalone server too', () => {
+    const does = '[{ at: 3s, set: /, data: new }, { at: 3s, create: /app }]';
+    const plan = scenario(`clients: { app: { does: ${does} } }\nduration: 4s`, 'servers: [zk1]');
+    expect(runOn(host, plan).promises.filter(isBroken)).toMatchObject([{ rule: 'txn-has-wrong-digest' }]);
   });
 
   it('repeat the first run of a JVM in which ZooKeeper uses a parallel stream', () => {

@@ -1,6 +1,46 @@
 import { describe, expect, it } from 'vitest';
-import { isShown } from '../../../scenarios/real/attribution.ts';
+import { observeAtOnce } from '../../../scenarios/compare/observation.ts';
+import { besideBaseline, besideSimulator, isShown } from '../../../scenarios/real/attribution.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { BROKEN, observationOf } from '../../support/scenarios/observations.ts';
+
+/** A simulated run stands for that of real servers. */
+const runOf = (issue: string, release: string | undefined) => {
+  const plan = { ...libraryPlan(issue), release };
+  return { plan, observed: observeAtOnce(plan, '1') };
+};
+
+describe('a failure of real servers', () => {
+  it('gets the defect of its own run, although another one has explained the same shape before', () => {
+    const failures = ['ZOOKEEPER-4643', 'ZOOKEEPER-4646'].map((issue) => {
+      const { plan, observed } = runOf(issue, issue);
+      return besideSimulator(plan, observed.result, [observed]).find(
+        ({ promise }) => promise === 'nothing-committed-lost',
+      );
+    });
+    expect(failures[0]?.shape).toBe(failures[1]?.shape);
+    expect(failures).toMatchObject([
+      { origin: 'known', defects: ['ZOOKEEPER-4643'] },
+      { origin: 'known', defects: ['ZOOKEEPER-4646'] },
+    ]);
+  });
+
+  it('has no origin if no simulated run fails alike', () => {
+    const [real, simulated] = [runOf('ZABSIM-1', 'ZABSIM-1'), runOf('ZABSIM-1', undefined)];
+    const failures = besideSimulator(real.plan, real.observed.result, [simulated.observed]);
+    expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([undefined]));
+  });
+
+  it.each([
+    ['patch', 'ZABSIM-1', undefined],
+    ['baseline', undefined, 'ZABSIM-1'],
+    ['both', 'ZABSIM-1', 'ZABSIM-1'],
+  ])('has the origin %s if those builds have it', (expected, patch, baseline) => {
+    const resultOf = (release: string | undefined) => runOf('ZABSIM-1', release).observed.result;
+    const failures = besideBaseline(resultOf(patch), resultOf(baseline));
+    expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([expected]));
+  });
+});
 
 const runWith = (shape: string) => observationOf({ promises: [{ ...BROKEN, shape }] });
 

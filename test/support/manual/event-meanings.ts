@@ -118,7 +118,11 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     },
   ],
   reloaded: ['server', 'The server could not write its log, and has loaded its tree from the disk again.'],
-  snapshotStarted: ['server', 'The server begins a snapshot.', { zxid: 'the zxid in its name' }],
+  snapshotStarted: [
+    'server',
+    'The server begins a snapshot in the background.',
+    { zxid: 'the zxid in its name' },
+  ],
   snapshotTaken: [
     'server',
     'The server has read its whole tree for a snapshot, which is not on the disk yet.',

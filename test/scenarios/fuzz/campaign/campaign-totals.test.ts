@@ -38,6 +38,15 @@ describe('The totals of a campaign', () => {
     );
   });
 
+  it('name the known defects of all runs of a group', () => {
+    const campaign = new CampaignTotals();
+    for (const [index, defects] of [['ZABSIM-9'], ['ZABSIM-1', 'ZABSIM-9']].entries()) {
+      const broken = lost('0x100000007').map((one) => ({ ...one, origin: 'known' as const, defects }));
+      campaign.add(outcomeOf(index, { kind: 'broken', broken }));
+    }
+    expect(campaign.failures).toMatchObject([{ runs: 2, defects: ['ZABSIM-1', 'ZABSIM-9'] }]);
+  });
+
   it('count the runs that were not judged, and keep the reason of the first', () => {
     const campaign = new CampaignTotals();
     for (const index of [5, 2, 9]) campaign.add(outcomeOf(index, { notJudged: `reason ${index}` }));
