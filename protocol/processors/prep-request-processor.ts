@@ -155,13 +155,16 @@ export class PrepRequestProcessor {
    *
    * Differs: decreases the child counts of the parents, as a delete does. ZooKeeper does not, so it refuses to delete
    * such a parent (NOTEMPTY) until the closeSession is applied, although the parent's last child will be gone by
-   * then.
+   * then (ZABSIM-34).
    */
   #prepareCloseSession(sessionId: SessionId, zxid: Zxid): CloseSessionTxn {
     const paths = this.#ephemeralsOf(sessionId);
     for (const path of paths) {
       const parent = this.#changes.recordFor(parentPath(path));
       if (parent !== undefined) addDelete({ changes: this.#changes, zxid }, parent, path);
+      const stale =
+        this.#context.release.closeSessionKeepsChildCounts && this.#changes.recordFor(parentPath(path));
+      if (stale) stale.childCount++;
     }
     this.#sessions.setSessionClosing(sessionId);
     return { type: 'closeSession', paths, ...(this.#isTooLong(paths) && { tooLong: true }) };

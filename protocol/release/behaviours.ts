@@ -254,6 +254,11 @@ const BEHAVIOURS = {
     // Before, a txn has no digest.
     in: [{ first: '3.6.0', last: NEWEST }],
   },
+  closeSessionKeepsChildCounts: {
+    issue: 'ZABSIM-34',
+    does: 'The leader still counts the ephemerals of a session that is being closed as children, and so refuses to delete their empty parent.',
+    in: [{ first: '3.4.0', last: NEWEST }],
+  },
   readOnlyRefusalsOvertakeReads: {
     issue: 'ZABSIM-29',
     does: 'A read-only server refuses a write before it has answered earlier reads of that client, which then loses its connection.',

@@ -91,6 +91,14 @@ describe('servers in lockstep', () => {
     expect(runOn(host, plan).promises.filter(isBroken)).toMatchObject([{ rule: 'txn-has-wrong-digest' }]);
   });
 
+  it('are started again if they exit over a snapshot that fails only after the faults have ended', () => {
+    const faults =
+      '{ at: 2s, restart: all }, { at: 2s, failWrites: zk3 }, { at: 2s, slowDisk: zk3, fsync: 1s }';
+    const plan = scenario(`${WRITER}\ntimeline: [${faults}]\nduration: 2800ms`);
+    expect(timesOf('exited', plan).filter((at) => at > 2_800_000)).toHaveLength(1);
+    expect(brokenIn(runOn(host, plan))).toEqual([]);
+  });
+
   it('repeat the first run of a JVM in which ZooKeeper uses a parallel stream', () => {
     const does =
       '{ every: 20ms, from: 1s, getAllChildrenNumber: / }, { every: 20ms, from: 1s, create: /n-, sequential: true }';

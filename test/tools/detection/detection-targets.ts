@@ -104,6 +104,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-30', profile: 'disk' },
   { issue: 'ZABSIM-32', profile: 'reconfig' },
   { issue: 'ZABSIM-33', profile: 'recovery' },
+  { issue: 'ZABSIM-34', profile: 'features' },
 ];
 
 /** `3911` is ZOOKEEPER-3911. */

@@ -286,7 +286,8 @@ const isOverQuota = (path: string, change: Usage, told: number, context: Request
   context.exceedsQuota?.(path, change) ?? told === ErrorCode.QUOTAEXCEEDED;
 
 /**
- * In one race ZooKeeper answers NOTEMPTY for a node without children:
+ * In one race ZooKeeper answers NOTEMPTY for a node without children (ZABSIM-34), which linearizable-writes reports
+ * if a client can tell:
  * 1. The leader proposes a closeSession. Its ChangeRecords delete the session's ephemerals but do not reduce their
  *    parent's child count.
  * 2. Before that txn is applied, the leader prepares a delete of the parent, which still seems to have children.
