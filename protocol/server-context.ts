@@ -11,6 +11,7 @@ import {
   configurationIn,
   hasSameMembers,
   initialConfiguration,
+  isStandaloneEnabled,
   Membership,
   serverIn,
   type Configuration,
@@ -52,7 +53,7 @@ export function startsStandalone({ sid, config, durable }: ServerInit): boolean 
   const { servers } = config.reconfigEnabled
     ? (durable.configuration?.current ?? config)
     : initialConfiguration(config, sid);
-  return isStandalone({ standaloneEnabled: config.standaloneEnabled, servers });
+  return isStandalone({ standaloneEnabled: isStandaloneEnabled(config, sid), servers });
 }
 
 export class ServerContext {

@@ -278,6 +278,11 @@ const BEHAVIOURS = {
       { first: '3.5.0', last: '3.5.0' },
     ],
   },
+  endedSessionsPassAsLocal: {
+    issue: 'ZABSIM-35',
+    does: 'With local sessions, the leader takes a global session that has ended for a local one of another server. So a late write of that session takes effect.',
+    in: [{ first: '3.5.0', last: NEWEST }],
+  },
   sessionIdsMayRepeat: {
     issue: 'ZABSIM-23',
     does: 'If a server begins to serve twice in the same millisecond, two sessions get the same id.',

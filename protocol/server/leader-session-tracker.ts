@@ -9,7 +9,7 @@ type Context = Pick<ServerContext, 'host' | 'timers' | 'config' | 'release' | 'd
 
 /** LeaderSessionTracker: the global sessions, and the local sessions of the leader's own clients. */
 export class LeaderSessionTracker {
-  readonly #host: Context['host'];
+  readonly #context: Context;
   readonly #global: SessionTracker;
   /** Undefined if all sessions are global. */
   readonly #local: LocalSessionTracker | undefined;
@@ -23,7 +23,7 @@ export class LeaderSessionTracker {
   ) {
     const { sessionsWithTimeouts } = context.database;
     this.#global = new SessionTracker(context, 'sessions/expiry', onExpired, sessionsWithTimeouts);
-    this.#host = context.host;
+    this.#context = context;
     this.#local = local;
   }
 
@@ -50,12 +50,13 @@ export class LeaderSessionTracker {
   }
 
   setSessionClosing(id: SessionId): void {
-    this.#host.note({ type: 'sessionStep', sessionId: id, step: 'closing' });
+    this.#context.host.note({ type: 'sessionStep', sessionId: id, step: 'closing' });
     this.#global.setSessionClosing(id);
   }
 
   removeSession(id: SessionId): void {
-    if (this.isGlobalSession(id)) this.#host.note({ type: 'sessionStep', sessionId: id, step: 'closed' });
+    if (this.isGlobalSession(id))
+      this.#context.host.note({ type: 'sessionStep', sessionId: id, step: 'closed' });
     if (this.#local !== undefined && this.isGlobalSession(id)) this.#ended.add(id);
     this.#local?.removeSession(id);
     this.#global.removeSession(id);
@@ -69,7 +70,7 @@ export class LeaderSessionTracker {
   /**
    * Returns OK, SESSIONEXPIRED or SESSIONMOVED. An unknown session may be a local one of another server.
    * Differs: a global session that has ended is not taken for a local one. Otherwise a write that its last server
-   * forwards late would still take effect.
+   * forwards late would still take effect (ZABSIM-35).
    */
   checkSession(id: SessionId, owner: SessionOwner | undefined): ErrorCode {
     const local = this.#local?.checkSession(id, owner) ?? ErrorCode.UNKNOWNSESSION;
@@ -77,7 +78,8 @@ export class LeaderSessionTracker {
     if (local === ErrorCode.OK ? !this.isGlobalSession(id) : local !== ErrorCode.UNKNOWNSESSION) return local;
     const global = this.#global.checkSession(id, owner);
     if (global !== ErrorCode.UNKNOWNSESSION) return global;
-    const isElsewhere = this.#local?.isFromHere(id) === false && !this.#ended.has(id);
+    const hasEnded = this.#ended.has(id) && !this.#context.release.endedSessionsPassAsLocal;
+    const isElsewhere = this.#local?.isFromHere(id) === false && !hasEnded;
     return isElsewhere ? ErrorCode.OK : ErrorCode.SESSIONEXPIRED;
   }
 

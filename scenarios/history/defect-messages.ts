@@ -95,6 +95,12 @@ export const DEFECT_MESSAGES: readonly DefectMessage[] = [
     issues: ['ZOOKEEPER-4394'],
     recognizedBy: 'topFrame',
   },
+  // Since Java 15, the same exception has this message.
+  {
+    text: 'Cannot read field "hdr" because "pif" is null',
+    from: 'Learner.syncWithLeader',
+    issues: ['ZOOKEEPER-4394'],
+  },
   {
     text: 'NullPointerException',
     from: 'SendAckRequestProcessor',

@@ -27,6 +27,7 @@ const ISSUES: Readonly<Record<Exclude<Harm, 'any'>, readonly string[]>> = {
     'ZABSIM-8',
     'ZABSIM-29',
     'ZABSIM-34',
+    'ZABSIM-35',
     ...zookeeper(710, 1366, 1392, 1412, 1667, 1675, 2590, 2886, 3253, 3593),
     ...zookeeper(4466, 4471, 4472, 4508, 4799, 4921),
   ],

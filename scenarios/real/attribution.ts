@@ -5,6 +5,7 @@ import { JudgedRun } from '../../sim/run/judged-run.ts';
 import { type BrokenBy, isBroken, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
 import type { Observation } from '../compare/observation.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../fuzz/run-one.ts';
+import { DEFECT_MESSAGES, type DefectMessage, longestPartOf } from '../history/defect-messages.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../replay/other-seeds.ts';
 import { brokenInOrder } from './suspects.ts';
@@ -61,9 +62,29 @@ function causeIn(
   return cause;
 }
 
+/** Known defects that the simulator lacks, by the message that only releases with that defect have. */
+const UNSIMULATED: Readonly<Record<string, string>> = { 'ZOOKEEPER-4689': 'Failed to fetch acls for' };
+
+/** The defects of the plan's release whose message a server has given as the reason of this failure. */
+function defectsByMessage(plan: RunPlan, { shape = '' }: PromiseResult): readonly string[] {
+  const reason = /reason=(.*)\)$/s.exec(shape)?.[1] ?? '';
+  const known = knownDefectsOf(plan);
+  const simulated = DEFECT_MESSAGES.filter((message) => isReason(message, reason)).flatMap(
+    ({ issues }) => issues,
+  );
+  const lacking = Object.entries(UNSIMULATED).flatMap(([issue, text]) =>
+    reason.includes(text) ? [issue] : [],
+  );
+  return [...simulated.filter((issue) => known.includes(issue)), ...lacking];
+}
+
+/** The name of an exception tells nothing without its stack. */
+const isReason = (message: DefectMessage, reason: string): boolean =>
+  longestPartOf(message).includes(' ') && reason.includes(longestPartOf(message));
+
 /**
- * A failure is known if known defects make a simulated run of the plan fail in the same way. If it has done harm, it
- * also explains the later failures of its run.
+ * A failure is known if known defects make a simulated run of the plan fail in the same way, or if a server fails with
+ * the message of one. If it has done harm, it also explains the later failures of its run.
  */
 export function besideSimulator(
   plan: RunPlan,
@@ -72,7 +93,9 @@ export function besideSimulator(
 ): readonly BrokenPromise[] {
   const defectsOf = (broken: PromiseResult): readonly string[] => {
     const same = simulated.find((run) => failsAlike(run.result, broken))?.result;
-    return (same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects) ?? [];
+    return (
+      (same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects) ?? defectsByMessage(plan, broken)
+    );
   };
   let earlier: readonly string[] = [];
   return brokenInOrder(result).map((broken) => {

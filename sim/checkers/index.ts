@@ -174,7 +174,7 @@ export class CheckerSuite implements TraceSink {
     const hasCode = plan.clients.some(({ code }) => code !== undefined);
     const ofClients = hasCode ? CODE_PROMISES : reporterNames(plan).length > 0 ? STATED : [];
     const { ownChecks = [], endChecks = [] } = plan;
-    const [stalls, clocks] = [new Stalls(context), new ProcessClocks()];
+    const [stalls, clocks] = [new Stalls(context), new ProcessClocks(context.plan)];
     const builtIn = [
       ...PROMISES.map((name) => new CHECKERS[name](context, stalls)),
       ...(plan.healthy === undefined ? [] : [new NothingGivenUp(context, plan.healthy)]),

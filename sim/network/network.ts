@@ -145,7 +145,6 @@ export class Network {
     const machine = this.#machineOf(endpoint);
     assert(!machine.sockets.has(connection), () => `connection ${connection} exists already`);
     const target = this.#ports.ownerOf(address);
-    assert(target !== machine, () => `${address} connects to itself`);
     const number = ++this.#connections;
     const dialling = new Socket(number, machine, channel, address, 'connecting');
     const accepting = new Socket(number, target, channel, address, 'listening');

@@ -55,6 +55,10 @@ export function hasBehaviour(plan: RunPlan, behaviour: BehaviourName): boolean {
   return [...begun, ...restarted].some((release) => release[behaviour]);
 }
 
+/** Whether the servers are real ones of 3.4, which prepares requests otherwise than all simulated releases. */
+export const isReal34 = (plan: RunPlan): boolean =>
+  plan.real !== undefined && hasBehaviour(plan, 'reconfigIsUnknown');
+
 /** The release must exist. The code that creates a plan has checked that. */
 export function knownRelease(name: string | undefined): Release {
   if (name === undefined) return DEFAULT_RELEASE;

@@ -67,6 +67,12 @@ describe('a standalone server', () => {
     expect(elected.result).toMatchObject({ leaders: [{ epoch: 1 }], servers: [{ state: 'LEADING' }] });
   });
 
+  it('is not what the only voter becomes after a restart, if a second server is to join it', () => {
+    const ensemble = '{ servers: [zk1, { name: zk2, joins: true }], tickTime: 500ms, reconfigEnabled: true }';
+    const { result } = run({ ensemble, timeline: '{ at: 4s, crash: zk1, restartAfter: 1s }' });
+    expect(result.servers[0]?.state).toBe('LEADING');
+  });
+
   it('ignores standaloneEnabled=false in the zoo.cfg of 3.4', () => {
     const files = { 'a.cfg': cfg(1, 'standaloneEnabled=false\n') };
     const { result } = run({ ensemble: '{ config: a.cfg }', more: 'release: 3.4.14', files });

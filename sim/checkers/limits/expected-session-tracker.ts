@@ -71,6 +71,10 @@ export class ExpectedSessionTracker {
     this.#signsOf(session).latest = this.#clock.elapsed(at);
   }
 
+  hasSignsOf(session: SessionId): boolean {
+    return this.#signs.has(session);
+  }
+
   /** The session has ended. */
   forget(session: SessionId): void {
     this.#signs.delete(session);

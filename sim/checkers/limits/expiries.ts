@@ -228,8 +228,10 @@ export class Expiries extends CheckerPart {
         ownClock: now === elapsed ? undefined : elapsed,
       }),
     ]);
-    this.#checkLifetime(party, tracker, sessionId, longest);
-    if (this.#known.sessions.open.has(sessionId)) tracker.onExpired(sessionId, now);
+    const isGlobal = this.#known.sessions.open.has(sessionId);
+    // The trace of a real server does not show a local session whose client has left before it got its answer.
+    if (isGlobal || tracker.hasSignsOf(sessionId)) this.#checkLifetime(party, tracker, sessionId, longest);
+    if (isGlobal) tracker.onExpired(sessionId, now);
   }
 
   #onSessionProposed(server: Party, later: SessionId): void {

@@ -2,6 +2,7 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
 /** Clocks count whole milliseconds, and a timeout may begin anywhere within one. */
@@ -21,6 +22,7 @@ export class ProcessClock {
   #rate = 1;
   #resumedAt: Micros = 0;
   #pausedAt: Micros | undefined;
+  #slowdowns = 0;
 
   /** The time that the clock shows at a moment of virtual time. */
   elapsed(at: Micros): Micros {
@@ -29,6 +31,7 @@ export class ProcessClock {
 
   /** For how long the process has been running without a pause since its clock showed `elapsed`. */
   runningSince(elapsed: Micros, at: Micros): Micros {
+    if (this.#slowdowns > 0) return 0;
     return (this.#pausedAt ?? this.elapsed(at)) - Math.max(elapsed, this.#resumedAt);
   }
 
@@ -46,6 +49,12 @@ export class ProcessClock {
     this.#pausedAt = undefined;
     this.#resumedAt = this.elapsed(at);
   }
+
+  /** With slowCpu, each thread of a real server may stand still, as in a pause. `by`: 1 at the start, -1 at the end. */
+  countSlowdown(at: Micros, by: 1 | -1): void {
+    this.#slowdowns += by;
+    this.#resumedAt = this.elapsed(at);
+  }
 }
 
 /** The clocks of all processes. It must get a crash after those who ask how long the process has been running. */
@@ -55,8 +64,20 @@ export class ProcessClocks extends TraceReader {
     paused: (party, _event, at) => this.of(party).pause(at),
     resumed: (party, _event, at) => this.of(party).resume(at),
     crashed: (party, _event, at) => this.of(party).resume(at),
+    fault: (_party, event, at) => this.#onFault(event, at, 1),
+    faultEnded: (_party, event, at) => this.#onFault(event, at, -1),
   };
   readonly #clocks = new Map<Party, ProcessClock>();
+  readonly #isReal: boolean;
+
+  constructor({ real }: RunPlan) {
+    super();
+    this.#isReal = real !== undefined;
+  }
+
+  #onFault({ kind, struck }: EventOf<'fault' | 'faultEnded'>, at: Micros, by: 1 | -1): void {
+    if (this.#isReal && kind === 'slowCpu') for (const party of struck) this.of(party).countSlowdown(at, by);
+  }
 
   of(party: Party): ProcessClock {
     return getOrAdd(this.#clocks, party, newClock);

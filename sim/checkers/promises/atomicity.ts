@@ -3,7 +3,7 @@ import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/tx
 import { ErrorCode } from '../../../protocol/errors.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
-import { hasBehaviour } from '../../plan/plan-release.ts';
+import { isReal34 } from '../../plan/plan-release.ts';
 import { allFaults } from '../../plan/plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -198,8 +198,7 @@ export class Atomicity extends PromiseChecker {
       permits: (acl, perm) => this.context.permits(operation, acl, perm) === true,
       exceedsQuota: (path, change) => this.context.quotas.isExceeded(txn.zxid, path, change),
     });
-    const { plan } = this.context;
-    const isOld = plan.real !== undefined && hasBehaviour(plan, 'reconfigIsUnknown');
+    const isOld = isReal34(this.context.plan);
     const isExcused =
       isOld && txnDiffers(txn.body, outcome) !== undefined && mayDifferIn34(body, txn.body, outcome);
     return isExcused ? { kind: 'unknown' } : outcome;
@@ -207,8 +206,8 @@ export class Atomicity extends PromiseChecker {
 }
 
 /**
- * The PrepRequestProcessor of 3.4 accepts more paths, stores an ACL in another order or unchecked, and makes its checks
- * in another order. So only real servers of later releases are held to the rules for these.
+ * The PrepRequestProcessor of 3.4 accepts more paths, stores an ACL in another order or unchecked, refuses an address
+ * with a mask (IPAuthenticationProvider.isValid), and makes its checks in another order. So only real servers of later releases are held to the rules for these.
  */
 function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: Outcome): boolean {
   const ops: readonly (RequestBody | MultiOp)[] = request.op === 'multi' ? request.ops : [request];
@@ -216,7 +215,10 @@ function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: Outcome): bo
   const [err] = outcomes.flatMap((one) => (one.kind === 'failed' ? [one.err] : []));
   if (err !== undefined)
     return hasFailed(txn) || err === ErrorCode.BADARGUMENTS || err === ErrorCode.INVALIDACL;
-  return !hasFailed(txn) && ops.some((op) => 'acl' in op && op.acl.some(({ scheme }) => scheme !== 'world'));
+  const entries = ops.flatMap((op) => ('acl' in op ? op.acl : []));
+  return entries.some(({ scheme, id }) =>
+    hasFailed(txn) ? scheme === 'ip' && id.includes('/') : scheme !== 'world',
+  );
 }
 
 /** The operation, its txn, and everything else that happened to the same znode. */

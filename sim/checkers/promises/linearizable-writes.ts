@@ -5,6 +5,8 @@ import { type EventHandlers, PromiseChecker, type TraceScope } from '../checker.
 import type { CheckerContext } from '../state/context.ts';
 import { type ClientOperation, ClientOperations, operationsOf } from './linearizability/client-operations.ts';
 import type { Limits, UnexplainedAnswer } from './linearizability/search.ts';
+import { systemNodesOf } from '../state/model/reference-tree.ts';
+import { SettledTree } from './linearizability/trees.ts';
 import { SettledPast } from './linearizability/settled-past.ts';
 import { CurrentTree, type Tree } from './linearizability/trees.ts';
 import type { Outcome } from '../state/model/expected-outcome.ts';
@@ -49,7 +51,7 @@ export class LinearizableWrites extends PromiseChecker {
     this.context.log,
     this.context.clientsWith(({ reads }) => reads === 'synced' && !isSyncGapKnown(this.context.plan)),
   );
-  readonly #past = new SettledPast<ClientOperation>();
+  readonly #past = new SettledPast<ClientOperation>(new SettledTree(systemNodesOf(this.context.plan)));
   /** True until the zxid order fails. From then on, the search at the end of the run needs all operations. */
   #isSettling = true;
 

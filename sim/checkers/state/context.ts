@@ -67,7 +67,7 @@ export class CheckerContext {
     this.probe = probeParty(plan);
     this.quorums = new Quorums(plan.ensemble);
     this.log = new CommittedLog(plan.ensemble.initialCounter);
-    this.model = new ReferenceModel(this.log);
+    this.model = new ReferenceModel(this.log, plan);
     this.clients = new ClientRecord(this.plan);
     this.lostWrites = new LostWrites(this.log, this.clients);
     this.configurations = new Configurations(this.log);

@@ -30,7 +30,6 @@ final class ClientHooks {
 
   private static final String FACTORY = ".server.NIOServerCnxnFactory";
   private static final String CNXN = ".server.NIOServerCnxn";
-  private static final int NOTIFICATION_XID = -1;
   /** Has the process id and the real client port, so that a real client can take part in a round. */
   private static final String PORT_FILE = "client-port";
 
@@ -94,9 +93,10 @@ final class ClientHooks {
       return cnxn;
     });
     // Only releases since 3.9 tell a client which txn has fired its watch. The checkers need that for all releases.
-    Variable xid = field(".proto.ReplyHeader", "xid");
     Hooks.before(method(CNXN, "sendResponse"), call -> {
-      if (xid.<Integer>of(call.argument(0)) != NOTIFICATION_XID) return;
+      // The xid does not tell, because a request may have that of watch events (ZOOKEEPER-3253).
+      Object body = call.argument(1);
+      if (body == null || !body.getClass().getSimpleName().equals("WatcherEvent")) return;
       Bridge bridge = bridgeOf(socket.of(call.self));
       if (bridge != null) Link.report("watchFired: id, zxid", bridge.connection.id, TreeHooks.APPLYING.get());
     });

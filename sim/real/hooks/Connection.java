@@ -68,7 +68,8 @@ final class Connection {
   }
 
   private synchronized void on(String[] words) {
-    heardAtMs = Clock.lastKnownMs();
+    // Only bytes of the peer let the timeout of a read begin anew. Room for a write does not.
+    if (!words[0].equals("writable")) heardAtMs = Clock.lastKnownMs();
     switch (words[0]) {
       case "connected":
         state = State.OPEN;

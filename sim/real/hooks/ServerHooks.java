@@ -7,6 +7,8 @@ import static zabsim.Members.method;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import zabsim.Members.Variable;
@@ -134,6 +136,13 @@ public final class ServerHooks {
   private static void registerMembers() {
     committedMembers = field(PEER, "quorumVerifier");
     proposedMembers = field(PEER, "lastSeenQuorumVerifier");
+    // A reconfiguration may give a loopback address to two members. The addresses of hostsFile stand for other ones.
+    Hooks.around(method(PEER + "$QuorumServer", "excludedSpecialAddresses"), call -> {
+      List<?> ordinary = (List<?>) call.proceed();
+      List<InetSocketAddress> all = new ArrayList<>(call.<List<InetSocketAddress>>argument(0));
+      all.removeIf(one -> !ordinary.contains(one) && !String.valueOf(one).contains("/127.1."));
+      return all;
+    });
     for (String setter : List.of("setQuorumVerifier", "setLastSeenQuorumVerifier"))
       Hooks.around(method(PEER, setter), call -> {
         if (!call.<Boolean>argument(1)) return call.proceed();

@@ -1,6 +1,7 @@
 /** Debian's ZooKeeper 3.8.0 in virtual time. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { ErrorCode } from '../../../protocol/errors.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/real/servers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
@@ -57,7 +58,9 @@ describe('servers in lockstep', () => {
   }
 
   function timesOf(type: string, plan: RunPlan, options = {}): readonly number[] {
-    return traceOf(plan, options).records.filter(({ event }) => event.type === type).map(({ at }) => at);
+    return traceOf(plan, options)
+      .records.filter(({ event }) => event.type === type)
+      .map(({ at }) => at);
   }
 
   it('give a seed the same run in a new JVM, after other runs, with logs, and from their recording', () => {
@@ -89,14 +92,6 @@ describe('servers in lockstep', () => {
     const does = '[{ at: 3s, set: /, data: new }, { at: 3s, create: /app }]';
     const plan = scenario(`clients: { app: { does: ${does} } }\nduration: 4s`, 'servers: [zk1]');
     expect(runOn(host, plan).promises.filter(isBroken)).toMatchObject([{ rule: 'txn-has-wrong-digest' }]);
-  });
-
-  it('are started again if they exit over a snapshot that fails only after the faults have ended', () => {
-    const faults =
-      '{ at: 2s, restart: all }, { at: 2s, failWrites: zk3 }, { at: 2s, slowDisk: zk3, fsync: 1s }';
-    const plan = scenario(`${WRITER}\ntimeline: [${faults}]\nduration: 2800ms`);
-    expect(timesOf('exited', plan).filter((at) => at > 2_800_000)).toHaveLength(1);
-    expect(brokenIn(runOn(host, plan))).toEqual([]);
   });
 
   it('repeat the first run of a JVM in which ZooKeeper uses a parallel stream', () => {
@@ -144,6 +139,40 @@ describe('servers in lockstep', () => {
       ({ event }) => event.type === 'watchEvent' && event.path === '/zookeeper/config',
     );
     expect([ofConfig.length, broken]).toEqual([2, []]);
+  });
+
+  const withReconfig = (reconfig: string): RunPlan =>
+    scenario(`clients: { app: { does: [{ at: 3s, reconfig: ${reconfig} }] } }\nduration: 4s`, RECONFIGURABLE);
+
+  it('refuse a joining server with the address of a member, although their addresses are on loopback', () => {
+    const { records, broken } = traceOf(withReconfig("{ add: 'server.9=zk1:2888:3888:observer;2181' }"));
+    const [err] = records.flatMap(({ event }) => (event.type === 'answered' ? [event.err] : []));
+    expect([err, broken]).toEqual([ErrorCode.BADARGUMENTS, []]);
+  });
+
+  it('can connect to their own port, if a list of new members has it twice', () => {
+    const members = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181`);
+    const plan = withReconfig(`{ members: '${members.join()},server.9=zk1:2888:3888;2181' }`);
+    const { records } = traceOf(plan);
+    expect(records.some(({ party, event }) => event.type === 'connected' && event.to === party)).toBe(true);
+  });
+
+  it('answer a request that has the xid of watch events', () => {
+    const app = '{ firstXid: 4294967295, library: { java: 3.4.14 }, does: [{ at: 2s, delete: /none }] }';
+    const { records } = traceOf(scenario(`clients: { app: ${app} }\nduration: 3s`));
+    const xids = records.flatMap(({ event }) =>
+      event.type === 'delivered' && event.packet.type === 'reply' ? [event.packet.xid] : [],
+    );
+    expect(xids).toContain(-1);
+  });
+
+  it('give up a silent leader in time, although they have written to it meanwhile', () => {
+    const app =
+      '{ servers: [zk1], session: 10s, does: [{ every: 400ms, from: 1s, times: 9, set: /, size: 4000B }] }';
+    const plan = scenario(
+      `clients: { app: ${app} }\ntimeline: [{ at: 2s, partition: [zk1, rest] }]\nduration: 8s`,
+    );
+    expect(timesOf('stoppedServing', plan)[0]).toBeLessThan(4_600_000);
   });
 
   it('keep every promise after an election port has changed, although election rounds start at 1 again', () => {

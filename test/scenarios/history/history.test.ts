@@ -134,7 +134,7 @@ describe('a known defect', () => {
       );
     });
   /** No run of Zabsim 0.1.0 could fail as these defects do. */
-  const NEVER_STORED = ['ZOOKEEPER-1427', 'ZABSIM-27'];
+  const NEVER_STORED = ['ZOOKEEPER-1427', 'ZABSIM-27', 'ZABSIM-34'];
 
   it.each(ISSUES)(
     'breaks the promise that its scenario names, and does the harm that it states: %s',

@@ -4,6 +4,8 @@ import { besideBaseline, besideSimulator, isShown } from '../../../scenarios/rea
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { BROKEN, observationOf } from '../../support/scenarios/observations.ts';
 
+const runWith = (shape: string) => observationOf({ promises: [{ ...BROKEN, shape }] });
+
 /** A simulated run stands for that of real servers. */
 const runOf = (issue: string, release: string | undefined) => {
   const plan = { ...libraryPlan(issue), release };
@@ -32,6 +34,18 @@ describe('a failure of real servers', () => {
   });
 
   it.each([
+    ['java.lang.IllegalArgumentException: Invalid path:', '3.9.4', ['ZABSIM-12']],
+    ['The current epoch, #, is older than the last zxid, #', '3.9.4', ['ZOOKEEPER-1653']],
+    ['java.lang.RuntimeException: Failed to fetch acls for #', '3.9.4', ['ZOOKEEPER-4689']],
+    ['Cannot read field "hdr" because "pif" is null', '3.8.0', ['ZOOKEEPER-4394']],
+    ['Cannot read field "hdr" because "pif" is null', '3.9.4', undefined],
+    ['java.lang.NullPointerException', '3.8.0', undefined],
+  ])('with the reason %s on %s has the defects %j', (reason, release, expected) => {
+    const { result } = runWith(`p/rule(learner, reason=${reason})`);
+    expect(besideSimulator({ ...libraryPlan('first'), release }, result, [])[0]?.defects).toEqual(expected);
+  });
+
+  it.each([
     ['patch', 'ZABSIM-1', undefined],
     ['baseline', undefined, 'ZABSIM-1'],
     ['both', 'ZABSIM-1', 'ZABSIM-1'],
@@ -41,8 +55,6 @@ describe('a failure of real servers', () => {
     expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([expected]));
   });
 });
-
-const runWith = (shape: string) => observationOf({ promises: [{ ...BROKEN, shape }] });
 
 describe('the simulator shows a failure of real servers', () => {
   it.each([

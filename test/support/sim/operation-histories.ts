@@ -11,7 +11,7 @@ import type {
 } from '../../../sim/checkers/promises/linearizability/client-operations.ts';
 import {
   changesBy,
-  FIRST_NODES,
+  firstNodes,
   outcomeOn,
   type Tree,
 } from '../../../sim/checkers/promises/linearizability/trees.ts';
@@ -46,7 +46,7 @@ export interface HistoryOptions {
 /** A simple tree: a map that is copied for every change. */
 type Nodes = ReadonlyMap<string, NodeState>;
 
-const EMPTY: Nodes = new Map(FIRST_NODES);
+const EMPTY: Nodes = firstNodes();
 
 const treeOf = (nodes: Nodes): Tree => ({
   before: (path) => nodes.get(path),

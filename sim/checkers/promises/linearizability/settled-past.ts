@@ -23,7 +23,7 @@ const MOST_UNCERTAIN = 1000;
  * might explain a later answer. For the znodes that such operations touch, the verdict is then unknown.
  */
 export class SettledPast<Operation extends TreeOperation> implements Start {
-  readonly tree = new SettledTree();
+  readonly tree: SettledTree;
   /** How many answers the order has explained. */
   answers = 0;
   /** The operations up to this zxid are settled. */
@@ -31,6 +31,10 @@ export class SettledPast<Operation extends TreeOperation> implements Start {
   /** The last answered one. */
   #last: Operation | undefined;
   readonly #uncertain = new Set<string>();
+
+  constructor(tree = new SettledTree()) {
+    this.tree = tree;
+  }
 
   isCertain(name: string): boolean {
     return this.#uncertain.size <= MOST_UNCERTAIN && !this.#uncertain.has(name);

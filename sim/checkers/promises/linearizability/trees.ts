@@ -19,6 +19,9 @@ export interface Tree extends TreeBefore {
   ownedBy(session: SessionId): Iterable<string>;
 }
 
+/** Not 0, which is the time of the znodes of an empty ensemble. */
+const NO_TIME = -1;
+
 type Changes = ReadonlyMap<string, Changed>;
 const NO_CHANGES: Changes = new Map();
 
@@ -30,7 +33,7 @@ export function changesBy(tree: Tree, { request, session, answer }: TreeOperatio
       answer === undefined || shownDiffers(nodeAt, request, answer, () => undefined) === undefined;
     return isRight ? NO_CHANGES : undefined;
   }
-  const working = new WorkingTree(tree, NO_LOG, 0);
+  const working = new WorkingTree(tree, NO_LOG, NO_TIME);
   const outcome = outcomeOn(tree, working, request, session, answer);
   const isRight = answer === undefined || replyDiffers(answer.err, answer.body, outcome) === undefined;
   return isRight ? working.changes : undefined;
@@ -63,14 +66,17 @@ function errorsIn(answer: ClientAnswer | undefined): TxnBody {
 }
 
 /** The znodes of an empty ensemble. */
-export const FIRST_NODES = [...SYSTEM_NODES].map(
-  ([path, node]) => [path, { ...node, czxid: NO_LOG }] as const,
-);
+export const firstNodes = (nodes = SYSTEM_NODES): Map<string, NodeState> =>
+  new Map([...nodes].map(([path, node]) => [path, { ...node, czxid: NO_LOG }]));
 
 /** The tree after the operations that are forgotten. At first it is that of an empty ensemble. */
 export class SettledTree implements Tree {
-  readonly #nodes = new Map<string, NodeState>(FIRST_NODES);
+  readonly #nodes: Map<string, NodeState>;
   readonly #owned = new Map<SessionId, Set<string>>();
+
+  constructor(first = SYSTEM_NODES) {
+    this.#nodes = firstNodes(first);
+  }
 
   before(path: string): NodeState | undefined {
     return this.#nodes.get(path);
@@ -125,7 +131,7 @@ export class CurrentTree implements Tree {
 
   /** The outcome that a write would have on this tree. */
   outcomeOf(request: TreeWrite, session: SessionId): Outcome {
-    return outcomeOn(this, new WorkingTree(this, NO_LOG, 0), request, session, undefined);
+    return outcomeOn(this, new WorkingTree(this, NO_LOG, NO_TIME), request, session, undefined);
   }
 
   /** Returns false, and changes nothing, if the operation would be answered differently here. */

@@ -191,7 +191,9 @@ function expectedDelete(
   context: RequestContext,
 ): OperationOutcome {
   const { working } = context;
-  if (!hasParentPath(path) || SYSTEM_NODES.has(path)) return failed(ErrorCode.BADARGUMENTS);
+  // In 3.4, /zookeeper/config is a path like any other, so only a client can have created it.
+  const isOfSystem = SYSTEM_NODES.has(path) && working.get(path)?.ctime === 0;
+  if (!hasParentPath(path) || isOfSystem) return failed(ErrorCode.BADARGUMENTS);
   const parent = working.get(parentOf(path));
   if (parent === undefined) return failed(ErrorCode.NONODE);
   if (isForbidden(parent, Perms.DELETE, told, context)) return failed(ErrorCode.NOAUTH);

@@ -17,6 +17,8 @@ import { ForgottenHistory } from '../forgetting.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { type EventHandlers, TraceReader } from '../../trace-reader.ts';
 import { isContainerOrTtl, ownerByTxn, parentOf } from './argument-rules.ts';
+import { isReal34 } from '../../../plan/plan-release.ts';
+import type { RunPlan } from '../../../plan/plan.ts';
 import { CONFIG_NODE } from './config-node.ts';
 import { isQuotaLimits } from './quota-rules.ts';
 import { type TreeBefore, WorkingTree } from './working-tree.ts';
@@ -48,6 +50,14 @@ export const SYSTEM_NODES: ReadonlyMap<string, NodeState> = new Map([
   [CONFIG_NODE, systemNode({ version: -1, aversion: -1, acl: READ_ACL_UNSAFE })],
 ]);
 
+/** Real servers of 3.4 have no /zookeeper/config. Simulated ones have it in every release. */
+export function systemNodesOf(plan: RunPlan): ReadonlyMap<string, NodeState> {
+  if (!isReal34(plan)) return SYSTEM_NODES;
+  const nodes = new Map(SYSTEM_NODES).set('/zookeeper', systemNode({ numChildren: 1 }));
+  nodes.delete(CONFIG_NODE);
+  return nodes;
+}
+
 /**
  * The checkers' own data tree, much simpler than ZooKeeper's DataTree. It applies committed txns in order and
  * keeps their states, so it can tell what the tree looked like at any zxid from the horizon on. What servers count for
@@ -60,8 +70,8 @@ export class ReferenceTree {
   /** The paths that have changed since the horizon. Short runs never need them. */
   #changed: Set<string> | undefined;
 
-  constructor() {
-    for (const [path, node] of SYSTEM_NODES) this.record(path, NO_TXNS, node, 0);
+  constructor(first = SYSTEM_NODES) {
+    for (const [path, node] of first) this.record(path, NO_TXNS, node, 0);
   }
 
   /** All paths that have existed since the horizon, and all limits of quotas that ever existed. */
@@ -212,13 +222,14 @@ export class ReferenceModel extends TraceReader {
     established: () => this.#applyAdded(),
     committed: () => this.#applyAdded(),
   };
-  readonly tree = new ReferenceTree();
+  readonly tree: ReferenceTree;
   readonly #log: Readonly<CommittedLog>;
   /** The first txn committed by the current event that its leader cannot have decided on this tree. */
   impossibleTxn: ImpossibleTxn | undefined;
 
-  constructor(log: Readonly<CommittedLog>) {
+  constructor(log: Readonly<CommittedLog>, plan: RunPlan) {
     super();
+    this.tree = new ReferenceTree(systemNodesOf(plan));
     this.#log = log;
   }
 

@@ -19,17 +19,27 @@ const resultsOf = ({ checkers }: CheckerSuite) =>
     knownGap: linesOf(knownGap),
   }));
 
+type Inspection = Parameters<CheckerSuite['inspect']>[1];
+
+/** Only an observer that has just returned may show a tree that is forgotten, which is not compared (horizon.ts). */
+const isForgottenTreeOfObserver = (
+  { ensemble }: RunPlan,
+  inspection: Inspection,
+  horizon?: Horizon,
+): boolean =>
+  inspection.kind === 'memory' &&
+  horizon?.hasForgotten(inspection.database.lastProcessedZxid) === true &&
+  ensemble.servers.some(
+    ({ sid, learnerType }) => learnerType === 'OBSERVER' && serverParty(sid) === inspection.server,
+  );
+
 /** Two sets of checkers read one run, which saves a second run. One set forgets after every commit and answer. */
 function judgeTwice(plan: RunPlan, seed: string) {
   const eager = new CheckerSuite(plan);
   let isEager = false;
   let moves = 0;
   let horizon: Horizon | undefined;
-  const observers = new Set(
-    plan.ensemble.servers.flatMap(({ sid, learnerType }) =>
-      learnerType === 'OBSERVER' ? [serverParty(sid)] : [],
-    ),
-  );
+  let forgottenTrees = 0;
   const eagerly = (read: () => void): void => {
     isEager = true;
     read();
@@ -37,10 +47,7 @@ function judgeTwice(plan: RunPlan, seed: string) {
   };
   const remove = all(
     replaceMethod(Horizon, 'isDue', (original) => (self, steps) => {
-      if (isEager) {
-        moves++;
-        horizon = self;
-      }
+      if (isEager) [moves, horizon] = [moves + 1, self];
       return isEager || original(self, steps);
     }),
     // A further sink would get an event only after the inspection that the event causes.
@@ -55,10 +62,7 @@ function judgeTwice(plan: RunPlan, seed: string) {
       };
     }),
     replaceMethod(CheckerSuite, 'inspect', (original) => (self, at, inspection) => {
-      // Only an observer that has just returned may show a tree that is forgotten (horizon.ts).
-      const isTooOld =
-        inspection.kind === 'memory' && horizon?.hasForgotten(inspection.database.lastProcessedZxid) === true;
-      if (isTooOld && observers.has(inspection.server)) return;
+      if (isForgottenTreeOfObserver(plan, inspection, horizon)) forgottenTrees++;
       original(self, at, inspection);
       eagerly(() => original(eager, at, inspection));
     }),
@@ -72,7 +76,7 @@ function judgeTwice(plan: RunPlan, seed: string) {
     const { promises } = defined(run.runToEnd(), 'the end of a run');
     eager.finish(run.settling.finalState);
     const remembering = resultsOf(defined(run.checkers, 'checkers'));
-    return { promises, remembering, forgetting: resultsOf(eager), moves };
+    return { promises, remembering, forgetting: resultsOf(eager), moves, forgottenTrees };
   } finally {
     remove();
   }
@@ -83,9 +87,12 @@ describe('checkers that forget as early as they can have the same verdicts', () 
   it.each(Array.from({ length: 300 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
     const plan = { ...drawSwarm(seed).plan, steps: 'judged' as const };
     expect(plan.inspections).toBeGreaterThan(0);
-    const { promises, remembering, forgetting, moves } = judgeTwice(plan, seed);
+    const { promises, remembering, forgetting, moves, forgottenTrees } = judgeTwice(plan, seed);
     expect(moves).toBeGreaterThan(0);
-    if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(remembering);
+    const expected = remembering.map((one) =>
+      one.name === 'servers-equal' ? { ...one, checked: one.checked - forgottenTrees } : one,
+    );
+    if (promises.every(({ kept }) => kept)) expect(forgetting).toEqual(expected);
     else expectSameVerdicts(promises, () => promisesOf(plan, seed));
   });
 });

@@ -6,6 +6,7 @@ import { getOrAdd } from '../../../../sim/kernel/get-or-add.ts';
 import { CODE_PROMISES, HEALTHY_PROMISE, PROMISES } from '../../../../sim/checkers/promise-names.ts';
 import type { PromiseResult } from '../../../../sim/trace/result.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
+import { forgettingEagerly } from '../../../support/sim/forgetting.ts';
 import { PLANTED } from '../../../support/sim/planted/index.ts';
 import { brokenOnes, promisesOf, runPlanted, SEEDS } from '../../../support/sim/planted/planted.ts';
 import { code, line, withTables, wrapped } from '../../../support/manual/readme-table.ts';
@@ -128,8 +129,17 @@ const defectTable = (): readonly string[] => [
 ];
 
 describe('checkers that forget as early as they can have the same verdicts', () => {
-  it.each(ROWS)('with the defect $name', (row) => {
+  /** It breaks only linearizable-writes, and an ephemeral that is forgotten might explain the answer. */
+  const undecidable = ROWS.find(({ name }) => name.startsWith('ZABSIM-34:'));
+
+  it.each(ROWS.filter((row) => row !== undecidable))('with the defect $name', (row) => {
     expectSameVerdicts(verdictsOf(row), row.run);
+  });
+
+  it('except with ZABSIM-34, which they call unknown, and never kept', () => {
+    const notKept = forgettingEagerly(defined(undecidable, 'ZABSIM-34').run).filter(({ kept }) => !kept);
+    expect(notKept.map(({ name }) => name)).toEqual(['linearizable-writes']);
+    expect(notKept[0]?.unknown).toContain('that the checker had forgotten');
   });
 });
 

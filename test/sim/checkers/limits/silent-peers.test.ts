@@ -2,17 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { sid } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
+import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { setDataTxn, TraceBuilder } from '../../../support/sim/trace-builder.ts';
 
 const NAME = 'servers-equal';
 const [LEADER, FOLLOWER] = [1, 2];
+const ON_REAL_SERVERS = { real: { reports: [], lagMs: 0 } };
 const PING: Packet = { type: 'PING', zxid: NO_TXNS, touched: [] };
 const from = (party: number, packet: Packet) =>
   ({ type: 'delivered', from: party, connection: 1, packet }) as const;
 
 /** A leader and its follower serve. syncLimit is 10 s, initLimit 20 s, and a tick 2 s. */
-function serving(): TraceBuilder {
-  const trace = new TraceBuilder({ config: { tickTime: 2000, syncLimit: 5, initLimit: 10 } });
+function serving(plan: Partial<RunPlan> = {}): TraceBuilder {
+  const trace = new TraceBuilder({ config: { tickTime: 2000, syncLimit: 5, initLimit: 10 }, plan });
   for (const party of [LEADER, FOLLOWER])
     trace.emit(party, {
       type: 'elected',
@@ -44,6 +46,19 @@ describe('a learner that hears nothing from its leader', () => {
   it('may serve longer if it was paused', () => {
     const trace = heard().emit(FOLLOWER, { type: 'paused' }).wait(60_000).emit(FOLLOWER, { type: 'resumed' });
     expect(stop(trace, FOLLOWER)).toBe('');
+  });
+
+  it.each([
+    ['a real server may serve longer', ON_REAL_SERVERS, 0, false],
+    ['a real server is judged again after its end', ON_REAL_SERVERS, 12_000, true],
+    ['a simulated server, whose timers it does not delay, may not', {}, 0, true],
+  ])('has a slow CPU: %s', (_, plan, afterwardsMs, isBroken) => {
+    const fault = { kind: 'slowCpu', text: '', cause: '', struck: [FOLLOWER] } as const;
+    const trace = serving(plan)
+      .emit(LEADER, { type: 'fault', ...fault })
+      .wait(60_000);
+    trace.emit(LEADER, { type: 'faultEnded', ...fault }).wait(afterwardsMs);
+    expect(stop(trace, FOLLOWER) !== '').toBe(isBroken);
   });
 
   it('may serve longer if the parts of a large txn may be arriving', () => {

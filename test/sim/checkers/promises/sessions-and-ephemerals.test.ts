@@ -228,6 +228,17 @@ describe(`${NAME} on the leader`, () => {
     expect(setUp().wait(11_900).emit(1, stopped).broken).toEqual([]);
   });
 
+  it('is kept when a local session expires whose beginning the trace does not show', () => {
+    const trace = new TraceBuilder({ config: { localSessionsEnabled: true } }).lead(1, 1).wait(20_000);
+    expect(trace.emit(1, expired(sessionId('0x9'))).broken).toEqual([]);
+  });
+
+  it('is broken when a local session whose beginning the trace shows expires late', () => {
+    const trace = new TraceBuilder({ config: { localSessionsEnabled: true } }).lead(1, 1);
+    trace.emit(1, { type: 'sessionStep', sessionId: sessionId('0x9'), step: 'createdLocally' }).wait(20_000);
+    expect(trace.emit(1, expired(sessionId('0x9'))).broken).toEqual([NAME]);
+  });
+
   it('is broken when a silent session has not expired at the end of the run', () => {
     expect(setUp().wait(20_000).end().broken).toEqual([NAME]);
   });
