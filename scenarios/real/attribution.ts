@@ -1,4 +1,5 @@
 /** Gives each broken promise of a run on real servers its origin. */
+import { txnHasWrongDigest } from '../../sim/checkers/promises/committed-logs-agree.rules.ts';
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun } from '../../sim/run/judged-run.ts';
@@ -6,6 +7,7 @@ import { type BrokenBy, isBroken, type PromiseResult, type RunResult } from '../
 import type { Observation } from '../compare/observation.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../fuzz/run-one.ts';
 import { DEFECT_MESSAGES, type DefectMessage, longestPartOf } from '../history/defect-messages.ts';
+import { canBreak } from '../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../replay/other-seeds.ts';
 import { brokenInOrder } from './suspects.ts';
@@ -22,10 +24,14 @@ const outlineOf = ({ shape = '' }: PromiseResult): string => shape.replace(/(\(|
 const failsAlike = ({ promises }: RunResult, broken: PromiseResult): boolean =>
   promises.some((one) => isBroken(one) && outlineOf(one) === outlineOf(broken));
 
+/** `harm` is what has followed a failure in its run. But nothing follows from a wrong digest of a right tree. */
+const isHarmful = ({ harm, rule }: PromiseResult): boolean =>
+  harm !== 'none' && rule !== txnHasWrongDigest.id;
+
 /** Whether simulated runs have each failure of the real run, up to the first that has done harm. */
 export function isShown(result: RunResult, simulated: readonly Observation[]): boolean {
   const all = brokenInOrder(result);
-  const harmful = all.findIndex(({ harm }) => harm !== 'none');
+  const harmful = all.findIndex(isHarmful);
   return all
     .slice(0, harmful < 0 ? all.length : harmful + 1)
     .every((broken) => simulated.some((run) => failsAlike(run.result, broken)));
@@ -84,7 +90,7 @@ const isReason = (message: DefectMessage, reason: string): boolean =>
 
 /**
  * A failure is known if known defects make a simulated run of the plan fail in the same way, or if a server fails with
- * the message of one. If it has done harm, it also explains the later failures of its run.
+ * the message of one. If it has done harm, it also explains those later failures of its run that such a defect can cause.
  */
 export function besideSimulator(
   plan: RunPlan,
@@ -99,8 +105,9 @@ export function besideSimulator(
   };
   let earlier: readonly string[] = [];
   return brokenInOrder(result).map((broken) => {
-    const defects = earlier.length > 0 ? earlier : defectsOf(broken);
-    if (broken.harm !== 'none') earlier = defects;
+    const inherited = earlier.filter((defect) => canBreak(defect, broken.name));
+    const defects = inherited.length > 0 ? inherited : defectsOf(broken);
+    if (isHarmful(broken)) earlier = defects;
     return { ...brokenPromiseOf(broken), ...(defects.length > 0 && { origin: 'known', defects }) };
   });
 }

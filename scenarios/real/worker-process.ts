@@ -25,6 +25,7 @@ import {
 import { planned, shrinkRun } from '../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../fuzz/run-one.ts';
+import { BUILD_ID } from '../io/build-id.ts';
 import { writing } from '../io/whole-file.ts';
 import { type Comparison, isSameSubject } from '../compare/comparison.ts';
 import { type Observation, observeAtOnce } from '../compare/observation.ts';
@@ -40,12 +41,17 @@ const SCENARIO = 'scenario.yaml';
 /** Few of the usual seeds may have the same leader in the same epoch, and so few tell little about what it can do. */
 const SEEDS_IF_STABLE = 100;
 
+/** To shrink a run and keep its logs takes at least five more. So a slower one that exceeds its time is saved as it is. */
+const SLOW_RUN_MS = 10_000;
+
 type Judgement = Pick<FuzzOutcome, 'broken' | 'real'>;
 
 class RealTasks {
   readonly #host: LockstepHost;
   readonly #servers: RealServers;
   readonly #baseline: LockstepHost | undefined;
+  /** The last drawn run. Its failures are explained and shrunk next, mostly by this worker. */
+  #last: { readonly index: number; readonly result: RunResult; readonly ms: number } | undefined;
 
   constructor(host: LockstepHost, baseline?: LockstepHost) {
     this.#host = host;
@@ -61,6 +67,7 @@ class RealTasks {
     const coverage = new Coverage();
     try {
       const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage]);
+      if ('draws' in run) this.#last = { index, result: observed.result, ms: performance.now() - startedMs };
       const judged =
         run.side === undefined && (await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run));
       const outcome = { ...outcomeOf(index, seed, observed.result, coverage), ...judged };
@@ -84,7 +91,7 @@ class RealTasks {
 
   async explainRun({ run, promise, side }: ExplainJob): Promise<DefectExplanation> {
     const { plan, seed } = planned(run);
-    const { result } = observeAtOnce(this.#host.attach(plan), seed);
+    const { result } = this.#remembered(run) ?? observeAtOnce(this.#host.attach(plan), seed);
     const { harm, meaning, rule } = result.promises.find(({ name }) => name === promise) ?? {};
     // The trial decides about a failure of one build. A drawn run gets its cause when it has been shrunk.
     const suspects = side === undefined ? await suspectsOf(plan, result, signal) : [];
@@ -94,12 +101,19 @@ class RealTasks {
 
   shrinkRun(job: ShrinkJob): ExplainedFailure {
     const drawn = drawnRun(job);
+    const last = this.#remembered(job);
+    if (last !== undefined && last.ms > Math.max(job.timeMs, SLOW_RUN_MS))
+      return unshrunk(drawn.plan, last.result, job.promise);
     const shrunk = shrinkRun(job, { ...drawn, plan: this.#host.attach(drawn.plan) });
     const plan = { ...shrunk.plan, real: undefined };
     const folder = keepScenario({ ...plan, name: job.promise }, drawn.seed);
     writing(folder, () => keepFiles({ scenario: plan.name, plan, seed: drawn.seed }, this.#host, 1, folder));
     const brokenBy = job.side === undefined && simulatedCause(plan, job.promise, shrunk.rule);
     return { ...shrunk, plan, drawn: drawn.plan, folder, ...(brokenBy && { brokenBy }) };
+  }
+
+  #remembered(run: NumberedRun | PlannedRun) {
+    return 'draws' in run && run.index === this.#last?.index ? this.#last : undefined;
   }
 
   async #judge(plan: RunPlan, first: Observation, run: NumberedRun | PlannedRun): Promise<Judgement> {
@@ -145,6 +159,16 @@ class RealTasks {
       differences: differences.map((one): RealDifference => ({ ...one, stable: isStable(one), ...ofRun })),
     };
   }
+}
+
+function unshrunk(
+  plan: RunPlan,
+  { promises, version, fingerprint }: RunResult,
+  promise: string,
+): ExplainedFailure {
+  const { rule, evidence = [] } = promises.find(({ name }) => name === promise) ?? {};
+  const result = { promises, version, build: BUILD_ID, fingerprint };
+  return { plan, drawn: plan, attempts: 0, isMinimal: false, keepsShape: true, evidence, rule, result };
 }
 
 function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {

@@ -32,6 +32,12 @@ export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained'
 const FAILURES = 7;
 const SEEDS = { fewest: 20, most: 60 };
 
+/**
+ * Two failures are enough if they are those of the first two seeds. Chance gives that, and then none in the other build,
+ * in about 1 of 1,000 trials. It matters for runs that never settle, which may take minutes each.
+ */
+const failsOften = ({ seeds, failed }: Trial[Side]): boolean => failed >= (failed === seeds ? 2 : FAILURES);
+
 const otherSide = (side: Side): Side => (side === 'patch' ? 'baseline' : 'patch');
 
 /** Undefined unless only one build has failed in the run. */
@@ -52,7 +58,7 @@ export async function makeTrial(
   if (await fails(other, seed)) return { patch: once, baseline: once };
   const trial = { patch: { seeds: 0, failed: 0 }, baseline: { seeds: 0, failed: 0 } };
   for (const next of OTHER_SEEDS.filter((one) => one !== seed).slice(0, SEEDS.most)) {
-    for (const one of trial[side].failed < FAILURES ? [side, other] : [other]) {
+    for (const one of failsOften(trial[side]) ? [other] : [side, other]) {
       trial[one].seeds++;
       trial[one].failed += Number(await fails(one, next));
     }
@@ -67,7 +73,7 @@ export function standingOf({ origin, trial, brokenBy }: Judged): Standing {
   if (trial === undefined) return 'undecided';
   const other = trial[otherSide(origin)];
   if (other.failed > 0) return 'both';
-  if (trial[origin].failed < FAILURES || other.seeds < SEEDS.fewest) return 'undecided';
+  if (!failsOften(trial[origin]) || other.seeds < SEEDS.fewest) return 'undecided';
   return origin === 'patch' ? 'new' : 'repaired';
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { observeAtOnce } from '../../../scenarios/compare/observation.ts';
 import { besideBaseline, besideSimulator, isShown } from '../../../scenarios/real/attribution.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { BROKEN, observationOf } from '../../support/scenarios/observations.ts';
 
@@ -25,6 +26,20 @@ describe('a failure of real servers', () => {
       { origin: 'known', defects: ['ZOOKEEPER-4643'] },
       { origin: 'known', defects: ['ZOOKEEPER-4646'] },
     ]);
+  });
+
+  it.each([
+    ['ZOOKEEPER-4643', ['ZOOKEEPER-4643']],
+    ['ZABSIM-27', undefined],
+    ['ZABSIM-35', undefined],
+  ])('that follows one of %s has the defects %j', (issue, expected) => {
+    const { plan, observed } = runOf(issue, issue);
+    const first = observed.result.promises
+      .filter(isBroken)
+      .map((one) => ({ ...one, harm: 'dataLost' as const }));
+    const later = { ...BROKEN, name: 'crash-recovery', shape: 'crash-recovery/rule', atMs: 1e9 };
+    const failures = besideSimulator(plan, { ...observed.result, promises: [...first, later] }, [observed]);
+    expect(failures.at(-1)?.defects).toEqual(expected);
   });
 
   it('has no origin if no simulated run fails alike', () => {

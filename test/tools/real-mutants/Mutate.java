@@ -43,6 +43,10 @@ final class Mutate {
   );
   /** No client can notice what is only logged or counted. */
   private static final Pattern OBSERVING = Pattern.compile("org/slf4j/.*|.*/(metrics?|jmx|audit)/.*|.*(Stats|Trace)");
+  /** Methods of other classes that only log or count. */
+  private static final Pattern OBSERVES = Pattern.compile(
+    ".*(JMX|Beans?|Metrics)|(log[LT]|updateStats).*|dumpToLog|rateLimitLog|track(Sent|Received)|setName|updateThreadName"
+  );
   private static final Map<String, String> NEGATED = pairs("EQ NE", "LT GE", "GT LE", "FNULL FNONNULL");
   private static final Map<String, String> BOUNDARY = pairs("LT LE", "GT GE");
 
@@ -136,7 +140,7 @@ final class Mutate {
   }
 
   private static boolean isObserving(InvokeInstruction call) {
-    return OBSERVING.matcher(call.owner().asInternalName()).matches();
+    return OBSERVING.matcher(call.owner().asInternalName()).matches() || OBSERVES.matcher(call.name()).matches();
   }
 
   private static boolean canBeDropped(InvokeInstruction call) {

@@ -2,7 +2,7 @@
  * `npm run tool -- real-mutants`: draws mutants of ZooKeeper's bytecode, and judges each with `fuzz --real --baseline`.
  * README.md has the method. It needs Java 25 in JAVA_HOME.
  *
- * Options: `--zookeeper PATH`, `--seed 1`, `--mutants 60`, `--skip 0`, `--time 2m`.
+ * Options: `--zookeeper PATH`, `--seed 1`, `--mutants 60`, `--skip 0`, `--seconds 120`.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -21,7 +21,7 @@ const { values } = parseArgs({
     seed: { type: 'string', default: '1' },
     mutants: { type: 'string', default: '60' },
     skip: { type: 'string', default: '0' },
-    time: { type: 'string', default: '2m' },
+    seconds: { type: 'string', default: '120' },
   },
 });
 const SOURCES = resolve('test/tools/real-mutants');
@@ -44,12 +44,14 @@ const mutate = (folder: string, chosen: string): string =>
   runJdk('java', '-cp', [temporary, baseline].join(delimiter), 'Mutate', jar, folder, chosen);
 
 /** Undefined if the command has refused the classes. The rewritten ones of all mutants would flood the usual cache. */
-function fuzz(folder: string, words: readonly string[]): FuzzJson | undefined {
+function fuzz(folder: string, words: readonly string[], timeout?: number): FuzzJson | undefined {
   const real = ['--real', '--zookeeper', [folder, baseline].join(delimiter), '--jobs', '1', '--json'];
   const { stdout } = spawnSync(process.execPath, [MAIN, 'fuzz', ...real, ...words], {
     cwd: mkdtempSync(join(temporary, 'campaign-')),
     env: { ...process.env, XDG_CACHE_HOME: temporary },
     encoding: 'utf8',
+    // An interrupted campaign still reports what it has found.
+    ...(timeout !== undefined && { timeout, killSignal: 'SIGINT' }),
   });
   return stdout === '' ? undefined : (JSON.parse(stdout) as FuzzJson);
 }
@@ -81,6 +83,7 @@ function verdictOf(report: FuzzJson | undefined): Verdict {
   if (report === undefined || report.troubles.length > 0) return 'error';
   if (report.failures.some(({ origin, standing }) => origin === 'patch' && standing === 'undecided'))
     return 'undecided';
+  if (report.runs === 0) return 'undecided';
   return report.real?.changed === 0 ? 'no change' : 'survived';
 }
 
@@ -90,8 +93,16 @@ try {
     const folder = join(temporary, `mutant-${number}`);
     mkdirSync(folder);
     mutate(folder, String(number));
-    const judging = ['--baseline', baseline, '--bail', '--time', values.time, '--shrink-time', '10s'];
-    const report = fuzz(folder, [...judging, '--seed', values.seed]);
+    const judging = [
+      '--baseline',
+      baseline,
+      '--bail',
+      '--time',
+      `${values.seconds}s`,
+      '--shrink-time',
+      '10s',
+    ];
+    const report = fuzz(folder, [...judging, '--seed', values.seed], 1000 * Number(values.seconds));
     const { promise = '' } = report?.failures.find(({ standing }) => standing === 'new') ?? {};
     const runs = `${report?.real?.changed ?? 0}/${report?.runs ?? 0}`;
     row([

@@ -18,7 +18,16 @@ const trialOf = (side: Side, fails: Readonly<Record<Side, Fails>>) =>
 
 describe('the trial of a failure that one build has had', () => {
   it.each<[string, Side, Fails, Fails, string, number, number]>([
-    ['only the patch always fails', 'patch', always, never, 'new', 7, 20],
+    ['only the patch always fails', 'patch', always, never, 'new', 2, 20],
+    [
+      'only the patch fails, but not with the second seed',
+      'patch',
+      (seed) => seed !== 2,
+      never,
+      'new',
+      8,
+      20,
+    ],
     ['only the patch fails, with each fifth seed', 'patch', (seed) => seed % 5 === 0, never, 'new', 35, 35],
     [
       'only the patch fails, with each tenth seed',
@@ -30,8 +39,8 @@ describe('the trial of a failure that one build has had', () => {
       60,
     ],
     ['the baseline fails with the seed of the failure', 'patch', always, (seed) => seed === 0, 'both', 1, 1],
-    ['the baseline fails with its twentieth seed', 'patch', always, (seed) => seed === 20, 'both', 7, 20],
-    ['only the baseline always fails', 'baseline', never, always, 'repaired', 20, 7],
+    ['the baseline fails with its twentieth seed', 'patch', always, (seed) => seed === 20, 'both', 2, 20],
+    ['only the baseline always fails', 'baseline', never, always, 'repaired', 20, 2],
   ])('ends as soon as it can if %s', async (_, origin, patch, baseline, standing, ...seeds) => {
     const trial = await trialOf(origin, { patch, baseline });
     expect([standingOf({ origin, trial }), trial.patch.seeds, trial.baseline.seeds]).toEqual([
