@@ -140,12 +140,12 @@ export class LeaderZooKeeperServer extends PrimaryZooKeeperServer {
   #toBeApplied(request: Request | Txn): void {
     this.finalRequest(request);
     const txn = txnOf(request);
-    if (txn === undefined) return;
+    if (txn === undefined || this.hasCommitProcessorDied) return;
     this.#prep.onApplied(txn.zxid);
     this.#leader.proposals.onApplied(txn.zxid);
   }
 
   protected override onCriticalError(reason: string): void {
-    this.#leader.shutdown(reason);
+    this.#leader.notifyStopping(reason);
   }
 }

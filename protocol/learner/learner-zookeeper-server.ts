@@ -133,7 +133,7 @@ export abstract class LearnerZooKeeperServer extends ZooKeeperServer {
   }
 
   protected override onCriticalError(reason: string): void {
-    this.learner.shutdown(reason);
+    this.learner.notifyStopping(reason);
   }
 
   /** The leader checks the owner of a session. */

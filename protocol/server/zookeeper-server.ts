@@ -28,6 +28,8 @@ export abstract class ZooKeeperServer {
   readonly #outstandingLimit: number;
   /** The requests of this server's own clients that are not answered yet. */
   #requestsInProcess = 0;
+  /** After an exception in CommitProcessor.run, nothing is applied or answered, but the role ends only a little later. */
+  protected hasCommitProcessorDied = false;
 
   constructor(context: ServerContext) {
     this.context = context;
@@ -159,6 +161,7 @@ export abstract class ZooKeeperServer {
    * 3. The session ends. In ZooKeeper the second connection stays open and its reads are still answered.
    */
   protected finalRequest(item: Request | Txn): void {
+    if (this.hasCommitProcessorDied) return;
     const txn = txnOf(item);
     const result = txn === undefined ? undefined : this.applyTxn(txn);
     if (isEndOfLocalSession(item)) this.#closeLocalSession(item.sessionId);
@@ -177,14 +180,15 @@ export abstract class ZooKeeperServer {
   applyTxn(txn: Txn): ApplyResult {
     const { database, host, release } = this.context;
     const result = database.apply(txn);
-    if (database.committedLog.add(txn) === 'hole') {
-      const what = `${formatZxid(txn.zxid)} is not the next committed txn`;
+    const fail = (what: string): void => {
       host.emit({ type: 'protocolError', what });
+      this.hasCommitProcessorDied = true;
       this.onCriticalError(what);
-    }
+    };
+    if (database.committedLog.add(txn) === 'hole')
+      fail(`${formatZxid(txn.zxid)} is not the next committed txn`);
     host.emit({ type: 'applied', txn, digest: database.tree.digest, cause: 'commit' });
-    if (release.rootQuotaIsFatal && limitsRoot(txn.body))
-      this.onCriticalError('Invalid path: a quota for the root');
+    if (release.rootQuotaIsFatal && limitsRoot(txn.body)) fail('Invalid path: a quota for the root');
     if (txn.body.type === 'createSession') {
       this.localSessions?.commitSession(txn.sessionId);
       this.onSessionCommitted(txn.sessionId, txn.body.timeOut);

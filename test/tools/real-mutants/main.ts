@@ -5,7 +5,7 @@
  * Options: `--zookeeper PATH`, `--seed 1`, `--mutants 60`, `--skip 0`, `--seconds 120`.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -46,13 +46,17 @@ const mutate = (folder: string, chosen: string): string =>
 /** Undefined if the command has refused the classes. The rewritten ones of all mutants would flood the usual cache. */
 function fuzz(folder: string, words: readonly string[], timeout?: number): FuzzJson | undefined {
   const real = ['--real', '--zookeeper', [folder, baseline].join(delimiter), '--jobs', '1', '--json'];
-  const { stdout } = spawnSync(process.execPath, [MAIN, 'fuzz', ...real, ...words], {
-    cwd: mkdtempSync(join(temporary, 'campaign-')),
+  const cwd = mkdtempSync(join(temporary, 'campaign-'));
+  // An interrupted campaign still reports what it has found. spawnSync would close a pipe before that.
+  const file = openSync(join(cwd, 'report.json'), 'w');
+  spawnSync(process.execPath, [MAIN, 'fuzz', ...real, ...words], {
+    cwd,
     env: { ...process.env, XDG_CACHE_HOME: temporary },
-    encoding: 'utf8',
-    // An interrupted campaign still reports what it has found.
+    stdio: ['ignore', file, 'ignore'],
     ...(timeout !== undefined && { timeout, killSignal: 'SIGINT' }),
   });
+  closeSync(file);
+  const stdout = readFileSync(join(cwd, 'report.json'), 'utf8');
   return stdout === '' ? undefined : (JSON.parse(stdout) as FuzzJson);
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import {
   failsCampaign,
@@ -50,17 +50,16 @@ describe('the trial of a failure that one build has had', () => {
   });
 
   it.each([0.05, 0.1, 0.2, 0.5])(
-    'blames the patch in at most 1 %% of the trials if both builds fail at the rate %d',
+    'blames the patch in at most 1 of 100 trials if both builds fail at the rate %d',
     async (rate) => {
-      const draws = fc.sample(fc.noBias(fc.integer({ min: 0, max: 999 })), { seed: 1, numRuns: 20_000 });
-      let next = 0;
-      const byChance: Fails = (seed) => seed > 0 && (draws[next++ % draws.length] ?? 0) < 1000 * rate;
+      const draw = seedrandom('trials');
+      const byChance: Fails = (seed) => seed > 0 && draw() < rate;
       let blamed = 0;
-      for (let count = 0; count < 500; count++) {
+      for (let count = 0; count < 5000; count++) {
         const trial = await trialOf('patch', { patch: byChance, baseline: byChance });
         blamed += Number(standingOf({ origin: 'patch', trial }) === 'new');
       }
-      expect(blamed).toBeLessThanOrEqual(5);
+      expect(blamed).toBeLessThanOrEqual(50);
     },
   );
 });
