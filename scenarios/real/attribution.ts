@@ -89,19 +89,22 @@ const isReason = (message: DefectMessage, reason: string): boolean =>
   longestPartOf(message).includes(' ') && reason.includes(longestPartOf(message));
 
 /**
- * A failure is known if known defects make a simulated run of the plan fail in the same way, or if a server fails with
- * the message of one. If it has done harm, it also explains those later failures of its run that such a defect can cause.
+ * A failure is known if known defects make a simulated run of the plan fail in the same way, if a server fails with
+ * the message of one, or if `signs` of one come before it. If it has done harm, it also explains those later failures of
+ * its run that such a defect can cause.
  */
 export function besideSimulator(
   plan: RunPlan,
   result: RunResult,
   simulated: readonly Observation[],
+  signs: ReadonlyMap<string, number> = new Map(),
 ): readonly BrokenPromise[] {
+  const struckBefore = ({ atMs = Infinity }: PromiseResult): readonly string[] =>
+    [...signs].flatMap(([issue, ms]) => (ms <= atMs ? [issue] : []));
   const defectsOf = (broken: PromiseResult): readonly string[] => {
     const same = simulated.find((run) => failsAlike(run.result, broken))?.result;
-    return (
-      (same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects) ?? defectsByMessage(plan, broken)
-    );
+    const found = same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects;
+    return found ?? [...defectsByMessage(plan, broken), ...struckBefore(broken)];
   };
   let earlier: readonly string[] = [];
   return brokenInOrder(result).map((broken) => {

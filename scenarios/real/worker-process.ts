@@ -33,6 +33,7 @@ import { besideBaseline, besideSimulator, isShown, simulatedCause } from './attr
 import { newKeptFolder } from './round-folder.ts';
 import { keepFiles, Rounds } from './rounds.ts';
 import { type RealServers, serversOf } from './servers.ts';
+import { Signs } from './signs.ts';
 import { suspectsOf } from './suspects.ts';
 
 /** The campaign ends a worker whose work it no longer needs. */
@@ -64,12 +65,13 @@ class RealTasks {
     const startedMs = performance.now();
     const { plan, seed } = planned(run);
     const index = 'index' in run ? run.index : 0;
-    const coverage = new Coverage();
+    const [coverage, signs] = [new Coverage(), new Signs()];
     try {
-      const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage]);
+      const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage, signs]);
       if ('draws' in run) this.#last = { index, result: observed.result, ms: performance.now() - startedMs };
       const judged =
-        run.side === undefined && (await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run));
+        run.side === undefined &&
+        (await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run, signs));
       const outcome = { ...outcomeOf(index, seed, observed.result, coverage), ...judged };
       const real = outcome.real && { ...outcome.real, uncaught: uncaughtIn(observed.result, index) };
       const kind = outcome.broken.length > 0 ? 'broken' : 'kept';
@@ -116,7 +118,12 @@ class RealTasks {
     return 'draws' in run && run.index === this.#last?.index ? this.#last : undefined;
   }
 
-  async #judge(plan: RunPlan, first: Observation, run: NumberedRun | PlannedRun): Promise<Judgement> {
+  async #judge(
+    plan: RunPlan,
+    first: Observation,
+    run: NumberedRun | PlannedRun,
+    signs: Signs,
+  ): Promise<Judgement> {
     const { result } = first;
     if (this.#baseline !== undefined) {
       const other = observeAtOnce(this.#baseline.attach(plan), result.seed).result;
@@ -130,7 +137,7 @@ class RealTasks {
     const isCompared = 'draws' in run && run.draws.real?.allowsKnown !== true;
     const real = isCompared ? await this.#compare(rounds, plan, first, run) : { rounds: 1, differences: [] };
     await rounds.simulateUntil(() => isShown(result, rounds.simulated));
-    return { broken: besideSimulator(plan, result, rounds.simulated), real };
+    return { broken: besideSimulator(plan, result, rounds.simulated, signs.firstMs), real };
   }
 
   /** A run that differs gets further rounds, as long as a difference is in each of them. */

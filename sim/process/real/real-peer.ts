@@ -31,6 +31,8 @@ interface RealPeerInit {
   readonly config: EnsembleConfig;
   readonly proposals: Proposals;
   readonly knowsCreate2: boolean;
+  /** What an earlier process has written. To read it again is no event. */
+  readonly members: ConfigurationFiles | undefined;
 }
 
 /** Triggers, expectations and notes know these reasons of Leader.shutdown by the words of the trace. */
@@ -75,7 +77,7 @@ export class RealPeer implements ObservedPeer {
     const { host, config, spec, knowsCreate2 } = init;
     this.#init = init;
     this.#host = host;
-    this.#members = { current: initialConfiguration(config, spec.sid) };
+    this.#members = init.members ?? { current: initialConfiguration(config, spec.sid) };
     this.#exchanges = new Exchanges({
       host,
       refusalOf: (request) => this.#refusalOf(request),

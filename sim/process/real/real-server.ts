@@ -153,6 +153,7 @@ export class RealServer extends Server {
       config,
       proposals: this.#proposals,
       knowsCreate2,
+      members: this.configuration,
     });
     this.#lastError = '';
     this.#hasExited = false;

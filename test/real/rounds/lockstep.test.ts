@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/real/servers.ts';
+import { Signs } from '../../../scenarios/real/signs.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -18,6 +19,13 @@ const WRITER = 'clients: { app: { does: [{ every: 100ms, from: 1s, create: /n-, 
 const scenario = (rest: string, ensemble = THREE): RunPlan =>
   planOf(`name: test\ndescription: A test.\ngenerated: true\nensemble: { ${ensemble} }\n${rest}`);
 const CRASH = scenario(`${WRITER}\ntimeline: [{ at: 2s, crash: leader, restartAfter: 2s }]\nduration: 3s`);
+
+const ZABSIM_31 = {
+  plan: planOf(readFileSync('scenarios/history/real/ZABSIM-31.yaml', 'utf8')),
+  seed:
+    /ZABSIM-31\.yaml --real --seed (\d+)/.exec(readFileSync('scenarios/history/README.md', 'utf8'))?.[1] ??
+    '',
+};
 
 const brokenIn = ({ promises }: RunResult): readonly string[] =>
   promises.filter(isBroken).map(({ name }) => name);
@@ -144,6 +152,26 @@ describe('servers in lockstep', () => {
   const withReconfig = (reconfig: string): RunPlan =>
     scenario(`clients: { app: { does: [{ at: 3s, reconfig: ${reconfig} }] } }\nduration: 4s`, RECONFIGURABLE);
 
+  it('do not say that they have written their members when they only read them at a restart', () => {
+    const plan = scenario(
+      'timeline: [{ at: 2s, crash: all, restartAfter: 1s }]\nduration: 4s',
+      RECONFIGURABLE,
+    );
+    const times = timesOf('configurationWritten', plan);
+    expect([times.length, times.filter((at) => at > 2_000_000)]).toEqual([6, []]);
+  });
+
+  it.each([
+    ['ZABSIM-31', ZABSIM_31.plan, ZABSIM_31.seed, ['ZABSIM-31']],
+    ['ZABSIM-33', libraryPlan('ZABSIM-33'), '1', ['ZABSIM-33']],
+    ['no defect after a crash', CRASH, '1', []],
+    ['no defect after a right TRUNC', libraryPlan('ZOOKEEPER-1154'), '1', []],
+  ])('show the signs of %s in their trace', (_, plan, seed, expected) => {
+    const signs = new Signs();
+    runSimulation(host.attach({ ...plan, release: '3.8.0' }), seed, { slices: false, sinks: [signs] });
+    expect([...signs.firstMs.keys()]).toEqual(expected);
+  });
+
   it('refuse a joining server with the address of a member, although their addresses are on loopback', () => {
     const { records, broken } = traceOf(withReconfig("{ add: 'server.9=zk1:2888:3888:observer;2181' }"));
     const [err] = records.flatMap(({ event }) => (event.type === 'answered' ? [event.err] : []));
@@ -224,10 +252,7 @@ duration: 5s`,
   );
 
   it('show ZABSIM-31, which the simulator lacks, with the seed that its README names', () => {
-    const file = 'scenarios/history/real/ZABSIM-31.yaml';
-    const [, seed] =
-      /ZABSIM-31\.yaml --real --seed (\d+)/.exec(readFileSync('scenarios/history/README.md', 'utf8')) ?? [];
-    expect(brokenIn(runOn(host, planOf(readFileSync(file, 'utf8')), seed))).toContain('servers-equal');
+    expect(brokenIn(runOn(host, ZABSIM_31.plan, ZABSIM_31.seed))).toContain('servers-equal');
   });
 
   // After a change of the scheduler or the hooks, `npm run tool -- real-defects` finds new seeds.

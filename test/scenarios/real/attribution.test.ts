@@ -42,6 +42,15 @@ describe('a failure of real servers', () => {
     expect(failures.at(-1)?.defects).toEqual(expected);
   });
 
+  it('gets a defect whose sign has come before it, and not a later one', () => {
+    const { result } = observationOf({ promises: [{ ...BROKEN, atMs: 2000 }] });
+    const signs = new Map([
+      ['ZABSIM-31', 1500],
+      ['ZABSIM-33', 2500],
+    ]);
+    expect(besideSimulator(libraryPlan('first'), result, [], signs)[0]?.defects).toEqual(['ZABSIM-31']);
+  });
+
   it('has no origin if no simulated run fails alike', () => {
     const [real, simulated] = [runOf('ZABSIM-1', 'ZABSIM-1'), runOf('ZABSIM-1', undefined)];
     const failures = besideSimulator(real.plan, real.observed.result, [simulated.observed]);

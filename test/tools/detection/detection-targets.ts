@@ -105,7 +105,7 @@ export const DETECTION_TARGETS: readonly DetectionTarget[] = [
   { issue: 'ZABSIM-32', profile: 'reconfig' },
   { issue: 'ZABSIM-33', profile: 'recovery' },
   { issue: 'ZABSIM-34', profile: 'features' },
-  { issue: 'ZABSIM-35', profile: 'sessions' },
+  { issue: 'ZABSIM-35', profile: 'default' },
 ];
 
 /** `3911` is ZOOKEEPER-3911. */
