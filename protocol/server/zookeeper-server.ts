@@ -28,7 +28,7 @@ export abstract class ZooKeeperServer {
   readonly #outstandingLimit: number;
   /** The requests of this server's own clients that are not answered yet. */
   #requestsInProcess = 0;
-  /** After an exception in CommitProcessor.run, nothing is applied or answered, but the role ends only a little later. */
+  /** After an exception in CommitProcessor.run, nothing is applied or answered, but the role ends later. */
   protected hasCommitProcessorDied = false;
 
   constructor(context: ServerContext) {

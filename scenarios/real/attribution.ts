@@ -90,8 +90,8 @@ const isReason = (message: DefectMessage, reason: string): boolean =>
 
 /**
  * A failure is known if known defects make a simulated run of the plan fail in the same way, if a server fails with
- * the message of one, or if `signs` of one come before it. If it has done harm, it also explains those later failures of
- * its run that such a defect can cause.
+ * the message of one, or if `signs` of one come before it. If it has done harm, it also explains those later failures
+ * of its run that such a defect can cause.
  */
 export function besideSimulator(
   plan: RunPlan,

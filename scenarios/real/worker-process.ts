@@ -42,7 +42,10 @@ const SCENARIO = 'scenario.yaml';
 /** Few of the usual seeds may have the same leader in the same epoch, and so few tell little about what it can do. */
 const SEEDS_IF_STABLE = 100;
 
-/** To shrink a run and keep its logs takes at least five more. So a slower one that exceeds its time is saved as it is. */
+/**
+ * Shrinking a run and keeping its logs takes at least five further runs. So a run that has taken longer than this, and
+ * longer than the time for shrinking, is saved as it is.
+ */
 const SLOW_RUN_MS = 10_000;
 
 type Judgement = Pick<FuzzOutcome, 'broken' | 'real'>;

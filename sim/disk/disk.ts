@@ -12,7 +12,6 @@ import { serializingMs } from '../plan/data-times.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 import { Device, type DeviceInit, type Operation } from './device.ts';
 import { type CrashDraw, WRITE_BACK } from './log-files.ts';
-import type { LogPosition } from './log-files.ts';
 import { DataDirectory, type EpochWrite } from './data-directory.ts';
 
 interface DiskInit extends DeviceInit {
@@ -29,8 +28,8 @@ export class Disk extends Device implements ServerDisk {
 
   /** The number of bytes appended since the last flush was requested. Counted only if the throughput is limited. */
   #unflushedBytes = 0;
-  /** FileTxnLog.streamsToFlush without its newest file: the ends of those before it. Undefined if it is empty. */
-  #olderStreams: LogPosition[] | undefined;
+  /** FileTxnLog.streamsToFlush: the newest file of the last flush, and those that were begun since then. */
+  #streamsToFlush = 0;
   /** Counts the failures of the log. A flush that was requested before the last failure fails too. */
   #logFailures = 0;
   /** A write to the log has failed and the server does not know it yet. What it writes until then is lost too. */
@@ -55,8 +54,7 @@ export class Disk extends Device implements ServerDisk {
 
   appendTxn(txn: Txn): void {
     if (this.#isLogBroken) return;
-    if (!this.files.logs.hasOpenFile) this.#olderStreams?.push(this.files.logs.end);
-    this.#olderStreams ??= [];
+    if (!this.files.logs.hasOpenFile) this.#streamsToFlush++;
     this.files.logs.append(txn);
     if (this.speed.throughput !== undefined) this.#unflushedBytes += sizeOfTxn(txn);
   }
@@ -69,24 +67,17 @@ export class Disk extends Device implements ServerDisk {
   flushLog(): void {
     const { logs } = this.files;
     const { end } = logs;
-    const older = this.#olderStreams?.splice(0) ?? [];
+    const fsyncs = this.#streamsToFlush;
+    this.#streamsToFlush = Math.min(1, fsyncs);
     const failures = this.#isLogBroken ? LOST : this.#logFailures;
-    const fails = (): boolean => failures !== this.#logFailures || this.refusesData;
-    const flush = (upTo: LogPosition): void => logs.flush(upTo, this.forceSync ? undefined : this.now);
-    const done = (): void => this.record({ type: 'logFlushed', zxid: logs.lastFlushed });
-    const flushOlder = (upTo: LogPosition) => (): void => {
-      const before = logs.lastFlushed;
-      if (!fails()) flush(upTo);
-      if (logs.lastFlushed !== before) done();
-    };
     this.operate({
       kind: 'flush',
       write: 'log',
       bytes: this.#takeUnflushedBytes(),
-      fsyncs: older.length + 1,
-      steps: [...older.map(flushOlder), () => flush(end)],
-      done,
-      fails,
+      fsyncs,
+      steps: [() => logs.flush(end, this.forceSync ? undefined : this.now)],
+      done: () => this.record({ type: 'logFlushed', zxid: logs.lastFlushed }),
+      fails: () => failures !== this.#logFailures || this.refusesData,
       failed: () => {
         if (failures === this.#logFailures) this.#breakLog();
       },
@@ -121,7 +112,7 @@ export class Disk extends Device implements ServerDisk {
     const { logs } = this.files;
     const { end } = logs;
     logs.roll();
-    this.#olderStreams = undefined;
+    this.#streamsToFlush = 0;
     const cut = (index: number) => (): void => {
       if (this.failsWrites) return;
       logs.cut(index, zxid);
@@ -145,7 +136,7 @@ export class Disk extends Device implements ServerDisk {
   deleteLogs(): void {
     const { logs } = this.files;
     logs.roll();
-    this.#olderStreams = undefined;
+    this.#streamsToFlush = 0;
     this.#removals++;
     this.operate({
       kind: 'deleteLogs',
@@ -250,7 +241,7 @@ export class Disk extends Device implements ServerDisk {
     const draw = this.cancelOperations();
     const { now } = this;
     this.#unflushedBytes = 0;
-    this.#olderStreams = undefined;
+    this.#streamsToFlush = 0;
     this.#isLogBroken = false;
     this.#removals = 0;
     const lost = this.files.crash(now, lose, draw, this.#epochWrites[0]);

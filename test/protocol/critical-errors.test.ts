@@ -13,7 +13,7 @@ clients:
     servers: [zk3]
     does:
       - { at: 2s, create: /zookeeper/quota/zookeeper_limits, data: 'count=5,bytes=-1' }
-      - { at: 2050ms, create: /next }
+      - { at: 2s, create: /next }
 duration: 4s`);
 const LEADER = 3;
 
@@ -35,9 +35,10 @@ describe('a leader that cannot apply a txn', () => {
     expect(waitedMs).toBeLessThanOrEqual(1000);
   });
 
-  it('still commits the next txn, but does not apply it', () => {
-    const types = events.slice(failed, stopped).map(({ type }) => type);
-    expect(types).toContain('committed');
-    expect(types).not.toContain('applied');
+  it('does not apply the next txn, although that is committed', () => {
+    const count = (type: TraceEventType): number =>
+      events.slice(0, stopped).filter((one) => one.type === type).length;
+    // The first txn creates the session.
+    expect([count('committed'), count('applied')]).toEqual([3, 2]);
   });
 });

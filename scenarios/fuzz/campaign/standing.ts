@@ -33,8 +33,8 @@ const FAILURES = 7;
 const SEEDS = { fewest: 20, most: 60 };
 
 /**
- * Two failures are enough if they are those of the first two seeds. Chance gives that, and then none in the other build,
- * in about 1 of 1,000 trials. It matters for runs that never settle, which may take minutes each.
+ * Two failures are enough if they are those of the first two seeds. Chance gives that, and then none in the other
+ * build, in about 1 of 1,000 trials. It matters for runs that never settle, which may take minutes each.
  */
 const failsOften = ({ seeds, failed }: Trial[Side]): boolean => failed >= (failed === seeds ? 2 : FAILURES);
 

@@ -207,7 +207,8 @@ export class Atomicity extends PromiseChecker {
 
 /**
  * The PrepRequestProcessor of 3.4 accepts more paths, stores an ACL in another order or unchecked, refuses an address
- * with a mask (IPAuthenticationProvider.isValid), and makes its checks in another order. So only real servers of later releases are held to the rules for these.
+ * with a mask (IPAuthenticationProvider.isValid), and makes its checks in another order. So only real servers of
+ * later releases are held to the rules for these.
  */
 function mayDifferIn34(request: RequestBody, txn: TxnBody, outcome: Outcome): boolean {
   const ops: readonly (RequestBody | MultiOp)[] = request.op === 'multi' ? request.ops : [request];

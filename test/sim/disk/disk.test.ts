@@ -35,16 +35,6 @@ describe('a disk', () => {
     expect(world.logs).toEqual([[1], [2]]);
   });
 
-  it('makes the older file durable with its own fsync, before the flush has ended', () => {
-    const world = new DiskWorld();
-    world.append(1);
-    world.disk.rollLog();
-    world.append(2);
-    world.disk.flushLog();
-    world.run(10);
-    expect([world.disk.files.logs.lastFlushed, world.notes]).toEqual([zxid(1), []]);
-  });
-
   it('takes an fsync for each file that was begun since the last flush, and for the one before', () => {
     const world = new DiskWorld();
     for (const [counter, rolls] of [false, true, false, true, true].entries()) {

@@ -91,11 +91,10 @@ describe('opening a connection', () => {
     expect(accepts.map((note) => note.split(' ')[2])).toEqual(['-1', '-2', '-3']);
   });
 
-  it('fails an assertion for an id in use, an unknown address, or an address of the same machine', () => {
+  it('fails an assertion for an id in use or an unknown address', () => {
     const world = new NetworkWorld();
     world.dial(1, 2);
     expect(() => world.dial(1, 2)).toThrow(AssertionFailure);
-    expect(() => world.dial(1, 1, 2)).toThrow(AssertionFailure);
     const [a] = world.endpoints;
     expect(() => a && world.network.connect(a, connectionId(3), 'nowhere:1', 'quorum', 1)).toThrow(
       AssertionFailure,

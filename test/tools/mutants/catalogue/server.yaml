@@ -89,6 +89,6 @@
   mistake: The leader takes a global session that has ended for a local one of another server.
   file: protocol/server/leader-session-tracker.ts
   from: |-
-    this.#local?.isFromHere(id) === false && !this.#ended.has(id)
+    this.#local?.isFromHere(id) === false && !hasEnded
   to: |-
     this.#local?.isFromHere(id) === false

@@ -156,9 +156,9 @@
   fix: 'a9a062482'
   file: protocol/leader/leader-zookeeper-server.ts
   from: |-
-    leader.notifyStopping(reason)
+    (reason) => leader.notifyStopping(reason)
   to: |-
-    (context.cnxns.closeAll(), this.shutdown())
+    () => (context.cnxns.closeAll(), this.shutdown())
 
 - name: 2819-members-spread-without-reconfig
   mistake: >-
