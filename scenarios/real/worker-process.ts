@@ -22,10 +22,9 @@ import {
   type WorkerJob,
   type WorkerServers,
 } from '../fuzz/campaign/worker-jobs.ts';
-import { planned, shrinkRun } from '../fuzz/campaign/worker-tasks.ts';
+import { planned, shrinkRun, unshrunk } from '../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../fuzz/run-one.ts';
-import { BUILD_ID } from '../io/build-id.ts';
 import { writing } from '../io/whole-file.ts';
 import { type Comparison, isSameSubject } from '../compare/comparison.ts';
 import { type Observation, observeAtOnce } from '../compare/observation.ts';
@@ -169,16 +168,6 @@ class RealTasks {
       differences: differences.map((one): RealDifference => ({ ...one, stable: isStable(one), ...ofRun })),
     };
   }
-}
-
-function unshrunk(
-  plan: RunPlan,
-  { promises, version, fingerprint }: RunResult,
-  promise: string,
-): ExplainedFailure {
-  const { rule, evidence = [] } = promises.find(({ name }) => name === promise) ?? {};
-  const result = { promises, version, build: BUILD_ID, fingerprint };
-  return { plan, drawn: plan, attempts: 0, isMinimal: false, keepsShape: true, evidence, rule, result };
 }
 
 function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {

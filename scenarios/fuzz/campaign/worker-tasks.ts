@@ -1,6 +1,8 @@
 /** The work behind each job of a worker. These functions simulate in the calling process, without any limit. */
 import { defined } from '../../../protocol/assert.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { runOne, type FuzzOutcome } from '../run-one.ts';
@@ -39,7 +41,13 @@ export function shrinkRun(job: ShrinkJob, { plan: drawn, seed } = drawnRun(job))
   const hasTime = (): boolean => performance.now() < endMs;
   const shrunk = shrinkFailure({ plan: drawn, seed, promise, defects, hasTime });
   const result = new Simulation(shrunk.plan, seed, { slices: false }).advance(Infinity);
-  const { promises, version, fingerprint } = defined(result, 'the result of the shrunk run');
-  const { rule } = promises.find(({ name }) => name === promise) ?? {};
-  return { ...shrunk, drawn, rule, result: { promises, version, build: BUILD_ID, fingerprint } };
+  return { ...unshrunk(drawn, defined(result, 'the result of the shrunk run'), promise), ...shrunk };
+}
+
+/** The failure of a run as it was drawn. */
+export function unshrunk(plan: RunPlan, run: RunResult, promise: string): ExplainedFailure {
+  const { promises, version, fingerprint } = run;
+  const { rule, evidence = [] } = promises.find(({ name }) => name === promise) ?? {};
+  const result = { promises, version, build: BUILD_ID, fingerprint };
+  return { plan, drawn: plan, attempts: 0, isMinimal: false, keepsShape: true, evidence, rule, result };
 }

@@ -12,7 +12,14 @@ import type {
 } from '../../../scenarios/fuzz/campaign/options.ts';
 import type { CampaignReport, DefectExplanation } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { FuzzWorker, NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
-import { explainRun, makeRun, shrinkRun } from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
+import {
+  explainRun,
+  makeRun,
+  planned,
+  shrinkRun,
+  unshrunk,
+} from '../../../scenarios/fuzz/campaign/worker-tasks.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { FuzzOutcome } from '../../../scenarios/fuzz/run-one.ts';
 import { nodeFiles, type Files } from '../../../scenarios/io/node-files.ts';
@@ -101,6 +108,8 @@ interface Planted {
   readonly turns?: (index: number) => number;
   /** Shrinking fails, and gives only this. */
   readonly notShrunk?: DefectExplanation;
+  /** Failures are saved as they were drawn, as slow ones of real servers are. */
+  readonly isSlow?: boolean;
   /** Every regression hangs. */
   readonly hangsInRegressions?: boolean;
 }
@@ -144,6 +153,10 @@ function workerInThisProcess(planted: Planted, jobs: BegunJob[], abort: () => vo
       const { draws, index, promise } = job;
       jobs.push({ kind: 'shrink', draws, index, worker });
       if (planted.notShrunk !== undefined) return Promise.resolve(planted.notShrunk);
+      if (planted.isSlow === true) {
+        const { plan, seed } = planned({ draws, index });
+        return Promise.resolve(unshrunk(plan, runSimulation(plan, seed), promise));
+      }
       const explanation = explain({ run: { draws, index }, promise });
       const shrunk = once(shrinkRun, { ...job, defects: explanation.brokenBy?.defects ?? [] });
       return Promise.resolve({ ...shrunk, ...explanation });

@@ -36,6 +36,12 @@ describe('zabsim replay of the failure file of a campaign', () => {
     expect(run.status).toBe(1);
   });
 
+  it('reproduces a run that was too slow to be shrunk', async () => {
+    const [whole = ''] = savedRuns(await campaign(FAILING, { isSlow: true })).values();
+    expect(whole.length).toBeGreaterThan(saved.length);
+    expect((await replay(whole)).stdout).toContain('reproduced bit for bit: legal-packets is broken');
+  });
+
   it('prints only one object with --json', async () => {
     const run = await replay(saved, '--json');
     expect(JSON.parse(run.stdout)).toMatchObject({ verdict: 'broken', seed });
