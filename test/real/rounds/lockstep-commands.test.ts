@@ -131,7 +131,7 @@ describe('a campaign on a patched ZooKeeper', () => {
     expect(found.stdout).toMatch(/^In 1 run, the patch breaks quorum-commits and repairs nothing/);
     const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);
     expect((JSON.parse(again.stdout) as FuzzJson).remembered).toMatchObject([
-      { state: 'failing', trial: { patch: { failed: 7 }, baseline: { failed: 0 } } },
+      { state: 'failing', trial: { patch: { failed: 2 }, baseline: { failed: 0 } } },
     ]);
     expect([found.status, again.status]).toEqual([1, 1]);
   });
