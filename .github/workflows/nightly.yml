@@ -49,7 +49,7 @@ jobs:
       - run: apt-get update -q && apt-get install -qy --no-install-recommends zookeeper
       - run: npm ci
       # The limit is above the share in reports/manual/measurements.md, so the job fails if the model gets worse.
-      - run: npm run --silent tool -- lockstep agreement --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.15
+      - run: npm run --silent tool -- lockstep agreement --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.05
       - uses: actions/upload-artifact@v4
         if: always()
         with:

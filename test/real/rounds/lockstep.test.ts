@@ -255,6 +255,11 @@ duration: 5s`,
     expect(brokenIn(runOn(host, ZABSIM_31.plan, ZABSIM_31.seed))).toContain('servers-equal');
   });
 
+  it('show ZABSIM-37, which the simulator lacks', () => {
+    const plan = planOf(readFileSync('scenarios/history/real/ZABSIM-37.yaml', 'utf8'));
+    expect(brokenIn(runOn(host, plan))).toEqual(['one-leader-per-epoch', 'crash-recovery']);
+  });
+
   // After a change of the scheduler or the hooks, `npm run tool -- real-defects` finds new seeds.
   it.each(stored)('show %s with its stored seed %s', (id, seed) => {
     const plan = libraryPlan(id);
