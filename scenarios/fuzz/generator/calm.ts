@@ -62,7 +62,9 @@ function withRoom({ settings: drawn, environment }: RunSetup): {
   const maxBatchSize = fsyncMs < 1 ? drawn.maxBatchSize : 1000;
   const flushes = 6 + BURST / maxBatchSize;
   const flushMs = fsyncMs + 2 * stageMs + drawn.flushDelay;
-  const answersWithinMs = Math.ceil(10 + 10 * wayMs + 30 * stageMs + flushes * flushMs);
+  // A flush syncs each log file that was begun since the last flush (FileTxnLog.commit).
+  const rolls = Math.floor(BURST / (drawn.snapCount / 2 + 1));
+  const answersWithinMs = Math.ceil(10 + 10 * wayMs + 30 * stageMs + flushes * flushMs + rolls * fsyncMs);
   const { tickTime } = drawn;
   const settings = {
     ...drawn,
