@@ -80,11 +80,12 @@ it('`zabsim serve` keeps an older tape if its port is in use', async () => {
 });
 
 it('--resume reads a journal that is larger than its heap', async () => {
-  const RUNS = 10_000;
+  // The runs take 160 MB. The program itself takes 25 MB, and V8 needs as much again to collect garbage in time.
+  const [RUNS, RUN_BYTES, HEAP_MB] = [10_000, 16_000, 64];
   const journal = join(newFolder(), 'big.jsonl');
   const { files } = await zabsim(`fuzz --seed 7 --runs ${RUNS} --journal j`, INTERRUPTED);
   const lineOf = (index: number): string =>
-    `${JSON.stringify({ kind: 'run', ms: 1, outcome: outcomeOf(index, { coverage: { TRUNC: 1, ['x'.repeat(4000)]: 1 } }) })}\n`;
+    `${JSON.stringify({ kind: 'run', ms: 1, outcome: outcomeOf(index, { coverage: { TRUNC: 1, ['x'.repeat(RUN_BYTES)]: 1 } }) })}\n`;
   writeFileSync(journal, files.get('j') ?? '');
   // A hole takes no room on the disk. It reads as zeros, like blocks that a power cut has lost. The larger one
   // makes the journal longer than a string can be.
@@ -100,9 +101,13 @@ it('--resume reads a journal that is larger than its heap', async () => {
     '--failures',
     `${journal}-failures`,
   ];
-  const { status, stdout } = spawnSync(process.execPath, ['--max-old-space-size=32', ...words], {
-    encoding: 'utf8',
-  });
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [`--max-old-space-size=${HEAP_MB}`, ...words],
+    {
+      encoding: 'utf8',
+    },
+  );
+  expect(status, stderr).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ runs: RUNS, coverage: { TRUNC: RUNS }, interrupted: false });
-  expect(status).toBe(0);
 });
