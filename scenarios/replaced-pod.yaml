@@ -14,7 +14,7 @@ clients:
     does:
       - { every: 1s, from: 17s, create: /job-, sequential: true }
 timeline:
-  - { at: 20s, crash: zk-0, power: lost, restartAfter: 2s }
+  - { at: 20s, deletePod: zk-0, restartAfter: 2s }
 duration: 90s
 expect:
   - { event: serving, until: 10s, times: 0, text: no server serves in the first ten seconds }

@@ -2,7 +2,7 @@
 import { counted, duration } from '../../sim/kernel/numbers.ts';
 import { causeClause } from '../../sim/trace/cause-clause.ts';
 import { type Cause, CAUSES } from '../../sim/trace/causes.ts';
-import { REMEDIES, remedyAction } from '../../sim/trace/remedies.ts';
+import { REMEDIES, type Remedy, remedyAction } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 
@@ -68,10 +68,16 @@ export function phasesText({ causes: phases, ms: totalMs, cause, ensemble }: Out
     : [`Phases: ${main.map(({ why, ms }) => `${duration(ms)} ${PHASES[why][1]}`).join(', ')}.`];
 }
 
-/** The best remedy, with what is left of the outage, and its price. */
-export function remedyText({ remedies: [best] = [] }: Outage): readonly string[] {
-  if (best === undefined) return [];
-  const { price } = REMEDIES[best.id];
-  const effect = best.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(best.ms)}`;
-  return [`${remedyAction(best)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
+/** The best remedy. A loss of power may stand for a deleted pod by mistake, so that hint comes in addition. */
+export function remedyText({ remedies = [] }: Outage): readonly string[] {
+  const best = remedies.find(({ id }) => id !== 'deletePod');
+  return remedies.filter((one) => one === best || one.id === 'deletePod').flatMap(remedySentences);
+}
+
+/** What is left of the outage with a remedy, and its price. */
+function remedySentences(remedy: Remedy): readonly string[] {
+  const { price } = REMEDIES[remedy.id];
+  const effect =
+    remedy.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(remedy.ms)}`;
+  return [`${remedyAction(remedy)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
 }

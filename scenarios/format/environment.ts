@@ -114,7 +114,9 @@ export const environmentKeys = {
   dns: z
     .strictObject(keysOf(DNS))
     .optional()
-    .describe('Servers are pods: a loss of power takes away the name and the address of a server.'),
+    .describe(
+      'Servers are pods: `deletePod` or a loss of power takes away the name and the address of a server.',
+    ),
 };
 
 const environment = z.strictObject(environmentKeys);

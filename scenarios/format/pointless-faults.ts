@@ -186,13 +186,16 @@ function checkProcessStates(
   }
 }
 
-const changesState = ({ kind }: Fault): boolean => kind === 'crash' || kind === 'restart' || mayExit(kind);
+const changesState = ({ kind }: Fault): boolean =>
+  ['crash', 'deletePod', 'restart'].includes(kind) || mayExit(kind);
 const mayExit = (kind: Fault['kind']): boolean =>
   ['mayExit', 'damagesData'].includes(definitionOf(kind).harm);
 
 function stateAfter({ fault, atMs }: Injection, state: State): State {
   if (mayExit(fault.kind) || state === 'damaged') return 'damaged';
   if (fault.kind === 'restart') return 'up';
+  if (fault.kind === 'deletePod' && (typeof state === 'string' || !state.isLost))
+    return { sinceMs: atMs, untilMs: atMs + (fault.restartAfterMs ?? Infinity), isLost: false };
   if (fault.kind !== 'crash') return state;
   if (fault.afterEffects !== undefined || fault.afterWrites !== undefined) return 'open';
   const untilMs = atMs + (fault.restartAfterMs ?? Number.POSITIVE_INFINITY);

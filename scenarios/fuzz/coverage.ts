@@ -78,7 +78,7 @@ export const SITUATION_NAMES: readonly string[] = [
   ...FAULT_KINDS.map((kind) => `fault: ${kind}`),
 ];
 
-/** Faults outside of the fault model. No plan is drawn with them, so they may stay at zero. */
+/** No plan is drawn with these faults, so they may stay at zero. */
 export const NEVER_DRAWN: ReadonlySet<string> = new Set(
   FAULT_KINDS.filter((kind) => !SINGLE_FAULTS.some((drawn) => drawn === kind)).map(
     (kind) => `fault: ${kind}`,

@@ -100,6 +100,8 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
   newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
+  deletePod: ({ plan }) =>
+    plan.dns === undefined ? [] : [{ plan: { ...plan, timeline: plan.timeline.map(asDeletedPod) } }],
 };
 
 export const timeIn = ({ causes: phases }: Outage, ...obstacles: readonly Obstacle[]): number =>
@@ -191,10 +193,21 @@ function withMoreVoters(plan: RunPlan): readonly Change[] {
   return [{ from, to: from + added.length, plan: { ...plan, ensemble }, ofClients }];
 }
 
+const isServer = ({ kind }: Target): boolean =>
+  !['client', 'clients', 'anyClient', 'anyHolder', 'site'].includes(kind);
+
+function asDeletedPod(entry: TimelineEntry): TimelineEntry {
+  const { fault } = entry;
+  if (fault.kind !== 'crash' || fault.power === 'kept' || fault.forGood || !fault.target.every(isServer))
+    return entry;
+  return {
+    ...entry,
+    fault: { kind: 'deletePod', target: fault.target, restartAfterMs: fault.restartAfterMs },
+  };
+}
+
 /** A supervisor cannot start a server whose machine has no power, or that an operator has stopped. */
 function withSupervisor(plan: RunPlan): RunPlan {
-  const isServer = ({ kind }: Target): boolean =>
-    !['client', 'clients', 'anyClient', 'anyHolder', 'site'].includes(kind);
   const timeline = plan.timeline.map((entry): TimelineEntry => {
     const { fault } = entry;
     if (fault.kind !== 'crash' || fault.power === 'lost' || !fault.target.every(isServer)) return entry;

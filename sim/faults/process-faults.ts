@@ -39,6 +39,8 @@ export function processFaults({ processes }: FaultContext): FaultHandlers<Proces
         whyIdle: () => (hasKilled ? undefined : 'neverDue'),
       };
     },
+    deletePod: ({ target, restartAfterMs }, { servers }) =>
+      once(servers(target), (server) => server.deletePod(restartAfterMs)),
     restart: (fault, { resolve }) =>
       restart(
         processesOf(resolve(fault.target)).filter(({ isLost }) => !isLost),

@@ -6,8 +6,8 @@ import type { Machine } from './machine.ts';
 import type { Ports } from './ports.ts';
 
 /**
- * What a lookup returns. A machine has another IP address after each loss of power, so `Machine.boots` stands for it.
- * `unresolved` is an UnknownHostException.
+ * What a lookup returns. A machine has another IP address after each deletion or loss of power, so `Machine.boots`
+ * stands for it. `unresolved` is an UnknownHostException.
  */
 export type Ip = number | 'unresolved';
 

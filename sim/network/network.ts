@@ -22,6 +22,8 @@ import { Transport } from './transport.ts';
 
 /** Not 0, so that time passes for a client that tries again without a pause. */
 const FAILED_LOOKUP = fromMs(1);
+/** An assumption: so long after the end of its process, the kubelet takes the network of a deleted pod away. */
+const POD_TEARDOWN = fromMs(1000);
 
 /**
  * The network: links between machines, one for each direction, and the connections that use them. It behaves like
@@ -199,9 +201,24 @@ export class Network {
     if (powerLost) this.#shutDown(machine);
   }
 
+  /** The kernel of a deleted pod closes connections and refuses new ones, until its teardown or until the next pod. */
+  deletePod(endpoint: Endpoint): void {
+    const machine = this.#machineOf(endpoint);
+    machine.teardown ??= this.#queue.schedule(this.#queue.now + POD_TEARDOWN, () => this.#tearDown(machine));
+  }
+
+  #tearDown(machine: Machine): void {
+    machine.teardown = undefined;
+    this.down(machine.endpoint, true);
+  }
+
   /** The machine is running again. It answers segments of old connections with a reset. */
   up(endpoint: Endpoint): void {
     const machine = this.#machineOf(endpoint);
+    if (machine.teardown !== undefined) {
+      this.#queue.cancel(machine.teardown);
+      this.#tearDown(machine);
+    }
     machine.isDown = false;
     this.dns?.onUp(machine);
   }

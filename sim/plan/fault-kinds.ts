@@ -74,6 +74,15 @@ const PROCESS_FAULTS = {
       forGood: withDefault('flag', false, 'The process never starts again, not even during settling.'),
     },
   },
+  deletePod: {
+    description:
+      'The process ends and its connections close. A second later its address is gone. The new pod has another one, and the same disk.',
+    real: 'As SIGKILL. Then the machine answers nothing until the next start.',
+    cause: 'deletedPod',
+    targetKind: 'servers',
+    harm: 'disables',
+    parameters: { restartAfterMs },
+  },
   restart: {
     description: 'Starts a process again. One that is running is stopped first.',
     real: 'A crash if it runs. Then another process starts on the same data directory, with the jars of the release and the new zoo.cfg.',

@@ -200,6 +200,16 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     this.#booting = undefined;
   }
 
+  /** ZooKeeper ends at SIGTERM. A pod whose process is down can be deleted too, and that process does not start again. */
+  deletePod(restartAfterMs: number | undefined): void {
+    this.crash('none', false);
+    if (this.#booting !== undefined) this.context.queue.cancel(this.#booting);
+    this.#booting = undefined;
+    this.context.network.deletePod(this);
+    if (restartAfterMs === undefined) this.superviseRestart();
+    else this.boot(restartAfterMs);
+  }
+
   #start(): void {
     this.#booting = undefined;
     this.incarnation++;

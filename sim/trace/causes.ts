@@ -73,6 +73,14 @@ const PROCESSES = {
     'A machine lost its power. Nobody is told, so the others wait until a timeout ends.',
     ({ who }) => `${who} lost power`,
     ...AGAINST_SILENCE,
+    'deletePod',
+  ),
+  deletedPod: down(
+    'A pod was deleted. Its connections closed, and then its address was gone.',
+    ({ who, was }) => `the pod${was === 'was' ? '' : 's'} of ${who} ${was} deleted`,
+    'shorterSession',
+    'moreVoters',
+    'allServers',
   ),
   pause: down(
     'A process stood still, as in a long garbage collection.',

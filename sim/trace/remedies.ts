@@ -63,6 +63,8 @@ const CATALOGUE = {
   raiseMaxClientCnxns: { action: 'Raise maxClientCnxns' },
   restartClient: { action: 'Restart the client, so that it forgets its zxid' },
   newSession: { action: 'Let the client open a new session when its old one has expired' },
+  // This corrects the scenario, and changes nothing for the operator.
+  deletePod: { action: 'If you mean a deleted pod, write `deletePod` instead of `crash` with `power: lost`' },
   // These repair a zoo.cfg. No run tries them.
   ownFolders: { action: 'Give each server a dataDir and a dataLogDir of its own' },
   lastingFolders: { action: 'Keep the data in a folder such as /var/lib/zookeeper' },

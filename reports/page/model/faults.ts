@@ -25,7 +25,9 @@ export function faultSpans(run: FaultRecords, lanes: readonly Lane[]): readonly 
     // Logs have only faults that last.
     const open = run.logs === undefined ? at : run.end;
     const recovery =
-      kind === 'crash' ? Math.max(at, ...targets.map((party) => restart(lanes, party, at))) : open;
+      kind === 'crash' || kind === 'deletePod'
+        ? Math.max(at, ...targets.map((party) => restart(lanes, party, at)))
+        : open;
     const span = { from: at, to: Math.min(run.end, ending ?? recovery), text, targets };
     return [kind === 'partition' ? { ...span, targets: cutOff(run, span) } : span];
   });

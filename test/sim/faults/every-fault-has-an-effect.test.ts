@@ -62,6 +62,7 @@ const EXAMPLES: Readonly<Record<FaultKind, Example>> = {
       forGood: 'true',
     },
   },
+  deletePod: { fault: 'zk1', parameters: AGAIN },
   restart: {
     fault: '[zk1, any follower]',
     with: 'at: 2s, crash: zk1',

@@ -46,13 +46,15 @@ describe('names that resolve only while a pod runs', () => {
   });
 
   it.each([
-    ['a restarted container', '30s', '', 22],
-    ['a new pod', '30s', 'power: lost', 47],
-    ['a new pod', '0s', 'power: lost', 22],
-  ])('decide when %s joins, with a cache of %s', (_what, cache, power, second) => {
+    ['a restarted container', '30s', 'crash: zk1', 22],
+    ['a new pod', '30s', 'deletePod: zk1', 47],
+    ['a new pod', '0s', 'deletePod: zk1', 22],
+    ['the pod of a failed node', '30s', 'crash: zk1, power: lost', 47],
+    ['the pod of a failed node', '0s', 'crash: zk1, power: lost', 22],
+  ])('decide when %s joins, with a cache of %s', (_what, cache, fault, second) => {
     const { secondsOf, broken } = run(
       scenario(`dns: { publishAfter: 0s, cache: ${cache} }
-timeline: [{ at: 20s, crash: zk1, restartAfter: 2s, ${power} }]`),
+timeline: [{ at: 20s, ${fault}, restartAfter: 2s }]`),
     );
     expect([secondsOf('serving').at(-1), broken]).toEqual([second, []]);
   });
@@ -81,6 +83,60 @@ clients: { app: { library: ${library}, servers: [zk1], does: [{ at: 30s, create:
 
   it('are refused without the time until they resolve', () => {
     expect(problemsOf(scenario('dns: { cache: 1s }'))[0]?.message).toContain('publishAfter');
+  });
+});
+
+describe('a deleted pod', () => {
+  const DNS = 'dns: { publishAfter: 0s }';
+  const servingAfter = (lines: string): number[] =>
+    run(scenario(lines))
+      .secondsOf('serving')
+      .filter((second) => second >= 20);
+
+  it.each([DNS, ''])(
+    'closes its connections, so that the others have a leader within a second: %s',
+    (dns) => {
+      expect(servingAfter(`${dns}\ntimeline: [{ at: 20s, deletePod: leader }]`)).toEqual([20, 20]);
+    },
+  );
+
+  it.each([
+    ['after its time', ', restartAfter: 10s }', 30],
+    ['before the old one is torn down', ', restartAfter: 0s }', 20],
+    ['by a restart', ' }, { at: 25s, restart: zk1 }', 25],
+  ])('is replaced %s, and is found at once without `dns`', (_when, rest, second) => {
+    expect(servingAfter(`timeline: [{ at: 20s, deletePod: zk1${rest}]`)).toEqual([second]);
+  });
+
+  it('is replaced by a supervisor', () => {
+    expect(servingAfter('supervisor: { restartAfter: 7s }\ntimeline: [{ at: 20s, deletePod: zk1 }]')).toEqual(
+      [27],
+    );
+  });
+
+  it('has another address even if it is replaced at once', () => {
+    const { secondsOf } = run(scenario(`${DNS}\ntimeline: [{ at: 20s, deletePod: zk1, restartAfter: 0s }]`));
+    expect(secondsOf('zk1:3888 oldAddress')).not.toEqual([]);
+  });
+
+  it('may be one whose process is down, which then does not start', () => {
+    const faults = '{ at: 20s, crash: zk1, restartAfter: 5s }, { at: 22s, deletePod: zk1, restartAfter: 9s }';
+    expect(servingAfter(`timeline: [${faults}]`)).toEqual([31]);
+  });
+
+  it('refuses connections for a second, and then answers nothing', () => {
+    const { secondsOf } = run(
+      scenario(`clients: { app: { servers: [zk1], start: 20s, sessionTimeout: 4s, does: [{ exists: / }] } }
+timeline: [{ at: 20s, deletePod: zk1 }]`),
+    );
+    expect([secondsOf('zk1:2181 refused'), secondsOf('zk1:2181 timeout').length > 0]).toEqual([[20], true]);
+  });
+
+  it('cannot crash before it is replaced', () => {
+    const text = scenario(
+      'timeline: [{ at: 20s, deletePod: zk1, restartAfter: 5s }, { at: 22s, crash: zk1 }]',
+    );
+    expect(problemsOf(text)[0]?.message).toContain('zk1 is already down since 20s until 25s');
   });
 });
 
