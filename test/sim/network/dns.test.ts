@@ -126,7 +126,7 @@ describe('a deleted pod', () => {
 
   it('refuses connections for a second, and then answers nothing', () => {
     const { secondsOf } = run(
-      scenario(`clients: { app: { servers: [zk1], start: 20s, sessionTimeout: 4s, does: [{ exists: / }] } }
+      scenario(`clients: { app: { servers: [zk1], start: 20s, session: 4s, does: [{ exists: / }] } }
 timeline: [{ at: 20s, deletePod: zk1 }]`),
     );
     expect([secondsOf('zk1:2181 refused'), secondsOf('zk1:2181 timeout').length > 0]).toEqual([[20], true]);
