@@ -19,6 +19,7 @@ export const PHASES: Readonly<Record<Obstacle, readonly [label: string, words: s
   election: ['election', 'for the election'],
   loading: ['loading the data', 'for loading the data'],
   synchronization: ['synchronization', 'for synchronization'],
+  oldAddress: ['old address', 'of waiting at an old address of the leader'],
   disk: ['disks', 'of waiting for disks'],
   connection: ['reconnecting', 'for reconnecting'],
   serversDown: ['servers down', 'without a running server'],
@@ -68,10 +69,13 @@ export function phasesText({ causes: phases, ms: totalMs, cause, ensemble }: Out
     : [`Phases: ${main.map(({ why, ms }) => `${duration(ms)} ${PHASES[why][1]}`).join(', ')}.`];
 }
 
-/** The best remedy. A loss of power may stand for a deleted pod by mistake, so that hint comes in addition. */
+/** The best remedy, the best one against a cache of the DNS, and the hint that a loss of power is no deleted pod. */
 export function remedyText({ remedies = [] }: Outage): readonly string[] {
   const best = remedies.find(({ id }) => id !== 'deletePod');
-  return remedies.filter((one) => one === best || one.id === 'deletePod').flatMap(remedySentences);
+  const ofDns = remedies.find(({ id }) => CAUSES.unresolved.helps.includes(id));
+  return remedies
+    .filter((one) => one === best || one === ofDns || one.id === 'deletePod')
+    .flatMap(remedySentences);
 }
 
 /** What is left of the outage with a remedy, and its price. */

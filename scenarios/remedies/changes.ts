@@ -10,6 +10,7 @@ import type { Cause } from '../../sim/trace/causes.ts';
 import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { withoutFaults } from './delays.ts';
+import { withShortCaches } from './dns-caches.ts';
 import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
 
 /** A remedy with its values, and the plan that has it. */
@@ -100,6 +101,9 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
   newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
+  lowerDnsCache: withShortCaches('cacheMs'),
+  lowerNegativeDnsCache: withShortCaches('negativeCacheMs'),
+  lowerDnsCaches: withShortCaches('cacheMs', 'negativeCacheMs'),
   deletePod: ({ plan }) =>
     plan.dns === undefined ? [] : [{ plan: { ...plan, timeline: plan.timeline.map(asDeletedPod) } }],
 };

@@ -16,6 +16,7 @@ import { CHANGES, planWith, timeIn, waitsFor } from './changes.ts';
 import { conditionsOf } from './conditions.ts';
 import { blameDefects, repairOf } from './defects.ts';
 import { withoutLoss } from './delays.ts';
+import { cachedLookups, withoutNeedless } from './dns-caches.ts';
 import {
   type Answer,
   type Claim,
@@ -47,7 +48,7 @@ const LONGEST_LOSS_MS = 4000;
 const LOSS_BEFORE_MS = 100;
 
 /** The phases in which servers that run try to get a leader. */
-const WORK = ['election', 'synchronization', 'serverLooking'] as const;
+const WORK = ['election', 'synchronization', 'oldAddress', 'serverLooking'] as const;
 /** Another release or condition shifts the timing of a whole run. So it is blamed only for most of a long phase. */
 const MOST = 0.5;
 const DEFECT_MS = 3000;
@@ -167,11 +168,12 @@ class Tester {
     const [losses, named] = [causesOf(found).filter(isLoss), causesOf(found).filter((one) => !isLoss(one))];
     const causes = [...named, ...defects, ...losses, ...(yield* this.#conditions(outage, kind))];
     const timeouts = causesOf(outage).filter(isSymptom);
-    const remedies = yield* this.#remedies(outage, kind, [...causes, ...timeouts]);
+    const remedies = withoutNeedless(yield* this.#remedies(outage, kind, [...causes, ...timeouts]));
     // A timeout is a cause too if raising it shortens the outage. It is named after the first cause.
     const met = timeouts
       .filter(({ id }) => remedies.some((remedy) => remedy.id === RAISED_BY[id]))
-      .filter(({ id }) => id !== 'readTimeout' || causes.length === 0);
+      .filter(({ id }) => id !== 'readTimeout' || causes.length === 0)
+      .concat(cachedLookups(timeouts, remedies));
     const [cause, ...otherCauses] = merged([...causes.slice(0, 1), ...defects, ...met, ...causes.slice(1)]);
     return { ...found, cause, otherCauses, remedies };
   }
@@ -399,7 +401,7 @@ const isSymptom = ({ id }: Cause): boolean => CAUSES[id].weight === 'symptom';
 function merged(causes: readonly Cause[]): readonly Cause[] {
   const byKind = new Map<string, Cause>();
   for (const cause of causes) {
-    const key = [cause.id, cause.fault, cause.detail].join();
+    const key = [cause.id, cause.fault, cause.detail, cause.sign].join();
     const first = byKind.get(key) ?? cause;
     const who = [...new Set([...first.who, ...cause.who])];
     byKind.set(

@@ -146,7 +146,12 @@ export class ServiceState {
       return 'loading';
     // A standalone server that does not serve yet writes its snapshot.
     if (hasAble(({ peer }) => peer.view.isStandalone)) return 'disk';
-    if (hasAble((server) => isLeading(server) && !server.peer.isServing)) return 'synchronization';
+    if (hasAble((server) => isLeading(server) && !server.peer.isServing)) {
+      const others = running.filter((server) => !this.#network.waitsAtOldAddress(server, 'quorum'));
+      return others.length === running.length || this.#processes.isQuorum(others)
+        ? 'synchronization'
+        : 'oldAddress';
+    }
     if (hasAble(isLooking)) return 'election';
     return 'detection';
   }

@@ -85,6 +85,11 @@ export class Network {
     return socket.peer.machine.party;
   }
 
+  waitsAtOldAddress(endpoint: Endpoint, channel: Channel): boolean {
+    const sockets = this.dns === undefined ? [] : [...this.#machineOf(endpoint).sockets.values()];
+    return sockets.some((socket) => socket.isToOldAddress && socket.channel === channel);
+  }
+
   /** Whether a fault refuses or drops new connections to this port. */
   isBlocked(party: Party, port: Channel): boolean {
     return this.#ports.isBlocked(this.#machine(party), port);
@@ -153,9 +158,9 @@ export class Network {
     dialling.join(accepting, this.#segmentQueue(dialling, accepting));
     accepting.join(dialling, this.#segmentQueue(accepting, dialling));
     dialling.register(connection);
+    dialling.isToOldAddress = typeof ip === 'number' && ip !== target.boots;
     if (ip === 'unresolved') this.#transport.failAfter(dialling, FAILED_LOOKUP, 'unresolved');
-    else if (ip !== undefined && ip !== target.boots)
-      this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');
+    else if (dialling.isToOldAddress) this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');
     else this.#transport.dial(dialling, fromMs(timeoutMs));
   }
 

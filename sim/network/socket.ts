@@ -33,6 +33,8 @@ export class Socket {
   isFlushing = false;
   /** An event that will answer the flush is scheduled. */
   isWritableDue = false;
+  /** It is being opened to an IP address that no machine has any more. */
+  isToOldAddress = false;
   /** While connecting: the event of the timeout. */
   deadline: Scheduled | undefined = undefined;
 

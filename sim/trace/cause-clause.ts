@@ -28,10 +28,11 @@ const SIGNS = {
   strayVotes: ({ others }) => `its votes still reached ${others}, which delayed the election`,
   smallQuorum: ({ who, limit }) =>
     `${who} ended an election with too few votes for ${limit} servers, so it seems to have another list of members`,
+  oldAddress: ({ who, detail }) => `${who} tried the cached old address of ${detail.replace(/:\d+$/, '')}`,
   symptom: ({ who, detail }) => `${who} ${detail}`,
 } satisfies Record<string, (words: Words) => string>;
 
-export interface Occurrence extends Omit<Cause, 'atMs'> {
+export interface Occurrence extends Omit<Cause, 'atMs' | 'sign'> {
   readonly sign?: keyof typeof SIGNS | undefined;
 }
 

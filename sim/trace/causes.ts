@@ -23,6 +23,8 @@ export interface Cause {
   readonly fault?: number | undefined;
   /** The request that has met a limit, the reason that a server has given, or the issue of a defect. */
   readonly detail?: string | undefined;
+  /** With `unresolved`: the name has led to the address of an earlier pod. */
+  readonly sign?: 'oldAddress' | undefined;
   /** The length of a packet, and the limit that it exceeds; or only the limit. */
   readonly bytes?: number | undefined;
   readonly limit?: number | undefined;
@@ -185,6 +187,9 @@ const NETWORK = {
     down(
       'The name of a server did not resolve, or led to its old address.',
       ({ who, detail }) => `${who} could not find ${detail} in the DNS`,
+      'lowerDnsCache',
+      'lowerNegativeDnsCache',
+      'lowerDnsCaches',
     ),
   ),
   silence: down(

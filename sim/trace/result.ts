@@ -341,6 +341,8 @@ export type Obstacle =
   | 'loading'
   /** A leader is elected, but a quorum has not got its history yet. */
   | 'synchronization'
+  /** A leader is elected, but too many of its followers try to connect to the address of its earlier pod. */
+  | 'oldAddress'
   /** The disks of so many voters are stalled, full or failing that the others are no quorum. */
   | 'disk'
   /** The client has lost its connection. It pauses, then connects to the next server. */

@@ -99,8 +99,10 @@ export class ClientCauses {
         this.#lost = this.#faults.endOf(this.#party);
         return;
       case 'connectFailed':
-        if (party === this.#party && (event.reason === 'unresolved' || event.reason === 'oldAddress'))
-          this.#addLost([this.#cause(at, 'unresolved', { detail: event.address })]);
+        if (party === this.#party && (event.reason === 'unresolved' || event.reason === 'oldAddress')) {
+          const sign = event.reason === 'oldAddress' && { sign: event.reason };
+          this.#addLost([{ ...this.#cause(at, 'unresolved', { detail: event.address }), ...sign }]);
+        }
         return;
       default:
     }

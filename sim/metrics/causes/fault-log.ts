@@ -89,7 +89,7 @@ function separates({ targets, sides }: Injection, a: Party, b: Party): boolean {
 }
 
 /** Causes with the same key are one cause that has come again. */
-const keyOf = ({ id, fault, who }: Cause): string => `${id} ${fault ?? who.join()}`;
+const keyOf = ({ id, sign, fault, who }: Cause): string => `${sign ?? id} ${fault ?? who.join()}`;
 
 /** The same causes, each only the first time. */
 export function distinct(causes: readonly Cause[]): readonly Cause[] {

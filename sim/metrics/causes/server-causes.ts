@@ -1,3 +1,4 @@
+import { electionAddress } from '../../../protocol/config.ts';
 import { Reason } from '../../../protocol/reasons.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { grouped } from '../../kernel/numbers.ts';
@@ -6,7 +7,7 @@ import type { RunPlan } from '../../plan/plan.ts';
 import type { Cause, CauseId } from '../../trace/causes.ts';
 import { partyNames, type PartyNames } from '../../trace/party-names.ts';
 import { type Party, serverParty } from '../../trace/party.ts';
-import type { TraceEvent } from '../../trace/trace-events.ts';
+import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import { distinct, type FaultLog } from './fault-log.ts';
 
 export const SERVER_EVENTS = [
@@ -43,6 +44,7 @@ export class ServerCauses {
   readonly #faults: FaultLog;
   readonly #nameOf: PartyNames;
   readonly #parties: readonly Party[];
+  readonly #electionPorts: ReadonlyMap<string, Party>;
   /** How long after a fault a server may give up its role because of it. TCP sends again after as long once more. */
   readonly #detection: Micros;
   readonly #records = new Map<Party, ServerRecord>();
@@ -54,6 +56,7 @@ export class ServerCauses {
     this.#faults = faults;
     this.#nameOf = partyNames(plan);
     this.#parties = servers.map(({ sid }) => serverParty(sid));
+    this.#electionPorts = new Map(servers.map((spec) => [electionAddress(spec), serverParty(spec.sid)]));
     this.#detection = fromMs(2 * (syncLimit + 1) * tickTime);
   }
 
@@ -113,9 +116,7 @@ export class ServerCauses {
       case 'learnerDropped':
         return this.#onDropped(at, party, event.learner, event.reason);
       case 'connectFailed':
-        if (record.phase !== 'serving' && (event.reason === 'unresolved' || event.reason === 'oldAddress'))
-          record.causes = distinct([...record.causes, sign('unresolved', event.address)]);
-        return;
+        return this.#onConnectFailed(at, party, event);
       case 'loadingData': {
         const size = `${grouped(Math.round(event.bytes / 1e6))} MB`;
         record.causes = distinct([...record.causes, sign('largeData', size)]);
@@ -135,6 +136,17 @@ export class ServerCauses {
         return this.#onExited(at, party, event.reason);
       default:
     }
+  }
+
+  /** A server that waits for a leader suffers if it cannot find another one, and also if the other cannot find it. */
+  #onConnectFailed(at: Micros, party: Party, { address, reason }: EventOf<'connectFailed'>): void {
+    if (reason !== 'unresolved' && reason !== 'oldAddress') return;
+    const cause = {
+      ...this.#cause(at, 'unresolved', party, address),
+      ...(reason === 'oldAddress' && { sign: reason }),
+    };
+    for (const record of [party, this.#electionPorts.get(address) ?? party].map((one) => this.#record(one)))
+      if (record.phase !== 'serving') record.causes = distinct([...record.causes, cause]);
   }
 
   /** The learner only sees its connection close, so the leader's reason is kept for it. */
