@@ -2,7 +2,7 @@
 import { counted, duration } from '../../sim/kernel/numbers.ts';
 import { causeClause } from '../../sim/trace/cause-clause.ts';
 import { type Cause, CAUSES } from '../../sim/trace/causes.ts';
-import { REMEDIES, remedyAction } from '../../sim/trace/remedies.ts';
+import { REMEDIES, type Remedy, remedyAction } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 
@@ -19,6 +19,7 @@ export const PHASES: Readonly<Record<Obstacle, readonly [label: string, words: s
   election: ['election', 'for the election'],
   loading: ['loading the data', 'for loading the data'],
   synchronization: ['synchronization', 'for synchronization'],
+  oldAddress: ['old address', 'of waiting at an old address of the leader'],
   disk: ['disks', 'of waiting for disks'],
   connection: ['reconnecting', 'for reconnecting'],
   serversDown: ['servers down', 'without a running server'],
@@ -68,10 +69,19 @@ export function phasesText({ causes: phases, ms: totalMs, cause, ensemble }: Out
     : [`Phases: ${main.map(({ why, ms }) => `${duration(ms)} ${PHASES[why][1]}`).join(', ')}.`];
 }
 
-/** The best remedy, with what is left of the outage, and its price. */
-export function remedyText({ remedies: [best] = [] }: Outage): readonly string[] {
-  if (best === undefined) return [];
-  const { price } = REMEDIES[best.id];
-  const effect = best.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(best.ms)}`;
-  return [`${remedyAction(best)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
+/** The best remedy, the best one against a cache of the DNS, and the hint that a loss of power is no deleted pod. */
+export function remedyText({ remedies = [] }: Outage): readonly string[] {
+  const best = remedies.find(({ id }) => id !== 'deletePod');
+  const ofDns = remedies.find(({ id }) => CAUSES.unresolved.helps.includes(id));
+  return remedies
+    .filter((one) => one === best || one === ofDns || one.id === 'deletePod')
+    .flatMap(remedySentences);
+}
+
+/** What is left of the outage with a remedy, and its price. */
+function remedySentences(remedy: Remedy): readonly string[] {
+  const { price } = REMEDIES[remedy.id];
+  const effect =
+    remedy.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(remedy.ms)}`;
+  return [`${remedyAction(remedy)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
 }

@@ -10,6 +10,7 @@ import type { Cause } from '../../sim/trace/causes.ts';
 import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { withoutFaults } from './delays.ts';
+import { withShortCaches } from './dns-caches.ts';
 import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
 
 /** A remedy with its values, and the plan that has it. */
@@ -100,6 +101,11 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
   newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
+  lowerDnsCache: withShortCaches('cacheMs'),
+  lowerNegativeDnsCache: withShortCaches('negativeCacheMs'),
+  lowerDnsCaches: withShortCaches('cacheMs', 'negativeCacheMs'),
+  deletePod: ({ plan }) =>
+    plan.dns === undefined ? [] : [{ plan: { ...plan, timeline: plan.timeline.map(asDeletedPod) } }],
 };
 
 export const timeIn = ({ causes: phases }: Outage, ...obstacles: readonly Obstacle[]): number =>
@@ -191,10 +197,21 @@ function withMoreVoters(plan: RunPlan): readonly Change[] {
   return [{ from, to: from + added.length, plan: { ...plan, ensemble }, ofClients }];
 }
 
+const isServer = ({ kind }: Target): boolean =>
+  !['client', 'clients', 'anyClient', 'anyHolder', 'site'].includes(kind);
+
+function asDeletedPod(entry: TimelineEntry): TimelineEntry {
+  const { fault } = entry;
+  if (fault.kind !== 'crash' || fault.power === 'kept' || fault.forGood || !fault.target.every(isServer))
+    return entry;
+  return {
+    ...entry,
+    fault: { kind: 'deletePod', target: fault.target, restartAfterMs: fault.restartAfterMs },
+  };
+}
+
 /** A supervisor cannot start a server whose machine has no power, or that an operator has stopped. */
 function withSupervisor(plan: RunPlan): RunPlan {
-  const isServer = ({ kind }: Target): boolean =>
-    !['client', 'clients', 'anyClient', 'anyHolder', 'site'].includes(kind);
   const timeline = plan.timeline.map((entry): TimelineEntry => {
     const { fault } = entry;
     if (fault.kind !== 'crash' || fault.power === 'lost' || !fault.target.every(isServer)) return entry;

@@ -22,6 +22,8 @@ import { Transport } from './transport.ts';
 
 /** Not 0, so that time passes for a client that tries again without a pause. */
 const FAILED_LOOKUP = fromMs(1);
+/** An assumption: so long after the end of its process, the kubelet takes the network of a deleted pod away. */
+const POD_TEARDOWN = fromMs(1000);
 
 /**
  * The network: links between machines, one for each direction, and the connections that use them. It behaves like
@@ -81,6 +83,11 @@ export class Network {
     const socket = this.#machineOf(endpoint).sockets.get(connection);
     if (socket?.isFlowing !== true || !socket.peer.isFlowing) return undefined;
     return socket.peer.machine.party;
+  }
+
+  waitsAtOldAddress(endpoint: Endpoint, channel: Channel): boolean {
+    const sockets = this.dns === undefined ? [] : [...this.#machineOf(endpoint).sockets.values()];
+    return sockets.some((socket) => socket.isToOldAddress && socket.channel === channel);
   }
 
   /** Whether a fault refuses or drops new connections to this port. */
@@ -151,9 +158,9 @@ export class Network {
     dialling.join(accepting, this.#segmentQueue(dialling, accepting));
     accepting.join(dialling, this.#segmentQueue(accepting, dialling));
     dialling.register(connection);
+    dialling.isToOldAddress = typeof ip === 'number' && ip !== target.boots;
     if (ip === 'unresolved') this.#transport.failAfter(dialling, FAILED_LOOKUP, 'unresolved');
-    else if (ip !== undefined && ip !== target.boots)
-      this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');
+    else if (dialling.isToOldAddress) this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');
     else this.#transport.dial(dialling, fromMs(timeoutMs));
   }
 
@@ -199,9 +206,24 @@ export class Network {
     if (powerLost) this.#shutDown(machine);
   }
 
+  /** The kernel of a deleted pod closes connections and refuses new ones, until its teardown or until the next pod. */
+  deletePod(endpoint: Endpoint): void {
+    const machine = this.#machineOf(endpoint);
+    machine.teardown ??= this.#queue.schedule(this.#queue.now + POD_TEARDOWN, () => this.#tearDown(machine));
+  }
+
+  #tearDown(machine: Machine): void {
+    machine.teardown = undefined;
+    this.down(machine.endpoint, true);
+  }
+
   /** The machine is running again. It answers segments of old connections with a reset. */
   up(endpoint: Endpoint): void {
     const machine = this.#machineOf(endpoint);
+    if (machine.teardown !== undefined) {
+      this.#queue.cancel(machine.teardown);
+      this.#tearDown(machine);
+    }
     machine.isDown = false;
     this.dns?.onUp(machine);
   }

@@ -14,7 +14,7 @@ interface LoggedFault {
 /** These faults are aimed at processes, but work on their links. */
 const OF_LINKS = new Set(['ring', 'isolate', 'clog', 'swizzle', 'refuse', 'fullBacklog']);
 /** These faults are over at once, but their target is down, or has other data, for a long time afterwards. */
-const OUTLASTING = new Set(['crash', 'powerLoss', 'restart', 'wipe', 'damagedData']);
+const OUTLASTING = new Set(['crash', 'powerLoss', 'deletedPod', 'restart', 'wipe', 'damagedData']);
 
 /** Tells which faults have worked on a process or on a link. */
 export class FaultLog {
@@ -89,7 +89,7 @@ function separates({ targets, sides }: Injection, a: Party, b: Party): boolean {
 }
 
 /** Causes with the same key are one cause that has come again. */
-const keyOf = ({ id, fault, who }: Cause): string => `${id} ${fault ?? who.join()}`;
+const keyOf = ({ id, sign, fault, who }: Cause): string => `${sign ?? id} ${fault ?? who.join()}`;
 
 /** The same causes, each only the first time. */
 export function distinct(causes: readonly Cause[]): readonly Cause[] {
