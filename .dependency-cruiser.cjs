@@ -37,6 +37,7 @@ const LAYERS = {
     ['yaml'],
     ['io'],
     ['zoo-cfg'],
+    ['deployment'],
     ['format'],
     ['history', 'replay', 'doctor', 'compare'],
     ['remedies'],

@@ -1,7 +1,7 @@
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import { checkFile, type CheckOptions } from '../../scenarios/load/check-file.ts';
 import { checkedFileJson } from '../formats/command-json.ts';
-import { checkedFilesText, checkedFileText } from '../text/check-text.ts';
+import { checkedFilesText, checkedFileText, derivedFilesText } from '../text/check-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { Terminal } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -11,7 +11,11 @@ import { scenariosIn } from './load.ts';
 export function checkFiles(
   terminal: Terminal,
   given: readonly string[],
-  { json = false, ...options }: CheckOptions & { readonly json?: boolean },
+  {
+    json = false,
+    print = false,
+    ...options
+  }: CheckOptions & { readonly json?: boolean; readonly print?: boolean },
 ): ExitStatus {
   if (options.release !== undefined) existingRelease(options.release);
   const { stdout, stderr } = terminal;
@@ -20,11 +24,12 @@ export function checkFiles(
   let zooCfgs = 0;
   for (const name of names) {
     const checked = checkFile(name, options);
-    if (checked.kind === 'zooCfg') zooCfgs++;
+    if (checked.kind === 'zooCfg' && !checked.loaded.deployment) zooCfgs++;
     if (json) stdout.write(checkedFileJson(name, checked));
     else {
       stderr.write(problemsText(checked.problems) + problemsText(checked.warnings, 'warning'));
-      stdout.write(checkedFileText(name, checked));
+      const deployment = print && checked.kind === 'zooCfg' ? checked.loaded.deployment : undefined;
+      stdout.write(deployment ? derivedFilesText(deployment) : checkedFileText(name, checked));
     }
     if (checked.problems.length > 0) wrong++;
   }

@@ -114,11 +114,12 @@ export const check = (command: Command): Command =>
   command
     .argument(
       '<scenario...>',
-      'a scenario file, a folder with such files, a name that `zabsim list` shows, or a zoo.cfg',
+      'a scenario file, a folder with such files, a name that `zabsim list` shows, a zoo.cfg, a Compose file or a manifest; - is standard input',
     )
     .option(...CONFIG)
     .option('--release <version>', 'read a zoo.cfg as this release of ZooKeeper does')
     .option(...JVM_FLAGS)
+    .option('--print', 'for a Compose file or a manifest: print the zoo.cfg of each server')
     .option('--json', 'print one line of JSON per file, and nothing else');
 
 export const why = (command: Command): Command =>
@@ -246,7 +247,10 @@ export const hunt = (command: Command): Command =>
 export const downtime = (command: Command): Command =>
   realOptions(
     command
-      .argument('<zoo.cfg>', 'a zoo.cfg, or the file of each server: zk1.cfg,zk2.cfg,zk3.cfg')
+      .argument(
+        '<zoo.cfg>',
+        'a zoo.cfg, a Compose file, a manifest, or the file of each server: zk1.cfg,zk2.cfg,zk3.cfg',
+      )
       .option(...RELEASE)
       .option(...JVM_FLAGS)
       .option(

@@ -13,7 +13,7 @@ export const RELEASE: Help = [
 ];
 export const CONFIG: Help = [
   '--config <file>',
-  'use the servers and settings of this zoo.cfg instead of those of the scenario',
+  'use the servers and settings of this zoo.cfg, Compose file or manifest instead of those of the scenario',
 ];
 export const BAIL: Help = ['--bail', 'stop at the first run that fails'];
 export const JSON_OBJECT: Help = ['--json', 'print one JSON object, and nothing else on standard output'];

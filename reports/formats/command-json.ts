@@ -1,4 +1,7 @@
 /** The JSON of `zabsim check`, `zabsim history` and `zabsim why`. Fields may be added, never renamed. */
+import { idOf, mebibytes } from '../../scenarios/deployment/findings.ts';
+import type { Server } from '../../scenarios/deployment/server.ts';
+import { zooCfgText } from '../../scenarios/deployment/zoo-cfgs.ts';
 import { versionsWith } from '../../protocol/release/release.ts';
 import { interval, probability, type Estimate } from '../../scenarios/fuzz/why/estimate.ts';
 import { shapeOf, type Explanation } from '../../scenarios/fuzz/why/explain.ts';
@@ -20,11 +23,23 @@ export function checkedFileJson(file: string, checked: CheckedFile): string {
 function contentsJson(checked: CheckedFile): object {
   if (checked.kind === 'zooCfg') {
     const { loaded, survival } = checked;
-    return { ...loaded.zookeeper, survives: survival && fields(survival, 'servers', 'machines') };
+    const survives = survival && fields(survival, 'servers', 'machines');
+    const { form, servers } = loaded.deployment ?? {};
+    return { ...loaded.zookeeper, survives, form, containers: servers?.map(containerJson) };
   }
   const { loaded } = checked;
   return loaded.ok ? planContents(loaded.plan) : { error: loaded.problems[0]?.message };
 }
+
+const containerJson = (server: Server): object => ({
+  name: server.container.name,
+  image: server.container.image.text,
+  release: server.release,
+  myid: idOf(server) && Number(idOf(server)),
+  heapMiB: server.heap && mebibytes(server.heap.bytes),
+  memoryLimitMiB: server.container.memoryLimit && mebibytes(server.container.memoryLimit.bytes),
+  ...(server.declined === undefined && { jvmFlags: server.jvmFlags, zooCfg: zooCfgText(server) }),
+});
 
 /** One array with one object per defect. */
 export const defectsJson = (defects: readonly KnownDefect[]): string => arrayJson(defects.map(defectJson));

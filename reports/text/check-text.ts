@@ -1,5 +1,8 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { type Sid, sid as toSid } from '../../protocol/ids.ts';
+import { type Deployment, FORMS } from '../../scenarios/deployment/deployment.ts';
+import { idOf, mebibytes } from '../../scenarios/deployment/findings.ts';
+import { zooCfgText as derivedText } from '../../scenarios/deployment/zoo-cfgs.ts';
 import { type CheckedFile, gigabytes, MEGABYTES_PER_SECOND } from '../../scenarios/load/check-file.ts';
 import type { Problem } from '../../scenarios/yaml/problem.ts';
 import { clientPortOf, type OwnFiles, ownerOf, shareMachine } from '../../scenarios/zoo-cfg/own-file.ts';
@@ -18,10 +21,13 @@ export function checkedFileText(name: string, checked: CheckedFile): string {
   if (checked.kind === 'scenario')
     return checked.loaded.ok ? `${file}: valid, ${contentsText(checked.loaded.plan)}\n` : '';
   const { loaded, warnings, survival } = checked;
-  const { version, zookeeper, config, files } = loaded;
+  const { version, zookeeper, config, files, deployment } = loaded;
+  if (deployment && deployment.declined.length > 0) return '';
   if ('error' in zookeeper)
     return `${file}: ZooKeeper ${version} does not start: ${printable(shortened(zookeeper.error))}\n`;
   if (files === undefined || config === undefined) return '';
+  if (deployment && loaded.conflicts.length > 0)
+    return `${file}: this is ${FORMS[deployment.form]} whose members cannot all run: see the errors.\n`;
   if (loaded.conflicts.length > 0)
     return `${file}: no ${zookeeper.mode === 'standalone' ? 'service' : 'ensemble'}, because a folder or a port is used twice.\n`;
   return zooCfgText(file, { ...loaded, config, zookeeper, files, warnings, survival });
@@ -58,11 +64,17 @@ interface AcceptedZooCfg {
   readonly files: OwnFiles;
   readonly warnings: readonly Problem[];
   readonly survival: Survival | undefined;
+  readonly deployment?: Deployment;
 }
 
 /** Describes how ZooKeeper reads a zoo.cfg, the most important facts first. */
 function zooCfgText(file: string, read: AcceptedZooCfg): string {
-  const blocks = [[`${file}: ${summary(read)}`], serverLines(read), settingLines(read.zookeeper)];
+  const blocks = [
+    [`${file}: ${summary(read)}`],
+    serverLines(read),
+    containerLines(read),
+    settingLines(read.zookeeper),
+  ];
   return `${blocks
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
@@ -121,6 +133,39 @@ function serverLines({ zookeeper, config, files }: AcceptedZooCfg): readonly str
   });
   return tableLines([['Server', 'host', 'quorum port', 'election port', 'client port', 'role'], ...rows]);
 }
+
+function containerLines({ deployment }: AcceptedZooCfg): readonly string[] {
+  if (deployment === undefined) return [];
+  const size = (memory?: { readonly bytes: number }): string | undefined =>
+    memory && `${grouped(mebibytes(memory.bytes))} MiB`;
+  const rows = deployment.servers.map((server) => {
+    const {
+      container: { name, image, memoryLimit },
+      release,
+      heap,
+    } = server;
+    const cells = [
+      name,
+      idOf(server),
+      image.text || undefined,
+      release,
+      size(heap),
+      size(memoryLimit) ?? '-',
+    ];
+    return cells.map((cell) => printable(shortened(cell ?? 'unknown')));
+  });
+  return tableLines([['Container', 'id', 'image', 'release', 'heap', 'memory limit'], ...rows]);
+}
+
+/** The output of `--print`: the zoo.cfg of each server, below a comment with the rest of its settings. */
+export const derivedFilesText = ({ servers, declined }: Deployment): string =>
+  (declined.length > 0 ? [] : servers)
+    .map(
+      (one) =>
+        `# ${one.container.name}: myid ${idOf(one) ?? 'unknown'}; options of the JVM: ${one.jvmFlags || 'none'}\n${derivedText(one)}`,
+    )
+    .flatMap((text) => text.split('\n').map((line) => printable(line)))
+    .join('\n');
 
 function settingLines({
   mode,

@@ -4,7 +4,7 @@ import { NEWEST } from '../../protocol/release/versions.ts';
 import type { Setting } from '../../scenarios/downtime/deciders.ts';
 import type { Failure } from '../../scenarios/downtime/failures.ts';
 import type { Figures, Spread } from '../../scenarios/downtime/measure.ts';
-import { clientsPerTimeout, faultMs, type Setup } from '../../scenarios/downtime/plans.ts';
+import { clientsPerTimeout, faultMs, NEW_POD_MS, type Setup } from '../../scenarios/downtime/plans.ts';
 import { grantedMs } from '../../scenarios/remedies/other-settings.ts';
 import { agreesWithReal } from '../../scenarios/downtime/real-rows.ts';
 import type { Row, WhatIf } from '../../scenarios/downtime/table.ts';
@@ -59,6 +59,8 @@ export function failureTitle(failure: Failure, { plan: { ensemble } }: Setup): s
     'minority-lost': `${struck.length} of ${voters} voters (with leader) lost`,
     'majority-lost': `${struck.length} of ${voters} voters lost`,
     'rolling-restart': isAlone ? 'restart' : 'rolling restart',
+    drain: isAlone ? 'drain' : "drain of the leader's node",
+    rollout: 'rollout',
     'power-failure': 'power failure',
   }[id];
   const forMs = faultMs(failure, ensemble);
@@ -207,6 +209,7 @@ function valueText(setting: Setting, values: readonly number[], { plan: { ensemb
   const [value = 0] = values;
   if (setting === 'dataSize') return `${dataSizeText(value)} of data`;
   if (setting === 'sessionTimeout') return `session timeout ${values.map(seconds).join(' / ')}`;
+  if (setting === 'dnsCache') return `networkaddress.cache.ttl=${value / 1000}`;
   if (setting === 'cnxTimeout') return `cnxTimeout=${value}`;
   if (setting === 'maxNotificationInterval') return `fastleader.maxNotificationInterval=${value}`;
   const ticks = value / ensemble.tickTime;
@@ -235,6 +238,11 @@ function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] {
       ? ['A setting is named only if runs with another value were faster, with at least three seeds.']
       : []),
     `Assumed: ${listed([`ZooKeeper ${version} (--release)`, `${clients} (--sessions)`, `${stated ?? 'little data'} (--data)`, 'a quiet network'])}.`,
+    ...(rows.some(({ failure }) => failure.id === 'drain')
+      ? [
+          `A new pod starts ${seconds(NEW_POD_MS)} after the deletion, and has its name at once. A rollout waits until it serves; probes are not simulated.`,
+        ]
+      : []),
     ...(ensemble.localSessionsEnabled
       ? ['These sessions are local (localSessionsEnabled), so they end when their server stops serving.']
       : []),

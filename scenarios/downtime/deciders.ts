@@ -25,6 +25,7 @@ export function trialsFor(plan: RunPlan, hasReturned: boolean): readonly (readon
   const ofData: readonly Trial[] =
     plan.data === undefined && hasReturned ? [] : [{ setting: 'initLimit', factor: 8 }];
   return [
+    plan.dns?.cacheMs ? [{ setting: 'dnsCache', factor: 1 / 30 } as const] : [],
     [half('syncLimit')],
     [half('sessionTimeout')],
     [

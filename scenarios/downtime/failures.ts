@@ -5,7 +5,7 @@ import { createVerifier } from '../../protocol/quorum.ts';
 import { machinesOf, survivalOf } from '../zoo-cfg/survival.ts';
 
 /** What happens to the servers. `killed`: only the process ends, so its peers are told at once. */
-type Fate = 'killed' | 'paused' | 'cutOff' | 'powerLost' | 'restartedInTurn';
+type Fate = 'killed' | 'paused' | 'cutOff' | 'powerLost' | 'restartedInTurn' | 'evicted' | 'replacedInTurn';
 
 export type FailureId =
   | 'leader-killed'
@@ -18,6 +18,8 @@ export type FailureId =
   | 'minority-lost'
   | 'majority-lost'
   | 'rolling-restart'
+  | 'drain'
+  | 'rollout'
   | 'power-failure';
 
 export interface Failure {
@@ -33,7 +35,11 @@ export interface Failure {
 type Row = readonly [FailureId, Fate, readonly Sid[]];
 
 /** `sites`: sets of servers that fail together. Without them, the groups or the shared machines are the sites. */
-export function failuresOf(config: EnsembleConfig, sites: readonly (readonly Sid[])[]): readonly Failure[] {
+export function failuresOf(
+  config: EnsembleConfig,
+  sites: readonly (readonly Sid[])[],
+  arePods = false,
+): readonly Failure[] {
   const voters = byImportance(config);
   const [leader] = voters;
   if (leader === undefined) return [];
@@ -47,6 +53,9 @@ export function failuresOf(config: EnsembleConfig, sites: readonly (readonly Sid
     ['observer-cut-off', 'cutOff', all.filter((sid) => !voters.includes(sid)).slice(0, 1)],
     ...siteRows(config, voters, sites.length > 0 ? sites : sitesOf(config)),
     ['rolling-restart', 'restartedInTurn', [...all.filter((sid) => sid !== leader), leader]],
+    ['drain', 'evicted', arePods ? [leader] : []],
+    // A StatefulSet replaces its pods from the highest number down, whichever leads.
+    ['rollout', 'replacedInTurn', arePods ? all.toReversed() : []],
     ['power-failure', 'powerLost', all],
   ];
   const verifier = createVerifier(config);

@@ -18,6 +18,8 @@ export interface Setup {
   readonly plan: RunPlan;
   /** The session timeouts that clients ask for. Each has its own clients. */
   readonly sessionsMs: readonly number[];
+  /** For a manifest: how the servers find a new pod. */
+  readonly dns?: RunPlan['dns'];
 }
 
 /** So many clients leave hardly any server without one. */
@@ -29,6 +31,8 @@ export const clientName = (timeout: number, index: number): string => `app${time
 const CALM_MS = 3000;
 /** A failure that leaves no quorum lasts at least this long. */
 const REPAIR_MS = 30_000;
+/** From the deletion of a pod until the server in the next one starts. */
+export const NEW_POD_MS = 5000;
 
 /**
  * How long the fault lasts, or undefined if the struck servers stay away or are restarted at once. A pause ends soon
@@ -37,7 +41,8 @@ const REPAIR_MS = 30_000;
  */
 export function faultMs({ fate, leavesQuorum }: Failure, config: EnsembleConfig): number | undefined {
   const silenceMs = isStandalone(config) ? undefined : config.syncLimit * config.tickTime;
-  if (fate === 'restartedInTurn') return undefined;
+  if (fate === 'restartedInTurn' || fate === 'replacedInTurn') return undefined;
+  if (fate === 'evicted') return leavesQuorum ? undefined : NEW_POD_MS;
   if (fate === 'paused' && silenceMs !== undefined) return silenceMs + 2000;
   return leavesQuorum ? undefined : Math.max(REPAIR_MS, 2 * (silenceMs ?? 0));
 }
@@ -57,15 +62,21 @@ export function planOf(setup: Setup, failure: Failure, patience: number): RunPla
   const forMs = faultMs(failure, ensemble);
   const durationMs = faultAtMs + SPREAD_MS + (forMs ?? 0) + patience * recoveryMs(setup, failure);
   const timeline = timelineOf(failure, failure.struck.map(renamed), faultAtMs, forMs);
-  return withTimeline({ ...plan, name: failure.id, ensemble, clients, durationMs }, timeline);
+  const dns = replacesPods(failure) ? { dns: setup.dns } : {};
+  return withTimeline({ ...plan, ...dns, name: failure.id, ensemble, clients, durationMs }, timeline);
 }
 
+const replacesPods = ({ fate }: Failure): boolean => fate === 'evicted' || fate === 'replacedInTurn';
+
 /** The time in which the service usually returns. */
-function recoveryMs({ plan: { ensemble, data }, sessionsMs }: Setup, failure: Failure): number {
+function recoveryMs({ plan: { ensemble, data }, sessionsMs, dns }: Setup, failure: Failure): number {
   const { fate, struck, leavesQuorum } = failure;
   // A server may load its data, wait for the snapshot of a new leader, and get a SNAP.
   const restartMs = 2 * CALM_MS + 3 * Math.ceil(loadingMs(amountOfStated(data)));
   if (fate === 'restartedInTurn') return struck.length * restartMs;
+  // Servers may try an old address until their cache forgets it, and then until their attempt ends.
+  const findingMs = (dns?.cacheMs ?? 0) + ensemble.initLimit * ensemble.tickTime;
+  if (replacesPods(failure)) return struck.length * (NEW_POD_MS + findingMs + restartMs);
   if (fate === 'killed' && leavesQuorum) return restartMs;
   const sessionMs = grantedMs(Math.max(...sessionsMs), ensemble);
   const isSilent = leavesQuorum && fate !== 'paused';
@@ -121,6 +132,10 @@ function timelineOf(
   // Real servers do not always elect the highest number, so a role is safer where it means the same.
   const target: readonly Target[] = id.startsWith('leader') && leavesQuorum ? [{ kind: 'leader' }] : servers;
   const ending = forMs === undefined ? undefined : ({ kind: 'for', ms: forMs } as const);
+  const inTurn = (faultOf: (server: Target) => Fault): readonly TimelineEntry[] =>
+    servers.map((server, index) =>
+      entry(index === 0 ? trigger : whenServing(servers[index - 1]), faultOf(server)),
+    );
   switch (fate) {
     case 'killed':
       return [entry(trigger, crash(target, 'kept', forMs))];
@@ -131,9 +146,10 @@ function timelineOf(
     case 'cutOff':
       return [{ ...entry(trigger, { kind: 'isolate', target }), ending }];
     case 'restartedInTurn':
-      return servers.map((server, index) =>
-        entry(index === 0 ? trigger : whenServing(servers[index - 1]), crash([server], 'kept', 0)),
-      );
+      return inTurn((server) => crash([server], 'kept', 0));
+    case 'evicted':
+    case 'replacedInTurn':
+      return inTurn((server) => ({ kind: 'deletePod', target: [server], restartAfterMs: NEW_POD_MS }));
   }
 }
 

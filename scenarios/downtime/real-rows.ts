@@ -29,6 +29,8 @@ export async function withRealRounds(
   { seeds, rounds }: { readonly seeds: Seeds; readonly rounds: number },
   { servers, signal, onProgress }: RoundsControl,
 ): Promise<Row> {
+  // Real servers keep their addresses, so they cannot repeat what happens to the name of a pod.
+  if (row.plan.dns !== undefined) return row;
   checkRealPlan(row.plan, servers);
   const samples: Sample[] = [];
   for (let round = 0; round < rounds; round++) {

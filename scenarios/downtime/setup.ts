@@ -41,26 +41,38 @@ const MOST = { servers: 15, ticks: 2000, timeoutMs: 600_000 };
 
 /** Throws BadInput or UsageError. */
 export function loadSetup(path: string, options: DowntimeOptions): LoadedSetup {
-  const { release, jvmFlags, sessions = [DEFAULT_SESSION_MS], site = [] } = options;
-  if (release !== undefined) existingRelease(release);
-  const read = loadEnsemble(path, { version: versionIn(release), jvmFlags });
+  const { jvmFlags, sessions = [DEFAULT_SESSION_MS], site = [] } = options;
+  if (options.release !== undefined) existingRelease(options.release);
+  const read = loadEnsemble(path, { version: versionIn(options.release), jvmFlags });
   if (read.config === undefined || read.conflicts.length > 0)
     throw new BadInput([...read.problems, ...read.conflicts]);
-  const { config } = read;
+  const { config, deployment } = read;
+  const release = options.release ?? deployment?.servers[0]?.release;
+  const arePods = deployment?.form === 'manifest';
   checkLimits(config, sessions);
   const ensemble = { ...config, servers: withShortHosts(config.servers) };
   const empty = loadText(
     '',
-    'name: downtime\ndescription: A failure.\nensemble: { servers: [zk] }\nduration: 1s',
+    'name: downtime\ndescription: A failure.\nensemble: { servers: [zk] }\ndns: { publishAfter: 0s }\nduration: 1s',
   );
   assert(empty.ok, 'the scenario without clients and faults is valid');
   const settlingMs = defaultSettlingMs(ensemble);
-  const plan = { ...empty.plan, ensemble, release, settlingMs, data: dataOf(options) };
+  const { dns, ...environment } = empty.plan;
+  // The address of a service stays when its pod is replaced, so no cache has a wrong one.
+  const byPodNames = deployment?.servers.some(({ container: { podHost } }) =>
+    config.servers.some(({ host }) => podHost && `${host}.`.startsWith(podHost)),
+  );
+  const plan = { ...environment, ensemble, release, settlingMs, data: dataOf(options) };
   return {
-    setup: { plan, sessionsMs: [...new Set(sessions)].sort((a, b) => a - b) },
+    setup: {
+      plan,
+      sessionsMs: [...new Set(sessions)].sort((a, b) => a - b),
+      dns: byPodNames ? dns : undefined,
+    },
     failures: failuresOf(
       config,
       site.map((servers) => siteOf(servers, config)),
+      arePods,
     ),
     warnings: [...read.warnings, ...read.notes],
   };

@@ -1,6 +1,7 @@
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { formOf, FORMS } from '../deployment/deployment.ts';
 import { SourceLocation } from './source-location.ts';
 import { readScenario } from './scenario.ts';
 import { type OpenFile, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
@@ -37,6 +38,15 @@ export function loadScenario(nameOrPath: string, files: FileReader = DISK): Load
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
   const file = files.read(path, isTape);
   if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
+  const form = isTape(file.text) ? undefined : formOf(file.text);
+  if (form !== undefined)
+    return refuse([
+      toProblem(
+        { file: path, line: 1, column: 1 },
+        `this is ${FORMS[form]}`,
+        'a scenario; give this file to `check`, `downtime` or `--config`',
+      ),
+    ]);
   const unsuitable = isZooCfg(path, file.text) ? whyJavaCannotRead(file) : undefined;
   if (unsuitable !== undefined) return refuse([toProblem({ file: path, line: 1, column: 1 }, ...unsuitable)]);
   const loaded = loadText(path, file.text, files);
@@ -73,7 +83,9 @@ export function loadScenarioOn(
     return refuse([...read.problems, ...(loaded.ok ? [] : loaded.problems)], read.warnings);
   const replaced = replaceEnsemble(loaded.plan, read.config, config);
   if ('needs' in replaced) return refuse([toProblem(wholeFile, `${nameOrPath} needs ${replaced.needs}`, '')]);
-  return { ok: true, plan: replaced.plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings] };
+  const tagged = (version ?? replaced.plan.release) ? undefined : read.deployment?.servers[0]?.release;
+  const plan = tagged === undefined ? replaced.plan : { ...replaced.plan, release: tagged };
+  return { ok: true, plan, warnings: [...read.warnings, ...read.notes, ...loaded.warnings] };
 }
 
 /** Reads the zoo.cfg of a run, or one per server. */
@@ -81,7 +93,7 @@ export function loadEnsemble(
   config: string,
   launch: Launch,
   files: FileReader = DISK,
-): Pick<LoadedZooCfg, 'config' | 'problems' | 'conflicts' | 'warnings' | 'notes'> {
+): Pick<LoadedZooCfg, 'config' | 'problems' | 'conflicts' | 'warnings' | 'notes' | 'deployment'> {
   const read = readZooCfgs(config, openerIn(files), launch);
   if (!('reason' in read)) return read;
   const at = { file: config.includes(',') ? read.file : config, line: 0, column: 0 };
@@ -89,7 +101,7 @@ export function loadEnsemble(
   return { config: undefined, problems, conflicts: [], warnings: [], notes: [] };
 }
 
-/** Reads a zoo.cfg alone, or one per server. Undefined if the file is none: a scenario, or no text at all. */
+/** Reads a zoo.cfg, one per server, or a deployment. Undefined if the file is none: a scenario, or no text at all. */
 export function loadZooCfg(
   path: string,
   launch: Launch = {},
@@ -98,7 +110,11 @@ export function loadZooCfg(
   const paths = !path.includes(',') || files.read(path).ok ? [path] : path.split(',');
   const areZooCfgs = paths.every((one) => {
     const file = files.read(one, isTape);
-    return file.ok && isZooCfg(one, file.text);
+    return (
+      file.ok &&
+      (isZooCfg(one, file.text) ||
+        (paths.length === 1 && !isTape(file.text) && formOf(file.text) !== undefined))
+    );
   });
   if (!areZooCfgs) return undefined;
   const read = reviewZooCfgs(path, openerIn(files), launch);

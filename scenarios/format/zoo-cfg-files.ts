@@ -2,6 +2,8 @@ import { defaultOf, SETTING_NAMES } from '../../protocol/settings.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 import { type EnsembleConfig, quorumAddress, type ServerSpec } from '../../protocol/config.ts';
 import { defined } from '../../protocol/assert.ts';
+import { type Deployment, formOf, FORMS, readDeployment } from '../deployment/deployment.ts';
+import { eachOnce, placed, zooCfgOf } from '../deployment/zoo-cfgs.ts';
 import { besideFile } from '../io/files.ts';
 import { memberDifferences, mergedConfig, settingDifferences } from '../zoo-cfg/compare-files.ts';
 import { conflictsOf } from '../zoo-cfg/conflicts.ts';
@@ -65,7 +67,12 @@ function readZooCfg(path: string, open: OpenFile, launch?: Launch): ReadZooCfg |
   const opened = open(path);
   if (!opened.ok) return opened;
   const [unsuitable] = whyJavaCannotRead(opened) ?? [];
-  const reason = /^ensemble:/m.test(opened.text) ? 'this is a scenario' : unsuitable;
+  const form = formOf(opened.text);
+  const reason = /^ensemble:/m.test(opened.text)
+    ? 'this is a scenario'
+    : form
+      ? `this is ${FORMS[form]}`
+      : unsuitable;
   if (reason !== undefined) return { file: opened.file, reason };
   const openDynamicFile = (dynamicFile: string): ReturnType<OpenFile> => {
     const there = open(besideFile(path, dynamicFile));
@@ -88,6 +95,8 @@ type ReadFiles = Omit<ReadZooCfg, 'own'> & {
   readonly files?: OwnFiles;
   /** The folders and ports because of which real servers cannot all run. Simulated ones can. */
   readonly conflicts: readonly Problem[];
+  /** The Compose file or manifest that stands for the files. */
+  readonly deployment?: Deployment;
 };
 
 /** One file describes all servers, or each server has its own: `zk1.cfg,zk2.cfg,zk3.cfg`. */
@@ -97,6 +106,8 @@ export function reviewZooCfgs(
   launch?: Launch,
 ): ReadFiles | Unreadable {
   const isOne = typeof path === 'string' && (!path.includes(',') || open(path).ok);
+  const deployed = isOne ? reviewDeployment(path, open, launch) : undefined;
+  if (deployed !== undefined) return deployed;
   const paths = isOne ? [path] : typeof path === 'string' ? path.split(',') : path;
   const all: ReadZooCfg[] = [];
   for (const one of paths) {
@@ -104,6 +115,48 @@ export function reviewZooCfgs(
     if ('reason' in read) return read;
     all.push(read);
   }
+  return asWhole(all, launch?.version, conflictsOf);
+}
+
+/** Returns undefined for any other file. */
+function reviewDeployment(path: string, open: OpenFile, launch: Launch = {}): ReadFiles | undefined {
+  const opened = open(path);
+  const form = opened.ok ? formOf(opened.text) : undefined;
+  if (!opened.ok || form === undefined) return undefined;
+  const openBeside: OpenFile = (other) => open(besideFile(path, other));
+  const deployment = readDeployment(form, opened.file, opened.text, openBeside, launch.version);
+  const { servers, declined, mistakes, warnings } = deployment;
+  const found = { deployment, conflicts: eachOnce(mistakes), warnings: eachOnce(warnings) };
+  if (declined.length > 0)
+    return {
+      ...parseZooCfg(''),
+      ...found,
+      zookeeper: { error: declined[0]?.message ?? '' },
+      config: undefined,
+      problems: declined,
+      notes: [],
+    };
+  const all = servers.map((server) => ({
+    config: undefined,
+    problems: [],
+    ...zooCfgOf(server, { ...launch, hasOtherFiles: servers.length > 1 }),
+  }));
+  // Each container has folders and ports of its own, even if all have one host name.
+  const read = asWhole(all, launch.version ?? servers[0]?.release, () => ({ problems: [], warnings: [] }));
+  return {
+    ...read,
+    ...found,
+    problems: eachOnce(placed(read.problems, deployment)),
+    warnings: eachOnce([...warnings, ...placed(read.warnings, deployment)]),
+    notes: placed(read.notes, deployment),
+  };
+}
+
+function asWhole(
+  all: readonly ReadZooCfg[],
+  version: string | undefined,
+  conflictsIn: typeof conflictsOf,
+): ReadFiles {
   const read = {
     ...defined(all[0], 'a zoo.cfg'),
     problems: all.flatMap(({ problems }) => problems),
@@ -113,14 +166,14 @@ export function reviewZooCfgs(
   const [first, ...others] = all.flatMap(({ own }) => own ?? []);
   if (first === undefined || read.problems.length > 0) return { ...read, config: undefined };
   const files = withOwners([first, ...others]);
-  const { problems, warnings } = conflictsOf(files);
+  const { problems, warnings } = conflictsIn(files);
   return {
     ...read,
     files,
     config: mergedConfig(files),
     conflicts: problems,
     warnings: [
-      ...hazardsOfSettings(files, launch?.version),
+      ...hazardsOfSettings(files, version),
       ...warnings,
       ...memberDifferences(files),
       ...settingDifferences(files),
@@ -136,7 +189,11 @@ export function readZooCfgs(...given: Parameters<typeof reviewZooCfgs>): ReadFil
   if (read.config?.servers.some(({ clientPort }) => clientPort > 0) !== false)
     return { ...read, warnings: [...read.conflicts, ...read.warnings] };
   const unreachable = toProblem(
-    { file: read.files?.[0].file ?? '', line: 1, column: 1 },
+    read.deployment?.servers[0]?.container.image.at ?? {
+      file: read.files?.[0].file ?? '',
+      line: 1,
+      column: 1,
+    },
     'no server has a client port, so no client could notice what happens',
     '`clientPort=2181`, also if it is usually set when the server is started',
   );

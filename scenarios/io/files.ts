@@ -46,15 +46,17 @@ export const DISK: FileReader = {
 /** The texts that pipes have delivered. The loader asks for a file more than once, but a pipe can be read only once. */
 const PIPES = new Map<string, FileText>();
 
+/** `-` is the standard input. */
 function readFile(path: string, mayBeLarge: (beginning: string) => boolean): FileText {
-  const file = openSync(path, 'r');
+  const isInput = path === '-';
+  const file = isInput ? 0 : openSync(path, 'r');
   try {
     const stats = fstatSync(file);
     const text = readText(file, stats.isFile() ? stats.size : undefined, mayBeLarge);
-    if (!stats.isFile()) PIPES.set(path, text);
+    if (isInput || !stats.isFile()) PIPES.set(path, text);
     return text;
   } finally {
-    closeSync(file);
+    if (!isInput) closeSync(file);
   }
 }
 

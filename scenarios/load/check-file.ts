@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import type { CauseId } from '../../sim/trace/causes.ts';
+import { eachOnce, placed } from '../deployment/zoo-cfgs.ts';
 import { loadZooCfg, type LoadedZooCfg, type LoadResult } from '../format/loader.ts';
 import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
@@ -46,16 +47,21 @@ export function checkFile(name: string, options: CheckOptions): CheckedFile {
 }
 
 function checkedZooCfg(name: string, loaded: LoadedZooCfg, version: string | undefined): CheckedFile {
-  const { files, config, conflicts } = loaded;
+  const { files, config, conflicts, deployment } = loaded;
   const problems = [...loaded.problems, ...conflicts];
   if (files === undefined || config === undefined || problems.length > 0)
     return { kind: 'zooCfg', loaded, problems, warnings: loaded.warnings, survival: undefined };
-  const warnings = [
-    ...loaded.warnings,
+  const hazards = [
     ...hazardsOfMachines(files, config),
-    ...(version === undefined ? wildcardWarnings(files) : []),
-    ...snapshotWarnings(name, loaded),
+    ...((version ?? deployment?.servers[0]?.release) === undefined ? wildcardWarnings(files) : []),
   ];
+  // In a container, the volumes decide whether a folder lasts, and no folder is on this machine.
+  const warnings = deployment
+    ? [
+        ...loaded.warnings,
+        ...eachOnce(placed(hazards, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
+      ]
+    : [...loaded.warnings, ...hazards, ...snapshotWarnings(name, loaded)];
   const isUnknown = warnings.some(({ cause }) => cause !== undefined && HIDES_SURVIVAL.has(cause));
   return { kind: 'zooCfg', loaded, problems, warnings, survival: isUnknown ? undefined : survivalOf(config) };
 }

@@ -47,6 +47,17 @@ export const OTHER_SETTINGS = {
   maxNotificationInterval: ofServers('maxNotificationInterval'),
   juteMaxBuffer: ofServers('juteMaxBuffer'),
   maxClientCnxns: ofServers('maxClientCnxns'),
+  dnsCache: {
+    valuesIn: ({ dns }) => [dns?.cacheMs ?? 0],
+    changed: ({ dns, ...plan }, to) => ({
+      ...plan,
+      dns: dns && {
+        ...dns,
+        cacheMs: whole(to(dns.cacheMs)),
+        negativeCacheMs: whole(to(dns.negativeCacheMs)),
+      },
+    }),
+  },
   dataSize: {
     valuesIn: ({ data }) => [data?.bytes ?? 0],
     changed: ({ data, ...plan }, to) => ({

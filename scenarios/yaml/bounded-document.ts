@@ -94,11 +94,15 @@ function checkLength(token: CST.Token): void {
  * Puts the value of each alias in its place, and checks the keys. Returns the keys that are written twice, or else the
  * first other mistake. Afterwards, several places of the document may share a node.
  */
-export function resolveAliases(document: Document, text: string): readonly MistakeAt[] {
+export function resolveAliases(
+  document: Document,
+  text: string,
+  mayRepeatKeys: boolean,
+): readonly MistakeAt[] {
   const walk = new Walk(text);
   try {
     walk.resolve(document.contents, 0);
-    return walk.duplicates;
+    return mayRepeatKeys ? [] : walk.duplicates;
   } catch (error) {
     if (error instanceof Refusal) return [error.mistake];
     throw error;

@@ -33,7 +33,7 @@ export class YamlSource {
     this.#lines = lines;
   }
 
-  static parse(file: string, saved: string): YamlSource | Problem[] {
+  static parse(file: string, saved: string, mayRepeatKeys = false): YamlSource | Problem[] {
     // YAML allows a carriage return alone as a line end, but the parser does not.
     const text = saved.replace(/\r(?!\n)/g, '\n');
     const reason = whyNoText(text);
@@ -47,7 +47,7 @@ export class YamlSource {
     const first = hiddenMistake(document, text) ?? syntaxMistake(document);
     if (first !== undefined) return refuse([first]);
     keepSpelling(document);
-    const mistakes = resolveAliases(document, text);
+    const mistakes = resolveAliases(document, text, mayRepeatKeys);
     if (mistakes.length > 0) return refuse(mistakes);
     try {
       return new YamlSource(file, document.toJS(), document, lines);
@@ -59,18 +59,18 @@ export class YamlSource {
 
   /** `file:line:column` of the value at `path`. */
   source(path: Path): string {
-    const { line, column } = this.#location(this.#valueOffset(path));
+    const { line, column } = this.location(this.#valueOffset(path));
     return `${this.file}:${String(line)}:${String(column)}`;
   }
 
   /** A problem with the value at `path`. If there is none, it is reported where the value should be. */
   problem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    return toProblem(this.#location(this.#valueOffset(path)), message, expected, suggestion);
+    return toProblem(this.location(this.#valueOffset(path)), message, expected, suggestion);
   }
 
   /** A problem with the key that `path` ends in. */
   keyProblem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    return toProblem(this.#location(this.#keyOffset(path)), message, expected, suggestion);
+    return toProblem(this.location(this.#keyOffset(path)), message, expected, suggestion);
   }
 
   /** The data at `path`, as written. */
@@ -84,7 +84,12 @@ export class YamlSource {
     return value;
   }
 
-  #location(offset: number): FileLocation {
+  /** The parsed document, without aliases. */
+  get root(): unknown {
+    return this.#document.contents;
+  }
+
+  location(offset: number): FileLocation {
     return locationOf(this.file, this.#lines, offset);
   }
 

@@ -1,8 +1,9 @@
 /** Finds what lets an ensemble start, and yet lose data or stop at a failure that it seems to survive. */
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
+import { createVerifier } from '../../protocol/quorum.ts';
 import { fixedIn, versionsWith } from '../../protocol/release/release.ts';
-import { listed } from '../../sim/kernel/numbers.ts';
+import { listed, sum } from '../../sim/kernel/numbers.ts';
 import type { CauseId } from '../../sim/trace/causes.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import { isLocal, isLoopback } from './addresses.ts';
@@ -19,7 +20,7 @@ import {
 import { separateQuorums } from './separate-quorums.ts';
 import { survivalOf } from './survival.ts';
 
-const hazard = (cause: CauseId, at: Place, message: string): Problem => ({
+export const hazard = (cause: CauseId, at: Place, message: string): Problem => ({
   ...toProblem(at, message, ''),
   cause,
 });
@@ -29,6 +30,7 @@ export const hazardsOfSettings = (files: OwnFiles, version: string | undefined):
   ...twoQuorums(files),
   ...(version === undefined ? [] : dialledWildcards(files, version)),
   ...noFsync(files),
+  ...soleQuorum(files[0]),
 ];
 
 /** These do not matter to a simulation, where each server has a machine of its own. */
@@ -70,6 +72,22 @@ function noFsync(files: OwnFiles): readonly Problem[] {
   return [
     ...written.map((file) => hazard('noFsync', placeOf(file, 'forceSync'), `with forceSync=no, ${harm}`)),
     ...(byFlag ? [hazard('noFsync', placeOf(byFlag, ''), `with -Dzookeeper.forceSync=no, ${harm}`)] : []),
+  ];
+}
+
+/** QuorumHierarchical.containsQuorum asks for more than half of the weight, however few servers have it. */
+function soleQuorum(file: OwnFile): readonly Problem[] {
+  const verifier = createVerifier(file.config);
+  const voters = [...verifier.votingMembers];
+  const sid = voters.find((one) => voters.length > 1 && verifier.containsQuorum(new Set([one])));
+  if (sid === undefined) return [];
+  const message = `server ${sid} has ${verifier.weightOf(sid)} of ${sum(voters.map((one) => verifier.weightOf(one)))} votes, so it is a quorum alone`;
+  return [
+    hazard(
+      'soleQuorum',
+      placeOf(file, `${file.lines.has(`weight.${sid}`) ? 'weight' : 'server'}.${sid}`),
+      message,
+    ),
   ];
 }
 

@@ -1,3 +1,4 @@
+import type { CauseId } from '../../sim/trace/causes.ts';
 import type { DecodedText } from '../yaml/decode-text.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import { asJavaReads } from './java-text.ts';
@@ -64,6 +65,11 @@ export class Complaints {
 
   warning(position: Position, message: string, expected: string, suggestion?: string): void {
     this.warnings.push(this.#at(position, message, expected, suggestion));
+  }
+
+  /** A warning with the harm and the remedy of its cause. */
+  hazard(cause: CauseId, position: Position, message: string, expected: string): void {
+    this.warnings.push({ ...this.#at(position, message, expected), cause });
   }
 
   note(position: Position, message: string): void {

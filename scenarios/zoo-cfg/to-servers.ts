@@ -20,7 +20,7 @@ export function toServers(
   if (lines.length === 0) {
     if (complaints.refusals.length > 0) return [];
     if (clientPort === 0)
-      complaints.warning(FILE_START, 'the server has no client port', '`clientPort=2181`');
+      complaints.hazard('noClientPort', FILE_START, 'the server has no client port', '`clientPort=2181`');
     return [{ ...SINGLE, clientPort, learnerType: 'PARTICIPANT' }];
   }
   const taken = new Map<string, ServerLine>();
@@ -80,7 +80,12 @@ function freePort(
     const message = `server ${line.sid} has no client port: no client can reach it`;
     // A port that was refused has its own message.
     if (complaints.refusals.length === 0)
-      complaints.warning(line.position, message, '`clientPort=2181`, or `;2181` at the end of its line');
+      complaints.hazard(
+        'noClientPort',
+        line.position,
+        message,
+        '`clientPort=2181`, or `;2181` at the end of its line',
+      );
     return 0;
   }
   let port = clientPort;

@@ -2,6 +2,7 @@
  * The catalogue of causes: why an ensemble or a client has no service, or is about to lose data. Reports of runs,
  * `check`, `history` and `logs` all take their words from here, so that they cannot contradict each other.
  */
+import { CONFIGURATION } from './configuration-causes.ts';
 import type { Harm } from './harm.ts';
 import { OPERATION } from './operation-causes.ts';
 import type { RemedyId } from './remedies.ts';
@@ -356,42 +357,6 @@ const CLIENTS = {
         `the server of ${who} does not know the request ${detail}, and closed the connection`,
     ),
   ),
-} as const satisfies Record<string, CauseDefinition>;
-
-/** Mistakes in a zoo.cfg, which `zabsim check` finds without a run. */
-const CONFIGURATION = {
-  sharedDataDir: down(
-    'Servers with one dataDir read the same myid, so they all take themselves for the same server.',
-    undefined,
-    'ownFolders',
-  ),
-  sharedLogDir: {
-    meaning: 'Servers that log into one folder overwrite and replay the txns of each other.',
-    harm: 'dataLost',
-    helps: ['ownFolders'],
-  },
-  sharedPort: down('A server that cannot open one of its ports does not start.', undefined, 'ownPorts'),
-  sharedMachine: down('Voters on one machine fail together.', undefined, 'ownMachines'),
-  localAddress: down(
-    'A local address does not lead from one machine to another.',
-    undefined,
-    'reachableAddress',
-  ),
-  twoQuorums: {
-    meaning: 'Each quorum can have a leader and acknowledge writes. When they meet, those of one are lost.',
-    harm: 'dataLost',
-    helps: ['sameMembers'],
-  },
-  noFsync: {
-    meaning: 'A server acknowledges a txn before it is on the disk, where it may arrive 30 s later.',
-    harm: 'dataLost',
-    helps: ['forceSync'],
-  },
-  temporaryData: {
-    meaning: 'The operating system may empty such a folder, at the latest when the machine starts.',
-    harm: 'dataLost',
-    helps: ['lastingFolders'],
-  },
 } as const satisfies Record<string, CauseDefinition>;
 
 const CATALOGUE = {

@@ -1,12 +1,13 @@
 /** The part of the catalogue of causes that only the logs of real servers show, as symptoms. */
 import type { RemedyId } from './remedies.ts';
 
-const down = (meaning: string, ...helps: RemedyId[]) => ({ meaning, harm: 'serviceDown', helps }) as const;
+export const down = (meaning: string, ...helps: RemedyId[]) =>
+  ({ meaning, harm: 'serviceDown', helps }) as const;
 const harmless = (meaning: string) => ({ meaning, harm: 'none', helps: [] }) as const;
 
 export const OPERATION = {
   badConfig: down('The configuration of a server is not valid, or names the wrong folders.'),
-  wrongId: down('The file myid is missing, or does not fit the list of servers.'),
+  wrongId: down('The file myid is missing, or does not fit the list of servers.', 'ownIds'),
   cannotBind: down('A server could not open one of its ports.', 'ownPorts'),
   noPermission: down('A server may not use one of its files, folders or ports.'),
   openFiles: down('A server has as many open files and connections as its process may have.'),

@@ -78,6 +78,19 @@ const CATALOGUE = {
   reachableAddress: { action: 'Write the name of the machine, and set quorumListenOnAllIPs=true' },
   sameMembers: { action: 'Give all servers the same members, and add or remove one voter at a time' },
   forceSync: { action: 'Remove forceSync=no, and give the log a fast disk of its own' },
+  evenWeights: { action: 'Give no server more than half of the weight, or remove the groups and weights' },
+  clientPort: { action: 'Set clientPort, or end each server line with `;2181`' },
+  ownIds: { action: 'Give each server the number of its own server line as its id' },
+  lastingVolumes: { action: 'Mount a named volume or a claim at dataDir, and one at dataLogDir' },
+  smallerHeap: { action: 'Lower the heap to three quarters of the limit, or raise the limit' },
+  purge: { action: 'Set autopurge.purgeInterval to 1 (hour), unless a job of yours purges' },
+  matchReplicas: { action: 'Start one server for each member, or shorten the list of servers' },
+  ownVariables: {
+    action: 'Use the names of this image, or its zoo.cfg; `zabsim check --print` shows the result',
+  },
+  disruptionBudget: { action: 'Add a PodDisruptionBudget with maxUnavailable: 1' },
+  antiAffinity: { action: 'Require podAntiAffinity with the topologyKey kubernetes.io/hostname' },
+  publishNames: { action: 'Set publishNotReadyAddresses: true in the headless service' },
 } as const satisfies Record<string, RemedyDefinition>;
 
 export type RemedyId = keyof typeof CATALOGUE;

@@ -1,0 +1,187 @@
+/** The catalogue of images: how the start script of each one makes a zoo.cfg and the options of the JVM. */
+import { compareVersions, versionNamed } from '../../protocol/release/versions.ts';
+
+/** The value of a variable. Undefined if it is not set. */
+type Env = (name: string) => string | undefined;
+
+/** A line of the zoo.cfg, and the variable that it comes from. */
+export type Line = readonly [text: string, variable: string];
+
+export interface Image {
+  readonly title: string;
+  readonly repository: RegExp;
+  /** The path of its zoo.cfg. */
+  readonly config: string;
+  /** A command with this runs the start script. */
+  readonly start: RegExp;
+  /** Its entrypoint makes the zoo.cfg before any command. */
+  readonly preparesAnyCommand?: true;
+  /** It writes its zoo.cfg at each start, also over a mounted one. */
+  readonly overwrites?: true;
+  /** The variable for `myid`, and its default. */
+  readonly id: readonly [string, string?];
+  /** Docker gives each of these an anonymous volume, also below a folder that is mounted. */
+  readonly volumes: readonly string[];
+  /** The variables that it reads, apart from those that `lines` and `flags` ask for. */
+  readonly alsoReads: RegExp;
+  release(tag: string): string | undefined;
+  lines(env: Env, release: string, names: readonly string[]): readonly Line[];
+  flags(env: Env, release: string, hasOwnFile: boolean): string;
+}
+
+/** Reads a table of `VARIABLE:setting=default`. A setting without a value is not written. */
+const settings = (prefix: string, table: string, env: Env): Line[] =>
+  [...table.matchAll(/(\w*):([\w.]+)(?:=(\S+))?/g)].flatMap(([, name, key, fallback]) => {
+    const value = (name === '' ? undefined : env(prefix + (name ?? ''))) ?? fallback;
+    return value === undefined ? [] : [[`${key}=${value}`, prefix + (name ?? '')] as const];
+  });
+
+/** In a shell, `${NAME:-default}` takes an empty variable for one that is not set. */
+const orUnset =
+  (env: Env): Env =>
+  (name) =>
+    env(name) === '' ? undefined : env(name);
+
+const pieces = (env: Env, name: string, separator: RegExp): string[] =>
+  orUnset(env)(name)?.trim().split(separator) ?? [];
+
+const isSince = (first: string, release: string): boolean => compareVersions(release, first) >= 0;
+
+/** ZooKeeper's own zkEnv.sh and zkServer.sh. The last option of a kind wins. */
+export const scriptFlags = (env: Env, release: string): string =>
+  [
+    isSince('3.5.0', release) ? `-Xmx${orUnset(env)('ZK_SERVER_HEAP') ?? 1000}m` : '',
+    env('SERVER_JVMFLAGS'),
+    env('JVMFLAGS'),
+  ].join(' ');
+
+const SCRIPT_VARIABLES = 'ZK_(SERVER|CLIENT)_HEAP|ZOO_(LOG\\w+|CONF_DIR|NOEXEC|DATADIR_AUTOCREATE_DISABLE)';
+
+/** docker-entrypoint.sh. */
+const OFFICIAL: Image = {
+  title: 'the official image',
+  repository: /(^|library\/|^docker\.\w+\/|^31z4\/|^(amd|arm)\w+\/)zookeeper$/,
+  config: '/conf/zoo.cfg',
+  start: /docker-entrypoint\.sh/,
+  preparesAnyCommand: true,
+  id: ['ZOO_MY_ID', '1'],
+  volumes: ['/data', '/datalog'],
+  alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_USER)$`),
+  release: versionNamed,
+  lines(env, release) {
+    const words = (name: string): Line[] => pieces(env, name, /\s+/).map((word) => [word, name]);
+    const [isModern, servers] = [isSince('3.5.0', release), words('ZOO_SERVERS')];
+    const table = `DATA_DIR:dataDir=/data DATA_LOG_DIR:dataLogDir=/datalog TICK_TIME:tickTime=2000 INIT_LIMIT:initLimit=5
+      SYNC_LIMIT:syncLimit=2 MAX_CLIENT_CNXNS:maxClientCnxns=60 AUTOPURGE_SNAPRETAINCOUNT:autopurge.snapRetainCount=3
+      AUTOPURGE_PURGEINTERVAL:autopurge.purgeInterval=0 ${
+        isModern
+          ? `STANDALONE_ENABLED:standaloneEnabled=true ADMINSERVER_ENABLED:admin.enableServer=true
+            4LW_COMMANDS_WHITELIST:4lw.commands.whitelist`
+          : 'PORT:clientPort=2181'
+      }`;
+    const alone: Line[] = isModern && servers.length === 0 ? [['server.1=localhost:2888:3888;2181', '']] : [];
+    return [...settings('ZOO_', table, env), ...alone, ...servers, ...words('ZOO_CFG_EXTRA')];
+  },
+  flags: scriptFlags,
+};
+
+/** libzookeeper.sh. */
+const BITNAMI: Image = {
+  title: "Bitnami's image",
+  repository: /(^|\/)bitnami(legacy|secure)?\/zookeeper$/,
+  config: '/opt/bitnami/zookeeper/conf/zoo.cfg',
+  start: /entrypoint\.sh.*\/run\.sh|^\S*\/run\.sh/,
+  id: ['ZOO_SERVER_ID', '1'],
+  volumes: [],
+  alsoReads: new RegExp(
+    `^(${SCRIPT_VARIABLES}|ZOO_(TLS|ENABLE|ADMIN|PROMETHEUS|QUORUM|HC|FIPS)_\\w+|ZOO_(CLIENT|SERVER)_(USER|PASSWORD)S?|\\w+_FILE)$`,
+  ),
+  release: versionNamed,
+  lines(given, _release, names) {
+    const env: Env = (name) =>
+      /_ENABLED$/.test(name) ? String(/^(yes|true|1)$/i.test(given(name) ?? '')) : orUnset(given)(name);
+    const table = `:dataDir=/bitnami/zookeeper/data DATA_LOG_DIR:dataLogDir PORT_NUMBER:clientPort=2181 TICK_TIME:tickTime=2000
+      INIT_LIMIT:initLimit=10 SYNC_LIMIT:syncLimit=5 MAX_SESSION_TIMEOUT:maxSessionTimeout=40000 PRE_ALLOC_SIZE:preAllocSize=65536
+      SNAPCOUNT:snapCount=100000 MAX_CNXNS:maxCnxns=0 MAX_CLIENT_CNXNS:maxClientCnxns=60 AUTOPURGE_INTERVAL:autopurge.purgeInterval=0
+      AUTOPURGE_RETAIN_COUNT:autopurge.snapRetainCount=3 RECONFIG_ENABLED:reconfigEnabled LISTEN_ALLIPS_ENABLED:quorumListenOnAllIPs
+      4LW_COMMANDS_WHITELIST:4lw.commands.whitelist=srvr,mntr PEER_TYPE:peerType`;
+    // The script reads only the first line, and writes no line for a single server.
+    const entries = (env('ZOO_SERVERS') ?? '')
+      .replace(/\n[^]*/, '')
+      .split(/[\s,;]+/)
+      .filter(Boolean);
+    const servers = entries.map((entry, index): Line => {
+      const [address, id = index + 1] = entry.split('::');
+      return [`server.${id}=${address};${env('ZOO_PORT_NUMBER') ?? 2181}`, 'ZOO_SERVERS'];
+    });
+    const own = names.filter((name) => name.startsWith('ZOO_CFG_'));
+    return [
+      ...settings('ZOO_', table, env),
+      ...(servers.length > 1 ? servers : []),
+      ...own.map((name): Line => [
+        `${name.slice('ZOO_CFG_'.length).replaceAll('_', '.')}=${given(name) ?? ''}`,
+        name,
+      ]),
+    ];
+  },
+  flags(env, release, hasOwnFile) {
+    const flags = scriptFlags(env, release);
+    if (hasOwnFile) return flags;
+    const size = orUnset(env)('ZOO_HEAP_SIZE') ?? 1024;
+    const hasHeap = (env('JVMFLAGS')?.match(/-Xm[sx]/g) ?? []).length > 1;
+    return `${flags} ${hasHeap ? '' : `-Xmx${size}m -Xms${size}m`} -Dzookeeper.electionPortBindRetry=0`;
+  },
+};
+
+/** The first release of each line of Confluent's platform has the ZooKeeper of its Kafka. Later ones may be newer. */
+const CONFLUENT_RELEASES = [
+  [/^6\.2\b/, '3.5.9'],
+  [/^7\.[0-4]\b/, '3.6.3'],
+  [/^7\.5\b/, '3.6.4'],
+  [/^7\.6\b/, '3.8.2'],
+  [/^7\.[7-9]\b/, '3.8.4'],
+] as const;
+
+/** zookeeper.properties.template. */
+const CONFLUENT: Image = {
+  title: "Confluent's image",
+  repository: /(^|\/)confluentinc\/cp-zookeeper$/,
+  config: '/etc/kafka/zookeeper.properties',
+  start: /\/etc\/confluent\/docker\/(run|configure)/,
+  overwrites: true,
+  id: ['ZOOKEEPER_SERVER_ID'],
+  volumes: ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'],
+  alsoReads:
+    /^ZOOKEEPER_((SSL|ADMIN|AUTH_PROVIDER|X509|LOG4J|TOOLS|CLIENT_CNXN|SERVER_CNXN)_\w+|TRACE_FILE|CLIENT_PORT_UNIFICATION)$/,
+  release: (tag) => CONFLUENT_RELEASES.find(([line]) => line.test(tag))?.[1],
+  lines(env) {
+    const numbered = (name: string, key: string): Line[] =>
+      pieces(env, name, /;/).map((piece, index) => [`${key}.${index + 1}=${piece.trim()}`, name]);
+    const servers = numbered('ZOOKEEPER_SERVERS', 'server');
+    const table = `:dataDir=/var/lib/zookeeper/data :dataLogDir=/var/lib/zookeeper/log CLIENT_PORT:clientPort
+      SECURE_CLIENT_PORT:secureClientPort CLIENT_PORT_ADDRESS:clientPortAddress TICK_TIME:tickTime
+      ${servers.length > 0 ? 'INIT_LIMIT:initLimit=10 SYNC_LIMIT:syncLimit=5' : 'INIT_LIMIT:initLimit SYNC_LIMIT:syncLimit'}
+      MIN_SESSION_TIMEOUT:minSessionTimeout MAX_SESSION_TIMEOUT:maxSessionTimeout AUTOPURGE_PURGE_INTERVAL:autopurge.purgeInterval
+      AUTOPURGE_SNAP_RETAIN_COUNT:autopurge.snapRetainCount MAX_CLIENT_CNXNS:maxClientCnxns PRE_ALLOC_SIZE:preAllocSize
+      GLOBAL_OUTSTANDING_LIMIT:globalOutstandingLimit SNAP_COUNT:snapCount FORCE_SYNC:forceSync SYNC_ENABLED:syncEnabled
+      FSYNC_WARNING_THRESHOLDMS:fsync.warningthresholdms CNX_TIMEOUT:cnxTimeout ELECTION_ALG:electionAlg LEADER_SERVES:leaderServes
+      QUORUM_LISTEN_ON_ALL_IPS:quorumListenOnAllIPs SKIP_ACL:skipACL JUTE_MAX_BUFFER:jute.maxbuffer`;
+    return [
+      ...settings('ZOOKEEPER_', table, env),
+      ...servers,
+      ...numbered('ZOOKEEPER_GROUPS', 'group'),
+      ...numbered('ZOOKEEPER_WEIGHTS', 'weight'),
+    ];
+  },
+  flags: (env) => `${orUnset(env)('KAFKA_HEAP_OPTS') ?? '-Xmx512M -Xms512M'} ${env('KAFKA_OPTS') ?? ''}`,
+};
+
+/** `release` is undefined if the tag does not tell it, as `latest` does not. */
+export function imageNamed(name: string): {
+  readonly image?: Image | undefined;
+  readonly release?: string | undefined;
+} {
+  const [, repository = '', tag = ''] = /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(name) ?? [];
+  const image = [OFFICIAL, BITNAMI, CONFLUENT].find((one) => one.repository.test(repository));
+  return { image, release: image?.release(tag) };
+}

@@ -1,0 +1,52 @@
+/** Reads the zoo.cfg of each server of a deployment, and leads what is found there back to the user's file. */
+import { sid } from '../../protocol/ids.ts';
+import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
+import { cutList } from '../../sim/kernel/numbers.ts';
+import type { Problem } from '../yaml/problem.ts';
+import { type Launch, parseZooCfg, type ZooCfgResult } from '../zoo-cfg/zoo-cfg.ts';
+import type { Deployment } from './deployment.ts';
+import { idOf } from './findings.ts';
+import type { Server } from './server.ts';
+
+export const zooCfgText = ({ lines }: Server): string => lines.map(({ text }) => `${text}\n`).join('');
+
+/** Messages call the file by the name of its container. */
+export function zooCfgOf(server: Server, launch: Launch): ZooCfgResult {
+  const { name, files } = server.container;
+  const openDynamicFile = (file: string) => {
+    const text = files.get(file)?.text;
+    return text === undefined
+      ? ({ ok: false, file, reason: 'it is only in the container' } as const)
+      : ({ ok: true, file, text } as const);
+  };
+  const read = parseZooCfg(zooCfgText(server), openDynamicFile, name, {
+    ...launch,
+    version: launch.version ?? server.release,
+    jvmFlags: `${server.jvmFlags} ${launch.jvmFlags ?? ''}`,
+  });
+  const id = Number(idOf(server));
+  const isMember = read.ok && read.config.servers.some((one) => one.sid === id);
+  return isMember ? { ...read, own: { ...read.own, owners: [sid(id)] } } : read;
+}
+
+/** Moves problems of those files to the lines that they come from. Other files stay as they are. */
+export const placed = (problems: readonly Problem[], { servers }: Deployment): readonly Problem[] =>
+  problems.map((problem) => {
+    const server = servers.find(({ container }) => container.name === problem.file);
+    return { ...problem, ...(server && (server.lines[problem.line - 1] ?? server.container.image).at) };
+  });
+
+/** Servers are mostly alike, so a finding is told once, with its other lines. */
+export function eachOnce(problems: readonly Problem[]): readonly Problem[] {
+  const groups = new Map<string, readonly [Problem, Set<string>]>();
+  for (const one of problems)
+    getOrAdd(groups, `${one.file} ${one.message}`, () => [one, new Set<string>()] as const)[1].add(
+      String(one.line),
+    );
+  return [...groups.values()].map(([first, lines]) => {
+    const others = [...lines].slice(1);
+    return others.length === 0
+      ? first
+      : { ...first, message: `${first.message} (also in line ${cutList(others, 4)})` };
+  });
+}
