@@ -1,5 +1,6 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { type Sid, sid as toSid } from '../../protocol/ids.ts';
+import { NEWEST } from '../../protocol/release/versions.ts';
 import { type Deployment, FORMS } from '../../scenarios/deployment/deployment.ts';
 import { idOf, mebibytes } from '../../scenarios/deployment/findings.ts';
 import { zooCfgText as derivedText } from '../../scenarios/deployment/zoo-cfgs.ts';
@@ -134,7 +135,7 @@ function serverLines({ zookeeper, config, files }: AcceptedZooCfg): readonly str
   return tableLines([['Server', 'host', 'quorum port', 'election port', 'client port', 'role'], ...rows]);
 }
 
-function containerLines({ deployment }: AcceptedZooCfg): readonly string[] {
+function containerLines({ deployment, version }: AcceptedZooCfg): readonly string[] {
   if (deployment === undefined) return [];
   const size = (memory?: { readonly bytes: number }): string | undefined =>
     memory && `${grouped(mebibytes(memory.bytes))} MiB`;
@@ -154,7 +155,13 @@ function containerLines({ deployment }: AcceptedZooCfg): readonly string[] {
     ];
     return cells.map((cell) => printable(shortened(cell ?? 'unknown')));
   });
-  return tableLines([['Container', 'id', 'image', 'release', 'heap', 'memory limit'], ...rows]);
+  const isUnknown = deployment.servers[0]?.release === undefined && version === NEWEST;
+  return [
+    ...tableLines([['Container', 'id', 'image', 'release', 'heap', 'memory limit'], ...rows]),
+    ...(isUnknown
+      ? [`The file does not tell the release, so it was read as ${NEWEST} does. --release names another.`]
+      : []),
+  ];
 }
 
 /** The output of `--print`: the zoo.cfg of each server, below a comment with the rest of its settings. */

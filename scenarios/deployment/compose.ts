@@ -121,7 +121,7 @@ function filesOf(service: Value, volumes: readonly Mount[], { root, read }: Proj
     const isConfig = /^[./~$]/.test(shared) && /\/zoo\.cfg$|zookeeper\.properties$/.test(path + rest);
     const word = isConfig ? file(shared + rest, { at }) : undefined;
     // Other programs have a folder `conf` too.
-    const counts = rest === '' || word?.isBlock === true || /zookeeper/.test(service.get('image').text);
+    const counts = rest === '' || word?.isBlock === true || service.get('image').text.includes('zookeeper');
     return word && counts ? [[path + rest, word] as const] : [];
   });
   const configs = service.get('configs').items.flatMap((one) => {

@@ -57,9 +57,9 @@ export const CONFIG_FILE = /(^|\/)(zoo\.cfg|zookeeper\.properties)$/;
 
 /** Tools for ZooKeeper have its name too, and its own image also serves as a client. */
 export const runsZooKeeper = ({ image, files, script }: Container): boolean =>
-  (/(zookeeper|k8szk)(?![-_]?(exporter|operator|ui|web|nav))[^/]*$/i.test(image.text) ||
+  (/(zookeeper|k8szk)(?![-_]?(exporter|operator|ui|web|nav))[^/]{0,300}$/i.test(image.text) ||
     [...files.keys()].some((path) => path.endsWith('/zoo.cfg'))) &&
-  (!/zkCli|zookeeper-shell/.test(script.text) ||
+  (!/zkCli|zookeeper-shell|\b(tail -f|sleep)\b/.test(script.text) ||
     /zkServer|server-start|entrypoint|\/run\b/.test(script.text));
 
 /** Reads `512m`, `1.5Gi` or `1GB`. A unit without `i` counts in steps of `plain`. */

@@ -27,8 +27,11 @@ export const FORMS = {
 
 type Form = keyof typeof FORMS;
 
+const OPERATOR_KINDS = /\bkind"?: *"?(Zoo[kK]eeper\w*|Kafka|SolrCloud|HelmRelease)\b/;
+
 const RENDER = 'the manifest: `helm template NAME CHART -f VALUES | zabsim check -`';
-const EXPORT = 'what it has made: `kubectl get statefulset,configmap,service,pdb -o yaml | zabsim check -`, or the zoo.cfg of a pod';
+const EXPORT =
+  'what it has made: `kubectl get statefulset,configmap,service,pdb -o yaml | zabsim check -`, or the zoo.cfg of a pod';
 
 /** What to give instead of a file in which no server is found. */
 const INSTEAD: Readonly<Record<Form, string>> = {
@@ -47,14 +50,12 @@ export function formOf(text: string): Form | undefined {
   if (/^(ensemble|timeline|clients|duration|expect):/m.test(text)) return undefined;
   if (/^#! ?\S*(sh|env \w*sh)\b/.test(text)) return 'script';
   if (/^(- | {2}|[ {]*")?apiVersion"?:/m.test(text)) return 'manifest';
-  if (
-    /^([ {]*")?services"?:/m.test(text) ||
-    /^[\w.-]+:\s*\n( +.*\n){0,30}? {1,4}image: *\S*zookeeper/m.test(text)
-  )
-    return 'compose';
-  return /^ *(replicaCount|resourcesPreset|fullnameOverride|persistence|(cp-)?zookeeper|image):/m.test(text)
-    ? 'values'
-    : undefined;
+  if (/^([ {]*")?services"?:/m.test(text)) return 'compose';
+  if (/^ *(replicaCount|resourcesPreset|fullnameOverride|persistence|imageTag|enabled):/m.test(text))
+    return 'values';
+  // The first version of Compose has its services at the top level.
+  if (/^ {1,4}image: *\S*zookeeper/m.test(text)) return 'compose';
+  return /^ *((cp-)?zookeeper|image):/m.test(text) ? 'values' : undefined;
 }
 
 export interface Deployment {
@@ -82,7 +83,7 @@ export function readDeployment(
     declined: [toProblem(start, `this is ${FORMS[as]}, ${why}`, expected)],
   });
   if (form !== 'compose' && form !== 'manifest') return decline(form, 'which does not tell all settings');
-  const { values, problems } = Value.documents(file, text, form === 'manifest' ? READ_KINDS : /^\s*[^#\s]/m);
+  const { values, problems } = Value.documents(file, text, form === 'manifest' ? READ_KINDS : /^ *[^#\s]/m);
   const isTemplate =
     form === 'manifest' && /\{\{-? *(\.Values|\.Release|include|template|if|range)\b/.test(text);
   if (problems.length > 0)
@@ -93,10 +94,9 @@ export function readDeployment(
   const { containers } = platform;
   if (containers.length > MOST_CONTAINERS)
     return decline(form, 'with too many servers', `at most ${MOST_CONTAINERS}`);
-  if (containers.length === 0)
-    return /\bkind"?: *"?(Zoo[kK]eeper\w*|Kafka|SolrCloud|HelmRelease)\b/.test(text)
-      ? decline('resource', 'which does not tell all settings')
-      : decline(form, 'in which Zabsim finds no ZooKeeper server that runs');
+  if (containers.every(({ image }) => image.text === '') && OPERATOR_KINDS.test(text))
+    return decline('resource', 'which does not tell all settings');
+  if (containers.length === 0) return decline(form, 'in which Zabsim finds no ZooKeeper server that runs');
   const all = containers.map((container) => serverIn(container, version));
   const servers = largestEnsemble(all);
   const others = all.filter((one) => !servers.includes(one)).map(({ container }) => container);

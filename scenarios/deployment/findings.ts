@@ -30,6 +30,7 @@ export const idOf = (server: Server): string | undefined =>
   server.myid?.text ?? membersOf(server).find(({ host }) => isAt(server, host))?.id;
 
 export const serverFindings = (server: Server, isDocker: boolean): readonly Problem[] => [
+  ...(server.exits === undefined ? [] : [hazard('imageExits', server.container.image.at, server.exits)]),
   ...lostFolders(server, isDocker),
   ...heapAboveLimit(server),
   ...noPurge(server),
@@ -127,9 +128,16 @@ export function ensembleMistakes(servers: readonly Server[], isDocker: boolean):
           `${container.name} has the id ${myid.text}, as ${twin.container.name} has; ${image?.title ?? ''} takes it from ${image?.id[0] ?? ''}`,
         ),
       ];
-    if (myid && !members.some(({ id }) => id === myid.text))
-      return [hazard('wrongId', at, `${container.name} has the id ${myid.text}, which no server line has`)];
-    return [];
+    const line = members.find(({ id }) => id === myid?.text);
+    const other = line && !isAt(server, line.host) ? servers.find((one) => isAt(one, line.host)) : undefined;
+    if (myid === undefined || (line && !other)) return [];
+    return [
+      hazard(
+        'wrongId',
+        at,
+        `${container.name} has the id ${myid.text}, which ${other ? `is that of ${other.container.name}` : 'no server line has'}`,
+      ),
+    ];
   });
 }
 
@@ -138,8 +146,14 @@ export function missingMembers(servers: readonly Server[], platform: Platform): 
   const [first] = servers;
   if (first === undefined) return [];
   const members = membersOf(first);
+  // Compose also gives a container names such as `project-zk1-1`.
   const isRun = ({ id, host }: (typeof members)[number]): boolean =>
-    servers.some((one) => isAt(one, host) || idOf(one) === id);
+    servers.some(
+      (one) =>
+        isAt(one, host) ||
+        (idOf(one) === id &&
+          (isLocal(host) || !platform.wouldRun(host) || host.includes(one.container.name))),
+    );
   const domainOf = (host: string): string => (isLocal(host) ? '' : host.replace(/^[^.]*/, ''));
   const domains = new Set(members.filter(isRun).map(({ host }) => domainOf(host)));
   const missing = members.filter(

@@ -2,7 +2,7 @@
 import { compareVersions, versionNamed } from '../../protocol/release/versions.ts';
 
 /** The value of a variable. Undefined if it is not set. */
-type Env = (name: string) => string | undefined;
+export type Env = (name: string) => string | undefined;
 
 /** A line of the zoo.cfg, and the variable that it comes from. */
 export type Line = readonly [text: string, variable: string];
@@ -27,6 +27,8 @@ export interface Image {
   release(tag: string): string | undefined;
   lines(env: Env, release: string, names: readonly string[]): readonly Line[];
   flags(env: Env, release: string, hasOwnFile: boolean): string;
+  /** Why the start script ends the container. */
+  exits?(env: Env): string | undefined;
 }
 
 /** Reads a table of `VARIABLE:setting=default`. A setting without a value is not written. */
@@ -66,7 +68,7 @@ const OFFICIAL: Image = {
   preparesAnyCommand: true,
   id: ['ZOO_MY_ID', '1'],
   volumes: ['/data', '/datalog'],
-  alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_USER)$`),
+  alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_(USER|DATA_DIR|DATA_LOG_DIR))$`),
   release: versionNamed,
   lines(env, release) {
     const words = (name: string): Line[] => pieces(env, name, /\s+/).map((word) => [word, name]);
@@ -90,16 +92,18 @@ const BITNAMI: Image = {
   title: "Bitnami's image",
   repository: /(^|\/)bitnami(legacy|secure)?\/zookeeper$/,
   config: '/opt/bitnami/zookeeper/conf/zoo.cfg',
-  start: /entrypoint\.sh.*\/run\.sh|^\S*\/run\.sh/,
+  start: /entrypoint\.sh.{0,200}\/run\.sh|^\S*\/run\.sh/,
   id: ['ZOO_SERVER_ID', '1'],
   volumes: [],
   alsoReads: new RegExp(
-    `^(${SCRIPT_VARIABLES}|ZOO_(TLS|ENABLE|ADMIN|PROMETHEUS|QUORUM|HC|FIPS)_\\w+|ZOO_(CLIENT|SERVER)_(USER|PASSWORD)S?|\\w+_FILE)$`,
+    `^(${SCRIPT_VARIABLES}|ZOO_(TLS|ENABLE|ADMIN|PROMETHEUS|QUORUM|HC|FIPS)_\\w+|ZOO_((CLIENT|SERVER)_(USER|PASSWORD)S?|PEER_TYPE|PORT_NUMBER|DATA_LOG_DIR)|\\w+_FILE)$`,
   ),
   release: versionNamed,
   lines(given, _release, names) {
     const env: Env = (name) =>
-      /_ENABLED$/.test(name) ? String(/^(yes|true|1)$/i.test(given(name) ?? '')) : orUnset(given)(name);
+      name.endsWith('_ENABLED') && !given(name)?.includes('${')
+        ? String(/^(yes|true|1)$/i.test(given(name) ?? ''))
+        : orUnset(given)(name);
     const table = `:dataDir=/bitnami/zookeeper/data DATA_LOG_DIR:dataLogDir PORT_NUMBER:clientPort=2181 TICK_TIME:tickTime=2000
       INIT_LIMIT:initLimit=10 SYNC_LIMIT:syncLimit=5 MAX_SESSION_TIMEOUT:maxSessionTimeout=40000 PRE_ALLOC_SIZE:preAllocSize=65536
       SNAPCOUNT:snapCount=100000 MAX_CNXNS:maxCnxns=0 MAX_CLIENT_CNXNS:maxClientCnxns=60 AUTOPURGE_INTERVAL:autopurge.purgeInterval=0
@@ -131,6 +135,12 @@ const BITNAMI: Image = {
     const hasHeap = (env('JVMFLAGS')?.match(/-Xm[sx]/g) ?? []).length > 1;
     return `${flags} ${hasHeap ? '' : `-Xmx${size}m -Xms${size}m`} -Dzookeeper.electionPortBindRetry=0`;
   },
+  exits: (env) =>
+    ['ALLOW_ANONYMOUS_LOGIN', 'ALLOW_EMPTY_PASSWORD', 'ZOO_ENABLE_AUTH'].some((name) =>
+      /^(yes|true|1)$|\$\{/i.test(env(name) ?? ''),
+    )
+      ? undefined
+      : "most builds of Bitnami's image exit without ALLOW_ANONYMOUS_LOGIN=yes or ZOO_ENABLE_AUTH=yes",
 };
 
 /** The first release of each line of Confluent's platform has the ZooKeeper of its Kafka. Later ones may be newer. */
@@ -174,6 +184,10 @@ const CONFLUENT: Image = {
     ];
   },
   flags: (env) => `${orUnset(env)('KAFKA_HEAP_OPTS') ?? '-Xmx512M -Xms512M'} ${env('KAFKA_OPTS') ?? ''}`,
+  exits: (env) =>
+    env('ZOOKEEPER_SERVERS') && !env('ZOOKEEPER_SERVER_ID')
+      ? "with ZOOKEEPER_SERVERS, Confluent's image exits without ZOOKEEPER_SERVER_ID"
+      : undefined,
 };
 
 /** `release` is undefined if the tag does not tell it, as `latest` does not. */

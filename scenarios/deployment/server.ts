@@ -3,7 +3,7 @@ import { NEWEST } from '../../protocol/release/versions.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { CONFIG_FILE, type Container, memoryLimitOf } from './container.ts';
-import { type Image, imageNamed, type Line, scriptFlags } from './images.ts';
+import { type Env, type Image, imageNamed, type Line, scriptFlags } from './images.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
 export interface Server {
@@ -11,14 +11,17 @@ export interface Server {
   readonly image: Image | undefined;
   /** Undefined, as the next two are, if the file does not tell. */
   readonly release: string | undefined;
-  readonly myid: Word | undefined;
-  readonly heap: Container['memoryLimit'];
+  readonly myid?: Word | undefined;
+  readonly heap?: Container['memoryLimit'];
+  /** Only those for the heap and for ZooKeeper, as others may have secrets. */
   readonly jvmFlags: string;
   /** The lines of its zoo.cfg, each with the place that it comes from. None if it is `declined`. */
   readonly lines: readonly Word[];
   readonly hasOwnFile: boolean;
   /** The variables that look like settings, and that nothing reads. */
   readonly ignored: readonly string[];
+  /** Why the image does not start it. */
+  readonly exits?: string | undefined;
   /** Why the file does not tell the zoo.cfg. */
   readonly declined: Problem | undefined;
 }
@@ -29,76 +32,91 @@ const STARTS_SERVER = /zkServer\.sh|zookeeper-server-start/;
 /** Confluent's chart replaces the server's own name in the list by 0.0.0.0, and changes nothing else. */
 const OWN_NAME_REPLACED = /ZOOKEEPER_SERVERS=`echo \$ZOOKEEPER_SERVERS \| sed -e "\$ZK_FIX_HOST_REGEX"`/;
 
+/** `version` replaces the release of the tag. */
 export function serverIn(container: Container, version: string | undefined): Server {
-  const { env, script, files, preparation = '' } = container;
   const { image, release } = imageNamed(container.image.text);
-  const scripts = `${script.text.replace(OWN_NAME_REPLACED, '')}\n${preparation}`;
-  const assigned = new Set(scripts.match(/\b\w+(?==)/g));
-  const asked = new Set(image?.id.slice(0, 1));
-  const valueOf = (name: string): string | undefined => {
-    asked.add(name);
-    return assigned.has(name) || env.has(`${name}_FILE`) ? `\${${name}}` : env.get(name)?.text;
-  };
-  const isPlain = script.text.trim() === '';
-  const isPrepared =
-    isPlain ||
-    image?.start.test(script.text) === true ||
-    (image?.preparesAnyCommand === true && container.keepsEntrypoint && STARTS_SERVER.test(script.text));
-  const maker = isPrepared ? image : undefined;
-  const own = [...files].findLast(([path]) =>
-    maker
-      ? path === maker.config && !maker.overwrites
-      : CONFIG_FILE.test(path) &&
-        (isPlain ||
-          (STARTS_SERVER.test(script.text) && (path === image?.config || script.text.includes(path)))),
-  )?.[1];
+  const maker = image && runsStartScript(container, image) ? image : undefined;
+  const own = mountedFile(container, image, maker);
+  const { valueOf, unread } = variablesOf(container);
+  const placeOf = (name: string): Place => (container.env.get(name) ?? container.image).at;
   const assumed = version ?? release ?? NEWEST;
-  const made = own
-    ? linesOf(own)
-    : lastOfEach(maker?.lines(valueOf, assumed, [...env.keys()]) ?? []).map(([text, name]) => ({
-        text,
-        at: (env.get(name) ?? container.image).at,
-      }));
-  const lines = made.map(({ text, at }) => ({
-    text: withoutSecrets(text.replace(/\s*\n\s*/g, ' ').trimEnd()),
-    at,
-  }));
-  const flags =
-    maker?.flags(valueOf, assumed, own !== undefined) ??
-    (script.text.includes('zkServer.sh') ? scriptFlags(valueOf, assumed) : '');
+  const made = own ? [] : lastOfEach(maker?.lines(valueOf, assumed, [...container.env.keys()]) ?? []);
+  const lines = (own ? linesOf(own) : made.map(([text, name]) => ({ text, at: placeOf(name) }))).map(
+    ({ text, at }) => ({ text: withoutSecrets(text.replaceAll('\n', ' ')), at }),
+  );
   const isScripted =
-    WRITES_CONFIG.test(scripts) ||
-    (own === undefined && (maker === undefined || isCovered(container, maker)));
-  const declined = whyUnknown(container, image, lines, isScripted);
-  const [idName = '', firstId] = maker?.id ?? [];
-  const id = /myid/.test(scripts) ? undefined : (valueOf(idName) ?? firstId);
-  const mentioned = new Set(
+    WRITES_CONFIG.test(scriptsOf(container)) || (!own && (!maker || isCovered(container, maker)));
+  // The official image has a client port of its own only up to 3.4.
+  const needsTag = version === undefined && !lines.some(({ text }) => /clientPort|;\d/i.test(text));
+  const declined = isScripted
+    ? scriptProblem(container, image)
+    : unknownPart(container, image, needsTag ? [...lines, container.image] : lines);
+  const server = { container, image, release, hasOwnFile: own !== undefined, declined };
+  if (declined) return { ...server, lines: [], jvmFlags: '', ignored: [] };
+  const byScript = container.script.text.includes('zkServer.sh') ? scriptFlags(valueOf, assumed) : '';
+  const flags = (maker?.flags(valueOf, assumed, own !== undefined) ?? byScript).split(/\s+/);
+  const id = maker && myidOf(container, valueOf(maker.id[0]), maker.id[1]);
+  return {
+    ...server,
+    lines,
+    myid: maker && id !== undefined ? { text: id, at: placeOf(maker.id[0]) } : undefined,
+    heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
+    jvmFlags: flags
+      .filter((flag) => /^-(Xm|Dzookeeper\.|Djute\.)/.test(flag) && !unknownIn(flag))
+      .map(withoutSecrets)
+      .join(' '),
+    exits: maker?.exits?.(valueOf),
+    ignored: unread().filter(
+      (name) => /^(ZOO|ZOOKEEPER|ZK)_/.test(name) && maker?.alsoReads.test(name) === false,
+    ),
+  };
+}
+
+const scriptsOf = ({ script, preparation = '' }: Container): string =>
+  `${script.text.replace(OWN_NAME_REPLACED, '')}\n${preparation}`;
+
+const runsStartScript = ({ script: { text }, keepsEntrypoint }: Container, image: Image): boolean =>
+  text.trim() === '' ||
+  image.start.test(text) ||
+  (image.preparesAnyCommand === true && keepsEntrypoint && STARTS_SERVER.test(text));
+
+/** The mounted zoo.cfg that the server reads. `maker` is the image, if its start script runs. */
+function mountedFile({ files, script: { text } }: Container, image?: Image, maker?: Image): Word | undefined {
+  if (maker) return maker.overwrites ? undefined : files.get(maker.config);
+  const isRead = (path: string): boolean =>
+    text.trim() === '' || (STARTS_SERVER.test(text) && (path === image?.config || text.includes(path)));
+  return [...files].findLast(([path]) => CONFIG_FILE.test(path) && isRead(path))?.[1];
+}
+
+/** A variable is unknown if a script sets it. `unread` are those that nobody has asked for, and that no text names. */
+function variablesOf(container: Container): {
+  readonly valueOf: Env;
+  readonly unread: () => readonly string[];
+} {
+  const { env, files } = container;
+  const scripts = scriptsOf(container);
+  const assigned = new Set(scripts.match(/\b\w+(?==)/g));
+  const read = new Set(
     [scripts, ...[...env.values(), ...files.values()].map(({ text }) => text)].join(' ').match(/\w+/g),
   );
-  const isIgnored = (name: string): boolean =>
-    /^(ZOO|ZOOKEEPER|ZK)_/.test(name) &&
-    !asked.has(name) &&
-    !mentioned.has(name) &&
-    maker?.alsoReads.test(name) === false;
-  return {
-    container,
-    image,
-    release,
-    myid:
-      id === undefined || !/^\d+$/.test(id)
-        ? undefined
-        : { text: id, at: (env.get(idName) ?? container.image).at },
-    heap: declined || hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
-    jvmFlags: flags
-      .split(/\s+/)
-      .map((flag) => withoutSecrets(flag))
-      .filter((flag) => flag !== '' && !unknownIn(flag))
-      .join(' '),
-    lines: declined ? [] : lines,
-    hasOwnFile: own !== undefined,
-    ignored: declined ? [] : [...env.keys()].filter(isIgnored),
-    declined,
+  const valueOf: Env = (name) => {
+    read.add(name);
+    return assigned.has(name) || env.has(`${name}_FILE`) ? `\${${name}}` : env.get(name)?.text;
   };
+  return { valueOf, unread: () => [...env.keys()].filter((name) => !read.has(name)) };
+}
+
+/** The images keep a file `myid` that is there. A folder of the host may have one. */
+function myidOf(
+  container: Container,
+  value: string | undefined,
+  fallback: string | undefined,
+): string | undefined {
+  const { mounts } = container;
+  if ([scriptsOf(container), ...mounts.map(({ path }) => path)].some((text) => text.includes('myid')))
+    return undefined;
+  const id = value ?? (mounts.some(({ shared = '' }) => /^[./~$]/.test(shared)) ? undefined : fallback);
+  return /^\d+$/.test(id ?? '') ? id : undefined;
 }
 
 /** Variables for extra lines are meant to replace the defaults. Two lines for one server stay, as they are a mistake. */
@@ -120,50 +138,45 @@ const hasJvmFile = ({ files, mounts }: Container): boolean =>
   );
 
 /** The last -Xmx counts. A variable after it may have another one. */
-function heapOf(flags: string, at: Place): Server['heap'] {
-  const last = flags.split(/\s+/).findLast((flag) => flag.includes('-Xmx') || flag.startsWith('${')) ?? '';
+function heapOf(flags: readonly string[], at: Place): Server['heap'] {
+  const last = flags.findLast((flag) => flag.includes('-Xmx') || flag.startsWith('${')) ?? '';
   return memoryLimitOf({ text: last.replace(/^["']?-Xmx|["']$/g, ''), at }, 1024);
 }
 
 const withoutSecrets = (setting: string): string =>
-  setting.replace(/^([^=]*?(?:passw|secret|token|superDigest|credential)[^=:\s]*\s*[=:\s]).*/i, '$1(hidden)');
+  setting.replace(
+    /^([^=]{0,200}?(?:passw|secret|token|superDigest|credential)[^=:\s]{0,200}[=:\s]).*/i,
+    '$1(hidden)',
+  );
 
-function whyUnknown(
+const copyText = ({ exec }: Container, image: Image | undefined): string =>
+  `the zoo.cfg of a running server: \`${exec} cat ${image?.config ?? 'PATH/zoo.cfg'} | zabsim check -\``;
+
+function scriptProblem(container: Container, image: Image | undefined): Problem {
+  const { name, script } = container;
+  const [at, message] =
+    image === undefined && script.text.trim() === ''
+      ? [container.image.at, `Zabsim does not know how the image of ${name} makes its zoo.cfg`]
+      : [script.at, `a start script makes the zoo.cfg of ${name}, and Zabsim runs no script`];
+  return toProblem(at, message, copyText(container, image));
+}
+
+function unknownPart(
   container: Container,
   image: Image | undefined,
-  lines: readonly Word[],
-  isScripted: boolean,
+  needed: readonly Word[],
 ): Problem | undefined {
-  const { name, script, hidden, exec } = container;
-  const copy = `the zoo.cfg of a running server: \`${exec} cat ${image?.config ?? 'PATH/zoo.cfg'} | zabsim check -\``;
-  if (isScripted && image === undefined && script.text.trim() === '')
-    return toProblem(
-      container.image.at,
-      `Zabsim does not know how the image of ${name} makes its zoo.cfg`,
-      copy,
-    );
-  if (isScripted)
-    return toProblem(
-      script.at,
-      `a start script makes the zoo.cfg of ${name}, and Zabsim runs no script`,
-      copy,
-    );
-  const line = lines.find(({ text }) => !/^\s*[#!]/.test(text) && unknownIn(text) !== undefined);
-  const way = exec.startsWith('docker')
-    ? `a file without variables: \`docker compose config | zabsim check -\`, or ${copy}`
-    : copy;
-  if (line)
-    return toProblem(
-      line.at,
-      `the settings of ${name} are unknown, because the file does not tell \`${unknownIn(line.text) ?? ''}\``,
-      way,
-    );
+  const { name, hidden, exec } = container;
+  const word = needed.find(({ text }) => !/^\s*[#!]/.test(text) && unknownIn(text) !== undefined);
+  const why = word
+    ? `the file does not tell \`${unknownIn(word.text) ?? ''}\``
+    : 'this is defined outside of the file';
+  const filled = exec.startsWith('docker')
+    ? 'the whole file: `docker compose config | zabsim check -`, or '
+    : '';
+  const at = (word ?? hidden)?.at;
   return (
-    hidden &&
-    toProblem(
-      hidden.at,
-      `the settings of ${name} are unknown, because this is defined outside of the file`,
-      way,
-    )
+    at &&
+    toProblem(at, `the settings of ${name} are unknown, because ${why}`, filled + copyText(container, image))
   );
 }

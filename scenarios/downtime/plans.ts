@@ -51,19 +51,24 @@ export function faultMs({ fate, leavesQuorum }: Failure, config: EnsembleConfig)
 export function planOf(setup: Setup, failure: Failure, patience: number): RunPlan {
   const { plan, sessionsMs } = setup;
   const { ensemble, renamed } = ledBy(plan.ensemble, failure.leader);
-  const faultAtMs = 2 * CALM_MS;
+  const dns = replacesPods(failure) ? setup.dns : undefined;
+  // A server that starts before another one remembers for some time that this one had no name.
+  const startMs = CALM_MS + 2 * (dns?.negativeCacheMs ?? 0);
+  const faultAtMs = startMs + CALM_MS;
   const clients = sessionsMs.flatMap((sessionTimeoutMs, timeout) =>
     Array.from({ length: clientsPerTimeout(ensemble) }, (_, index): ClientPlan => {
       const client = newClient(clientName(timeout, index), { ...plan, ensemble });
       const activities = [requests(faultAtMs, index === 0 && timeout === 0)];
-      return { ...client, sessionTimeoutMs, startMs: CALM_MS, activities };
+      return { ...client, sessionTimeoutMs, startMs, activities };
     }),
   );
   const forMs = faultMs(failure, ensemble);
   const durationMs = faultAtMs + SPREAD_MS + (forMs ?? 0) + patience * recoveryMs(setup, failure);
   const timeline = timelineOf(failure, failure.struck.map(renamed), faultAtMs, forMs);
-  const dns = replacesPods(failure) ? { dns: setup.dns } : {};
-  return withTimeline({ ...plan, ...dns, name: failure.id, ensemble, clients, durationMs }, timeline);
+  return withTimeline(
+    { ...plan, ...(dns && { dns }), name: failure.id, ensemble, clients, durationMs },
+    timeline,
+  );
 }
 
 const replacesPods = ({ fate }: Failure): boolean => fate === 'evicted' || fate === 'replacedInTurn';
@@ -130,7 +135,8 @@ function timelineOf(
   const trigger: Trigger = { kind: 'every', interval, fromMs: atMs, untilMs: FOR_EVER, times: 1 };
   const servers = struck.map((sid): Target => ({ kind: 'server', sid }));
   // Real servers do not always elect the highest number, so a role is safer where it means the same.
-  const target: readonly Target[] = id.startsWith('leader') && leavesQuorum ? [{ kind: 'leader' }] : servers;
+  const target: readonly Target[] =
+    (id.startsWith('leader') || id === 'drain') && leavesQuorum ? [{ kind: 'leader' }] : servers;
   const ending = forMs === undefined ? undefined : ({ kind: 'for', ms: forMs } as const);
   const inTurn = (faultOf: (server: Target) => Fault): readonly TimelineEntry[] =>
     servers.map((server, index) =>
@@ -148,8 +154,9 @@ function timelineOf(
     case 'restartedInTurn':
       return inTurn((server) => crash([server], 'kept', 0));
     case 'evicted':
+      return [entry(trigger, deletePod(target))];
     case 'replacedInTurn':
-      return inTurn((server) => ({ kind: 'deletePod', target: [server], restartAfterMs: NEW_POD_MS }));
+      return inTurn((server) => deletePod([server]));
   }
 }
 
@@ -172,6 +179,12 @@ const crash = (
   lose: power === 'lost' ? 'some' : 'none',
   forGood: false,
   ...(restartAfterMs !== undefined && { restartAfterMs }),
+});
+
+const deletePod = (target: readonly Target[]): Fault => ({
+  kind: 'deletePod',
+  target,
+  restartAfterMs: NEW_POD_MS,
 });
 
 const whenServing = (on: Target | undefined): Trigger => ({

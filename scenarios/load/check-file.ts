@@ -31,6 +31,7 @@ const HIDES_SURVIVAL: ReadonlySet<CauseId> = new Set([
   'localAddress',
   'sharedDataDir',
   'sharedLogDir',
+  'imageExits',
 ]);
 
 export function checkFile(name: string, options: CheckOptions): CheckedFile {

@@ -52,6 +52,10 @@ export const CONFIGURATION = {
     'matchReplicas',
   ),
   ignoredVariable: down('The server runs without what the variable was meant to set.', 'ownVariables'),
+  imageExits: down(
+    'The start script of an image ends the container if a variable that it needs is missing.',
+    'ownVariables',
+  ),
   noDisruptionBudget: down('Drains of several nodes can stop a majority at once.', 'disruptionBudget'),
   mayShareNode: down('A majority can be on one node, and fail with it.', 'antiAffinity'),
   notReadyUnpublished: down(
