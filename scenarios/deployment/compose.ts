@@ -60,6 +60,9 @@ function containerOf(name: string, service: Value, project: Project): Container 
   return {
     name,
     hosts: hosts.map(({ text }) => text.replace(/\..*/, '')),
+    networks: OTHER_NAMES.some((key) => service.get(key).exists)
+      ? undefined
+      : networksOf(service.get('networks')),
     image: filled(service.get('image')),
     countAt: service.at,
     ...variablesOf(service, project),
@@ -70,6 +73,11 @@ function containerOf(name: string, service: Value, project: Project): Container 
     memoryLimit: limit && memoryLimitOf(limit, 1024),
     exec: `docker compose exec ${name}`,
   };
+}
+
+function networksOf(networks: Value): readonly string[] {
+  const names = [...networks.entries.keys(), ...networks.items.map(({ text }) => text)].filter(Boolean);
+  return names.length > 0 ? names : ['default'];
 }
 
 function variablesOf(service: Value, { read, filled }: Project): Pick<Container, 'env' | 'hidden'> {

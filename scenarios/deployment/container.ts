@@ -10,6 +10,8 @@ export interface Container {
   readonly hosts: readonly string[];
   /** The beginning of the name that leads straight to a pod, and so to another address after each deletion. */
   readonly podHost?: string;
+  /** If only these networks of Compose give it the names of others. */
+  readonly networks?: readonly string[] | undefined;
   readonly image: Word;
   readonly env: ReadonlyMap<string, Word>;
   /** A part of its definition that the file lacks, such as a source of variables. */

@@ -9,6 +9,7 @@ import {
   isAt,
   membersOf,
   missingMembers,
+  separateNetworks,
   separateReplicas,
   serverFindings,
 } from './findings.ts';
@@ -105,7 +106,11 @@ export function readDeployment(
     form,
     servers,
     declined: servers.flatMap(({ declined }) => declined ?? []).slice(0, 1),
-    mistakes: [...ensembleMistakes(servers, isDocker), ...missingMembers(servers, platform)],
+    mistakes: [
+      ...ensembleMistakes(servers, isDocker),
+      ...missingMembers(servers, platform),
+      ...separateNetworks(servers),
+    ],
     warnings: [
       ...separateReplicas(all),
       ...others.slice(0, 1).map(({ countAt }) =>

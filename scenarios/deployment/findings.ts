@@ -174,6 +174,19 @@ export function missingMembers(servers: readonly Server[], platform: Platform): 
   ];
 }
 
+/** The name of a service resolves only in its own networks. */
+export function separateNetworks(servers: readonly Server[]): readonly Problem[] {
+  const misses = (one: Server, other: Server): boolean =>
+    membersOf(one).some(({ host }) => !host.includes('.') && isAt(other, host)) &&
+    one.container.networks?.every((name) => other.container.networks?.includes(name) === false) === true;
+  const cutOff = servers.map((one) => ({ one, others: servers.filter((other) => misses(one, other)) }));
+  const [worst] = cutOff.sort((a, b) => b.others.length - a.others.length);
+  if (worst === undefined || worst.others.length === 0) return [];
+  const { name, countAt } = worst.one.container;
+  const others = listed(worst.others.map(({ container }) => container.name));
+  return [hazard('separateNetworks', countAt, `${name} shares no network with ${others}`)];
+}
+
 /** Replicas without a list of servers look like an ensemble, but each has its own data. */
 export function separateReplicas(servers: readonly Server[]): readonly Problem[] {
   const alone = servers.filter(

@@ -56,6 +56,7 @@ export const CONFIGURATION = {
     'The start script of an image ends the container if a variable that it needs is missing.',
     'ownVariables',
   ),
+  separateNetworks: down('A server that cannot reach the others never joins them.', 'oneNetwork'),
   noDisruptionBudget: down('Drains of several nodes can stop a majority at once.', 'disruptionBudget'),
   mayShareNode: down('A majority can be on one node, and fail with it.', 'antiAffinity'),
   notReadyUnpublished: down(

@@ -88,6 +88,7 @@ const CATALOGUE = {
   ownVariables: {
     action: 'Use the names of this image, or its zoo.cfg; `zabsim check --print` shows the result',
   },
+  oneNetwork: { action: 'Put all servers into one network' },
   disruptionBudget: { action: 'Add a PodDisruptionBudget with maxUnavailable: 1' },
   antiAffinity: { action: 'Require podAntiAffinity with the topologyKey kubernetes.io/hostname' },
   publishNames: { action: 'Set publishNotReadyAddresses: true in the headless service' },
