@@ -2,7 +2,7 @@
 import { counted, duration } from '../../sim/kernel/numbers.ts';
 import { causeClause } from '../../sim/trace/cause-clause.ts';
 import { type Cause, CAUSES } from '../../sim/trace/causes.ts';
-import { REMEDIES, type Remedy, remedyAction } from '../../sim/trace/remedies.ts';
+import { REMEDIES, remedyAction } from '../../sim/trace/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 
@@ -73,15 +73,10 @@ export function phasesText({ causes: phases, ms: totalMs, cause, ensemble }: Out
 export function remedyText({ remedies = [] }: Outage): readonly string[] {
   const best = remedies.find(({ id }) => id !== 'deletePod');
   const ofDns = remedies.find(({ id }) => CAUSES.unresolved.helps.includes(id));
-  return remedies
-    .filter((one) => one === best || one === ofDns || one.id === 'deletePod')
-    .flatMap(remedySentences);
-}
-
-/** What is left of the outage with a remedy, and its price. */
-function remedySentences(remedy: Remedy): readonly string[] {
-  const { price } = REMEDIES[remedy.id];
-  const effect =
-    remedy.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(remedy.ms)}`;
-  return [`${remedyAction(remedy)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
+  return remedies.flatMap((one) => {
+    if (one !== best && one !== ofDns && one.id !== 'deletePod') return [];
+    const { price } = REMEDIES[one.id];
+    const effect = one.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(one.ms)}`;
+    return [`${remedyAction(one)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
+  });
 }

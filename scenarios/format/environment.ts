@@ -114,9 +114,7 @@ export const environmentKeys = {
   dns: z
     .strictObject(keysOf(DNS))
     .optional()
-    .describe(
-      'Servers are pods: `deletePod` or a loss of power takes away the name and the address of a server.',
-    ),
+    .describe('Servers are pods: `deletePod` or a loss of power takes away their name and their address.'),
 };
 
 const environment = z.strictObject(environmentKeys);

@@ -101,9 +101,9 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
   newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
-  lowerDnsCache: withShortCaches('cacheMs'),
-  lowerNegativeDnsCache: withShortCaches('negativeCacheMs'),
-  lowerDnsCaches: withShortCaches('cacheMs', 'negativeCacheMs'),
+  lowerDnsCache: withShortCaches('oldAddress'),
+  lowerNegativeDnsCache: withShortCaches('unresolved'),
+  lowerDnsCaches: withShortCaches('oldAddress', 'unresolved'),
   deletePod: ({ plan }) =>
     plan.dns === undefined ? [] : [{ plan: { ...plan, timeline: plan.timeline.map(asDeletedPod) } }],
 };
@@ -202,12 +202,9 @@ const isServer = ({ kind }: Target): boolean =>
 
 function asDeletedPod(entry: TimelineEntry): TimelineEntry {
   const { fault } = entry;
-  if (fault.kind !== 'crash' || fault.power === 'kept' || fault.forGood || !fault.target.every(isServer))
-    return entry;
-  return {
-    ...entry,
-    fault: { kind: 'deletePod', target: fault.target, restartAfterMs: fault.restartAfterMs },
-  };
+  if (fault.kind !== 'crash' || fault.power === 'kept' || fault.forGood) return entry;
+  const { target, restartAfterMs } = fault;
+  return target.every(isServer) ? { ...entry, fault: { kind: 'deletePod', target, restartAfterMs } } : entry;
 }
 
 /** A supervisor cannot start a server whose machine has no power, or that an operator has stopped. */

@@ -1,41 +1,30 @@
-/** Whether what the JVMs remember of the DNS has prolonged an outage. The trace must show it, and a remedy must help. */
-import type { DnsPlan } from '../../sim/plan/environment-plan.ts';
+/** Whether the DNS caches of the JVMs have prolonged an outage. The trace must show it, and a remedy must help. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { Cause } from '../../sim/trace/causes.ts';
-import type { Remedy, RemedyId } from '../../sim/trace/remedies.ts';
+import type { Remedy } from '../../sim/trace/remedies.ts';
 import { isWorthIt } from './lost-time.ts';
 
-type Cache = keyof Pick<DnsPlan, 'cacheMs' | 'negativeCacheMs'>;
+const CACHES = { oldAddress: 'cacheMs', unresolved: 'negativeCacheMs' } as const;
+const LOWERED_BY = { oldAddress: 'lowerDnsCache', unresolved: 'lowerNegativeDnsCache' };
 
-const SHORT_MS = 1000;
-const LOWERED_BY = { cacheMs: 'lowerDnsCache', negativeCacheMs: 'lowerNegativeDnsCache' } as const;
-
-const cacheOf = ({ id, sign }: Cause): Cache | undefined =>
-  id !== 'unresolved' ? undefined : sign === 'oldAddress' ? 'cacheMs' : 'negativeCacheMs';
-
-/** Lowers these caches, if an attempt to connect has failed because of each. */
+/** Lowers the caches that keep these answers to 1 s, if an attempt to connect has failed because of each. */
 export const withShortCaches =
-  (...caches: readonly Cache[]) =>
+  (...signs: readonly (keyof typeof CACHES)[]) =>
   ({ plan, suspects }: { readonly plan: RunPlan; readonly suspects: readonly Cause[] }) => {
-    const { dns } = plan;
-    const isSuspect = (cache: Cache): boolean => suspects.some((one) => cacheOf(one) === cache);
-    if (dns === undefined || !caches.every((cache) => dns[cache] > SHORT_MS && isSuspect(cache))) return [];
-    const short = Object.fromEntries(caches.map((cache) => [cache, SHORT_MS]));
-    return [{ plan: { ...plan, dns: { ...dns, ...short } } }];
+    if (plan.dns === undefined || !signs.every((one) => suspects.some(({ sign }) => sign === one))) return [];
+    const short = Object.fromEntries(signs.map((sign) => [CACHES[sign], 1000]));
+    return [{ plan: { ...plan, dns: { ...plan.dns, ...short } } }];
   };
 
 /** To lower both caches is a remedy only if it is clearly better than to lower one. */
-export function withoutNeedless(remedies: readonly Remedy[]): readonly Remedy[] {
-  const ofOne = remedies.filter(({ id }) => Object.values<RemedyId>(LOWERED_BY).includes(id));
-  return remedies.filter(
-    ({ id, ms }) => id !== 'lowerDnsCaches' || ofOne.every((one) => isWorthIt(ms, one.ms)),
-  );
+export function withoutNeedless(all: readonly Remedy[]): readonly Remedy[] {
+  const ofOne = all.filter(({ id }) => Object.values(LOWERED_BY).includes(id));
+  return all.filter(({ id, ms }) => id !== 'lowerDnsCaches' || ofOne.every((one) => isWorthIt(ms, one.ms)));
 }
 
 /** For each cache whose remedy has helped: the failed attempts at one address, which stands for the others. */
 export const cachedLookups = (suspects: readonly Cause[], remedies: readonly Remedy[]): readonly Cause[] =>
-  Object.entries(LOWERED_BY).flatMap(([cache, remedy]) => {
-    if (!remedies.some(({ id }) => id === remedy || id === 'lowerDnsCaches')) return [];
-    const failures = suspects.filter((one) => cacheOf(one) === cache);
-    return failures.filter(({ detail }) => detail === failures[0]?.detail);
-  });
+  Object.entries(LOWERED_BY)
+    .filter(([, remedy]) => remedies.some(({ id }) => id === remedy || id === 'lowerDnsCaches'))
+    .map(([sign]) => suspects.filter((one) => one.sign === sign))
+    .flatMap((failures) => failures.filter(({ detail }) => detail === failures[0]?.detail));

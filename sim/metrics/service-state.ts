@@ -147,10 +147,9 @@ export class ServiceState {
     // A standalone server that does not serve yet writes its snapshot.
     if (hasAble(({ peer }) => peer.view.isStandalone)) return 'disk';
     if (hasAble((server) => isLeading(server) && !server.peer.isServing)) {
-      const others = running.filter((server) => !this.#network.waitsAtOldAddress(server, 'quorum'));
-      return others.length === running.length || this.#processes.isQuorum(others)
-        ? 'synchronization'
-        : 'oldAddress';
+      const rest = running.filter((server) => !this.#network.waitsAtOldAddress(server, 'quorum'));
+      const isAstray = rest.length < running.length && !this.#processes.isQuorum(rest);
+      return isAstray ? 'oldAddress' : 'synchronization';
     }
     if (hasAble(isLooking)) return 'election';
     return 'detection';

@@ -2,7 +2,6 @@ import type { Channel } from '../../protocol/host.ts';
 import { type ConnectionId, connectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import { Queue } from '../../protocol/queue.ts';
-import type { Scheduled } from '../kernel/event-queue.ts';
 import type { Party } from '../trace/party.ts';
 import type { Message } from './messages.ts';
 import type { DialBlock } from './ports.ts';
@@ -59,8 +58,8 @@ export class Machine {
   isDown = false;
   /** How often the kernel has lost its state. Sockets of an earlier boot no longer exist. */
   boots = 0;
-  /** The event that takes the address of a deleted pod away. */
-  teardown: Scheduled | undefined = undefined;
+  /** Its pod is deleted, but still has its address. */
+  isDeleted = false;
 
   #accepted = 0;
   #dialled = 0;

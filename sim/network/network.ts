@@ -209,21 +209,19 @@ export class Network {
   /** The kernel of a deleted pod closes connections and refuses new ones, until its teardown or until the next pod. */
   deletePod(endpoint: Endpoint): void {
     const machine = this.#machineOf(endpoint);
-    machine.teardown ??= this.#queue.schedule(this.#queue.now + POD_TEARDOWN, () => this.#tearDown(machine));
+    machine.isDeleted = true;
+    this.#queue.schedule(this.#queue.now + POD_TEARDOWN, () => this.#tearDown(machine));
   }
 
   #tearDown(machine: Machine): void {
-    machine.teardown = undefined;
-    this.down(machine.endpoint, true);
+    if (machine.isDeleted) this.down(machine.endpoint, true);
+    machine.isDeleted = false;
   }
 
   /** The machine is running again. It answers segments of old connections with a reset. */
   up(endpoint: Endpoint): void {
     const machine = this.#machineOf(endpoint);
-    if (machine.teardown !== undefined) {
-      this.#queue.cancel(machine.teardown);
-      this.#tearDown(machine);
-    }
+    this.#tearDown(machine);
     machine.isDown = false;
     this.dns?.onUp(machine);
   }

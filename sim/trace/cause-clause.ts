@@ -33,7 +33,7 @@ const SIGNS = {
 } satisfies Record<string, (words: Words) => string>;
 
 export interface Occurrence extends Omit<Cause, 'atMs' | 'sign'> {
-  readonly sign?: keyof typeof SIGNS | undefined;
+  readonly sign?: keyof typeof SIGNS | Cause['sign'];
 }
 
 /** How many names of one side a clause has. */
@@ -58,5 +58,8 @@ export function causeClause(cause: Occurrence, isGroup = false): string {
     bytes: grouped(bytes),
     limit: grouped(limit),
   };
-  return (sign === undefined ? CAUSES[id].says : SIGNS[sign])?.(words) ?? CAUSES[id].meaning;
+  return (
+    (sign === undefined || sign === 'unresolved' ? CAUSES[id].says : SIGNS[sign])?.(words) ??
+    CAUSES[id].meaning
+  );
 }

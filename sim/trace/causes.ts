@@ -23,8 +23,8 @@ export interface Cause {
   readonly fault?: number | undefined;
   /** The request that has met a limit, the reason that a server has given, or the issue of a defect. */
   readonly detail?: string | undefined;
-  /** With `unresolved`: the name has led to the address of an earlier pod. */
-  readonly sign?: 'oldAddress' | undefined;
+  /** With `unresolved`: whether the name has led to no address, or to that of an earlier pod. */
+  readonly sign?: 'unresolved' | 'oldAddress' | undefined;
   /** The length of a packet, and the limit that it exceeds; or only the limit. */
   readonly bytes?: number | undefined;
   readonly limit?: number | undefined;
@@ -80,9 +80,7 @@ const PROCESSES = {
   deletedPod: down(
     'A pod was deleted. Its connections closed, and then its address was gone.',
     ({ who, was }) => `the pod${was === 'was' ? '' : 's'} of ${who} ${was} deleted`,
-    'shorterSession',
-    'moreVoters',
-    'allServers',
+    ...AGAINST_SILENCE,
   ),
   pause: down(
     'A process stood still, as in a long garbage collection.',
@@ -187,9 +185,7 @@ const NETWORK = {
     down(
       'The name of a server did not resolve, or led to its old address.',
       ({ who, detail }) => `${who} could not find ${detail} in the DNS`,
-      'lowerDnsCache',
-      'lowerNegativeDnsCache',
-      'lowerDnsCaches',
+      ...(['lowerDnsCache', 'lowerNegativeDnsCache', 'lowerDnsCaches'] as const),
     ),
   ),
   silence: down(

@@ -63,11 +63,9 @@ const CATALOGUE = {
   raiseMaxClientCnxns: { action: 'Raise maxClientCnxns' },
   restartClient: { action: 'Restart the client, so that it forgets its zxid' },
   newSession: { action: 'Let the client open a new session when its old one has expired' },
-  lowerDnsCache: { action: 'Lower networkaddress.cache.ttl to 1 s in all JVMs' },
-  lowerNegativeDnsCache: { action: 'Lower networkaddress.cache.negative.ttl to 1 s in all JVMs' },
-  lowerDnsCaches: {
-    action: 'Lower networkaddress.cache.ttl and networkaddress.cache.negative.ttl to 1 s in all JVMs',
-  },
+  lowerDnsCache: { action: 'Lower networkaddress.cache.ttl to 1 s' },
+  lowerNegativeDnsCache: { action: 'Lower networkaddress.cache.negative.ttl to 1 s' },
+  lowerDnsCaches: { action: 'Lower networkaddress.cache.ttl and networkaddress.cache.negative.ttl to 1 s' },
   // This corrects the scenario, and changes nothing for the operator.
   deletePod: { action: 'If you mean a deleted pod, write `deletePod` instead of `crash` with `power: lost`' },
   // These repair a zoo.cfg. No run tries them.

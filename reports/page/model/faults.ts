@@ -24,10 +24,8 @@ export function faultSpans(run: FaultRecords, lanes: readonly Lane[]): readonly 
     const ending = endings.get(text)?.find((end) => end >= at);
     // Logs have only faults that last.
     const open = run.logs === undefined ? at : run.end;
-    const recovery =
-      kind === 'crash' || kind === 'deletePod'
-        ? Math.max(at, ...targets.map((party) => restart(lanes, party, at)))
-        : open;
+    const isDown = kind === 'crash' || kind === 'deletePod';
+    const recovery = isDown ? Math.max(at, ...targets.map((party) => restart(lanes, party, at))) : open;
     const span = { from: at, to: Math.min(run.end, ending ?? recovery), text, targets };
     return [kind === 'partition' ? { ...span, targets: cutOff(run, span) } : span];
   });

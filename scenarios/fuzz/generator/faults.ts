@@ -145,11 +145,9 @@ const DRAW_FAULT = {
     between: [[{ kind: 'client', name: random.oneOf(clients).name }], ALL_SERVERS],
     told: random.oneOf(['both', 'both', 'first'] as const),
   }),
-} satisfies Record<
-  Exclude<FaultKind, 'deletePod' | 'loseLog'> | 'powerCut' | 'lossForGood' | 'dropClient',
-  DrawFault
->;
+} satisfies Record<DrawnKind | 'powerCut' | 'lossForGood' | 'dropClient', DrawFault>;
 
+type DrawnKind = Exclude<FaultKind, 'deletePod' | 'loseLog'>;
 export type SingleFaultName = keyof typeof DRAW_FAULT;
 export const SINGLE_FAULTS = Object.keys(DRAW_FAULT) as readonly SingleFaultName[];
 

@@ -20,7 +20,7 @@ export const CLIENT_EVENTS = ['delivered', 'keeperState', 'crashed', 'resumed', 
 /** A client notices within this time that its connection was closed or reset. */
 const NOTICE: Micros = fromMs(500);
 
-type Facts = Pick<Cause, 'others' | 'detail' | 'bytes' | 'limit'>;
+type Facts = Pick<Cause, 'others' | 'detail' | 'sign' | 'bytes' | 'limit'>;
 
 /** `create2` and `getChildren2` differ from their namesakes only on the wire. */
 const operationText = (body: RequestBody): string => requestText(body).replace(/^(\w+)2\b/, '$1');
@@ -99,10 +99,8 @@ export class ClientCauses {
         this.#lost = this.#faults.endOf(this.#party);
         return;
       case 'connectFailed':
-        if (party === this.#party && (event.reason === 'unresolved' || event.reason === 'oldAddress')) {
-          const sign = event.reason === 'oldAddress' && { sign: event.reason };
-          this.#addLost([{ ...this.#cause(at, 'unresolved', { detail: event.address }), ...sign }]);
-        }
+        if (party === this.#party && (event.reason === 'unresolved' || event.reason === 'oldAddress'))
+          this.#addLost([this.#cause(at, 'unresolved', { detail: event.address, sign: event.reason })]);
         return;
       default:
     }

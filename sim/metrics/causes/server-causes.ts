@@ -141,10 +141,7 @@ export class ServerCauses {
   /** A server that waits for a leader suffers if it cannot find another one, and also if the other cannot find it. */
   #onConnectFailed(at: Micros, party: Party, { address, reason }: EventOf<'connectFailed'>): void {
     if (reason !== 'unresolved' && reason !== 'oldAddress') return;
-    const cause = {
-      ...this.#cause(at, 'unresolved', party, address),
-      ...(reason === 'oldAddress' && { sign: reason }),
-    };
+    const cause = { ...this.#cause(at, 'unresolved', party, address), sign: reason };
     for (const record of [party, this.#electionPorts.get(address) ?? party].map((one) => this.#record(one)))
       if (record.phase !== 'serving') record.causes = distinct([...record.causes, cause]);
   }
