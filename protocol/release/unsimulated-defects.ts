@@ -125,6 +125,13 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.5.3', '3.5.3'],
   ),
   defect(
+    3642,
+    'A learner that loses its leader in the middle of a SNAP keeps the tree without saving it. After a DIFF and a restart, it lacks data. The repair was made for 3.7.0, and ported back.',
+    ['3.4.10', '3.4.14'],
+    ['3.5.3', '3.5.9'],
+    ['3.6.0', '3.6.2'],
+  ),
+  defect(
     4409,
     'The SyncThread of a follower dies if it sends an acknowledgement after the connection to the leader was closed.',
     ['3.7.0', '3.9.2'],
@@ -239,6 +246,12 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     '3.4.0',
     '3.6.4',
   ]),
+  defect(
+    3988,
+    'With Netty, a server without a quorum throws a NullPointerException at each new connection without TLS, so `ruok` probes fail.',
+    ['3.6.3', '3.6.3'],
+    ['3.7.0', '3.7.0'],
+  ),
   defect(4281, 'The Java client refuses a reply that has exactly the greatest length.', [OLDEST, '3.7.0']),
   defect(
     4475,

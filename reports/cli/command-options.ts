@@ -315,7 +315,8 @@ const defectOptions = (command: Command): Command =>
   command
     .argument('[issue...]', 'an issue such as ZOOKEEPER-1419, only its number, or words of an error message')
     .option('--release <version>', 'only the defects that this release of ZooKeeper has')
+    .addOption(option('--to <version>', 'compare --release with it', String, ['check', 'real']))
     .option('--check', 'check that each defect breaks its promise, and that nothing is broken without it')
     .addOption(seedOption('ZABSIM_SEED, or else 1'))
     .addOption(option('--seeds <first..last>', 'with --check: run each of these seeds', seedRange, 'seed'))
-    .option('--json', 'print one JSON array, and nothing else on standard output');
+    .option('--json', 'print one JSON array (with --to, an object), and nothing else on standard output');

@@ -1,16 +1,17 @@
-import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
+import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import {
   breaksPromise,
   isConfirmed,
   type KnownDefect,
   passesWithout,
 } from '../../scenarios/history/known-defect.ts';
+import { compareReleases } from '../../scenarios/history/runs/compare-releases.ts';
 import {
   defectsOfRelease,
   findDefect,
-  issueNamed,
   loadKnownDefects,
   releaseHas,
+  unsimulatedNamed,
 } from '../../scenarios/history/runs/load-defects.ts';
 import { checkDefects, demonstrateDefect } from '../../scenarios/history/runs/run-defects.ts';
 import {
@@ -23,7 +24,7 @@ import { UsageError } from '../../scenarios/io/errors.ts';
 import { oneSeed, type Seeds } from '../../scenarios/io/seeds.ts';
 import { counted, grouped } from '../../sim/kernel/numbers.ts';
 import { defectChecksJson, defectsJson, foundDefectsJson } from '../formats/command-json.ts';
-import { checkText, listText, releaseText } from '../text/history/defect-lists.ts';
+import { checkText, listText, releaseText, upgradeText } from '../text/history/defect-lists.ts';
 import { defectText } from '../text/history/defect-text.ts';
 import { searchText } from '../text/history/search-text.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -37,6 +38,7 @@ interface HistoryOptions extends SeedOptions {
   readonly json?: boolean;
   /** Only the defects that this release has. */
   readonly release?: string;
+  readonly to?: string;
 }
 
 /** The seed is not drawn, so that everybody sees the same run. */
@@ -49,8 +51,16 @@ export async function showHistory(
   options: HistoryOptions,
 ): Promise<ExitStatus> {
   const issue = words.length === 0 ? undefined : words.join(' ');
-  const { check = false, json = false, release } = options;
+  const { check = false, json = false, release, to } = options;
   const all = loadKnownDefects();
+  if (to !== undefined) {
+    checkOptions(undefined, options);
+    if (release === undefined || issue !== undefined) throw new UsageError('use --release OLD --to NEW');
+    existingRelease(to, '--to');
+    const upgrade = compareReleases(all, release, to);
+    deps.stdout.write(json ? `${JSON.stringify(upgrade)}\n` : upgradeText(upgrade, tableStyle(deps)));
+    return ExitStatus.PASSED;
+  }
   const search = issue === undefined ? undefined : searchFor(all, issue);
   if (search !== undefined) return showSearch(deps, search, options);
   checkOptions(issue, options);
@@ -71,10 +81,7 @@ export async function showHistory(
 
 /** Undefined if the text is meant as the name of a defect that Zabsim can run. */
 function searchFor(all: readonly KnownDefect[], text: string): DefectSearch | undefined {
-  const unsimulated = issueNamed(
-    UNSIMULATED_DEFECTS.map(({ issue }) => issue),
-    text,
-  );
+  const unsimulated = unsimulatedNamed(text);
   if (unsimulated !== undefined) return { messages: [], found: [foundDefect(all, unsimulated)] };
   if (/^(?:\w+-)?\d+$/.test(text)) return undefined;
   if (text.length > MAX_QUERY_LENGTH)

@@ -3,8 +3,8 @@ import { UsageError } from '../io/errors.ts';
 import { expectedRelease } from './release.ts';
 
 /** Throws UsageError if there is no such release. This file loads zod, so code that starts often loads it on demand. */
-export function existingRelease(name: string): Release {
+export function existingRelease(name: string, flag = '--release'): Release {
   const release = releaseNamed(name);
-  if ('unknown' in release) throw new UsageError(`--release: expected ${expectedRelease(release.unknown)}`);
+  if ('unknown' in release) throw new UsageError(`${flag}: expected ${expectedRelease(release.unknown)}`);
   return release;
 }

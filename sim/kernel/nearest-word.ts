@@ -11,6 +11,9 @@ export function nearestWord(word: string, candidates: Iterable<string>): string 
   let bestDistance = word.length <= 3 ? 2 : Math.max(2, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
     if (Math.abs(word.length - candidate.length) >= bestDistance) continue;
+    // Another issue's number is no spelling correction.
+    const issue = /(?:ZOOKEEPER|ZABSIM)-(\d+)/i.exec(candidate)?.[1];
+    if (issue !== undefined && !word.split(/\D+/).includes(issue)) continue;
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     if (distance >= bestDistance) continue;
     best = candidate;

@@ -6,6 +6,7 @@ import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
 import { releaseName } from './versions-text.ts';
 import { BROKEN, KEPT } from '../verdict-text.ts';
+import type { Trait, Upgrade } from '../../../scenarios/history/runs/compare-releases.ts';
 import type { ReleaseDefects } from '../../../scenarios/history/runs/load-defects.ts';
 
 const HEAD = ['issue', 'what went wrong', 'harm', 'versions', 'broken promise'];
@@ -43,6 +44,21 @@ export function releaseText(
     ...(absent.length === 0 ? [] : text(`It does not have ${listed(absent.map(({ id }) => id))}.`)),
     ...hintLines({ columns, palette }),
   ]);
+}
+
+/** The output of `zabsim history --release OLD --to NEW`. */
+export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style: TableStyle): string {
+  const strong = (text: string): string[] => wrap(text, style.columns ?? 100).map(style.palette.strong);
+  const row = ({ id, title, harm, onlyWith }: Trait): string[] => [
+    id,
+    onlyWith === undefined ? title : `${title} (only with ${onlyWith})`,
+    harm === undefined ? 'no scenario' : harmWords(harm),
+  ];
+  const part = (head: string, traits: readonly Trait[]): string[] =>
+    traits.length === 0 ? [] : ['', ...strong(head), ...tableLines(traits.map(row), style.columns)];
+  const answer = `Of the defects and differences that Zabsim knows, a change from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
+  const parts = [part('It repairs:', repairs), part('It brings:', brings), part('Both have:', both)];
+  return joinLines([...strong(answer), ...parts.flat()]);
 }
 
 function defectLines(defects: readonly KnownDefect[], { columns, palette }: TableStyle): string[] {

@@ -32,17 +32,18 @@ export function loadKnownDefects(names: readonly string[] = defectNames()): read
 }
 
 /** Accepts `ZOOKEEPER-1419` in upper or lower case, and the number alone. */
-export function issueNamed(issues: readonly string[], word: string): string | undefined {
+function issueNamed(issues: readonly string[], word: string): string | undefined {
   const wanted = word.toUpperCase();
   return issues.find((id) => id === wanted) ?? issues.find((id) => numberOf(id) === wanted);
 }
 
+const UNSIMULATED = UNSIMULATED_DEFECTS.map(({ issue }) => issue);
+export const unsimulatedNamed = (word: string): string | undefined => issueNamed(UNSIMULATED, word);
+
 /** Throws a UsageError with a suggestion if `word` names no defect that has a scenario. */
 export function findDefect(defects: readonly KnownDefect[], word: string): KnownDefect {
-  const issue = issueNamed(
-    defects.map(({ id }) => id),
-    word,
-  );
+  const ids = defects.map(({ id }) => id);
+  const issue = issueNamed(ids, word);
   const found = defects.find(({ id }) => id === issue);
   if (found !== undefined) return found;
   const wanted = issueNamed(ISSUES, word) ?? word;
@@ -51,10 +52,8 @@ export function findDefect(defects: readonly KnownDefect[], word: string): Known
     throw new UsageError(
       `${wanted} has no scenario, but \`--release ${wanted}\` simulates it. ${withoutScenario.does}`,
     );
-  const nearest = nearestWord(
-    word,
-    defects.flatMap(({ id }) => [id, numberOf(id)]),
-  );
+  if (unsimulatedNamed(word) !== undefined) throw new UsageError(`Zabsim knows ${word}, but has no scenario`);
+  const nearest = nearestWord(word, ids);
   const hint = nearest === undefined ? '`zabsim history` lists them all' : `did you mean ${nearest}?`;
   throw new UsageError(`${word} is not one of the known defects; ${hint}`);
 }

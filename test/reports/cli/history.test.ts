@@ -92,10 +92,11 @@ describe('zabsim history ISSUE', () => {
   );
 
   it.each([
-    ['14199', 'did you mean 1419?'],
+    ['14199', '`zabsim history` lists them all'],
+    ['ZOOKEEPER-4647', '`zabsim history` lists them all'],
     ['zookeper-1277', 'did you mean ZOOKEEPER-1277?'],
     ['paxos', '`zabsim history` lists them all'],
-  ])('refuses %s and suggests the nearest issue', async (word, says) => {
+  ])('refuses %s, and corrects the spelling but never the number', async (word, says) => {
     expect(await zabsim(`history ${word}`)).toMatchObject({
       status: 2,
       stdout: '',
