@@ -200,7 +200,7 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
     this.#booting = undefined;
   }
 
-  /** ZooKeeper ends at SIGTERM. A pod whose process is down can be deleted too, and that process does not start again. */
+  /** ZooKeeper ends at SIGTERM. If its process is down already, a start that was due in the old pod is dropped. */
   deletePod(restartAfterMs: number | undefined): void {
     this.crash('none', false);
     if (this.#booting !== undefined) this.context.queue.cancel(this.#booting);

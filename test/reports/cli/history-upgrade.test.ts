@@ -54,7 +54,7 @@ describe('zabsim history --release OLD --to NEW', () => {
 
 describe('the number of an issue', () => {
   it.each([
-    ['3642', /repaired in 3.5.10 and\s3.6.3/],
+    ['3642', /repaired in 3.5.10 and\s+3.6.3/],
     ['3988', /repaired in 3.6.4 and 3.7.1/],
   ])('%s is known although it is not simulated', async (issue, repair) => {
     expect((await zabsim(`history ${issue}`)).stdout).toMatch(repair);
