@@ -10,7 +10,7 @@ const LOWERED_BY = { oldAddress: 'lowerDnsCache', unresolved: 'lowerNegativeDnsC
 /** Lowers the caches that keep these answers to 1 s, if an attempt to connect has failed because of each. */
 export const withShortCaches =
   (...signs: readonly (keyof typeof CACHES)[]) =>
-  ({ plan, suspects }: { readonly plan: RunPlan; readonly suspects: readonly Cause[] }) => {
+  ({ plan, suspects }: { plan: RunPlan; suspects: readonly Cause[] }): readonly { plan: RunPlan }[] => {
     if (plan.dns === undefined || !signs.every((one) => suspects.some(({ sign }) => sign === one))) return [];
     const short = Object.fromEntries(signs.map((sign) => [CACHES[sign], 1000]));
     return [{ plan: { ...plan, dns: { ...plan.dns, ...short } } }];
