@@ -1,9 +1,10 @@
-import { FAILURES } from '../../scenarios/incidents/clients/failures.ts';
+import { adviceOn, FAILURES } from '../../scenarios/incidents/clients/failures.ts';
 import { type Logs, spanMs } from '../../scenarios/incidents/facts.ts';
 import type { Analysis } from '../../scenarios/incidents/incident.ts';
 import type { Repetition } from '../../scenarios/incidents/repeat/repetition.ts';
 import type { Sighting } from '../../scenarios/incidents/symptoms/symptom.ts';
 import { repetitionCommand } from '../text/logs/repetition-text.ts';
+import { adviceOf } from '../text/logs/sessions-text.ts';
 import { symptomSentence } from '../text/logs/symptoms-text.ts';
 import { isoTime } from '../text/logs/times.ts';
 
@@ -75,7 +76,7 @@ export function incidentJson({ logs, incident }: Analysis): object {
       advice,
       issue,
     })),
-    symptoms: logs.symptoms.map((symptom) => {
+    symptoms: incident.symptoms.map((symptom) => {
       const { id, cause, severity, peers, advice } = symptom;
       const text = symptomSentence(symptom);
       return {
@@ -107,7 +108,8 @@ function sightingJson({ sid, count, firstAt, lastAt, file, line, quote, error }:
 function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object {
   const seconds = (ms: number | undefined): number | null => (ms === undefined ? null : secondsIn(ms));
   return {
-    sessions: incident.sessions.map(({ id = null, server = null, cause = null, loss, ...session }) => {
+    sessions: incident.sessions.map((session) => {
+      const { id = null, server = null, cause = null, loss } = session;
       const time = (at: number | undefined): string | null =>
         timeOrNull(at && at - (session.zoneMs ?? zoneMs ?? 0));
       return {
@@ -116,7 +118,8 @@ function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object 
         server,
         fate: session.fate,
         cause,
-        isGuess: session.evidence?.isGuess ?? false,
+        isGuess: session.evidence?.isGuess ?? session.conclusion !== undefined,
+        advice: adviceOf(session) ?? null,
         askedSeconds: seconds(session.askedMs),
         grantedSeconds: seconds(session.grantedMs),
         losses: session.losses,
@@ -131,8 +134,8 @@ function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object 
     }),
     sessionsDropped: clients.dropped,
     clientSymptoms: clients.symptoms.map((symptom) => {
-      const { cause, severity, clause, advice } = FAILURES[symptom.id];
-      return { ...symptom, cause, severity, text: clause, advice };
+      const { cause, severity, clause } = FAILURES[symptom.id];
+      return { ...symptom, cause, severity, text: clause, advice: adviceOn(symptom.id, symptom) };
     }),
   };
 }

@@ -32,7 +32,7 @@ export function pageOf(analysis: Analysis, { start, records }: LogTrace): LogsPa
       sid,
       detail: hasLog ? (logs.onlyWarnings.has(sid) ? 'only warnings' : '') : 'no log',
     })),
-    records: withReasons(records.map(narrated)),
+    records: withReasons(records.map((record) => narrated(record, incident))),
     votes: votesOf(logs.facts)
       .filter(({ from, to }) => sids.has(from) && sids.has(to))
       .map((vote) => ({ ...vote, sentAt: timeOf(vote.sentAt), receivedAt: timeOf(vote.receivedAt) }))

@@ -60,7 +60,7 @@ export type Meaning =
       readonly name: 'tickTime' | 'initLimit' | 'syncLimit';
       readonly value: number;
     }
-  | ({ readonly type: 'exited' | 'noData' | 'noListener' | 'exception' } & LoggedError)
+  | ({ readonly type: 'exited' | 'noData' | 'noListener' | 'noQuorumPort' | 'exception' } & LoggedError)
   | ({ readonly type: 'threadDied'; readonly name: string } & LoggedError)
   /** QuorumPeer.shutdown has run. Only programs that embed a server call it. */
   | { readonly type: 'stopped' }

@@ -3,6 +3,7 @@ import type { Sid } from '../../protocol/ids.ts';
 import type { CauseId } from '../../sim/trace/causes.ts';
 import type { ExplainedSession } from './clients/explain.ts';
 import type { Logs, Span } from './facts.ts';
+import type { Symptom } from './symptoms/symptom.ts';
 
 /** The logs, and the incident that was diagnosed from them. */
 export interface Analysis {
@@ -30,6 +31,8 @@ export interface Incident {
   readonly sessionsExpired: number;
   /** The sessions in the lines of clients, the worst fate first. */
   readonly sessions: readonly ExplainedSession[];
+  /** Those of the logs, with advice that fits their servers. */
+  readonly symptoms: readonly Symptom[];
   /** Expired sessions, servers that did not come back, slow disks, refused connections, known defects. */
   readonly findings: readonly LogFinding[];
   /** What the logs lack and could change the answer, the weightiest first, and how to get it. */

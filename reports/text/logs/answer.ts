@@ -3,10 +3,11 @@ import { counted, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
 import { INSTANT_MS, lengthText, servers } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Logs, type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
 import type { Analysis, Incident, LogFinding, LoggedOutage } from '../../../scenarios/incidents/incident.ts';
+import { EXCERPT_LINES } from '../../../scenarios/incidents/symptoms/symptom.ts';
 import { sessionItems } from './sessions-text.ts';
 import { symptomSections } from './symptoms-text.ts';
 import { dateText, timeOfDay, timeText, zoneText } from './times.ts';
-import type { Words } from './verdict-text.ts';
+import { verdictWords, type Words } from './verdict-text.ts';
 
 export interface Section {
   readonly title: string;
@@ -39,7 +40,10 @@ export const outageLengthText = (outage: LoggedOutage): string =>
   `${outage.isCutOff ? 'at least ' : ''}${lengthText(spanMs(outage))}`;
 
 /** `title` says when and for how long, and `rest` continues its sentence. */
-export function outageWords({ logs, incident: { span } }: Analysis, outage: LoggedOutage): Words {
+export function outageWords(
+  { logs, incident: { span, isStandalone } }: Analysis,
+  outage: LoggedOutage,
+): Words {
   const { from, hadLeader, leaderAt, firstWriteAt, because, isCutOff } = outage;
   const to = hadLeader ? outage.to : (leaderAt ?? outage.to);
   const later = (at: number): string => timeText(logs, at, [from]);
@@ -48,12 +52,12 @@ export function outageWords({ logs, incident: { span } }: Analysis, outage: Logg
       ? 'on, for an unknown time'
       : `to ${later(to)} (${isCutOff ? 'at least ' : ''}${lengthText(to - from)})`;
   const rest = [
-    because === undefined ? '. The logs do not tell why.' : `, because ${because}.`,
+    because === undefined ? '. Zabsim cannot tell why.' : `, because ${because}.`,
     ...(isCutOff ? ['The logs have only a part of this outage.'] : []),
     ...(firstWriteAt === undefined || hadLeader ? [] : [`The first write came at ${later(firstWriteAt)}.`]),
   ];
   return {
-    title: `${hadLeader ? 'No writes' : 'No leader'} from ${timeText(logs, from, [span.from, span.to])} ${times}`,
+    title: `${hadLeader || isStandalone ? 'No writes' : 'No leader'} from ${timeText(logs, from, [span.from, span.to])} ${times}`,
     rest: rest.join(' '),
   };
 }
@@ -83,22 +87,23 @@ const SUBJECTS: Readonly<Record<LogFinding['subject'], string>> = {
 export function sectionsOf(analysis: Analysis, most: number): readonly Section[] {
   const { logs, incident } = analysis;
   const { findings, missing, span } = incident;
-  const cut = (items: Section['items']): Section['items'] =>
-    items.length <= most + 1
-      ? items
-      : [
-          ...items.slice(0, most),
-          { text: `… and ${grouped(items.length - most)} more, which --verbose lists.` },
-        ];
+  const cut = (items: Section['items']): Section['items'] => {
+    const more = { text: `… and ${grouped(items.length - most)} more, which --verbose lists.` };
+    return withAdviceOnce(items.length <= most + 1 ? items : [...items.slice(0, most), more]);
+  };
+  const { title: headline } = verdictWords(analysis);
+  const isHeadline = (text: string): boolean =>
+    text === `${headline}.` && sum(logs.files, ({ lines }) => lines) <= EXCERPT_LINES;
   const about = (subject: string): Section['items'] =>
     findings
       .filter((finding) => finding.subject === subject && finding.symptom === undefined)
+      .filter(({ text, advice }) => advice !== undefined || !isHeadline(text))
       .map(({ at, text, advice }) => ({
         text: `${timeText(logs, at, [span.from, span.to])} ${text}`,
         ...(advice !== undefined && { advice }),
       }));
   const unread = problemsOf(logs).map((problem) => ({ text: `${problem}.` }));
-  const symptoms = symptomSections(analysis, most === Infinity, (at) =>
+  const symptoms = symptomSections(analysis, most === Infinity, headline, (at) =>
     timeText(logs, at, [span.from, span.to]),
   );
   return [
@@ -108,6 +113,11 @@ export function sectionsOf(analysis: Analysis, most: number): readonly Section[]
     { title: 'Missing', items: most < Infinity ? missing.slice(0, 1) : missing },
     { title: 'Logs', items: [{ text: inputText(analysis) }, ...cut(unread)] },
   ].filter(({ items }) => items.length > 0);
+}
+
+function withAdviceOnce(items: Section['items']): Section['items'] {
+  const given = new Set<string | undefined>();
+  return items.map((item) => (given.size < given.add(item.advice).size ? item : { text: item.text }));
 }
 
 /** One clause for each file that has a problem, such as `zk1.log is empty`. */
@@ -122,7 +132,11 @@ function inputText({ logs, incident }: Analysis): string {
   const { files, zoneMs, clockOffsets } = logs;
   const lines = sum(files, (file) => file.lines);
   const sids = incident.servers.filter(({ hasLog }) => hasLog).map(({ sid }) => sid);
-  const whose = sids.length === 0 ? '' : ` of ${servers(sids)}`;
+  const whose = incident.isStandalone
+    ? ' of a standalone server'
+    : sids.length === 0
+      ? ''
+      : ` of ${servers(sids)}`;
   const from = span.from + (zoneMs ?? 0);
   const offsets = [...clockOffsets]
     .filter(([, ms]) => Math.abs(ms) >= NOTABLE_OFFSET_MS)

@@ -4,7 +4,7 @@ import type { Note } from '../../../sim/trace/event-definition.ts';
 import { eventText } from '../../../sim/trace/event-kinds.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 import { lengthText, servers } from '../../../scenarios/incidents/diagnose/words.ts';
-import type { LoggedOutage } from '../../../scenarios/incidents/incident.ts';
+import type { Incident, LoggedOutage } from '../../../scenarios/incidents/incident.ts';
 import {
   type Inference,
   INFERRED_STATES,
@@ -23,9 +23,9 @@ interface Narration {
 
 export type NarratedRecord = Omit<LogRecord, 'event'> & Narration;
 
-export const narrated = ({ event, ...record }: LogRecord): NarratedRecord => ({
+export const narrated = ({ event, ...record }: LogRecord, { isStandalone }: Incident): NarratedRecord => ({
   ...record,
-  ...(event.type === 'observation' ? ofObservation(event) : ofEvent(event, record.party)),
+  ...(event.type === 'observation' ? ofObservation(event, isStandalone) : ofEvent(event, record.party)),
 });
 
 function ofEvent(event: TraceEvent, party: LogRecord['party']): Narration {
@@ -62,7 +62,7 @@ const SYNCS = {
   SNAP: "gets the leader's whole tree (SNAP)",
 };
 
-function ofObservation(seen: Observation): Narration {
+function ofObservation(seen: Observation, isStandalone: boolean): Narration {
   const error = 'error' in seen && seen.error !== '' ? `: ${seen.error}` : '';
   switch (seen.kind) {
     case 'state': {
@@ -100,7 +100,7 @@ function ofObservation(seen: Observation): Narration {
         `split brain: ${servers(seen.split.sides.flatMap(({ leader }) => leader ?? []))} both lead`,
       );
     case 'outageBegins':
-      return band(seen.outage.hadLeader ? 'nobody can write' : 'no leader: nobody can write');
+      return band(seen.outage.hadLeader || isStandalone ? 'nobody can write' : 'no leader: nobody can write');
     case 'outageEnds':
       return band(endText(seen.outage));
   }

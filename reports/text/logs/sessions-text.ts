@@ -1,8 +1,8 @@
 /** The words for what happened to the sessions of clients. Times are those of the clients' lines. */
 import { basename } from './symptoms-text.ts';
-import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { Evidence, ExplainedSession } from '../../../scenarios/incidents/clients/explain.ts';
-import { type FailureId, FAILURES } from '../../../scenarios/incidents/clients/failures.ts';
+import { adviceOn, type FailureId, FAILURES } from '../../../scenarios/incidents/clients/failures.ts';
 import type { Library } from '../../../scenarios/incidents/clients/messages.ts';
 import type { RepeatedSession } from '../../../scenarios/incidents/clients/repeat-session.ts';
 import { type ClientLogs, fatalFailureOf } from '../../../scenarios/incidents/clients/session.ts';
@@ -25,11 +25,10 @@ const CLIENTS: Readonly<Record<Library, string>> = {
   other: 'the client',
 };
 
-const CANNOT_TELL = 'These lines do not tell whether the server was silent or the client stood still.';
+const CANNOT_TELL = 'Zabsim cannot tell whether the server was silent or the client stood still.';
 const STOOD_STILL =
   'Look for a long garbage collection, swapping, a CPU limit, a debugger or a suspended machine, or ask for a longer session timeout.';
-const ASK_LIBRARY =
-  'Add the lines that the library itself has logged before these, at the level INFO; in Java, those of org.apache.zookeeper.';
+const ASK_LIBRARY = 'Add the lines that the library itself has logged before these, at the level INFO.';
 /** What the fate means, where the lines do not tell its reason. */
 const USUAL_REASONS: Partial<Record<ExplainedSession['fate'], string>> = {
   expired:
@@ -55,7 +54,7 @@ function fateClause(session: ExplainedSession): string {
   if (fate === 'givenUp')
     return `${client} gave ${named} up as expired${loss?.waitedMs === undefined ? '' : ` after waiting ${lengthText(loss.waitedMs)} for a connection`}`;
   if (fate === 'notConnected')
-    return `${client} ${loss?.attempts.length === 0 ? 'had no connection' : 'could not connect'} to ${hosts ?? server ?? 'ZooKeeper'}${lengthWords(session, 'for at least')}`;
+    return `${client} ${loss?.attempts.length === 0 ? 'had no connection' : 'could not connect'} to ${hosts ?? (listed([...(loss?.byServer?.keys() ?? [])]) || server) ?? 'ZooKeeper'}${lengthWords(session, 'for at least')}`;
   // An application may repeat for long that it is disconnected, so its first line need not be the beginning.
   if (fate === 'disconnected' && session.library === 'other')
     return `${client} was disconnected from ZooKeeper${timeWords(loss?.at)}${lengthWords(session, 'for at least')}`;
@@ -106,13 +105,13 @@ function headlineOf(session: ExplainedSession): Words {
   const title = sentence(fateClause(session)).slice(0, -1);
   const failure = mainFailureOf(session);
   if (evidence !== undefined) return { title, rest: `, ${evidenceClause(evidence, loss?.silentMs)}.` };
+  if (session.conclusion !== undefined) return { title, rest: `: ${session.conclusion.clause}.` };
   if (loss === undefined && fate === 'expired')
     return {
       title,
       rest: '. The client logged nothing about it: its process may have ended or stood still.',
     };
-  if (failure === undefined)
-    return { title, rest: loss === undefined ? '.' : '. These lines do not tell why.' };
+  if (failure === undefined) return { title, rest: loss === undefined ? '.' : '. Zabsim cannot tell why.' };
   if (failure === 'silent' && loss?.failure === 'silent') {
     const length = loss.silentMs === undefined ? 'in time' : `for ${lengthText(loss.silentMs)}`;
     return { title, rest: `: it heard nothing from its server ${length}. ${CANNOT_TELL}` };
@@ -133,8 +132,9 @@ function timeoutSentence({ askedMs, grantedMs }: ExplainedSession): string | und
   return `It asked for a session timeout of ${lengthText(askedMs)}, but got ${lengthText(grantedMs)} (the servers' ${bound}).`;
 }
 
-function adviceOf(session: ExplainedSession): string | undefined {
-  const { cause, loss, evidence, fate } = session;
+export function adviceOf(session: ExplainedSession): string | undefined {
+  const { cause, loss, evidence, conclusion, fate } = session;
+  if (conclusion !== undefined) return conclusion.advice;
   if (evidence?.kind === 'overtaken')
     return `${STOOD_STILL} A server that has lost its data has the same effect.`;
   if (cause === 'pause') return STOOD_STILL;
@@ -145,20 +145,22 @@ function adviceOf(session: ExplainedSession): string | undefined {
     return 'If the program has closed its session, that is harmless. Otherwise its server has closed the connection.';
   const failure =
     fatalFailureOf(session) ?? loss?.attempts.find((id) => id !== 'startTimeout') ?? mainFailureOf(session);
-  if (failure !== undefined) return FAILURES[failure].advice;
+  if (failure !== undefined) return adviceOn(failure, session);
   return loss && `${USUAL_REASONS[fate] ?? ''} ${ASK_LIBRARY}`.trim();
 }
 
 /** What the headline leaves out. */
 function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSession): string[] {
   const { loss, losses, fate, server, expiredBy } = session;
-  const later = (loss?.attempts ?? []).filter(
+  const later = (session.conclusion ? [] : (loss?.attempts ?? [])).filter(
     (id) => id !== mainFailureOf(session) || (session.evidence !== undefined && id !== 'silent'),
   );
   const hasEnded = fate === 'expired' || fate === 'givenUp';
   const toServer = server === undefined ? '' : ` to ${server}`;
   return [
-    session.library === 'other' && loss?.quote !== undefined && `The application logs "${loss.quote}".`,
+    (session.library === 'other' || mainFailureOf(session) === undefined) &&
+      loss?.quote !== undefined &&
+      `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss.quote}".`,
     timeoutSentence(session),
     loss !== undefined &&
       (loss.failure !== undefined || lengthWords(session, '') !== '') &&
@@ -231,10 +233,10 @@ export function sessionWords(analysis: Analysis): Words | undefined {
   if (unknownErrors.length > 0)
     return {
       title: 'These lines have a warning or an error that Zabsim does not know',
-      rest: '. They do not tell what became of a session.',
+      rest: '. It cannot tell what became of a session.',
     };
-  const harmless = clients.symptoms.length > 0 ? ' Their warnings are harmless.' : '';
-  return { title: 'These lines of a client do not tell what became of its session', rest: `.${harmless}` };
+  const harmless = clients.symptoms.length > 0 ? ' The warnings that it knows are harmless.' : '';
+  return { title: 'Zabsim cannot tell what became of the session of this client', rest: `.${harmless}` };
 }
 
 /** One item for each session in trouble, and for each symptom that none of them has. */
@@ -244,21 +246,11 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
   const items = shown.map((session) => {
     const { title, rest } = headlineOf(session);
     const place = `(${basename(session.file)}:${session.loss?.line ?? session.line})`;
-    const advice =
-      session === shown[0] || isVerbose || adviceOf(session) !== adviceOf(shown[0] ?? session)
-        ? adviceOf(session)
-        : undefined;
-    const sentences = [
-      session === first ? [] : title + rest,
-      detailsOf(analysis, session),
-      advice ?? [],
-    ].flat();
-    return {
-      text: [
-        ...(sentences.length === 0 ? ['The lines say no more about this session.'] : sentences),
-        place,
-      ].join(' '),
-    };
+    const text = [session === first ? [] : title + rest, detailsOf(analysis, session), place]
+      .flat()
+      .join(' ');
+    const advice = adviceOf(session);
+    return { text, ...(advice !== undefined && { advice }) };
   });
   const hadSession = shown.some(({ losses }) => losses > 0);
   const told = new Set(shown.flatMap(({ loss }) => [loss?.failure, ...(loss?.attempts ?? [])]));
@@ -277,13 +269,13 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
         id === 'replyTooLong' ||
         !(told.has(id) || (hadSession && (id === 'lateThread' || id === 'stoodStill' || id === 'noSasl'))),
     )
-    .map(({ id, file, line, count, quote }) => {
-      const { clause, advice } = FAILURES[id];
+    .map(({ id, file, line, count, quote, ...client }) => {
+      const [{ clause }, advice] = [FAILURES[id], adviceOn(id, client)];
       const place = `${basename(file)}:${line}${count > 1 ? `, ${grouped(count)} times` : ''}`;
       if (told.has(id)) return { text: `"${quote}" (${place})` };
-      if (!isWorthANote(id, clients)) return { text: `Harmless: ${clause} (${place}). ${advice}` };
+      if (!isWorthANote(id, clients)) return { text: `Harmless: ${clause} (${place}).`, advice };
       const meaning = leading && id === leading.id ? '' : `A client logs that ${clause}: `;
-      return { text: `${meaning}"${quote}" (${place}). ${advice}` };
+      return { text: `${meaning}"${quote}" (${place}).`, advice };
     });
   return [...items, ...symptoms];
 }

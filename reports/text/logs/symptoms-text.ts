@@ -29,12 +29,14 @@ export const symptomSentence = ({ sid, predicate }: Symptom): string =>
 export function symptomSections(
   { logs, incident }: Analysis,
   isVerbose: boolean,
+  headline: string,
   timeOf: (at: number) => string,
 ): Section[] {
   const names = logs.files.map(({ path }) => basename(path));
   const nameOf = (file: string): string => (new Set(names).size === names.length ? basename(file) : file);
   const place = ({ file, line, count, firstAt, lastAt }: Sighting): string => {
-    const until = lastAt === undefined || lastAt === firstAt ? '' : ` until ${timeOf(lastAt)}`;
+    const [from, to] = [firstAt, lastAt].map((at) => at && timeOf(at));
+    const until = to === from ? '' : ` until ${to}`;
     return `${nameOf(file)}:${line}${count > 1 ? `, ${grouped(count)} times${until}` : ''}`;
   };
   const timed = ({ firstAt }: Sighting, text: string): string =>
@@ -45,16 +47,13 @@ export function symptomSections(
       .map((text) => `"${text}"`)
       .join(' with ');
 
-  const symptomItem = (same: readonly [Symptom, ...Symptom[]]): Item => {
-    const [first, ...others] = same;
+  const symptomItem = ([first, ...others]: readonly [Symptom, ...Symptom[]], index: number): Item => {
     const also = others.map(
       (other) => ` Also ${other.sid === undefined ? 'a server' : `server ${other.sid}`} (${place(other)}).`,
     );
     const evidence = `"${shortened(first.error || first.quote)}" (${place(first)}).`;
-    return {
-      text: timed(first, `${symptomSentence(first)} ${evidence}${also.join('')}`),
-      advice: first.advice,
-    };
+    const said = index === 0 && headline.includes(first.predicate) ? '' : `${symptomSentence(first)} `;
+    return { text: timed(first, said + evidence + also.join('')), advice: first.advice };
   };
   const unknownItem = (error: UnknownError): Item => ({
     text: timed(
@@ -65,18 +64,27 @@ export function symptomSections(
 
   const isExcerpt = sum(logs.files, ({ lines }) => lines) <= EXCERPT_LINES;
   const tellsMore = incident.outages.length > 0 || (incident.leaders.length > 0 && !isExcerpt);
-  const serious = logs.symptoms.filter(({ severity, subject, firstAt }) =>
+  // "Exiting JVM" only repeats the fatal entry before it.
+  const failed = new Set(
+    incident.symptoms.flatMap(({ id, severity, sid }) =>
+      severity === 'fatal' && id !== 'exited' ? [sid] : [],
+    ),
+  );
+  const symptoms = incident.symptoms.filter(
+    ({ id, sid, error }) => isVerbose || id !== 'exited' || error !== '' || !failed.has(sid),
+  );
+  const serious = symptoms.filter(({ severity, subject, firstAt }) =>
     severity === 'effect'
       ? isVerbose || !tellsMore
       : severity !== 'harmless' && (subject !== undefined || firstAt === undefined),
   );
-  const harmless = logs.symptoms.filter(({ severity }) => severity === 'harmless');
+  const harmless = symptoms.filter(({ severity }) => severity === 'harmless');
   const explainsHarmless = isVerbose || (!tellsMore && serious.length === 0);
-  const leftOut = logs.symptoms.filter(
+  const leftOut = symptoms.filter(
     ({ severity }) => (severity === 'effect' && tellsMore) || severity === 'harmless',
   );
   const kinds = new Set(leftOut.map(({ id }) => id)).size;
-  const summary = `${counted(kinds, 'kind')} of warnings ${kinds === 1 ? 'is' : 'are'} harmless, or usual after a restart or a change of leader; --verbose explains them.`;
+  const summary = `${counted(kinds, 'kind')} of warnings ${kinds === 1 ? 'is' : 'are'} harmless, or usual after a restart${incident.isStandalone ? '' : ' or a change of leader'}; --verbose explains them.`;
   return [
     { title: 'Symptoms', items: alike(serious).map(symptomItem) },
     { title: 'Unknown', items: logs.unknownErrors.map(unknownItem) },

@@ -4,6 +4,7 @@ import { ServerLanes } from '../server-lanes.ts';
 import type { Column } from '../timeline-columns.ts';
 import { TimelineRecorder } from '../timeline-recorder.ts';
 import type { GapRow, Timeline, TimelineRow } from '../timeline-rows.ts';
+import { INSTANT_MS } from '../../../scenarios/incidents/diagnose/words.ts';
 import { spanMs } from '../../../scenarios/incidents/facts.ts';
 import type { Analysis, Incident } from '../../../scenarios/incidents/incident.ts';
 import type { LogTrace } from '../../../scenarios/incidents/trace/log-events.ts';
@@ -25,17 +26,27 @@ export function timelineOf(
   whole: boolean,
 ): Timeline {
   const recorder = recorderFor(incident);
-  for (const { at, party, event } of records.map(narrated))
+  for (const { at, party, event } of records.map((record) => narrated(record, incident)))
     if (event.type === 'remark') recorder.onRemark(at, party, event);
     else recorder.onEvent(at, party, event);
   const timeline = recorder.timeline();
   const localTime = (at: number): number => start + at / 1000 + (logs.zoneMs ?? 0);
-  const rows = whole ? timeline.rows : aroundOutages(timeline.rows, incident, start);
+  const rows = whole
+    ? timeline.rows
+    : tellsMore(timeline.rows)
+      ? aroundOutages(timeline.rows, incident, start)
+      : [];
   return {
     ...timeline,
     rows: withDates(rows, (at) => dateText(localTime(at))),
     clock: { title: 'time', textOf: (at) => timeOfDay(localTime(at)) },
   };
+}
+
+/** Two rows, or the rows of one moment, only repeat the answer. */
+function tellsMore(rows: Rows): boolean {
+  const times = rows.flatMap((row) => (row.kind === 'gap' ? [] : [row.at]));
+  return times.length > 2 && (times.at(-1) ?? 0) - (times[0] ?? 0) > INSTANT_MS * 1000;
 }
 
 function recorderFor(incident: Incident): TimelineRecorder {

@@ -1,5 +1,5 @@
 /** The first sentences of the answer: a split brain, the verdict, or else what was seen. */
-import { counted, sum } from '../../../sim/kernel/numbers.ts';
+import { counted, listed, sum } from '../../../sim/kernel/numbers.ts';
 import { REJOIN_MS, SAME_EVENT_MS } from '../../../scenarios/incidents/diagnose/thresholds.ts';
 import {
   leaderlessPhrase,
@@ -9,7 +9,7 @@ import {
   servers,
 } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
-import type { Analysis, Leaderless, SplitBrain } from '../../../scenarios/incidents/incident.ts';
+import type { Analysis, Incident, Leaderless, SplitBrain } from '../../../scenarios/incidents/incident.ts';
 import { sessionWords } from './sessions-text.ts';
 import { timeText } from './times.ts';
 
@@ -46,27 +46,21 @@ function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Words {
   const others = incident.leaderless.filter(
     ({ sid, from, to }) => sid !== stretch.sid && from <= stretch.to && stretch.from <= to,
   );
+  const also = sentence(`${servers(others.map(({ sid }) => sid))} had none either for a part of that time`);
   const isOnlyLog = incident.servers.filter(({ hasLog }) => hasLog).length <= 1;
+  const open =
+    isOnlyLog && !stretch.hasOnlyRefused ? 'These lines do not show whether the others had one.' : NOT_TOLD;
   return {
     title: titleOf(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
-    rest: [
-      '.',
-      ...(others.length === 0
-        ? []
-        : [
-            sentence(
-              `${servers(others.flatMap(({ sid }) => sid ?? []))} had none either for a part of that time`,
-            ),
-          ]),
-      isOnlyLog && !stretch.hasOnlyRefused ? 'These lines do not show whether the others had one.' : NOT_TOLD,
-    ].join(' '),
+    rest: `.${others.length === 0 ? '' : ` ${also}`} ${open}`,
   };
 }
 
 /** What was seen, the gravest first. A short election that ends well comes after all trouble. */
 function seenWords(analysis: Analysis): Words {
   const { logs, incident } = analysis;
-  const told = (clause: string): Words => ({ title: titleOf(clause), rest: `. ${NOT_TOLD}` });
+  const rest = incident.isStandalone ? '.' : `. ${NOT_TOLD}`;
+  const told = (clause: string): Words => ({ title: titleOf(clause), rest });
   const stretches = incident.leaderless.toSorted((a, b) => spanMs(b) - spanMs(a));
   const grave = stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
   if (grave !== undefined) return leaderlessWords(analysis, grave);
@@ -86,12 +80,31 @@ function seenWords(analysis: Analysis): Words {
   );
   if (looking.length > 0) return told(`${servers(looking)} had no leader, and voted in an election`);
   const what = unknown?.level === 'WARN' && unknown.error === '' ? 'a warning' : 'an error';
-  if (unknown !== undefined) return told(`${server(unknown.sid)} logged ${what} that Zabsim does not know`);
+  if (unknown !== undefined)
+    return told(
+      `${server(unknown.sid)} logged ${what} that Zabsim does not know, so it cannot tell what happened`,
+    );
   if (incident.sessionsExpired > 0) return told(`${counted(incident.sessionsExpired, 'session')} expired`);
-  if (symptom === undefined) return { title: NOT_TOLD.slice(0, -1), rest: '.' };
+  if (symptom === undefined)
+    return {
+      title: 'Zabsim cannot tell what happened',
+      rest: ': it knows no sign of trouble in these lines.',
+    };
   return told(
     `${server(symptom.sid)} ${symptom.predicate}${symptom.severity === 'harmless' ? ', which is harmless' : ''}`,
   );
+}
+
+/** A warning can save data, and a known defect has a remedy, so both belong into the first paragraph. */
+function cautionText({ symptoms, findings }: Incident): string {
+  const issues = [...new Set(findings.flatMap(({ issue }) => issue ?? []))];
+  const defects =
+    issues.length === 0
+      ? ''
+      : `The lines match the known ${issues.length > 1 ? 'defects' : 'defect'} ${listed(issues)}.`;
+  return [...new Set(symptoms.map(({ warning }) => warning)), defects]
+    .map((text) => text && ` ${text}`)
+    .join('');
 }
 
 /** The title of the page, and the first paragraph of the text unless that is the only outage. */
@@ -99,7 +112,10 @@ export function verdictWords(analysis: Analysis): Words {
   const { verdict, outages, splitBrains, findings, leaders, span, isStandalone } = analysis.incident;
   const [split] = splitBrains;
   if (split !== undefined) return splitBrainWords(analysis, split);
-  if (verdict === 'unknown') return sessionWords(analysis) ?? seenWords(analysis);
+  if (verdict === 'unknown') {
+    const { title, rest } = sessionWords(analysis) ?? seenWords(analysis);
+    return { title, rest: rest + cautionText(analysis.incident) };
+  }
   if (verdict === 'none') {
     const served = spanText(analysis, { from: leaders[0]?.from ?? span.from, to: span.to });
     // What happens as all logs end is no trouble: somebody has stopped the ensemble.
@@ -108,7 +124,7 @@ export function verdictWords(analysis: Analysis): Words {
     );
     return {
       title: 'The logs show no outage',
-      rest: `: ${isStandalone ? 'the server' : 'a quorum'} served ${served}.${hadTrouble ? ' Single servers had trouble.' : ''}`,
+      rest: `: ${isStandalone ? 'the server' : 'a quorum'} served ${served}.${hadTrouble ? ` ${isStandalone ? 'But it' : 'Single servers'} had trouble.` : ''}`,
     };
   }
   const atLeast = outages.some(({ isCutOff }) => isCutOff) ? 'at least ' : '';

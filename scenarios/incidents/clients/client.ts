@@ -32,6 +32,9 @@ const GIVES_UP = /or SessionTimeoutException|Client connection timed out/;
  */
 const QUIET_MS = 120_000;
 
+/** So many servers are kept of the attempts to connect. */
+const MOST_SERVERS = 9;
+
 export class Client {
   readonly #onSession: (session: Session) => void;
   readonly #byId = new Map<string, Session>();
@@ -44,6 +47,8 @@ export class Client {
   #hosts: string | undefined;
   #askedMs: number | undefined;
   #server: string | undefined;
+  #release: string | undefined;
+  #connectedAt: number | undefined;
   #isConnecting = false;
   #givesUp = false;
   /** What the client has logged so far, so that an echo of it can be ignored. */
@@ -58,11 +63,16 @@ export class Client {
     return this.#library;
   }
 
+  get release(): string | undefined {
+    return this.#release;
+  }
+
   take(step: Step): void {
     const { event, failure } = step;
     if (WRAPPERS.has(step.library) || this.#library === 'other') this.#library = step.library;
     if (step.hosts !== undefined) this.#hosts = detached(step.hosts);
     if (step.server !== undefined) this.#server = detached(step.server);
+    this.#release = step.release ?? this.#release;
     this.#askedMs = step.askedMs ?? this.#askedMs;
     this.#givesUp ||= GIVES_UP.test(step.words);
     this.#isConnecting ||= event === 'connects';
@@ -156,6 +166,7 @@ export class Client {
       line,
       zoneMs,
       id: undefined,
+      release: this.#release,
       server: this.#server,
       hosts: this.#hosts,
       askedMs: this.#askedMs,
@@ -172,6 +183,7 @@ export class Client {
 
   #establish(session: Session, { at, id, library }: Step, isKnownId: boolean): void {
     const { loss } = session;
+    this.#connectedAt = at;
     if (loss !== undefined && !isConnected(session)) {
       loss.until = at;
       loss.doubt ??= library === 'other' ? 'untold' : undefined;
@@ -191,7 +203,7 @@ export class Client {
     const hasReconnected =
       session.losses > 0 && canEndConnection && quietMs > Math.max(QUIET_MS, 2 * (session.grantedMs ?? 0));
     const isNew = isConnected(session) || hasReconnected;
-    if (isNew) lose(session, at, line);
+    if (isNew) lose(session, at, line, this.#connectedAt);
     if (isNew || session.losses === 0) session.server = this.#server;
     const loss = (session.loss ??= { at, until: at, line, failure: undefined, attempts: [] });
     loss.until = at ?? loss.until;
@@ -200,18 +212,31 @@ export class Client {
     const isFirst = session.losses > 0 && loss.failure === undefined && loss.attempts.length === 0;
     if (isFirst && canEndConnection && (isNew || !this.#isConnecting))
       Object.assign(loss, { failure, silentMs: ms, lateMs });
-    else if (!loss.attempts.includes(failure)) loss.attempts.push(failure);
+    else {
+      if (!loss.attempts.includes(failure)) loss.attempts.push(failure);
+      loss.byServer ??= new Map();
+      if (this.#server !== undefined && loss.byServer.size < MOST_SERVERS)
+        loss.byServer.set(this.#server, failure);
+    }
   }
 }
 
-function annotate(loss: Loss, { library, event, words, ms }: Step): void {
-  if (library === 'other') loss.quote ??= detached(words.slice(0, MAX_QUOTE));
+function annotate(loss: Loss, { event, words, ms, limitMs }: Step): void {
+  loss.quote ??= detached(words.slice(0, MAX_QUOTE));
+  loss.limitMs ??= limitMs;
   if (event === 'givenUp') loss.waitedMs = ms;
   if (event === 'lost' && words.includes('LOST')) loss.doubt = 'lost';
 }
 
-function lose(session: Session, at: number | undefined, line: number): void {
+function lose(session: Session, at: number | undefined, line: number, connectedAt = NaN): void {
   session.fate = 'disconnected';
   session.losses++;
-  session.loss = { at, until: at, line, failure: undefined, attempts: [] };
+  session.loss = {
+    at,
+    until: at,
+    line,
+    failure: undefined,
+    attempts: [],
+    lastedMs: (at ?? NaN) - connectedAt,
+  };
 }

@@ -30,7 +30,7 @@ export const CODES = {
   notEmpty: answer(
     /^(?:directory|node)?notempty|^nodehaschildren/,
     'a znode that it wanted to delete has children (NotEmpty)',
-    'Delete the children first, as `deleteall` does.',
+    'Look at them with `ls` first: they may be the locks or registrations of other clients. `deleteall` (`rmr` in 3.4) deletes all of them for good.',
   ),
   ephemeralParent: answer(
     /^nochildrenfor|^ephemeral(?:nodesmaynot|scannot)/,

@@ -2,6 +2,7 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { CauseId } from '../../../sim/trace/causes.ts';
 import type { Fact, Logs, Span } from '../facts.ts';
+import { type Conclusion, conclusionOf } from './conclusions.ts';
 import { FAILURES } from './failures.ts';
 import { byFate, fatalFailureOf, type Loss, type Session, type Stall } from './session.ts';
 
@@ -20,6 +21,7 @@ export interface ExplainedSession extends Readonly<Session> {
   /** `pause` means that the client stood still, and `silence` that its server was silent. Undefined without a loss. */
   readonly cause: CauseId | undefined;
   readonly evidence: Evidence | undefined;
+  readonly conclusion: Conclusion | undefined;
   /** The server whose log has the expiry of this session. */
   readonly expiredBy: { readonly sid: Sid | undefined; readonly at: number } | undefined;
   /** The logs of the servers show an outage at the time of the loss. */
@@ -55,11 +57,13 @@ export function sessionsOf(
       if (expiry && logged.fate === 'reconnected') session.loss = undefined;
       const { loss } = session;
       const evidence = loss && session.losses > 0 ? evidenceOf(session, loss, clients.stalls) : undefined;
+      const conclusion = loss && evidence === undefined ? conclusionOf(session, loss) : undefined;
       const at = (loss?.at ?? NaN) - shiftMs;
       return {
         ...session,
-        cause: loss && causeOf(session, loss, evidence),
+        cause: conclusion?.cause ?? (loss && causeOf(session, loss, evidence)),
         evidence,
+        conclusion,
         expiredBy: expiry && { sid: expiry.sid, at: expiry.at },
         isInOutage: outages.some(({ from, to }) => at >= from - SAME_MOMENT.ms && at <= to),
       };

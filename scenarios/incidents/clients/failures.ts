@@ -1,7 +1,10 @@
 /** The symptoms of clients: what single lines show, whatever the library. */
+import { NEWEST } from '../../../protocol/release/versions.ts';
 import type { CauseId } from '../../../sim/trace/causes.ts';
+import { fitted } from '../symptoms/advice.ts';
 import type { Severity } from '../symptoms/symptom.ts';
 import { CODES } from './codes.ts';
+import type { Session } from './session.ts';
 
 export interface Failure {
   /** The text of an error that shows it. Without a pattern, only rows of the table of messages name it. */
@@ -25,7 +28,7 @@ const TABLE = {
     severity: 'fatal',
     clause: 'the TLS handshake failed',
     advice:
-      'Check that both sides use TLS on this port (zookeeper.client.secure, secureClientPort), and that each trusts the certificate of the other.',
+      'Check that both sides use TLS on this port ({java:zookeeper.client.secure, }secureClientPort), and that each trusts the certificate of the other.',
   },
   // Four bytes of text, such as "HTTP" or "SSH-", make a number of more than 500 million.
   otherProtocol: {
@@ -34,24 +37,23 @@ const TABLE = {
     severity: 'fatal',
     clause: 'what answered was not the client port of a ZooKeeper server',
     advice:
-      'Check the port in the connect string, and any proxy in between. A higher jute.maxbuffer does not help.',
+      'Check the port in the connect string, and any proxy in between.{java: A higher jute.maxbuffer does not help.}',
   },
   replyTooLong: {
     error: /Packet [Ll]en ?\d|exceeds max buffer size/,
     cause: 'replyTooLong',
     severity: 'fatal',
-    clause: 'a reply was longer than its jute.maxbuffer',
+    clause: 'a reply was longer than its limit (jute.maxbuffer)',
     advice:
-      'The same request will fail again. Look for a znode with very many children or much data, or raise -Djute.maxbuffer on the client.',
+      'The same request will fail again. Look for a znode with very many children or much data, or raise the limit of the client{java: with -Djute.maxbuffer}{go: with WithMaxBufferSize}.',
   },
-  // StaticHostProvider.getHostString of 3.4 cuts the name out of InetSocketAddress.toString, which Java 14 has changed.
+  // StaticHostProvider.getHostString cuts the name out of InetSocketAddress.toString, which Java 14 has changed.
   oldLibrary: {
-    error: /canonicalize address (?:[\d.]{7,15}|localhost)\/<unresolved>/,
+    error: /(?:canonicalize address|for server) (?:[\d.]{7,15}|localhost)\/<unresolved>/,
     cause: 'unresolved',
     severity: 'fatal',
-    clause: 'it takes even a plain address for a name that does not resolve',
-    advice:
-      'The client of ZooKeeper 3.4 does that on Java 14 and later. Use a newer client, or an older Java.',
+    clause: 'the client of ZooKeeper 3.4.13 and 3.4.14 misreads every address on Java 14 and later',
+    advice: 'The DNS is not at fault. Use the client of 3.5 or later, or an older Java.',
   },
   unresolved: {
     error:
@@ -60,7 +62,7 @@ const TABLE = {
     severity: 'trouble',
     clause: 'it cannot resolve the name of a server',
     advice:
-      'Check the connect string, and look the name up where the client runs. The name of a pod or container exists only while it runs. The client of ZooKeeper 3.4 resolves no name on Java 14 and later.',
+      'Check the connect string, and look the name up where the client runs. The name of a pod or container exists only while it runs.{3.4.13..3.4.14: The Java client of 3.4.13 and 3.4.14 resolves no name on Java 14 and later.}',
   },
   refused: {
     error: /[Cc]onnection refused|actively refused|拒绝连接/,
@@ -103,7 +105,7 @@ const TABLE = {
     severity: 'effect',
     clause: 'the server closed the connection',
     advice:
-      'A server does that when it stops or has no leader, at maxClientCnxns, for a request above jute.maxbuffer, for a client that has seen a newer zxid, and on a TLS port; so does a proxy without a server behind it. The log of the server tells which.',
+      'A server does that when it stops or has no leader, at maxClientCnxns, for a request that it does not know or that is above jute.maxbuffer, for a client that has seen a newer zxid, and on a TLS port; so does a proxy without a server behind it. The log of the server tells which.',
   },
   authFailed: {
     code: /^auth(?:entication)?failed|^clientauthenticationfailed|^sessionclosed(?:because|require)/,
@@ -111,7 +113,7 @@ const TABLE = {
     severity: 'fatal',
     clause: 'its authentication failed',
     advice:
-      'Compare the section Client of its JAAS file with the section Server of the servers. With Kerberos, check the keytab, the principal of the server and the clocks.',
+      'Compare its user and password{java: (the section Client of its JAAS file)} with the section Server in the JAAS file of the servers. With Kerberos, check the keytab, the principal of the server and the clocks.',
   },
   unimplemented: {
     code: /^unimplemented/,
@@ -119,7 +121,7 @@ const TABLE = {
     severity: 'fatal',
     clause: 'the server does not know one of its requests (Unimplemented)',
     advice:
-      'The server is probably too old for the library: Curator 3 and later need ZooKeeper 3.5, and persistent watches 3.6. Upgrade the server, or use an older library. TTL znodes need extendedTypesEnabled.',
+      'The server is probably too old for the library: {java:Curator 3 and later need ZooKeeper 3.5, }containers need 3.5, and persistent watches 3.6. Upgrade the server, or use an older library. TTL znodes need extendedTypesEnabled.',
   },
   noAuth: {
     code: /^noauth|^notauthenticated|^insufficientpermission|^authenticationisnot/,
@@ -202,6 +204,15 @@ const TABLE = {
 export type FailureId = keyof typeof TABLE;
 export const FAILURES: Readonly<Record<FailureId, Failure>> = TABLE;
 export const FAILURE_IDS = Object.keys(TABLE) as readonly FailureId[];
+
+/** An application's own words may be about any library. The releases in advice are those of the Java client. */
+export function adviceOn(id: FailureId, { library, release }: Pick<Session, 'library' | 'release'>): string {
+  const isJava = !['kazoo', 'c', 'go'].includes(library);
+  return fitted(
+    FAILURES[id].advice,
+    isJava ? { release, kinds: ['java'] } : { release: NEWEST, kinds: [library] },
+  );
+}
 
 export const failureIn = (error: string): FailureId | undefined =>
   FAILURE_IDS.find((id) => FAILURES[id].error?.test(error));

@@ -33,7 +33,8 @@ type Event =
 interface ClientMessage {
   readonly library: Library;
   /**
-   * Its groups may be `id`, `server`, `hosts`, `asked`, `granted`, `ms`, `late` and `code`, which decides the event.
+   * Its groups may be `id`, `server`, `hosts`, `asked`, `granted`, `ms`, `late`, `limit`, `release` and `code`, which
+   * decides the event.
    */
   readonly pattern: RegExp;
   readonly event: Event;
@@ -134,6 +135,7 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
     [r`Will not attempt to authenticate using SASL`, 'note', { failure: 'noSasl' }],
     [r`Connected to an old server; r-o mode will be unavailable`, 'note', { failure: 'oldServer' }],
     [r`Connection has already been closed and reconnection is not allowed`, 'note'],
+    [r`Client environment:zookeeper\.version=(?<release>\d\.\d\d?\.\d\d?)`, 'note'],
     [
       r`Client environment:|EventThread shut down|Got ping response for|Delaying connection after exhaustively`,
       'note',
@@ -152,9 +154,12 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
       r`Session timeout has elapsed while SUSPENDED(?:.{0,60}Elapsed ms: (?<ms>\d+))?(?:.{0,120}Adjusted session timeout ms: (?<granted>\d+))?`,
       'givenUp',
     ],
-    [r`Connection attempt unsuccessful after (?<ms>\d+) \(greater than max timeout`, 'givenUp'],
     [
-      r`Connection timed out for connection string \((?<hosts>[^)]*)\)`,
+      r`Connection attempt unsuccessful after (?<ms>\d+) \(greater than max timeout(?: of (?<limit>\d+))?`,
+      'givenUp',
+    ],
+    [
+      r`Connection timed out for connection string \((?<hosts>[^)]*)\)(?: and timeout \((?<limit>\d+))?`,
       'cannotConnect',
       { failure: 'startTimeout' },
     ],
@@ -182,7 +187,7 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
     [r`zookeeper state changed \(Expired\)`, 'expired', ECHO],
     [r`zookeeper state changed \(AuthFailed\)`, 'note', { failure: 'authEvent' }],
     [
-      r`Unable to connect to zookeeper server (?:within timeout|'(?<hosts>[^']*)' with timeout)`,
+      r`Unable to connect to zookeeper server (?:within timeout|'(?<hosts>[^']*)' with timeout)(?:(?::| of) (?<limit>\d+))?`,
       'cannotConnect',
       { failure: 'startTimeout' },
     ],
@@ -329,6 +334,9 @@ export interface Said extends Pick<ClientMessage, 'library' | 'event' | 'isVague
   readonly ms?: number | undefined;
   /** By how much a C client has missed its timeout, or for how long HBase wanted to sleep. */
   readonly lateMs?: number | undefined;
+  /** The longest time for which a wrapper waits for a connection. */
+  readonly limitMs?: number | undefined;
+  readonly release?: string | undefined;
 }
 
 /** Longer numbers are no times: the protocol has 32 bits for a timeout, and no process stands still for 30 years. */
@@ -364,7 +372,7 @@ export function saidIn(line: string): Said | undefined {
   for (const message of CLIENT_MESSAGES) {
     const found = message.pattern.exec(text);
     if (found === null) continue;
-    const { id, server: named, hosts, asked, granted, ms, late, code } = found.groups ?? {};
+    const { id, server: named, hosts, asked, granted, ms, late, limit, release, code } = found.groups ?? {};
     const sense = code === undefined ? message : senseOfCode(code);
     if (sense === undefined) continue;
     const { library, isVague } = message;
@@ -394,6 +402,8 @@ export function saidIn(line: string): Said | undefined {
       grantedMs: timeoutOf(granted),
       ms: numberOf(ms),
       lateMs: numberOf(late),
+      limitMs: timeoutOf(limit),
+      release,
     };
   }
   return undefined;

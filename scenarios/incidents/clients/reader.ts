@@ -66,8 +66,9 @@ export class ClientsReader {
       if (said.event === 'stalled') this.#noteStall(step);
       // Programs without a client log their pauses too.
       if (said.event === 'stalled' && said.library === 'java') continue;
-      this.#count(step, above);
-      this.#clientOf(key, `${place}other`).take((above = step));
+      const client = this.#clientOf(key, `${place}other`);
+      this.#count({ ...step, release: client.release }, above);
+      client.take((above = step));
     }
     if (this.#sessions.length > MAX_SESSIONS) this.#dropSessions();
     return above !== undefined;
@@ -111,11 +112,20 @@ export class ClientsReader {
     for (const client of this.#clients.values()) client.keep(kept);
   }
 
-  #count({ failure: id, file, line, words }: Step, above: Step | undefined): void {
+  #count({ failure: id, file, line, words, library, release }: Step, above: Step | undefined): void {
     if (id === undefined || id === above?.failure || above?.event === 'closed') return;
     const known = this.#symptoms.get(id);
     if (known !== undefined) known.count++;
-    else this.#symptoms.set(id, { id, file, line, quote: detached(words.slice(0, MAX_QUOTE)), count: 1 });
+    else
+      this.#symptoms.set(id, {
+        id,
+        file,
+        line,
+        library,
+        release,
+        quote: detached(words.slice(0, MAX_QUOTE)),
+        count: 1,
+      });
   }
 
   #noteStall({ file, origin, line, at, ms = 0, lateMs = 0 }: Step): void {

@@ -33,9 +33,15 @@ export interface Loss {
   lateMs?: number | undefined;
   /** For how long Curator had waited for a connection when it gave up. */
   waitedMs?: number | undefined;
+  /** The longest time for which its wrapper would wait for one. */
+  limitMs?: number | undefined;
+  /** For how long the lost connection had lasted. */
+  readonly lastedMs?: number;
+  /** How the last attempt at each of the first few servers has failed. */
+  byServer?: Map<string, FailureId>;
   /** Curator has reported LOST, or no line shows that the session is still the same. The same id removes the doubt. */
   doubt?: 'lost' | 'untold' | undefined;
-  /** The first words of the application about it. */
+  /** The first words of the client about it. */
   quote?: string | undefined;
   /** How the attempts to connect have failed since. */
   readonly attempts: FailureId[];
@@ -43,6 +49,8 @@ export interface Loss {
 
 export interface Session {
   library: Library;
+  /** That of the Java client. */
+  readonly release?: string | undefined;
   /** In hex, as servers log it. kazoo and the wrappers log none. */
   id: string | undefined;
   readonly file: string;
@@ -82,7 +90,7 @@ export interface Stall extends Pick<Session, 'file' | 'origin' | 'line'>, Pick<L
 }
 
 /** The lines that show a failure. The place and the quotation are those of the first one. */
-export interface ClientSymptom extends Pick<Session, 'file' | 'line'> {
+export interface ClientSymptom extends Pick<Session, 'file' | 'line' | 'library' | 'release'> {
   readonly id: FailureId;
   readonly quote: string;
   count: number;

@@ -11,11 +11,25 @@ import { sentence, server, times } from './words.ts';
 /** A learner's next attempt to connect follows within this time, because Learner.connectToLeader sleeps at most 1 s. */
 const NEXT_ATTEMPT_MS = 2000;
 
+const ASK_RELEASE = ' The lines name no release; with --release, Zabsim checks yours.';
+
 interface Sighting {
   readonly issue: string;
   readonly fact: FactOf;
   /** What the server did, in words that follow its name. */
   readonly sign: string;
+}
+
+/** A server opens its election port at its start, and its quorum port when it is elected. Each has its own defect. */
+function byOwnName({ facts }: Diagnosis): Sighting[] {
+  return facts
+    .of(['noListener', 'noQuorumPort'])
+    .all.filter(({ how }) => how === 'unresolved')
+    .map((fact) => ({
+      issue: fact.type === 'noListener' ? 'ZOOKEEPER-3991' : 'ZOOKEEPER-4728',
+      fact,
+      sign: 'could not resolve its own name',
+    }));
 }
 
 function byStackTrace({ facts }: Diagnosis): Sighting[] {
@@ -42,10 +56,6 @@ function byWhatHappened({ facts, ensemble, terms }: Diagnosis, outages: readonly
   const inOutages = outages.flatMap(({ from, to }) =>
     facts.of(['noChannel', 'noLeaderPort']).between(from, to),
   );
-  const unbound = facts.of('noListener').all.filter(({ how }) => how === 'unresolved');
-  // A server opens its election port at its start, and its quorum port when it is elected. Each has its own defect.
-  const isElected = ({ sid, at }: FactOf): boolean =>
-    facts.of('role', sid).last(at - SAME_EVENT_MS, at)?.role === 'LEADING';
   const nextAttemptSucceeds = ({ sid, at }: FactOf): boolean =>
     facts.of(['sync', 'noLeaderPort'], sid).first(at + 1, at + NEXT_ATTEMPT_MS)?.type === 'sync';
   return [
@@ -70,12 +80,6 @@ function byWhatHappened({ facts, ensemble, terms }: Diagnosis, outages: readonly
       'could not resolve the name of another server',
       facts.of('noChannel').all.filter(({ how }) => how === 'unresolved'),
     ),
-    ...seen(
-      'ZOOKEEPER-3991',
-      'could not resolve its own name',
-      unbound.filter((fact) => !isElected(fact)),
-    ),
-    ...seen('ZOOKEEPER-4728', 'could not resolve its own name', unbound.filter(isElected)),
   ];
 }
 
@@ -96,6 +100,7 @@ export function defectsOf(
     )?.version;
   const sightings = [
     ...byStackTrace(diagnosis),
+    ...byOwnName(diagnosis),
     ...byWhatHappened(diagnosis, outages).filter(({ fact }) => releaseAt(fact) !== undefined),
   ];
   const groups = groupBy(sightings, ({ issue, fact }) => `${issue} ${fact.sid} ${releaseAt(fact) ?? ''}`);
@@ -114,7 +119,7 @@ export function defectsOf(
         sid: named(fact.sid),
         issue,
         text: `${text} ${does}`,
-        advice: releasesText(issue, release),
+        advice: releasesText(issue, release) + (release === undefined ? ASK_RELEASE : ''),
       },
     ];
   });

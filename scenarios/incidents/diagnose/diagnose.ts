@@ -12,7 +12,7 @@ import { expiriesOf, findingsOf } from './findings.ts';
 import { leaderlessOf } from './leaderless.ts';
 import { outagesOf } from './outages.ts';
 import { serviceChangesOf } from './service.ts';
-import { symptomFindings } from './symptom-findings.ts';
+import { symptomFindings, symptomsOf } from './symptoms.ts';
 import { takesPart } from './term-index.ts';
 import { termsOf } from './terms.ts';
 import { isSecondStart, verdictOf } from './verdict.ts';
@@ -39,6 +39,7 @@ export function incidentOf(logs: Logs, config?: EnsembleConfig, givenRelease?: s
     givenRelease ??
     (facts.of('release').last(-Infinity, outages.at(-1)?.from) ?? facts.of('release').first())?.version;
   const leaderless = leaderlessOf(diagnosis, service);
+  const symptoms = symptomsOf(observed, givenRelease);
   return {
     ...verdictOf(diagnosis, outages, leaderless, release),
     span,
@@ -70,8 +71,9 @@ export function incidentOf(logs: Logs, config?: EnsembleConfig, givenRelease?: s
     faults,
     sessionsExpired: countOf(expiriesOf(diagnosis)),
     sessions: sessionsOf(logs, expiriesOf(diagnosis), outages),
+    symptoms,
     findings: [
-      ...symptomFindings(logs),
+      ...symptomFindings(symptoms),
       ...findingsOf(diagnosis, outages, leaderless),
       ...defectsOf(diagnosis, outages, givenRelease),
     ].sort((a, b) => a.at - b.at),

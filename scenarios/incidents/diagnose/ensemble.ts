@@ -159,8 +159,10 @@ export function ensembleOf(facts: FactIndex, config: EnsembleConfig | undefined)
   };
   const { tickTime, initLimit, syncLimit } = { ...USUAL_SETTINGS, ...settings };
   const isStandalone =
-    facts.of(['role', 'vote', 'leaderLost', 'noChannel']).all.length === 0 &&
-    (facts.of('standalone').all.length > 0 || config?.servers.length === 1);
+    facts.of(['role', 'vote', 'leaderLost', 'noChannel', 'noData']).all.length === 0 &&
+    (facts.of('standalone').all.length > 0 ||
+      facts.logs.symptoms.some((one) => one.isStandalone) ||
+      config?.servers.length === 1);
   const configured = isStandalone || config === undefined || config.servers.length < 2 ? undefined : config;
   const members = distinct([
     ...(configured?.servers.map((server) => server.sid) ?? []),

@@ -56,7 +56,7 @@ function sessions(diagnosis: Diagnosis, outages: Series<{ at: number; to: number
       'sessions',
       group[0],
       `${counted(countOf(group), 'session')} expired${isAfterOutage ? ' just after an outage' : ''} (timeout ${cutList(timeouts, MOST_TIMEOUTS_NAMED)})`,
-      'A session expires if the leader hears nothing of its client for the timeout. Its ephemeral znodes are deleted.',
+      `A session expires if the ${diagnosis.ensemble.isStandalone ? 'server' : 'leader'} hears nothing of its client for the timeout. Its ephemeral znodes are deleted.`,
     );
   });
   const uncommitted = diagnosis.facts.of('expired').all.filter((fact) => isUncommitted(diagnosis, fact));

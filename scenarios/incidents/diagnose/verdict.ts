@@ -51,7 +51,7 @@ function aboutLogs({ facts, ensemble }: Diagnosis): Note[] {
         ],
     [
       onlyWarnings.length > 0,
-      `there are only warnings and errors from ${servers(onlyWarnings)}, which do not show when a server has a leader`,
+      `there are only warnings and errors from ${servers(onlyWarnings)}, which do not show when a server serves`,
       'Add the lines at the level INFO.',
     ],
   ];
@@ -87,8 +87,8 @@ function doubtsOf(diagnosis: Diagnosis, leaderless: readonly Leaderless[]): Note
         'Ask it with srvr.',
       ],
     ];
-  if (first === undefined)
-    return [...aboutLogs(diagnosis), [true, 'no line shows a leader with a quorum', EARLIER_LINES]];
+  const unserved = `no line shows ${ensemble.isStandalone ? 'that the server served' : 'a leader with a quorum'}`;
+  if (first === undefined) return [...aboutLogs(diagnosis), [true, unserved, EARLIER_LINES]];
   const lacksWitnesses = !terms.all.every((term) => isWitnessed(diagnosis, term));
   const isFromStart = ({ sid, from }: Leaderless): boolean =>
     facts.of('started', sid).last(-Infinity, from) !== undefined;
@@ -137,7 +137,7 @@ function doubtsOf(diagnosis: Diagnosis, leaderless: readonly Leaderless[]): Note
       !isFinalStop(facts, end) &&
         (end < facts.span.to - SAME_EVENT_MS ||
           !first.members.hasQuorumWithout(new Set([...stillLooking, ...failing]))),
-      'no line shows a leader with a quorum at the end of the logs',
+      `${unserved} at the end of the logs`,
       EARLIER_LINES,
     ],
     [
@@ -149,10 +149,13 @@ function doubtsOf(diagnosis: Diagnosis, leaderless: readonly Leaderless[]): Note
     ],
     [
       !isNew && facts.span.to - Math.max(first.at, facts.span.from) < ensemble.detectionMs,
-      `the lines show less service than the ${duration(ensemble.detectionMs)} in which servers notice a silence`,
+      `the lines show less service than the ${duration(ensemble.detectionMs)} in which a silence would show`,
       EARLIER_LINES,
     ],
-    [faults.all.some(struckLeader), 'the leader had a fault, and no line tells whether writes went on'],
+    [
+      faults.all.some(struckLeader),
+      `the ${ensemble.isStandalone ? 'server' : 'leader'} had a fault, and no line tells whether writes went on`,
+    ],
     [
       lagging.length > 0 && !ensemble.isStandalone && !ensemble.hasQuorumWithout(new Set(lagging)),
       `${servers(lagging)} lagged behind their clients, as under overload, and no line tells whether writes waited`,
@@ -201,7 +204,8 @@ function aboutOutages(diagnosis: Diagnosis, outages: readonly LoggedOutage[]): N
     ],
     ...(isOpen || facts.logs.onlyWarnings.size > 0 ? aboutLogs(diagnosis) : []),
     [
-      terms.all.some(({ at, how }, index) => index > 0 && how !== 'established' && !ends.has(at)),
+      !ensemble.isStandalone &&
+        terms.all.some(({ at, how }, index) => index > 0 && how !== 'established' && !ends.has(at)),
       'the leader also changed at a time that the logs do not show',
     ],
   ];
@@ -232,11 +236,11 @@ export function verdictOf(
     const text = 'The log of a client does not tell whether the ensemble had an outage.';
     return { verdict: 'unknown', missing: [{ text, advice: 'Add the logs of the servers from that time.' }] };
   }
-  if (diagnosis.facts.sids.length === 0)
-    return {
-      verdict: 'unknown',
-      missing: [{ text: 'No line of a server has a time.', advice: 'Add the whole logs of all servers.' }],
-    };
+  const { isStandalone } = diagnosis.ensemble;
+  if (diagnosis.facts.sids.length === 0) {
+    const advice = isStandalone ? 'Add its whole log.' : 'Add the whole logs of all servers.';
+    return { verdict: 'unknown', missing: [{ text: 'Zabsim cannot tell when a server served.', advice }] };
+  }
   const pauses = aboutPauses(diagnosis, release);
   // A leader is often killed because it hangs, and then the outage began before the crash.
   const beganWithCrash = outages.some(({ causes }) => causes[0] === 'crash' && !causes.includes('noQuorum'));

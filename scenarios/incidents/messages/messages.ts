@@ -78,7 +78,7 @@ const TABLE: Readonly<Record<string, readonly Row[]>> = {
     [beginningOf(NO_CHANNEL), read.peerFailure('noChannel')],
     ['Cannot open secure channel to', read.peerFailure('noChannel'), '3.5.5..'],
     ['Invalid server id:', read.peer('stranger')],
-    ['Exception while listening', read.noListener],
+    ['Exception while listening', read.unbound('noListener')],
   ],
   // ------------------------------------------------------------------------------------------------ leaders
   Leader: [
@@ -86,7 +86,7 @@ const TABLE: Readonly<Record<string, readonly Row[]>> = {
     ['Have quorum of supporters', read.established],
     ['Shutdown called', read.gaveUp],
     [`${beginningOf(EARLY_ACK)}:`, read.peer('earlyAck'), '3.4.6..'],
-    ["Couldn't bind to", read.noListener],
+    ["Couldn't bind to", read.unbound('noQuorumPort')],
   ],
   LearnerHandler: [
     ['Follower sid:', read.learner],

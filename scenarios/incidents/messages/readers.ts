@@ -133,10 +133,12 @@ export const exception: Reader = (_, entry) => {
 };
 
 /** A port that the server has closed itself, as it does when it shuts down, is no failure. */
-export const noListener: Reader = (_, entry) => {
-  const failed = loggedErrorOf(entry);
-  return failed.how === 'closedHere' ? undefined : { type: 'noListener', ...failed };
-};
+export const unbound =
+  (type: 'noListener' | 'noQuorumPort'): Reader =>
+  (_, entry) => {
+    const failed = loggedErrorOf(entry);
+    return failed.how === 'closedHere' ? undefined : { type, ...failed };
+  };
 
 export const learner = matching(PEER, ([id], { text }) => ({
   type: 'learner',

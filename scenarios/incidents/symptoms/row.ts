@@ -14,7 +14,9 @@ export interface Row {
   readonly signs: readonly string[];
   /** Words that follow "it". `{peers}` stands for the servers that the entries name, and `{value}` for `value`. */
   readonly predicate: string;
+  /** `fitted` resolves the parts in braces of the advice, and of the warning that stands before it. */
   readonly advice: string;
+  readonly warning?: string;
   /** Its first group finds a word in the message. */
   readonly value?: RegExp;
   /** The row does not know the exception, so each class of exception is a symptom of its own. */
@@ -25,7 +27,7 @@ export interface Row {
   readonly isUsualIfBrief?: boolean;
 }
 
-type Options = Pick<Row, 'value' | 'isGeneric' | 'only' | 'isUsualIfBrief'>;
+type Options = Pick<Row, 'value' | 'isGeneric' | 'only' | 'isUsualIfBrief' | 'warning'>;
 
 const row =
   (severity: Severity) =>
@@ -35,14 +37,7 @@ const row =
     predicate: string,
     advice: string,
     options?: Options,
-  ): Row => ({
-    severity,
-    cause,
-    signs: [signs].flat(),
-    predicate,
-    advice,
-    ...options,
-  });
+  ): Row => ({ severity, cause, signs: [signs].flat(), predicate, advice, ...options });
 
 export const fatal = row('fatal');
 export const trouble = row('trouble');

@@ -39,8 +39,12 @@ export interface Symptom extends Sighting {
   readonly peers: readonly Sid[];
   /** Words that follow "it" or the name of the server: `cannot resolve the name of server 2`. */
   readonly predicate: string;
-  /** What it means and what to check next, in whole sentences. */
+  /** What it means and what to check next, in whole sentences. Only that of an `Incident` is `fitted`. */
   readonly advice: string;
+  /** The part of the advice that prevents a loss of data on this release, and so belongs into the headline. */
+  readonly warning: string;
+  /** The stack trace is that of a standalone server. */
+  readonly isStandalone: boolean;
 }
 
 /** Whoever gives only so many lines asks about each of them. */

@@ -2,9 +2,9 @@
 import { type Sid, sid as sidFrom } from '../../../protocol/ids.ts';
 import { cutList } from '../../../sim/kernel/numbers.ts';
 import type { LogEntry, Logs } from '../facts.ts';
-import { EXITING, MAX_TEXT } from '../messages/exceptions.ts';
+import { EXITING, MAX_TEXT, mentions } from '../messages/exceptions.ts';
 import { detached } from '../read/lines.ts';
-import { SEVERITIES, type Sighting, type Symptom } from './symptom.ts';
+import { SEVERITIES, type Severity, type Sighting, type Symptom } from './symptom.ts';
 import type { NamedRow } from './table.ts';
 
 /** Where an entry stands. The server and the clock of a source are known only when all files are read. */
@@ -15,7 +15,7 @@ export interface Place<Source> {
   readonly line: number;
 }
 
-interface Group extends Omit<Sighting, 'file'> {
+interface Group extends Omit<Sighting, 'file'>, Pick<Symptom, 'isStandalone'> {
   readonly row: NamedRow | undefined;
   readonly kind: string;
   readonly level: string | undefined;
@@ -56,6 +56,9 @@ const PEER = /(?:channel to|Invalid server id:) (\d{1,9})\b/;
 /** Numbers, ids, addresses and paths. */
 const VALUE = /[\d/][^ ]*/g;
 
+/** Only a server without a QuorumPeer runs this code. */
+const STANDALONE_FRAMES = ['ZooKeeperServerMain.', 'ZooKeeperServer.startdata'];
+
 const kindOf = (text: string): string => text.slice(0, KIND_LENGTH).replace(VALUE, '#');
 const classOf = (error: string): string => error.split(':', 1).join();
 
@@ -94,6 +97,7 @@ export class Tally<Source> {
       ...{ row, kind: detached(kind), sid, line: place.line, level: entry.level, peers: new Set<Sid>() },
       ...{ quote: detached(entry.text.slice(0, MAX_TEXT).trim()), error: detached(error) },
       ...{ count: 0, firstAt: undefined, lastAt: undefined },
+      isStandalone: STANDALONE_FRAMES.some((frame) => mentions(entry, frame)),
     };
     if (group.count > 0) return group;
     this.#size++;
@@ -120,7 +124,7 @@ export class Tally<Source> {
     }
     const groups = [...joined.values()];
     // Unknown warnings are quoted only if nothing else explains why somebody asks about these lines.
-    const isExplained = groups.some((group) => !isWarning(group) && group.row?.severity !== 'harmless');
+    const isExplained = groups.some((group) => !isWarning(group) && !MILD.has(group.row?.severity));
     return {
       symptoms: groups
         // A row that knows the reason comes before one that knows only the result.
@@ -133,6 +137,8 @@ export class Tally<Source> {
     };
   }
 }
+
+const MILD = new Set<Severity | undefined>(['effect', 'harmless']);
 
 const isWarning = ({ row, level, error }: Group): boolean =>
   row === undefined && level === 'WARN' && error === '';
@@ -174,7 +180,8 @@ function sightingOf({ sid, count, firstAt, lastAt, file, line, quote, error }: S
 }
 
 function symptomOf(group: Group & Sighting, row: NamedRow): Symptom {
-  const { id, cause, subject, advice } = row;
+  const { id, cause, subject, advice, warning = '' } = row;
+  const { isStandalone } = group;
   const peers = [...group.peers].sort((a, b) => a - b);
   const names = `${peers.length === 1 ? 'server' : 'servers'} ${cutList(peers.map(String), MAX_PEERS)}`;
   const words = row.predicate
@@ -184,5 +191,16 @@ function symptomOf(group: Group & Sighting, row: NamedRow): Symptom {
   const predicate = hasExited && !/exited|because/.test(words) ? `exited, because it ${words}` : words;
   const isBrief = row.isUsualIfBrief === true && (group.lastAt ?? NaN) - (group.firstAt ?? NaN) < BRIEF_MS;
   const severity = hasExited ? 'fatal' : isBrief ? 'effect' : row.severity;
-  return { id, cause, severity, subject, peers, predicate, advice, ...sightingOf(group) };
+  return {
+    id,
+    cause,
+    severity,
+    subject,
+    peers,
+    predicate,
+    advice,
+    warning,
+    isStandalone,
+    ...sightingOf(group),
+  };
 }

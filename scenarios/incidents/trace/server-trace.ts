@@ -18,6 +18,7 @@ const BROADCAST: LogEvent = { type: 'zabState', to: 'BROADCAST' };
  *
  * The states are those of QuorumPeer (LOOKING, FOLLOWING, LEADING, OBSERVING), DOWN, and at first UNKNOWN.
  * - A start, an election or a wait for votes leads to LOOKING. In a log of warnings, so does the loss of the leader.
+ * - A failure to open the quorum port, or to connect to the leader's, ends the role before it has begun.
  * - A line that names a role leads to that role, and a quorum of supporters leads to LEADING.
  * - `infer` leads to any state, for a reason from outside the server's log.
  */
@@ -57,7 +58,9 @@ export class ServerTrace {
         return this.#onVote(fact);
       case 'leaderLost':
         this.#reason = REASONS_OF_LOSS[fact.how] ?? '';
-        return this.#hasOnlyWarnings ? this.#become('LOOKING') : [];
+        return this.#hasOnlyWarnings || fact.stage === 'connect' ? this.#become('LOOKING') : [];
+      case 'noQuorumPort':
+        return this.#become('LOOKING');
       case 'gaveUp':
         if (fact.why === 'noQuorum') this.#reason = 'not sufficient followers synced';
         return [];

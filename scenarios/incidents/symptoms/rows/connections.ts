@@ -43,7 +43,7 @@ export const CONNECTIONS = {
     'tlsFailed',
     `Len error | Unreasonable length + ${TLS}`,
     'got a TLS handshake on a port without TLS',
-    'The number is the beginning of the handshake, so do not raise jute.maxbuffer. A client must use secureClientPort, and all servers must agree on sslQuorum.',
+    'The number is the beginning of the handshake, so do not raise jute.maxbuffer. A client must use secureClientPort{ensemble:, and all servers must agree on sslQuorum}.',
   ),
   requestTooLong: trouble(
     'requestTooLong',
@@ -52,7 +52,7 @@ export const CONNECTIONS = {
       'Unreasonable length + ~ConnectRequest.deserialize | Close of session | close of session | ZooKeeperServer.processPacket',
     ],
     'refused clients, because a request was larger than jute.maxbuffer, or not in the protocol of ZooKeeper',
-    'If the length is a little above 1 MB, a client writes too much at once, or renews very many watches: make it smaller, or raise -Djute.maxbuffer on all servers and clients. A length of hundreds of MB is another protocol, or with Netty the rest of a request on a connection that the server has just closed.',
+    'If the length is a little above 1 MB, a client writes too much at once, or renews very many watches: make it smaller, or raise -Djute.maxbuffer on {ensemble:all servers}{standalone:the server} and clients. A length of hundreds of MB is another protocol, or with Netty the rest of a request on a connection that the server has just closed.',
   ),
   releasesDiffer: trouble(
     'releasesDiffer',
@@ -88,7 +88,7 @@ export const CONNECTIONS = {
     'txnTooLong',
     'Unreasonable length',
     'could not read a packet or record that is larger than jute.maxbuffer',
-    'Set -Djute.maxbuffer above that length, the same on all servers. The end of a session with very many ephemeral znodes makes such a txn. A length of hundreds of MB is another protocol, or damage.',
+    'Set -Djute.maxbuffer above that length{ensemble:, the same on all servers}. The end of a session with very many ephemeral znodes makes such a txn. A length of hundreds of MB is another protocol, or damage.',
   ),
   notWhitelisted: trouble(
     'commandNotAllowed',
@@ -112,14 +112,14 @@ export const CONNECTIONS = {
     'clientAhead',
     'as it has seen zxid | client must try another server',
     'refused clients, because they had seen a newer zxid than it had',
-    'A follower that is overloaded, or has just started, lags behind for a moment. If it goes on, or the leader does that too, the ensemble has lost data or was set up anew, and the clients need a restart.',
+    '{ensemble:A follower that is overloaded, or has just started, lags behind for a moment. If it goes on, or the leader does that too, the ensemble}{standalone:The server} has lost data or was set up anew, and the clients need a restart.',
     { isUsualIfBrief: true },
   ),
   unknownRequest: trouble(
     'unknownOperation',
     'Received packet at server of unknown type | Dropping packet at server of type',
     'got a request that its release does not know',
-    'The client is newer than the server. Type 15, 19 and 21 are kinds of create, which need 3.5; Curator 5 does not work with 3.4.',
+    'The client is newer than the server.{..3.4.14: Type 15, 19 and 21 are kinds of create, which need 3.5; Curator 5 does not work with 3.4.}',
   ),
   reconfigDisabled: trouble(
     'badConfig',

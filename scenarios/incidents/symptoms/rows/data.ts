@@ -1,6 +1,5 @@
 /** Symptoms of data that is damaged, or differs between servers. */
 import { versionsWith } from '../../../../protocol/release/release.ts';
-import { definitionOf } from '../../../../protocol/settings.ts';
 import {
   beginningOf,
   DIGEST_MISMATCH,
@@ -11,8 +10,9 @@ import {
 import { versionsText } from '../../../history/defect-releases.ts';
 import { effect, fatal, harmless, trouble } from '../row.ts';
 
+/** The folders themselves stay, because FileTxnSnapLog does not create them if datadir.autocreate is false. */
 const RESYNC =
-  'If the other servers have a leader, move the folders version-2 of this server aside (keep myid) and start it: it gets all data from the leader.';
+  '{ensemble:Only if other servers have a leader without it: stop it, move all files in version-2 of its dataDir and dataLogDir aside, and start it. It then gets all data from the leader. Otherwise keep its files, which may be the only copy.}{standalone:A standalone server has the only copy of its data: keep a copy of its files, and restore a backup. With empty folders it starts, but without its znodes.}';
 const [AFTER_UPGRADE] = NO_SNAPSHOT.issues;
 /** One of these phrases shows that a server was loading its data. */
 const LOADING =
@@ -36,17 +36,26 @@ export const DATA = {
     'cannot use its files acceptedEpoch and currentEpoch, which are damaged or do not agree',
     RESYNC,
   ),
-  trustedEmpty: harmless(
-    'routine',
+  // FileTxnSnapLog.restore of 3.5.6 saves an empty tree in place of reading the log, so zxids and file names repeat.
+  trustedEmpty: trouble(
+    'damagedData',
     'This should only be allowed during upgrading',
     'started without a snapshot, as snapshot.trust.empty allows',
-    'Remove that setting once it has written a snapshot.',
+    '{3.5.7..:Since 3.5.7, it then has only what its log has, which is everything unless snapshots were lost. Remove the setting once it has written a snapshot.}',
+    {
+      warning:
+        '{..3.5.6:On 3.5.6, it has then started empty (ZOOKEEPER-3644): stop it, because new txns can overwrite its log, and start 3.5.7 or later on a copy from before.}',
+    },
   ),
   noSnapshot: fatal(
     'damagedData',
     'No snapshot found, but there are log entries',
     'was unable to load its database, because it has a transaction log, but no snapshot',
-    `After an upgrade from ${versionsText(versionsWith(AFTER_UPGRADE))}, this is ${AFTER_UPGRADE}: set snapshot.trust.empty=true (since ${definitionOf('trustEmptySnapshot').inZooKeeper.since}) until it has written a snapshot. Otherwise its snapshots are lost. ${RESYNC}`,
+    `Copy its data folders first. After an upgrade from ${versionsText(versionsWith(AFTER_UPGRADE))}, this is ${AFTER_UPGRADE}: {..3.5.6:run 3.5.7 or later, and only there }set snapshot.trust.empty=true until it has written a snapshot. Otherwise dataDir is the wrong folder, or its snapshots are lost or cut off, and that setting would hide a loss of data. ${RESYNC}`,
+    {
+      warning:
+        '{..3.5.6:Do not set snapshot.trust.empty on 3.5.6, where it loses the data (ZOOKEEPER-3644).}',
+    },
   ),
   noValidSnapshot: fatal(
     'damagedData',
@@ -64,13 +73,20 @@ export const DATA = {
     'txnTooLong',
     `Unreasonable length + ${LOADING}`,
     'was unable to load its database, because a record is larger than jute.maxbuffer, or damaged',
-    `Start it with a -Djute.maxbuffer above that length, the same on all servers. If that does not help, the file is damaged. ${RESYNC}`,
+    `Start it with a -Djute.maxbuffer above that length{ensemble:, the same on all servers}. If that does not help, the file is damaged. ${RESYNC}`,
+  ),
+  // TxnLogToolkit.dump ends at a bad header, and repairs a record only by giving it the checksum of its present bytes.
+  badLogHeader: fatal(
+    'damagedData',
+    'has invalid magic number',
+    'was unable to load its database, because the header of a transaction log is damaged',
+    `ZooKeeper's toolkit for logs refuses such a file too. ${RESYNC}{standalone: If the file is the newest log.* and has only zeros, it is enough to move it aside; any txns that it once had are lost.}`,
   ),
   damagedLog: fatal(
     'damagedData',
-    'CRC check failed | has invalid magic number',
+    'CRC check failed',
     'was unable to load its database, because its transaction log is damaged',
-    `zkTxnLogToolkit.sh shows the damaged record. ${RESYNC}`,
+    `zkTxnLogToolkit.sh{..3.5.3: (since 3.4.13 and 3.5.4)} shows the damaged record. Its option -r repairs only the checksum, not the data. ${RESYNC}`,
   ),
   partialTxn: harmless(
     'routine',
@@ -88,7 +104,7 @@ export const DATA = {
     'damagedData',
     `~EOFException + ${LOADING}`,
     'was unable to load its database, because a file is empty or ends too early',
-    `A full disk or a power failure leaves such files. Remove the newest file log.* if it has 0 bytes. Otherwise it needs new data. ${RESYNC}`,
+    `A full disk or a power failure leaves such files. If the newest file log.* is shorter than its header of 16 bytes, it has no txn: move it aside. If not, it needs new data. ${RESYNC}`,
   ),
   txnGap: fatal(
     'damagedData',
@@ -106,20 +122,20 @@ export const DATA = {
     'cannotStart',
     'Unable to load database on disk | Unable to run quorum server',
     'was unable to load its database',
-    RESYNC,
+    'Zabsim cannot tell why. The data need not be damaged, so delete nothing before you know what the exception means.',
     { isGeneric: true },
   ),
   txnOrder: effect(
     'unknown',
     ['next log) for type', 'Current zxid + is <='],
     'has txns out of order in its transaction log',
-    'Usually it has logged some txns twice, after a synchronization that failed. Give `zabsim logs` the data folders to compare the histories.',
+    '{ensemble:Usually it has logged some txns twice, after a synchronization that failed. }Give `zabsim logs` the data folders to check the history.',
   ),
   digestMismatch: trouble(
     'dataDiffers',
     `${beginningOf(DIGEST_MISMATCH)} | Digests are not matching`,
-    'has other data than the leader (digest mismatch)',
-    'Keep copies of all data folders, and compare the servers before you restart one.',
+    'has other data than its txns should have led to (digest mismatch)',
+    'Keep copies of all data folders{ensemble:, and compare the servers} before any restart.',
   ),
   snapshotAhead: trouble(
     'dataDiffers',
@@ -131,7 +147,7 @@ export const DATA = {
     'damagedData',
     'ACL not available for long | Failed to fetch acls for',
     'has a znode whose ACL is missing from its data',
-    `Requests for that znode fail. ${RESYNC}`,
+    `Requests for that znode fail.{ensemble: New data helps only if the leader does not log this too.} ${RESYNC}`,
   ),
   commitOutOfOrder: fatal(
     'dataDiffers',
@@ -143,7 +159,7 @@ export const DATA = {
     'dataDiffers',
     'Not able to truncate the log | No log files found to truncate',
     'could not truncate its log to that of the leader',
-    `Its data may be left from another ensemble, or dataLogDir has changed. ${RESYNC}`,
+    `Its data may be left from another ensemble, or dataLogDir has changed. Make sure that it is not the leader that has lost its data. ${RESYNC}`,
   ),
   followerAhead: fatal(
     'dataDiffers',

@@ -4,11 +4,12 @@ import { effect, fatal, harmless, trouble } from '../row.ts';
 
 /** What a machine lacks can show in any message, so these rows come first. */
 export const MACHINE = {
+  // PurgeTxnLog.purge keeps the newest snapshots, and only since 3.6 the newest valid ones.
   diskFull: fatal(
     'fullDisk',
     DISK_FULL.map((words) => `~${words}`),
     'had a full disk',
-    'Make room on the disk, and set autopurge.purgeInterval, so that old snapshots and logs are deleted.',
+    'Make room on the disk, but delete no log.* or snapshot.* by hand. `zkCleanup.sh -n 3` deletes the old ones, and autopurge.purgeInterval does so regularly.{..3.5.10: Before 3.6, copy the data folders first: both take snapshots that the full disk has cut off for good ones, and may delete the last good one (ZOOKEEPER-3231).}',
   ),
   diskError: fatal(
     'failWrites',
@@ -29,7 +30,7 @@ export const START = {
     'outOfMemory',
     '~OutOfMemoryError',
     'ran out of memory',
-    'All znodes, watches and waiting requests must fit into the heap (-Xmx). Restart the server, because it may run on without the thread. If the data is small, look for a scanner on the ports between the servers.',
+    'All znodes, watches and waiting requests must fit into the heap (-Xmx). Restart the server, because it may run on without the thread.{ensemble: If the data is small, look for a scanner on the ports between the servers.}',
   ),
   killedForMemory: fatal(
     'outOfMemory',
@@ -98,7 +99,7 @@ export const START = {
     'wrongRuntime',
     '~NoClassDefFoundError | ~ClassNotFoundException | ~NoSuchMethodError | ~NoSuchFieldError | ~UnsatisfiedLinkError',
     'lacks a class or library that it needs',
-    'A jar is missing, or jars of two releases are mixed. Since 3.6, a server needs metrics-core and snappy-java. Check also the names of classes in zoo.cfg.',
+    'A jar is missing, or jars of two releases are mixed. {3.6.0..:Since 3.6, a server needs metrics-core and snappy-java. }Check also the names of classes in zoo.cfg.',
   ),
   noMyid: fatal(
     'wrongId',
@@ -155,36 +156,33 @@ export const START = {
     'cannotBind',
     'Problem starting AdminServer | Unable to start AdminServer',
     'could not start its AdminServer',
-    'Usually another program has port 8080. Set admin.serverPort to a free port, or admin.enableServer=false. A standalone server exits; a member of an ensemble goes on without it.',
+    'Usually another program has port 8080. Set admin.serverPort to a free port, or admin.enableServer=false.{ensemble: A standalone server exits; a member of an ensemble goes on without it.}',
   ),
   portInUse: fatal(
     'cannotBind',
     '~Address already in use | ~Port already in use | ~地址已在使用',
     'could not open a port, because it is in use',
-    'Find the process that has it (ss -ltnp): often this server still runs. Servers on one machine each need their own client, quorum, election, admin and JMX ports.',
+    'Find the process that has it (ss -ltnp): often this server still runs. Servers on one machine each need their own client, {ensemble:quorum, election, }admin and JMX ports.',
   ),
   foreignAddress: fatal(
     'cannotBind',
     '~Cannot assign requested address | ~无法指定被请求的地址 + ~BindException',
     'could not open its port, because the address is not one of its machine',
-    'Behind NAT, in a cloud or in a container, set quorumListenOnAllIPs=true, or put a local address into its own line server.N.',
-  ),
-  ownName: fatal(
-    'unresolved',
-    [
-      "Exception while listening | Couldn't bind to + ~Unresolved address | ~UnresolvedAddress",
-      '~SocketException: Unresolved address',
-    ],
-    'could not open its port for other servers, because it cannot resolve its own name',
-    'Check the name in its own line server.N. In Kubernetes, the headless service needs publishNotReadyAddresses. Restart the server once the name resolves.',
+    'Check clientPortAddress.{ensemble: Behind NAT, in a cloud or in a container, set quorumListenOnAllIPs=true, or put a local address into its own line server.N.}',
   ),
   ownNameAsLeader: fatal(
     'unresolved',
     "Couldn't bind to | Leader failed to initialize any",
     'could not lead, because it cannot resolve its own name',
-    'The address of its quorum port has a name but no IP address. Check the name in its own line server.N. In Kubernetes, the headless service needs publishNotReadyAddresses. With quorumListenOnAllIPs=true, it opens the port without the name.',
+    'Check the name in its own line server.N, and restart the server once it resolves. In Kubernetes, the headless service needs publishNotReadyAddresses. With quorumListenOnAllIPs=true, it opens the port without the name.',
     // InetSocketAddress.toString has a slash and an IP address only if the name has resolved.
     { only: /(?:bind to |sockets: \[)[\w.-]{1,253}(?:\/<unresolved>)?:\d/ },
+  ),
+  ownName: fatal(
+    'unresolved',
+    ['Exception while listening + ~UnresolvedAddress', '~SocketException: Unresolved address'],
+    'could not open its port for other servers, because it cannot resolve its own name',
+    'Check the name in its own line server.N. In Kubernetes, the headless service needs publishNotReadyAddresses. Restart the server once the name resolves.',
   ),
   noQuorumPort: fatal(
     'cannotBind',
@@ -223,13 +221,14 @@ export const START = {
     'badConfig',
     'Missing data directory | Missing snap directory | directory is missing at',
     'has no data folder, and may not create one',
-    'Correct dataDir and dataLogDir, mount the volume, or run zkServer-initialize.sh.',
+    'Correct dataDir and dataLogDir, or mount the volume. Run zkServer-initialize.sh only for a server that never had data: it deletes myid, and with --force all data.',
   ),
+  // The constructor of FileTxnSnapLog compares the two paths as text, so it takes one folder for two.
   foldersMixed: fatal(
     'badConfig',
     'Log directory has snapshot files | Snapshot directory has log files',
-    'found snapshots and transaction logs in the wrong folders',
-    'Move the files log.* to version-2 in dataLogDir, and snapshot.* to version-2 in dataDir.',
+    'found transaction logs in dataDir, or snapshots in dataLogDir',
+    'If both paths lead to one folder, by a link or a volume that is mounted twice, remove the setting dataLogDir. If they are swapped, swap them back. Otherwise copy both folders, and then move log.* to version-2 in dataLogDir, and snapshot.* to version-2 in dataDir.',
   ),
   dataDirUnusable: fatal(
     'noPermission',
@@ -267,6 +266,6 @@ export const START = {
     'unknown',
     'Error contacting service',
     'did not tell zkServer.sh its status',
-    'It is down, has no leader, or does not allow the command srvr. Its log tells which: logs/zookeeper-*.out, or zookeeper.out.',
+    'It is down, {ensemble:has no leader, }or does not allow the command srvr. Its log tells which: logs/zookeeper-*.out, or zookeeper.out.',
   ),
 };

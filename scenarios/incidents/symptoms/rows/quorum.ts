@@ -22,6 +22,13 @@ export const QUORUM = {
     'cannot follow the elected leader, which its configuration lacks',
     'Compare the lines server.N of all servers.',
   ),
+  // Learner.connectToLeader of 3.6.0 makes a pool with one thread for each address that has answered a ping.
+  noPing: fatal(
+    'cannotFollow',
+    '~IllegalArgumentException + ~ThreadPoolExecutor.<init> + connectToLeader | Exception when following the leader | Exception when observing the leader',
+    'could not follow the leader, because the leader did not answer its ping',
+    'Only 3.6.0 needs that answer (ZOOKEEPER-3758), which it does not get if ICMP is blocked or the name does not resolve. Upgrade to 3.6.1 or later, or set multiAddress.reachabilityCheckEnabled=false.',
+  ),
   syncThrottled: effect(
     'overload',
     'too many concurrent sync',
@@ -129,7 +136,7 @@ export const QUORUM = {
       '~NullPointerException + NettyServerCnxn.receiveMessage | ~CertificateVerifier.operationComplete | ~CnxnChannelHandler.channelActive',
     ],
     'turned clients away, because it was not serving',
-    'A server serves only once it has loaded its data, and in an ensemble only while it has a leader and a quorum. Look at the lines about its start and its election.',
+    'A server serves only once it has loaded its data{ensemble:, and in an ensemble only while it has a leader and a quorum}. Look at the lines about its start{ensemble: and its election}.',
   ),
   readOnly: trouble(
     'noQuorum',
@@ -290,7 +297,7 @@ export const TIMED = {
     'sessionExpired',
     ['Expiring session + timeout of', 'Invalid session 0x + probably expired'],
     'logged that a session had expired',
-    'The leader heard nothing of the client for its timeout. The client had ended, was paused, or was cut off.',
+    'The {ensemble:leader}{standalone:server} heard nothing of the client for its timeout. The client had ended, was paused, or was cut off.',
   ),
 };
 
@@ -300,21 +307,21 @@ export const GENERIC = {
     'cannotFollow',
     'Exception when following the leader | Exception when observing the leader',
     'could not follow the leader',
-    'It tries again after the next election. Search the issues of ZooKeeper for the exception.',
+    'Zabsim cannot tell why. The server tries again after the next election.',
     { isGeneric: true },
   ),
   threadDied: fatal(
     'threadDied',
     `${beginningOf(THREAD_DIED)} | Exception occurred from thread | Exception occured from thread`,
     'lost its thread {value}',
-    'Restart the server if it still runs without this thread.',
+    'Zabsim cannot tell why. Restart the server if it still runs without this thread.',
     { isGeneric: true, value: /thread :? *([A-Za-z]+)/ },
   ),
   exited: fatal(
     'crash',
     'exiting abnormally | Severe unrecoverable error, exiting | Exiting JVM with code',
     'exited',
-    'The exception, or the error before this line, tells why.',
+    'Zabsim cannot tell why from this entry. Look at its exception, or at the error before it.',
     { isGeneric: true },
   ),
   serviceEnded: effect(

@@ -6,7 +6,7 @@ export const SECURITY = {
     'tlsFailed',
     '~NotSslRecordException | ~not an SSL/TLS record | ~Unrecognized SSL message | ~Unsupported or unrecognized SSL message | Blocked insecure connection attempt',
     'got plain text where it expects TLS',
-    'A client or a health check uses the secure port without TLS, or the servers differ in sslQuorum. A Java client needs zookeeper.client.secure=true and the Netty socket.',
+    'A client or a health check uses the secure port without TLS{ensemble:, or the servers differ in sslQuorum}. A Java client needs zookeeper.client.secure=true and the Netty socket.',
   ),
   certificateName: trouble(
     'tlsFailed',
@@ -24,7 +24,7 @@ export const SECURITY = {
     'tlsFailed',
     '~PKIX path | ~unable to find valid certification path | ~No trusted certificate found | Failed to trust certificate',
     'does not trust the TLS certificate of the other side',
-    'Add the issuer to the trust store: ssl.trustStore.location for clients, ssl.quorum.trustStore.location for servers.',
+    'Add the issuer to the trust store: ssl.trustStore.location for clients{ensemble:, ssl.quorum.trustStore.location for servers}.',
   ),
   certificateRejected: trouble(
     'tlsFailed',
@@ -42,7 +42,7 @@ export const SECURITY = {
     'tlsFailed',
     'Failed to create key manager | Failed to create trust manager | Failed to create KeyManager | Failed to create TrustManager | Error creating SSL context | ~Keystore was tampered with | ~keystore password was incorrect | ~Invalid keystore format | ~X509Exception$ | Failed to load authentication certificates',
     'cannot load its key store or trust store for TLS',
-    'Check location, password and type in ssl.keyStore.*, ssl.trustStore.* and the same keys under ssl.quorum.',
+    'Check location, password and type in ssl.keyStore.* and ssl.trustStore.*{ensemble:, and in the same keys under ssl.quorum}.',
   ),
   tlsNeedsNetty: fatal(
     'tlsFailed',
@@ -77,7 +77,7 @@ export const SECURITY = {
       'SASL configuration did not allow | entry in this configuration: Server cannot start | Failed to initialize authentication mechanism using SASL | SASL-authentication failed because the specified JAAS',
     ],
     'cannot log in with its JAAS configuration',
-    'The file in -Djava.security.auth.login.config needs a section Server, and QuorumServer and QuorumLearner for SASL between servers. With Kerberos, check that the keytab is readable and has the principal.',
+    'The file in -Djava.security.auth.login.config needs a section Server{ensemble:, and QuorumServer and QuorumLearner for SASL between servers}. With Kerberos, check that the keytab is readable and has the principal.',
   ),
   quorumSasl: trouble(
     'saslFailed',
