@@ -137,13 +137,18 @@ async function* partsOf(
       }
     );
   } else if (incident.outages.some(({ faults }) => faults.length > 0))
-    yield { lines: wrap(NEXT_STEP, style.columns).map(style.palette.faint) };
+    yield {
+      lines: wrap(incident.isStandalone ? `${NEXT_STEP}.` : NEXT_STEP + WHAT_IF, style.columns).map(
+        style.palette.faint,
+      ),
+    };
   else if (session !== undefined && canRepeat(session))
     yield { lines: wrap(NEXT_STEP_OF_SESSION, style.columns).map(style.palette.faint) };
 }
 
 const NEXT_STEP =
-  'Could data have been lost, and what would have helped? --save outage.yaml repeats the outage in the simulator, and --what-if syncLimit=2 tries another setting.';
+  'Could data have been lost, and what would have helped? --save outage.yaml repeats the outage in the simulator';
+const WHAT_IF = ', and --what-if syncLimit=2 tries another setting.';
 
 const NEXT_STEP_OF_SESSION =
   'What does your program do then? --save session.yaml writes a scenario in which the same happens to it.';

@@ -116,8 +116,8 @@ export function sectionsOf(analysis: Analysis, most: number): readonly Section[]
 }
 
 function withAdviceOnce(items: Section['items']): Section['items'] {
-  const given = new Set<string | undefined>();
-  return items.map((item) => (given.size < given.add(item.advice).size ? item : { text: item.text }));
+  const firsts = new Map(items.toReversed().map((item) => [item.advice, item]));
+  return items.map((item) => (firsts.get(item.advice) === item ? item : { text: item.text }));
 }
 
 /** One clause for each file that has a problem, such as `zk1.log is empty`. */

@@ -156,11 +156,10 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
     (id) => id !== mainFailureOf(session) || (session.evidence !== undefined && id !== 'silent'),
   );
   const hasEnded = fate === 'expired' || fate === 'givenUp';
+  const isQuoted =
+    loss?.quote !== undefined && (session.library === 'other' || mainFailureOf(session) === undefined);
   const toServer = server === undefined ? '' : ` to ${server}`;
   return [
-    (session.library === 'other' || mainFailureOf(session) === undefined) &&
-      loss?.quote !== undefined &&
-      `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss.quote}".`,
     timeoutSentence(session),
     loss !== undefined &&
       (loss.failure !== undefined || lengthWords(session, '') !== '') &&
@@ -183,6 +182,7 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
       ),
     session.isInOutage && 'The logs of the servers show an outage at that time.',
     hasEnded && 'Its ephemeral znodes, locks and watches end with the session.',
+    isQuoted && `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss?.quote}".`,
   ].filter((text) => typeof text === 'string');
 }
 
@@ -229,8 +229,9 @@ export function sessionWords(analysis: Analysis): Words | undefined {
     return { title, rest: alike === 0 ? rest : `${rest} ${more}` };
   }
   const note = clients.symptoms.find(({ id }) => isWorthANote(id, clients));
-  if (note !== undefined) return { title: `A client logs that ${FAILURES[note.id].clause}`, rest: '.' };
-  if (unknownErrors.length > 0)
+  if (note !== undefined && note.id !== 'otherWarning')
+    return { title: `A client logs that ${FAILURES[note.id].clause}`, rest: '.' };
+  if (note !== undefined || unknownErrors.length > 0)
     return {
       title: 'These lines have a warning or an error that Zabsim does not know',
       rest: '. It cannot tell what became of a session.',
@@ -246,9 +247,8 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
   const items = shown.map((session) => {
     const { title, rest } = headlineOf(session);
     const place = `(${basename(session.file)}:${session.loss?.line ?? session.line})`;
-    const text = [session === first ? [] : title + rest, detailsOf(analysis, session), place]
-      .flat()
-      .join(' ');
+    const sentences = [session === first ? [] : title + rest, detailsOf(analysis, session)].flat();
+    const text = `${sentences.join(' ').slice(0, -1) || 'The lines say no more about this session'} ${place}.`;
     const advice = adviceOf(session);
     return { text, ...(advice !== undefined && { advice }) };
   });

@@ -21,7 +21,7 @@ export function answerLines(analysis: Analysis, style: TextStyle): string[] {
       ? ` ${causesText(incident)} The ${shown.length} longest follow; --verbose lists all.`
       : '';
   const { title, rest } = verdictWords(analysis);
-  const isOnlyOutage = outages.length === 1 && incident.splitBrains.length === 0;
+  const isOnlyOutage = outages.length === 1 && incident.splitBrains.length === 0 && rest === '.';
   const overview = isOnlyOutage ? [] : [...wrap(title + rest + cut, columns).map(palette.strong), ''];
   const room = columns - LABEL_WIDTH;
   const sections = sectionsOf(analysis, verbose ? Infinity : MOST_FINDINGS).flatMap(

@@ -1,5 +1,5 @@
 /** The first sentences of the answer: a split brain, the verdict, or else what was seen. */
-import { counted, listed, sum } from '../../../sim/kernel/numbers.ts';
+import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import { REJOIN_MS, SAME_EVENT_MS } from '../../../scenarios/incidents/diagnose/thresholds.ts';
 import {
   leaderlessPhrase,
@@ -9,7 +9,7 @@ import {
   servers,
 } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
-import type { Analysis, Incident, Leaderless, SplitBrain } from '../../../scenarios/incidents/incident.ts';
+import type { Analysis, Leaderless, SplitBrain } from '../../../scenarios/incidents/incident.ts';
 import { sessionWords } from './sessions-text.ts';
 import { timeText } from './times.ts';
 
@@ -95,27 +95,23 @@ function seenWords(analysis: Analysis): Words {
   );
 }
 
-/** A warning can save data, and a known defect has a remedy, so both belong into the first paragraph. */
-function cautionText({ symptoms, findings }: Incident): string {
-  const issues = [...new Set(findings.flatMap(({ issue }) => issue ?? []))];
-  const defects =
-    issues.length === 0
-      ? ''
-      : `The lines match the known ${issues.length > 1 ? 'defects' : 'defect'} ${listed(issues)}.`;
-  return [...new Set(symptoms.map(({ warning }) => warning)), defects]
-    .map((text) => text && ` ${text}`)
-    .join('');
+/** The title of the page, and the first paragraph of the text. A warning can save data, and a defect has a remedy. */
+export function verdictWords(analysis: Analysis): Words {
+  const { verdict, symptoms, findings } = analysis.incident;
+  const { title, rest } = plainWords(analysis);
+  const issues = verdict === 'unknown' ? findings.flatMap(({ issue }) => issue ?? []) : [];
+  const cautions = new Set([
+    ...symptoms.map(({ warning }) => warning),
+    ...issues.map((issue) => `The lines match the known defect ${issue}.`),
+  ]);
+  return { title, rest: [rest, ...cautions].filter(Boolean).join(' ') };
 }
 
-/** The title of the page, and the first paragraph of the text unless that is the only outage. */
-export function verdictWords(analysis: Analysis): Words {
+function plainWords(analysis: Analysis): Words {
   const { verdict, outages, splitBrains, findings, leaders, span, isStandalone } = analysis.incident;
   const [split] = splitBrains;
   if (split !== undefined) return splitBrainWords(analysis, split);
-  if (verdict === 'unknown') {
-    const { title, rest } = sessionWords(analysis) ?? seenWords(analysis);
-    return { title, rest: rest + cautionText(analysis.incident) };
-  }
+  if (verdict === 'unknown') return sessionWords(analysis) ?? seenWords(analysis);
   if (verdict === 'none') {
     const served = spanText(analysis, { from: leaders[0]?.from ?? span.from, to: span.to });
     // What happens as all logs end is no trouble: somebody has stopped the ensemble.

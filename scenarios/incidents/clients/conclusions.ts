@@ -1,5 +1,5 @@
 /** What several lines of a client show together, although none of them says so. */
-import type { Failure } from './failures.ts';
+import { type Failure, FAILURES } from './failures.ts';
 import { fatalFailureOf, isConnected, type Loss, type Session } from './session.ts';
 
 export type Conclusion = Pick<Failure, 'cause' | 'clause' | 'advice'>;
@@ -12,6 +12,9 @@ const TOO_SHORT_MS = 1000;
 export function conclusionOf(session: Session, loss: Loss): Conclusion | undefined {
   const { failure, attempts, lastedMs = NaN, limitMs = Infinity } = loss;
   if (fatalFailureOf(session) !== undefined) return undefined;
+  // Only Java 14 and later write "<unresolved>".
+  if (/^3\.4\.1[34]$/.test(session.release ?? '') && loss.quote?.includes('/<unresolved>') === true)
+    return FAILURES.oldLibrary;
   // A server that stops, has no leader or refuses the client would not accept the session just before.
   if (session.losses > 1 && failure === 'closed' && lastedMs < FIRST_REQUESTS_MS && attempts.length === 0)
     return {

@@ -19,186 +19,167 @@ export interface Failure {
   readonly advice: string;
 }
 
+const row =
+  (severity: Severity) =>
+  (cause: CauseId, clause: string, advice: string, sign?: Pick<Failure, 'error' | 'code'>): Failure => ({
+    severity,
+    cause,
+    clause,
+    advice,
+    ...sign,
+  });
+const [fatal, trouble, effect, harmless] = [row('fatal'), row('trouble'), row('effect'), row('harmless')];
+
 /** The first pattern that matches an error decides. */
 const TABLE = {
   // A client takes the first four bytes of an answer for its length. Those of a TLS alert are 15 03 0x 00.
-  tls: {
-    error: /SSL\w*Exception|SSL\/TLS record|ssl connect|\[SSL|Packet [Ll]en ?352518\d{3}\b/,
-    cause: 'tlsFailed',
-    severity: 'fatal',
-    clause: 'the TLS handshake failed',
-    advice:
-      'Check that both sides use TLS on this port ({java:zookeeper.client.secure, }secureClientPort), and that each trusts the certificate of the other.',
-  },
+  tls: fatal(
+    'tlsFailed',
+    'the TLS handshake failed',
+    'Check that both sides use TLS on this port ({java:zookeeper.client.secure, }secureClientPort), and that each trusts the certificate of the other.',
+    { error: /SSL\w*Exception|SSL\/TLS record|ssl connect|\[SSL|Packet [Ll]en ?352518\d{3}\b/ },
+  ),
   // Four bytes of text, such as "HTTP" or "SSH-", make a number of more than 500 million.
-  otherProtocol: {
-    error: /Packet [Ll]en ?(?:-\d|\d{10}|[5-9]\d{8})/,
-    cause: 'wrongPort',
-    severity: 'fatal',
-    clause: 'what answered was not the client port of a ZooKeeper server',
-    advice:
-      'Check the port in the connect string, and any proxy in between.{java: A higher jute.maxbuffer does not help.}',
-  },
-  replyTooLong: {
-    error: /Packet [Ll]en ?\d|exceeds max buffer size/,
-    cause: 'replyTooLong',
-    severity: 'fatal',
-    clause: 'a reply was longer than its limit (jute.maxbuffer)',
-    advice:
-      'The same request will fail again. Look for a znode with very many children or much data, or raise the limit of the client{java: with -Djute.maxbuffer}{go: with WithMaxBufferSize}.',
-  },
+  otherProtocol: fatal(
+    'wrongPort',
+    'what answered was not the client port of a ZooKeeper server',
+    'Check the port in the connect string, and any proxy in between.{java: A higher jute.maxbuffer does not help.}',
+    { error: /Packet [Ll]en ?(?:-\d|\d{10}|[5-9]\d{8})/ },
+  ),
+  replyTooLong: fatal(
+    'replyTooLong',
+    'a reply was longer than its limit (jute.maxbuffer)',
+    'The same request will fail again. Look for a znode with very many children or much data, or raise the limit of the client{java: with -Djute.maxbuffer}{go: with WithMaxBufferSize}.',
+    { error: /Packet [Ll]en ?\d|exceeds max buffer size/ },
+  ),
   // StaticHostProvider.getHostString cuts the name out of InetSocketAddress.toString, which Java 14 has changed.
-  oldLibrary: {
-    error: /(?:canonicalize address|for server) (?:[\d.]{7,15}|localhost)\/<unresolved>/,
-    cause: 'unresolved',
-    severity: 'fatal',
-    clause: 'the client of ZooKeeper 3.4.13 and 3.4.14 misreads every address on Java 14 and later',
-    advice: 'The DNS is not at fault. Use the client of 3.5 or later, or an older Java.',
-  },
-  unresolved: {
-    error:
-      /UnknownHost|UnresolvedAddress|Unresolved address|not resolvable|no such host|Name or service not known/,
-    cause: 'unresolved',
-    severity: 'trouble',
-    clause: 'it cannot resolve the name of a server',
-    advice:
-      'Check the connect string, and look the name up where the client runs. The name of a pod or container exists only while it runs.{3.4.13..3.4.14: The Java client of 3.4.13 and 3.4.14 resolves no name on Java 14 and later.}',
-  },
-  refused: {
-    error: /[Cc]onnection refused|actively refused|拒绝连接/,
-    cause: 'notListening',
-    severity: 'trouble',
-    clause: 'its connections were refused',
-    advice:
-      'Nothing listened at that address: the server was down, or host or port are wrong. In a container, localhost is the container itself.',
-  },
-  unreachable: {
-    error:
-      /No route to host|NoRouteToHost|is unreachable|no route to host|ConnectException|ConnectTimeout|dial tcp/,
-    cause: 'partition',
-    severity: 'trouble',
-    clause: 'it could not reach the machine of a server',
-    advice: 'Check the address, routes and firewalls, and whether the machine is up.',
-  },
+  oldLibrary: fatal(
+    'unresolved',
+    'the client of ZooKeeper 3.4.13 and 3.4.14 misreads every address on Java 14 and later',
+    'The DNS is not at fault. Use the client of 3.5 or later, or an older Java.',
+    {
+      error: /(?:canonicalize address |for server (?=\S+ unexpected))(?:[\d.]{7,15}|localhost)\/<unresolved>/,
+    },
+  ),
+  unresolved: trouble(
+    'unresolved',
+    'it cannot resolve the name of a server',
+    'Check the connect string, and look the name up where the client runs. The name of a pod or container exists only while it runs.{3.4.13..3.4.14: The Java client of 3.4.13 and 3.4.14 resolves no name on Java 14 and later.}',
+    {
+      error:
+        /UnknownHost|UnresolvedAddress|Unresolved address|not resolvable|no such host|Name or service not known/,
+    },
+  ),
+  refused: trouble(
+    'notListening',
+    'its connections were refused',
+    'Nothing listened at that address: the server was down, or host or port are wrong. In a container, localhost is the container itself.',
+    { error: /[Cc]onnection refused|actively refused|拒绝连接/ },
+  ),
+  unreachable: trouble(
+    'partition',
+    'it could not reach the machine of a server',
+    'Check the address, routes and firewalls, and whether the machine is up.',
+    {
+      error:
+        /No route to host|NoRouteToHost|is unreachable|no route to host|ConnectException|ConnectTimeout|dial tcp/,
+    },
+  ),
   // kazoo says this only after it has sent a ping and waited for the answer, so the client was running.
-  noPong: {
-    error: /outstanding heartbeat/,
-    cause: 'silence',
-    severity: 'effect',
-    clause: 'its server did not answer a ping',
-    advice:
-      'The server was paused or overloaded, or the network lost the packets. Look at its log at that time.',
-  },
-  silent: {
-    error: /timed out|time-out|i\/o timeout/,
-    cause: 'readTimeout',
-    severity: 'effect',
-    clause: 'no server answered in time',
-    advice:
-      'A firewall may drop the packets, or the servers were paused or overloaded. Try `echo srvr | nc HOST PORT` where the client runs.',
-  },
+  noPong: effect(
+    'silence',
+    'its server did not answer a ping',
+    'The server was paused or overloaded, or the network lost the packets. Look at its log at that time.',
+    { error: /outstanding heartbeat/ },
+  ),
+  silent: effect(
+    'readTimeout',
+    'no server answered in time',
+    'A firewall may drop the packets, or the servers were paused or overloaded. Try `echo srvr | nc HOST PORT` where the client runs.',
+    { error: /timed out|time-out|i\/o timeout/ },
+  ),
   // The C client sets errno to EHOSTDOWN when the server closes the connection (recv_buffer).
-  closed: {
-    error:
-      /EOF|EPIPE|ECONNRESET|EndOfStream|onnection reset|[Bb]roken pipe|connection broken|Host is down|forcibly closed|connection was aborted|连接被对方重设|远程主机强迫关闭/,
-    cause: 'brokenConnection',
-    severity: 'effect',
-    clause: 'the server closed the connection',
-    advice:
-      'A server does that when it stops or has no leader, at maxClientCnxns, for a request that it does not know or that is above jute.maxbuffer, for a client that has seen a newer zxid, and on a TLS port; so does a proxy without a server behind it. The log of the server tells which.',
-  },
-  authFailed: {
-    code: /^auth(?:entication)?failed|^clientauthenticationfailed|^sessionclosed(?:because|require)/,
-    cause: 'authFailed',
-    severity: 'fatal',
-    clause: 'its authentication failed',
-    advice:
-      'Compare its user and password{java: (the section Client of its JAAS file)} with the section Server in the JAAS file of the servers. With Kerberos, check the keytab, the principal of the server and the clocks.',
-  },
-  unimplemented: {
-    code: /^unimplemented/,
-    cause: 'unknownOperation',
-    severity: 'fatal',
-    clause: 'the server does not know one of its requests (Unimplemented)',
-    advice:
-      'The server is probably too old for the library: {java:Curator 3 and later need ZooKeeper 3.5, }containers need 3.5, and persistent watches 3.6. Upgrade the server, or use an older library. TTL znodes need extendedTypesEnabled.',
-  },
-  noAuth: {
-    code: /^noauth|^notauthenticated|^insufficientpermission|^authenticationisnot/,
-    cause: 'accessDenied',
-    severity: 'trouble',
-    clause: 'an ACL does not allow its request (NoAuth)',
-    advice:
-      'Compare the ACL of the znode (getAcl) with the identity of the client. Without a login, a client has none.',
-  },
-  stoodStill: {
-    cause: 'pause',
-    severity: 'trouble',
-    clause: 'its thread stood still for a second or more ("Exceeded deadline")',
-    advice:
-      'A session expires if that lasts for about its timeout. Look for swapping, a CPU limit, a debugger, a suspended machine, or a program that blocks the event loop of the client.',
-  },
+  closed: effect(
+    'brokenConnection',
+    'the server closed the connection',
+    'A server does that when it stops or has no leader, at maxClientCnxns, for a request that it does not know or that is above jute.maxbuffer, for a client that has seen a newer zxid, and on a TLS port; so does a proxy without a server behind it. The log of the server tells which.',
+    {
+      error:
+        /EOF|EPIPE|ECONNRESET|EndOfStream|onnection reset|[Bb]roken pipe|connection broken|Host is down|forcibly closed|connection was aborted|连接被对方重设|远程主机强迫关闭/,
+    },
+  ),
+  authFailed: fatal(
+    'authFailed',
+    'its authentication failed',
+    'Compare its user and password{java: (the section Client of its JAAS file)} with the section Server in the JAAS file of the servers. With Kerberos, check the keytab, the principal of the server and the clocks.',
+    { code: /^auth(?:entication)?failed|^clientauthenticationfailed|^sessionclosed(?:because|require)/ },
+  ),
+  unimplemented: fatal(
+    'unknownOperation',
+    'the server does not know one of its requests (Unimplemented)',
+    'The server is probably too old for the library: {java:Curator 3 and later need ZooKeeper 3.5, }containers need 3.5, and persistent watches 3.6. Upgrade the server, or use an older library. TTL znodes need extendedTypesEnabled.',
+    { code: /^unimplemented/ },
+  ),
+  noAuth: trouble(
+    'accessDenied',
+    'an ACL does not allow its request (NoAuth)',
+    'Compare the ACL of the znode (getAcl) with the identity of the client. Without a login, a client has none.',
+    { code: /^noauth|^notauthenticated|^insufficientpermission|^authenticationisnot/ },
+  ),
+  stoodStill: trouble(
+    'pause',
+    'its thread stood still for a second or more ("Exceeded deadline")',
+    'A session expires if that lasts for about its timeout. Look for swapping, a CPU limit, a debugger, a suspended machine, or a program that blocks the event loop of the client.',
+  ),
   ...CODES,
-  slowAnswer: {
-    code: /^(?:operation|request|continuation)timeout/,
-    cause: 'readTimeout',
-    severity: 'effect',
-    clause: 'it stopped waiting for an answer',
-    advice:
-      'The client has set this limit, and a write may still be applied. Look for slow disks or an election in the logs of the servers. Some programs report the same if they get no connection in time.',
-  },
-  otherError: {
-    error: /^(?:Caused by: )?[\w.$]{1,150}(?:Exception|Error)\b/,
-    cause: 'unknown',
-    severity: 'trouble',
-    clause: 'it met an error that Zabsim does not know',
-    advice: 'The error ended a connection or an attempt to connect.',
-  },
-  startTimeout: {
-    cause: 'unknown',
-    severity: 'effect',
-    clause: 'it stopped waiting for a connection',
-    advice:
-      'Check the connect string, and that the servers run and have a leader. If they do, the wait may be too short for a slow lookup of their names. The lines of the library before this one tell more.',
-  },
-  authEvent: {
-    cause: 'authFailed',
-    severity: 'effect',
-    clause: 'its authentication has failed',
-    advice:
-      'If "SASL configuration failed" comes before it, the client only goes on without SASL. Otherwise check its JAAS file.',
-  },
-  oldServer: {
-    cause: 'unknownOperation',
-    severity: 'effect',
-    clause: 'the answer of its server lacks the flag for read-only mode',
-    advice: 'The server is older than 3.4, or is a proxy or another program that speaks the protocol.',
-  },
-  noJaas: {
-    cause: 'routine',
-    severity: 'harmless',
-    clause: 'it found no usable section Client in its JAAS file, and goes on without SASL',
-    advice:
-      'It then also reports "AuthFailed". That matters only if the servers, the ACLs or the application demand SASL. -Dzookeeper.sasl.client=false ends the warning.',
-  },
-  noSasl: {
-    cause: 'routine',
-    severity: 'harmless',
-    clause: 'it does not use SASL',
-    advice: '"unknown error" only means that no JAAS file is set.',
-  },
-  noClientAddress: {
-    cause: 'routine',
-    severity: 'harmless',
-    clause: 'Curator found no client addresses in the configuration of the ensemble',
-    advice: 'It then keeps its connect string. The lines server.N have them only if they end in ";2181".',
-  },
-  lateThread: {
-    cause: 'pause',
-    severity: 'harmless',
-    clause: 'its thread ran late ("Exceeded deadline")',
-    advice: 'That matters only if the delay nears a third of the session timeout.',
-  },
+  slowAnswer: effect(
+    'readTimeout',
+    'it stopped waiting for an answer',
+    'The client has set this limit, and a write may still be applied. Look for slow disks or an election in the logs of the servers. Some programs report the same if they get no connection in time.',
+    { code: /^(?:operation|request|continuation)timeout/ },
+  ),
+  otherError: trouble(
+    'unknown',
+    'it met an error that Zabsim does not know',
+    'The error ended a connection or an attempt to connect.',
+    { error: /^(?:Caused by: )?[\w.$]{1,150}(?:Exception|Error)\b/ },
+  ),
+  otherWarning: effect(
+    'unknown',
+    'something is wrong',
+    'Zabsim does not know this warning, and cannot tell what it means.',
+  ),
+  startTimeout: effect(
+    'unknown',
+    'it stopped waiting for a connection',
+    'Check the connect string, and that the servers run and have a leader. If they do, the wait may be too short for a slow lookup of their names. The lines of the library before this one tell more.',
+  ),
+  authEvent: effect(
+    'authFailed',
+    'its authentication has failed',
+    'If "SASL configuration failed" comes before it, the client only goes on without SASL. Otherwise check its JAAS file.',
+  ),
+  oldServer: effect(
+    'unknownOperation',
+    'the answer of its server lacks the flag for read-only mode',
+    'The server is older than 3.4, or is a proxy or another program that speaks the protocol.',
+  ),
+  noJaas: harmless(
+    'routine',
+    'it found no usable section Client in its JAAS file, and goes on without SASL',
+    'It then also reports "AuthFailed". That matters only if the servers, the ACLs or the application demand SASL. -Dzookeeper.sasl.client=false ends the warning.',
+  ),
+  noSasl: harmless('routine', 'it does not use SASL', '"unknown error" only means that no JAAS file is set.'),
+  noClientAddress: harmless(
+    'routine',
+    'Curator found no client addresses in the configuration of the ensemble',
+    'It then keeps its connect string. The lines server.N have them only if they end in ";2181".',
+  ),
+  lateThread: harmless(
+    'pause',
+    'its thread ran late ("Exceeded deadline")',
+    'That matters only if the delay nears a third of the session timeout.',
+  ),
 } as const satisfies Record<string, Failure>;
 
 export type FailureId = keyof typeof TABLE;

@@ -347,7 +347,7 @@ const timeoutOf = (digits: string | undefined): number | undefined =>
   Number(digits) > 0 ? numberOf(digits) : undefined;
 
 /** Only so many characters of a line are read, so that no line costs much. */
-const MAX_TEXT = 2000;
+export const MAX_TEXT = 2000;
 const MAX_CLAUSE = 80;
 /** Where a line has the server or the connect string, if its message lacks them. */
 const SERVER_NEARBY = /(?<=Socket |SendThread\()\[?([\w.:-]{1,300}:\d+)/;

@@ -3,20 +3,20 @@ import { detached } from '../read/lines.ts';
 import { completed, indexOfStamp, type Stamp, stampAt } from '../read/stamps.ts';
 import { Client, MAX_QUOTE, type Step, WRAPPERS } from './client.ts';
 import { type FailureId, failureIn } from './failures.ts';
-import { type Said, saidIn } from './messages.ts';
+import { MAX_TEXT, type Said, saidIn } from './messages.ts';
 import { byFate, type ClientLogs, type ClientSymptom, type Session, type Stall } from './session.ts';
 
 /** When one of these limits is reached, the less important half goes. */
 export const MAX_SESSIONS = 2000;
 const MAX_CLIENTS = 1000;
 const MAX_STALLS = 1000;
-/** Only so many characters of a line are read. */
-const MAX_TEXT = 2000;
 /** A shorter stall ends no connection, because the shortest usual session timeout is 4 s. */
 const SHORTEST_STALL_MS = 1000;
 /** Servers throw the same KeeperExceptions as clients. */
 const SERVER_FRAME = 'at org.apache.zookeeper.server.';
 const ABOUT_ZOOKEEPER = /zoo|zk|KeeperState|curator|ConnectionStateManager|:218\d\b/i;
+/** Errors of the client are quoted with those of servers, but its warnings only here. */
+const UNKNOWN_WARNING = /\bWARN\b(?=.{0,400}ClientCnxn).*/;
 
 /** An entry that is not a server's. */
 export interface ClientEntry {
@@ -70,6 +70,8 @@ export class ClientsReader {
       this.#count({ ...step, release: client.release }, above);
       client.take((above = step));
     }
+    const words = above === undefined ? UNKNOWN_WARNING.exec(body.slice(0, MAX_TEXT))?.[0] : undefined;
+    if (words !== undefined) this.#count({ failure: 'otherWarning', library: 'java', file, line, words });
     if (this.#sessions.length > MAX_SESSIONS) this.#dropSessions();
     return above !== undefined;
   }
@@ -112,7 +114,10 @@ export class ClientsReader {
     for (const client of this.#clients.values()) client.keep(kept);
   }
 
-  #count({ failure: id, file, line, words, library, release }: Step, above: Step | undefined): void {
+  #count(
+    { failure: id, file, line, words, library, release }: Omit<Step, 'event' | 'origin' | 'at' | 'zoneMs'>,
+    above?: Step,
+  ): void {
     if (id === undefined || id === above?.failure || above?.event === 'closed') return;
     const known = this.#symptoms.get(id);
     if (known !== undefined) known.count++;

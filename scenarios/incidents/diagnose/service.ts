@@ -90,6 +90,9 @@ const WORK: readonly FactType[] = [
 ];
 
 /** A server without one of these threads processes no write. */
+const isFailedStart = (fact: FactOf | undefined): boolean =>
+  fact?.type === 'exited' && fact.error !== '' && fact.thread?.startsWith('SyncThread') !== true;
+
 export const isVital = ({ name }: FactOf<'threadDied'>): boolean =>
   /^(?:SyncThread|ProcessThread|CommitProc)/.test(name);
 
@@ -163,11 +166,13 @@ class ServiceTracker {
    */
   #standsForEstablished({ type, at }: FactOf): boolean {
     const { facts, ensemble } = this.#observed;
+    // NIOServerCnxnFactory opens the port before it loads the data, so a start may still end with an exception.
     if (type === 'listening')
       return (
-        ensemble.isStandalone ||
-        (facts.of('standalone', this.#sid).last(at - MISSING_LINES_MS, at) !== undefined &&
-          facts.of('role', this.#sid).first(at, at + MISSING_LINES_MS) === undefined)
+        !isFailedStart(facts.of([...WORK, ...ENDS], this.#sid).first(at + 1)) &&
+        (ensemble.isStandalone ||
+          (facts.of('standalone', this.#sid).last(at - MISSING_LINES_MS, at) !== undefined &&
+            facts.of('role', this.#sid).first(at, at + MISSING_LINES_MS) === undefined))
       );
     return (
       type === 'broadcasts' &&

@@ -44,7 +44,7 @@ export const DATA = {
     '{3.5.7..:Since 3.5.7, it then has only what its log has, which is everything unless snapshots were lost. Remove the setting once it has written a snapshot.}',
     {
       warning:
-        '{..3.5.6:On 3.5.6, it has then started empty (ZOOKEEPER-3644): stop it, because new txns can overwrite its log, and start 3.5.7 or later on a copy from before.}',
+        '{..3.5.6:With that setting, 3.5.6 starts empty (ZOOKEEPER-3644): stop it, because new txns can overwrite its log, and start 3.5.7 or later on a copy from before.}',
     },
   ),
   noSnapshot: fatal(
@@ -104,7 +104,7 @@ export const DATA = {
     'damagedData',
     `~EOFException + ${LOADING}`,
     'was unable to load its database, because a file is empty or ends too early',
-    `A full disk or a power failure leaves such files. If the newest file log.* is shorter than its header of 16 bytes, it has no txn: move it aside. If not, it needs new data. ${RESYNC}`,
+    `A full disk or a power failure leaves such files. If the newest file log.* is shorter than its header of 16 bytes, as with 0 bytes, it has no txn: move it aside. If not, it needs new data. ${RESYNC}`,
   ),
   txnGap: fatal(
     'damagedData',

@@ -25,7 +25,7 @@ export const QUORUM = {
   // Learner.connectToLeader of 3.6.0 makes a pool with one thread for each address that has answered a ping.
   noPing: fatal(
     'cannotFollow',
-    '~IllegalArgumentException + ~ThreadPoolExecutor.<init> + connectToLeader | Exception when following the leader | Exception when observing the leader',
+    '~IllegalArgumentException + ~ThreadPoolExecutor.<init> + connectToLeader | when following the leader | when observing the leader',
     'could not follow the leader, because the leader did not answer its ping',
     'Only 3.6.0 needs that answer (ZOOKEEPER-3758), which it does not get if ICMP is blocked or the name does not resolve. Upgrade to 3.6.1 or later, or set multiAddress.reachabilityCheckEnabled=false.',
   ),

@@ -6,6 +6,6 @@ import { logsOf } from '../../../../scenarios/incidents/read/logs.ts';
 it('a session without any details gets a sentence, and not only its file and line', () => {
   const logs = logsOf({ 'app.log': 'INFO org.apache.zookeeper.ZooKeeper - Session: 0x1a closed' });
   expect(sessionItems({ logs, incident: incidentOf(logs) }, false)).toEqual([
-    { text: 'The lines say no more about this session. (app.log:1)' },
+    { text: 'The lines say no more about this session (app.log:1).' },
   ]);
 });

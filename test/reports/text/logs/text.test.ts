@@ -39,7 +39,7 @@ describe('the answer', () => {
     ],
     [
       { ...open, because: undefined, isCutOff: true, to: from + 86_400_000 },
-      'No leader from 02:38:56 to 2026-12-25 02:38:56 (at least 24 h). The logs do not tell why. The logs have only a part of this outage.',
+      'No leader from 02:38:56 to 2026-12-25 02:38:56 (at least 24 h). Zabsim cannot tell why. The logs have only a part of this outage.',
     ],
     [
       { ...open, isCutOff: true, to: from + 2 },

@@ -214,6 +214,7 @@ describe('single lines of clients', () => {
     otherCode: 'KeeperErrorCode = SystemError',
     slowAnswer: 'kazoo.handlers.threading.KazooTimeoutError',
     otherError: 'Session 0x1a for server a:2181, unexpected error\njava.lang.NoSuchMethodError: flip',
+    otherWarning: '2024-03-05 12:00:00,000 WARN org.apache.zookeeper.ClientCnxn - Something odd',
     startTimeout: 'ZkTimeoutException: Unable to connect to zookeeper server within timeout: 4000',
     authEvent: 'ERROR [ZooKeeperClient Kafka server] Auth failed.',
     oldServer: 'Connected to an old server; r-o mode will be unavailable',

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { spanMs } from '../../../../scenarios/incidents/facts.ts';
@@ -43,11 +43,15 @@ describe.runIf(HAS_SHARED)('logs that people have posted', () => {
   });
 });
 
-const CASES = resolve(SHARED, 'cases/logs');
+/** Cases move out of `open` once they are repaired. */
+const CASES = ['cases/logs', 'cases/open/logs']
+  .map((folder) => resolve(SHARED, folder))
+  .flatMap((folder) =>
+    existsSync(folder) ? readdirSync(folder).map((name) => [name, join(folder, name)]) : [],
+  );
 
 describe.runIf(HAS_SHARED)('the answer for a case', () => {
-  it.each(HAS_SHARED ? readdirSync(CASES) : [])('%s says what its expected.json asks for', async (name) => {
-    const folder = join(CASES, name);
+  it.each(CASES)('%s says what its expected.json asks for', async (_, folder) => {
     const { mustSay, mustNotSay } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Record<
       'mustSay' | 'mustNotSay',
       string[]

@@ -81,6 +81,10 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     'Unable to load database on disk\njava.io.IOException: Not able to find valid snapshots in /data/version-2',
   badSnapshot: 'problem reading snap file /data/version-2/snapshot.1\njava.io.EOFException',
   recordTooLong: 'Unable to load database on disk\njava.io.IOException: Unreasonable length = 6559049',
+  badLogHeader:
+    'Unable to load database on disk\njava.io.IOException: Transaction log: /data/version-2/log.1 has invalid magic number 0 != 1514884167',
+  noPing:
+    'Exception when following the leader\njava.lang.IllegalArgumentException\n\tat java.util.concurrent.ThreadPoolExecutor.<init>(T)',
   damagedLog: 'Unable to load database on disk\njava.io.IOException: CRC check failed',
   partialTxn: 'Last transaction was partial.',
   emptyLogDeleted: 'Delete empty tail log file to recover from corruption file: log.1',

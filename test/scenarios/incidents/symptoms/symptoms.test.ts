@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { logsOf } from '../../../../scenarios/incidents/read/logs.ts';
+import { fitted } from '../../../../scenarios/incidents/symptoms/advice.ts';
 import { phrasesOf } from '../../../../scenarios/incidents/symptoms/row.ts';
 import { ROWS } from '../../../../scenarios/incidents/symptoms/table.ts';
 import { code, table, withTables } from '../../../support/manual/readme-table.ts';
@@ -23,7 +24,7 @@ describe('the table of symptoms', () => {
   });
 
   it(`stands in the manual (otherwise run: ${UPDATE})`, async () => {
-    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''], predicate, advice }) => [
+    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''], predicate, advice, warning = '' }) => [
       code(id),
       code(
         phrasesOf(sign)
@@ -31,7 +32,12 @@ describe('the table of symptoms', () => {
           .join(' … '),
       ),
       `${severity}, ${code(cause)}`,
-      `The server ${predicate.replace('{peers}', 'another server').replace('{value}', '…')}. ${advice.replaceAll('*', '\\*')}`,
+      `The server ${predicate.replace('{peers}', 'another server').replace('{value}', '…')}. ${fitted(
+        `${warning} ${advice}`,
+        { kinds: ['ensemble'] },
+      )
+        .trim()
+        .replaceAll('*', '\\*')}`,
     ]);
     const head = ['symptom', 'one of its signs', 'severity and cause', 'meaning, and what to check'];
     const expected = await withTables(PAGE, [
