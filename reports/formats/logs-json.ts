@@ -133,9 +133,15 @@ function clientsJson({ logs: { clients, zoneMs }, incident }: Analysis): object 
       };
     }),
     sessionsDropped: clients.dropped,
-    clientSymptoms: clients.symptoms.map((symptom) => {
+    clientSymptoms: clients.symptoms.map(({ release, ...symptom }) => {
       const { cause, severity, clause } = FAILURES[symptom.id];
-      return { ...symptom, cause, severity, text: clause, advice: adviceOn(symptom.id, symptom) };
+      return {
+        ...symptom,
+        cause,
+        severity,
+        text: clause,
+        advice: adviceOn(symptom.id, { ...symptom, release }),
+      };
     }),
   };
 }

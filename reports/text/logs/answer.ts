@@ -3,15 +3,14 @@ import { counted, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
 import { INSTANT_MS, lengthText, servers } from '../../../scenarios/incidents/diagnose/words.ts';
 import { type Logs, type Span, spanMs } from '../../../scenarios/incidents/facts.ts';
 import type { Analysis, Incident, LogFinding, LoggedOutage } from '../../../scenarios/incidents/incident.ts';
-import { EXCERPT_LINES } from '../../../scenarios/incidents/symptoms/symptom.ts';
 import { sessionItems } from './sessions-text.ts';
-import { symptomSections } from './symptoms-text.ts';
+import { isExcerpt, symptomSections } from './symptoms-text.ts';
 import { dateText, timeOfDay, timeText, zoneText } from './times.ts';
 import { verdictWords, type Words } from './verdict-text.ts';
 
 export interface Section {
   readonly title: string;
-  readonly items: readonly { readonly text: string; readonly advice?: string }[];
+  readonly items: readonly { readonly text: string; readonly advice?: string | undefined }[];
 }
 
 /** Returns the longest outages, in the order in which they happened. */
@@ -91,21 +90,15 @@ export function sectionsOf(analysis: Analysis, most: number): readonly Section[]
     const more = { text: `… and ${grouped(items.length - most)} more, which --verbose lists.` };
     return withAdviceOnce(items.length <= most + 1 ? items : [...items.slice(0, most), more]);
   };
+  const timeOf = (at: number): string => timeText(logs, at, [span.from, span.to]);
   const { title: headline } = verdictWords(analysis);
-  const isHeadline = (text: string): boolean =>
-    text === `${headline}.` && sum(logs.files, ({ lines }) => lines) <= EXCERPT_LINES;
   const about = (subject: string): Section['items'] =>
     findings
       .filter((finding) => finding.subject === subject && finding.symptom === undefined)
-      .filter(({ text, advice }) => advice !== undefined || !isHeadline(text))
-      .map(({ at, text, advice }) => ({
-        text: `${timeText(logs, at, [span.from, span.to])} ${text}`,
-        ...(advice !== undefined && { advice }),
-      }));
+      .filter(({ text, advice }) => advice !== undefined || text !== `${headline}.` || !isExcerpt(logs))
+      .map(({ at, text, advice }) => ({ text: `${timeOf(at)} ${text}`, advice }));
   const unread = problemsOf(logs).map((problem) => ({ text: `${problem}.` }));
-  const symptoms = symptomSections(analysis, most === Infinity, headline, (at) =>
-    timeText(logs, at, [span.from, span.to]),
-  );
+  const symptoms = symptomSections(analysis, most === Infinity, headline, timeOf);
   return [
     { title: 'Clients', items: cut(sessionItems(analysis, most === Infinity)) },
     ...symptoms.map(({ title, items }) => ({ title, items: cut(items) })),

@@ -26,6 +26,7 @@ const CLIENTS: Readonly<Record<Library, string>> = {
 };
 
 const CANNOT_TELL = 'Zabsim cannot tell whether the server was silent or the client stood still.';
+const UNKNOWN = 'The lines have a warning or an error that Zabsim does not know.';
 const STOOD_STILL =
   'Look for a long garbage collection, swapping, a CPU limit, a debugger or a suspended machine, or ask for a longer session timeout.';
 const ASK_LIBRARY = 'Add the lines that the library itself has logged before these, at the level INFO.';
@@ -157,7 +158,8 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
   );
   const hasEnded = fate === 'expired' || fate === 'givenUp';
   const isQuoted =
-    loss?.quote !== undefined && (session.library === 'other' || mainFailureOf(session) === undefined);
+    session.library === 'other' || session.conclusion !== undefined || mainFailureOf(session) === undefined;
+  const timeOf = (at: number): string => timeText(logs, at, [span.from, span.to]);
   const toServer = server === undefined ? '' : ` to ${server}`;
   return [
     timeoutSentence(session),
@@ -177,12 +179,12 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
       loss?.doubt === 'lost' &&
       'Curator reported LOST; since 3.0, that means that the session has ended.',
     expiredBy !== undefined &&
-      sentence(
-        `${servers(expiredBy.sid === undefined ? [] : [expiredBy.sid])} logged the expiry at ${timeText(logs, expiredBy.at, [span.from, span.to])}`,
-      ),
+      sentence(`${servers([expiredBy.sid])} logged the expiry at ${timeOf(expiredBy.at)}`),
     session.isInOutage && 'The logs of the servers show an outage at that time.',
     hasEnded && 'Its ephemeral znodes, locks and watches end with the session.',
-    isQuoted && `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss?.quote}".`,
+    isQuoted &&
+      loss?.quote !== undefined &&
+      `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss.quote}".`,
   ].filter((text) => typeof text === 'string');
 }
 
@@ -203,41 +205,36 @@ function areClientsFirst({ logs: { clients, facts, symptoms }, incident }: Analy
 }
 
 /** A failure that no session has met, such as an ACL, goes before a session without trouble. */
-function leadingSessionOf({ logs, incident: { sessions } }: Analysis): ExplainedSession | undefined {
-  const hasNote = logs.clients.symptoms.some(({ id }) => isWorthANote(id, logs.clients));
-  return sessions.find(isTroubled) ?? (hasNote ? undefined : sessions[0]);
-}
+const leadingSessionOf = ({ logs, incident: { sessions } }: Analysis): ExplainedSession | undefined =>
+  sessions.find(isTroubled) ?? (noteOf(logs.clients) === undefined ? sessions[0] : undefined);
 
 /** The wrappers repeat that authentication has failed, also if the client only goes on without SASL. */
 const isEchoOfLogin = (id: FailureId, { symptoms }: ClientLogs): boolean =>
   id === 'authEvent' && symptoms.some((other) => other.id === 'noJaas' || other.id === 'authFailed');
 
-const isWorthANote = (id: FailureId, clients: ClientLogs): boolean =>
-  FAILURES[id].severity !== 'harmless' && !isEchoOfLogin(id, clients);
+const noteOf = (clients: ClientLogs): FailureId | undefined =>
+  clients.symptoms.find(
+    ({ id }) => FAILURES[id].severity !== 'harmless' && id !== 'otherWarning' && !isEchoOfLogin(id, clients),
+  )?.id;
 
 /** The first sentences of the answer, or undefined if those are about the servers. */
 export function sessionWords(analysis: Analysis): Words | undefined {
   if (!areClientsFirst(analysis)) return undefined;
   const { clients, unknownErrors } = analysis.logs;
+  const hasUnknown = unknownErrors.length > 0 || clients.symptoms.some(({ id }) => id === 'otherWarning');
   const first = leadingSessionOf(analysis);
   if (first !== undefined) {
     const { title, rest } = headlineOf(first);
     const alike = analysis.incident.sessions.filter(({ fate }) => fate === first.fate).length - 1;
     const more = `${clients.dropped > 0 ? 'At least ' : ''}${counted(alike, 'more session')} had the same fate.`;
-    if (!isTroubled(first) && unknownErrors.length > 0)
-      return { title, rest: `${rest} But the lines have a warning or an error that Zabsim does not know.` };
+    if (!isTroubled(first) && hasUnknown) return { title, rest: `${rest} ${UNKNOWN}` };
     return { title, rest: alike === 0 ? rest : `${rest} ${more}` };
   }
-  const note = clients.symptoms.find(({ id }) => isWorthANote(id, clients));
-  if (note !== undefined && note.id !== 'otherWarning')
-    return { title: `A client logs that ${FAILURES[note.id].clause}`, rest: '.' };
-  if (note !== undefined || unknownErrors.length > 0)
-    return {
-      title: 'These lines have a warning or an error that Zabsim does not know',
-      rest: '. It cannot tell what became of a session.',
-    };
-  const harmless = clients.symptoms.length > 0 ? ' The warnings that it knows are harmless.' : '';
-  return { title: 'Zabsim cannot tell what became of the session of this client', rest: `.${harmless}` };
+  const note = noteOf(clients);
+  if (note !== undefined) return { title: `A client logs that ${FAILURES[note].clause}`, rest: '.' };
+  const title = 'Zabsim cannot tell what became of the session of this client';
+  if (hasUnknown) return { title, rest: `. ${UNKNOWN}` };
+  return { title, rest: clients.symptoms.length > 0 ? '. Its warnings are harmless.' : '.' };
 }
 
 /** One item for each session in trouble, and for each symptom that none of them has. */
@@ -249,17 +246,13 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
     const place = `(${basename(session.file)}:${session.loss?.line ?? session.line})`;
     const sentences = [session === first ? [] : title + rest, detailsOf(analysis, session)].flat();
     const text = `${sentences.join(' ').slice(0, -1) || 'The lines say no more about this session'} ${place}.`;
-    const advice = adviceOf(session);
-    return { text, ...(advice !== undefined && { advice }) };
+    return { text, advice: adviceOf(session) };
   });
   const hadSession = shown.some(({ losses }) => losses > 0);
   const told = new Set(shown.flatMap(({ loss }) => [loss?.failure, ...(loss?.attempts ?? [])]));
   // A symptom that a session has told is quoted only if its line has more: an unknown exception, or a length.
   const { clients } = analysis.logs;
-  const leading =
-    areClientsFirst(analysis) &&
-    first === undefined &&
-    clients.symptoms.find(({ id }) => isWorthANote(id, clients));
+  const leading = areClientsFirst(analysis) && first === undefined && noteOf(clients);
   const symptoms = clients.symptoms
     .filter(({ id }) => !isEchoOfLogin(id, clients))
     .filter(
@@ -273,8 +266,8 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
       const [{ clause }, advice] = [FAILURES[id], adviceOn(id, client)];
       const place = `${basename(file)}:${line}${count > 1 ? `, ${grouped(count)} times` : ''}`;
       if (told.has(id)) return { text: `"${quote}" (${place})` };
-      if (!isWorthANote(id, clients)) return { text: `Harmless: ${clause} (${place}).`, advice };
-      const meaning = leading && id === leading.id ? '' : `A client logs that ${clause}: `;
+      if (FAILURES[id].severity === 'harmless') return { text: `Harmless: ${clause} (${place}).`, advice };
+      const meaning = id === leading || id === 'otherWarning' ? '' : `A client logs that ${clause}: `;
       return { text: `${meaning}"${quote}" (${place}).`, advice };
     });
   return [...items, ...symptoms];

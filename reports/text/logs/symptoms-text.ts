@@ -15,6 +15,9 @@ type Item = Section['items'][number];
 
 export const basename = (path: string): string => path.replace(/^.*[/\\]/, '');
 
+export const isExcerpt = ({ files }: Analysis['logs']): boolean =>
+  sum(files, ({ lines }) => lines) <= EXCERPT_LINES;
+
 const MAX_QUOTE = 160;
 const shortened = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)}…` : text);
 
@@ -62,17 +65,10 @@ export function symptomSections(
     ),
   });
 
-  const isExcerpt = sum(logs.files, ({ lines }) => lines) <= EXCERPT_LINES;
-  const tellsMore = incident.outages.length > 0 || (incident.leaders.length > 0 && !isExcerpt);
+  const tellsMore = incident.outages.length > 0 || (incident.leaders.length > 0 && !isExcerpt(logs));
   // "Exiting JVM" only repeats the fatal entry before it.
-  const failed = new Set(
-    incident.symptoms.flatMap(({ id, severity, sid }) =>
-      severity === 'fatal' && id !== 'exited' ? [sid] : [],
-    ),
-  );
-  const symptoms = incident.symptoms.filter(
-    ({ id, sid, error }) => isVerbose || id !== 'exited' || error !== '' || !failed.has(sid),
-  );
+  const failed = new Set(incident.symptoms.filter(isFatalCause).map(({ sid }) => sid));
+  const symptoms = incident.symptoms.filter((one) => isVerbose || !isBareExit(one) || !failed.has(one.sid));
   const serious = symptoms.filter(({ severity, subject, firstAt }) =>
     severity === 'effect'
       ? isVerbose || !tellsMore
@@ -80,9 +76,7 @@ export function symptomSections(
   );
   const harmless = symptoms.filter(({ severity }) => severity === 'harmless');
   const explainsHarmless = isVerbose || (!tellsMore && serious.length === 0);
-  const leftOut = symptoms.filter(
-    ({ severity }) => (severity === 'effect' && tellsMore) || severity === 'harmless',
-  );
+  const leftOut = [...harmless, ...symptoms.filter(({ severity }) => severity === 'effect' && tellsMore)];
   const kinds = new Set(leftOut.map(({ id }) => id)).size;
   const summary = `${counted(kinds, 'kind')} of warnings ${kinds === 1 ? 'is' : 'are'} harmless, or usual after a restart${incident.isStandalone ? '' : ' or a change of leader'}; --verbose explains them.`;
   return [
@@ -94,6 +88,9 @@ export function symptomSections(
     },
   ];
 }
+
+const isBareExit = ({ id, error }: Symptom): boolean => id === 'exited' && error === '';
+const isFatalCause = (symptom: Symptom): boolean => symptom.severity === 'fatal' && !isBareExit(symptom);
 
 /** Groups the symptoms that would be told in the same words, so that their advice stands once. */
 function alike(symptoms: readonly Symptom[]): [Symptom, ...Symptom[]][] {

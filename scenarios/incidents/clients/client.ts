@@ -36,6 +36,8 @@ const QUIET_MS = 120_000;
 const MOST_SERVERS = 9;
 
 export class Client {
+  /** That of the Java client, if it has logged it. */
+  release: string | undefined;
   readonly #onSession: (session: Session) => void;
   readonly #byId = new Map<string, Session>();
   /** A line without an id is about the session that was named last. */
@@ -47,7 +49,6 @@ export class Client {
   #hosts: string | undefined;
   #askedMs: number | undefined;
   #server: string | undefined;
-  #release: string | undefined;
   #connectedAt: number | undefined;
   #isConnecting = false;
   #givesUp = false;
@@ -63,16 +64,12 @@ export class Client {
     return this.#library;
   }
 
-  get release(): string | undefined {
-    return this.#release;
-  }
-
   take(step: Step): void {
     const { event, failure } = step;
     if (WRAPPERS.has(step.library) || this.#library === 'other') this.#library = step.library;
     if (step.hosts !== undefined) this.#hosts = detached(step.hosts);
     if (step.server !== undefined) this.#server = detached(step.server);
-    this.#release = step.release ?? this.#release;
+    this.release = step.release ?? this.release;
     this.#askedMs = step.askedMs ?? this.#askedMs;
     this.#givesUp ||= GIVES_UP.test(step.words);
     this.#isConnecting ||= event === 'connects';
@@ -166,7 +163,7 @@ export class Client {
       line,
       zoneMs,
       id: undefined,
-      release: this.#release,
+      release: this.release,
       server: this.#server,
       hosts: this.#hosts,
       askedMs: this.#askedMs,

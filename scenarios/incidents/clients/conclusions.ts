@@ -33,15 +33,11 @@ export function conclusionOf(session: Session, loss: Loss): Conclusion | undefin
     };
   // ClientCnxn waits for a connection only for the session timeout that was asked for, divided by the number of servers.
   const waitMs = Math.min(limitMs, session.askedMs ?? Infinity);
+  const isFailed = session.fate === 'givenUp' || session.fate === 'notConnected';
   const hasOnlyWaited = [failure, ...attempts].every(
     (id) => id === undefined || id === 'silent' || id === 'startTimeout',
   );
-  if (
-    waitMs >= TOO_SHORT_MS ||
-    !hasOnlyWaited ||
-    (session.fate !== 'givenUp' && session.fate !== 'notConnected')
-  )
-    return undefined;
+  if (waitMs >= TOO_SHORT_MS || !hasOnlyWaited || !isFailed) return undefined;
   return {
     cause: 'readTimeout',
     clause: `its timeout of ${waitMs} ms is probably too short`,

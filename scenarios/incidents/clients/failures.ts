@@ -187,13 +187,13 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = TABLE;
 export const FAILURE_IDS = Object.keys(TABLE) as readonly FailureId[];
 
 /** An application's own words may be about any library. The releases in advice are those of the Java client. */
-export function adviceOn(id: FailureId, { library, release }: Pick<Session, 'library' | 'release'>): string {
-  const isJava = !['kazoo', 'c', 'go'].includes(library);
-  return fitted(
-    FAILURES[id].advice,
-    isJava ? { release, kinds: ['java'] } : { release: NEWEST, kinds: [library] },
-  );
-}
+export const adviceOn = (
+  id: FailureId,
+  { library, release }: Pick<Session, 'library' | 'release'>,
+): string =>
+  ['kazoo', 'c', 'go'].includes(library)
+    ? fitted(FAILURES[id].advice, { release: NEWEST, kinds: [library] })
+    : fitted(FAILURES[id].advice, { release, kinds: ['java'] });
 
 export const failureIn = (error: string): FailureId | undefined =>
   FAILURE_IDS.find((id) => FAILURES[id].error?.test(error));

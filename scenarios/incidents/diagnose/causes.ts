@@ -73,7 +73,7 @@ const faultsOfFollowers = (diagnosis: Diagnosis, { ofOthers, lacksQuorum }: Blam
   ...faultReasons(diagnosis, ofOthers).map((one): Reason =>
     one.id === 'crash' ? { id: 'crash', sign: 'absence', who: one.who } : one,
   ),
-  { id: 'noQuorum', who: [], isImplied: !lacksQuorum },
+  { id: 'noQuorum', who: [], isImplied: !lacksQuorum || diagnosis.ensemble.isStandalone },
 ];
 
 /** An error that the leader logged in the last tick of its term. A full disk is left out, because it is a fault. */
@@ -293,8 +293,9 @@ function blameOf(diagnosis: Diagnosis, span: Span, term: Term | undefined, leade
     term !== undefined && term.to <= span.to && followersThatLeft(diagnosis, term).length > 0;
   const isHarmless = ({ kind }: LoggedFault): boolean =>
     kind === 'stallDisk' && !ensemble.isStandalone && !followersLeft;
+  const until = ensemble.isStandalone ? Infinity : span.from + ensemble.tickMs;
   const ofLeader = present.filter(
-    (fault) => fault.sid === term?.leader && fault.from <= span.from + ensemble.tickMs && !isHarmless(fault),
+    (fault) => fault.sid === term?.leader && fault.from <= until && !isHarmless(fault),
   );
   const rest = present.filter((fault) => !ofLeader.includes(fault));
   const leaderFailed = ofLeader.length > 0 || leaderHadError;

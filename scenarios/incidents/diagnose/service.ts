@@ -89,10 +89,11 @@ const WORK: readonly FactType[] = [
   'reconfig',
 ];
 
-/** A server without one of these threads processes no write. */
+/** Only a start ends with such an exit, except in old releases, whose SyncRequestProcessor exits with an exception. */
 const isFailedStart = (fact: FactOf | undefined): boolean =>
   fact?.type === 'exited' && fact.error !== '' && fact.thread?.startsWith('SyncThread') !== true;
 
+/** A server without one of these threads processes no write. */
 export const isVital = ({ name }: FactOf<'threadDied'>): boolean =>
   /^(?:SyncThread|ProcessThread|CommitProc)/.test(name);
 

@@ -4,7 +4,7 @@ import { cutList } from '../../../sim/kernel/numbers.ts';
 import type { LogEntry, Logs } from '../facts.ts';
 import { EXITING, MAX_TEXT, mentions } from '../messages/exceptions.ts';
 import { detached } from '../read/lines.ts';
-import { SEVERITIES, type Severity, type Sighting, type Symptom } from './symptom.ts';
+import { SEVERITIES, type Sighting, type Symptom } from './symptom.ts';
 import type { NamedRow } from './table.ts';
 
 /** Where an entry stands. The server and the clock of a source are known only when all files are read. */
@@ -124,7 +124,7 @@ export class Tally<Source> {
     }
     const groups = [...joined.values()];
     // Unknown warnings are quoted only if nothing else explains why somebody asks about these lines.
-    const isExplained = groups.some((group) => !isWarning(group) && !MILD.has(group.row?.severity));
+    const isExplained = groups.some((group) => !isWarning(group) && !isMild(group));
     return {
       symptoms: groups
         // A row that knows the reason comes before one that knows only the result.
@@ -138,8 +138,7 @@ export class Tally<Source> {
   }
 }
 
-const MILD = new Set<Severity | undefined>(['effect', 'harmless']);
-
+const isMild = ({ row }: Group): boolean => row?.severity === 'effect' || row?.severity === 'harmless';
 const isWarning = ({ row, level, error }: Group): boolean =>
   row === undefined && level === 'WARN' && error === '';
 

@@ -31,7 +31,11 @@ describe('anonymized copies', () => {
     for (const path of written ?? []) expect(readFileSync(path, 'utf8')).not.toMatch(/acme|172\.16/);
     const incident = incidentOf(await readLogs({ ...sources, logs: sources.logs.slice(0, 3) }));
     expect(incident.outages).toHaveLength(1);
-    expect(incidentOf(await readLogs(findSources([folder])))).toEqual(incident);
+    // Only the quotations and places of symptoms may differ.
+    const symptoms = incident.symptoms.map(({ id, sid, count, advice }): unknown =>
+      expect.objectContaining({ id, sid, count, advice }),
+    );
+    expect(incidentOf(await readLogs(findSources([folder])))).toEqual({ ...incident, symptoms });
   });
 
   it('are not written at all if one would replace a file', async () => {
