@@ -102,7 +102,7 @@ export function verdictWords(analysis: Analysis): Words {
   const issues = verdict === 'unknown' ? findings.flatMap(({ issue }) => issue ?? []) : [];
   const cautions = new Set([
     ...symptoms.map(({ warning }) => warning),
-    ...issues.map((issue) => `The lines match the known defect ${issue}.`),
+    ...issues.map((issue) => `This may be the known defect ${issue}.`),
   ]);
   return { title, rest: [rest, ...cautions].filter(Boolean).join(' ') };
 }

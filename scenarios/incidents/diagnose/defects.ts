@@ -118,8 +118,8 @@ export function defectsOf(
         at: fact.at,
         sid: named(fact.sid),
         issue,
-        text: `${text} ${does}`,
-        advice: releasesText(issue, release) + (release === undefined ? ASK_RELEASE : ''),
+        text,
+        advice: `${does} ${releasesText(issue, release)}${release === undefined ? ASK_RELEASE : ''}`,
       },
     ];
   });

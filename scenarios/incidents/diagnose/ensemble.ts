@@ -161,7 +161,7 @@ export function ensembleOf(facts: FactIndex, config: EnsembleConfig | undefined)
   const isStandalone =
     facts.of(['role', 'vote', 'leaderLost', 'noChannel', 'noData']).all.length === 0 &&
     (facts.of('standalone').all.length > 0 ||
-      facts.logs.symptoms.some((one) => one.isStandalone) ||
+      facts.logs.symptoms.some((one) => one.isStandalone || one.id === 'standalone') ||
       config?.servers.length === 1);
   const configured = isStandalone || config === undefined || config.servers.length < 2 ? undefined : config;
   const members = distinct([
