@@ -31,7 +31,7 @@ export function conclusionOf(session: Session, loss: Loss): Conclusion | undefin
       advice:
         'A server without a leader accepts a connection and closes it. Ask each server with `echo srvr | nc HOST PORT`, and start those that are down. If they serve, look in their logs for maxClientCnxns, TLS or a newer zxid of the client.',
     };
-  // ClientCnxn waits for a connection only for the session timeout that was asked for, divided by the number of servers.
+  // ClientCnxn waits for a connection for the session timeout that it asks for, divided by the number of servers.
   const waitMs = Math.min(limitMs, session.askedMs ?? Infinity);
   const isFailed = session.fate === 'givenUp' || session.fate === 'notConnected';
   const hasOnlyWaited = [failure, ...attempts].every(
