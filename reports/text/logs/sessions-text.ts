@@ -1,8 +1,8 @@
 /** The words for what happened to the sessions of clients. Times are those of the clients' lines. */
 import { basename } from './symptoms-text.ts';
-import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { Evidence, ExplainedSession } from '../../../scenarios/incidents/clients/explain.ts';
-import { type FailureId, FAILURES } from '../../../scenarios/incidents/clients/failures.ts';
+import { adviceOn, type FailureId, FAILURES } from '../../../scenarios/incidents/clients/failures.ts';
 import type { Library } from '../../../scenarios/incidents/clients/messages.ts';
 import type { RepeatedSession } from '../../../scenarios/incidents/clients/repeat-session.ts';
 import { type ClientLogs, fatalFailureOf } from '../../../scenarios/incidents/clients/session.ts';
@@ -25,11 +25,11 @@ const CLIENTS: Readonly<Record<Library, string>> = {
   other: 'the client',
 };
 
-const CANNOT_TELL = 'These lines do not tell whether the server was silent or the client stood still.';
+const CANNOT_TELL = 'Zabsim cannot tell whether the server was silent or the client stood still.';
+const UNKNOWN = 'The lines have a warning or an error that Zabsim does not know.';
 const STOOD_STILL =
   'Look for a long garbage collection, swapping, a CPU limit, a debugger or a suspended machine, or ask for a longer session timeout.';
-const ASK_LIBRARY =
-  'Add the lines that the library itself has logged before these, at the level INFO; in Java, those of org.apache.zookeeper.';
+const ASK_LIBRARY = 'Add the lines that the library itself has logged before these, at the level INFO.';
 /** What the fate means, where the lines do not tell its reason. */
 const USUAL_REASONS: Partial<Record<ExplainedSession['fate'], string>> = {
   expired:
@@ -55,7 +55,7 @@ function fateClause(session: ExplainedSession): string {
   if (fate === 'givenUp')
     return `${client} gave ${named} up as expired${loss?.waitedMs === undefined ? '' : ` after waiting ${lengthText(loss.waitedMs)} for a connection`}`;
   if (fate === 'notConnected')
-    return `${client} ${loss?.attempts.length === 0 ? 'had no connection' : 'could not connect'} to ${hosts ?? server ?? 'ZooKeeper'}${lengthWords(session, 'for at least')}`;
+    return `${client} ${loss?.attempts.length === 0 ? 'had no connection' : 'could not connect'} to ${hosts ?? (listed([...(loss?.byServer?.keys() ?? [])]) || server) ?? 'ZooKeeper'}${lengthWords(session, 'for at least')}`;
   // An application may repeat for long that it is disconnected, so its first line need not be the beginning.
   if (fate === 'disconnected' && session.library === 'other')
     return `${client} was disconnected from ZooKeeper${timeWords(loss?.at)}${lengthWords(session, 'for at least')}`;
@@ -106,13 +106,13 @@ function headlineOf(session: ExplainedSession): Words {
   const title = sentence(fateClause(session)).slice(0, -1);
   const failure = mainFailureOf(session);
   if (evidence !== undefined) return { title, rest: `, ${evidenceClause(evidence, loss?.silentMs)}.` };
+  if (session.conclusion !== undefined) return { title, rest: `: ${session.conclusion.clause}.` };
   if (loss === undefined && fate === 'expired')
     return {
       title,
       rest: '. The client logged nothing about it: its process may have ended or stood still.',
     };
-  if (failure === undefined)
-    return { title, rest: loss === undefined ? '.' : '. These lines do not tell why.' };
+  if (failure === undefined) return { title, rest: loss === undefined ? '.' : '. Zabsim cannot tell why.' };
   if (failure === 'silent' && loss?.failure === 'silent') {
     const length = loss.silentMs === undefined ? 'in time' : `for ${lengthText(loss.silentMs)}`;
     return { title, rest: `: it heard nothing from its server ${length}. ${CANNOT_TELL}` };
@@ -133,8 +133,9 @@ function timeoutSentence({ askedMs, grantedMs }: ExplainedSession): string | und
   return `It asked for a session timeout of ${lengthText(askedMs)}, but got ${lengthText(grantedMs)} (the servers' ${bound}).`;
 }
 
-function adviceOf(session: ExplainedSession): string | undefined {
-  const { cause, loss, evidence, fate } = session;
+export function adviceOf(session: ExplainedSession): string | undefined {
+  const { cause, loss, evidence, conclusion, fate } = session;
+  if (conclusion !== undefined) return conclusion.advice;
   if (evidence?.kind === 'overtaken')
     return `${STOOD_STILL} A server that has lost its data has the same effect.`;
   if (cause === 'pause') return STOOD_STILL;
@@ -145,20 +146,22 @@ function adviceOf(session: ExplainedSession): string | undefined {
     return 'If the program has closed its session, that is harmless. Otherwise its server has closed the connection.';
   const failure =
     fatalFailureOf(session) ?? loss?.attempts.find((id) => id !== 'startTimeout') ?? mainFailureOf(session);
-  if (failure !== undefined) return FAILURES[failure].advice;
+  if (failure !== undefined) return adviceOn(failure, session);
   return loss && `${USUAL_REASONS[fate] ?? ''} ${ASK_LIBRARY}`.trim();
 }
 
 /** What the headline leaves out. */
 function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSession): string[] {
   const { loss, losses, fate, server, expiredBy } = session;
-  const later = (loss?.attempts ?? []).filter(
+  const later = (session.conclusion ? [] : (loss?.attempts ?? [])).filter(
     (id) => id !== mainFailureOf(session) || (session.evidence !== undefined && id !== 'silent'),
   );
   const hasEnded = fate === 'expired' || fate === 'givenUp';
+  const isQuoted =
+    session.library === 'other' || session.conclusion !== undefined || mainFailureOf(session) === undefined;
+  const timeOf = (at: number): string => timeText(logs, at, [span.from, span.to]);
   const toServer = server === undefined ? '' : ` to ${server}`;
   return [
-    session.library === 'other' && loss?.quote !== undefined && `The application logs "${loss.quote}".`,
     timeoutSentence(session),
     loss !== undefined &&
       (loss.failure !== undefined || lengthWords(session, '') !== '') &&
@@ -176,11 +179,12 @@ function detailsOf({ logs, incident: { span } }: Analysis, session: ExplainedSes
       loss?.doubt === 'lost' &&
       'Curator reported LOST; since 3.0, that means that the session has ended.',
     expiredBy !== undefined &&
-      sentence(
-        `${servers(expiredBy.sid === undefined ? [] : [expiredBy.sid])} logged the expiry at ${timeText(logs, expiredBy.at, [span.from, span.to])}`,
-      ),
+      sentence(`${servers([expiredBy.sid])} logged the expiry at ${timeOf(expiredBy.at)}`),
     session.isInOutage && 'The logs of the servers show an outage at that time.',
     hasEnded && 'Its ephemeral znodes, locks and watches end with the session.',
+    isQuoted &&
+      loss?.quote !== undefined &&
+      `The ${session.library === 'other' ? 'application' : 'client'} logs "${loss.quote}".`,
   ].filter((text) => typeof text === 'string');
 }
 
@@ -201,40 +205,36 @@ function areClientsFirst({ logs: { clients, facts, symptoms }, incident }: Analy
 }
 
 /** A failure that no session has met, such as an ACL, goes before a session without trouble. */
-function leadingSessionOf({ logs, incident: { sessions } }: Analysis): ExplainedSession | undefined {
-  const hasNote = logs.clients.symptoms.some(({ id }) => isWorthANote(id, logs.clients));
-  return sessions.find(isTroubled) ?? (hasNote ? undefined : sessions[0]);
-}
+const leadingSessionOf = ({ logs, incident: { sessions } }: Analysis): ExplainedSession | undefined =>
+  sessions.find(isTroubled) ?? (noteOf(logs.clients) === undefined ? sessions[0] : undefined);
 
 /** The wrappers repeat that authentication has failed, also if the client only goes on without SASL. */
 const isEchoOfLogin = (id: FailureId, { symptoms }: ClientLogs): boolean =>
   id === 'authEvent' && symptoms.some((other) => other.id === 'noJaas' || other.id === 'authFailed');
 
-const isWorthANote = (id: FailureId, clients: ClientLogs): boolean =>
-  FAILURES[id].severity !== 'harmless' && !isEchoOfLogin(id, clients);
+const noteOf = (clients: ClientLogs): FailureId | undefined =>
+  clients.symptoms.find(
+    ({ id }) => FAILURES[id].severity !== 'harmless' && id !== 'otherWarning' && !isEchoOfLogin(id, clients),
+  )?.id;
 
 /** The first sentences of the answer, or undefined if those are about the servers. */
 export function sessionWords(analysis: Analysis): Words | undefined {
   if (!areClientsFirst(analysis)) return undefined;
   const { clients, unknownErrors } = analysis.logs;
+  const hasUnknown = unknownErrors.length > 0 || clients.symptoms.some(({ id }) => id === 'otherWarning');
   const first = leadingSessionOf(analysis);
   if (first !== undefined) {
     const { title, rest } = headlineOf(first);
     const alike = analysis.incident.sessions.filter(({ fate }) => fate === first.fate).length - 1;
     const more = `${clients.dropped > 0 ? 'At least ' : ''}${counted(alike, 'more session')} had the same fate.`;
-    if (!isTroubled(first) && unknownErrors.length > 0)
-      return { title, rest: `${rest} But the lines have a warning or an error that Zabsim does not know.` };
+    if (!isTroubled(first) && hasUnknown) return { title, rest: `${rest} ${UNKNOWN}` };
     return { title, rest: alike === 0 ? rest : `${rest} ${more}` };
   }
-  const note = clients.symptoms.find(({ id }) => isWorthANote(id, clients));
-  if (note !== undefined) return { title: `A client logs that ${FAILURES[note.id].clause}`, rest: '.' };
-  if (unknownErrors.length > 0)
-    return {
-      title: 'These lines have a warning or an error that Zabsim does not know',
-      rest: '. They do not tell what became of a session.',
-    };
-  const harmless = clients.symptoms.length > 0 ? ' Their warnings are harmless.' : '';
-  return { title: 'These lines of a client do not tell what became of its session', rest: `.${harmless}` };
+  const note = noteOf(clients);
+  if (note !== undefined) return { title: `A client logs that ${FAILURES[note].clause}`, rest: '.' };
+  const title = 'Zabsim cannot tell what became of the session of this client';
+  if (hasUnknown) return { title, rest: `. ${UNKNOWN}` };
+  return { title, rest: clients.symptoms.length > 0 ? '. Its warnings are harmless.' : '.' };
 }
 
 /** One item for each session in trouble, and for each symptom that none of them has. */
@@ -244,30 +244,15 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
   const items = shown.map((session) => {
     const { title, rest } = headlineOf(session);
     const place = `(${basename(session.file)}:${session.loss?.line ?? session.line})`;
-    const advice =
-      session === shown[0] || isVerbose || adviceOf(session) !== adviceOf(shown[0] ?? session)
-        ? adviceOf(session)
-        : undefined;
-    const sentences = [
-      session === first ? [] : title + rest,
-      detailsOf(analysis, session),
-      advice ?? [],
-    ].flat();
-    return {
-      text: [
-        ...(sentences.length === 0 ? ['The lines say no more about this session.'] : sentences),
-        place,
-      ].join(' '),
-    };
+    const sentences = [session === first ? [] : title + rest, detailsOf(analysis, session)].flat();
+    const text = `${sentences.join(' ').slice(0, -1) || 'The lines say no more about this session'} ${place}.`;
+    return { text, advice: adviceOf(session) };
   });
   const hadSession = shown.some(({ losses }) => losses > 0);
   const told = new Set(shown.flatMap(({ loss }) => [loss?.failure, ...(loss?.attempts ?? [])]));
   // A symptom that a session has told is quoted only if its line has more: an unknown exception, or a length.
   const { clients } = analysis.logs;
-  const leading =
-    areClientsFirst(analysis) &&
-    first === undefined &&
-    clients.symptoms.find(({ id }) => isWorthANote(id, clients));
+  const leading = areClientsFirst(analysis) && first === undefined && noteOf(clients);
   const symptoms = clients.symptoms
     .filter(({ id }) => !isEchoOfLogin(id, clients))
     .filter(
@@ -277,13 +262,13 @@ export function sessionItems(analysis: Analysis, isVerbose: boolean): Section['i
         id === 'replyTooLong' ||
         !(told.has(id) || (hadSession && (id === 'lateThread' || id === 'stoodStill' || id === 'noSasl'))),
     )
-    .map(({ id, file, line, count, quote }) => {
-      const { clause, advice } = FAILURES[id];
+    .map(({ id, file, line, count, quote, ...client }) => {
+      const [{ clause }, advice] = [FAILURES[id], adviceOn(id, client)];
       const place = `${basename(file)}:${line}${count > 1 ? `, ${grouped(count)} times` : ''}`;
       if (told.has(id)) return { text: `"${quote}" (${place})` };
-      if (!isWorthANote(id, clients)) return { text: `Harmless: ${clause} (${place}). ${advice}` };
-      const meaning = leading && id === leading.id ? '' : `A client logs that ${clause}: `;
-      return { text: `${meaning}"${quote}" (${place}). ${advice}` };
+      if (FAILURES[id].severity === 'harmless') return { text: `Harmless: ${clause} (${place}).`, advice };
+      const meaning = id === leading || id === 'otherWarning' ? '' : `A client logs that ${clause}: `;
+      return { text: `${meaning}"${quote}" (${place}).`, advice };
     });
   return [...items, ...symptoms];
 }

@@ -89,6 +89,10 @@ const WORK: readonly FactType[] = [
   'reconfig',
 ];
 
+/** Only a start ends with such an exit, except in old releases, whose SyncRequestProcessor exits with an exception. */
+const isFailedStart = (fact: FactOf | undefined): boolean =>
+  fact?.type === 'exited' && fact.error !== '' && fact.thread?.startsWith('SyncThread') !== true;
+
 /** A server without one of these threads processes no write. */
 export const isVital = ({ name }: FactOf<'threadDied'>): boolean =>
   /^(?:SyncThread|ProcessThread|CommitProc)/.test(name);
@@ -163,11 +167,13 @@ class ServiceTracker {
    */
   #standsForEstablished({ type, at }: FactOf): boolean {
     const { facts, ensemble } = this.#observed;
+    // NIOServerCnxnFactory opens the port before it loads the data, so a start may still end with an exception.
     if (type === 'listening')
       return (
-        ensemble.isStandalone ||
-        (facts.of('standalone', this.#sid).last(at - MISSING_LINES_MS, at) !== undefined &&
-          facts.of('role', this.#sid).first(at, at + MISSING_LINES_MS) === undefined)
+        !isFailedStart(facts.of([...WORK, ...ENDS], this.#sid).first(at + 1)) &&
+        (ensemble.isStandalone ||
+          (facts.of('standalone', this.#sid).last(at - MISSING_LINES_MS, at) !== undefined &&
+            facts.of('role', this.#sid).first(at, at + MISSING_LINES_MS) === undefined))
       );
     return (
       type === 'broadcasts' &&
