@@ -119,7 +119,7 @@ function myidOf(
   return /^\d+$/.test(id ?? '') ? id : undefined;
 }
 
-/** Variables for extra lines are meant to replace the defaults. Two lines for one server stay, as they are a mistake. */
+/** Extra lines are meant to replace the defaults. Two lines for one server stay, as they are a mistake. */
 const lastOfEach = (lines: readonly Line[]): readonly Line[] => [
   ...new Map(
     lines.map((line) => [line[0].startsWith('server.') ? line[0] : line[0].replace(/=.*/, ''), line]),

@@ -95,7 +95,7 @@ export class Value implements Word {
   }
 }
 
-/** Returns a function that gives the value of a variable. Values that would make a file ten times its limit are unknown. */
+/** Variables can multiply each other, so after ten million characters, the further values of a file are unknown. */
 export function boundedValues(): (name: string, value: string | undefined) => string {
   let left = 10_000_000;
   return (name, value) => (value !== undefined && (left -= value.length) >= 0 ? value : `\${${name}}`);

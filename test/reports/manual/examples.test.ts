@@ -3,7 +3,8 @@
  *
  * - `console`: each `$ command` is run, and has to print the lines below it. `…` stands for what is left out.
  * - `sh`, and the steps of workflows: each command has an entry in `commands` of the expectations.
- * - `yaml`: the real loader accepts the block as a scenario, as some keys of a scenario, or as a profile.
+ * - `yaml`: the real loader accepts the block as a scenario, as some keys of a scenario, as a profile, or as a
+ *   Compose file.
  * - `properties`: the block begins with the name of a file, and the real loader accepts it as a `zoo.cfg`.
  * - `ts` that begins with `// NAME.test.ts`: test/clean-install.test.ts runs the test, and checks its types.
  * - `diff`, only in scenarios/history/README.md: a repair of ZooKeeper's own code, which is no example of Zabsim.
@@ -125,7 +126,14 @@ describe('an example of a file', () => {
     expect(parse(text)).toHaveProperty('jobs');
   });
 
-  it.each(yaml.filter((block) => !isWorkflow(block)))('is a scenario or a profile: $title', (block) => {
+  const isCompose = ({ text }: { readonly text: string }): boolean => /^services:/m.test(text);
+  const others = yaml.filter((block) => !isWorkflow(block) && !isCompose(block));
+
+  it.each(yaml.filter(isCompose))('is a Compose file: $title', (block) => {
+    expect(loadZooCfg(join(folder, fileNameOf(block) ?? ''))).toMatchObject({ ok: true, problems: [] });
+  });
+
+  it.each(others)('is a scenario or a profile: $title', (block) => {
     const name = fileNameOf(block);
     const path = join(folder, name ?? 'profile.yaml');
     writeFileSync(path, block.text);
