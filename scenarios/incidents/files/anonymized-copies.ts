@@ -3,7 +3,7 @@ import { existsSync, lstatSync, rmSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bareLineOf } from '../clients/reader.ts';
 import { dateInName, FileReader } from '../read/file-reader.ts';
-import { LineSplitter } from '../read/lines.ts';
+import { FormReader } from '../read/form.ts';
 import { letters, Anonymizer } from '../read/anonymizer.ts';
 import { Streams } from '../read/stream.ts';
 import { nameOf, numberInName } from '../read/writers.ts';
@@ -100,7 +100,7 @@ class Copier {
   /** Teaches the anonymizer the names in a file, and returns whether the file is the log of a server or a client. */
   async learn(path: string): Promise<boolean> {
     const file = new FileReader(path, modifiedAt(path), new Streams());
-    const lines = new LineSplitter((line) => this.#anonymizer.learn(line));
+    const lines = new FormReader(({ text }) => this.#anonymizer.learn(text), true);
     await readText(path, this.#onBytes, (text) => {
       const isText = file.write(text);
       if (isText) lines.write(text);
@@ -127,7 +127,7 @@ class Copier {
     store.clients.onStep = (step) => onLine(bareLineOf(step));
     const lines = this.#ofApplications.has(from)
       ? new FileReader(from, modifiedAt(from), store)
-      : new LineSplitter(onLine);
+      : new FormReader(({ text }) => onLine(text), true);
     const flush = (): void => output.write(pending.splice(0).join(''));
     try {
       await readText(from, this.#onBytes, (text) => {

@@ -6,10 +6,10 @@ import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { sid as toSid } from '../../../protocol/ids.ts';
 import { reading } from '../../io/node-files.ts';
-import { decodeText } from '../../yaml/decode-text.ts';
 import { type DataReport, reportOf } from '../data/data-report.ts';
 import { examine, type Known } from '../data/examine.ts';
 import { type Disk, type Folder, serversIn } from '../data/folders.ts';
+import { beginningOf } from './file-text.ts';
 
 const PIECE_BYTES = 2 ** 20;
 
@@ -74,13 +74,8 @@ const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false
 
 /** Returns the number in a file such as `myid`, or undefined if there is no such file or it has other text. */
 function numberIn(path: string): number | undefined {
-  try {
-    const [piece] = isFile(path) ? piecesOf(path) : [];
-    const text = piece === undefined ? '' : decodeText(piece).text.trim();
-    return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
-  } catch {
-    return undefined;
-  }
+  const text = beginningOf(path).trim();
+  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
 
 /** Each piece overwrites the one before it. */

@@ -1,9 +1,9 @@
 /** Reads the text of a file or of standard input in pieces, whatever its compression and encoding. */
-import { createReadStream, type Stats, statSync } from 'node:fs';
+import { closeSync, createReadStream, openSync, readSync, type Stats, statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { reasonOf } from '../../io/files.ts';
-import { BEGINNING_BYTES, pieceDecoder } from '../../yaml/decode-text.ts';
+import { BEGINNING_BYTES, decodeText, pieceDecoder } from '../../yaml/decode-text.ts';
 
 export const STANDARD_INPUT = '-';
 
@@ -21,7 +21,7 @@ const MAX_GZIP_LAYERS = 3;
 const OUTER_GROWTH = { factor: 10, freeBytes: 16_384 };
 /**
  * A pipe or device is given up after so many leading zeros, because it may never end. A regular file may begin with any
- * number of zeros (see LineSplitter).
+ * number of zeros (see FormReader).
  */
 const MAX_ZEROS_MIB = 256;
 const ZEROS = Buffer.alloc(2 * PIECE_BYTES);
@@ -44,6 +44,8 @@ const PACKED: readonly (readonly [begins: RegExp, what: string, command: string]
   [/^.{257}ustar(?:\0| {2}\0)/s, 'a tar archive', 'tar xf'],
   [/^LPKSHHRH/, 'a journal of systemd', 'journalctl -o short-iso --file'],
 ];
+
+const SPREADSHEET = /^PK\x03\x04.{26}(?:\[Content_Types|_rels|docProps|xl\/|mimetype)|^\xd0\xcf\x11\xe0/s;
 
 /** Returns the first bytes, and a stream of all bytes that includes those. */
 async function peek(bytes: Bytes): Promise<[Buffer, Bytes]> {
@@ -104,6 +106,20 @@ async function* afterZeros(bytes: Bytes, path: string): Bytes {
   }
 }
 
+/** Returns the text at the beginning of a regular file, or nothing if there is no such file or it cannot be read. */
+export function beginningOf(path: string): string {
+  if (!isFile(path)) return '';
+  let file: number | undefined;
+  try {
+    const piece = new Uint8Array(PIECE_BYTES);
+    return decodeText(piece.subarray(0, readSync((file = openSync(path, 'r')), piece))).text;
+  } catch {
+    return '';
+  } finally {
+    if (file !== undefined) closeSync(file);
+  }
+}
+
 export function statOf(path: string): Stats | undefined {
   try {
     return statSync(path);
@@ -146,6 +162,8 @@ export async function readText(
         ),
       );
     const beginning = first.toString('latin1', 0, BEGINNING_BYTES);
+    if (SPREADSHEET.test(beginning))
+      return 'is a spreadsheet or another office document; save it as CSV or text';
     const packed = PACKED.find(([begins]) => begins.test(beginning));
     if (packed !== undefined) return `is ${packed[1]}; unpack it first with \`${packed[2]}\``;
     const decode = pieceDecoder(first);

@@ -6,7 +6,7 @@ import { reading } from '../../io/node-files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../io/errors.ts';
-import { isFile, readText, STANDARD_INPUT, statOf } from './file-text.ts';
+import { beginningOf, isFile, readText, STANDARD_INPUT, statOf } from './file-text.ts';
 
 export interface Sources {
   /** `-` is standard input. */
@@ -24,8 +24,9 @@ const ROTATED = /^log\.\d{1,8}(?:\.gz)?$/;
 /** Files with these names are skipped when a folder is searched. The caller can still name them. */
 const NO_LOG =
   /^\.|^(?:myid|node_modules|zoo_sample\.cfg)$|\.cfg\.|\.(?:md|ya?ml|xml|xsl|html|properties|conf|jar|class|pid|sh|cmd|py|png|jpg|pdf|jks|pem)$/;
-/** A `.json` file is read only if its name suggests a log, because most files with that ending are not logs. */
+/** A `.json` file is read only if its name or its beginning suggests a log, because most such files are no logs. */
 const OTHER_JSON = /^(?!.*(?:log|zk|zoo|server|node|host|journal|\d)).*\.json$/i;
+const OF_LOG = /\b(?:INFO|WARN)\b|"@?(?:message|textPayload|log|line)": *"/;
 /** The search ends here, because so many files suggest that a wrong folder was given, such as `/`. */
 const MAX_FILES = 10_000;
 
@@ -33,7 +34,10 @@ const MAX_FILES = 10_000;
 function pathsIn(folder: string): string[] | undefined {
   try {
     return readdirSync(folder)
-      .filter((name) => !NO_LOG.test(name) && !OTHER_JSON.test(name))
+      .filter(
+        (name) =>
+          !NO_LOG.test(name) && (!OTHER_JSON.test(name) || OF_LOG.test(beginningOf(join(folder, name)))),
+      )
       .sort()
       .map((name) => join(folder, name));
   } catch {

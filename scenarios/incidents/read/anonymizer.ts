@@ -1,7 +1,8 @@
 /** Replaces what identifies a site. The same name gets the same replacement in all files. */
 import { saidIn } from '../clients/messages.ts';
 import { MESSAGES } from '../messages/messages.ts';
-import { JSON_KEYS, withoutColours } from './collectors.ts';
+import { LABELS, withoutColours } from './collectors.ts';
+import { fieldsIn, objectIn, pairsIn } from './fields.ts';
 import { detached } from './lines.ts';
 import { numberInName } from './writers.ts';
 
@@ -115,21 +116,28 @@ export class Anonymizer {
       for (const name of [word, word.split('.', 1).join()]) if (isIdentifying(name)) this.#hosts.of(name);
   }
 
+  /**
+   * Of JSON and of labels only the fields that Zabsim reads are kept. Collectors add namespaces and ids of machines,
+   * which have no form to recognize them by.
+   */
   anonymize(line: string): string {
     const start = line.indexOf('{"');
-    if (start < 0) return this.#text(line);
-    try {
-      const object: unknown = JSON.parse(line.slice(start));
-      // Only the keys that Zabsim reads are kept. Collectors add labels, namespaces and ids of machines, which have no
-      // form to recognize them by.
-      const kept = (key: string, value: unknown): unknown => {
-        if (key !== '' && !JSON_KEYS.has(key)) return undefined;
-        return typeof value === 'string' && !/^\d+$/.test(value) ? this.#text(value) : value;
-      };
-      return this.#text(line.slice(0, start)) + JSON.stringify(object, kept);
-    } catch {
-      return this.#text(line);
-    }
+    const record = start < 0 ? undefined : objectIn(line.slice(start));
+    if (record === undefined)
+      return this.#text(
+        line.replace(LABELS, (labels) =>
+          labels === '{}' ? labels : `{pod="${this.#host(fieldsIn(pairsIn(labels)).pod ?? labels)}"}`,
+        ),
+      );
+    const kept = Object.entries(fieldsIn(record)).map(([field, value]) => [
+      field,
+      field === 'pod'
+        ? this.#host(value)
+        : /^[\d.]+$/.test(value) && field !== 'log'
+          ? value
+          : this.anonymize(value),
+    ]);
+    return this.#text(line.slice(0, start)) + JSON.stringify(Object.fromEntries(kept));
   }
 
   #text(text: string): string {
@@ -160,7 +168,7 @@ export class Anonymizer {
 
   /** The number in a name stays, because it may be all that tells which server wrote a line. */
   #host(name: string): string {
-    return `host${numberInName(name) ?? ''}-${letters(this.#hosts.of(name))}`;
+    return `host${numberInName(name) ?? ''}-${letters(this.#hosts.of(name.toLowerCase()))}`;
   }
 
   #user(name: string): string {
@@ -171,7 +179,7 @@ export class Anonymizer {
   #principal(user: string, host: string | undefined): string {
     const isDone = (name: string): boolean =>
       !isIdentifying(name) || /^(?:user|host\d*)-[a-z]{1,4}$/.test(name);
-    const instance = host === undefined ? '' : `/${isDone(host) ? host : this.#host(host.toLowerCase())}`;
+    const instance = host === undefined ? '' : `/${isDone(host) ? host : this.#host(host)}`;
     return `${isDone(user) ? user : this.#user(user)}${instance}@EXAMPLE.COM`;
   }
 

@@ -1,4 +1,5 @@
 /** Removes what Docker, Kubernetes, journald and other collectors write around the lines of a process. */
+import { fieldsIn, objectIn, pairsIn, stampOf } from './fields.ts';
 import { bareHead, type Head, headOf, levelOf } from './layout.ts';
 import { indexOfStamp, type Stamp, stampAt } from './stamps.ts';
 
@@ -14,12 +15,20 @@ export interface Line {
   more: readonly string[];
 }
 
-const COLOUR = /(?:\u001b|#033|\\u001b)\[[\d;]{0,20}[mK]/g;
+/** A paste may have lost the ESC of a colour code, or spell it out. `[0ms]` and `[main]` are no codes. */
+const HAS_COLOUR =
+  /(?:\u001b|#033|\\u001b)\[|\[(?:0?[01];)?(?:0?[0-2]|[39]\d)(?:;\d{1,3}){0,4}m(?!s\b|in\b|\])/;
+const COLOUR =
+  /(?:[\u001b\ufffd␛←]|#033|\\{1,2}(?:u001[bB]|x1[bB]|033|e)|\^\[|ESC)\[[\d;]{0,20}[mK]|\??\[(?:\d[\d;]{0,20}m(?!s\])|m(?!ain|yid)|K(?![a-z]))/g;
 export const withoutColours = (text: string): string =>
-  text.includes('\u001b') || text.includes('#033') || text.includes('\\u001b')
-    ? text.replace(COLOUR, '')
-    : text;
+  HAS_COLOUR.test(text) ? text.replace(COLOUR, '') : text;
 
+/** The labels that Loki's `logcli` writes between the time and the line. */
+export const LABELS = /\{(?:\w{1,60}="[^"]{0,300}",? ?){0,60}\}/;
+const LABELS_FIRST = new RegExp(`^${LABELS.source}`);
+/** Names between a collector's time and that of the logger, as `aws logs tail` writes them. */
+const NAMES_FIRST =
+  /^(?:(?!INFO|WARN|ERROR|DEBUG)[\w./@-]{1,200}\s+){1,3}\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
 /** The prefixes of `docker compose logs`, `docker service logs` and `kubectl logs --prefix`. */
 const CONTAINER = /^(?:([\w.@-]{1,120}) {1,80}\||\[pod\/([\w.-]{1,253})\/[\w.-]{1,63}\]) ?/;
 /** What follows the time in the files of containerd and CRI-O, in syslog and journald, and in RFC 5424. */
@@ -31,124 +40,36 @@ const PRIORITY = /^<\d{1,3}>(?:1 )?/;
 const FINE_TIME = /^[\d-]{10}T[\d:]{8}\.\d{4,9}[Z+-]/;
 const NO_LINES: readonly string[] = [];
 
-/** Where JSON layouts and collectors put each field. A dot also stands for a nested object. */
-const KEYS = {
-  text: ['log', 'message', 'MESSAGE', 'msg', 'formattedMessage', 'textPayload', 'line'],
-  time: ['@timestamp', 'timestamp', 'time', 'ts', 'timeMillis', 'instant', '__REALTIME_TIMESTAMP', 'date'],
-  level: ['level', 'log.level', 'severity', 'priority'],
-  thread: ['thread', 'thread_name', 'threadName', 'process.thread.name'],
-  logger: ['logger', 'logger_name', 'loggerName', 'log.logger', 'class'],
-  myid: ['myid', 'mdc.myid', 'contextMap.myid'],
-  origin: [
-    'kubernetes.pod_name',
-    'resource.labels.pod_name',
-    'pod',
-    'container_name',
-    'CONTAINER_NAME',
-    '_HOSTNAME',
-    'source_host',
-    'hostname',
-    'host',
-    'host.name',
-  ],
-  stack: [
-    'stack_trace',
-    'stacktrace',
-    'stackTrace',
-    'exception',
-    'exception.stacktrace',
-    'error.stack_trace',
-    'throwable',
-    'thrown.extendedStackTrace',
-  ],
-  error: ['thrown.name', 'throwable.className'],
-  errorText: ['thrown.message', 'throwable.message'],
-};
-type Fields = Partial<Record<keyof typeof KEYS, string>>;
-const FIELD_OF_KEY = new Map(
-  Object.entries(KEYS).flatMap(([field, keys]) => keys.map((key) => [key, field as keyof Fields] as const)),
-);
-/** The keys that are read, at any depth. */
-export const JSON_KEYS: ReadonlySet<string> = new Set(
-  [...FIELD_OF_KEY.keys(), 'epochSecond', 'nanoOfSecond'].flatMap((key) => [key, ...key.split('.')]),
-);
-/** Objects below a longer path are not searched, because no key in KEYS is nested that deeply. */
-const MAX_KEY_LENGTH = 30;
-
-function collectFields(object: Record<string, unknown>, prefix: string, fields: Fields): Fields {
-  for (const key of Object.keys(object)) {
-    const value = object[key];
-    const field = FIELD_OF_KEY.get(prefix + key);
-    if (typeof value !== 'object') {
-      if (field !== undefined && (typeof value === 'string' || typeof value === 'number'))
-        fields[field] ??= String(value);
-    } else if (value === null) continue;
-    else if ('epochSecond' in value && 'nanoOfSecond' in value)
-      fields.time = `${JSON.stringify(value.epochSecond)}.${JSON.stringify(value.nanoOfSecond).padStart(9, '0')}`;
-    else if (prefix.length < MAX_KEY_LENGTH)
-      collectFields(value as Record<string, unknown>, `${prefix}${key}.`, fields);
-  }
-  return fields;
-}
-
-function fieldsOf(json: string): Fields {
-  try {
-    return collectFields(JSON.parse(json) as Record<string, unknown>, '', {});
-  } catch {
-    return {};
-  }
-}
-
-/** A time that is a number counts seconds, ms, µs or ns since 1970. In each case, its first 13 digits are the ms. */
-function stampOf(time: string): Stamp | undefined {
-  if (!/^\d{10}\.?\d{0,9}$/.test(time)) return stampAt(time, 0);
-  return {
-    local: Number(time.replace('.', '').padEnd(13, '0').slice(0, 13)),
-    zoneMs: 0,
-    lacks: undefined,
-    end: 0,
-  };
-}
-
-/** Reads the fields of logfmt: `ts=… level=info msg="…"`. */
-function pairsOf(text: string): Fields {
-  const pairs = [...text.matchAll(/(?:^| )(\w{1,30})=(?:"([^"]*)"|(\S*))/g)];
-  return collectFields(
-    Object.fromEntries(pairs.map(([, key = '', quoted, bare]) => [key, quoted ?? bare])),
-    '',
-    {},
-  );
-}
-
 /**
  * Unwraps a line of JSON or logfmt. Like the other `take` functions, it changes the line and returns whether it did.
  */
 function takeFields(line: Line): boolean {
-  const isJson = line.body.startsWith('{"') || line.body.startsWith('{ "');
-  if (isJson ? !line.body.endsWith('}') : !/^(?:ts|time|timestamp|level)=/.test(line.body)) return false;
+  const record = /^(?:ts|time|timestamp|level)=/.test(line.body) ? pairsIn(line.body) : objectIn(line.body);
   const {
-    text,
+    log,
     time = '',
     level,
     thread,
     logger,
     myid,
-    origin,
+    pod,
     stack,
-    error,
-    errorText,
-  } = isJson ? fieldsOf(line.body) : pairsOf(line.body);
-  if (text === undefined) return false;
-  const [first = '', ...more] = text.trimEnd().split('\n');
-  const thrown = stack ?? (error !== undefined && errorText !== undefined ? `${error}: ${errorText}` : error);
+    thrownName,
+    thrownMessage,
+  } = record ? fieldsIn(record) : {};
+  if (log === undefined) return false;
+  const [first = '', ...more] = log.trimEnd().split('\n');
+  const thrown = stack ?? (thrownName && thrownMessage ? `${thrownName}: ${thrownMessage}` : thrownName);
   line.body = first.trim();
   line.more = thrown === undefined ? more : more.concat(thrown.split('\n'));
-  line.origin ||= origin ?? '';
+  line.origin ||= pod ?? '';
   const stamp = stampOf(time);
-  // The fields are those of ZooKeeper's own layout if they name a logger or a thread. A level alone is not enough if
-  // the text is a stack trace or has its own head, because some collectors add a level to every line.
+  // The fields are those of ZooKeeper's own layout if they name a logger or a thread, unless the text is a whole line.
+  // A level alone is not enough if the text is a stack trace or has a head, because some collectors add one to any line.
   const isLayout =
-    (logger ?? thread) !== undefined || (level !== undefined && !TRACE.test(line.body) && !headOf(line.body));
+    (logger ?? thread) === undefined
+      ? level !== undefined && !TRACE.test(line.body) && !line.body.startsWith('{"') && !headOf(line.body)
+      : !line.body.startsWith('at ') && !stampAt(line.body, line.body.startsWith('[') ? 1 : 0);
   if (isLayout) line.head = { stamp, level: levelOf(level ?? ''), thread, logger, myid, text: line.body };
   else line.collected ??= stamp;
   return true;
@@ -184,8 +105,20 @@ function takeContainer(line: Line): boolean {
   return true;
 }
 
+function takeName(line: Line, prefixes: readonly string[]): boolean {
+  const labels = line.collected && LABELS_FIRST.exec(line.body)?.[0];
+  const name = labels ?? prefixOf(line.body, prefixes);
+  if (name === undefined) return false;
+  line.origin ||= labels === undefined ? name : (fieldsIn(pairsIn(labels)).pod ?? labels);
+  line.body = line.body.slice(name.length + 1).trimStart();
+  return true;
+}
+
+const prefixOf = (text: string, prefixes: readonly string[]): string | undefined =>
+  prefixes.find((known) => text.startsWith(known) && /[\s:-]/.test(text.charAt(known.length)));
+
 /** Removes the time that a collector has put first. A time that may be the logger's own is left in place. */
-function takeTime(line: Line): boolean {
+function takeTime(line: Line, prefixes: readonly string[]): boolean {
   const body = line.body.startsWith('<') ? line.body.replace(PRIORITY, '') : line.body;
   const stamp = LOG4J_TIME.test(body) ? undefined : stampAt(body, 0);
   if (stamp === undefined) return false;
@@ -195,7 +128,8 @@ function takeTime(line: Line): boolean {
   if (
     after === '' &&
     !FINE_TIME.test(body) &&
-    !TRACE.test(rest) &&
+    ![TRACE, LABELS_FIRST, NAMES_FIRST].some((pattern) => pattern.test(rest)) &&
+    prefixOf(rest, prefixes) === undefined &&
     !stampAt(rest, rest.startsWith('[') ? 1 : 0)
   )
     return false;
@@ -212,8 +146,8 @@ const MAX_COLLECTORS = 4;
 /** These two limits bound the work for each line of a file that is no log. */
 const MAX_PREFIXES = 32;
 const MAX_PREFIX_LENGTH = 200;
-/** The line numbers of `grep -n` and `cat -n`, and the mark of a quotation. */
-const LINE_NUMBER = /^(?:\d{1,9}(?:\t|[:-](?=\d{4}-|\D))|> )\s*/;
+/** The line numbers of `grep -n` and `cat -n`, the ms in Grafana's text files, and the mark of a quotation. */
+const LINE_NUMBER = /^(?:\d{13}\t|\d{1,9}(?:\t|[:-](?=\d{4}-|\D))|> )\s*/;
 
 /** Parses the lines of one file. The parser learns prefixes of unknown form, such as those of stern and grep. */
 export class LineParser {
@@ -221,11 +155,12 @@ export class LineParser {
 
   parse(text: string): Line {
     const body = withoutColours(text).trim();
-    const prefix = this.#prefixes.find(
-      (known) => body.startsWith(known) && /[\s:-]/.test(body.charAt(known.length)),
+    const prefix = prefixOf(body, this.#prefixes);
+    const line = unwrapped(
+      prefix ?? '',
+      prefix === undefined ? body : body.slice(prefix.length + 1),
+      this.#prefixes,
     );
-    const line =
-      prefix === undefined ? unwrapped('', body) : unwrapped(prefix, body.slice(prefix.length + 1));
     if (line.head !== undefined || line.body.startsWith('at ') || !/\d:\d\d:\d/.test(line.body)) return line;
     return this.#withNewPrefix(line) ?? line;
   }
@@ -241,7 +176,7 @@ export class LineParser {
       .replace(/(?::\d+)?[:-]$/, '');
     // A prefix names an origin only if it has a word, because JUnit prints `.` and `E` before lines without a line end.
     const isName = origin === '' && /\w\w/.test(prefix);
-    const line = unwrapped(isName ? prefix : origin, body.slice(start));
+    const line = unwrapped(isName ? prefix : origin, body.slice(start), []);
     if (line.head?.level === undefined || (line.head.logger ?? line.head.thread) === undefined)
       return undefined;
     line.collected ??= collected;
@@ -254,14 +189,21 @@ export class LineParser {
 /** A time with a comma before the ms is that of log4j, because no collector writes one. */
 const LOG4J_TIME = /^\[?[\d-]{10}[ T][\d:]{8},/;
 
-function unwrapped(origin: string, text: string): Line {
+function unwrapped(origin: string, text: string, prefixes: readonly string[]): Line {
   if (LOG4J_TIME.test(text))
     return { origin, collected: undefined, head: headOf(text), body: text, more: NO_LINES };
   const body = text.trimStart().replace(LINE_NUMBER, (number) => (stampAt(text, 0) ? number : ''));
   const line: Line = { origin, collected: undefined, head: undefined, body, more: NO_LINES };
   for (let count = 0; count < MAX_COLLECTORS; count++) {
     if (line.head !== undefined || line.body.startsWith('at ')) return line;
-    if (!takeFields(line) && !takeContainer(line) && !takeTime(line) && !takeFixedLayout(line)) break;
+    if (
+      !takeFields(line) &&
+      !takeContainer(line) &&
+      !takeTime(line, prefixes) &&
+      !takeName(line, prefixes) &&
+      !takeFixedLayout(line)
+    )
+      break;
   }
   line.head ??= headOf(line.body);
   return line;

@@ -9,9 +9,9 @@ import { signOf } from '../symptoms/match.ts';
 import { EXCERPT_LINES } from '../symptoms/symptom.ts';
 import type { Place } from '../symptoms/tally.ts';
 import { type Line, LineParser, TRACE } from './collectors.ts';
+import { FormReader } from './form.ts';
 import { bareHead, type Head } from './layout.ts';
-import { detached, LineSplitter } from './lines.ts';
-import { PASTE, repaired } from './paste.ts';
+import { detached, type NumberedLine } from './lines.ts';
 import { completed, DAY_MS, roundTo, type Stamp, ZONE_STEP_MS } from './stamps.ts';
 import { type Origin, Stream, type Streams } from './stream.ts';
 import { isOfClient, isOfOtherProgram, isOfScript, isOfServer, sidOf } from './writers.ts';
@@ -44,6 +44,8 @@ const MAX_STACK_LINES = 60;
 const MAX_KEPT_LENGTH = 2000;
 /** A new stream begins if the time goes back by more than this, because another file may begin, as in `cat *.log`. */
 const JUMP_MS = 5000;
+/** Threads and clocks do not explain so many more steps back in time than forward. */
+const MAX_STEPS_BACK = 20;
 /** A collector's time tells the logger's time zone only if the collector got the line within this delay. */
 const COLLECTOR_DELAY_MS = 120_000;
 /** The title that `head` and `tail` write above each file. */
@@ -57,7 +59,7 @@ const BEACON_LENGTH = 60;
 
 const CLIENT_FRAMES = ['zookeeper.ClientCnxn', 'zookeeper.ZooKeeper.', 'zookeeper.client.'];
 
-/** A run of zeros counts as one control character, because text logs have such runs too (see LineSplitter). */
+/** A run of zeros counts as one control character, because text logs have such runs too (see FormReader). */
 function isBinary(beginning: string): boolean {
   const sample = beginning.replace(/\0+/g, '\0').slice(0, BINARY.sampleLength);
   const controls = sample.match(/[\0-\b\u000e-\u001a\u001c-\u001f\u007f-\u009f]/g)?.length ?? 0;
@@ -72,7 +74,6 @@ export function dateInName(path: string): number | undefined {
 export class FileReader {
   readonly path: string;
   readonly streams: Stream[] = [];
-  lines = 0;
   /** Why the file could not be read to its end. */
   #failure: string | undefined;
   readonly #seen = {
@@ -85,12 +86,11 @@ export class FileReader {
   readonly #store: Streams;
   readonly #writtenAt: number;
   readonly #parser = new LineParser();
-  readonly #splitter = new LineSplitter((line) => this.#takeRaw(line));
-  /** The first lines wait here until they are repaired together. */
-  #beginning: string[] | undefined = [];
+  readonly #form = new FormReader((line) => this.#takeLine(line));
   readonly #origins = new Map<string, OpenOrigin>();
   #lastOrigin: OpenOrigin | undefined;
-  #characters = 0;
+  /** How much more often the time went back than forward. */
+  #stepsBack = 0;
   #title = '';
   #hasEnded = false;
 
@@ -107,20 +107,23 @@ export class FileReader {
       this.#seen.binary = isBinary(text);
       this.#seen.text = /[^\s\0]/.test(text);
     }
-    if (!this.#seen.binary) this.#splitter.write(text);
+    if (!this.#seen.binary) this.#form.write(text);
     return !this.#seen.binary;
   }
 
   end(failure?: string): void {
-    this.#failure = failure;
-    this.#splitter.end();
-    this.#takeBeginning();
+    const problem = this.#form.end();
+    this.#failure = failure ?? problem;
     this.#hasEnded = true;
     for (const origin of this.#origins.values()) this.#finishEntry(origin);
     // Whoever complains of ZooKeeper, in a file without a sign of a server, is taken for a client.
     if (!this.#seen.symptom)
       for (const origin of this.#origins.values())
         origin.hasClient ||= origin.hasComplaint && !origin.hasServer;
+  }
+
+  get lines(): number {
+    return this.#form.lines;
   }
 
   /** The containers and hosts that the lines name. */
@@ -144,27 +147,14 @@ export class FileReader {
     if (!this.#seen.text) return 'is empty';
     if (this.#seen.tooManyOrigins)
       return `has lines of more than ${MAX_ORIGINS} containers or programs, and only the first were read`;
+    if (this.#stepsBack > MAX_STEPS_BACK)
+      return 'has its oldest lines first in one part and last in another; sort it';
     if (this.streams.some((stream) => stream.isOfServer)) return undefined;
     if (this.isTimeless) return 'has no times that Zabsim can read, so it can show symptoms, but no outages';
     return this.#seen.symptom || this.hasClient ? undefined : 'has no lines of a ZooKeeper server or client';
   }
 
-  #takeRaw(text: string): void {
-    this.lines++;
-    if (this.#beginning === undefined) this.#takeLine(text, this.lines);
-    else if (
-      this.#beginning.push(text) === PASTE.lines ||
-      (this.#characters += text.length) > PASTE.characters
-    )
-      this.#takeBeginning();
-  }
-
-  #takeBeginning(): void {
-    for (const { text, number } of repaired(this.#beginning ?? [])) this.#takeLine(text, number);
-    this.#beginning = undefined;
-  }
-
-  #takeLine(text: string, number: number): void {
+  #takeLine({ text, number }: NumberedLine): void {
     if (text === '') return;
     if (text.startsWith('\tat ') && this.#lastOrigin?.entry) return addMore(this.#lastOrigin.entry, text);
     if (text.startsWith('==> ')) this.#title = TITLE.exec(text)?.[1] ?? this.#title;
@@ -289,6 +279,8 @@ export class FileReader {
     const kind = stamp.lacks ?? (stamp.zoneMs === undefined ? undefined : 'zoned');
     let stream = origin.streams.get(kind);
     const at = completed(stamp, stream?.lastAt ?? this.#firstGuess(stamp)) - (stamp.zoneMs ?? 0);
+    if (stream !== undefined && this.#stepsBack <= MAX_STEPS_BACK)
+      this.#stepsBack = Math.max(0, this.#stepsBack + Math.sign(stream.lastAt - at));
     if (stream === undefined || (at < stream.lastAt - JUMP_MS && this.streams.length < MAX_STREAMS)) {
       stream = new Stream(origin, stamp.lacks);
       origin.streams.set(kind, stream);

@@ -37,7 +37,7 @@ const LOGGER = new RegExp(
   String.raw`${QUALIFIED}${LOCATION}(?=[\s:;|]|$)|${SIMPLE}(?:\.java)?(?:[:@]\d{1,5}(?=\s)|${LOCATION}(?= {0,60}(?:[-:] |[|\t])| \[))`,
   'y',
 );
-const ONLY_LOGGER = new RegExp(`^(?:${QUALIFIED}|${SIMPLE})${LOCATION}$`);
+export const ONLY_LOGGER = new RegExp(`^(?:${QUALIFIED}|${SIMPLE})${LOCATION}$`);
 const LOGGER_AT_END = new RegExp(String.raw` \((${QUALIFIED})${LOCATION}\)(?: \[(.{0,400})\])?$`, 'y');
 const CALLER = /\(\w{1,60}\.java:[\w$<>]{1,60}(?:\(\d{1,5}\))?\)/y;
 /** The names of ZooKeeper's threads that cannot be mistaken for a class or for the first word of a message. */

@@ -1,33 +1,47 @@
 /** Longer lines are cut, so that a file without line ends needs no more memory than others. */
 export const MAX_LINE_LENGTH = 65_536;
+/** A row of CSV or an object of JSON may be this long, because it may hold a whole stack trace. */
+export const MAX_RECORD_LENGTH = 2 ** 20;
+/** So many lines at the beginning of an export may be its title and header. */
+export const TITLE_LINES = 10;
 
-/** Cuts text that arrives in pieces into lines. A line ends with LF, CRLF or CR. */
-export class LineSplitter {
-  readonly #onLine: (line: string) => void;
+export interface NumberedLine {
+  text: string;
+  readonly number: number;
+}
+export type OnLine = (line: NumberedLine) => void;
+
+/** Turns the pieces of a file into lines. A record of CSV or JSON becomes one line of JSON with its `Fields`. */
+export interface Form {
+  write(piece: string): void;
+  /** Returns what could not be read, in words that follow the name of the file. */
+  end(): string | undefined;
+}
+
+/** Cuts text that arrives in pieces at each LF. */
+export class LineSplitter implements Form {
+  readonly #onLine: OnLine;
   #rest = '';
-  #endedWithCr = false;
+  #count = 0;
 
-  constructor(onLine: (line: string) => void) {
+  constructor(onLine: OnLine) {
     this.#onLine = onLine;
   }
 
-  write(piece: string): void {
-    if (piece === '') return;
-    let text = this.#endedWithCr && piece.startsWith('\n') ? piece.slice(1) : piece;
-    this.#endedWithCr = piece.endsWith('\r');
-    if (text.includes('\r')) text = text.replace(/\r\n?/g, '\n');
-    // Zeros are removed, because a power failure and logrotate's copytruncate leave runs of them in a log.
-    if (text.includes('\0')) text = text.replace(/\0+/g, '');
+  write(text: string): void {
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      this.#onLine((this.#rest + text.slice(start, end)).slice(0, MAX_LINE_LENGTH));
+      this.#onLine({
+        text: (this.#rest + text.slice(start, end)).slice(0, MAX_LINE_LENGTH),
+        number: ++this.#count,
+      });
       this.#rest = '';
       start = end + 1;
     }
     this.#rest += text.slice(start, start + MAX_LINE_LENGTH - this.#rest.length);
   }
 
-  end(): void {
+  end(): undefined {
     if (this.#rest !== '') this.write('\n');
   }
 }

@@ -4,7 +4,7 @@ import type { Fact, LogFile, Logs, Span } from '../facts.ts';
 import type { Writer } from '../symptoms/tally.ts';
 import { clockOffsets } from './clocks.ts';
 import { FileReader } from './file-reader.ts';
-import { completed } from './stamps.ts';
+import { completed, ZONE_STEP_MS } from './stamps.ts';
 import {
   floodKey,
   joined,
@@ -45,17 +45,18 @@ export class LogsReader {
     for (const fact of streams.flatMap(({ facts }) => facts).sort(byTime))
       if (fact.sid !== undefined) bySid.get(fact.sid)?.push(fact);
     const offsets = clockOffsets(bySid, new Set(zoned.flatMap(sidsOf)));
+    const offsetOf = offsetFinder(bySid, offsets);
     const withInfo = new Set(streams.filter(({ hasInfo }) => hasInfo).flatMap(sidsOf));
     return {
       facts: streams
-        .flatMap(({ facts, path }) => facts.map((fact) => factOf(fact, path, offsets)))
+        .flatMap(({ facts, path }) => facts.map((fact) => factOf(fact, path, offsetOf(fact.at, fact.sid))))
         .sort(byTime),
       activity: new Map([...offsets].map(([sid, offset]) => [sid, activityOf(sid, streams, offset)])),
       clockOffsets: offsets,
       zoneMs: zoned.at(-1)?.zoneMs,
       guessed: new Set([...guessed].flatMap(sidsOf)),
       onlyWarnings: new Set([...offsets.keys()].filter((sid) => !withInfo.has(sid))),
-      ...this.#store.tally.finish((source) => writerOf(source, guessed, offsets)),
+      ...this.#store.tally.finish((source) => writerOf(source, guessed, offsetOf)),
       clients: this.#store.clients.finish(
         this.#files.filter(({ hasClient }) => hasClient).map(({ path }) => path),
       ),
@@ -106,7 +107,7 @@ export function logsOf(texts: Readonly<Record<string, string>>, modifiedAt = Dat
 function writerOf(
   source: Stream | Origin,
   guessed: ReadonlySet<Stream>,
-  offsets: ReadonlyMap<Sid | undefined, number>,
+  offsetOf: OffsetOf,
 ): Writer | undefined {
   const stream = source instanceof Stream ? source : undefined;
   const { path, hasServer, hasClient, hasOthers, sids } = source instanceof Stream ? source.origin : source;
@@ -119,8 +120,25 @@ function writerOf(
     isApplication: hasClient && !hasServer,
     sid: (stream === undefined || guessed.has(stream) ? undefined : stream.sid) ?? only,
     sidAt: (line) => (sids.size > 1 ? stream?.facts.find((fact) => fact.line === line)?.sid : undefined),
-    corrected: (at, sid) => at + (stream?.shiftedMs ?? 0) - (offsets.get(sid) ?? 0),
+    corrected: (at, sid) => at + (stream?.shiftedMs ?? 0) - offsetOf(at + (stream?.shiftedMs ?? 0), sid),
   };
+}
+
+type OffsetOf = (at: number, sid: Sid | undefined) => number;
+
+/** A line of no known server has the clock that puts it nearest to the time which the other lines cover. */
+function offsetFinder(
+  bySid: ReadonlyMap<Sid, PendingFact[]>,
+  offsets: ReadonlyMap<Sid | undefined, number>,
+): OffsetOf {
+  const ends = [...bySid].flatMap(([sid, facts]) =>
+    [facts[0], facts.at(-1)].flatMap((fact) => (fact ? fact.at - (offsets.get(sid) ?? 0) : [])),
+  );
+  const [from, to] = [Math.min(...ends), Math.max(...ends)];
+  const zones = [0, ...new Set(offsets.values())].filter((ms) => ms === 0 || Math.abs(ms) >= ZONE_STEP_MS);
+  const distance = (at: number): number => Math.max(0, from - at, at - to);
+  return (at, sid) =>
+    offsets.get(sid) ?? zones.reduce((best, ms) => (distance(at - ms) < distance(at - best) ? ms : best));
 }
 
 const byTime = (a: { readonly at: number }, b: { readonly at: number }): number => a.at - b.at;
@@ -189,9 +207,8 @@ function keepOutside(fact: PendingFact, flood: PendingFact): boolean {
   return fact.count > 0;
 }
 
-function factOf(noted: PendingFact, file: string, offsets: ReadonlyMap<Sid | undefined, number>): Fact {
+function factOf(noted: PendingFact, file: string, offset: number): Fact {
   const { meaning, at, until, count, sid, thread, line } = noted;
-  const offset = offsets.get(sid) ?? 0;
   const fact = { at: at - offset, sid, thread, file, line, ...meaning };
   return count > 1 ? { ...fact, repeated: { count, until: until - offset } } : fact;
 }

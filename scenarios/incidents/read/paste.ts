@@ -3,13 +3,9 @@ import { MESSAGES } from '../messages/messages.ts';
 import { ROWS } from '../symptoms/table.ts';
 import { saidIn } from '../clients/messages.ts';
 import { LineParser, withoutColours } from './collectors.ts';
+import type { NumberedLine } from './lines.ts';
 
-export interface NumberedLine {
-  text: string;
-  readonly number: number;
-}
-
-/** Only so much of the beginning of a file is repaired, because nobody pastes more, and it costs time. */
+/** So much of a file is repaired at once. */
 export const PASTE = { lines: 2000, characters: 500_000 };
 
 /** The marks of a quotation, the tags of HTML and JIRA around code, and Markdown's bold type. */
@@ -37,12 +33,12 @@ const decoded = (text: string): string =>
   );
 
 /** PERF: a line without these characters has no markup, and a line without these words has no joint. */
-const MARKUP = /[<>&{`"~#*\u001b\u0080-\uffff]/;
+const MARKUP = /[<>&{`"~#*\u0080-\uffff]/;
 const JOINED = /<br|\\n|.\sat \S{3,260}\(|.Caused by|\d:\d\d:\d.{9,4000}?\d:\d\d:\d/;
 
 function withoutMarkup(line: string): string {
   if (!MARKUP.test(line)) return line;
-  const text = decoded(withoutColours(line).replace(TAG, ''))
+  const text = decoded(line.replace(TAG, ''))
     .replace(/[\u00a0\u2003\u3000]/g, ' ')
     .replace(/[\u200b\ufeff]/g, '')
     .replace(QUOTATION, '');
@@ -149,7 +145,7 @@ function unwrapped(lines: readonly NumberedLine[], parser: LineParser): readonly
 export function repaired(lines: readonly string[]): NumberedLine[] {
   const paragraphs: NumberedLine[][] = [[]];
   lines.forEach((line, index) => {
-    const text = withoutMarkup(line);
+    const text = withoutMarkup(withoutColours(line));
     if (text.trim() === '') paragraphs.push([]);
     else paragraphs.at(-1)?.push({ text, number: index + 1 });
   });

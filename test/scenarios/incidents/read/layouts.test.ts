@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LineSplitter, MAX_LINE_LENGTH } from '../../../../scenarios/incidents/read/lines.ts';
+import { FormReader } from '../../../../scenarios/incidents/read/form.ts';
+import { MAX_LINE_LENGTH } from '../../../../scenarios/incidents/read/lines.ts';
 import { logsOf } from '../../../../scenarios/incidents/read/logs.ts';
 import { Anonymizer } from '../../../../scenarios/incidents/read/anonymizer.ts';
 import { essence, line, NOON, shifted, timeOf, timeText, ZK2 } from './samples.ts';
@@ -153,7 +154,7 @@ describe('times', () => {
 describe('any text', () => {
   function linesOf(pieces: string[]): string[] {
     const lines: string[] = [];
-    const splitter = new LineSplitter((text) => lines.push(text));
+    const splitter = new FormReader(({ text }) => lines.push(text), true);
     for (const piece of pieces) splitter.write(piece);
     splitter.end();
     return lines;

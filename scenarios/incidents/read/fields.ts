@@ -1,0 +1,81 @@
+/** Knows what JSON layouts, collectors and exports call the parts of an entry. */
+import { type Stamp, stampAt } from './stamps.ts';
+
+/** The names of each field, the best first. Case and punctuation do not count, and a dot also stands for nesting. */
+const KEYS = {
+  log: 'log message msg formattedMessage textPayload line _raw body content',
+  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP date datetime',
+  level: 'level log.level severity priority',
+  thread: 'thread thread_name process.thread.name',
+  logger: 'logger logger_name log.logger class',
+  myid: 'myid mdc.myid contextMap.myid',
+  pod: 'pod_name pod logStreamName logStream container_name source_host hostname host instance container filename',
+  stack:
+    'stack stack_trace exception exception.stacktrace error.stack_trace throwable thrown.extendedStackTrace',
+  thrownName: 'thrown.name throwable.className',
+  thrownMessage: 'thrown.message throwable.message',
+};
+export type Field = keyof typeof KEYS;
+export type Fields = Partial<Record<Field, string>>;
+
+/** Collectors put fields into objects with these names. In CSV, such an object is the text of one cell. */
+const WRAPPERS =
+  /^(?:(?:_source|fields|labels|jsonPayload|attributes|resource|result|kubernetes|k8s)(?:[._]|$))+/i;
+const plain = (key: string): string => key.replace(/\.keyword$|[\W_]/g, '').toLowerCase();
+const BY_KEY = new Map(
+  Object.entries(KEYS).flatMap(([field, keys]) =>
+    keys.split(' ').map((key, rank) => [plain(key), { field: field as Field, rank }] as const),
+  ),
+);
+export const fieldOf = (key: string): Field | undefined =>
+  BY_KEY.get(plain(key.replace(WRAPPERS, '')))?.field;
+
+/** Objects below a longer path are not searched, because no key in KEYS is nested that deeply. */
+const MAX_KEY_LENGTH = 40;
+
+/** Kibana writes `-` for a missing value. A number is no message, because the frames of a trace have a `line` too. */
+export function fieldsIn(record: object): Fields {
+  const fields: Fields = {};
+  const ranks: Partial<Record<Field, number>> = {};
+  const take = (path: string, value: unknown): void => {
+    const key = path.replace(WRAPPERS, '');
+    if (typeof value === 'object' && value !== null) {
+      const { epochSecond, nanoOfSecond } = value as Record<string, number | undefined>;
+      if (epochSecond !== undefined) take(key, `${epochSecond}.${String(nanoOfSecond).padStart(9, '0')}`);
+      else if (path.length < MAX_KEY_LENGTH)
+        for (const [name, inner] of Object.entries(value))
+          take(path === '' ? name : `${path}.${name}`, inner);
+    } else if (key === '' && path !== '' && typeof value === 'string')
+      take(path, objectIn(value) ?? pairsIn(value));
+    else if (typeof value === 'string' || typeof value === 'number') {
+      const { field, rank = 0 } = BY_KEY.get(plain(key)) ?? {};
+      if (field === undefined || rank >= (ranks[field] ?? Infinity)) return;
+      if (field === 'log' ? typeof value === 'string' : value !== '' && value !== '-')
+        [fields[field], ranks[field]] = [String(value), rank];
+    }
+  };
+  take('', record);
+  return fields;
+}
+
+/** Returns undefined if the text is no object of JSON. */
+export function objectIn(json: string): object | undefined {
+  try {
+    return /^\{\s*"/.test(json) ? (JSON.parse(json) as object) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads logfmt, as in `ts=… level=info msg="…"`, and Loki's labels, as in `{pod="zk-0"}`. */
+export function pairsIn(text: string): object {
+  const pairs = [...text.matchAll(/(?:^|[ ,{])(\w{1,30})=(?:"([^"]*)"|(\S*))/g)];
+  return Object.fromEntries(pairs.map(([, key = '', quoted, bare]) => [key, quoted ?? bare]));
+}
+
+/** A time that is a number counts seconds, ms, µs or ns since 1970. In each case, its first 13 digits are the ms. */
+export function stampOf(time: string): Stamp | undefined {
+  if (!/^\d{10}\.?\d{0,9}$/.test(time)) return stampAt(time, 0);
+  const local = Number(time.replace('.', '').padEnd(13, '0').slice(0, 13));
+  return { local, zoneMs: 0, lacks: undefined, end: time.length };
+}
