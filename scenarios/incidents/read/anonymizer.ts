@@ -1,8 +1,8 @@
 /** Replaces what identifies a site. The same name gets the same replacement in all files. */
 import { saidIn } from '../clients/messages.ts';
 import { MESSAGES } from '../messages/messages.ts';
-import { LABELS, withoutColours } from './collectors.ts';
-import { fieldsIn, objectIn, pairsIn } from './fields.ts';
+import { withoutColours } from './collectors.ts';
+import { fieldsIn, LABELS, objectIn, podIn } from './fields.ts';
 import { detached } from './lines.ts';
 import { numberInName } from './writers.ts';
 
@@ -123,17 +123,14 @@ export class Anonymizer {
   anonymize(line: string): string {
     const start = line.indexOf('{"');
     const record = start < 0 ? undefined : objectIn(line.slice(start));
-    if (record === undefined)
-      return this.#text(
-        line.replace(LABELS, (labels) =>
-          labels === '{}' ? labels : `{pod="${this.#host(fieldsIn(pairsIn(labels)).pod ?? labels)}"}`,
-        ),
-      );
+    const onlyPod = (labels: string): string =>
+      podIn(labels) ? `{pod="${this.#host(podIn(labels))}"}` : '{}';
+    if (record === undefined) return this.#text(line.replace(LABELS, onlyPod));
     const kept = Object.entries(fieldsIn(record)).map(([field, value]) => [
       field,
       field === 'pod'
         ? this.#host(value)
-        : /^[\d.]+$/.test(value) && field !== 'log'
+        : field === 'time' && /^[\d.]+$/.test(value)
           ? value
           : this.anonymize(value),
     ]);

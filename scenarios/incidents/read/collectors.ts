@@ -1,6 +1,6 @@
 /** Removes what Docker, Kubernetes, journald and other collectors write around the lines of a process. */
-import { fieldsIn, objectIn, pairsIn, stampOf } from './fields.ts';
-import { bareHead, type Head, headOf, levelOf } from './layout.ts';
+import { fieldsIn, LABELS, objectIn, pairsIn, podIn, stampOf } from './fields.ts';
+import { bareHead, type Head, headOf, levelOf, ONLY_LOGGER } from './layout.ts';
 import { indexOfStamp, type Stamp, stampAt } from './stamps.ts';
 
 export interface Line {
@@ -23,8 +23,6 @@ const COLOUR =
 export const withoutColours = (text: string): string =>
   HAS_COLOUR.test(text) ? text.replace(COLOUR, '') : text;
 
-/** The labels that Loki's `logcli` writes between the time and the line. */
-export const LABELS = /\{(?:\w{1,60}="[^"]{0,300}",? ?){0,60}\}/;
 const LABELS_FIRST = new RegExp(`^${LABELS.source}`);
 /** Names between a collector's time and that of the logger, as `aws logs tail` writes them. */
 const NAMES_FIRST =
@@ -40,23 +38,15 @@ const PRIORITY = /^<\d{1,3}>(?:1 )?/;
 const FINE_TIME = /^[\d-]{10}T[\d:]{8}\.\d{4,9}[Z+-]/;
 const NO_LINES: readonly string[] = [];
 
+const beginsWithTime = (text: string): boolean => stampAt(text, text.startsWith('[') ? 1 : 0) !== undefined;
+
 /**
  * Unwraps a line of JSON or logfmt. Like the other `take` functions, it changes the line and returns whether it did.
  */
 function takeFields(line: Line): boolean {
   const record = /^(?:ts|time|timestamp|level)=/.test(line.body) ? pairsIn(line.body) : objectIn(line.body);
-  const {
-    log,
-    time = '',
-    level,
-    thread,
-    logger,
-    myid,
-    pod,
-    stack,
-    thrownName,
-    thrownMessage,
-  } = record ? fieldsIn(record) : {};
+  const fields = record === undefined ? {} : fieldsIn(record);
+  const { log, time = '', level, thread, logger, myid, pod, stack, thrownName, thrownMessage } = fields;
   if (log === undefined) return false;
   const [first = '', ...more] = log.trimEnd().split('\n');
   const thrown = stack ?? (thrownName && thrownMessage ? `${thrownName}: ${thrownMessage}` : thrownName);
@@ -64,12 +54,15 @@ function takeFields(line: Line): boolean {
   line.more = thrown === undefined ? more : more.concat(thrown.split('\n'));
   line.origin ||= pod ?? '';
   const stamp = stampOf(time);
-  // The fields are those of ZooKeeper's own layout if they name a logger or a thread, unless the text is a whole line.
-  // A level alone is not enough if the text is a stack trace or has a head, because some collectors add one to any line.
+  // The fields are those of ZooKeeper's own layout if they name a class or a thread, unless the text is a whole line.
+  // A level is not enough if the text is a stack trace or has a head, because some collectors add one to every line.
   const isLayout =
-    (logger ?? thread) === undefined
-      ? level !== undefined && !TRACE.test(line.body) && !line.body.startsWith('{"') && !headOf(line.body)
-      : !line.body.startsWith('at ') && !stampAt(line.body, line.body.startsWith('[') ? 1 : 0);
+    thread !== undefined || ONLY_LOGGER.test(logger ?? '')
+      ? !beginsWithTime(line.body)
+      : (level ?? logger) !== undefined &&
+        !TRACE.test(line.body) &&
+        !objectIn(line.body) &&
+        !headOf(line.body);
   if (isLayout) line.head = { stamp, level: levelOf(level ?? ''), thread, logger, myid, text: line.body };
   else line.collected ??= stamp;
   return true;
@@ -105,11 +98,12 @@ function takeContainer(line: Line): boolean {
   return true;
 }
 
+/** Removes the labels or the known prefix that follow a collector's time. */
 function takeName(line: Line, prefixes: readonly string[]): boolean {
   const labels = line.collected && LABELS_FIRST.exec(line.body)?.[0];
   const name = labels ?? prefixOf(line.body, prefixes);
   if (name === undefined) return false;
-  line.origin ||= labels === undefined ? name : (fieldsIn(pairsIn(labels)).pod ?? labels);
+  line.origin ||= labels === undefined ? name : podIn(labels);
   line.body = line.body.slice(name.length + 1).trimStart();
   return true;
 }
@@ -123,16 +117,11 @@ function takeTime(line: Line, prefixes: readonly string[]): boolean {
   const stamp = LOG4J_TIME.test(body) ? undefined : stampAt(body, 0);
   if (stamp === undefined) return false;
   AFTER_TIME.lastIndex = stamp.end;
-  const [after = '', host, tag, program = tag] = AFTER_TIME.exec(body) ?? [];
+  const isNamed = prefixOf(body.slice(stamp.end).trimStart(), prefixes) !== undefined;
+  const [after = '', host, tag, program = tag] = (isNamed ? null : AFTER_TIME.exec(body)) ?? [];
   const rest = body.slice(stamp.end + after.length).replace(/^\s*(?:\| )?/, '');
-  if (
-    after === '' &&
-    !FINE_TIME.test(body) &&
-    ![TRACE, LABELS_FIRST, NAMES_FIRST].some((pattern) => pattern.test(rest)) &&
-    prefixOf(rest, prefixes) === undefined &&
-    !stampAt(rest, rest.startsWith('[') ? 1 : 0)
-  )
-    return false;
+  const isWrapped = after !== '' || isNamed || FINE_TIME.test(body) || beginsWithTime(rest);
+  if (!isWrapped && ![TRACE, LABELS_FIRST, NAMES_FIRST].some((pattern) => pattern.test(rest))) return false;
   line.collected ??= stamp;
   line.body = rest;
   if (host !== undefined) line.origin = `${host} ${program ?? ''}`;

@@ -3,13 +3,14 @@ import { type Stamp, stampAt } from './stamps.ts';
 
 /** The names of each field, the best first. Case and punctuation do not count, and a dot also stands for nesting. */
 const KEYS = {
-  log: 'log message msg formattedMessage textPayload line _raw body content',
-  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP date datetime',
+  log: 'message log msg formattedMessage textPayload line _raw body content',
+  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP datetime',
+  date: 'date',
   level: 'level log.level severity priority',
   thread: 'thread thread_name process.thread.name',
   logger: 'logger logger_name log.logger class',
   myid: 'myid mdc.myid contextMap.myid',
-  pod: 'pod_name pod logStreamName logStream container_name source_host hostname host instance container filename',
+  pod: 'pod_name pod logStreamName logStream container_name source_host hostname host instance container',
   stack:
     'stack stack_trace exception exception.stacktrace error.stack_trace throwable thrown.extendedStackTrace',
   thrownName: 'thrown.name throwable.className',
@@ -20,7 +21,7 @@ export type Fields = Partial<Record<Field, string>>;
 
 /** Collectors put fields into objects with these names. In CSV, such an object is the text of one cell. */
 const WRAPPERS =
-  /^(?:(?:_source|fields|labels|jsonPayload|attributes|resource|result|kubernetes|k8s)(?:[._]|$))+/i;
+  /^(?:(?:_source|fields|labels|jsonPayload|attributes|resource|result|kubernetes|k8s)(?:[._]|$)|@?message\.(?!keyword))+/i;
 const plain = (key: string): string => key.replace(/\.keyword$|[\W_]/g, '').toLowerCase();
 const BY_KEY = new Map(
   Object.entries(KEYS).flatMap(([field, keys]) =>
@@ -55,7 +56,9 @@ export function fieldsIn(record: object): Fields {
     }
   };
   take('', record);
-  return fields;
+  const { date, ...rest } = fields;
+  if (date === undefined) return rest;
+  return { ...rest, time: /^\d\d?:/.test(rest.time ?? '') ? `${date} ${rest.time}` : (rest.time ?? date) };
 }
 
 /** Returns undefined if the text is no object of JSON. */
@@ -72,6 +75,13 @@ export function pairsIn(text: string): object {
   const pairs = [...text.matchAll(/(?:^|[ ,{])(\w{1,30})=(?:"([^"]*)"|(\S*))/g)];
   return Object.fromEntries(pairs.map(([, key = '', quoted, bare]) => [key, quoted ?? bare]));
 }
+
+/** The labels that Loki's `logcli` writes between the time and the line. */
+export const LABELS = /\{(?:\w{1,99}="(?:[^"\\]|\\.){0,2000}",? ?){0,99}\}/;
+
+/** If no label names a pod or a host, all stand for it, apart from those that differ among its lines. */
+export const podIn = (labels: string): string =>
+  fieldsIn(pairsIn(labels)).pod ?? labels.replace(/\b(?:(?:detected_)?level|stream)="\w*"|[{}, ]/g, '');
 
 /** A time that is a number counts seconds, ms, µs or ns since 1970. In each case, its first 13 digits are the ms. */
 export function stampOf(time: string): Stamp | undefined {

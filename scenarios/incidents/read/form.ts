@@ -12,7 +12,7 @@ const SAMPLE_LENGTH = 65_536;
 const PASTED_SHARE = 0.1;
 
 export class FormReader implements Form {
-  /** The lines of a text, or the records of an export. */
+  /** The lines of a text, or of the messages in an export. */
   lines = 0;
   readonly #onLine: OnLine;
   readonly #isVerbatim: boolean;
@@ -50,7 +50,7 @@ export class FormReader implements Form {
   #decide(): Form {
     const lines = this.#sample.slice(0, SAMPLE_LENGTH).split('\n');
     const onRecord: OnLine = (line) => {
-      this.lines++;
+      this.lines += line.text.split(/\\n(?!")/).length;
       this.#order?.take(line);
     };
     const json = isJson(lines) ? new JsonForm(onRecord) : undefined;

@@ -98,7 +98,8 @@ export class Order {
     this.#above = kind;
     // Where lines have heads, one without a head continues an entry, whatever time the collector has given it.
     const begins = head !== undefined || (kind === '' && !this.#hasHeads);
-    const at = begins ? (head?.stamp ?? collected)?.local : undefined;
+    const stamp = begins ? (head?.stamp ?? collected) : undefined;
+    const at = stamp && completed(stamp, collected?.local ?? stamp.local);
     this.#held.push({ text: line.text, number: line.number, origin: detached(origin), at });
   }
 }

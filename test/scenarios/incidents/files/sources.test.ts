@@ -30,6 +30,7 @@ describe('files', () => {
     ['is empty', ' \n'],
     ['is a binary file', gzipSync(ZK1).subarray(20)],
     ['is compressed with xz', Buffer.from('\xfd7zXZ\0', 'latin1')],
+    ['is a spreadsheet', `PK\x03\x04${'\0'.repeat(26)}[Content_Types].xml`],
     ['has no lines of a ZooKeeper server', '2024-03-05 12:00:00 INFO Reading configuration from /etc/web'],
     ['no times', '[main] INFO org.apache.zookeeper.server.quorum.QuorumPeer - LOOKING'],
   ])('give no facts, and the problem: %s', async (problem, content) => {

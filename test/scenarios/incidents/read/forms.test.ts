@@ -18,15 +18,14 @@ interface Row {
   readonly text: string;
 }
 
-/** These lines make every form longer than the part of a file that shows its form. */
+/** These lines make a file longer than the part that shows its form and order. */
 const CHATTER = Array.from({ length: 2100 }, (_, index) =>
   line(index, 'Processing ruok command from /127.0.0.1:1'),
 ).join('');
-const LOGS = {
-  ZK1: shifted(CHATTER, timeOf(ZK1.slice(0, 23)) - timeOf(CHATTER.slice(0, 23)) - 3000) + ZK1,
-  ZK2,
-  ZK3,
-};
+const LONG_ZK1 = shifted(CHATTER, timeOf(ZK1.slice(0, 23)) - timeOf(CHATTER.slice(0, 23)) - 3000) + ZK1;
+/** The settings and most frames are left out, to keep the tests quick. */
+const short = (log: string) => log.replace(/^.*Server environment:.*\n|(?<=\tat .*\n)\tat .*\n/gm, '');
+const LOGS = { ZK1: short(ZK1), ZK2: short(ZK2), ZK3: short(ZK3) };
 const ENTRIES: Row[] = Object.values(LOGS)
   .flatMap((log, index) =>
     log
@@ -86,6 +85,11 @@ const EXPORTS: Record<string, (rows: Row[]) => string> = {
     ifNeeded,
   ),
   'CSV with tabs': table('_time\thost\t_raw\n', usual, '\t', ifNeeded),
+  'CSV with a date and a time': table('Date,Time,Host,Level,Thread,Content\n', (row) => [
+    ...iso(row.at).split('T'),
+    ...inFields(row).slice(1),
+  ]),
+  "CloudWatch's CSV": table('@log,@timestamp,@logStream,@message\n', (row) => ['1:acme', ...usual(row)]),
   'CSV with unknown names': table('Zeit,Rechner,Meldung\n', usual),
   'CSV without a header': table('', usual, ',', ifNeeded),
   'CSV of fields without a header': table('', inFields, ';'),
@@ -117,6 +121,9 @@ const EXPORTS: Record<string, (rows: Row[]) => string> = {
 const TEXTS: Record<string, (rows: Row[]) => string> = {
   'JSON lines': each((row) => JSON.stringify(record(row))),
   logcli: each(({ at, pod, text }) => `${seconds(at)} {pod="${pod}", team="acme"} ${text}`),
+  'logcli with other labels': each(
+    ({ at, pod, text }) => `${seconds(at)} {detected_level="l${text.length % 2}", unit="${pod}"}  ${text}`,
+  ),
   'aws logs tail': each(({ at, pod, text }) => `${iso(at)} ${pod} ${text}`),
   'tabs without a header': each((row) => usual(row).join('\t')),
   'Docker Compose': each(({ pod, text }) => `${pod} | ${text}`),
@@ -166,7 +173,6 @@ describe('a file gives the facts of the plain log', () => {
     ],
     ['as an array of strings', (log) => JSON.stringify(log.split('\n'), null, 1)],
     ['as a single column', (log) => ['message', ...log.split('\n')].map(quoted).join('\n')],
-    ['as HTML of any length', (log) => log.replaceAll(' ', '&nbsp;')],
   ])('%s', (_, change) => expectClean(eachLog(change)));
 
   it.each(['', '^[', 'ESC', '\\033', '\\e', '?', '\ufffd'])(
@@ -194,8 +200,23 @@ describe('a file gives the facts of the plain log', () => {
   });
 });
 
+it.each([...FORMS.filter(([name]) => /Loki|indented JSON|Compose/.test(name))])(
+  '%s may have any length',
+  (_, write) => {
+    const rows = LONG_ZK1.trimEnd()
+      .split(/\n(?=\d{4}-)/)
+      .map((text) => ({ at: timeOf(text.slice(0, 23)), pod: 'zk', text }));
+    for (const some of [rows, rows.toReversed()])
+      expect(essence(logsOf({ log: write(some) }))).toEqual(essence(logsOf({ ZK1 })));
+  },
+);
+
+it('the repair of a paste goes on to its end', () => {
+  expect(essence(logsOf({ log: LONG_ZK1.replaceAll(' ', '&nbsp;') }))).toEqual(essence(logsOf({ ZK1 })));
+});
+
 it('lines without an id get the time zone that fits, if the servers of one file have several', () => {
-  const log = each(({ pod, text }) => shifted(text, pod.endsWith('1') ? 7_200_000 : 0))(ENTRIES.slice(2100));
+  const log = each(({ pod, text }) => shifted(text, pod.endsWith('1') ? 7_200_000 : 0))(ENTRIES);
   expect(logsOf({ log }).facts.at(-1)?.at).toBe(logsOf(LOGS).facts.at(-1)?.at);
 });
 
