@@ -20,7 +20,9 @@ const TOLERANT = { relax_quotes: true, relax_column_count: true, max_record_size
 const SAMPLE_ROWS = 200;
 /** A line of log4j is no row, although its time has a comma. */
 const LOG4J_LINE = /^[^",;]*\d:\d\d:\d\d,\d{3}(?![\d;])/;
+const LOG_LINE = /^\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
 
+const namesMessage = (cell: string): boolean => !cell.includes(':') && fieldOf(cell.trim()) === 'log';
 const isTime = (cell = ''): boolean => stampOf(cell.trim())?.end === cell.trim().length;
 const isMostly = <T>(all: readonly T[], test: (one: T) => boolean): boolean =>
   all.filter(test).length > all.length / 2;
@@ -56,7 +58,19 @@ function namesOf(header: Row, rows: readonly Row[]): Row {
   );
 }
 
-/** A table has a header that names the message, or else a time in a cell of its own in most rows. */
+/** A cell is a time, or a line of a log that does not begin the row. */
+const isOfLog = (row: Row): boolean =>
+  row.length > 1 && row.some((cell, index) => isTime(cell) || (index > 0 && LOG_LINE.test(cell)));
+
+/** Without a header and quotation marks, bars and a few tabs are those of a layout or a collector. */
+function isRow(line: string, delimiter: string): boolean {
+  const cells = line.split(delimiter);
+  if (line.startsWith('"')) return true;
+  if (delimiter === '\t') return cells.length > 3 && cells.some((cell) => LOG_LINE.test(cell));
+  return delimiter !== '|' && !LOG4J_LINE.test(line) && headOf(cells[0] ?? '')?.level === undefined;
+}
+
+/** A table has a header that names the message, or else rows that show a log. */
 function tableWith(delimiter: string, lines: readonly string[]): Table | undefined {
   const all = parse(lines.join('\n'), {
     ...TOLERANT,
@@ -64,32 +78,26 @@ function tableWith(delimiter: string, lines: readonly string[]): Table | undefin
     to: SAMPLE_ROWS,
     skip_records_with_error: true,
   });
-  const top = all.slice(0, TITLE_LINES);
-  const named = top.findIndex((row) =>
-    row.some((cell) => !cell.includes(':') && fieldOf(cell.trim()) === 'log'),
-  );
-  const start = named < 0 ? top.findIndex((row) => row.length > 1 && row.some(isTime)) : named + 1;
-  const header = all[named]?.map((cell) => cell.trim()) ?? all[start]?.map(() => '');
+  const named = all.slice(0, TITLE_LINES).findIndex((row) => row.some(namesMessage));
+  const header = all[named]?.map((cell) => cell.trim()) ?? all.find(isOfLog)?.map(() => '');
   if (header === undefined) return undefined;
+  const start = named < 0 ? all.findIndex((row) => row.length === header.length) : named + 1;
   const firstLine = linesIn(all.slice(0, start)) + 1;
   const rows = all.slice(start).filter((row) => row.length >= header.length);
-  const isQuoted = lines.slice(firstLine - 1).some((line) => line.startsWith('"'));
   const isTable =
     named >= 0
-      ? header.length > 1 || (isQuoted && delimiter === ',')
-      : // Without a header and quotation marks, tabs and bars are those of a layout or a collector.
-        (isQuoted || ',;'.includes(delimiter)) &&
-        !LOG4J_LINE.test(lines[firstLine - 1] ?? '') &&
-        rows.filter((row) => row.some(isTime)).length > Math.max(isQuoted ? 0 : 2, rows.length / 2);
-  return isTable && rows.length > (all.length - start) / 10
-    ? { delimiter, firstLine, names: namesOf(header, rows) }
-    : undefined;
+      ? header.length > 1 || lines.some((line) => line.startsWith('"'))
+      : start < TITLE_LINES &&
+        isRow(lines[linesIn(all.slice(0, all.findIndex(isOfLog)))] ?? '', delimiter) &&
+        rows.filter(isOfLog).length > Math.max(2, rows.length / 10);
+  if (!isTable || rows.length <= (all.length - start) / 10) return undefined;
+  return { delimiter, firstLine, names: namesOf(header, rows) };
 }
 
 /** Returns undefined if the lines are not the beginning of a table. */
 export function tableIn(lines: readonly string[]): Table | undefined {
   // PERF: most files show in their first lines that they are plain logs.
-  if (isMostly(lines.slice(0, 3), (line) => /^\[?[\d-]{10} [\d:]{8},\d{3}\]? /.test(line))) return undefined;
+  if (isMostly(lines.slice(0, 3), (line) => LOG_LINE.test(line) && LOG4J_LINE.test(line))) return undefined;
   return [',', ';', '\t', '|']
     .flatMap((delimiter) => tableWith(delimiter, lines) ?? [])
     .sort((a, b) => b.names.length - a.names.length)[0];
@@ -112,17 +120,17 @@ export class CsvForm implements Form {
     [this.#table, this.#onLine, this.#line] = [table, onLine, table.firstLine];
     this.#logColumn = table.names.findIndex((name) => fieldOf(name) === 'log');
     const { delimiter, firstLine } = table;
-    const on_record = (row: string[]): undefined => void this.#take(row);
     this.#parser = new Parser({
       ...TOLERANT,
       delimiter,
       record_delimiter: '\n',
       from_line: firstLine,
-      on_record,
+      on_record: (row) => this.#take(row),
     });
     this.#parser.on('error', () => undefined);
   }
 
+  /** The parser calls `on_record` before `write` returns, because it has no output to wait for. */
   write(piece: string): void {
     if (this.#parser.writable) this.#parser.write(piece);
   }
@@ -139,21 +147,25 @@ export class CsvForm implements Form {
       : undefined;
   }
 
-  #take(row: string[]): void {
+  #take(row: string[]): undefined {
     const { names, delimiter } = this.#table;
     const number = this.#line;
     this.#line += linesIn([row]);
     this.#isComplete ||= row[0] === LAST_ROW;
     if (this.#isComplete || this.#logColumn < 0 || row.every((cell) => cell === '')) return;
     // Scripts often write a message without quotation marks, so that it spills into further cells and rows.
-    if (row.length < names.length && !row.some(isTime))
-      return this.#onLine({ text: row.join(delimiter), number });
+    const isContinued = row.length < names.length && !row.some(isTime);
+    this.#onLine({ text: isContinued ? row.join(delimiter) : this.#recordOf(row), number });
+  }
+
+  #recordOf(row: string[]): string {
+    const { names, delimiter } = this.#table;
     const spilled = row.splice(this.#logColumn, Math.max(1, row.length - names.length + 1));
     row.splice(this.#logColumn, 0, spilled.join(delimiter));
     const fields = fieldsIn(Object.fromEntries(names.map((name, index) => [name, row[index]?.trim()])));
     const { time = '', log = '' } = fields;
     this.#hasTimes ||= isTime(time);
     this.#hasMs ||= /:\d\d[.,]\d|^[\d.]{11,}$/.test(time) || headOf(log)?.stamp !== undefined;
-    this.#onLine({ text: JSON.stringify(fields), number });
+    return JSON.stringify(fields);
   }
 }

@@ -3,8 +3,8 @@ import { type Stamp, stampAt } from './stamps.ts';
 
 /** The names of each field, the best first. Case and punctuation do not count, and a dot also stands for nesting. */
 const KEYS = {
-  log: 'message log msg formattedMessage textPayload line _raw body content',
-  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP datetime',
+  log: 'message log msg formattedMessage textPayload line _raw logMessage logEntry body content',
+  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP datetime timeGenerated',
   date: 'date',
   level: 'level log.level severity priority',
   thread: 'thread thread_name process.thread.name',

@@ -10,6 +10,11 @@ import { PASTE, repaired } from './paste.ts';
 const SAMPLE_LENGTH = 65_536;
 /** The whole file is repaired as a paste if more than this share of its first lines needed that. */
 const PASTED_SHARE = 0.1;
+/** These forms are not read. `gcloud logging read` writes the first by default, and log4j can write the second. */
+const UNREAD = Object.entries({
+  YAML: /^---\n(?:(?:\w+:| ).*\n){0,99} *(?:textPayload|message): /,
+  XML: /^(?:\s*<(?:[?!]|log\b|Events\b)[^>]{0,200}>){0,3}\s*<(?:log4j:event|Event|record)\b/,
+});
 
 export class FormReader implements Form {
   /** The lines of a text, or of the messages in an export. */
@@ -53,6 +58,12 @@ export class FormReader implements Form {
       this.lines += line.text.split(/\\n(?!")/).length;
       this.#order?.take(line);
     };
+    const [unread] = UNREAD.find(([, begins]) => begins.test(lines.slice(0, 100).join('\n'))) ?? [];
+    if (unread !== undefined)
+      return (this.#form = {
+        write: () => undefined,
+        end: () => `is ${unread}; export the lines as text, CSV or JSON`,
+      });
     const json = isJson(lines) ? new JsonForm(onRecord) : undefined;
     const table = json === undefined ? tableIn(lines) : undefined;
     const form = json ?? (table && new CsvForm(table, onRecord));

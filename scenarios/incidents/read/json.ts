@@ -16,7 +16,7 @@ export function isJson(lines: readonly string[]): boolean {
   if (others.length > TITLE_LINES + lines.length / 4 || others.some((line) => headOf(line)?.level))
     return false;
   return (
-    first.trim().startsWith('[') || lines.every((line) => fieldsIn(objectIn(line) ?? {}).log === undefined)
+    /^\s*\[|\},\s*$/.test(first) || lines.every((line) => fieldsIn(objectIn(line) ?? {}).log === undefined)
   );
 }
 

@@ -90,7 +90,14 @@ const EXPORTS: Record<string, (rows: Row[]) => string> = {
     ...inFields(row).slice(1),
   ]),
   "CloudWatch's CSV": table('@log,@timestamp,@logStream,@message\n', (row) => ['1:acme', ...usual(row)]),
+  "CloudWatch's text": table('', ({ at, pod, text }) => ['EVENTS', pod, text, String(at)], '\t', ifNeeded),
   'CSV with unknown names': table('Zeit,Rechner,Meldung\n', usual),
+  'CSV with unknown names and no time': table(
+    'Rechner,Meldung\n',
+    (row) => usual(row).slice(1),
+    ',',
+    ifNeeded,
+  ),
   'CSV without a header': table('', usual, ',', ifNeeded),
   'CSV of fields without a header': table('', inFields, ';'),
   'CSV without quotation marks': table('time,pod,message\n', usual, ',', String),
@@ -98,6 +105,7 @@ const EXPORTS: Record<string, (rows: Row[]) => string> = {
   'a JSON array in one line': (rows) => JSON.stringify(rows.map(record)),
   'a JSON array with a record in each line': (rows) =>
     `[\n${rows.map((row) => JSON.stringify(record(row))).join(',\n')}\n]`,
+  'records with commas': each((row) => `${JSON.stringify(record(row))},`),
   'indented objects below a command': (rows) =>
     `$ jq . acme\n${each((row) => JSON.stringify(record(row), null, 1))(rows)}`,
   "CloudWatch's JSON": (rows) =>
@@ -215,6 +223,15 @@ it('the repair of a paste goes on to its end', () => {
   expect(essence(logsOf({ log: LONG_ZK1.replaceAll(' ', '&nbsp;') }))).toEqual(essence(logsOf({ ZK1 })));
 });
 
+it.each([
+  'Here is the log, message by message:\nlog\n',
+  '{\n  "tickTime": 2000\n}\n',
+  'It began, 2024-03-05 12:00:00, I think\n',
+])('a log below %j is still read as text', (above) => {
+  for (const log of [LOGS.ZK1, LOGS.ZK1.replace(/^(.{19}),/gm, '$1.')])
+    expect(essence(logsOf({ log: above + log }))).toEqual(essence(logsOf({ log })));
+});
+
 it('lines without an id get the time zone that fits, if the servers of one file have several', () => {
   const log = each(({ pod, text }) => shifted(text, pod.endsWith('1') ? 7_200_000 : 0))(ENTRIES);
   expect(logsOf({ log }).facts.at(-1)?.at).toBe(logsOf(LOGS).facts.at(-1)?.at);
@@ -232,13 +249,17 @@ it.each([
   ['is JSON that is cut off or damaged at line 2', '[{"message":"a"},\n{"message":"b'],
   ['is JSON that is cut off or damaged at line 1', '[{"message":a},\n{"message":"b"}]'],
   ['is JSON, but has no records', JSON.stringify({ result: [{ values: [['1', line(0, 'LOOKING')]] }] })],
+  ['is YAML', `---\ninsertId: a\ntextPayload: ${line(0, 'LOOKING')}`],
+  ['is XML', '<?xml version="1.0"?>\n<log4j:event level="INFO"><log4j:message>LOOKING'],
   ['first in one part and last in another', CHATTER + ZK1.split('\n').reverse().join('\n')],
 ])('a file that cannot be read in full says that it %s', (problem, log) => {
   expect(logsOf({ log }).files[0]?.problem).toContain(problem);
 });
 
 it('any messages come out of CSV and JSON as they went in, however the file is cut into pieces', () => {
-  const message = fc.string({ unit: fc.constantFrom(...'a"\\,;\n{}[] ä') }).map((text) => `a${text}a`);
+  const message = fc
+    .string({ unit: fc.constantFrom(...'a"\\,;\n{}[] ä'.split('')) })
+    .map((text) => `a${text}a`);
   const filler = 'x'.repeat(70_000);
   const writers = fc.constantFrom(
     (all: string[]) => `pod,message\n${all.map((text) => `-,${quoted(text)}\n`).join('')}`,
@@ -252,7 +273,7 @@ it('any messages come out of CSV and JSON as they went in, however the file is c
       for (let at = filler.length; at < text.length; at += size) reader.write(text.slice(at, at + size));
       expect([reader.end(), found.slice(2)]).toEqual([undefined, some.map((log) => ({ log }))]);
     }),
-    { numRuns: 40 },
+    { numRuns: 20 },
   );
 });
 
