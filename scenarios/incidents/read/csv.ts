@@ -20,7 +20,7 @@ const TOLERANT = { relax_quotes: true, relax_column_count: true, max_record_size
 const SAMPLE_ROWS = 200;
 /** A line of log4j is no row, although its time has a comma. */
 const LOG4J_LINE = /^[^",;]*\d:\d\d:\d\d,\d{3}(?![\d;])/;
-const LOG_LINE = /^\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
+const LOG_LINE = /^"?\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
 
 const namesMessage = (cell: string): boolean => !cell.includes(':') && fieldOf(cell.trim()) === 'log';
 const isTime = (cell = ''): boolean => stampOf(cell.trim())?.end === cell.trim().length;
