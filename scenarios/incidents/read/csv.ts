@@ -20,13 +20,15 @@ const TOLERANT = { relax_quotes: true, relax_column_count: true, max_record_size
 const SAMPLE_ROWS = 200;
 /** A line of log4j is no row, although its time has a comma. */
 const LOG4J_LINE = /^[^",;]*\d:\d\d:\d\d,\d{3}(?![\d;])/;
-const LOG_LINE = /^"?\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
+const LOG_LINE = /^\[?[\d-]{10}[ T][\d:]{8}[,.]\d{3}\]? /;
 
-const namesMessage = (cell: string): boolean => !cell.includes(':') && fieldOf(cell.trim()) === 'log';
 const isTime = (cell = ''): boolean => stampOf(cell.trim())?.end === cell.trim().length;
 const isMostly = <T>(all: readonly T[], test: (one: T) => boolean): boolean =>
   all.filter(test).length > all.length / 2;
 const linesIn = (rows: readonly Row[]): number => sum(rows, (row) => row.join().split('\n').length);
+
+/** Names or addresses. One name alone needs a number, because a namespace is the same in all rows too. */
+const NAMES = /[a-z].{0,99}[\d,]|\d\.\d+\.\d/i;
 
 /** The first of these tests that a column passes tells its field. */
 const KINDS: readonly (readonly [Field | 'labels', (cells: Row) => boolean])[] = [
@@ -36,11 +38,7 @@ const KINDS: readonly (readonly [Field | 'labels', (cells: Row) => boolean])[] =
   ['log', (cells) => isMostly(cells, (cell) => /\S \S/.test(cell))],
   ['thread', (cells) => cells.some((cell) => /^(?:main$|QuorumPeer[[:]|NIO\w+[-.]|SyncThread:)/.test(cell))],
   ['logger', (cells) => isMostly(cells, (cell) => ONLY_LOGGER.test(cell))],
-  [
-    'pod',
-    (cells) =>
-      new Set(cells).size <= cells.length / 3 && isMostly(cells, (cell) => /[a-z]|\..*\./i.test(cell)),
-  ],
+  ['pod', (cells) => new Set(cells).size <= cells.length / 3 && NAMES.test([...new Set(cells)].join())],
 ];
 
 /** A field that the header lacks goes to the column of its kind whose different cells have the most text. */
@@ -62,9 +60,11 @@ function namesOf(header: Row, rows: readonly Row[]): Row {
 const isOfLog = (row: Row): boolean =>
   row.length > 1 && row.some((cell, index) => isTime(cell) || (index > 0 && LOG_LINE.test(cell)));
 
+const isHeader = (row: Row = []): boolean =>
+  !isOfLog(row) && row.some((cell) => !cell.includes(':') && fieldOf(cell.trim()) === 'log');
+
 /** Without a header and quotation marks, bars and a few tabs are those of a layout or a collector. */
-function isRow(line: string, delimiter: string): boolean {
-  const cells = line.split(delimiter);
+function isRow(line: string, cells: Row, delimiter: string): boolean {
   if (line.startsWith('"')) return true;
   if (delimiter === '\t') return cells.length > 3 && cells.some((cell) => LOG_LINE.test(cell));
   return delimiter !== '|' && !LOG4J_LINE.test(line) && headOf(cells[0] ?? '')?.level === undefined;
@@ -78,8 +78,13 @@ function tableWith(delimiter: string, lines: readonly string[]): Table | undefin
     to: SAMPLE_ROWS,
     skip_records_with_error: true,
   });
-  const named = all.slice(0, TITLE_LINES).findIndex((row) => row.some(namesMessage));
-  const header = all[named]?.map((cell) => cell.trim()) ?? all.find(isOfLog)?.map(() => '');
+  const named = all
+    .slice(0, TITLE_LINES)
+    .findIndex((row, index) => isHeader(row) && !isHeader(all[index + 1]));
+  const ofLog = all.filter(isOfLog);
+  // A row from the middle is typical, because a title may have a time too.
+  const typical = ofLog[ofLog.length >> 1];
+  const header = all[named]?.map((cell) => cell.trim()) ?? typical?.map(() => '');
   if (header === undefined) return undefined;
   const start = named < 0 ? all.findIndex((row) => row.length === header.length) : named + 1;
   const firstLine = linesIn(all.slice(0, start)) + 1;
@@ -88,8 +93,8 @@ function tableWith(delimiter: string, lines: readonly string[]): Table | undefin
     named >= 0
       ? header.length > 1 || lines.some((line) => line.startsWith('"'))
       : start < TITLE_LINES &&
-        isRow(lines[linesIn(all.slice(0, all.findIndex(isOfLog)))] ?? '', delimiter) &&
-        rows.filter(isOfLog).length > Math.max(2, rows.length / 10);
+        ofLog.length > Math.max(2, rows.length / 10) &&
+        isRow(lines[linesIn(all.slice(0, all.indexOf(typical ?? [])))] ?? '', typical ?? [], delimiter);
   if (!isTable || rows.length <= (all.length - start) / 10) return undefined;
   return { delimiter, firstLine, names: namesOf(header, rows) };
 }
