@@ -1,0 +1,91 @@
+/** Knows what JSON layouts, collectors and exports call the parts of an entry. */
+import { type Stamp, stampAt } from './stamps.ts';
+
+/** The names of each field, the best first. Case and punctuation do not count, and a dot also stands for nesting. */
+const KEYS = {
+  log: 'message log msg formattedMessage textPayload line _raw logMessage logEntry body content',
+  time: 'tsNs timestamp time ts timeMillis instant __REALTIME_TIMESTAMP datetime timeGenerated',
+  date: 'date',
+  level: 'level log.level severity priority',
+  thread: 'thread thread_name process.thread.name',
+  logger: 'logger logger_name log.logger class',
+  myid: 'myid mdc.myid contextMap.myid',
+  pod: 'pod_name pod logStreamName logStream container_name source_host hostname host instance container',
+  stack:
+    'stack stack_trace exception exception.stacktrace error.stack_trace throwable thrown.extendedStackTrace',
+  thrownName: 'thrown.name throwable.className',
+  thrownMessage: 'thrown.message throwable.message',
+};
+export type Field = keyof typeof KEYS;
+export type Fields = Partial<Record<Field, string>>;
+
+/** Collectors put fields into objects with these names. In CSV, such an object is the text of one cell. */
+const WRAPPERS =
+  /^(?:(?:_source|fields|labels|jsonPayload|attributes|resource|result|kubernetes|k8s)(?:[._]|$)|@?message\.(?!keyword))+/i;
+const plain = (key: string): string => key.replace(/\.keyword$|[\W_]/g, '').toLowerCase();
+const BY_KEY = new Map(
+  Object.entries(KEYS).flatMap(([field, keys]) =>
+    keys.split(' ').map((key, rank) => [plain(key), { field: field as Field, rank }] as const),
+  ),
+);
+export const fieldOf = (key: string): Field | undefined =>
+  BY_KEY.get(plain(key.replace(WRAPPERS, '')))?.field;
+
+/** Objects below a longer path are not searched, because no key in KEYS is nested that deeply. */
+const MAX_KEY_LENGTH = 40;
+
+/** Kibana writes `-` for a missing value. A number is no message, because the frames of a trace have a `line` too. */
+export function fieldsIn(record: object): Fields {
+  const fields: Fields = {};
+  const ranks: Partial<Record<Field, number>> = {};
+  const take = (path: string, value: unknown): void => {
+    const key = path.replace(WRAPPERS, '');
+    if (typeof value === 'object' && value !== null) {
+      const { epochSecond, nanoOfSecond } = value as Record<string, number | undefined>;
+      if (epochSecond !== undefined) take(key, `${epochSecond}.${String(nanoOfSecond).padStart(9, '0')}`);
+      else if (path.length < MAX_KEY_LENGTH)
+        for (const [name, inner] of Object.entries(value))
+          take(path === '' ? name : `${path}.${name}`, inner);
+    } else if (key === '' && path !== '' && typeof value === 'string')
+      take(path, objectIn(value) ?? pairsIn(value));
+    else if (typeof value === 'string' || typeof value === 'number') {
+      const { field, rank = 0 } = BY_KEY.get(plain(key)) ?? {};
+      if (field === undefined || rank >= (ranks[field] ?? Infinity)) return;
+      if (field === 'log' ? typeof value === 'string' : value !== '' && value !== '-')
+        [fields[field], ranks[field]] = [String(value), rank];
+    }
+  };
+  take('', record);
+  const { date, ...rest } = fields;
+  if (date === undefined) return rest;
+  return { ...rest, time: /^\d\d?:/.test(rest.time ?? '') ? `${date} ${rest.time}` : (rest.time ?? date) };
+}
+
+/** Returns undefined if the text is no object of JSON. */
+export function objectIn(json: string): object | undefined {
+  try {
+    return /^\{\s*"/.test(json) ? (JSON.parse(json) as object) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads logfmt, as in `ts=… level=info msg="…"`, and Loki's labels, as in `{pod="zk-0"}`. */
+export function pairsIn(text: string): object {
+  const pairs = [...text.matchAll(/(?:^|[ ,{])(\w{1,30})=(?:"([^"]*)"|(\S*))/g)];
+  return Object.fromEntries(pairs.map(([, key = '', quoted, bare]) => [key, quoted ?? bare]));
+}
+
+/** The labels that Loki's `logcli` writes between the time and the line. */
+export const LABELS = /\{(?:\w{1,99}="(?:[^"\\]|\\.){0,2000}",? ?){0,99}\}/;
+
+/** If no label names a pod or a host, all stand for it, apart from those that differ among its lines. */
+export const podIn = (labels: string): string =>
+  fieldsIn(pairsIn(labels)).pod ?? labels.replace(/\b(?:(?:detected_)?level|stream)="\w*"|[{}, ]/g, '');
+
+/** A time that is a number counts seconds, ms, µs or ns since 1970. In each case, its first 13 digits are the ms. */
+export function stampOf(time: string): Stamp | undefined {
+  if (!/^\d{10}\.?\d{0,9}$/.test(time)) return stampAt(time, 0);
+  const local = Number(time.replace('.', '').padEnd(13, '0').slice(0, 13));
+  return { local, zoneMs: 0, lacks: undefined, end: time.length };
+}
