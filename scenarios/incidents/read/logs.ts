@@ -47,6 +47,10 @@ export class LogsReader {
     const offsets = clockOffsets(bySid, new Set(zoned.flatMap(sidsOf)));
     const offsetOf = offsetFinder(bySid, offsets);
     const withInfo = new Set(streams.filter(({ hasInfo }) => hasInfo).flatMap(sidsOf));
+    const { symptoms, unknownErrors } = this.#store.tally.finish((source) =>
+      writerOf(source, guessed, offsetOf),
+    );
+    const standalone = new Set(symptoms.flatMap(({ isStandalone, file }) => (isStandalone ? file : [])));
     return {
       facts: streams
         .flatMap(({ facts, path }) => facts.map((fact) => factOf(fact, path, offsetOf(fact.at, fact.sid))))
@@ -56,11 +60,12 @@ export class LogsReader {
       zoneMs: zoned.at(-1)?.zoneMs,
       guessed: new Set([...guessed].flatMap(sidsOf)),
       onlyWarnings: new Set([...offsets.keys()].filter((sid) => !withInfo.has(sid))),
-      ...this.#store.tally.finish((source) => writerOf(source, guessed, offsetOf)),
+      symptoms,
+      unknownErrors,
       clients: this.#store.clients.finish(
         this.#files.filter(({ hasClient }) => hasClient).map(({ path }) => path),
       ),
-      files: this.#files.map((file) => this.#summary(file, guessed)),
+      files: this.#files.map((file) => this.#summary(file, standalone.has(file.path) ? new Set() : guessed)),
     };
   }
 

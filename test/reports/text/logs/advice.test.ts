@@ -203,6 +203,12 @@ describe('the answer', () => {
   );
 });
 
+it('a standalone server that only its stack trace shows needs no id', () => {
+  const log = (version('3.5.6') + exit(NO_SNAPSHOT) + IN_STANDALONE).replaceAll('[myid:1]', '[myid:]');
+  expect(textOf(log)).toContain('of a standalone server');
+  expect(textOf(log)).not.toContain('which server');
+});
+
 describe('the lines of a client', () => {
   const at = (ms: number, text: string) => `${timeText(NOON + ms)} INFO ${text}\n`;
   const accepted = (ms: number) =>
