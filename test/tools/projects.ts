@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 /** The folders in which most tests make whole runs or start programs, and the slowest files of other folders. */
 const SLOW = [
   'test/{real,reports,support,tools}/**/*.test.ts',
-  'test/scenarios/{downtime,fuzz/*,history,hunt,incidents,serve,yaml}/**/*.test.ts',
+  'test/scenarios/{deployment,downtime,fuzz/*,history,hunt,incidents,serve,yaml}/**/*.test.ts',
   'test/sim/{checkers/defects,checkers/user-code,faults,gateway,metrics,process,run,user-code}/**/*.test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
   'test/protocol/client/libraries/real-clients.test.ts',

@@ -6,7 +6,7 @@ import type { Problem } from '../../../scenarios/yaml/problem.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-export const IDS = [1, 2, 3];
+const IDS = [1, 2, 3];
 export const serverLines = (end = ';2181'): string =>
   IDS.map((id) => `server.${id}=zk${id}:2888:3888${end}`).join(' ');
 
@@ -24,7 +24,7 @@ export function compose(env: Fields = {}, rest: Fields | ((id: number) => Fields
 
 const labels = { app: 'zk' };
 export const POD_LINES = IDS.map((id) => `server.${id}=zk-${id - 1}.peers:2888:3888;2181`);
-export const SETS_ID =
+const SETS_ID =
   'export ZOO_MY_ID=$((${HOSTNAME##*-} + 1)); exec /docker-entrypoint.sh zkServer.sh start-foreground';
 
 export interface Changes {
