@@ -66,6 +66,7 @@ const withoutFiles = {
   resolveId(id) {
     if (id === LIBRARY_MODULE) return id;
     if (id.endsWith('/io/build-id.ts')) return resolve(BUILD_ID_MODULE);
+    if (id.endsWith('/deployment-files.ts')) return resolve(PAGE, 'engine/no-deployments.ts');
     return id.endsWith('/io/files.ts') ? resolve(PAGE, 'engine/library-files.ts') : null;
   },
   load: (id) => (id === LIBRARY_MODULE ? `export default ${JSON.stringify(libraryTexts())}` : null),
@@ -97,7 +98,8 @@ async function writePage(buildId) {
   /** @type {Readonly<Record<string, string>>} */
   const parts = {
     version: `${VERSION}, build ${buildId}`,
-    style: read(join(PAGE, 'style.css')),
+    // The style is not compressed, so its comments and indentation are left out.
+    style: read(join(PAGE, 'style.css')).replace(/\/\*[^]*?\*\/|^ +/gm, ''),
     scripts: toBase85(zstd.compress(Buffer.from(JSON.stringify(scripts)), 19)),
     loader: await pageScript('app/loader.ts'),
   };

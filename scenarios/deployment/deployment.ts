@@ -1,5 +1,5 @@
 /** Recognizes the files with which people deploy ZooKeeper, and reads those that tell its settings. */
-import { cutList } from '../../sim/kernel/numbers.ts';
+import { cutList, grouped } from '../../sim/kernel/numbers.ts';
 import { type Problem, toProblem } from '../yaml/problem.ts';
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import { type OpenBeside, readCompose } from './compose.ts';
@@ -27,6 +27,8 @@ export const FORMS = {
 } as const;
 
 type Form = keyof typeof FORMS;
+
+const MOST_LINES = 2000;
 
 const OPERATOR_KINDS = /\bkind"?: *"?(Zoo[kK]eeper\w*|Kafka|SolrCloud|HelmRelease)\b/;
 
@@ -98,7 +100,13 @@ export function readDeployment(
   if (containers.every(({ image }) => image.text === '') && OPERATOR_KINDS.test(text))
     return decline('resource', 'which does not tell all settings');
   if (containers.length === 0) return decline(form, 'in which Zabsim finds no ZooKeeper server that runs');
-  const all = containers.map((container) => serverIn(container, version));
+  const all: Server[] = [];
+  for (const container of containers) {
+    const server = serverIn(container, version);
+    if (server.lines.length > MOST_LINES)
+      return decline(form, 'with too many settings', `at most ${grouped(MOST_LINES)} lines in a zoo.cfg`);
+    all.push(server);
+  }
   const servers = largestEnsemble(all);
   const others = all.filter((one) => !servers.includes(one)).map(({ container }) => container);
   const isDocker = form === 'compose';

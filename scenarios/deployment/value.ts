@@ -95,8 +95,8 @@ export class Value implements Word {
   }
 }
 
-/** Variables can multiply each other, so after ten million characters, the further values of a file are unknown. */
+/** Variables can multiply each other, so after a million characters, the further values of a file are unknown. */
 export function boundedValues(): (name: string, value: string | undefined) => string {
-  let left = 10_000_000;
+  let left = 1_000_000;
   return (name, value) => (value !== undefined && (left -= value.length) >= 0 ? value : `\${${name}}`);
 }

@@ -1,7 +1,7 @@
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { formOf, FORMS } from '../deployment/deployment.ts';
+import { deploymentKind } from './deployment-files.ts';
 import { SourceLocation } from './source-location.ts';
 import { readScenario } from './scenario.ts';
 import { type OpenFile, readZooCfgs, reviewZooCfgs } from './zoo-cfg-files.ts';
@@ -38,12 +38,12 @@ export function loadScenario(nameOrPath: string, files: FileReader = DISK): Load
   const path = namedPath(nameOrPath, files) ?? nameOrPath;
   const file = files.read(path, isTape);
   if (!file.ok) return refuse([unreadable(nameOrPath, file, files)]);
-  const form = isTape(file.text) ? undefined : formOf(file.text);
-  if (form !== undefined)
+  const kind = deploymentKind(file.text);
+  if (kind !== undefined)
     return refuse([
       toProblem(
         { file: path, line: 1, column: 1 },
-        `this is ${FORMS[form]}`,
+        `this is ${kind}`,
         'a scenario; give this file to `check`, `downtime` or `--config`',
       ),
     ]);
@@ -111,9 +111,7 @@ export function loadZooCfg(
   const areZooCfgs = paths.every((one) => {
     const file = files.read(one, isTape);
     return (
-      file.ok &&
-      (isZooCfg(one, file.text) ||
-        (paths.length === 1 && !isTape(file.text) && formOf(file.text) !== undefined))
+      file.ok && (isZooCfg(one, file.text) || (paths.length === 1 && deploymentKind(file.text) !== undefined))
     );
   });
   if (!areZooCfgs) return undefined;

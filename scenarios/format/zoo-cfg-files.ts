@@ -2,8 +2,8 @@ import { defaultOf, SETTING_NAMES } from '../../protocol/settings.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 import { type EnsembleConfig, quorumAddress, type ServerSpec } from '../../protocol/config.ts';
 import { defined } from '../../protocol/assert.ts';
-import { type Deployment, formOf, FORMS, readDeployment } from '../deployment/deployment.ts';
-import { eachOnce, placed, zooCfgOf } from '../deployment/zoo-cfgs.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import { deploymentKind, reviewDeployment } from './deployment-files.ts';
 import { besideFile } from '../io/files.ts';
 import { memberDifferences, mergedConfig, settingDifferences } from '../zoo-cfg/compare-files.ts';
 import { conflictsOf } from '../zoo-cfg/conflicts.ts';
@@ -67,12 +67,8 @@ function readZooCfg(path: string, open: OpenFile, launch?: Launch): ReadZooCfg |
   const opened = open(path);
   if (!opened.ok) return opened;
   const [unsuitable] = whyJavaCannotRead(opened) ?? [];
-  const form = formOf(opened.text);
-  const reason = /^ensemble:/m.test(opened.text)
-    ? 'this is a scenario'
-    : form
-      ? `this is ${FORMS[form]}`
-      : unsuitable;
+  const kind = /^ensemble:/m.test(opened.text) ? 'a scenario' : deploymentKind(opened.text);
+  const reason = kind === undefined ? unsuitable : `this is ${kind}`;
   if (reason !== undefined) return { file: opened.file, reason };
   const openDynamicFile = (dynamicFile: string): ReturnType<OpenFile> => {
     const there = open(besideFile(path, dynamicFile));
@@ -91,7 +87,7 @@ function readZooCfg(path: string, open: OpenFile, launch?: Launch): ReadZooCfg |
 const withMark = ({ text, hasMark }: JavaFile): string => (hasMark === true ? `\ufeff${text}` : text);
 
 /** The files of an ensemble as a whole. `files` is missing if one of them has a problem of its own. */
-type ReadFiles = Omit<ReadZooCfg, 'own'> & {
+export type ReadFiles = Omit<ReadZooCfg, 'own'> & {
   readonly files?: OwnFiles;
   /** The folders and ports because of which real servers cannot all run. Simulated ones can. */
   readonly conflicts: readonly Problem[];
@@ -106,7 +102,7 @@ export function reviewZooCfgs(
   launch?: Launch,
 ): ReadFiles | Unreadable {
   const isOne = typeof path === 'string' && (!path.includes(',') || open(path).ok);
-  const deployed = isOne ? reviewDeployment(path, open, launch) : undefined;
+  const deployed = isOne ? reviewDeployment(path, open, launch ?? {}, asWhole) : undefined;
   if (deployed !== undefined) return deployed;
   const paths = isOne ? [path] : typeof path === 'string' ? path.split(',') : path;
   const all: ReadZooCfg[] = [];
@@ -118,39 +114,7 @@ export function reviewZooCfgs(
   return asWhole(all, launch?.version, conflictsOf);
 }
 
-/** Returns undefined for any other file. */
-function reviewDeployment(path: string, open: OpenFile, launch: Launch = {}): ReadFiles | undefined {
-  const opened = open(path);
-  const form = opened.ok ? formOf(opened.text) : undefined;
-  if (!opened.ok || form === undefined) return undefined;
-  const openBeside: OpenFile = (other) => open(besideFile(path, other));
-  const deployment = readDeployment(form, opened.file, opened.text, openBeside, launch.version);
-  const { servers, declined, mistakes, warnings } = deployment;
-  const found = { deployment, conflicts: eachOnce(mistakes), warnings: eachOnce(warnings) };
-  if (declined.length > 0)
-    return {
-      ...parseZooCfg(''),
-      ...found,
-      zookeeper: { error: declined[0]?.message ?? '' },
-      config: undefined,
-      problems: declined,
-      notes: [],
-    };
-  const all = servers.map((server) => ({
-    config: undefined,
-    problems: [],
-    ...zooCfgOf(server, { ...launch, hasOtherFiles: servers.length > 1 }),
-  }));
-  // Each container has folders and ports of its own, even if all have one host name.
-  const read = asWhole(all, launch.version ?? servers[0]?.release, () => ({ problems: [], warnings: [] }));
-  return {
-    ...read,
-    ...found,
-    problems: eachOnce(placed(read.problems, deployment)),
-    warnings: eachOnce([...warnings, ...placed(read.warnings, deployment)]),
-    notes: placed(read.notes, deployment),
-  };
-}
+export type AsWhole = typeof asWhole;
 
 function asWhole(
   all: readonly ReadZooCfg[],

@@ -43,6 +43,13 @@ it('the first version of Compose, without `services`, is read', () => {
   });
 });
 
+it('a variable with thousands of servers is refused before they are read', () => {
+  const ZOO_SERVERS = Array.from({ length: 3000 }, (_, id) => `server.${id}=a:1:2`).join(' ');
+  expect(findingsIn(compose({ ZOO_SERVERS }))).toMatchObject([
+    { expected: 'at most 2,000 lines in a zoo.cfg' },
+  ]);
+});
+
 it('variables that multiply each other become unknown', () => {
   const env = Array.from({ length: 60 }, (_, n) => ({
     name: `A${n}`,

@@ -1,0 +1,7 @@
+import type * as files from '../../../scenarios/format/deployment-files.ts';
+
+/** Stands in for `scenarios/format/deployment-files.ts` in the page, whose library has no Compose file or manifest. */
+type Files = typeof files;
+
+export const deploymentKind: Files['deploymentKind'] = () => undefined;
+export const reviewDeployment: Files['reviewDeployment'] = () => undefined;
