@@ -34,3 +34,7 @@ export const OTHER_PROJECTS = [
 /** Logs and configurations that other people have published are not in the repository, but in this folder. */
 export const SHARED = '../shared';
 export const HAS_SHARED = existsSync(SHARED);
+
+/** The path of a case of a user. A case leaves the folder `open` once it is repaired. */
+export const sharedCase = (name: string): string =>
+  existsSync(`${SHARED}/cases/open/${name}`) ? `${SHARED}/cases/open/${name}` : `${SHARED}/cases/${name}`;

@@ -1,3 +1,4 @@
+import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
 import { toleratedDelayMs } from '../../../sim/checkers/limits/health.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
@@ -63,7 +64,9 @@ function withRoom({ settings: drawn, environment }: RunSetup): {
   const flushes = 6 + BURST / maxBatchSize;
   const flushMs = fsyncMs + 2 * stageMs + drawn.flushDelay;
   // A flush syncs each log file that was begun since the last flush (FileTxnLog.commit).
-  const rolls = Math.floor(BURST / (drawn.snapCount / 2 + 1));
+  // Padding counts for snapSizeLimit (FileTxnLog.getCurrentLogSize), so a small limit begins a file for each txn.
+  const isLimitSmall = drawn.snapSizeLimit > 0 && drawn.snapSizeLimit < DEFAULT_CONFIG.snapSizeLimit;
+  const rolls = isLimitSmall ? BURST : Math.floor(BURST / (drawn.snapCount / 2 + 1));
   const answersWithinMs = Math.ceil(10 + 10 * wayMs + 30 * stageMs + flushes * flushMs + rolls * fsyncMs);
   const { tickTime } = drawn;
   const settings = {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formOf } from '../../../scenarios/deployment/deployment.ts';
 import { zooCfgText } from '../../../scenarios/deployment/zoo-cfgs.ts';
-import { HAS_SHARED, SHARED } from '../../tools/projects.ts';
+import { HAS_SHARED, sharedCase } from '../../tools/projects.ts';
 import { compose, findingsIn, manifest, read } from './files.ts';
 
 describe('a file that does not tell the settings', () => {
@@ -103,7 +103,7 @@ interface Labels {
 }
 
 describe.skipIf(!HAS_SHARED)('the files of users', () => {
-  const textOf = (name: string): string => readFileSync(`${SHARED}/cases/open/${name}`, 'utf8');
+  const textOf = (name: string): string => readFileSync(sharedCase(name), 'utf8');
   const causesIn = (name: string): readonly string[] =>
     findingsIn(textOf(name)).map(({ cause = 'declined' }) => cause);
 

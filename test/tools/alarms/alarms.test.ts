@@ -42,6 +42,12 @@ describe('the search for false alarms', () => {
     expect(runOne(0, '900563', plan)).toMatchObject({ kind: 'kept', broken: [] });
   });
 
+  it('finds none if a small snapSizeLimit begins a log file for each txn', () => {
+    const { plan } = SOURCES.random(920_336);
+    expect(plan).toMatchObject({ healthy: {}, ensemble: { snapSizeLimit: 4096 } });
+    expect(runOne(0, '920336', plan)).toMatchObject({ kind: 'kept', broken: [] });
+  });
+
   it('refuses seeds that are no range', () => {
     expect(tool('files', '9..1').status).toBe(2);
   });

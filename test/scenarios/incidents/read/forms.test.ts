@@ -9,7 +9,7 @@ import { writeAnonymizedCopies } from '../../../../scenarios/incidents/files/ano
 import { findSources, readLogs } from '../../../../scenarios/incidents/files/sources.ts';
 import { FormReader } from '../../../../scenarios/incidents/read/form.ts';
 import { logsOf } from '../../../../scenarios/incidents/read/logs.ts';
-import { HAS_SHARED, SHARED } from '../../../tools/projects.ts';
+import { HAS_SHARED, sharedCase } from '../../../tools/projects.ts';
 import { essence, folderWith, line, shifted, timeOf, ZK1, ZK2, ZK3 } from './samples.ts';
 
 interface Row {
@@ -277,7 +277,7 @@ it('any messages come out of CSV and JSON as they went in, however the file is c
   );
 });
 
-const CASES = join(SHARED, 'cases/open/log-forms');
+const CASES = sharedCase('log-forms');
 
 describe.runIf(HAS_SHARED)('the shared case', () => {
   const read = (name: string) => readLogs(findSources([join(CASES, name)]));
