@@ -22,8 +22,12 @@ export function readCompose(root: Value, open: OpenBeside): Platform {
   };
   const variables = new Map(assignments(read('.env')));
   const valueOf = boundedValues();
-  const fill = (all: string, plain?: string, name = plain ?? '', fallback?: string): string =>
-    all === '$$' ? '$' : valueOf(name, variables.get(name)?.text ?? fallback);
+  const fill = (all: string, plain?: string, name = plain ?? '', fallback?: string): string => {
+    const value = variables.get(name)?.text;
+    // With a colon, the default also replaces an empty value.
+    const isUnset = value === undefined || (value === '' && all.startsWith(`\${${name}:-`));
+    return all === '$$' ? '$' : valueOf(name, isUnset ? fallback : value);
+  };
   const filled = ({ text, at }: Word): Word => ({ text: text.replace(VARIABLE, fill), at });
   // Version 1 of the format has its services at the top level.
   const services = [...(root.get('services').exists ? root.get('services') : root).entries];

@@ -75,6 +75,14 @@ describe('the settings of a service', () => {
     expect(told(text)).toEqual([]);
   });
 
+  it.each([
+    ['${TICK:-900}', 'tickTime=900'],
+    ['${TICK-900}', 'tickTime='],
+  ])('take %s as Compose does if .env leaves the variable empty', (ZOO_TICK_TIME, line) => {
+    const [server] = read(compose({ ZOO_TICK_TIME }), { '.env': 'TICK=\n' })?.deployment?.servers ?? [];
+    expect(server?.lines.map(({ text }) => text)).toContain(line);
+  });
+
   it('come from .env, an env_file, a list and a merged mapping', () => {
     const text = `x-all: &all\n  image: zookeeper:\${TAG}\n  env_file: zk.env\nservices:\n  zk:\n    <<: *all\n    environment: ['ZOO_INIT_LIMIT=$INIT']\n`;
     const loaded = read(text, {
