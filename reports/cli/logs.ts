@@ -11,7 +11,8 @@ import type { DataReport } from '../../scenarios/incidents/data/data-report.ts';
 import type { Logs } from '../../scenarios/incidents/facts.ts';
 import { writeAnonymizedCopies } from '../../scenarios/incidents/files/anonymized-copies.ts';
 import { readDataFolders } from '../../scenarios/incidents/files/data-folders.ts';
-import { STANDARD_INPUT } from '../../scenarios/incidents/files/file-text.ts';
+import { STANDARD_INPUT } from '../../scenarios/io/files.ts';
+
 import type { Sources } from '../../scenarios/incidents/files/sources.ts';
 import type { Analysis } from '../../scenarios/incidents/incident.ts';
 import type { RealEnsemble } from '../../scenarios/incidents/repeat/plan.ts';

@@ -7,7 +7,7 @@ import { MOST_CONTAINERS } from './container.ts';
 import {
   ensembleMistakes,
   isAt,
-  membersOf,
+  listedServers,
   missingMembers,
   separateNetworks,
   separateReplicas,
@@ -139,7 +139,7 @@ export function readDeployment(
 
 /** Servers belong together if one names the other, or if both name a third. Of unknown ones, nothing else is known. */
 function largestEnsemble(servers: readonly Server[]): readonly Server[] {
-  const hosts = new Map(servers.map((one) => [one, new Set(membersOf(one).map(({ host }) => host))]));
+  const hosts = new Map(servers.map((one) => [one, new Set(listedServers(one).map(({ host }) => host))]));
   const names = (one: Server, other: Server): boolean =>
     one.declined !== undefined ||
     [...(hosts.get(one) ?? [])].some(

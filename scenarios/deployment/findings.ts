@@ -16,7 +16,7 @@ function settingOf({ lines }: Server, key: string): Word | undefined {
 }
 
 /** The ids and hosts of the server lines. */
-export const membersOf = ({ lines }: Server): readonly { id: string; host: string }[] =>
+export const listedServers = ({ lines }: Server): readonly { id: string; host: string }[] =>
   lines.flatMap(({ text }) => {
     const [, id, host = ''] = /^\s*server\.(\d+)[\s=:]+([^:]*)/.exec(text) ?? [];
     return id === undefined ? [] : [{ id, host }];
@@ -27,7 +27,7 @@ export const isAt = ({ container }: Server, host: string): boolean =>
 
 /** If a script sets `myid`, it is taken to be that of the line with the name of the container. */
 export const idOf = (server: Server): string | undefined =>
-  server.myid?.text ?? membersOf(server).find(({ host }) => isAt(server, host))?.id;
+  server.myid?.text ?? listedServers(server).find(({ host }) => isAt(server, host))?.id;
 
 export const serverFindings = (server: Server, isDocker: boolean): readonly Problem[] => [
   ...(server.exits === undefined ? [] : [hazard('imageExits', server.container.image.at, server.exits)]),
@@ -107,7 +107,7 @@ export function ensembleMistakes(servers: readonly Server[], isDocker: boolean):
   };
   return servers.flatMap((server, index) => {
     const { container, myid, image } = server;
-    const [earlier, members] = [servers.slice(0, index), membersOf(server)];
+    const [earlier, members] = [servers.slice(0, index), listedServers(server)];
     const at = (myid ?? container.image).at;
     const sharer = earlier.find((one) => volumeOf(one) !== undefined && volumeOf(one) === volumeOf(server));
     if (sharer)
@@ -145,7 +145,7 @@ export function ensembleMistakes(servers: readonly Server[], isDocker: boolean):
 export function missingMembers(servers: readonly Server[], platform: Platform): readonly Problem[] {
   const [first] = servers;
   if (first === undefined) return [];
-  const members = membersOf(first);
+  const members = listedServers(first);
   // Compose also gives a container names such as `project-zk1-1`.
   const isRun = ({ id, host }: (typeof members)[number]): boolean =>
     servers.some(
@@ -177,7 +177,7 @@ export function missingMembers(servers: readonly Server[], platform: Platform): 
 /** The name of a service resolves only in its own networks. */
 export function separateNetworks(servers: readonly Server[]): readonly Problem[] {
   const misses = (one: Server, other: Server): boolean =>
-    membersOf(one).some(({ host }) => !host.includes('.') && isAt(other, host)) &&
+    listedServers(one).some(({ host }) => !host.includes('.') && isAt(other, host)) &&
     one.container.networks?.every((name) => other.container.networks?.includes(name) === false) === true;
   const cutOff = servers.map((one) => ({ one, others: servers.filter((other) => misses(one, other)) }));
   const [worst] = cutOff.sort((a, b) => b.others.length - a.others.length);
@@ -193,7 +193,7 @@ export function separateReplicas(servers: readonly Server[]): readonly Problem[]
     (one) =>
       !one.declined &&
       one.image !== undefined &&
-      membersOf(one).length < 2 &&
+      listedServers(one).length < 2 &&
       !settingOf(one, 'dynamicConfigFile'),
   );
   const twin = alone.find((one, index) => one.container.countAt === alone[index + 1]?.container.countAt);

@@ -37,7 +37,7 @@ export const placed = (problems: readonly Problem[], { servers }: Deployment): r
   });
 
 /** Servers are mostly alike, so a finding is told once, with its other lines. */
-export function eachOnce(problems: readonly Problem[]): readonly Problem[] {
+export function mergedByMessage(problems: readonly Problem[]): readonly Problem[] {
   const groups = new Map<string, readonly [Problem, Set<string>]>();
   for (const one of problems)
     getOrAdd(groups, `${one.file} ${one.message}`, () => [one, new Set<string>()] as const)[1].add(

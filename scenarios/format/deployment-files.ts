@@ -1,6 +1,6 @@
 /** Reads a Compose file or a manifest as the files of its servers. The loader knows deployments only from here. */
 import { formOf, FORMS, readDeployment } from '../deployment/deployment.ts';
-import { eachOnce, placed, zooCfgOf } from '../deployment/zoo-cfgs.ts';
+import { mergedByMessage, placed, zooCfgOf } from '../deployment/zoo-cfgs.ts';
 import { besideFile } from '../io/files.ts';
 import { type Launch, parseZooCfg } from '../zoo-cfg/zoo-cfg.ts';
 import { isTape } from './tape/tape-lines.ts';
@@ -25,7 +25,7 @@ export function reviewDeployment(
   const openBeside: OpenFile = (other) => open(besideFile(path, other));
   const deployment = readDeployment(form, opened.file, opened.text, openBeside, launch.version);
   const { servers, declined, mistakes, warnings } = deployment;
-  const found = { deployment, conflicts: eachOnce(mistakes), warnings: eachOnce(warnings) };
+  const found = { deployment, conflicts: mergedByMessage(mistakes), warnings: mergedByMessage(warnings) };
   if (declined.length > 0)
     return {
       ...parseZooCfg(''),
@@ -45,8 +45,8 @@ export function reviewDeployment(
   return {
     ...read,
     ...found,
-    problems: eachOnce(placed(read.problems, deployment)),
-    warnings: eachOnce([...warnings, ...placed(read.warnings, deployment)]),
+    problems: mergedByMessage(placed(read.problems, deployment)),
+    warnings: mergedByMessage([...warnings, ...placed(read.warnings, deployment)]),
     notes: placed(read.notes, deployment),
   };
 }

@@ -46,9 +46,11 @@ export const DISK: FileReader = {
 /** The texts that pipes have delivered. The loader asks for a file more than once, but a pipe can be read only once. */
 const PIPES = new Map<string, FileText>();
 
-/** `-` is the standard input. */
+/** The path that stands for the standard input. */
+export const STANDARD_INPUT = '-';
+
 function readFile(path: string, mayBeLarge: (beginning: string) => boolean): FileText {
-  const isInput = path === '-';
+  const isInput = path === STANDARD_INPUT;
   const file = isInput ? 0 : openSync(path, 'r');
   try {
     const stats = fstatSync(file);

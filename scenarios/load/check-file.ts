@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../protocol/release/release.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import type { CauseId } from '../../sim/trace/causes.ts';
-import { eachOnce, placed } from '../deployment/zoo-cfgs.ts';
+import { mergedByMessage, placed } from '../deployment/zoo-cfgs.ts';
 import { loadZooCfg, type LoadedZooCfg, type LoadResult } from '../format/loader.ts';
 import { versionsText } from '../history/defect-releases.ts';
 import { DISK } from '../io/files.ts';
@@ -60,7 +60,7 @@ function checkedZooCfg(name: string, loaded: LoadedZooCfg, version: string | und
   const warnings = deployment
     ? [
         ...loaded.warnings,
-        ...eachOnce(placed(hazards, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
+        ...mergedByMessage(placed(hazards, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
       ]
     : [...loaded.warnings, ...hazards, ...snapshotWarnings(name, loaded)];
   const isUnknown = warnings.some(({ cause }) => cause !== undefined && HIDES_SURVIVAL.has(cause));

@@ -9,7 +9,8 @@ import { Streams } from '../read/stream.ts';
 import { nameOf, numberInName } from '../read/writers.ts';
 import { openWhole, writing } from '../../io/whole-file.ts';
 import { UsageError } from '../../io/errors.ts';
-import { isFile, readText, STANDARD_INPUT } from './file-text.ts';
+import { STANDARD_INPUT } from '../../io/files.ts';
+import { isFile, readText } from './file-text.ts';
 import { modifiedAt, nameOfSource, type Sources, totalSize } from './sources.ts';
 
 interface CopyControl {

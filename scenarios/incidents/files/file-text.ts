@@ -2,10 +2,8 @@
 import { closeSync, createReadStream, openSync, readSync, type Stats, statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { reasonOf } from '../../io/files.ts';
+import { reasonOf, STANDARD_INPUT } from '../../io/files.ts';
 import { BEGINNING_BYTES, decodeText, pieceDecoder } from '../../yaml/decode-text.ts';
-
-export const STANDARD_INPUT = '-';
 
 type Bytes = AsyncIterable<Buffer>;
 

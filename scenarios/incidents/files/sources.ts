@@ -6,7 +6,8 @@ import { reading } from '../../io/node-files.ts';
 import type { Logs } from '../facts.ts';
 import { LogsReader } from '../read/logs.ts';
 import { UsageError } from '../../io/errors.ts';
-import { beginningOf, isFile, readText, STANDARD_INPUT, statOf } from './file-text.ts';
+import { STANDARD_INPUT } from '../../io/files.ts';
+import { beginningOf, isFile, readText, statOf } from './file-text.ts';
 
 export interface Sources {
   /** `-` is standard input. */
