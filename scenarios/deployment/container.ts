@@ -4,13 +4,13 @@ import type { Place } from '../zoo-cfg/own-file.ts';
 import type { Word } from './value.ts';
 
 export interface Container {
-  /** Of the service, or of the pod. */
+  /** The name of the service or the pod. */
   readonly name: string;
-  /** The first parts of the host names that lead to it. */
+  /** The host names that lead to it, without their domains. */
   readonly hosts: readonly string[];
-  /** The beginning of the name that leads straight to a pod, and so to another address after each deletion. */
+  /** The pod's own DNS name begins with this. That name gets another address when the pod is replaced. */
   readonly podHost?: string;
-  /** If only these networks of Compose give it the names of others. */
+  /** Its networks in Compose. Undefined if it can also resolve names in another way. */
   readonly networks?: readonly string[] | undefined;
   readonly image: Word;
   readonly env: ReadonlyMap<string, Word>;
@@ -27,7 +27,7 @@ export interface Container {
   readonly files: ReadonlyMap<string, Word>;
   readonly mounts: readonly Mount[];
   readonly memoryLimit: { readonly bytes: number; readonly at: Place } | undefined;
-  /** The command that runs another one in the container. */
+  /** How a user runs a command in it: `docker compose exec zk1`. */
   readonly exec: string;
 }
 
@@ -45,11 +45,11 @@ export interface Platform {
   readonly containers: readonly Container[];
   /** Whether a server at this host would have to be one of the containers. */
   wouldRun(host: string): boolean;
-  /** Of the platform itself, about an ensemble of these containers. */
+  /** Returns the findings that only this platform has, such as a missing disruption budget. */
   findings(members: readonly Container[]): readonly Problem[];
 }
 
-/** Each server has a zoo.cfg, and each zoo.cfg is compared with all others. */
+/** The number is limited, because the zoo.cfg of each server is compared with all others. */
 export const MOST_CONTAINERS = 50;
 
 export const isIn = (folder: string, path: string): boolean =>
@@ -57,14 +57,14 @@ export const isIn = (folder: string, path: string): boolean =>
 
 export const CONFIG_FILE = /(^|\/)(zoo\.cfg|zookeeper\.properties)$/;
 
-/** Tools for ZooKeeper have its name too, and its own image also serves as a client. */
+/** Leaves out exporters and other tools, and containers that use the image only as a client. */
 export const runsZooKeeper = ({ image, files, script }: Container): boolean =>
   (/(zookeeper|k8szk)(?![-_]?(exporter|operator|ui|web|nav))[^/]{0,300}$/i.test(image.text) ||
     [...files.keys()].some((path) => path.endsWith('/zoo.cfg'))) &&
   (!/zkCli|zookeeper-shell|\b(tail -f|sleep)\b/.test(script.text) ||
     /zkServer|server-start|entrypoint|\/run\b/.test(script.text));
 
-/** Reads `512m`, `1.5Gi` or `1GB`. A unit without `i` counts in steps of `plain`. */
+/** Reads `512m`, `1.5Gi` or `1GB`. `plain` is the factor of a unit without `i`: 1024 in Docker, 1000 in Kubernetes. */
 export function memoryLimitOf({ text, at }: Word, plain: 1000 | 1024): Container['memoryLimit'] {
   const [, number, unit = '', binary] = /^(\d+(?:\.\d+)?) ?([kmgt]?)(i)?b?$/i.exec(text) ?? [];
   const bytes =

@@ -63,7 +63,7 @@ export function formOf(text: string): Form | undefined {
 
 export interface Deployment {
   readonly form: Form;
-  /** Those of one ensemble. */
+  /** The servers of the largest ensemble in the file. */
   readonly servers: readonly Server[];
   /** Why the file does not tell their zoo.cfg. */
   readonly declined: readonly Problem[];
@@ -137,7 +137,7 @@ export function readDeployment(
   };
 }
 
-/** Servers belong together if one names the other, or if both name a third. Of unknown ones, nothing else is known. */
+/** Servers belong together if one names the other, or if both name a third. A declined server belongs to all. */
 function largestEnsemble(servers: readonly Server[]): readonly Server[] {
   const hosts = new Map(servers.map((one) => [one, new Set(listedServers(one).map(({ host }) => host))]));
   const names = (one: Server, other: Server): boolean =>

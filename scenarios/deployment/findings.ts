@@ -25,7 +25,7 @@ export const listedServers = ({ lines }: Server): readonly { id: string; host: s
 export const isAt = ({ container }: Server, host: string): boolean =>
   !isLocal(host) && container.hosts.includes(host.replace(/\..*/, ''));
 
-/** If a script sets `myid`, it is taken to be that of the line with the name of the container. */
+/** If a script sets `myid`, the id is taken from the server line that names the container. */
 export const idOf = (server: Server): string | undefined =>
   server.myid?.text ?? listedServers(server).find(({ host }) => isAt(server, host))?.id;
 

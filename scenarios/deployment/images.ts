@@ -12,7 +12,7 @@ export interface Image {
   readonly repository: RegExp;
   /** The path of its zoo.cfg. */
   readonly config: string;
-  /** A command with this runs the start script. */
+  /** A command that matches this runs the image's start script. */
   readonly start: RegExp;
   /** Its entrypoint makes the zoo.cfg before any command. */
   readonly preparesAnyCommand?: true;

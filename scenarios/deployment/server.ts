@@ -9,11 +9,11 @@ import { linesOf, unknownIn, type Word } from './value.ts';
 export interface Server {
   readonly container: Container;
   readonly image: Image | undefined;
-  /** Undefined, as the next two are, if the file does not tell. */
+  /** `release`, `myid` and `heap` are undefined if the file does not tell them. */
   readonly release: string | undefined;
   readonly myid?: Word | undefined;
   readonly heap?: Container['memoryLimit'];
-  /** Only those for the heap and for ZooKeeper, as others may have secrets. */
+  /** Only the options for the heap and for ZooKeeper are kept, because others may have secrets. */
   readonly jvmFlags: string;
   /** The lines of its zoo.cfg, each with the place that it comes from. None if it is `declined`. */
   readonly lines: readonly Word[];
@@ -88,7 +88,7 @@ function mountedFile({ files, script: { text } }: Container, image?: Image, make
   return [...files].findLast(([path]) => CONFIG_FILE.test(path) && isRead(path))?.[1];
 }
 
-/** A variable is unknown if a script sets it. `unread` are those that nobody has asked for, and that no text names. */
+/** A variable is unknown if a script sets it. `unread` lists those that neither the image nor a script uses. */
 function variablesOf(container: Container): {
   readonly valueOf: Env;
   readonly unread: () => readonly string[];
@@ -106,7 +106,7 @@ function variablesOf(container: Container): {
   return { valueOf, unread: () => [...env.keys()].filter((name) => !read.has(name)) };
 }
 
-/** The images keep a file `myid` that is there. A folder of the host may have one. */
+/** The id is unknown if a file `myid` may exist already, because the images keep such a file. */
 function myidOf(
   container: Container,
   value: string | undefined,

@@ -95,7 +95,7 @@ export class Value implements Word {
   }
 }
 
-/** Variables can multiply each other, so after a million characters, the further values of a file are unknown. */
+/** Expands at most a million characters for a file, because nested variables grow exponentially. */
 export function boundedValues(): (name: string, value: string | undefined) => string {
   let left = 1_000_000;
   return (name, value) => (value !== undefined && (left -= value.length) >= 0 ? value : `\${${name}}`);

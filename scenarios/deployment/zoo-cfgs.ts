@@ -36,7 +36,7 @@ export const placed = (problems: readonly Problem[], { servers }: Deployment): r
     return { ...problem, ...(server && (server.lines[problem.line - 1] ?? server.container.image).at) };
   });
 
-/** Servers are mostly alike, so a finding is told once, with its other lines. */
+/** Merges findings with the same message into the first one, and adds the numbers of their lines. */
 export function mergedByMessage(problems: readonly Problem[]): readonly Problem[] {
   const groups = new Map<string, readonly [Problem, Set<string>]>();
   for (const one of problems)

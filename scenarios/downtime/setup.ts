@@ -58,7 +58,7 @@ export function loadSetup(path: string, options: DowntimeOptions): LoadedSetup {
   assert(empty.ok, 'the scenario without clients and faults is valid');
   const settlingMs = defaultSettlingMs(ensemble);
   const { dns, ...environment } = empty.plan;
-  // The address of a service stays when its pod is replaced, so no cache has a wrong one.
+  // DNS caches matter only if the server lines name pods, because a service keeps its address.
   const byPodNames = deployment?.servers.some(({ container: { podHost } }) =>
     config.servers.some(({ host }) => podHost && `${host}.`.startsWith(podHost)),
   );

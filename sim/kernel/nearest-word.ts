@@ -11,7 +11,7 @@ export function nearestWord(word: string, candidates: Iterable<string>): string 
   let bestDistance = word.length <= 3 ? 2 : Math.max(2, Math.floor(word.length / 3)) + 1;
   for (const candidate of candidates) {
     if (Math.abs(word.length - candidate.length) >= bestDistance) continue;
-    // Another issue's number is no spelling correction.
+    // An issue with another number is another issue, so it is never suggested.
     const issue = /(?:ZOOKEEPER|ZABSIM)-(\d+)/i.exec(candidate)?.[1];
     if (issue !== undefined && !word.split(/\D+/).includes(issue)) continue;
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());

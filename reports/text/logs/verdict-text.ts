@@ -95,7 +95,7 @@ function seenWords(analysis: Analysis): Words {
   );
 }
 
-/** The title of the page, and the first paragraph of the text. A warning can save data, and a defect has a remedy. */
+/** The title of the page, and the first paragraph of the text. It includes warnings of data loss, and known defects. */
 export function verdictWords(analysis: Analysis): Words {
   const { verdict, symptoms, findings } = analysis.incident;
   const { title, rest } = plainWords(analysis);

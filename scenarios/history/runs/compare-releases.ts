@@ -6,7 +6,7 @@ import { defectsOfRelease } from './load-defects.ts';
 export type Trait = Pick<KnownDefect, 'id' | 'title'> & Partial<Pick<KnownDefect, 'harm' | 'onlyWith'>>;
 export type Upgrade = Record<'from' | 'to', string> & Record<'repairs' | 'brings' | 'both', readonly Trait[]>;
 
-/** A defect that shows only when its release is left counts as one that the upgrade brings. */
+/** A defect of the old release that strikes during the upgrade counts as one that the upgrade brings. */
 export function compareReleases(defects: readonly KnownDefect[], from: string, to: string): Upgrade {
   const [before, after] = [traitsOf(defects, from), traitsOf(defects, to)];
   const lacks = (traits: readonly Trait[], one: Trait) => !traits.some(({ title }) => title === one.title);

@@ -32,11 +32,11 @@ const GIVES_UP = /or SessionTimeoutException|Client connection timed out/;
  */
 const QUIET_MS = 120_000;
 
-/** So many servers are kept of the attempts to connect. */
+/** The result of the last attempt to connect is kept for at most this many servers. */
 const MOST_SERVERS = 9;
 
 export class Client {
-  /** That of the Java client, if it has logged it. */
+  /** The release of the Java client, if it has logged one. */
   release: string | undefined;
   readonly #onSession: (session: Session) => void;
   readonly #byId = new Map<string, Session>();

@@ -49,7 +49,7 @@ export interface Loss {
 
 export interface Session {
   library: Library;
-  /** That of the Java client. */
+  /** The release of the Java client. */
   readonly release?: string | undefined;
   /** In hex, as servers log it. kazoo and the wrappers log none. */
   id: string | undefined;

@@ -41,7 +41,7 @@ const KINDS: readonly (readonly [Field | 'labels', (cells: Row) => boolean])[] =
   ['pod', (cells) => new Set(cells).size <= cells.length / 3 && NAMES.test([...new Set(cells)].join())],
 ];
 
-/** A field that the header lacks goes to the column of its kind whose different cells have the most text. */
+/** If the header lacks a field and several columns look like it, the one with the most distinct text gets it. */
 function namesOf(header: Row, rows: readonly Row[]): Row {
   const columns = header.map((name, index) => {
     const cells = rows.map((row) => row[index]?.trim() ?? '');
@@ -63,7 +63,7 @@ const isOfLog = (row: Row): boolean =>
 const isHeader = (row: Row = []): boolean =>
   !isOfLog(row) && row.some((cell) => !cell.includes(':') && fieldOf(cell.trim()) === 'log');
 
-/** Without a header and quotation marks, bars and a few tabs are those of a layout or a collector. */
+/** Log layouts use bars and tabs too, so these alone do not make a line a row of a table. */
 function isRow(line: string, cells: Row, delimiter: string): boolean {
   if (line.startsWith('"')) return true;
   if (delimiter === '\t') return cells.length > 3 && cells.some((cell) => LOG_LINE.test(cell));

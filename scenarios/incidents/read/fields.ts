@@ -79,7 +79,7 @@ export function pairsIn(text: string): object {
 /** The labels that Loki's `logcli` writes between the time and the line. */
 export const LABELS = /\{(?:\w{1,99}="(?:[^"\\]|\\.){0,2000}",? ?){0,99}\}/;
 
-/** If no label names a pod or a host, all stand for it, apart from those that differ among its lines. */
+/** Returns the pod or host in the labels. If there is none, all labels but level and stream name the origin. */
 export const podIn = (labels: string): string =>
   fieldsIn(pairsIn(labels)).pod ?? labels.replace(/\b(?:(?:detected_)?level|stream)="\w*"|[{}, ]/g, '');
 

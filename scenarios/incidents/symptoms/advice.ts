@@ -8,8 +8,8 @@ export interface Known {
 }
 
 /**
- * A part `{go:…}` of the text is only for that kind. A part `{3.5.0..3.5.6:…}` is only for these releases, where either
- * end may be open. It stays if the release is unknown, so its words must name the releases.
+ * Keeps `{go:text}` only for that kind, and `{3.5.0..3.5.6:text}` only for those releases; either end may be open.
+ * If the release is unknown, the text is kept, so it must name the releases itself.
  */
 export const fitted = (text: string, { release, kinds }: Known): string =>
   text.replace(/\{([\w.]+):([^}]*)\}/g, (_, condition: string, part: string) => {
