@@ -85,13 +85,14 @@ function answer({ file, setup, rows, realRelease }: DowntimeTable): readonly str
     `ZooKeeper ${realRelease} differs from the simulator`,
     (row) => agreesWithReal(row) === false,
   );
-  const agreement = `ZooKeeper ${realRelease} agrees with every wait, within 25 % or half a second.`;
+  const skipped = line('Not repeated on real servers', ({ real }) => real === undefined);
+  const agreement = `ZooKeeper ${realRelease} agrees with every ${skipped.length > 0 ? 'other ' : ''}wait, within 25 % or half a second.`;
   return [
     `${file}: ${leaderText(rows, setup)}`,
     ...line('Acknowledged writes are lost', ({ figures }) => figures.runsWithLostWrites > 0),
     ...line('The service does not return', ({ figures }) => figures.everybodyMs.worst === Infinity),
     ...line('Sessions end', ({ figures }) => figures.clients.some(({ ended }) => ended.worst > 0)),
-    ...(realRelease === undefined ? [] : differing.length > 0 ? differing : [agreement]),
+    ...(realRelease === undefined ? [] : [...skipped, ...(differing.length > 0 ? differing : [agreement])]),
   ];
 }
 

@@ -162,6 +162,25 @@ describe('a row of `zabsim downtime`', () => {
       failures: [{ id: 'leader-killed', struck: ['zk3'], everybodyMs: { median: 1000 }, real: { agrees } }],
     });
   });
+
+  it('names a row that real servers did not repeat, and claims no agreement for it', () => {
+    const loaded = three();
+    const figures = { runs: 1, everybodyMs: { median: 400, worst: 400 }, clients: [], runsWithLostWrites: 0 };
+    const row = {
+      failure: failureOf(loaded, 'leader-killed'),
+      plan: loaded.setup.plan,
+      figures,
+      decidedBy: [],
+    };
+    const rows = [
+      { ...row, real: figures },
+      { ...row, failure: failureOf(loaded, 'rolling-restart') },
+    ];
+    const table = { file: 'zoo.cfg', setup: loaded.setup, seeds: SEEDS, rows, realRelease: '3.8.0' };
+    expect(downtimeText(table, { columns: undefined, palette: PLAIN })).toContain(
+      'Not repeated on real servers: rolling restart.\nZooKeeper 3.8.0 agrees with every other wait',
+    );
+  });
 });
 
 describe('the failures of an ensemble', () => {
