@@ -58,7 +58,7 @@ import {
 } from './trace-reader.ts';
 import { Watches } from './promises/watches.ts';
 import type { WaitingClient } from '../trace/result.ts';
-import type { CodeView } from '../workload/client-code.ts';
+import type { CodeView } from '../plan/client-code.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 
 type CheckerClass<Name extends PromiseName | CodePromiseName> = new (

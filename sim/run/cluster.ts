@@ -28,7 +28,7 @@ import { SimulatedServer } from '../process/simulated-server.ts';
 import { StatedData } from '../process/stated-data.ts';
 import { reporterParty } from '../trace/party-names.ts';
 import { Trace } from '../trace/trace.ts';
-import { type ClientCode, recordedCode } from '../workload/client-code.ts';
+import { type ClientCode, recordedCode } from '../plan/client-code.ts';
 import { AddedServers } from './added-servers.ts';
 import { SettlingProbe } from './settling-probe.ts';
 

@@ -19,7 +19,7 @@ import { ENVIRONMENT } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import { formatTraceEvent } from '../trace/trace-format.ts';
 import { Trace } from '../trace/trace.ts';
-import type { ClientCode, CodeView } from '../workload/client-code.ts';
+import type { ClientCode, CodeView } from '../plan/client-code.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 import { Inspector } from './inspections/inspector.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../trace/result.ts';

@@ -11,7 +11,7 @@ import { WALL_START_MS } from '../process/simulated-process.ts';
 import { Simulation } from '../run/simulation.ts';
 import { partyNames } from '../trace/party-names.ts';
 import type { RunResult } from '../trace/result.ts';
-import type { CodeView } from '../workload/client-code.ts';
+import type { CodeView } from '../plan/client-code.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';

@@ -9,7 +9,7 @@ import { probeParty, withProbe } from '../../plan/probe-plan.ts';
 import { clientIndex, clientParty, isClient, serverParty, type Party, processOf } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { partyNames, type PartyNames } from '../../trace/party-names.ts';
-import type { CodeView } from '../../workload/client-code.ts';
+import type { CodeView } from '../../plan/client-code.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { ClientRecord, type Operation } from './client-record.ts';
 import { CommittedLog } from './committed-log.ts';

@@ -4,7 +4,7 @@ import type { ClientHost } from '../../../protocol/host.ts';
 import { connectionId, type SessionId, type Sid } from '../../../protocol/ids.ts';
 import { connectRequest } from '../../../protocol/wire/client-codec.ts';
 import type { SocketAction } from '../../plan/client-plan.ts';
-import type { SocketNews } from '../../workload/client-code.ts';
+import type { SocketNews } from '../../plan/client-code.ts';
 import { decoded, requestIn } from './client-frames.ts';
 import { ClientProxy } from './client-proxy.ts';
 

@@ -4,7 +4,7 @@ import { isSessionOver } from '../../../protocol/client-events.ts';
 import type { CodeAction, HandleSettings } from '../../plan/client-plan.ts';
 import { MAX_SESSION_SLOTS } from '../../trace/party.ts';
 import type { CodeEvent } from '../../trace/trace-events.ts';
-import type { HandleNews, SocketNews, StatusOf } from '../../workload/client-code.ts';
+import type { HandleNews, SocketNews, StatusOf } from '../../plan/client-code.ts';
 import { captureCall } from './source-locations.ts';
 import { WaitTracker } from './wait-tracker.ts';
 

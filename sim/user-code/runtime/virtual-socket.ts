@@ -6,7 +6,7 @@ import { decoded } from '../../process/external/client-frames.ts';
 import { ExternalConnection } from '../../process/external/external-connection.ts';
 import { ServerStats } from '../../process/external/server-stats.ts';
 import type { ExternalInput } from '../../plan/tape.ts';
-import type { SocketNews } from '../../workload/client-code.ts';
+import type { SocketNews } from '../../plan/client-code.ts';
 import type { CodeProcess, ProcessSocket } from './code-process.ts';
 import type { RunningCode } from './virtual-process.ts';
 
