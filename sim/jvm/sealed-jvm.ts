@@ -38,6 +38,13 @@ export class JvmFailure extends Error {
   }
 }
 
+type ThreadDump = Readonly<{
+  name: string;
+  state: string;
+  holds: readonly string[];
+  stack: readonly string[];
+}>;
+
 /** One JVM that runs processes in virtual time, one run after the other. It starts with the first turn. */
 export class SealedJvm {
   readonly #words: readonly string[];
@@ -61,6 +68,13 @@ export class SealedJvm {
     this.#requests = 'run\n';
   }
 
+  /** Removes what processes have written into the working folder, which a later run must not find. */
+  removeFiles(): void {
+    for (const name of fs.readdirSync(this.#folder))
+      if (![ERRORS, HOSTS, TEMPORARY].includes(name))
+        fs.rmSync(join(this.#folder, name), { recursive: true });
+  }
+
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */
   start(id: number, program: number, words: readonly string[]): void {
     this.#requests += `start ${id} ${program} ${words.map(encodeURIComponent).join(' ')}\n`;
@@ -73,8 +87,21 @@ export class SealedJvm {
 
   /** Calls Machine.turn with these numbers. Returns the reports, and then the next alarm with a `;`. */
   turn(id: number, numbers: readonly number[]): string {
+    return this.#ask(`turn ${id} ${numbers.join(' ')}`);
+  }
+
+  /** The threads of a process between two turns. None of them runs for this. */
+  threads(id: number): readonly ThreadDump[] {
+    const lines = this.#ask(`threads ${id}`).split('\n').slice(0, -1);
+    return lines.map((line) => {
+      const [name = '', state = '', holds = '', ...stack] = line.split(' ').map(decodeURIComponent);
+      return { name, state, holds: holds === '' ? [] : holds.split(','), stack };
+    });
+  }
+
+  #ask(request: string): string {
     this.#pipes ??= new Pipes(this.#folder, this.#words);
-    const answer = this.#pipes.exchange(`${this.#requests}turn ${id} ${numbers.join(' ')}\n`);
+    const answer = this.#pipes.exchange(`${this.#requests}${request}\n`);
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;
     this.close();

@@ -1,6 +1,8 @@
 package zabsim.host;
 
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -14,6 +16,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipException;
 
 /**
  * Prints a hash of all classes of the class path in the arguments, and then its jars and folders. The first class of
@@ -48,8 +51,17 @@ public final class ClassPathHash {
       for (var file : jar.stream().toList()) checksums.putIfAbsent(file.getName(), file.getCrc());
       Manifest manifest = jar.getManifest();
       String others = manifest == null ? null : manifest.getMainAttributes().getValue("Class-Path");
-      if (others != null) for (String other : others.trim().split("\\s+")) add(entry.resolveSibling(other));
+      if (others != null) for (String other : others.trim().split("\\s+")) add(entry.resolveSibling(pathOf(other)));
+    } catch (ZipException e) {
+      System.err.println(entry + " is no jar (" + e.getMessage() + "); get it again, or leave it out");
+      System.exit(1);
     }
+  }
+
+  /** A manifest has URLs, which may be absolute, as those of Maven's Surefire are. */
+  private static String pathOf(String url) {
+    String path = url.replaceFirst("^file:", "").replaceAll("%(?!\\p{XDigit}{2})", "%25");
+    return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
   static long crcOf(byte[] bytes) {

@@ -18,6 +18,18 @@ public record ThreadState(String name, String waitsFor, List<String> holds, Stac
     return new ThreadState(task.thread.getName(), waitOf(task), holds, task.getStackTrace());
   }
 
+  /** The frames that a plain JVM would show. Those of Zabsim are above and below the ones of the program. */
+  public static List<String> framesOf(StackTraceElement[] stack) {
+    List<String> frames = new ArrayList<>();
+    for (StackTraceElement frame : stack) {
+      String type = frame.getClassName();
+      if (type.equals("zabsim.host.Host")) break;
+      boolean isOwn = type.startsWith("zabsim.") || type.startsWith("jdk.internal.vm.");
+      if (!isOwn && !type.matches("(java.lang|jdk.internal).reflect..*")) frames.add(frame.toString());
+    }
+    return frames;
+  }
+
   private static String waitOf(Task task) {
     Task owner = ownerOfLockFor(task);
     Object blocker = task.state == Task.State.PARKED ? LockSupport.getBlocker(task.thread) : task.awaited;
