@@ -15,6 +15,7 @@ import {
 import {
   BAIL,
   STRICT,
+  CLASS_PATH,
   CONFIG,
   FAILURE_OR_SCENARIO,
   JSON_OBJECT,
@@ -73,6 +74,7 @@ export const replay = (command: Command): Command =>
 /** The options that `run` and `replay` have in common. */
 const runOptions = (command: Command, notReal: string[] = []): Command =>
   realOptions(command, ON_REAL_SERVERS, ROUNDS, notReal)
+    .option(...CLASS_PATH)
     .option('--json', 'print one line of JSON per run, and nothing else on standard output')
     .option(
       '--report <format=file>',
@@ -100,6 +102,7 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
 
 export const view = (command: Command): Command =>
   serverOptions(command, 'show a round on real ZooKeeper servers', ['swarm'])
+    .option(...CLASS_PATH)
     .argument('[scenario]', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED, or else 1'))
     .option(...RELEASE)
@@ -126,6 +129,7 @@ export const check = (command: Command): Command =>
 
 export const why = (command: Command): Command =>
   serverOptions(command, IN_LOCKSTEP)
+    .option(...CLASS_PATH)
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--futures <n>', 'how often the run is continued from each moment', wholeNumber(5), 40)
@@ -135,6 +139,7 @@ export const why = (command: Command): Command =>
 
 export const doctor = (command: Command): Command =>
   serverOptions(command, IN_LOCKSTEP, ['node'])
+    .addOption(new Option(...CLASS_PATH).conflicts('node'))
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--runs <n>', 'how often to make the run in this process', wholeNumber(2), 2)

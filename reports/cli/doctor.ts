@@ -1,6 +1,12 @@
 import { compareRepeatedRuns, compareWithNode } from '../../scenarios/explain/doctor/compare-runs.ts';
 import { nodesInPath } from '../../scenarios/explain/doctor/node-versions.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
+import type { JavaClients } from '../../sim/plan/java-clients.ts';
+import type { RunPlan } from '../../sim/plan/plan.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
+import { joinLines } from '../text/display-width.ts';
+import { UNREPEATABLE } from '../text/real/clients-text.ts';
+import { uncontrolledLines } from '../text/real/java-text.ts';
 import { differentOnNodeText, differentText, sameText } from '../text/doctor-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -30,15 +36,23 @@ export async function runDoctor(
   if (outcome.kind === 'interrupted') return ExitStatus.INTERRUPTED;
   if (outcome.kind === 'different') {
     deps.stdout.write(differentText(run, outcome.results, outcome.difference, textStyle(deps)));
-    return ExitStatus.INTERNAL_ERROR;
+    return run.plan.java === undefined ? ExitStatus.INTERNAL_ERROR : ExitStatus.NOT_REPRODUCED;
   }
   deps.stdout.write(sameText(run, outcome.result, options.runs, textStyle(deps)));
+  if (run.plan.java !== undefined) return checkNewJvm(deps, run.plan, run.plan.java, outcome.result);
   // The running version comes first, because whatever depends on the process differs there already.
   for (const command of [process.execPath, ...(options.node ?? nodesInPath(deps.env.PATH))]) {
     const status = await checkNode(deps, run, command);
     if (status !== ExitStatus.PASSED) return status;
   }
   return ExitStatus.PASSED;
+}
+
+function checkNewJvm(deps: CommandLineDeps, plan: RunPlan, java: JavaClients, result: RunResult): ExitStatus {
+  const isSame = java.isRepeatable(plan, result);
+  const verdict = isSame ? `The same in a new JVM, on Java ${java.recorded.jdk}.` : UNREPEATABLE;
+  deps.stdout.write(joinLines([verdict, ...uncontrolledLines(result, textStyle(deps))]));
+  return isSame ? ExitStatus.PASSED : ExitStatus.NOT_REPRODUCED;
 }
 
 async function checkNode(deps: CommandLineDeps, run: RunRequest, command: string): Promise<ExitStatus> {

@@ -31,7 +31,7 @@ export function loadSources(
   return sources;
 }
 
-export type OneRunOptions = Pick<SourceOptions, 'release' | 'config'> & Pick<SeedOptions, 'seed'>;
+export type OneRunOptions = Pick<SourceOptions, 'release' | 'config' | 'java'> & Pick<SeedOptions, 'seed'>;
 
 /** Loads the one run that `doctor` and `why` examine. */
 export function loadRun(terminal: Terminal, scenario: string, options: OneRunOptions): RunRequest {

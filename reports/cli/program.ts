@@ -28,8 +28,7 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
         .addHelpText('after', () => `\nManual: ${manualPath(page)}`)
         // Commander passes the arguments, the options, and the command itself.
         .action(async (...given: unknown[]) => {
-          const load = loaderFor(code, given.at(-2) as object);
-          status = await (await load())(deps, ...(given.slice(0, -1) as never[]));
+          status = await runCommand(deps, code, given.slice(0, -2), given.at(-2) as object);
         });
   try {
     await program.parseAsync(typedWords(words), { from: 'user' });
@@ -37,6 +36,19 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
   } catch (error) {
     return reportError(error, deps.stderr);
   }
+}
+
+async function runCommand(
+  deps: CommandLineDeps,
+  definition: Pick<CommandDefinition, 'load' | 'loadReal'>,
+  words: readonly unknown[],
+  options: { readonly classPath?: string },
+): Promise<ExitStatus> {
+  const code = await loaderFor(definition, options)();
+  const run = async (all: object): Promise<ExitStatus> => code(deps, ...([...words, all] as never[]));
+  if (options.classPath === undefined) return run(options);
+  const { withClassPath } = await import('./real/class-path.ts');
+  return withClassPath(deps, options.classPath, (java) => run({ ...options, java }));
 }
 
 function loaderFor(

@@ -39,6 +39,21 @@ export function showProgress(terminal: Terminal): Progress {
   };
 }
 
+/** Shows `text` until `work` calls `onReady`, or ends. */
+export function whilePreparing<Result>(
+  terminal: Terminal,
+  text: string,
+  work: (onReady: () => void) => Promise<Result>,
+): Promise<Result> {
+  const progress = showProgress(terminal);
+  const timer = setInterval(() => progress.update(() => text), INTERVAL_MS);
+  const onReady = (): void => {
+    clearInterval(timer);
+    progress.clear();
+  };
+  return work(onReady).finally(onReady);
+}
+
 /**
  * Shows progress while `work` is being done, and clears it afterwards, also after an error. The last text is repeated
  * during a long step, and `title` stands until there is one.

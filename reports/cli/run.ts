@@ -186,7 +186,9 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
       // Each statement costs a run, and the summary of many seeds has no room for them.
       const isTested = seeds.count === 1 && context.causes !== false;
       const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
-      const result = { ...(tested ?? run.result), promises: explained ?? promises };
+      // A new JVM takes seconds, so only the first failure gets one.
+      const repeated = status === ExitStatus.PASSED ? inNewJvm(run) : {};
+      const result = { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
       if (strict) neverTested.add(result.outcomes);
       const record = {
         ...run,
@@ -204,6 +206,11 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
     outputs.endScenario();
   }
   return neverTested.parts.length > 0 ? ExitStatus.FAILED : status;
+}
+
+function inNewJvm({ plan, result }: RunRecord): Pick<RunResult, 'javaClients'> {
+  if (plan.java === undefined || result.javaClients === undefined || result.verdict === 'kept') return {};
+  return { javaClients: { ...result.javaClients, repeatable: plan.java.isRepeatable(plan, result) } };
 }
 
 /** Undefined if the user has interrupted the further runs. */

@@ -15,6 +15,10 @@ export const CONFIG: Help = [
   '--config <file>',
   'use the servers and settings of this zoo.cfg, Compose file or manifest instead of those of the scenario',
 ];
+export const CLASS_PATH: Help = [
+  '--class-path <path>',
+  "the classes and jars of the Java clients: 'target/classes:lib/*'. @FILE stands for the class path in that file",
+];
 export const BAIL: Help = ['--bail', 'stop at the first run that fails'];
 export const STRICT: Help = [
   '--strict',

@@ -43,6 +43,7 @@ export function runJson(
         'stepRule',
         'notTested',
         'givenUpBy',
+        'libraryDefect',
       ),
     })),
     expectations: result.expectations.map((one) => fields(one, 'text', 'met', 'atMs', 'seen', 'notTested')),
@@ -55,7 +56,7 @@ export function runJson(
     ...fields(result, 'release', 'config'),
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
-    ...fields(result, 'outcome', 'outcomes', 'failsStrict'),
+    ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'javaClients'),
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real && {

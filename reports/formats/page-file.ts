@@ -23,11 +23,13 @@ export function pageWith(page: string, runs: readonly RunRequest[] | LogsPage): 
 export function runRequest({
   scenario,
   seed,
-  plan,
+  plan: given,
   real,
 }: Omit<UnfinishedRun, 'timeline'> & {
   readonly real?: Pick<Round, 'release' | 'number'> | undefined;
 }): RunRequest {
+  // A browser has no JVM, so Java clients repeat a recording there.
+  const plan = given.java?.record(given, seed) ?? given;
   const name = plan.name === UNNAMED ? scenario.replace(/^.*[/\\]/, '') : plan.name;
   if (real !== undefined) {
     const round = { release: real.release, number: real.number, recording: JSON.stringify(plan.real) };

@@ -14,6 +14,7 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { formatTraceEvent } from '../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../sim/trace/trace.ts';
 import { joinLines, wrap } from './display-width.ts';
+import { uncontrolledLines } from './real/java-text.ts';
 import { usable } from './layout.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
@@ -46,7 +47,11 @@ export function differentText(
   const next = (record: TraceRecord | undefined): readonly string[] => [
     record === undefined ? 'no further event' : eventOf(record),
   ];
-  const headline = `${scenario} with seed ${seed} is not the same when it is repeated. This is a defect of Zabsim: please report it.`;
+  const blame =
+    plan.java === undefined
+      ? 'This is a defect of Zabsim: please report it.'
+      : 'The Java code depends on something that the seed does not control.';
+  const headline = `${scenario} with seed ${seed} is not the same when it is repeated. ${blame}`;
   return joinLines([
     ...wrap(headline, width).map(palette.bad),
     `Fingerprints ${first.fingerprint} and ${second.fingerprint}.`,
@@ -55,6 +60,7 @@ export function differentText(
     ...labelledEvents('first', next(one), width),
     ...labelledEvents('second', next(two), width),
     ...wrap(`Cause: ${causeText(draw, nameOf)}`, width),
+    ...uncontrolledLines(first, style),
   ]);
 }
 

@@ -40,7 +40,13 @@ function stackLines(error: unknown): readonly string[] {
 }
 
 function reproduceLine({ scenario, plan, seed, options }: RunRequest): string {
-  const command = reproduceCommand({ config: plan.config, release: plan.release, scenario, seed });
+  const command = reproduceCommand({
+    config: plan.config,
+    release: plan.release,
+    classPath: plan.java?.classPath,
+    scenario,
+    seed,
+  });
   const redraw = options?.redraw;
   if (redraw === undefined) return command;
   return `${command}  # from ${toMs(redraw.at)} ms on with the draws of the seed ${redraw.seed}`;

@@ -1,7 +1,7 @@
 import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
 import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
-import type { RecordedServers } from '../../sim/plan/plan.ts';
+import type { RecordedClasses, RecordedServers } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { buildText, doctorCommand, reproduceCommand, seedsCommand } from './reproduce.ts';
@@ -18,8 +18,8 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
 }
 
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
-  const { scenario, config, seed, fingerprint } = replay.result;
-  const run = { scenario, config, release: replay.release, real: replay.real };
+  const { scenario, config, classPath, seed, fingerprint } = replay.result;
+  const run = { scenario, config, classPath, release: replay.release, real: replay.real };
   const count = OTHER_SEEDS.length;
   const promise = 'promise' in outcome ? promiseWords(outcome.promise) : '';
   switch (outcome.kind) {
@@ -84,19 +84,19 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
-  doctorCommand(replay.result.scenario, replay.real),
+  doctorCommand(replay.result.scenario, replay.real, replay.result.classPath),
 ];
 
 function differenceLines(replay: Replay): readonly string[] {
   const { result, recorded, release } = replay;
   const runBy = [
-    buildText(result) + serversText(replay.real?.servers),
+    buildText(result) + serversText(replay.real?.servers) + classesText(replay.plan.java?.recorded),
     ...(release === undefined ? [] : [`with ZooKeeper ${release}`]),
     ...(result.config === undefined ? [] : [`with the ensemble of ${result.config}`]),
   ].join(' ');
   return [
     fingerprintLine(replay),
-    `recorded by ${buildText(recorded)}${serversText(recorded.real)}; run by ${runBy}`,
+    `recorded by ${buildText(recorded)}${serversText(recorded.real)}${classesText(recorded.java)}; run by ${runBy}`,
   ];
 }
 
@@ -104,6 +104,9 @@ const serversText = (servers: RecordedServers | undefined): string =>
   servers === undefined
     ? ''
     : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}`;
+
+const classesText = (java: RecordedClasses | undefined): string =>
+  java === undefined ? '' : ` with the classes ${java.classes} on Java ${java.jdk}`;
 
 const fingerprintLine = ({ result: { fingerprint }, recorded }: Replay): string =>
   fingerprint === recorded.fingerprint

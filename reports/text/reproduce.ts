@@ -7,6 +7,7 @@ interface NamedRun {
   readonly scenario: string;
   readonly config?: string | undefined;
   readonly release?: string | undefined;
+  readonly classPath?: string | undefined;
   readonly real?: OnRealServers;
   readonly failsStrict?: boolean | undefined;
 }
@@ -46,6 +47,7 @@ interface RealRun extends Omit<NamedRun, 'release' | 'real'> {
 export const realCommand = ({
   scenario,
   config,
+  classPath,
   seed,
   zookeeper = [],
   rounds,
@@ -59,6 +61,7 @@ export const realCommand = ({
     ...zookeeper.flatMap((path) => option('--zookeeper', path)),
     ...option('--rounds', rounds?.toString()),
     ...option('--config', config),
+    ...option('--class-path', classPath),
     ...option('--seed', seed === DEFAULT_REAL_SEED ? undefined : seed),
     ...(failsStrict === true ? ['--strict'] : []),
   ]);
@@ -83,8 +86,8 @@ export const replayCommand = (file: string, real?: OnRealServers): string =>
   zabsimCommand(['replay', file, ...serverWords({ real })]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string, real?: OnRealServers): string =>
-  zabsimCommand(['doctor', file, ...serverWords({ real })]);
+export const doctorCommand = (file: string, real?: OnRealServers, classPath?: string): string =>
+  zabsimCommand(['doctor', file, ...option('--class-path', classPath), ...serverWords({ real })]);
 
 /** The shell command that runs a program with the faults of a file. */
 export const repeatCommand = (file: string, program: readonly string[]): string =>
@@ -201,7 +204,7 @@ export const nodeCommand = (words: readonly string[]): string => otherCommand(['
 export const seedsCommand = (run: NamedRun, seeds: string): string => command(run, '--seeds', seeds);
 
 function command(
-  { scenario, config, ...servers }: NamedRun,
+  { scenario, config, classPath, ...servers }: NamedRun,
   name: string,
   value: string,
   verb: 'run' | 'view' = 'run',
@@ -210,6 +213,7 @@ function command(
     verb,
     scenario,
     ...option('--config', config),
+    ...option('--class-path', classPath),
     ...option(name, value),
     ...serverWords(servers),
     ...(servers.failsStrict === true && verb === 'run' ? ['--strict'] : []),

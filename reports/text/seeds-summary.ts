@@ -77,7 +77,7 @@ export class SeedsSummary {
   /** In how many runs each fault of a hand-written file had no effect at all. */
   readonly #idle = new Map<string, number>();
   #expectations = 0;
-  #options: { readonly config?: string | undefined; readonly release?: string | undefined } = {};
+  #options: Partial<Record<'config' | 'release' | 'classPath', string | undefined>> = {};
   #runs = 0;
   #events = 0;
   #virtualMs = 0;
@@ -131,7 +131,7 @@ export class SeedsSummary {
     );
     countEach(this.#untriggered, untriggeredFaults(result, plan));
     countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
-    this.#options = { config: result.config, release: result.release };
+    this.#options = { config: result.config, release: result.release, classPath: result.classPath };
     this.#figures.add(result, plan.clients.length);
     this.#neverTested.add(result.outcomes);
     if (result.outcome === 'held' && resultText(result, plan.clients.length).colour !== 'good')

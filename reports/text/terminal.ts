@@ -16,6 +16,7 @@ import { resultText } from './result-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
+import { clientLines } from './real/clients-text.ts';
 import { javaLines, uncontrolledLines } from './real/java-text.ts';
 
 /** A terminal has about so many lines. */
@@ -51,6 +52,7 @@ export function runLines(record: RunRecord, style: TextStyle): string[] {
     ...(style.verbose === true || !areEqual(result.servers) ? serversText(result, timeline, style) : []),
     ...(znode === undefined ? [] : znodeHistoryLines(znode.path, znode.steps, style)),
     ...promisesText(result, style),
+    ...clientLines(result, style),
     ...javaLines(result, style),
     ...uncontrolledLines(result, style),
   ];
@@ -70,7 +72,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
     ...titleLines(run.scenario, run.plan, usable(style)),
     ...setupAndTimeline(run, usable(style)),
     warning(`Interrupted after ${at} of virtual time: nothing is proven.`),
-    strong(reproduceCommand({ ...run.plan, ...run, real: undefined })),
+    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, classPath: run.plan.java?.classPath })),
   ]);
 }
 

@@ -24,6 +24,8 @@ import { size } from './yaml/quantities.ts';
 const serverRef = z.union([z.string(), z.int()], { error: "a server's name or number" });
 const XID = { error: 'a number from 1 to 4294967295' };
 const BUFFER = { error: 'a size of at least 4KiB and below 2048MiB' };
+const JAVA_CLASS = { error: 'the name of a class, such as com.acme.Worker' };
+const ARGUMENT = { error: "a text in quotes, such as '{connectString}'" };
 /** A plan leaves out the options that are off. */
 const isOn = flag.transform((isOn) => isOn || undefined);
 
@@ -33,7 +35,7 @@ export const library = z.union(
   { error: `${LIBRARY_NAMES.join(', ')}, or a release such as { java: 3.5.7 }` },
 );
 
-interface Options extends Omit<ClientPlan, 'name' | 'servers' | 'activities' | 'code'> {
+interface Options extends Omit<ClientPlan, 'name' | 'servers' | 'activities' | 'code' | 'java'> {
   readonly count: number | undefined;
 }
 const OPTIONS: Fields<Options> = {
@@ -112,6 +114,15 @@ export const client = z
       .describe('The connect string; every server if absent.'),
     ...keysOf(OPTIONS),
     does: z.array(activity, { error: 'a list of operations' }).optional(),
+    java: z
+      .string(JAVA_CLASS)
+      .regex(/^(?!.*\.(java|class|jar)$)[^\s./\\;[]+(\.[^\s./\\;[]+)*$/, JAVA_CLASS)
+      .optional()
+      .describe('The class whose `main` it runs, from `--class-path`.'),
+    args: z
+      .array(z.union([z.string(), z.int(), z.boolean()], ARGUMENT), { error: 'a list of arguments' })
+      .optional()
+      .describe('The arguments of `main`. {connectString} and {name} in them are replaced.'),
   })
   .meta({ id: 'client' });
 
@@ -135,7 +146,7 @@ export function readClients(
 ): ClientPlan[] {
   const groups = clientGroups(written);
   return Object.entries(written).flatMap(([name, own]) => {
-    const client = { library, ...own };
+    const client = own.java === undefined ? { library, ...own } : own;
     const location = clients.at(name);
     checkName(name, groups, names, location);
     const { count: _, ...options } = readFields(OPTIONS, client, names, location);
@@ -151,6 +162,7 @@ export function readClients(
     const limits = { startMs, durationMs, juteMaxBuffer: config.juteMaxBuffer };
     const plan = {
       ...options,
+      ...readJava(own, location),
       servers: readServers(client.servers, names, location),
       activities: (client.does ?? []).map((activity, index) =>
         readActivity(activity, limits, location.at('does', index)),
@@ -158,6 +170,23 @@ export function readClients(
     };
     return (groups.get(name) ?? []).map((name) => ({ name, ...plan }));
   });
+}
+
+/** A Java program decides the rest by itself. Its `session` only says how long random faults have to last. */
+const KEYS_WITH_JAVA = ['java', 'args', 'count', 'servers', 'address', 'start', 'session'];
+
+function readJava(
+  written: WrittenClient,
+  client: SourceLocation,
+): Pick<ClientPlan, 'java' | 'external' | 'code'> {
+  const { java: main, args } = written;
+  if (main === undefined) {
+    if (args !== undefined) client.at('args').keyProblem('only a Java client has arguments', '`java` too');
+    return {};
+  }
+  for (const key of Object.keys(written).filter((one) => !KEYS_WITH_JAVA.includes(one)))
+    client.at(key).keyProblem('a Java program decides this by itself', `no \`${key}\` beside \`java\``);
+  return { java: { main, args: (args ?? []).map(String) }, external: true, code: [] };
 }
 
 function readLibrary(written: z.output<typeof library>): LibraryPlan {
@@ -277,12 +306,17 @@ export const clientLines = ({ ensemble, clients, durationMs }: RunPlan, nameOf: 
   return block(
     'clients',
     externalGroups(clients).flatMap(({ client, name, count }) => {
-      const { servers, activities } = client;
+      const { servers, activities, java } = client;
       const lines = [
         ...pairs({
           count,
           servers: servers.join() === reachable.join() ? undefined : servers.map(nameOf),
           ...writeFields(OPTIONS, { ...client, count }, nameOf),
+          ...(java && {
+            external: undefined,
+            java: java.main,
+            args: java.args.length > 0 ? java.args : undefined,
+          }),
         }),
         ...block(
           'does',

@@ -155,6 +155,10 @@ export const scenarioSchema = z
           .strictObject({ zookeeper: z.string(), jars: z.string(), jdk: z.string() })
           .optional()
           .describe('The real servers of the run: their release, the hash of their classes, and their JDK.'),
+        java: z
+          .strictObject({ classes: z.string(), jdk: z.string() })
+          .optional()
+          .describe('The Java clients of the run: the hash of their classes, and their JDK.'),
       })
       .optional()
       .describe('The run that this file was written for. `zabsim replay` compares its run with it.'),
@@ -318,6 +322,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
   const recorded = plan.recorded && {
     ...plan.recorded,
     real: plan.recorded.real && { ...plan.recorded.real },
+    java: plan.recorded.java && { ...plan.recorded.java },
   };
   const nameOf = partyNamesOf(plan);
   const lines = [
@@ -344,17 +349,14 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     ...captionLines(plan.captions ?? [], nameOf),
     ...pairs({ checks: plan.ownChecks?.length === 0 ? undefined : plan.ownChecks }),
     ...pairs({ endChecks: plan.endChecks?.map(({ check, because }) => ({ check, because })) }),
-    ...block(
-      'code',
-      clients.flatMap(({ name, code }) => codeLines(name, code)),
-    ),
+    ...block('code', clients.flatMap(codeLines)),
     ...(plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`]),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-const codeLines = (name: string, code: ClientPlan['code']): Lines => {
-  if (code === undefined) return [];
+const codeLines = ({ name, code, java }: ClientPlan): Lines => {
+  if (code === undefined || (java !== undefined && code.length === 0)) return [];
   return code.length === 0
     ? [pair(name, [])]
     : block(

@@ -52,3 +52,10 @@ export const isBuiltIn = (name: string): boolean =>
 
 /** A name for use in a sentence. The name of a user's check gets quotes, because it may be a sentence itself. */
 export const promiseWords = (name: string): string => (isBuiltIn(name) ? name : `"${name}"`);
+
+/** The promises that judge the calls of these functions by user code. */
+export const JUDGED_BY = {
+  enter: 'mutual-exclusion',
+  useToken: 'rising-tokens',
+  within: 'deadlines-met',
+} as const;

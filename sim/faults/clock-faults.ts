@@ -10,26 +10,26 @@ import {
   undoAll,
 } from './prepared-fault.ts';
 
-/** Clocks drift, jump and freeze, independently on each server. */
+/** Clocks drift, jump and freeze, independently on each server and each Java client. */
 export function clockFaults({ processes }: FaultContext): FaultHandlers<'clock'> {
   const drifts = new Overlay<number>((party, ppm) => {
-    processes.serverOf(party)?.adjustClock((clock, now) => clock.drift(now, ppm));
+    processes.withClock(party)?.adjustClock((clock, now) => clock.drift(now, ppm));
   });
   const freezes = new Overlay<'wall' | 'both'>((party, which) => {
-    processes.serverOf(party)?.adjustClock((clock, now) => clock.freeze(now, which));
+    processes.withClock(party)?.adjustClock((clock, now) => clock.freeze(now, which));
   });
   /** A step cannot be undone: it lasts for ever. */
   const change = (party: Party, { stepMs, driftPpm, freeze }: FaultOf<'clock'>): readonly Undo[] => {
     if (stepMs !== undefined)
-      processes.serverOf(party)?.adjustClock((clock, now) => clock.step(now, fromMs(stepMs)));
+      processes.withClock(party)?.adjustClock((clock, now) => clock.step(now, fromMs(stepMs)));
     return [
       ...(driftPpm === undefined ? [] : [drifts.add(party, driftPpm)]),
       ...(freeze === undefined ? [] : [freezes.add(party, freeze)]),
     ];
   };
   return {
-    clock: (fault, { servers }): PreparedFault => {
-      const parties = servers(fault.target).map(({ party }) => party);
+    clock: (fault, { resolve }): PreparedFault => {
+      const parties = resolve(fault.target).filter((party) => processes.withClock(party) !== undefined);
       return {
         targets: parties,
         inject: () => {

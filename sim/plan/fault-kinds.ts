@@ -371,10 +371,10 @@ const CATALOGUE = {
   ...DISK_FAULTS,
   ...DATA_FAULTS,
   clock: {
-    description: 'The clocks of the targets are wrong.',
+    description: 'The clocks of the targets are wrong. Of clients, only Java programs notice that.',
     real: 'The same as to simulated servers, but only in lockstep.',
     cause: 'wrongClock',
-    targetKind: 'runningServers',
+    targetKind: 'runningProcesses',
     lasts: 'sometimes',
     parameters: {
       stepMs: change('signedTime', 'The wall clock jumps and stays wrong.'),

@@ -5,6 +5,7 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { ShownState } from '../../protocol/quorum-peer-view.ts';
 import type { RealRecording } from './real-recording.ts';
+import type { JavaClients } from './java-clients.ts';
 import type { TapeEntry } from './tape.ts';
 import type { FieldValues } from '../trace/event-fields.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
@@ -87,6 +88,8 @@ export interface RunPlan {
   readonly tape?: readonly TapeEntry[] | undefined;
   /** What real servers have reported in a round. The servers of the run are then these, and not simulated ones. */
   readonly real?: RealRecording | undefined;
+  /** The classes that the Java clients run. Without them, those clients repeat their `code`. */
+  readonly java?: JavaClients | undefined;
   /** `zabsim replay` compares its run with this one. */
   readonly recorded?: RecordedPlan | undefined;
 }
@@ -149,6 +152,15 @@ export interface RecordedPlan {
   readonly test?: string | undefined;
   /** Only if the run was on real servers. */
   readonly real?: RecordedServers | undefined;
+  /** Only if the run had Java clients. */
+  readonly java?: RecordedClasses | undefined;
+}
+
+/** Java clients give the same run only with the same classes and the same JDK. */
+export interface RecordedClasses {
+  /** The hash of all classes of the class path. */
+  readonly classes: string;
+  readonly jdk: string;
 }
 
 /** Real servers give the same run only with the same classes and the same JDK. Several releases have commas between. */

@@ -76,9 +76,16 @@ export const realRefusals = (
 const ONE_CLOCK =
   'In real time, all servers read the same clock. Lockstep, with Java 25, gives each its own.';
 
-const refusalsInRealTime = ({ data, clocks, durationMs, timeline }: RunPlan): readonly RealRefusal[] => [
+const refusalsInRealTime = ({
+  data,
+  clients,
+  clocks,
+  durationMs,
+  timeline,
+}: RunPlan): readonly RealRefusal[] => [
   ...at(['data'], ...reasonsOfData(data)),
   ...at(['clocks'], clocks.length > 0 && ONE_CLOCK),
+  ...at(['clients'], clients.some(({ java }) => java) && 'Java clients need virtual time. Use --real.'),
   ...at(['duration'], durationMs > HOUR_MS && 'A round in real time can last an hour at most.'),
   ...timeline.flatMap(({ fault }, index) => at(['timeline', index], fault.kind === 'clock' && ONE_CLOCK)),
 ];
@@ -129,8 +136,9 @@ const reasonsOfData = ({ bytes, znodes }: RunPlan['data'] = { bytes: 0, znodes: 
 ];
 
 const reasonsOfClient = (client: ClientPlan): readonly Reason[] => [
-  (client.code !== undefined || client.external === true) &&
-    "Only Zabsim's own clients can use real servers.",
+  client.java === undefined &&
+    (client.code !== undefined || client.external === true) &&
+    "Only Zabsim's own clients and Java clients can use real servers.",
   badHost(hostOf(client)),
 ];
 

@@ -57,6 +57,12 @@ export class Processes {
     return isClient(party) ? undefined : this.server(partySid(party));
   }
 
+  /** Only servers and Java clients follow the clocks of their machines in all that they do. */
+  withClock(party: Party): Server | Client | undefined {
+    const isJava = isClient(party) && this.#plan.clients[clientIndex(party)]?.java !== undefined;
+    return isJava ? this.process(party) : this.serverOf(party);
+  }
+
   clientNamed(name: string): Client | undefined {
     return this.clients.find((client) => client.name === name);
   }

@@ -4,10 +4,11 @@ import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
 import type { EventQueue } from '../kernel/event-queue.ts';
-import { toMs, type Micros } from '../kernel/time.ts';
+import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { Ip } from '../network/dns.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
+import type { ClockReading } from '../plan/client-code.ts';
 import type { Party } from '../trace/party.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -77,9 +78,7 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
     this.party = init.party;
     this.host = init.host;
     this.clock = init.clock;
-    this.#timers = new MachineTimers(init.context.queue, init.clock, (timer) => {
-      this.stepWith(onTimer, timer, undefined);
-    });
+    this.#timers = new MachineTimers(init.context.queue, init.clock, (timer) => this.ring(timer));
     init.context.network.attach(this, init.addresses);
   }
 
@@ -88,6 +87,10 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
 
   get isUp(): boolean {
     return this.process !== undefined;
+  }
+
+  protected ring(timer: string): void {
+    this.stepWith(onTimer, timer, undefined);
   }
 
   /** Runs protocol code as one step, now or after the pause. */
@@ -195,6 +198,12 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
     adjust(this.clock, this.context.queue.now);
     this.#timers.onClockChanged();
     this.#recordClock();
+  }
+
+  readClock(): ClockReading {
+    const { now } = this.context.queue;
+    const wall = fromMs(WALL_START_MS) + this.clock.wall(now);
+    return { elapsed: this.clock.elapsed(now), wall, isFrozen: this.clock.rates.elapsed === 0 };
   }
 
   /** Records clocks that are inaccurate from the beginning. */

@@ -9,13 +9,20 @@ export class RealServersError extends Error {
   override readonly name = 'RealServersError';
 }
 
+/** The same for Java clients. */
+export class JavaClientsError extends RealServersError {}
+
+/** The frames of a thread that never yields, each after a line break. */
+export function stackText(frames: readonly string[]): string {
+  const end = frames.findIndex((frame) => frame.includes('zabsim.scheduler.Task.run'));
+  const own = frames.slice(0, end).filter((frame) => !/zabsim\.|reflect\.|Unknown Source/.test(frame));
+  return own.map((frame) => `\n    at ${frame.replace('$zabsim', '')}`).join('');
+}
+
 /** A thread of a server in lockstep runs on and on, and comes to no point at which another one could run. */
 export class ThreadNeverYields extends RealServersError {
   constructor(server: string, thread: string, frames: readonly string[]) {
-    const end = frames.findIndex((frame) => frame.includes('zabsim.scheduler.Task.run'));
-    const own = frames.slice(0, end).filter((frame) => !/zabsim\.|reflect\.|Unknown Source/.test(frame));
-    const stack = own.map((frame) => `\n    at ${frame.replace('$zabsim', '')}`).join('');
-    super(`The thread ${thread} of the real server ${server} never yields.${stack}`);
+    super(`The thread ${thread} of the real server ${server} never yields.${stackText(frames)}`);
   }
 }
 

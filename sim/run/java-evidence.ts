@@ -1,3 +1,5 @@
+import type { JavaRun } from '../plan/java-clients.ts';
+import type { RunPlan } from '../plan/plan.ts';
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server } from '../process/server.ts';
 import { distinctCalls, type JavaEvidence } from '../trace/java-evidence.ts';
@@ -17,7 +19,24 @@ export function javaEvidenceOf(servers: readonly Server[], settling: Settling): 
   return real.flatMap(({ javaEvidence }) => javaEvidence).sort((a, b) => a.atMs - b.atMs);
 }
 
-export function uncontrolledIn(servers: readonly Server[]): Pick<RunResult, 'uncontrolled'> {
-  const calls = servers.flatMap((server) => (server instanceof RealServer ? server.uncontrolled : []));
+export function uncontrolledIn(
+  servers: readonly Server[],
+  clients: JavaRun | undefined,
+): Pick<RunResult, 'uncontrolled'> {
+  const calls = servers
+    .flatMap((server) => (server instanceof RealServer ? server.uncontrolled : []))
+    .concat(clients?.uncontrolled ?? []);
   return calls.length === 0 ? {} : { uncontrolled: distinctCalls(calls) };
+}
+
+/** A stuck thread may be the reason why an expectation is missed, or why something is not tested. */
+export function clientEvidenceOf(
+  { java }: RunPlan,
+  clients: JavaRun | undefined,
+  { outcome, verdict }: RunResult,
+): Pick<RunResult, 'classPath' | 'javaClients'> {
+  if (java === undefined || clients === undefined) return {};
+  if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
+  const { threads, log, droppedEntries } = clients;
+  return { classPath: java.classPath, javaClients: { threads, log, droppedEntries } };
 }

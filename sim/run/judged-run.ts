@@ -11,6 +11,7 @@ import { Random } from '../kernel/random.ts';
 import { type DrawListener, RecordingRandom } from '../kernel/recording-random.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { MessageSink } from '../network/messages.ts';
+import type { JavaRun } from '../plan/java-clients.ts';
 import { ASKED_BY_CHECKERS } from '../plan/plan-release.ts';
 import type { EndCheckPlan, RunPlan } from '../plan/plan.ts';
 import type { Sid } from '../../protocol/ids.ts';
@@ -82,6 +83,7 @@ export class JudgedRun {
   readonly model: FaultModel;
   readonly memberChanges: MemberChanges;
   readonly settling: Settling;
+  readonly java: JavaRun | undefined;
   /** The checks of the end. They have their verdicts once the run is judged. */
   endChecks: RunPlan['endChecks'];
   readonly #checkEnd: RunOptions['checkEnd'];
@@ -100,10 +102,12 @@ export class JudgedRun {
     const { redraw, onDraw, asked } = options;
     for (const behaviour of ASKED_BY_CHECKERS) asked?.add(behaviour);
     const random = onDraw === undefined ? new Random(seed) : new RecordingRandom(seed, onDraw);
+    this.java = plan.java?.open({ plan, random, now: () => this.cluster.queue.now });
+    const { code = this.java?.code, codeView = this.java?.view } = options;
     this.cluster = new Cluster(plan, random, {
       trace,
       messages: options.messages,
-      code: options.code,
+      code,
       asked,
       jvmOf: options.jvmOf,
       withheld: options.withheld,
@@ -111,11 +115,12 @@ export class JudgedRun {
     if (random instanceof RecordingRandom) random.clock = this.cluster.queue;
     // Scheduled before everything else, so it is the first event at its time.
     if (redraw !== undefined) this.cluster.queue.schedule(redraw.at, () => random.redraw(redraw.seed));
-    this.checkers = options.checkers === false ? undefined : new CheckerSuite(plan, options.codeView);
+    this.checkers = options.checkers === false ? undefined : new CheckerSuite(plan, codeView);
     // The model sees each event after the checkers, so a promise that is broken at a fault counts as broken before it.
     this.model = new FaultModel(plan, this.checkers?.checkers ?? []);
     this.memberChanges = new MemberChanges(this.cluster, this.model);
     this.settling = new Settling(this.cluster);
+    if (this.java !== undefined) trace.addSink(this.java);
     if (this.checkers !== undefined) trace.addSink(this.checkers);
     this.checkers?.watchWork(this.cluster.queue);
     this.checkers?.showTrees((party) => this.cluster.processes.serverOf(party)?.peer?.znodes);

@@ -2,6 +2,7 @@
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { isBuiltIn, isPromise } from '../checkers/promise-names.ts';
 import { counted } from '../kernel/numbers.ts';
+import type { ClientPlan } from '../plan/client-plan.ts';
 import type { Expectation, RunPlan } from '../plan/plan.ts';
 import { HARMS, worstOf } from '../trace/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
@@ -17,6 +18,8 @@ export interface RunFacts {
   readonly writes?: { readonly invoked: number; readonly haveSucceeded: boolean };
   /** The clients whose code has run. */
   readonly withCode?: readonly string[];
+  /** The Java clients that have had no session. */
+  readonly neverConnected?: ReadonlySet<string> | undefined;
   /** The promises whose functions that code uses, whether or not it came to call them. */
   readonly usedPromises?: readonly string[];
 }
@@ -100,19 +103,23 @@ function faultParts({ idleFaults = [] }: Judged, { faults = [] }: RunFacts): rea
     .reverse();
 }
 
-/** A plan for code has no actions for its clients yet. A recorded plan has them, and needs no code. */
-const codeParts = ({ clients }: RunPlan, { withCode = [] }: RunFacts): readonly PartOutcome[] =>
+const codeParts = ({ clients }: RunPlan, facts: RunFacts): readonly PartOutcome[] =>
   clients
     .filter(({ code }) => code !== undefined)
-    .map(({ name, code = [] }) => ({
+    .map((client) => ({
       kind: 'clients',
-      name: `the code of ${name}`,
-      ...heldUnless(
-        code.length > 0 || withCode.includes(name)
-          ? undefined
-          : 'the plan is for code, but `clients` has none for it',
-      ),
+      name: `the code of ${client.name}`,
+      ...heldUnless(whyIdle(client, facts)),
     }));
+
+/** A plan for code has no actions for its clients yet. A recorded plan has them, and needs no code. */
+function whyIdle({ name, code = [], java }: ClientPlan, facts: RunFacts): string | undefined {
+  if (facts.neverConnected?.has(name) === true) return 'it never had a session';
+  if (code.length > 0 || facts.withCode?.includes(name) === true) return undefined;
+  return java === undefined
+    ? 'the plan is for code, but `clients` has none for it'
+    : 'Java code runs only with --class-path';
+}
 
 function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly PartOutcome[] {
   if (writes === undefined || writes.invoked === 0) return [];

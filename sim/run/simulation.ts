@@ -13,7 +13,7 @@ import { ExpectationWatcher } from './expectations/expectation-watcher.ts';
 import { serverAtEnd } from './expectations/final-expectations.ts';
 import { AbsentServers } from '../metrics/absent-servers.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
-import { javaEvidenceOf, uncontrolledIn } from './java-evidence.ts';
+import { clientEvidenceOf, javaEvidenceOf, uncontrolledIn } from './java-evidence.ts';
 import { type Excerpt, JudgedRun, type RunOptions } from './judged-run.ts';
 import { ObserverLags } from '../metrics/observer-lag.ts';
 import { Outages } from '../metrics/outages.ts';
@@ -172,7 +172,7 @@ export class Simulation {
   /** The plan with what the code of clients has done so far. It repeats the run without the code. */
   get recordedPlan(): RunPlan {
     const { clients } = this.#plan;
-    const { endChecks } = this.#run;
+    const { endChecks, java } = this.#run;
     if (endChecks === undefined && clients.every(({ code }) => code === undefined)) return this.#plan;
     const codeOf = (name: string): ClientPlan['code'] => {
       const client = this.cluster.processes.clientNamed(name);
@@ -180,13 +180,14 @@ export class Simulation {
     };
     return {
       ...this.#plan,
+      ...(java && { java: undefined, places: java.places }),
       endChecks,
       clients: clients.map((client) => ({ ...client, code: codeOf(client.name) })),
     };
   }
 
   #excerptOf(promise: string, scope: TraceScope): Excerpt {
-    const { slices = true, places = () => this.#plan.places } = this.#options;
+    const { slices = true, places = () => this.recordedPlan.places } = this.#options;
     if (!slices) return {};
     return sliceOf({ ...this.recordedPlan, places: places() }, this.#seed, promise, scope);
   }
@@ -199,13 +200,17 @@ export class Simulation {
 
   #finish(): RunResult {
     const result = this.#measure();
+    const { java } = this.#run;
+    const { code = java?.code, usedPromises = () => [...(java?.usedPromises ?? [])] } = this.#options;
     const facts = {
       faults: this.#writtenFaults.map(({ text }) => text),
       writes: this.#summary.writes,
-      withCode: [...(this.#options.code?.keys() ?? [])],
-      usedPromises: this.#options.usedPromises?.() ?? [],
+      withCode: [...(code?.keys() ?? [])],
+      neverConnected: java?.neverConnected,
+      usedPromises: usedPromises(),
     };
-    return { ...result, ...outcomesOf(this.#plan, result, facts) };
+    const judged = { ...result, ...outcomesOf(this.#plan, result, facts) };
+    return { ...judged, ...clientEvidenceOf(this.#plan, java, judged) };
   }
 
   #measure(): Omit<RunResult, 'outcome' | 'outcomes'> {
@@ -234,7 +239,7 @@ export class Simulation {
       liveness,
       expiredSessions,
       outageLimits: new OutageLimits({
-        plan: this.recordedPlan,
+        plan: this.#plan.java === undefined ? this.recordedPlan : this.#plan,
         seed: this.#seed,
         outages: this.#outages,
         events: queue.processed,
@@ -279,7 +284,7 @@ export class Simulation {
       ...(absentServers.length > 0 && { absentServers }),
       ...(this.#storms.worst && { voteStorm: this.#storms.worst }),
       ...(java.length > 0 && { java }),
-      ...uncontrolledIn(processes.servers),
+      ...uncontrolledIn(processes.servers, this.#run.java),
       faults: this.#summary.faults.map((fault, index) => ({
         ...fault,
         key: this.cluster.faults.injections[index]?.key,

@@ -12,6 +12,42 @@ export interface JavaEvidence {
   }[];
 }
 
+/** The same for a Java client. The stack of an exception goes on with a line "Caused by: …" for each cause. */
+export interface ClientThreads extends Omit<JavaEvidence, 'server'> {
+  readonly client: string;
+}
+
+/** A line of standard output or standard error has neither `level` nor `logger`. */
+export interface JavaLogEntry {
+  readonly atMs: number;
+  readonly client: string;
+  readonly thread?: string;
+  readonly level?: 'INFO' | 'WARN' | 'ERROR';
+  readonly logger?: string;
+  readonly text: string;
+}
+
+/** What only the running code of Java clients shows. The lists are in order of time. */
+export interface ClientEvidence {
+  readonly threads: readonly ClientThreads[];
+  readonly log: readonly JavaLogEntry[];
+  /** How many entries are missing, because the log was too long. */
+  readonly droppedEntries: number;
+  /** Whether a new JVM has made the same run. Missing if that was not tried. */
+  readonly repeatable?: boolean;
+}
+
+/** A known defect of a client library. `title` and `workaround` are whole sentences. */
+export interface LibraryDefect {
+  readonly id: string;
+  readonly title: string;
+  readonly workaround: string;
+}
+
+/** Matches the classes, frames and loggers that are not the user's. Java reads this pattern too. */
+export const LIBRARY_CLASS =
+  /^(java|jdk|sun|zabsim)\.|(org\.apache\.(zookeeper|curator)|com\.google\.common)\./;
+
 /** A call of Java code whose result does not follow from the seed. `place` is a frame of a stack trace. */
 export interface UncontrolledCall {
   readonly call: string;

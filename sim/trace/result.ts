@@ -11,7 +11,7 @@ import type { Liveness } from './liveness.ts';
 import type { AbsentServer, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
-import type { JavaEvidence, UncontrolledCall } from './java-evidence.ts';
+import type { ClientEvidence, JavaEvidence, LibraryDefect, UncontrolledCall } from './java-evidence.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -27,6 +27,8 @@ export interface RunResult {
   readonly release?: string;
   /** The path of the zoo.cfg whose ensemble has replaced that of the scenario. */
   readonly config?: string;
+  /** The value of `--class-path`, if Java clients have run. */
+  readonly classPath?: string;
   readonly verdict: 'kept' | 'broken' | 'failed';
   /** The worst of `outcomes`. A run that was not tested has the verdict `kept`, unless it is strict. */
   readonly outcome: Outcome;
@@ -80,7 +82,9 @@ export interface RunResult {
   readonly voteStorm?: VoteStorm;
   /** Only on real servers, in order of time. Missing if there is none. */
   readonly java?: readonly JavaEvidence[];
-  /** Only on real servers in lockstep. Missing if there is none. */
+  /** Only if Java clients have run. */
+  readonly javaClients?: ClientEvidence;
+  /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
@@ -157,6 +161,8 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly givenUpBy?: 'forceSync=no';
   /** The known defects of the release that have broken the promise. Missing if that was not examined. */
   readonly brokenBy?: BrokenBy;
+  /** Only for Java clients: the known defect of Curator whose exact signs explain every contradiction. */
+  readonly libraryDefect?: LibraryDefect;
 }
 
 /**

@@ -95,6 +95,7 @@ const runningCode = (client: ClientPlan, code: ClientFunction | undefined): Clie
         ...client,
         activities: [],
         code: [],
+        ...(client.java && { java: undefined }),
         external: hasOwnLibrary(code) || undefined,
         ...(client.library === undefined && !hasOwnLibrary(code) && NPM),
       };

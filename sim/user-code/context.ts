@@ -1,3 +1,4 @@
+import { JUDGED_BY } from '../checkers/promise-names.ts';
 import { unknownOptions } from '../kernel/nearest-word.ts';
 import { inspect } from 'node:util';
 import type { CodeProcess } from './runtime/code-process.ts';
@@ -32,9 +33,6 @@ export interface ClientContext {
    */
   readonly mayWait: (path?: string) => void;
 }
-
-/** The promises that judge the calls of these functions. */
-const JUDGED_BY = { enter: 'mutual-exclusion', useToken: 'rising-tokens', within: 'deadlines-met' } as const;
 
 /**
  * How the code of one client uses its contexts. Code that takes `enter` from its context, or whose function has a call

@@ -23,8 +23,8 @@ export const OTHER_PROJECTS = [
   },
   {
     name: 'real',
-    needs: "Java 25, Debian's JDK and ZooKeeper, Spark's jars, and Chromium",
-    files: ['test/real/rounds/*.test.ts', 'test/sim/jvm/*.test.ts'],
+    needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Spark's jars, and Chromium",
+    files: ['test/real/{rounds,clients}/*.test.ts', 'test/sim/jvm/*.test.ts'],
   },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
   {

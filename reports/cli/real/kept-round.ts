@@ -23,7 +23,7 @@ export async function fillKeptRound(
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
   const run = { scenario, seed, plan };
-  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, realTime })}`;
+  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, realTime, classPath: plan.java?.classPath })}`;
   files.write(scenario, writeScenario(plan, header));
   files.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real: round })]));
   const file = files.open(join(folder, 'trace.txt'), 'replace');

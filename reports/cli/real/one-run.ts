@@ -75,7 +75,7 @@ export const doctorOnRealServers = (
     const host = hostOf(servers, 'doctor');
     const first = await round(deps, run, servers);
     for (let number = 1; number <= options.runs; number++) {
-      if (number === options.runs) host.close();
+      if (number === options.runs) for (const jvm of [host, run.plan.java]) jvm?.close();
       else await round(deps, { ...run, seed: `${run.seed}/other ${number}` }, servers);
       const again = await round(deps, run, servers);
       if (again.observed.result.fingerprint === first.observed.result.fingerprint) continue;

@@ -176,6 +176,7 @@ async function makeRounds(
     scenario,
     seed,
     config,
+    classPath: plan.java?.classPath,
     zookeeper,
     realTime,
     rounds: options.rounds,

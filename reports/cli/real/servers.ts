@@ -16,8 +16,8 @@ import { problemsText } from '../../text/problem-text.ts';
 import { DEFAULT_REAL_SEED } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { loadSources } from '../load.ts';
-import { showProgress } from '../progress.ts';
+import { loadSources, type OneRunOptions } from '../load.ts';
+import { whilePreparing } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
 
 /** The options that all commands have for real servers. */
@@ -30,20 +30,16 @@ export async function withServers(
   options: ServerOptions,
   work: (servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> {
-  const progress = showProgress(deps);
-  const timer = setInterval(() => progress.update(() => 'fitting the hooks to Java and ZooKeeper'), 200);
-  const onReady = (): void => {
-    clearInterval(timer);
-    progress.clear();
-  };
-  const status = await withRealServers(options, deps.interruptSignal(), (servers) => {
-    onReady();
-    if (servers.noLockstep !== undefined)
-      deps.stderr.write(
-        `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With Java 25, a seed repeats a round, and failures are shrunk.\n`,
-      );
-    return work(servers);
-  }).finally(onReady);
+  const status = await whilePreparing(deps, 'fitting the hooks to Java and ZooKeeper', (onReady) =>
+    withRealServers(options, deps.interruptSignal(), (servers) => {
+      onReady();
+      if (servers.noLockstep !== undefined)
+        deps.stderr.write(
+          `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With Java 25, a seed repeats a round, and failures are shrunk.\n`,
+        );
+      return work(servers);
+    }),
+  );
   if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
   return status ?? ExitStatus.INTERRUPTED;
 }
@@ -63,14 +59,14 @@ export function hostOf(servers: RealServers, what: string): LockstepHost {
 export function realRuns(
   deps: CommandLineDeps,
   names: readonly string[],
-  options: { readonly seed?: string; readonly config?: string | undefined },
+  options: OneRunOptions,
   servers?: RealServers,
 ): readonly [RunRequest, ...RunRequest[]] {
-  const { config } = options;
+  const { config, java } = options;
   const sources =
     servers === undefined
-      ? loadSources(deps, names, { config })
-      : loadPlanSources(names, { config, release: servers.simulatedRelease }).sources;
+      ? loadSources(deps, names, { config, java })
+      : loadPlanSources(names, { config, java, release: servers.simulatedRelease }).sources;
   const runs = sources.map((source): RunRequest => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };

@@ -21,6 +21,7 @@ import { commandText, runLines } from '../terminal.ts';
 import { BROKEN, KEPT, promisesText } from '../verdict-text.ts';
 import { answerText, caveatsOf, type Trial } from './answer.ts';
 import { differenceText, partingText, subjectText, valuesText } from './words.ts';
+import { clientLines } from './clients-text.ts';
 import { javaLines, uncontrolledLines } from './java-text.ts';
 
 export function roundProgressText(reached: RoundProgress, { durationMs }: RunPlan): string {
@@ -65,6 +66,7 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
     ? [
         ...promisesText(shown.result, style),
         ...javaLines(shown.result, style),
+        ...clientLines(shown.result, style),
         ...uncontrolledLines(shown.result, style),
       ]
     : runLines(shown, style);

@@ -1,9 +1,10 @@
 /** Loads the plans that a command names. */
+import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import type { RecordedPlan, RunPlan } from '../../../sim/plan/plan.ts';
 import { existingRelease } from '../../format/existing-release.ts';
 import { loadScenario, loadScenarioOn, type LoadResult } from '../../format/loader.ts';
 import { drawSwarm } from '../../fuzz/swarm.ts';
-import { BadInput } from '../../io/errors.ts';
+import { BadInput, UsageError } from '../../io/errors.ts';
 import type { Problem } from '../../io/problem.ts';
 
 /** A source of plans is either a scenario, which has one plan, or `--swarm`, which draws a plan from each seed. */
@@ -29,6 +30,8 @@ export interface SourceOptions {
   /** The path of a zoo.cfg whose ensemble replaces those of the scenarios. */
   readonly config?: string | undefined;
   readonly swarm?: boolean;
+  /** The classes of `--class-path`. */
+  readonly java?: JavaClients | undefined;
 }
 
 interface LoadedSources {
@@ -67,10 +70,20 @@ function loadScenarios(names: readonly string[], options: SourceOptions): Loaded
   if (problems.length > 0) throw new BadInput(problems, warnings);
   const sources = loaded.flatMap(({ scenario, result }) => {
     if (!result.ok) return [];
-    const { plan } = result;
+    const plan = withClasses(scenario, result.plan, options.java);
     return [{ scenario, planOf: () => ({ plan }), ...(plan.recorded && { recorded: plan.recorded }) }];
   });
   return { sources, warnings };
+}
+
+/** A Java client needs its classes, unless the file has a recording of what it did. */
+function withClasses(scenario: string, plan: RunPlan, classes: JavaClients | undefined): RunPlan {
+  if (classes !== undefined) return classes.attach(plan);
+  const main = plan.clients.find(({ java }) => java !== undefined)?.java?.main;
+  if (main === undefined || plan.clients.some(({ code = [] }) => code.length > 0)) return plan;
+  throw new UsageError(
+    `${scenario} runs the Java class ${main}; say where it and its libraries are: --class-path 'target/classes:lib/*'`,
+  );
 }
 
 /** A problem of the zoo.cfg of `--config` is found again with every scenario. */

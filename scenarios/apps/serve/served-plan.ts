@@ -71,7 +71,7 @@ export function servedPlan(plan: RunPlan, wallMs: number): RunPlan {
 
 /** Adds external clients unless the plan has some. Each session of a real client occupies one of them. */
 export function withExternalClients(plan: RunPlan, sessions = MAX_SESSIONS): RunPlan {
-  const hasSome = plan.clients.some(({ external }) => external === true);
+  const hasSome = plan.clients.some(({ external, java }) => external === true && java === undefined);
   return hasSome ? plan : { ...plan, clients: [...plan.clients, ...externalClients(plan, sessions)] };
 }
 

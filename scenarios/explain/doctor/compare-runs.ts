@@ -16,10 +16,12 @@ type RepeatOutcome =
 
 /** Makes `runs - 1` pairs of the run in this process, at least one, and compares their events and random draws. */
 export async function compareRepeatedRuns(
-  run: RunRequest,
+  given: RunRequest,
   runs: number,
   signal: AbortSignal,
 ): Promise<RepeatOutcome> {
+  // The JVM of Java clients holds one run at a time.
+  const run = given.plan.java === undefined ? given : { ...given, eventsPerSlice: Infinity };
   let result: RunResult | undefined;
   for (let round = 1; round < runs; round++) {
     const comparison = new RunComparison();

@@ -91,7 +91,8 @@ function judgeTape(replay: Replay): TapeOutcome['kind'] {
 const breaks = ({ promises }: RunResult, promise: string): boolean =>
   promises.some((each) => each.name === promise && isBroken(each));
 
-const mustBeSameRun = ({ result, recorded, release, real }: Replay): boolean =>
+const mustBeSameRun = ({ plan, result, recorded, release, real }: Replay): boolean =>
+  isDeepStrictEqual(recorded.java, plan.java?.recorded) &&
   isDeepStrictEqual(recorded.real, real?.servers) &&
   release === undefined &&
   result.config === undefined &&

@@ -8,4 +8,5 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 export const OTHER_SEEDS: readonly string[] = Array.from({ length: 100 }, (_, index) => String(index + 1));
 
 /** Whether clients repeat what the code of a test did. Such a recording fits only the recorded run. */
-export const repeatsCode = ({ clients }: RunPlan): boolean => clients.some(({ code }) => code !== undefined);
+export const repeatsCode = ({ clients, java: classes }: RunPlan): boolean =>
+  clients.some(({ code, java }) => code !== undefined && (java === undefined || classes === undefined));

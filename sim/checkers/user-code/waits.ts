@@ -30,6 +30,7 @@ export abstract class CodeChecker extends PromiseChecker {
     if (this.contradictions.length > 0) return super.fail(scope, violation, ...notes);
     const hints = this.context.codeView?.hints().slice(0, 1) ?? [];
     const accused = new Set(scope.parties?.map((party) => this.context.plainNameOf(party)));
+    this.context.codeView?.onBroken?.(this.name, [...accused]);
     const accusedFirst = waitingClients(this.context).toSorted(
       (a, b) => Number(accused.has(b.client)) - Number(accused.has(a.client)),
     );

@@ -18,6 +18,7 @@ interface CodeSocketsInit {
   readonly host: ClientHost;
   readonly addressOf: ReadonlyMap<Sid, string>;
   readonly onNews: (news: SocketNews) => void;
+  readonly onOperation: (op: number, frame: Uint8Array) => void;
   /** Puts a new proxy into an extra session slot. Returns undefined if no slot is left. */
   readonly takeSlot: () => SessionSlot | undefined;
   readonly runOnSlot: (slot: number, step: () => void) => void;
@@ -143,6 +144,7 @@ export class CodeSockets {
     this.#init.runOnSlot(number, () => {
       proxy.operations = this.#operations;
       requestIn(frame, () => ++this.#lastXid)(proxy);
+      if (proxy.operations > this.#operations) this.#init.onOperation(proxy.operations, frame);
       this.#operations = proxy.operations;
     });
   }

@@ -150,9 +150,21 @@ final class Connection implements Closeable {
 
   /** The network decides when an attempt has taken too long. With a timeout of 0, only that of the kernel counts. */
   synchronized void connect(String address, String channel, int timeoutMs) throws IOException {
+    beginConnect(address, channel, timeoutMs);
+    finishConnect(timeoutMs);
+  }
+
+  void beginConnect(String address, String channel, int timeoutMs) {
     int limitMs = timeoutMs > 0 ? timeoutMs : KERNEL_TIMEOUT_MS;
     Link.report("connect: id, address, channel, timeoutMs", id, address, channel, limitMs);
-    while (state == State.CONNECTING) Clock.await(this, 0);
+  }
+
+  boolean isConnecting() {
+    return state == State.CONNECTING;
+  }
+
+  synchronized void finishConnect(int timeoutMs) throws IOException {
+    while (isConnecting()) Clock.await(this, 0);
     if (state == State.CLOSED) throw new SocketException("Socket closed");
     if (state != State.REFUSED && state != State.TIMED_OUT) return;
     boolean isRefused = state == State.REFUSED;

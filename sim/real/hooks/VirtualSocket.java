@@ -52,6 +52,11 @@ final class VirtualSocket extends SocketImpl {
     else listener.backlog.add(connection);
   }
 
+  /** Returns the address as the plan writes it. */
+  static String nameOf(InetSocketAddress target) {
+    return ADDRESSES.containsKey(target) ? ADDRESSES.get(target) : hostOf(target) + ":" + target.getPort();
+  }
+
   /** Returns the host's name in the plan. After a port has changed, ZooKeeper may know only the IP address. */
   private static String hostOf(InetSocketAddress target) {
     for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
@@ -88,8 +93,7 @@ final class VirtualSocket extends SocketImpl {
     address = to.getAddress();
     port = to.getPort();
     connection = Connection.unconnected();
-    String name = ADDRESSES.containsKey(to) ? ADDRESSES.get(to) : hostOf(to) + ":" + port;
-    connection.connect(name, channelOfCaller(), timeoutMs);
+    connection.connect(nameOf(to), channelOfCaller(), timeoutMs);
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.nio.channels.*;
 import java.util.Set;
 
 /** The connection of a client, as ZooKeeper's NIO code sees it. */
-final class VirtualChannel extends SocketChannel implements VirtualSelector.Selectable {
+class VirtualChannel extends SocketChannel implements VirtualSelector.Selectable {
 
   private static final InetSocketAddress LOCAL = new InetSocketAddress(InetAddress.getLoopbackAddress(), 2181);
 
@@ -118,12 +118,13 @@ final class VirtualChannel extends SocketChannel implements VirtualSelector.Sele
     protected void implConfigureBlocking(boolean blocks) {}
   }
 
-  private final Connection connection;
-  private final InetSocketAddress remote;
+  final Connection connection;
+  /** Null until a ClientChannel connects. */
+  InetSocketAddress remote;
   private final Socket socket = new Socket(new VirtualSocket()) {
     @Override
     public InetAddress getInetAddress() {
-      return remote.getAddress();
+      return remote == null ? null : remote.getAddress();
     }
 
     @Override
@@ -144,7 +145,7 @@ final class VirtualChannel extends SocketChannel implements VirtualSelector.Sele
     }
   };
 
-  private VirtualChannel(Connection connection, InetSocketAddress remote) throws IOException {
+  VirtualChannel(Connection connection, InetSocketAddress remote) throws IOException {
     super(null);
     this.connection = connection;
     this.remote = remote;
@@ -224,12 +225,12 @@ final class VirtualChannel extends SocketChannel implements VirtualSelector.Sele
   }
 
   @Override
-  public boolean connect(SocketAddress address) {
+  public boolean connect(SocketAddress address) throws IOException {
     throw new AlreadyConnectedException();
   }
 
   @Override
-  public boolean finishConnect() {
+  public boolean finishConnect() throws IOException {
     return true;
   }
 

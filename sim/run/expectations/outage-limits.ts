@@ -61,10 +61,11 @@ export class OutageLimits {
     return { text, met: false, seen };
   }
 
-  /** The longer run has no code, which might have opened a new session. So only the ensemble can tell against it. */
+  /** A recording lacks the code, which might have opened a new session. So only the ensemble can tell against it. */
   #needsCode({ outages }: ServiceRun, { client, maxMs }: Limit): boolean {
-    const { clients, durationMs } = this.#run.plan;
-    const hasCode = clients.some(({ name, code }) => name === client && code !== undefined);
+    const { clients, durationMs, java } = this.#run.plan;
+    const hasCode =
+      java === undefined && clients.some(({ name, code }) => name === client && code !== undefined);
     return hasCode && outages.longestBefore(fromMs(durationMs), undefined) <= maxMs;
   }
 

@@ -1,0 +1,18 @@
+import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
+import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import { ExitStatus } from '../exit-status.ts';
+import { whilePreparing } from '../progress.ts';
+
+/** What every command with `--class-path` does first. The command gets the host as its option `java`. */
+export const withClassPath = async (
+  deps: CommandLineDeps,
+  classPath: string,
+  command: (java: ClientHost) => Promise<ExitStatus>,
+): Promise<ExitStatus> =>
+  (await whilePreparing(deps, 'preparing Java for the class path', (onReady) =>
+    withJavaClients(classPath, deps.interruptSignal(), (host) => {
+      onReady();
+      return command(host);
+    }),
+  )) ?? ExitStatus.INTERRUPTED;

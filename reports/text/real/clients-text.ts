@@ -1,0 +1,89 @@
+/** The evidence about Java clients: their threads, and their log in virtual time. */
+import { counted } from '../../../sim/kernel/numbers.ts';
+import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
+import { type ClientThreads, type JavaLogEntry, LIBRARY_CLASS } from '../../../sim/trace/java-evidence.ts';
+import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
+import type { TextStyle } from '../colours.ts';
+import { printable } from '../display-width.ts';
+
+/** `--verbose` and `--json` have everything. */
+const MOST = { dumps: 3, entries: 16, linesOfEntry: 3, innerFrames: 3 };
+
+const CAUSE = 'Caused by: ';
+export const UNREPEATABLE =
+  'The run took another course in a new JVM, so its seed may not repeat it. The Java code depends on something that the seed does not control.';
+
+/** A run in which everything has held shows this only with `--verbose`. Each part ends with an empty line. */
+export function clientLines(result: RunResult, style: TextStyle): string[] {
+  const { javaClients, outcome } = result;
+  const { palette, verbose = false } = style;
+  if (javaClients === undefined || (outcome === 'held' && !verbose)) return [];
+  const dumps = verbose ? javaClients.threads : javaClients.threads.slice(0, MOST.dumps);
+  return [
+    ...dumps.map((dump) => dumpLines(dump, style)),
+    logLines(result, style),
+    javaClients.repeatable === false ? [palette.warning(UNREPEATABLE)] : [],
+  ].flatMap((part) => (part.length === 0 ? [] : [...part, '']));
+}
+
+const isOfUser = (frame: string): boolean => !LIBRARY_CLASS.test(frame);
+const isAtWork = (frame: string): boolean => isOfUser(frame) || frame.includes('.framework.recipes.');
+
+/** The idle threads of ZooKeeper, of Curator and of pools are left out. */
+function dumpLines({ kind, client, atMs, threads }: ClientThreads, style: TextStyle): string[] {
+  const { palette, verbose = false } = style;
+  const shown = threads.filter(({ stack }) => verbose || kind !== 'stuck' || stack.some(isAtWork));
+  const title = {
+    stuck: `Where the threads of ${client} wait`,
+    deadlock: `A deadlock in ${client}`,
+    uncaught: `An uncaught exception in ${client}`,
+  }[kind];
+  const lines = shown.flatMap(({ name, state, holds, stack }) => [
+    `  "${name}" ${state}${holds.length > 0 ? `, and holds ${holds.join(', ')}` : ''}`,
+    ...(verbose || kind === 'uncaught' ? stack.map(frameLine) : briefStack(stack)),
+  ]);
+  return lines.length === 0
+    ? []
+    : [palette.strong(`${title} at ${clockTime(fromMs(atMs))}`), ...lines.map(printable)];
+}
+
+const frameLine = (frame: string): string => (frame.startsWith(CAUSE) ? `  ${frame}` : `      at ${frame}`);
+
+/** The innermost frames outside of the JDK, and all those of the user. */
+const briefStack = (stack: readonly string[]): readonly string[] =>
+  stack
+    .filter((frame) => !frame.startsWith('java.base/'))
+    .filter((frame, index) => index < MOST.innerFrames || isOfUser(frame))
+    .map(frameLine);
+
+/** Of the libraries, a program's author needs the errors and the states of Curator's connection. */
+const isNotable = ({ logger, level }: JavaLogEntry): boolean =>
+  logger === undefined || isOfUser(logger) || level === 'ERROR' || logger.endsWith('.ConnectionStateManager');
+
+function logLines({ javaClients, promises }: RunResult, { palette, verbose = false }: TextStyle): string[] {
+  const { log = [], droppedEntries = 0 } = javaClients ?? {};
+  const failedAtMs = Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
+  const before = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry));
+  const shown = verbose ? log : before.slice(-MOST.entries);
+  if (shown.length === 0) return [];
+  const width = shown.reduce((most, { client }) => Math.max(most, client.length), 0);
+  const more = log.length - shown.length;
+  return [
+    palette.strong(
+      `The log of the Java clients${verbose || failedAtMs === Infinity ? '' : ', up to the failure'}`,
+    ),
+    ...shown.flatMap((entry) => entryLines(entry, width).slice(0, verbose ? Infinity : MOST.linesOfEntry)),
+    ...(more > 0 ? [palette.faint(`  --verbose shows ${counted(more, 'more line')}.`)] : []),
+    ...(verbose && droppedEntries > 0
+      ? [`  The log was too long for ${counted(droppedEntries, 'line')}.`]
+      : []),
+  ];
+}
+
+function entryLines({ atMs, client, level, logger, text }: JavaLogEntry, width: number): readonly string[] {
+  const head = `  ${clockTime(fromMs(atMs)).padStart(9)}  ${client.padEnd(width)}  `;
+  const source = logger === undefined ? '' : `${level} ${logger.replace(/.*\./, '')}: `;
+  return `${source}${text.replaceAll('\t', '    ')}`
+    .split(/\r?\n/)
+    .map((line, index) => (index === 0 ? head : ' '.repeat(head.length)) + printable(line));
+}

@@ -1,0 +1,44 @@
+/** What a run needs of the JVM that holds its Java clients. sim/real/clients has that JVM. */
+import type { Random } from '../kernel/random.ts';
+import type { Micros } from '../kernel/time.ts';
+import type { ClientEvidence, UncontrolledCall } from '../trace/java-evidence.ts';
+import type { TraceSink } from '../trace/trace-events.ts';
+import type { ClientCode, CodeView } from './client-code.ts';
+import type { OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
+
+export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
+
+/** The classes of `--class-path`. No file has this part of a plan, so no file can execute code. */
+export interface JavaClients {
+  /** As the user has written it. */
+  readonly classPath: string;
+  readonly recorded: RecordedClasses;
+  /** The plan with these classes. It runs like any other, but each run that begins ends the one before. */
+  attach(plan: RunPlan): RunPlan;
+  open(init: JavaRunInit): JavaRun;
+  /** Makes the run, and returns the plan that repeats it without Java. */
+  record(plan: RunPlan, seed: string): RunPlan;
+  /** Whether a new JVM makes the same run. The first JVM goes on, because its compiled code is warm. */
+  isRepeatable(plan: RunPlan, run: { readonly seed: string; readonly fingerprint: string }): boolean;
+  /** Ends the JVM. A later run starts another one. */
+  close(): void;
+}
+
+export interface JavaRunInit {
+  readonly plan: RunPlan;
+  readonly random: Random;
+  readonly now: () => Micros;
+}
+
+/** The Java clients of one run. */
+export interface JavaRun extends TraceSink, Pick<ClientEvidence, 'threads' | 'log' | 'droppedEntries'> {
+  readonly code: ReadonlyMap<string, ClientCode>;
+  readonly view: CodeView;
+  readonly places: OperationLocations;
+  /** The promises whose methods of Sim the code uses. */
+  readonly usedPromises: ReadonlySet<string>;
+  readonly neverConnected: ReadonlySet<string>;
+  readonly uncontrolled: readonly UncontrolledCall[];
+  /** Adds to `threads` where the running processes wait now. That changes nothing in the run. */
+  dumpThreads(): void;
+}

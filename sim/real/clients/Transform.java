@@ -1,0 +1,100 @@
+package zabsim;
+
+import static java.lang.constant.ConstantDescs.*;
+
+import java.lang.classfile.*;
+import java.lang.classfile.constantpool.*;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Loader asks this class for the changes that give evidence about a client: its log, its requests and its checks. */
+public final class Transform implements Function<ClassModel, List<ClassTransform>> {
+
+  private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
+  private static final String LOGGERS = "org/slf4j/LoggerFactory";
+  private static final String PLACE = "zabsim$place";
+
+  @Override
+  public List<ClassTransform> apply(ClassModel type) {
+    String name = type.thisClass().asInternalName();
+    if (name.startsWith("zabsim/") || name.equals(LOGGERS)) return List.of();
+    // A program may have its copy of ZooKeeper below another package.
+    if (name.endsWith("zookeeper/proto/RequestHeader")) return places(type.thisClass().asSymbol());
+    List<ClassTransform> changes = new ArrayList<>();
+    // Code that sets a level casts its logger to Logback's class, so it needs the real one.
+    if (mentions(type, LOGGERS) && !mentions(type, "ch/qos/logback/classic/Logger")) {
+      changes.add(ClassTransform.transformingMethodBodies(Transform::redirectLogger));
+    }
+    if (name.contains("zookeeper/ClientCnxn")) changes.add(ClassTransform.transformingMethodBodies(Transform::dropMdc));
+    for (PoolEntry entry : type.constantPool()) {
+      if (entry instanceof MethodRefEntry call && call.owner().asInternalName().equals("zabsim/Sim")) {
+        changes.add(use(call.name().stringValue()));
+      }
+    }
+    return changes;
+  }
+
+  private static boolean mentions(ClassModel type, String name) {
+    for (PoolEntry entry : type.constantPool()) {
+      if (entry instanceof ClassEntry other && other.asInternalName().equals(name)) return true;
+    }
+    return false;
+  }
+
+  private static void redirectLogger(CodeBuilder code, CodeElement element) {
+    if (element instanceof InvokeInstruction call && isCall(call, LOGGERS, "getLogger")) {
+      ClassDesc logger = call.typeSymbol().returnType();
+      MethodTypeDesc signature = MethodTypeDesc.of(CD_Object, CD_Object, CD_Class);
+      code.ldc(logger).invokestatic(ClassDesc.of("zabsim.ClientLog"), "getLogger", signature).checkcast(logger);
+    } else code.with(element);
+  }
+
+  /** SendThread.startConnect gives the server's name to the MDC, which would start the library behind SLF4J. */
+  private static void dropMdc(CodeBuilder code, CodeElement element) {
+    if (element instanceof InvokeInstruction call && isCall(call, "org/slf4j/MDC", "put")) code.pop2();
+    else code.with(element);
+  }
+
+  private static boolean isCall(InvokeInstruction call, String owner, String method) {
+    return call.owner().asInternalName().equals(owner) && call.name().equalsString(method);
+  }
+
+  /** A class with a call of Sim asks for its check as soon as it is used, also if it never gets to that call. */
+  private static ClassTransform use(String ofSim) {
+    return atStart(
+      method -> method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME),
+      code -> code.ldc(ofSim).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String))
+    );
+  }
+
+  /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */
+  private static List<ClassTransform> places(ClassDesc header) {
+    MethodTypeDesc ofPlace = MethodTypeDesc.of(CD_String);
+    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, CD_String, CD_int);
+    return List.of(
+      ClassTransform.endHandler(to -> to.withField(PLACE, CD_String, ClassFile.ACC_SYNTHETIC)),
+      atStart(
+        method -> method.methodName().equalsString("setType"),
+        code -> code.aload(0).invokestatic(PROCESS, "place", ofPlace).putfield(header, PLACE, CD_String)
+      ),
+      atStart(
+        method -> method.methodName().equalsString("setXid"),
+        code -> code.aload(0).getfield(header, PLACE, CD_String).iload(1).invokestatic(PROCESS, "onXid", ofXid)
+      )
+    );
+  }
+
+  private static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {
+    return ClassTransform.transformingMethods(methods, (to, part) -> {
+      if (part instanceof CodeModel old) to.withCode(added.andThen(old::forEach));
+      else to.with(part);
+    });
+  }
+}

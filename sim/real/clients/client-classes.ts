@@ -1,0 +1,70 @@
+/** Reads a user's class path, and prepares it for the sealed JVM. The results are cached. */
+import * as fs from 'node:fs';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { Cache } from '../../jvm/cache.ts';
+import { JavaFailed } from '../../jvm/jdk.ts';
+import { compileFor, prepareJdk, prepareProgram, type Program } from '../../jvm/prepare.ts';
+import { JavaClientsError } from '../errors.ts';
+import { javaSources } from '../installation.ts';
+
+/** All that a process needs to start a JVM for Java clients. It is plain data, so that workers can get it. */
+export interface ClientClasses {
+  /** As the user has written it. */
+  readonly classPath: string;
+  /** The version of the JDK. */
+  readonly jdk: string;
+  readonly options: readonly string[];
+  /** Its hash leaves out Zabsim's own classes. */
+  readonly program: Program;
+}
+
+/** `temporary` stands in for a cache that cannot be used. */
+export async function clientClasses(
+  classPath: string,
+  temporary: string,
+  signal?: AbortSignal,
+): Promise<ClientClasses> {
+  const entries = entriesOf(classPath);
+  const jdk = await prepareJdk(new Cache(temporary), signal);
+  if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
+  const own = await compileFor(jdk, javaSources('hooks', 'lockstep', 'clients'), signal);
+  const { hash, folder: ofUser } = await prepareProgram(jdk, entries, signal).catch((error: unknown) => {
+    throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;
+  });
+  const folder = await jdk.cache.folder([own, ofUser, hash], () => Promise.resolve());
+  const program = { hash, folder, classPath: [own, ...entries] };
+  return { classPath, jdk: jdk.version, options: jdk.options, program };
+}
+
+/**
+ * Reads a class path as `java` does: `lib/*` stands for the jars in `lib`. `@FILE` stands for the class path in that
+ * file. Differs: the jars are sorted, an empty entry is ignored, and a missing one is an error.
+ */
+export function entriesOf(classPath: string): readonly string[] {
+  const split = (text: string): readonly string[] => text.split(delimiter).filter((entry) => entry !== '');
+  const entries = split(classPath)
+    .flatMap((entry) => (entry.startsWith('@') ? split(read(entry.slice(1), textOf)) : [entry]))
+    .flatMap((entry) => (basename(entry) === '*' ? read(dirname(entry), jarsIn) : [entry]));
+  if (entries.length === 0)
+    throw new JavaClientsError("--class-path has no jar or folder; expected one like 'target/classes:lib/*'");
+  for (const entry of entries) read(entry, (path) => fs.accessSync(path, fs.constants.R_OK));
+  return entries.map((entry) => resolve(entry));
+}
+
+const textOf = (file: string): string => fs.readFileSync(file, 'utf8').trim();
+
+const jarsIn = (folder: string): readonly string[] =>
+  fs
+    .readdirSync(folder)
+    .filter((name) => /\.(jar|JAR)$/.test(name) && !name.startsWith('._'))
+    .sort()
+    .map((name) => join(folder, name));
+
+function read<Content>(path: string, reader: (path: string) => Content): Content {
+  try {
+    return reader(path);
+  } catch {
+    const fault = fs.existsSync(path) ? 'cannot be read' : 'does not exist';
+    throw new JavaClientsError(`--class-path: ${path} ${fault}; build your project, or correct the path`);
+  }
+}

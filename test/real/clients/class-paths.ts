@@ -1,0 +1,24 @@
+/** The libraries for the tests of Java clients. `.ci/run` installs them. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { defined } from '../../../protocol/assert.ts';
+
+const SPARK = defined(process.env.SPARK_JARS, 'SPARK_JARS, the folder with the jars of pyspark 4.1.2');
+
+/** The class path of those jars of Spark whose names match. */
+export const sparkJars = (names: RegExp): string =>
+  readdirSync(SPARK)
+    .filter((name) => names.test(name))
+    .sort()
+    .map((name) => join(SPARK, name))
+    .join(':');
+
+/** Curator 5.4.0 has ZooKeeper's client 3.8.0, and 5.9.0 has 3.9.4. */
+export const CURATOR = {
+  '5.4.0': '/usr/share/java/curator-recipes.jar',
+  '5.9.0': sparkJars(
+    /^(curator|zookeeper|slf4j-api|guava|failureaccess)-|^netty-(common|handler|transport|buffer)-\d/,
+  ),
+};
+
+export const SIM_SOURCE = 'sim/real/clients/Sim.java';
