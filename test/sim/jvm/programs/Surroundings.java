@@ -2,6 +2,7 @@ package programs;
 
 import java.io.*;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.PhantomReference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.net.*;
@@ -87,7 +88,13 @@ public final class Surroundings {
   }
 
   static Object collector() {
-    return new WeakReference<>("kept").get();
+    return new PhantomReference<>("kept", null).get();
+  }
+
+  static Object weakReference() {
+    var reference = new WeakReference<>(new StringBuilder("kept"));
+    System.gc();
+    return reference.get();
   }
 
   @SuppressWarnings("restricted")
