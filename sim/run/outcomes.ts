@@ -3,6 +3,7 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
 import { isBuiltIn, isPromise } from '../checkers/promise-names.ts';
 import { counted } from '../kernel/numbers.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
+import { hasJava } from '../plan/java-clients.ts';
 import type { Expectation, RunPlan } from '../plan/plan.ts';
 import { HARMS, worstOf } from '../trace/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
@@ -37,7 +38,9 @@ export function outcomesOf(
   facts: RunFacts = {},
 ): Pick<RunResult, 'outcome' | 'outcomes'> {
   const outcomes = [
-    ...result.promises.map((promise) => promisePart(promise, result.liveness, facts)),
+    ...result.promises.map((promise) =>
+      isBlindToJava(plan, promise) ? NO_PROOF_OF_HANGS : promisePart(promise, result.liveness, facts),
+    ),
     ...result.expectations.map(expectationPart),
     ...faultParts(result, facts),
     ...codeParts(plan, facts),
@@ -74,6 +77,18 @@ export function whyUntested({ name, checked, notTested }: PromiseResult, end: Li
   if (!isBuiltIn(name)) return 'no client reported anything';
   return NOTHING_CHECKED[name] ?? 'nothing in this run could have broken it';
 }
+
+/** Any thread or timer of a Java process might end a wait, so nothing but a deadline proves a hang. */
+const isBlindToJava = (plan: RunPlan, { name, kept }: PromiseResult): boolean =>
+  name === NO_PROOF_OF_HANGS.name && kept && hasJava(plan);
+
+const NO_PROOF_OF_HANGS: PartOutcome = {
+  kind: 'check',
+  name: 'code-progresses',
+  outcome: 'notTested',
+  why: 'only Sim.within finds a hang of Java code',
+  remark: true,
+};
 
 function promisePart(promise: PromiseResult, end: Liveness, { usedPromises = [] }: RunFacts): PartOutcome {
   const { name, kept, unknown, voidedBy, notTested, evidence: [fact = 'it is broken'] = [] } = promise;

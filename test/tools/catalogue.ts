@@ -117,6 +117,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'twice|memory|first|campaign|agreement',
     command: script('tools/lockstep'),
   },
+  'java-clients': {
+    does: 'measures whether Java clients repeat, and what they cost',
+    usage: '[--runs N] [--seed N] [--processes N] [--libraries]',
+    command: script('tools/java-clients'),
+  },
   incidents: {
     does: 'records drawn incidents on real servers, and scores `zabsim logs` on cuts of their logs',
     usage: 'record|score FOLDER …',

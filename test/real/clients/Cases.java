@@ -1,0 +1,140 @@
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import org.apache.zookeeper.*;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
+import zabsim.Sim;
+
+/** Small programs with ZooKeeper's own client. A comment names each line that a test looks for. */
+class Cases {
+
+  static ZooKeeper connect() throws Exception {
+    CountDownLatch connected = new CountDownLatch(1);
+    ZooKeeper zk = new ZooKeeper(Sim.connectString(), 4000, event -> connected.countDown());
+    connected.await();
+    return zk;
+  }
+
+  static void start(String name, Callable<?> work) {
+    new Thread(new FutureTask<>(work), name).start();
+  }
+}
+
+/** It does not know Zabsim. */
+class Plain {
+
+  public static void main(String[] args) throws Exception {
+    ZooKeeper zk = new ZooKeeper(args[0].substring("--servers=".length()), 4000, event -> {});
+    byte[] data = args[2].repeat(Integer.parseInt(args[3])).getBytes("UTF-8");
+    zk.create("/" + args[1], data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    System.out.println(zk.getData("/" + args[1], false, null).length);
+  }
+}
+
+/** Prints a count, the second of its wall clock, and whether it is connected. It exits at the count of its argument. */
+class Ticker {
+
+  static int count;
+
+  public static void main(String[] args) throws Exception {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> System.err.println("hook")));
+    for (ZooKeeper zk = Cases.connect(); ; Thread.sleep(2000)) {
+      if (List.of(args).contains("" + count)) System.exit(3);
+      long second = (System.currentTimeMillis() / 1000) % 3600;
+      System.out.println(count++ + "@" + second + (zk.getState().isConnected() ? "" : " alone"));
+    }
+  }
+}
+
+/** Each argument is a call. */
+class Script {
+
+  public static void main(String[] calls) throws Exception {
+    ZooKeeper zk = Cases.connect();
+    for (String call : calls) {
+      switch (call) {
+        case "enter" -> Sim.enter("s");
+        case "enterWithOverlap" -> Sim.enter("s", Duration.ofSeconds(2));
+        case "leave" -> Sim.leave("s");
+        case "sleep" -> Thread.sleep(1000);
+        case "within" -> Sim.within(Duration.ofSeconds(2), "s");
+        case "report" -> Sim.report("s", List.of(1, "ä"));
+        case "watch" -> zk.exists("/ready", true); // watches
+        case "hang" -> new CountDownLatch(1).await(); // hangs
+        default -> Sim.useToken(Sim.name(), Long.parseLong(call));
+      }
+    }
+  }
+}
+
+class Failing {
+
+  public static void main(String[] args) throws Exception {
+    ZooKeeper zk = Cases.connect();
+    switch (args[0]) {
+      case "main" -> fail();
+      case "thread" -> new Thread(Failing::fail, "billing").start();
+      case "callback" -> zk.sync("/", (code, path, context) -> fail(), null);
+      default -> {
+        Cases.start("left", () -> lock("a", "b"));
+        Cases.start("right", () -> lock("b", "a"));
+      }
+    }
+    Thread.sleep(60_000);
+  }
+
+  static void fail() {
+    assert false : new IllegalStateException("no money"); // fails
+  }
+
+  static Object lock(Object first, Object second) throws InterruptedException {
+    synchronized (first) {
+      Thread.sleep(100);
+      synchronized (second) {
+        return null;
+      }
+    }
+  }
+}
+
+class Logging {
+
+  public static void main(String[] args) throws Exception {
+    var log = LoggerFactory.getLogger(Logging.class);
+    log.debug("hidden");
+    log.info("{} {} {}", 1, 2, 3);
+    Thread.sleep(2000);
+    log.warn(MarkerFactory.getMarker("m"), "größe {}\u001b[2J", 4);
+    log.atError().log("fluent {}", 5);
+    log.error("failed", new Exception("why"));
+    for (int line = 0; line < Integer.parseInt(args[0]); line++) System.out.println(line);
+  }
+}
+
+class Surroundings {
+
+  public static void main(String[] args) throws Exception {
+    Cases.connect();
+    switch (args[0]) {
+      case "database" -> new Socket("localhost", 5432);
+      case "ruok" -> new Socket("zk1", 2181).getOutputStream().write("ruok".getBytes());
+      case "port" -> new ServerSocket(8080).accept();
+      case "file" -> Files.createFile(Path.of("left-over"));
+      case "library" -> Deleted.call();
+      default -> throw new Error(Files.readString(Path.of("/proc/self/stat")).split(" ")[0]);
+    }
+  }
+}
+
+/** The tests delete this class. */
+class Deleted {
+
+  static void call() {}
+}

@@ -1,0 +1,33 @@
+/** Random runs of Billing.java, for a test and for `npm run tool -- java-clients`. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { assert } from '../../../protocol/assert.ts';
+import { loadText } from '../../../scenarios/format/loader.ts';
+import { clientFaults } from '../../../scenarios/fuzz/generator/client-faults.ts';
+import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
+import { CURATOR, sparkJars } from './class-paths.ts';
+
+/** Returns the class path. */
+export function compileBilling(folder: string): string {
+  const jars = sparkJars(/^(jackson-(core|databind|annotations)|log4j-(api|core|slf4j2-impl))-2/);
+  const classPath = `${folder}:${CURATOR['5.9.0']}:${jars}`;
+  const javac = join(process.env.JAVA_25_HOME ?? '', 'bin/javac');
+  execFileSync(javac, ['-nowarn', '-cp', classPath, '-d', folder, 'test/real/clients/Billing.java']);
+  return classPath;
+}
+
+type Options = Readonly<{ runs: number; seed: number; processes: number; libraries: boolean }>;
+
+export function billingRuns({ runs, seed, processes, libraries }: Options): readonly ScenarioRun[] {
+  const args = `['{connectString}'${libraries ? ', libraries' : ''}]`;
+  const loaded = loadText(
+    'billing.yaml',
+    `ensemble: { servers: [zk1, zk2, zk3], tickTime: 2s, initLimit: 5, syncLimit: 2 }
+clients: { worker: { count: ${processes}, session: 4s, java: Billing, args: ${args} } }
+duration: 60s`,
+  );
+  assert(loaded.ok, 'the scenario has a mistake');
+  const names = loaded.plan.clients.map(({ name }) => name);
+  return fc.sample(clientFaults(loaded.plan, names, 30_000), { seed, numRuns: runs, unbiased: true });
+}

@@ -1,0 +1,278 @@
+/** Java programs as clients: their processes, their checks, their evidence, and the commands that run them. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
+import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { clientClasses } from '../../../sim/real/clients/client-classes.ts';
+import { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { zabsimIn } from '../rounds/command.ts';
+import { JAVA_25, runJdk } from '../rounds/java-25.ts';
+import { billingRuns, compileBilling } from './billing.ts';
+import { CURATOR, SIM_SOURCE } from './class-paths.ts';
+
+const CASES = 'test/real/clients/Cases.java';
+const lineOf = (comment: string): string =>
+  `Cases.java:${
+    readFileSync(CASES, 'utf8')
+      .split('\n')
+      .findIndex((line) => line.endsWith(`// ${comment}`)) + 1
+  }`;
+
+let host: ClientHost;
+beforeAll(async () => {
+  vi.stubEnv('JAVA_HOME', JAVA_25);
+  const folder = newFolder();
+  runJdk('javac', '-nowarn', '-cp', CURATOR['5.9.0'], '-d', folder, CASES, SIM_SOURCE);
+  rmSync(join(folder, 'Deleted.class'));
+  host = new ClientHost(await clientClasses(`${folder}:${CURATOR['5.9.0']}`, folder), newFolder());
+});
+afterAll(() => {
+  host.close();
+  vi.unstubAllEnvs();
+});
+
+/** The clients a and b start when the servers serve. */
+const scenario = (clients: readonly string[], more = ''): string => `ensemble: { servers: [zk1, zk2, zk3] }
+clients: { ${clients.map((one, index) => `${'ab'[index]}: { start: 2s, java: ${one} }`).join(', ')} }
+duration: 9s
+${more}`;
+const run = (clients: readonly string[], more = ''): RunResult =>
+  runSimulation(host.attach(planOf(scenario(clients, more))), '1');
+
+const outputOf = ({ javaClients }: RunResult, name = 'a'): string | undefined =>
+  javaClients?.log
+    .filter(({ client, logger }) => client === name && logger === undefined)
+    .map(({ text }) => text)
+    .join(', ');
+const partOf = ({ outcomes }: RunResult, part: string): unknown => outcomes.find(({ name }) => name === part);
+
+const plain = (text: string, times = 1): string =>
+  `Plain, args: ['--servers={connectString}', '{name}', '${text}', ${times}]`;
+const HANGS = 'Script, args: [within, watch, hang]';
+
+describe('a Java process', () => {
+  const UNDISTURBED = '0@2, 1@4, 2@6, 3@8';
+
+  it.each([
+    ['crash: a, restartAfter: 2s', '0@2, 1@4, 0@7'],
+    ['pause: a, for: 2s', '0@2, 1@4, 2@7'],
+    ['isolate: a', '0@2, 1@4, 2@6, 3@8 alone'],
+    ['clock: a, step: 100s', '0@2, 1@4, 2@106, 3@108'],
+    ['clock: a, freeze: wall', '0@2, 1@4, 2@5, 3@5'],
+    ['clock: a, freeze: both, for: 2s', '0@2, 1@4, 2@6'],
+  ])('feels `%s` alone, and its recording repeats that without Java', (fault, output) => {
+    const plan = host.attach(planOf(scenario(['Ticker', 'Ticker'], `timeline: [{ at: 5s, ${fault} }]`)));
+    const result = runSimulation(plan, '1');
+    expect([outputOf(result), outputOf(result, 'b'), result.outcome]).toEqual([output, UNDISTURBED, 'held']);
+    const recorded = planOf(writeScenario(host.record(plan, '1')));
+    expect(runSimulation(recorded, '1').fingerprint).toBe(result.fingerprint);
+  });
+
+  it('ends alone at System.exit, after its shutdown hooks, and can be started again', () => {
+    const result = run(['Ticker, args: [1]', 'Ticker'], 'timeline: [{ at: 8s, restart: a }]');
+    expect(outputOf(result)).toBe('0@2, hook, the process ends with the status 3, 0@8');
+    expect([outputOf(result, 'b'), result.outcome]).toEqual([UNDISTURBED, 'held']);
+  });
+
+  it('gets its servers, its name and any text as arguments', () => {
+    const text = '-Dx=ä +%20 $&';
+    expect(run([plain(text)], `expect: [{ znode: /a, data: '${text}' }]`).outcome).toBe('held');
+  });
+
+  it('writes and reads more than a socket holds', () => {
+    expect(outputOf(run([plain('x', 500_000)]))).toMatch(/^500000,/);
+  });
+
+  it.each(['port', 'file'])('may open a %s, which the next run does not find', (what) => {
+    const outcomes = [1, 2].map(() => run([`Surroundings, args: [${what}]`]).outcome);
+    expect(outcomes).toEqual(['held', 'held']);
+  });
+
+  it('is followed through an outage that is open at the end', () => {
+    const limits = ['2s', '20s'].map((time) => `{ client: a, outage: { atMost: ${time} } }`).join();
+    const more = `timeline: [{ at: 8s, crash: all, restartAfter: 2s }]\nexpect: [${limits}]`;
+    const { expectations } = run(['Ticker'], more);
+    expect(expectations.map(({ met, notTested }) => notTested ?? met)).toEqual([false, true]);
+  });
+
+  it('is not tested if it never has a session', () => {
+    expect(partOf(run(['Logging, args: [0]']), 'the code of a')).toMatchObject({ outcome: 'notTested' });
+  });
+
+  it.each([
+    ['com.acme.Nobody', 'the class com.acme.Nobody is missing; add its jar or folder to the class path'],
+    ['Cases', 'Cases has no method `public static void main(String[] args)`'],
+    ['Surroundings, args: [library]', 'the class Deleted is missing'],
+    ['Surroundings, args: [database]', 'it connects to localhost:5432, but a run has only its servers'],
+    ['Surroundings, args: [ruok]', 'it sends the command ruok'],
+  ])('%s gets no verdict, but a reason', (client, reason) => {
+    expect(() => run([client])).toThrow(`the Java client a cannot run: ${reason}`);
+  });
+
+  it('makes the same runs with Log4j 2 and Jackson in another JVM and order', async () => {
+    const runs = billingRuns({ runs: 4, seed: 1, processes: 3, libraries: true });
+    const results: RunResult[] = [];
+    await withJavaClients(compileBilling(newFolder()), new AbortController().signal, (billing) => {
+      for (const order of [runs, runs.toReversed()]) {
+        results.push(...order.map(({ plan, seed }) => runSimulation(billing.attach(plan), seed)));
+        billing.close();
+      }
+      return Promise.resolve();
+    });
+    const fingerprints = results.map(({ fingerprint }) => fingerprint);
+    expect(fingerprints).toEqual(fingerprints.toReversed());
+    expect(results.map((result) => outputOf(result, 'worker-1')).join()).toContain('billed Bill[id=');
+  });
+});
+
+describe('Sim', () => {
+  it.each([
+    ['enter, sleep, leave', 'mutual-exclusion', 'failed'],
+    ['enterWithOverlap, sleep, leave', 'mutual-exclusion', 'held'],
+    ['enterWithOverlap, sleep, sleep, sleep, leave', 'mutual-exclusion', 'failed'],
+    ['1, 1, 2', 'rising-tokens', 'held'],
+    ['2, 1', 'rising-tokens', 'failed'],
+    ["'9007199254740992'", 'code-survives', 'failed'],
+    ['leave', 'code-survives', 'failed'],
+    ['within, sleep, report, hang', 'deadlines-met', 'held'],
+    ['within, sleep, sleep, sleep, report', 'deadlines-met', 'failed'],
+    ['hang', 'code-progresses', 'notTested'],
+  ])('with the calls %s in two processes, %s is %s', (calls, check, outcome) => {
+    const client = `Script, args: [${calls}]`;
+    expect(partOf(run([client, client]), check)).toMatchObject({ outcome });
+  });
+
+  it('gives no ✔ to a section that nobody reaches', () => {
+    const result = run(['Script, args: [1, within, report, hang, enter]']);
+    const untested = result.outcomes.filter(({ outcome, remark }) => outcome !== 'held' && remark !== true);
+    expect(untested.map(({ name }) => name)).toEqual(['mutual-exclusion']);
+  });
+
+  it('reports a value as JSON', () => {
+    const more = `expect: [{ event: reported, with: { name: s, value: '[1,"ä"]' } }]`;
+    expect(run(['Script, args: [report]'], more).expectations).toMatchObject([{ met: true }]);
+  });
+});
+
+describe('the evidence', () => {
+  it.each([
+    ['main', 'main'],
+    ['thread', 'billing'],
+    ['callback', 'main-EventThread'],
+  ])('has the stack and the cause of a failed assert in a %s', (where, name) => {
+    const result = run([`Failing, args: [${where}]`]);
+    const thread = result.javaClients?.threads[0]?.threads[0];
+    expect(partOf(result, 'code-survives')).toMatchObject({ outcome: 'failed' });
+    expect([thread?.name, thread?.stack[0]]).toEqual([name, `Failing.fail(${lineOf('fails')})`]);
+    expect(thread?.stack).toContain('Caused by: java.lang.IllegalStateException: no money');
+    expect(thread?.stack.join()).not.toContain('zabsim');
+  });
+
+  it('has both threads of a deadlock', () => {
+    const result = run(['Failing, args: [deadlock]']);
+    expect(result.verdict).toBe('broken');
+    expect(result.javaClients?.threads[0]?.threads.map(({ state }) => state)).toEqual([
+      'waits to lock a String, which right holds',
+      'waits to lock a String, which left holds',
+    ]);
+  });
+
+  it('changes nothing in the run', () => {
+    const plan = host.attach(planOf(scenario([HANGS, 'Ticker'])));
+    const [judged, bare] = [true, false].map((checkers) => runSimulation(plan, '1', { checkers }));
+    expect(judged?.javaClients?.threads).toHaveLength(2);
+    expect(judged?.fingerprint).toBe(bare?.fingerprint);
+  });
+
+  it('has what SLF4J gets from INFO on, in virtual time', () => {
+    const entries = run(['Logging, args: [0]']).javaClients?.log.filter(({ logger }) => logger === 'Logging');
+    expect(entries?.map(({ atMs, level, text }) => `${Math.floor(atMs / 1000)} ${level} ${text}`)).toEqual([
+      '2 INFO 1 2 3',
+      '4 WARN größe 4\u001b[2J',
+      '4 ERROR fluent 5',
+      expect.stringContaining('4 ERROR failed\njava.lang.Exception: why\n    at Logging.main(Cases.java:'),
+    ]);
+  });
+
+  it('keeps the end of a long log, and counts the rest', () => {
+    const { javaClients } = run(['Logging, args: [50000]']);
+    expect([javaClients?.log.at(-2)?.text, javaClients?.droppedEntries]).toEqual(['49999', 40_000]);
+  });
+});
+
+describe('with --class-path', () => {
+  function zabsim(words: string, clients: readonly string[], classPath = host.classPath): Promise<Ended> {
+    const folder = newFolder({ 's.yaml': scenario(clients), path: `${classPath}\r\n` });
+    return zabsimIn({ folder, javaHome: JAVA_25 }, `${words} s.yaml --class-path @path --seed 1`);
+  }
+
+  it.each(['run', 'run --real'])(
+    '%s shows the lines of a hang, the log, and a whole command',
+    async (words) => {
+      const { status, stdout } = await zabsim(words, [HANGS, 'Logging, args: [0]']);
+      expect(status).toBe(1);
+      expect(stdout).toContain(`for its watch on /ready, at ${lineOf('watches')}`);
+      expect(stdout).toContain(
+        `"main" waits on a CountDownLatch$Sync\n      at Script.main(${lineOf('hangs')})`,
+      );
+      expect(stdout).toMatch(/2\.0\d\d s {2}b {2}INFO Logging: 1 2 3/);
+      expect(stdout).not.toContain('\u001b');
+      expect(stdout).not.toContain('another course');
+      expect(stdout).toMatch(/zabsim run s.yaml .*--class-path "?@path/);
+    },
+  );
+
+  it('run and doctor say that a program depends on the real machine', async () => {
+    const [ran, doctor] = [
+      await zabsim('run', ['Surroundings, args: [pid]']),
+      await zabsim('doctor', ['Surroundings, args: [pid]']),
+    ];
+    expect([ran.status, doctor.status]).toEqual([1, 3]);
+    for (const { stdout } of [ran, doctor])
+      expect(stdout).toMatch(/another course[^]*the file \/proc\/self\/stat/);
+  });
+
+  it('doctor repeats a run in a new JVM', async () => {
+    const { status, stdout } = await zabsim('doctor', ['Ticker']);
+    expect([status, stdout.includes('The same in a new JVM')]).toEqual([0, true]);
+  });
+
+  it('why runs the code in each future', async () => {
+    const { status, stdout, stderr } = await zabsim('why --futures 5', [HANGS]);
+    expect([status, stdout.includes('deadlines-met'), stderr.includes('cannot run')]).toEqual([
+      0,
+      true,
+      false,
+    ]);
+  });
+
+  it('view writes a page that has the same run without Java', async () => {
+    const { stdout } = await zabsim('view --no-open', [HANGS]);
+    const [, json = ''] = /id="runs">([^<]*)/.exec(readFileSync(stdout.trim(), 'utf8')) ?? [];
+    const [{ text }] = JSON.parse(json) as [{ text: string }];
+    const shown = runSimulation(planOf(text), '1');
+    expect(shown.fingerprint).toBe(run([HANGS]).fingerprint);
+    expect(JSON.stringify(shown.promises)).toContain(lineOf('watches'));
+  });
+
+  it('names a file that is no jar', async () => {
+    const { status, stderr } = await zabsim('run', ['Ticker'], 's.yaml');
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/error: --class-path: \S+s.yaml is no jar/)]);
+  });
+
+  it('notices a changed class behind the URL in a manifest', async () => {
+    const folder = newFolder({ 'my classes+/A.class': 'one' });
+    const [manifest, jar] = [join(folder, 'manifest'), join(folder, 'booter.jar')];
+    writeFileSync(manifest, `Class-Path: ${pathToFileURL(join(folder, 'my classes+')).href}/\n`);
+    runJdk('jar', 'cfm', jar, manifest);
+    const before = await clientClasses(jar, folder);
+    writeFileSync(join(folder, 'my classes+/A.class'), 'other');
+    expect((await clientClasses(jar, folder)).program.folder).not.toBe(before.program.folder);
+  });
+});
