@@ -4,6 +4,7 @@ import { isSessionOver } from '../../protocol/client-events.ts';
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { clockTime } from '../kernel/time.ts';
+import { isOfTracker } from '../plan/java-clients.ts';
 import { clientIndex, type Party } from '../trace/party.ts';
 import type { CheckStory, PromiseResult } from '../trace/result.ts';
 import { cluesIn } from './clues.ts';
@@ -30,7 +31,9 @@ const MAX_SUSPECTS = 8;
 export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckStory {
   const { until, parties = [] } = scope;
   const { nameOf, plan } = history;
-  const facts = history.facts.filter(({ at }) => at <= until);
+  const facts = history.facts.filter(
+    ({ at, party, paths }) => at <= until && !isOfTracker(plan, party, paths[0]),
+  );
   const operations = facts.filter(({ call }) => call !== undefined);
   const active = [...new Set(operations.map(({ party }) => party).reverse())];
   const named = parties.filter((party) => active.includes(party));

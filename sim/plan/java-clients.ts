@@ -1,12 +1,18 @@
 /** What a run needs of the JVM that holds its Java clients. sim/real/clients has that JVM. */
+import { CONFIG_NODE } from '../../protocol/database/path.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ClientEvidence, UncontrolledCall } from '../trace/java-evidence.ts';
+import { clientIndex, type Party } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { ClientCode, CodeView } from './client-code.ts';
 import type { OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
 
 export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
+
+/** Curator's EnsembleTracker watches the configuration after each connection. That tells nothing about the program. */
+export const isOfTracker = ({ clients }: RunPlan, party: Party, path: string | undefined): boolean =>
+  path === CONFIG_NODE && clients[clientIndex(party)]?.java !== undefined;
 
 /** The classes of `--class-path`. No file has this part of a plan, so no file can execute code. */
 export interface JavaClients {

@@ -337,7 +337,7 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     fields: { name: text, value: text },
     kind: 'clients',
     isNarrated: true,
-    sentence: ({ name, value }) => `reports ${name}: ${value}`,
+    sentence: ({ name, value }) => (value === 'null' ? `reports ${name}` : `reports ${name}: ${value}`),
   },
   expected: {
     fields: { name: text, withinMs: number },

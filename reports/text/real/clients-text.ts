@@ -42,19 +42,24 @@ function dumpLines({ kind, client, atMs, threads }: ClientThreads, style: TextSt
     `  "${name}" ${state}${holds.length > 0 ? `, and holds ${holds.join(', ')}` : ''}`,
     ...(verbose || kind === 'uncaught' ? stack.map(frameLine) : briefStack(stack)),
   ]);
-  return lines.length === 0
-    ? []
-    : [palette.strong(`${title} at ${clockTime(fromMs(atMs))}`), ...lines.map(printable)];
+  return [
+    palette.strong(`${title} at ${clockTime(fromMs(atMs))}`),
+    ...(lines.length === 0 ? ['  No thread is in the program or in a recipe.'] : lines.map(printable)),
+  ];
 }
 
 const frameLine = (frame: string): string => (frame.startsWith(CAUSE) ? `  ${frame}` : `      at ${frame}`);
 
-/** The innermost frames outside of the JDK, and all those of the user. */
-const briefStack = (stack: readonly string[]): readonly string[] =>
-  stack
-    .filter((frame) => !frame.startsWith('java.base/'))
-    .filter((frame, index) => index < MOST.innerFrames || isOfUser(frame))
-    .map(frameLine);
+/** The call of the JDK that waits, the next few frames, and those of the user with what they call. */
+function briefStack(stack: readonly string[]): readonly string[] {
+  const first = Math.max(0, stack.findIndex((frame) => !frame.startsWith('java.base/')) - 1);
+  const isShown = (at: number): boolean =>
+    at >= first && (at < first + MOST.innerFrames || stack.slice(at, at + 2).some(isOfUser));
+  return stack.flatMap((frame, at) => {
+    if (!isShown(at)) return [];
+    return at === first || isShown(at - 1) ? [frameLine(frame)] : ['      …', frameLine(frame)];
+  });
+}
 
 /** Of the libraries, a program's author needs the errors and the states of Curator's connection. */
 const isNotable = ({ logger, level }: JavaLogEntry): boolean =>

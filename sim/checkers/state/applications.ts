@@ -1,6 +1,7 @@
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
+import { isOfTracker } from '../../plan/java-clients.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
 import { type ClientRecord, isConnected } from './client-record.ts';
@@ -26,7 +27,12 @@ export class Applications extends TraceReader {
     invoked: this.#on((application, event) => application.onInvoked(event, this.#committed)),
     answered: this.#on((application, event, at) => {
       const body = this.#sources.clients.answered?.body;
-      if (body !== undefined) application.onAnswered(body, event, at);
+      if (
+        body === undefined ||
+        ('path' in body && isOfTracker(this.#sources.plan, application.party, body.path))
+      )
+        return;
+      application.onAnswered(body, event, at);
     }),
     watchEvent: this.#on((application, event, at) => application.onWatchEvent(event, at, this.#committed)),
     keeperState: this.#on((application, event, at) => {

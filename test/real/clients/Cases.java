@@ -67,6 +67,7 @@ class Script {
         case "within" -> Sim.within(Duration.ofSeconds(2), "s");
         case "report" -> Sim.report("s", List.of(1, "ä"));
         case "watch" -> zk.exists("/ready", true); // watches
+        case "config" -> zk.getConfig(true, null);
         case "hang" -> new CountDownLatch(1).await(); // hangs
         default -> Sim.useToken(Sim.name(), Long.parseLong(call));
       }

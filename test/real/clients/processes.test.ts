@@ -54,7 +54,7 @@ const partOf = ({ outcomes }: RunResult, part: string): unknown => outcomes.find
 
 const plain = (text: string, times = 1): string =>
   `Plain, args: ['--servers={connectString}', '{name}', '${text}', ${times}]`;
-const HANGS = 'Script, args: [within, watch, hang]';
+const HANGS = 'Script, args: [within, watch, config, hang]';
 
 describe('a Java process', () => {
   const UNDISTURBED = '0@2, 1@4, 2@6, 3@8';
@@ -218,11 +218,11 @@ describe('with --class-path', () => {
       const { status, stdout } = await zabsim(words, [HANGS, 'Logging, args: [0]']);
       expect(status).toBe(1);
       expect(stdout).toContain(`for its watch on /ready, at ${lineOf('watches')}`);
-      expect(stdout).toContain(
-        `"main" waits on a CountDownLatch$Sync\n      at Script.main(${lineOf('hangs')})`,
-      );
+      expect(stdout).toContain(`)\n      at Script.main(${lineOf('hangs')})`);
+      expect(stdout).toMatch(/"main" waits on .*\n +at \S+CountDownLatch.await/);
       expect(stdout).toMatch(/2\.0\d\d s {2}b {2}INFO Logging: 1 2 3/);
       expect(stdout).not.toContain('\u001b');
+      expect(stdout).not.toContain('/zookeeper/config');
       expect(stdout).not.toContain('another course');
       expect(stdout).toMatch(/zabsim run s.yaml .*--class-path "?@path/);
     },
