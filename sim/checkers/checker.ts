@@ -2,6 +2,7 @@ import type { SessionId } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
+import type { LibraryDefect } from '../trace/java-evidence.ts';
 import type { Party } from '../trace/party.ts';
 import type { CheckerContext } from './state/context.ts';
 import type { FinalState } from './state/final-state.ts';
@@ -29,6 +30,8 @@ export interface Checker {
    * A violation of something that ZooKeeper is known not to promise. It is reported, but the promise counts as kept.
    */
   readonly knownGap?: Contradiction | undefined;
+  /** The defect behind the first contradiction, as long as known defects explain every contradiction. */
+  readonly libraryDefect?: LibraryDefect | undefined;
 }
 
 /** Two facts that cannot both be true if the promise holds. */

@@ -146,12 +146,14 @@ export class JudgedRun {
 
   /**
    * Runs until it is known whether this promise is broken, and returns it if it is. The first contradiction decides:
-   * it is the evidence, and no later fault voids it.
+   * it is the evidence, and no later fault voids it. One that a library's defect explains does not decide, because a
+   * mistake of the user may follow.
    */
   runUntilBroken(promise: string): PromiseResult | undefined {
     const checker = this.checkers?.checkers.find(({ name }) => name === promise);
     if (checker === undefined) return undefined;
-    if (this.runWhile(() => checker.contradictions.length === 0)) this.guarded(() => this.judge());
+    if (this.runWhile(() => checker.contradictions.length === 0 || checker.libraryDefect !== undefined))
+      this.guarded(() => this.judge());
     const result = this.#promiseResult(checker);
     return isBroken(result) ? result : undefined;
   }
@@ -204,7 +206,7 @@ export class JudgedRun {
   }
 
   #promiseResult(
-    { name, checked, contradictions: [first], undecided, knownGap, notTested }: Checker,
+    { name, checked, contradictions: [first], undecided, knownGap, notTested, libraryDefect }: Checker,
     excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
   ): PromiseResult {
     const voidedBy = this.model.voiderOf(name);
@@ -228,7 +230,8 @@ export class JudgedRun {
       ...wordedEvidence(first),
       rule: violation.rule.id,
       ...(violation.isOfStep && { stepRule: true }),
-      shape: failureShape(name, violation),
+      shape: failureShape(name, violation) + (libraryDefect === undefined ? '' : `[${libraryDefect.id}]`),
+      ...(libraryDefect !== undefined && { libraryDefect }),
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
       ...excerptOf?.(name, scope),
       ...(voidedBy !== undefined && { voidedBy }),

@@ -1,6 +1,9 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { parentPath } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
+import type { CommittedState } from '../../plan/client-code.ts';
+import type { LibraryDefect } from '../../trace/java-evidence.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
@@ -25,7 +28,10 @@ const MAX_LISTED_CLIENTS = 8;
 
 /** The base class of the checkers of user code. Their evidence ends with what each client waits for at that moment. */
 export abstract class CodeChecker extends PromiseChecker {
+  libraryDefect: LibraryDefect | undefined;
+
   protected override fail(scope: Scope, violation: Violation, ...notes: readonly Note[]): void {
+    if (this.contradictions.length === 0 || this.libraryDefect !== undefined) this.#attribute(violation);
     // Later contradictions get no notes, because results show only the first one.
     if (this.contradictions.length > 0) return super.fail(scope, violation, ...notes);
     const hints = this.context.codeView?.hints().slice(0, 1) ?? [];
@@ -36,6 +42,24 @@ export abstract class CodeChecker extends PromiseChecker {
     );
     super.fail(scope, violation, ...notes, hintNote(hints), waitNote(accusedFirst));
   }
+
+  /** A contradiction that no known defect explains replaces the explained ones, because the user has to see it. */
+  #attribute(violation: Violation): void {
+    const defect = this.context.codeView?.defectBehind?.(violation, committedState(this.context));
+    if (defect === undefined) this.contradictions.length = 0;
+    if (this.contradictions.length === 0) this.libraryDefect = defect;
+  }
+}
+
+function committedState({ model: { tree }, log }: CheckerContext): CommittedState {
+  const czxidOf = (path: string): number => tree.at(path, log.last)?.czxid ?? -1;
+  return {
+    childrenOf: (parent) =>
+      [...tree.paths]
+        .filter((path) => parentPath(path) === parent && czxidOf(path) >= 0)
+        .sort((a, b) => czxidOf(a) - czxidOf(b)),
+    isCommitted: (zxid) => log.isPrefix(zxid, log.last),
+  };
 }
 
 const hintNote = note<readonly string[]>('clue', (hints) => hints);

@@ -19,7 +19,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
 
   private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
   private static final String LOGGERS = "org/slf4j/LoggerFactory";
-  private static final String PLACE = "zabsim$place";
+  private static final String ORIGIN = "zabsim$origin";
 
   @Override
   public List<ClassTransform> apply(ClassModel type) {
@@ -76,17 +76,18 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
 
   /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */
   private static List<ClassTransform> places(ClassDesc header) {
-    MethodTypeDesc ofPlace = MethodTypeDesc.of(CD_String);
-    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, CD_String, CD_int);
+    ClassDesc texts = CD_String.arrayType();
+    MethodTypeDesc ofOrigin = MethodTypeDesc.of(texts);
+    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, texts, CD_int);
     return List.of(
-      ClassTransform.endHandler(to -> to.withField(PLACE, CD_String, ClassFile.ACC_SYNTHETIC)),
+      ClassTransform.endHandler(to -> to.withField(ORIGIN, texts, ClassFile.ACC_SYNTHETIC)),
       atStart(
         method -> method.methodName().equalsString("setType"),
-        code -> code.aload(0).invokestatic(PROCESS, "place", ofPlace).putfield(header, PLACE, CD_String)
+        code -> code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, texts)
       ),
       atStart(
         method -> method.methodName().equalsString("setXid"),
-        code -> code.aload(0).getfield(header, PLACE, CD_String).iload(1).invokestatic(PROCESS, "onXid", ofXid)
+        code -> code.aload(0).getfield(header, ORIGIN, texts).iload(1).invokestatic(PROCESS, "onXid", ofXid)
       )
     );
   }
