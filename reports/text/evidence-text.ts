@@ -15,7 +15,7 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   const { columns: width, palette } = style;
   const { evidence = [], slice = [], knownGap = [] } = raw ? promise : plainEvidence(promise);
   return [
-    ...[...evidence, ...knownGap].flatMap((line) => indented(line, width)),
+    ...[...defectTexts(promise), ...evidence, ...knownGap].flatMap((line) => indented(line, width)),
     ...(promise.story === undefined ? [] : checkHistoryLines(promise.story, INDENT, style)),
     ...(slice.length === 0
       ? []
@@ -24,6 +24,9 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
     ...slice.flatMap((line) => eventLines(line, width, INDENT + 2)).map(palette.faint),
   ];
 }
+
+const defectTexts = ({ libraryDefect: defect }: PromiseResult): readonly string[] =>
+  defect === undefined ? [] : [`This is the known defect ${defect.id}. ${defect.title} ${defect.workaround}`];
 
 type EvidenceTexts = Pick<PromiseResult, 'evidence' | 'slice' | 'knownGap'>;
 

@@ -18,6 +18,15 @@ export const DEFECTS = {
       'A semaphore creates a lease after its inner lock has ended with the session. Two waiters then wait for each other.',
     workaround: 'Acquire with a timeout, and try again.',
   },
+  'curator/leaked-lease': {
+    title:
+      'If a semaphore fails to release its inner lock, acquire throws and keeps the lease, which nobody can return.',
+    workaround: 'If acquire throws, close the CuratorFramework, and go on with a new one.',
+  },
+  'curator/expired-lease': {
+    title: 'If its session ends while a semaphore releases its inner lock, acquire returns a lease that no longer exists.',
+    workaround: 'Compare the session id before and after acquire. If it has changed, release and try again.',
+  },
   'curator/lock-of-old-session': {
     title:
       'A lock is granted for the znode of a session that the client has given up. When that session expires, a second client gets the lock.',
@@ -43,6 +52,11 @@ export const DEFECTS = {
     title:
       'DistributedDoubleBarrier.leave reports success while one other member is still inside, for example when its timeout has passed.',
     workaround: 'After leave, check that the path of the barrier has no members left.',
+  },
+  'curator/endless-enter': {
+    title:
+      'DistributedDoubleBarrier.enter ignores its timeout if the connection has changed before it begins to wait.',
+    workaround: 'Call enter in a task of an executor, and cancel that task after the timeout.',
   },
 } as const satisfies Readonly<Record<string, Omit<LibraryDefect, 'id'>>>;
 

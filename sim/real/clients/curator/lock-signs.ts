@@ -20,6 +20,9 @@ const USES_NULL_PATH = [
 const asksForTurn = (request: Request): boolean =>
   isListing(request) && isBy(request, LOCK, LEASE) && !isBy(request, 'CreateBuilderImpl');
 
+const releasesInnerLock = (request: Request | undefined): boolean =>
+ request?.op === 'delete' && isBy(request, LEASE) && isBy(request, 'InterProcessMutex.release');
+
 /** The search has completed the retry loop that it shares with the create, and then the create has failed. */
 export function threwForNullPath(ofThread: readonly Request[], trace: string): boolean {
   const last = ofThread.findLast((one) => isBy(one, SEARCH) || (isProtectedCreate(one) && isOk(one)));
@@ -62,13 +65,22 @@ export const keepsTrying = (ofThread: readonly Request[], since: Micros): boolea
 /** No lease may be in the hands of the program, which could return it. */
 function whyNoLease(path: string, scene: Scene): DefectId | undefined {
   const leases = scene.childrenOf(path);
-  const forgotten = leases.flatMap((lease) => whyForgotten(lease, scene) ?? []);
-  const waiting = leases
-    .filter((lease) => whyForgotten(lease, scene) === undefined)
-    .flatMap((lease) => scene.history.creatorOf(lease) ?? [])
-    .filter((create) => around(create, create.thread).after.every((one) => one.path.startsWith(path)));
-  if (forgotten.length + waiting.length < leases.length) return undefined;
-  return waiting.length > 1 && waiting.some(lacksInnerLock) ? 'curator/lease-deadlock' : forgotten[0];
+  const states = leases.map((lease) => whyForgotten(lease, scene) ?? stateOf(scene.history.creatorOf(lease)));
+  if (states.includes('held')) return undefined;
+  const lost = states.find((state) => state !== 'held' && state !== 'waiting');
+  if (lost !== undefined) return lost;
+  const creates = leases.flatMap((lease) => scene.history.creatorOf(lease) ?? []);
+  return creates.length > 1 && creates.some(lacksInnerLock) ? 'curator/lease-deadlock' : undefined;
+}
+
+/** `acquire` hands a lease to the program only after the delete of the inner lock was answered. */
+function stateOf(create: Request | undefined): 'held' | 'waiting' | 'curator/leaked-lease' {
+  if (create === undefined) return 'held';
+  const later = around(create, create.thread).after.filter((one) => !isBy(one, 'RemoveWatches', 'FailedDeleteManager'));
+  if (later.some(({ op, path }) => op === 'delete' && path.startsWith(create.path))) return 'held';
+  const afterWait = later.filter((one) => !isBy(one, LEASE) || isBy(one, 'InterProcessMutex'));
+  if (afterWait.length === 0) return 'waiting';
+  return releasesInnerLock(afterWait.find((one) => !releasesInnerLock(one) || !isLost(one))) ? 'held' : 'curator/leaked-lease';
 }
 
 function lacksInnerLock(lease: Request): boolean {
@@ -90,13 +102,19 @@ interface Grant {
 }
 
 /** Both hold one lock, and one of them got it only because the other's znode had ended with an earlier session. */
-export function shareLock(section: string, visits: readonly Visit[], scene: Scene): boolean {
+export function whyShared(section: string, visits: readonly Visit[], scene: Scene): DefectId | undefined {
   const [a, b] = visits.map((visit) => grantOf(section, visit, scene));
-  if (a === undefined || a.listing.path !== b?.listing.path) return false;
-  if ([a, b].every(({ znode }) => znode.includes('__READ__'))) return false;
-  const isReplaced = (old: Grant, next: Grant): boolean =>
-    !inOneSession(old.create, old.listing) && !listed(next.listing).includes(old.znode);
-  return isReplaced(a, b) || isReplaced(b, a);
+  if (a === undefined || a.listing.path !== b?.listing.path) return undefined;
+  if ([a, b].every(({ znode }) => znode.includes('__READ__'))) return undefined;
+  return whyReplaced(a, b) ?? whyReplaced(b, a);
+}
+
+/** The session must have changed before `acquire` returned. After that, the program has to watch its connection. */
+function whyReplaced({ create, listing, znode }: Grant, next: Grant): DefectId | undefined {
+  if (listed(next.listing).includes(znode)) return undefined;
+  if (!inOneSession(create, listing)) return 'curator/lock-of-old-session';
+  const release = around(listing, listing.thread).after.find((one) => releasesInnerLock(one) && !isLost(one));
+  return release === undefined || inOneSession(create, release) ? undefined : 'curator/expired-lease';
 }
 
 /** The last lock that the thread has acquired before it entered the section, unless it has released that lock. */

@@ -10,7 +10,7 @@ import type { ClientThreads, LibraryDefect } from '../../../trace/java-evidence.
 import type { Party } from '../../../trace/party.ts';
 import { type DefectId, DEFECTS } from './defects.ts';
 import { isBy, isListing, type Process, requestsOf, type Scene } from './history.ts';
-import { keepsTrying, shareLock, threwForNullPath, whyBlocked } from './lock-signs.ts';
+import { keepsTrying, threwForNullPath, whyBlocked, whyShared } from './lock-signs.ts';
 import { countedTwice, leftEarly, whyWrongChildren } from './result-signs.ts';
 
 type Threads = ClientThreads['threads'];
@@ -35,7 +35,7 @@ export function curatorDefect(
     id = whyLate(violation.facts, threadsOf(violation.facts.party), scene);
   if (violates(violation, sectionOverlap)) {
     const { section, first, second } = violation.facts;
-    if (shareLock(section, [first, second], scene)) id = 'curator/lock-of-old-session';
+    id = whyShared(section, [first, second], scene);
   }
   return id && { id, ...DEFECTS[id] };
 }
@@ -52,10 +52,11 @@ function whyThrown(process: Process, scene: Scene): DefectId | undefined {
   return last && whyWrongChildren(last, scene);
 }
 
-/** The thread that has to meet the deadline either cannot get a lock, or polls children that are wrong. */
+/** The thread that has to meet the deadline is stuck in a barrier or lock, or polls children that are wrong. */
 function whyLate(deadline: Deadline, threads: Threads, scene: Scene): DefectId | undefined {
   const process = scene.history.of(deadline.party);
-  return dueThreads(deadline, process, threads).flatMap(({ name, stack }) => {
+  return dueThreads(deadline, process, threads).flatMap(({ name, state, stack }) => {
+    if (ignoresTimeout(state, stack)) return 'curator/endless-enter' as const;
     const requests = requestsOf(process, name);
     if (stack.some((frame) => ACQUIRES.test(frame)) || keepsTrying(requests, deadline.since))
       return whyBlocked(requests, scene) ?? [];
@@ -63,6 +64,11 @@ function whyLate(deadline: Deadline, threads: Threads, scene: Scene): DefectId |
     return last !== undefined && last.path === before?.path ? (whyWrongChildren(last, scene) ?? []) : [];
   })[0];
 }
+
+/** `enter()` without a timeout calls `enter(-1, null)`, so it has two frames of that name. */
+const ignoresTimeout = (state: string, stack: readonly string[]): boolean =>
+  state === 'waits on a DistributedDoubleBarrier' &&
+  stack.filter((frame) => frame.includes('.DistributedDoubleBarrier.enter(')).length === 1;
 
 /**
  * The threads that have met this deadline before. At the first time, it is the thread that has set it, or that of a

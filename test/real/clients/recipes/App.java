@@ -19,7 +19,7 @@ final class App {
   /** A client notices a silent server after two thirds of its session. */
   static final Duration OVERLAP = Duration.ofSeconds(3);
   /** Longer than the overlap, because otherwise two holders could not break a check. */
-  static final int WORK_MS = 4000;
+  static int workMs = 4000;
   /** Enough for the longest sleep before a retry (7 s), an expiry (6 s), and the work of both others. */
   static final Duration PATIENCE = Duration.ofSeconds(25);
   static final Random RANDOM = new Random();

@@ -22,7 +22,7 @@ final class Holder {
     if (!isConnected) return;
     Sim.report("turn");
     for (String section : sections) Sim.enter(section, App.OVERLAP);
-    wait(App.WORK_MS);
+    wait(App.workMs);
     sections.forEach(Sim::leave);
   }
 

@@ -1,3 +1,4 @@
+import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import zabsim.Sim;
@@ -6,7 +7,11 @@ import zabsim.Sim;
 public class Latch {
 
   public static void main(String[] args) throws Exception {
-    var client = App.connect();
+    var latch = started(App.connect());
+    App.keepsBecoming("takes part", () -> takesPart(latch));
+  }
+
+  static LeaderLatch started(CuratorFramework client) throws Exception {
     var latch = new LeaderLatch(client, "/latch", Sim.name());
     latch.addListener(
       new LeaderLatchListener() {
@@ -20,13 +25,15 @@ public class Latch {
       }
     );
     latch.start();
-    App.keepsBecoming("takes part", () -> {
-      var own = latch
-        .getParticipants()
-        .stream()
-        .filter(one -> one.getId().equals(Sim.name()))
-        .findFirst();
-      return own.isPresent() && own.get().isLeader() == latch.hasLeadership();
-    });
+    return latch;
+  }
+
+  static boolean takesPart(LeaderLatch latch) throws Exception {
+    var own = latch
+      .getParticipants()
+      .stream()
+      .filter(one -> one.getId().equals(Sim.name()))
+      .findFirst();
+    return own.isPresent() && own.get().isLeader() == latch.hasLeadership();
   }
 }

@@ -15,7 +15,7 @@ public class Selector {
         public void takeLeadership(CuratorFramework ignored) throws InterruptedException {
           Sim.enter("leader", App.OVERLAP);
           try {
-            Thread.sleep(App.WORK_MS);
+            Thread.sleep(App.workMs);
           } finally {
             Sim.leave("leader");
             Sim.within(App.PATIENCE, "leader");

@@ -1,0 +1,328 @@
+/** Curator's recipes, its known defects, and the signs that tell those from mistakes of a program. */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import type { JavaMain } from '../../../sim/plan/client-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { clientClasses } from '../../../sim/real/clients/client-classes.ts';
+import { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { type DefectId, DEFECTS } from '../../../sim/real/clients/curator/defects.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
+import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
+import { newFolder } from '../../support/reports/real-command-line.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { zabsimIn } from '../rounds/command.ts';
+import { JAVA_25 } from '../rounds/java-25.ts';
+import { CURATOR } from './class-paths.ts';
+import { compile, type Edit, RECIPES, variant } from './recipes/variants.ts';
+
+const [OVERLAP, LATE, THROWS] = ['mutual-exclusion', 'deadlines-met', 'code-survives'];
+const SEEDS = Array.from({ length: 40 }, (_, index) => String(index + 1));
+
+let host: ClientHost;
+let classes: string;
+const hostOf = async (version: keyof typeof CURATOR): Promise<ClientHost> =>
+  new ClientHost(await clientClasses(`${classes}:${CURATOR[version]}`, newFolder()), newFolder());
+beforeAll(async () => {
+  vi.stubEnv('JAVA_HOME', JAVA_25);
+  classes = newFolder();
+  compile(classes);
+  host = await hostOf('5.9.0');
+});
+afterAll(() => {
+  host.close();
+  vi.unstubAllEnvs();
+});
+
+const fileOf = (id: DefectId): string => `${RECIPES}/defects/${id.replace('curator/', '')}.yaml`;
+const scenarioOf = (id: DefectId): RunPlan => planOf(readFileSync(fileOf(id), 'utf8'));
+const workers = (more = ''): RunPlan => planOf(readFileSync(`${RECIPES}/workers.yaml`, 'utf8') + more);
+const running = (java: JavaMain, plan: RunPlan): RunPlan => ({
+  ...plan,
+  clients: plan.clients.map((one) => ({ ...one, java })),
+});
+
+function program(command: string): JavaMain {
+  const [main = '', ...args] = command.split(' ');
+  return { main, args };
+}
+
+const promisesOf = (plan: RunPlan, seed: string, on = host): readonly PromiseResult[] =>
+  defined(new JudgedRun(on.attach(plan), seed).runToEnd(), 'the end').promises;
+
+function firstFailure(plan: RunPlan, check: string, on = host): PromiseResult & { seed: string } {
+  for (const seed of SEEDS) {
+    const broken = promisesOf(plan, seed, on).find((one) => isBroken(one) && one.name === check);
+    if (broken !== undefined) return { ...broken, seed };
+  }
+  throw new Error(`no seed breaks ${check}`);
+}
+
+function expectToHold(plan: RunPlan, seed: string): void {
+  const promises = promisesOf(plan, seed);
+  expect(promises.filter(isBroken)).toEqual([]);
+  expect(promises.find(({ name }) => name === LATE)?.checked).toBeGreaterThan(0);
+}
+
+const NO_RELEASE: Edit = ['lock.release();', ''];
+const WORKS_ON: Edit = ['lock.release();', '$& work(sections);'];
+const OWN_PATH: Edit = [/"\/(lock|semaphore|latch|selector)"/g, '$& + zabsim.Sim.name()'];
+const OWN_LATCH_CLOSED: Edit = [
+  'latch.start();',
+  '$& Thread.sleep(500); if (!latch.hasLeadership()) latch.close();',
+];
+const TWO_NODES: Edit = [/new PersistentNode\(\s*client,\s*CreateMode.EPHEMERAL_SEQ[^;]*;/g, '$& $&'];
+const TWO_INCREMENTS: Edit = [
+  'calls.incrementAndGet();',
+  'if (calls.incrementAndGet() == 3) own.increment();',
+];
+const NO_LEAVE: Edit = ['!leave(barrier)', 'false'];
+const ENTER = 'barrier.enter(2, TimeUnit.SECONDS)';
+
+const MISTAKES: Readonly<Record<string, readonly (readonly [check: string, Edit])[]>> = {
+  Mutex: [
+    [OVERLAP, OWN_PATH],
+    [LATE, NO_RELEASE],
+  ],
+  Leases: [
+    [OVERLAP, OWN_PATH],
+    [LATE, NO_RELEASE],
+  ],
+  ReadWrite: [
+    [OVERLAP, ['writeLock', 'readLock']],
+    [LATE, NO_RELEASE],
+  ],
+  Latch: [
+    [OVERLAP, OWN_PATH],
+    [LATE, OWN_LATCH_CLOSED],
+  ],
+  Selector: [
+    [OVERLAP, OWN_PATH],
+    [LATE, ['selector.autoRequeue();', '']],
+  ],
+  Barrier: [
+    [THROWS, ['.waitOnBarrier()', '']],
+    [LATE, ['.removeBarrier()', '']],
+  ],
+  DoubleBarrier: [
+    [THROWS, ['"/barrier", 3', '"/barrier", 2']],
+    [THROWS, NO_LEAVE],
+    [LATE, ['"/barrier", 3', '"/barrier", 4']],
+  ],
+  Counter: [
+    [THROWS, ['shared.increment()', 'shared.get()']],
+    [THROWS, TWO_INCREMENTS],
+  ],
+  Shared: [
+    [THROWS, ['old.getValue() + 1', 'old.getValue()']],
+    [LATE, ['count.getCount()', '0']],
+  ],
+  'Cache CuratorCache': [[LATE, ['cache.start();', '$& Thread.sleep(3000); cache.close();']]],
+  'Cache TreeCache': [[LATE, ['"/items").start()', '"/items")']]],
+  'Cache PathChildrenCache': [[LATE, ['children.start();', '']]],
+  Member: [[LATE, TWO_NODES]],
+};
+
+describe.each(Object.entries(MISTAKES))('the program %s', (command, mistakes) => {
+  it('keeps its checks without faults', () => expectToHold(running(program(command), workers()), '1'));
+
+  it.each(mistakes.map(([check, edit]) => [check, variant(command, edit)] as const))(
+    'breaks %s with a planted mistake, which gets no name',
+    (check, wrong) => {
+      expect(firstFailure(running(wrong, workers()), check).libraryDefect).toBeUndefined();
+    },
+  );
+});
+
+interface Case {
+  readonly check: string;
+  readonly workaround: JavaMain;
+  /** A mistake of the program that breaks the same check under the same faults. */
+  readonly lookalike: Edit;
+}
+
+const CASES: Readonly<Record<DefectId, Case>> = {
+  'curator/null-path': {
+    check: THROWS,
+    workaround: program('CarefulLock Mutex'),
+    lookalike: ['lock.acquire();', 'try { $& } catch (RuntimeException e) { ((Object) null).toString(); }'],
+  },
+  'curator/missed-create': { check: LATE, workaround: program('CarefulLock Mutex'), lookalike: NO_RELEASE },
+  'curator/lease-deadlock': {
+    check: LATE,
+    workaround: variant('Leases', [
+      'lock.acquire();',
+      'if (!lock.acquire(10, java.util.concurrent.TimeUnit.SECONDS)) return;',
+    ]),
+    lookalike: NO_RELEASE,
+  },
+  'curator/leaked-lease': {
+    check: LATE,
+    workaround: program('CarefulLock Leases'),
+    lookalike: ['System.out.println(e);', 'Thread.currentThread().join();'],
+  },
+  'curator/expired-lease': { check: OVERLAP, workaround: program('CarefulLock Leases'), lookalike: WORKS_ON },
+  'curator/lock-of-old-session': {
+    check: OVERLAP,
+    workaround: program('CarefulLock LongWork'),
+    lookalike: WORKS_ON,
+  },
+  'curator/latch-of-old-session': {
+    check: LATE,
+    workaround: program('CarefulLatch'),
+    lookalike: ['latch.start();', '$& Thread.sleep(20_000); if (!latch.hasLeadership()) latch.close();'],
+  },
+  'curator/duplicate-node': {
+    check: LATE,
+    workaround: variant('Member', [/_SEQUENTIAL,\s*true/g, ', false']),
+    lookalike: TWO_NODES,
+  },
+  'curator/counted-twice': {
+    check: THROWS,
+    workaround: variant('Counter', [
+      'new ExponentialBackoffRetry(1000, 3)',
+      'new org.apache.curator.retry.RetryNTimes(0, 0)',
+    ]),
+    lookalike: [
+      'calls.incrementAndGet();',
+      'if (calls.incrementAndGet() == 2 && zabsim.Sim.name().equals("bob")) own.increment();',
+    ],
+  },
+  'curator/early-leave': {
+    check: THROWS,
+    workaround: variant('DoubleBarrier', [
+      '!leave(barrier)',
+      '$& || !client.getChildren().forPath(round + "/barrier").isEmpty()',
+    ]),
+    lookalike: NO_LEAVE,
+  },
+  'curator/endless-enter': {
+    check: LATE,
+    workaround: variant('DoubleBarrier', [
+      ENTER,
+      `false;
+      var task = java.util.concurrent.Executors.newCachedThreadPool().submit(() -> $&);
+      try { hasEntered = task.get(4, TimeUnit.SECONDS); } catch (Exception e) { task.cancel(true); }`,
+    ]),
+    lookalike: [ENTER, 'true; barrier.enter()'],
+  },
+};
+
+const OTHER_NAMES: readonly Edit[] = [
+  [/"\/(lock|semaphore|latch|members|own-|round-)/g, '"/billing.$1'],
+  [/"(turn|work|round|takes part|registered once)"/g, '"the $1 of billing"'],
+];
+
+describe.each(Object.keys(CASES) as DefectId[])('the defect %s', (id) => {
+  const { check, workaround, lookalike } = CASES[id];
+  const plan = scenarioOf(id);
+  const { main } = defined(plan.clients[0]?.java, 'a program');
+  const [renamed, wrong] = [variant(main, ...OTHER_NAMES), variant(main, lookalike)];
+  let shown: ReturnType<typeof firstFailure>;
+  beforeAll(() => void (shown = firstFailure(plan, check)));
+
+  it('is named in its scenario', () => {
+    expect(shown.libraryDefect).toEqual({ id, ...DEFECTS[id] });
+    expect(shown.shape).toContain(id);
+  });
+
+  it('is named in a program with other classes, paths and sections', () => {
+    expect(firstFailure(running(renamed, plan), check).libraryDefect?.id).toBe(id);
+  });
+
+  it('does no harm with its workaround', () => {
+    for (const seed of new Set([shown.seed, '1', '2', '3'])) expectToHold(running(workaround, plan), seed);
+  });
+
+  it('does not excuse a mistake that looks like it', () => {
+    const result = promisesOf(running(wrong, plan), shown.seed).find(({ name }) => name === check);
+    expect([result?.kept, result?.libraryDefect]).toEqual([false, undefined]);
+  });
+
+  it('gives way to a later bug of the program in the same run', () => {
+    const java = program(`Bystander ${main} ${check} ${plan.durationMs}`);
+    const both = host.attach(running(java, { ...plan, durationMs: plan.durationMs + 8000 }));
+    const showsDefect = (seed: string): boolean => {
+      const run = new JudgedRun(both, seed);
+      const checker = run.checkers?.checkers.find(({ name }) => name === check);
+      return !run.runWhile(() => checker?.libraryDefect?.id !== id);
+    };
+    const result = new JudgedRun(both, defined(SEEDS.find(showsDefect), 'a seed')).runUntilBroken(check);
+    expect(result?.evidence?.join()).toContain('own bug');
+    expect(result?.libraryDefect).toBeUndefined();
+  });
+});
+
+describe('a forgotten znode of a lock', () => {
+  it.each([
+    [
+      'catches every exception',
+      'curator/null-path',
+      variant('Mutex', ['KeeperException | IOException', 'Exception']),
+    ],
+    [
+      'acquires with a timeout',
+      'curator/missed-create',
+      variant('Mutex', [
+        'lock.acquire();',
+        'if (!lock.acquire(0, java.util.concurrent.TimeUnit.SECONDS)) { Thread.sleep(2000); return; }',
+      ]),
+    ],
+    ['uses a LeaderSelector', 'curator/missed-create', program('Selector')],
+  ] as const)('is named in a program that %s', (_, id, java) => {
+    const plan = running(java, scenarioOf(id));
+    expect(
+      SEEDS.some((seed) =>
+        promisesOf(plan, seed).some(({ name, libraryDefect }) => name === LATE && libraryDefect?.id === id),
+      ),
+    ).toBe(true);
+  });
+
+  const forgetful = variant('Mutex', [
+    'var holder',
+    'zabsim.Sim.within(java.time.Duration.ofSeconds(35), "own bug"); $&',
+  ]);
+  it('does not excuse an older deadline of the thread that it blocks', () => {
+    const plan = scenarioOf('curator/missed-create');
+    const late = promisesOf(running(forgetful, plan), firstFailure(plan, LATE).seed).find(isBroken);
+    expect(late?.evidence?.join()).toContain('own bug');
+    expect(late?.libraryDefect).toBeUndefined();
+  });
+});
+
+describe('a holder that ignores the end of its session', () => {
+  const deaf: Edit = ['state.isConnected()', 'true'];
+  it.each([variant('Mutex', deaf), variant('Leases', deaf)])('is not excused: $main', (java) => {
+    const plan = workers('timeline: [{ when: { event: entered }, after: 100ms, expire: that process }]');
+    expect(firstFailure(running(java, plan), OVERLAP).libraryDefect).toBeUndefined();
+  });
+});
+
+describe('the bugs of Curator 5.4.0', () => {
+  let old: ClientHost;
+  beforeAll(async () => void (old = await hostOf('5.4.0')));
+  afterAll(() => old.close());
+  const downgrades = variant('ReadWrite', [
+    'holder.takeTurn(lock.writeLock(), App.WORKERS);',
+    `{ lock.writeLock().acquire(); holder.work(App.WORKERS); lock.readLock().acquire(); lock.writeLock().release();
+       holder.work(List.of(Sim.name())); lock.readLock().release(); }`,
+  ]);
+
+  it.each([
+    ['CURATOR-696', program('Latch'), 'timeline: [{ at: 6s, crash: all, restartAfter: 4s }]'],
+    ['CURATOR-621', downgrades, ''],
+  ])('do not get the name of another defect: %s', (_, java, faults) => {
+    expect(firstFailure(running(java, workers(faults)), OVERLAP, old).libraryDefect).toBeUndefined();
+  });
+});
+
+describe('the report of a run', () => {
+  it('has the title of the defect, and the way around it', async () => {
+    const id = 'curator/counted-twice';
+    const { seed } = firstFailure(scenarioOf(id), THROWS);
+    const words = `run ${fileOf(id)} --class-path ${classes}:${CURATOR['5.9.0']} --seed ${seed}`;
+    const { status, stdout } = await zabsimIn({ folder: '.', javaHome: JAVA_25 }, words);
+    expect(status).toBe(1);
+    expect(stdout.replace(/\s+/g, ' ')).toContain(`${id}. ${DEFECTS[id].title} ${DEFECTS[id].workaround}`);
+  });
+});
