@@ -290,6 +290,16 @@ describe('a forgotten znode of a lock', () => {
   });
 });
 
+describe('a write that is counted twice', () => {
+  it('is named also if its answer has arrived, and a pause has kept the client from reading it', () => {
+    const write = '{ event: invoked, on: worker-1, with: { operation: set }, since: 6s, count: 2 }';
+    const plan = workers(`timeline: [{ when: ${write}, after: 1ms, pause: worker-1, for: 12s }]`);
+    expect(firstFailure(running(program('Counter'), plan), THROWS).libraryDefect?.id).toBe(
+      'curator/counted-twice',
+    );
+  });
+});
+
 describe('a holder that ignores the end of its session', () => {
   const deaf: Edit = ['state.isConnected()', 'true'];
   it.each([variant('Mutex', deaf), variant('Leases', deaf)])('is not excused: $main', (java) => {

@@ -3,7 +3,7 @@ import { parentPath } from '../../../../protocol/database/path.ts';
 import type { Micros } from '../../../kernel/time.ts';
 import type { Party } from '../../../trace/party.ts';
 import type { DefectId } from './defects.ts';
-import { around, inOneSession, isBy, isListing, isLost, isOk, isProtectedCreate, listed } from './history.ts';
+import { around, inOneSession, isBy, isListing, isLost, isProtectedCreate, listed } from './history.ts';
 import { type Request, requestsOf, type Scene } from './history.ts';
 
 const LOCK = 'LockInternals.internalLockLoop';
@@ -21,12 +21,12 @@ const asksForTurn = (request: Request): boolean =>
   isListing(request) && isBy(request, LOCK, LEASE) && !isBy(request, 'CreateBuilderImpl');
 
 const releasesInnerLock = (request: Request | undefined): boolean =>
- request?.op === 'delete' && isBy(request, LEASE) && isBy(request, 'InterProcessMutex.release');
+  request?.op === 'delete' && isBy(request, LEASE) && isBy(request, 'InterProcessMutex.release');
 
 /** The search has completed the retry loop that it shares with the create, and then the create has failed. */
 export function threwForNullPath(ofThread: readonly Request[], trace: string): boolean {
-  const last = ofThread.findLast((one) => isBy(one, SEARCH) || (isProtectedCreate(one) && isOk(one)));
-  return isBy(last, SEARCH) && USES_NULL_PATH.some((pattern) => pattern.test(trace));
+  const hasSearched = ofThread.some((one) => isBy(one, SEARCH));
+  return hasSearched && USES_NULL_PATH.some((pattern) => pattern.test(trace));
 }
 
 /** The defect for which the creator of a znode does not know it. */
@@ -42,7 +42,10 @@ export function whyForgotten(znode: string | undefined, { history }: Scene): Def
   const searches = around(create).after.filter(
     (one) => isBy(one, SEARCH, CLEANUP) && isListing(one) && one.path === parentPath(znode),
   );
-  const own = searches.find(({ thread }) => thread === create.thread) ?? searches[0];
+  // A create in the background may search again, and adopt the znode after all.
+  const own = isBy(create, 'pathInForeground')
+    ? searches.find((one) => one.thread === create.thread || isBy(one, CLEANUP))
+    : searches.at(-1);
   return own === undefined || listed(own).includes(znode) ? undefined : 'curator/missed-create';
 }
 
@@ -76,11 +79,15 @@ function whyNoLease(path: string, scene: Scene): DefectId | undefined {
 /** `acquire` hands a lease to the program only after the delete of the inner lock was answered. */
 function stateOf(create: Request | undefined): 'held' | 'waiting' | 'curator/leaked-lease' {
   if (create === undefined) return 'held';
-  const later = around(create, create.thread).after.filter((one) => !isBy(one, 'RemoveWatches', 'FailedDeleteManager'));
+  const later = around(create, create.thread).after.filter(
+    (one) => !isBy(one, 'RemoveWatches', 'FailedDeleteManager'),
+  );
   if (later.some(({ op, path }) => op === 'delete' && path.startsWith(create.path))) return 'held';
   const afterWait = later.filter((one) => !isBy(one, LEASE) || isBy(one, 'InterProcessMutex'));
   if (afterWait.length === 0) return 'waiting';
-  return releasesInnerLock(afterWait.find((one) => !releasesInnerLock(one) || !isLost(one))) ? 'held' : 'curator/leaked-lease';
+  return releasesInnerLock(afterWait.find((one) => !releasesInnerLock(one) || !isLost(one)))
+    ? 'held'
+    : 'curator/leaked-lease';
 }
 
 function lacksInnerLock(lease: Request): boolean {

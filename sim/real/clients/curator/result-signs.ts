@@ -21,9 +21,10 @@ function showsDuplicate(listing: Request, { history }: Scene): boolean {
   const requests = requestsOf(listing.process);
   const own = listed(listing).filter((znode) => history.creatorOf(znode)?.process === listing.process);
   const ids = new Set(own.map((znode) => PROTECTED_ID.exec(znode)?.[0]));
+  const names = new Set(own.map((znode) => znode.replace(PROTECTED_ID, '').replace(/\d{10}$/, '')));
   const cleanups = requests.filter((one) => isBy(one, CLEANUP) && one.path === listing.path && !isLost(one));
   const isTracked = requests.some((one) => isBy(one, 'PersistentNode.watchNode') && own.includes(one.path));
-  return isTracked && own.length > 1 && ids.size <= 1 + cleanups.length;
+  return isTracked && own.length > names.size && ids.size <= names.size + cleanups.length;
 }
 
 /** The latch has found its znode in a later session, and has watched its predecessor instead of creating a new one. */
@@ -43,11 +44,14 @@ export function countedTwice(ofThread: readonly Request[], { history, isCommitte
     (one) => isBy(one, 'DistributedAtomicValue.tryOnce') && one.path === last?.path && one.op !== 'getData',
   );
   if (last === undefined || writes.pop() !== last || !isOk(last)) return false;
-  const failed = writes.slice(writes.findLastIndex(isOk) + 1);
-  return failed.some((write) => {
+  // Only the retry shows that a write went unnoticed: a paused client may give up before it reads the answer.
+  const isRetried = (write: Request): boolean => {
+    const next = ofThread[ofThread.indexOf(write) + 1];
+    return next?.op === write.op && writes.includes(next);
+  };
+  return writes.slice(writes.findLastIndex((one) => isOk(one) && !isRetried(one)) + 1).some((write) => {
     const txn = history.txnOf(write);
-    const retry = around(write, write.thread).after[0];
-    return txn !== undefined && isCommitted(txn.zxid) && retry?.op === write.op && failed.includes(retry);
+    return txn !== undefined && isCommitted(txn.zxid) && isRetried(write);
   });
 }
 
