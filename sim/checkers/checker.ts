@@ -78,6 +78,7 @@ export abstract class PromiseChecker extends TraceReader implements Checker {
   checked = 0;
   undecided: string | undefined;
   knownGap: Contradiction | undefined;
+  libraryDefect: LibraryDefect | undefined;
 
   constructor(context: CheckerContext) {
     super();

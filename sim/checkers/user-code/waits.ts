@@ -3,7 +3,6 @@ import { parentPath } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { CommittedState } from '../../plan/client-code.ts';
-import type { LibraryDefect } from '../../trace/java-evidence.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
@@ -28,8 +27,6 @@ const MAX_LISTED_CLIENTS = 8;
 
 /** The base class of the checkers of user code. Their evidence ends with what each client waits for at that moment. */
 export abstract class CodeChecker extends PromiseChecker {
-  libraryDefect: LibraryDefect | undefined;
-
   protected override fail(scope: Scope, violation: Violation, ...notes: readonly Note[]): void {
     if (this.contradictions.length === 0 || this.libraryDefect !== undefined) this.#attribute(violation);
     // Later contradictions get no notes, because results show only the first one.
