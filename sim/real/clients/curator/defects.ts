@@ -24,7 +24,8 @@ export const DEFECTS = {
     workaround: 'If acquire throws, close the CuratorFramework, and go on with a new one.',
   },
   'curator/expired-lease': {
-    title: 'If its session ends while a semaphore releases its inner lock, acquire returns a lease that no longer exists.',
+    title:
+      'If its session ends while a semaphore releases its inner lock, acquire returns a lease that no longer exists.',
     workaround: 'Compare the session id before and after acquire. If it has changed, release and try again.',
   },
   'curator/lock-of-old-session': {
