@@ -28,10 +28,12 @@ export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
   return untestedIn(parts).length > 0 ? 'notTested' : 'held';
 }
 
+/** Of many runs, the outcome with the highest rank counts. */
+const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 1, failed: 2 };
+
 /** Finds the parts that none of many runs has tested. */
 export class NeverTested {
-  readonly #tested = new Set<string>();
-  readonly #untested = new Map<string, PartOutcome>();
+  readonly #parts = new Map<string, PartOutcome>();
 
   /** Parts of one run may have the same name, so each is also known by its number among those. */
   add(parts: readonly PartOutcome[]): void {
@@ -41,13 +43,19 @@ export class NeverTested {
       const number = counts.get(name) ?? 0;
       counts.set(name, number + 1);
       const key = `${number} ${name}`;
-      if (part.outcome !== 'notTested') this.#tested.add(key);
-      else if (part.remark === undefined && !this.#untested.has(key)) this.#untested.set(key, part);
+      const known = this.#parts.get(key);
+      const isNews = known === undefined || RANKS[part.outcome] > RANKS[known.outcome];
+      if (isNews && part.remark === undefined) this.#parts.set(key, part);
     }
   }
 
   /** Each part has the reason of its first run. */
   get parts(): readonly PartOutcome[] {
-    return [...this.#untested].flatMap(([key, part]) => (this.#tested.has(key) ? [] : [part]));
+    return untestedIn(this.summary);
+  }
+
+  /** Adding these parts has the same effect as adding those of all runs so far. */
+  get summary(): readonly PartOutcome[] {
+    return [...this.#parts.values()];
   }
 }
