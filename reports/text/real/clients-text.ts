@@ -14,14 +14,14 @@ export const UNREPEATABLE =
   'The run took another course in a new JVM, so its seed may not repeat it. The Java code depends on something that the seed does not control.';
 
 /** A run in which everything has held shows this only with `--verbose`. Each part ends with an empty line. */
-export function clientLines(result: RunResult, style: TextStyle): string[] {
+export function clientLines(result: RunResult, style: TextStyle, forMore = '--verbose'): string[] {
   const { javaClients, outcome } = result;
   const { palette, verbose = false } = style;
   if (javaClients === undefined || (outcome === 'held' && !verbose)) return [];
   const dumps = verbose ? javaClients.threads : javaClients.threads.slice(0, MOST.dumps);
   return [
     ...dumps.map((dump) => dumpLines(dump, style)),
-    logLines(result, style),
+    logLines(result, style, forMore),
     javaClients.repeatable === false ? [palette.warning(UNREPEATABLE)] : [],
   ].flatMap((part) => (part.length === 0 ? [] : [...part, '']));
 }
@@ -65,7 +65,11 @@ function briefStack(stack: readonly string[]): readonly string[] {
 const isNotable = ({ logger, level }: JavaLogEntry): boolean =>
   logger === undefined || isOfUser(logger) || level === 'ERROR' || logger.endsWith('.ConnectionStateManager');
 
-function logLines({ javaClients, promises }: RunResult, { palette, verbose = false }: TextStyle): string[] {
+function logLines(
+  { javaClients, promises }: RunResult,
+  { palette, verbose = false }: TextStyle,
+  forMore: string,
+): string[] {
   const { log = [], droppedEntries = 0 } = javaClients ?? {};
   const failedAtMs = Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
   const before = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry));
@@ -78,7 +82,7 @@ function logLines({ javaClients, promises }: RunResult, { palette, verbose = fal
       `The log of the Java clients${verbose || failedAtMs === Infinity ? '' : ', up to the failure'}`,
     ),
     ...shown.flatMap((entry) => entryLines(entry, width).slice(0, verbose ? Infinity : MOST.linesOfEntry)),
-    ...(more > 0 ? [palette.faint(`  --verbose shows ${counted(more, 'more line')}.`)] : []),
+    ...(more > 0 ? [palette.faint(`  ${forMore} shows ${counted(more, 'more line')}.`)] : []),
     ...(verbose && droppedEntries > 0
       ? [`  The log was too long for ${counted(droppedEntries, 'line')}.`]
       : []),
