@@ -46,7 +46,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: 'fuzz',
         summary: 'run random scenarios, and shrink those that fail',
         description:
-          'Runs a campaign: many random scenarios that are drawn from one seed. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
+          'Runs a campaign: many random scenarios that are drawn from one seed, or your own scenario with random faults. A run that breaks a promise is shrunk, and written as a failure file for `zabsim replay`.',
         page: 'fuzzing.md',
         addOptions: campaignOptions.fuzz,
         load: async () => (await import('./fuzz/fuzz.ts')).fuzz,

@@ -15,8 +15,10 @@ import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
 import { realOf, type RealReport, releasesOf } from '../../scenarios/apps/real/judge.ts';
 import { type Standing, standingOf } from '../../scenarios/apps/real/standing.ts';
-import { campaignOutcome } from '../text/campaign-verdict.ts';
+import { campaignOutcome, neverTestedIn } from '../text/campaign-verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real/comparison.ts';
+import { aroundNotes } from '../text/around-text.ts';
+import { untestedLines } from '../text/outcome-text.ts';
 
 interface WithCommand {
   /** The shell command that repeats the run. */
@@ -46,7 +48,7 @@ export const fuzzJson = (report: CampaignReport): FuzzJson => ({
 function realJson(report: CampaignReport) {
   const real = realOf(report);
   if (real === undefined) return {};
-  const isCompared = real.baseline === undefined && real.allowsKnown !== true;
+  const isCompared = real.baseline === undefined && real.allowsKnown !== true && report.around === undefined;
   return {
     // In real time, tenths would round the rate to 0.
     ...(real.realTime && report.seconds > 0 && { runsPerSecond: report.runs / report.seconds }),
@@ -76,6 +78,7 @@ export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
     ...(report.builds !== undefined && { properties: { builds: report.builds.join(' ') } }),
     cases: [
       ...(cases.length > 0 ? cases : [caseWithoutFindings(report, isStrict)]),
+      ...untestedCases(report, isStrict),
       ...unfinishedCases(report),
     ],
   };
@@ -99,6 +102,16 @@ function caseWithoutFindings(report: CampaignReport, isStrict: boolean): TestCas
   };
 }
 
+const untestedCases = (report: CampaignReport, isStrict: boolean): readonly TestCase[] =>
+  neverTestedIn(report).map((part) => {
+    const message = untestedLines([part], report.runs).join();
+    return {
+      className: 'zabsim.fuzz',
+      name: part.name,
+      problem: isStrict ? { kind: 'failure', message, text: message } : { kind: 'skipped', message },
+    };
+  });
+
 const unfinishedCases = (report: CampaignReport): readonly TestCase[] =>
   report.interrupted && report.runs > 0
     ? [
@@ -116,6 +129,7 @@ export const fuzzJob = (report: CampaignReport): JobReport => ({
   text: [
     `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
     ...regressionNotes(report).map(({ text }) => `${text}.`),
+    ...aroundNotes(report).map(({ text }) => text),
     ...[buildsText(report) ?? []].flat(),
   ],
   findings: campaignFindings(report),

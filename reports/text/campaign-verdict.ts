@@ -1,7 +1,9 @@
 import { realOf } from '../../scenarios/apps/real/judge.ts';
 import { failsCampaign } from '../../scenarios/apps/real/standing.ts';
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
-import type { Outcome } from '../../sim/trace/outcome.ts';
+import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
+import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
+import type { Judged } from '../../scenarios/fuzz/campaign/judge.ts';
 
 /** The verdict of a campaign. An error counts before a failure, because a defect of Zabsim may hide failures. */
 export function campaignVerdict(report: CampaignReport): 'interrupted' | 'error' | 'broken' | 'kept' {
@@ -16,14 +18,19 @@ export function campaignVerdict(report: CampaignReport): 'interrupted' | 'error'
 /** A campaign has held only if it has made all its runs, and has judged each of them. */
 export function campaignOutcome(report: CampaignReport): Outcome {
   if (campaignVerdict({ ...report, interrupted: false }) !== 'kept') return 'failed';
+  if (neverTestedIn(report).length > 0) return 'notTested';
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-/** The report without the failures of real servers that do not fail the campaign. */
+export const neverTestedIn = ({ around, tested }: CampaignReport): readonly PartOutcome[] =>
+  untestedIn([...(tested?.parts ?? []), ...(around?.outOfReach ?? [])]);
+
+const counts = (failure: Judged, report: CampaignReport): boolean =>
+  !isAllowed(failure, report.around) && failsCampaign(failure, realOf(report));
+
+/** The report without the failures that do not fail the campaign. */
 export const countedOf = (report: CampaignReport): CampaignReport => ({
   ...report,
-  failures: report.failures.filter((failure) => failsCampaign(failure, realOf(report))),
-  remembered: report.remembered.filter(
-    (one) => one.state !== 'failing' || failsCampaign(one, realOf(report)),
-  ),
+  failures: report.failures.filter((failure) => counts(failure, report)),
+  remembered: report.remembered.filter((one) => one.state !== 'failing' || counts(one, report)),
 });

@@ -17,8 +17,11 @@ import {
   replayCommand,
   replayRunCommand,
   reproduceCommand,
+  runOfFile,
   viewFileCommand,
 } from './reproduce.ts';
+import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
+import { addedFaultsTexts } from './around-text.ts';
 
 /** `120 of 1,000 runs, 45 runs/s, 1 failure` */
 export function progressText(progress: CampaignProgress): string {
@@ -33,16 +36,17 @@ export function progressText(progress: CampaignProgress): string {
 }
 
 /** One line for standard error. Paths, seeds and the answers of a server cannot control the terminal. */
-export const noticeLine = (notice: CampaignNotice): string => `${printable(noticeText(notice))}\n`;
+export const noticeLine = (notice: CampaignNotice, around?: Around): string =>
+  `${printable(noticeText(notice, around))}\n`;
 
-function noticeText(notice: CampaignNotice): string {
+function noticeText(notice: CampaignNotice, around: Around | undefined): string {
   switch (notice.kind) {
     case 'otherBuild':
       return `${notice.journal} was written by ${buildText(notice.writer)}. ${keptRunsText(notice.kept, notice.discarded)}.`;
     case 'journalFailed':
       return `cannot write the journal, so --resume will not know what follows: ${notice.error.message}`;
     case 'failureSaved':
-      return `Run ${notice.seed} breaks ${notice.promise}: ${replayCommand(notice.file)}`;
+      return `Run ${notice.seed} breaks ${notice.promise}: ${replayCommand(notice.file, { around })}`;
     case 'runNotSaved':
       return `cannot save the run ${notice.seed}: ${notice.error.message}`;
     case 'queueLost':
@@ -55,6 +59,8 @@ function noticeText(notice: CampaignNotice): string {
         otherBuilds.length === 0 ? '' : ` The workers of build ${listed(otherBuilds)} would make other runs.`;
       return `Waiting for a worker of build ${BUILD_ID} at ${queue}.${others} Start one with: npx zabsim worker --queue URL`;
     }
+    case 'noWorkerWithCode':
+      return `Waiting for a worker of build ${BUILD_ID} with the same classes and JDK at ${notice.queue}. Start one with: npx zabsim worker --queue URL --class-path PATH`;
     case 'batchDamaged':
       return `A batch is dispatched again: ${notice.reason}.`;
     case 'jobRefused':
@@ -73,11 +79,16 @@ const keptRunsText = (kept: number, discarded: number): string =>
  */
 export function runSeedNote(
   seed: string,
-  { profile = 'default', strategy = DEFAULT_STRATEGY, release }: Partial<Omit<CampaignWords, 'seed'>> = {},
+  {
+    profile = 'default',
+    strategy = DEFAULT_STRATEGY,
+    release,
+    around,
+  }: Partial<Omit<CampaignWords, 'seed'>> = {},
 ): string | undefined {
   const run = campaignRunIn(seed);
   if (run === undefined) return undefined;
-  const command = replayRunCommand({ ...run, profile, strategy, release });
+  const command = replayRunCommand({ ...run, profile, strategy, release, around });
   return `note: ${printable(seed)} looks like the seed of a run in a campaign, but here it draws other plans. To repeat that run, with the options of its campaign: ${command}\n`;
 }
 
@@ -95,29 +106,32 @@ export const savedRunHeader: FileHeader = (run, path) => {
   if ('failure' in run) return failureHeader(run.failure, run.evidence, path);
   const { seed, error = 'without an error message' } = run.error;
   return [
-    run.real === undefined
+    (run.real ?? run.around?.classPath) === undefined
       ? `${run.description} This is a defect of Zabsim, not of ZooKeeper.`
       : run.description,
     ...error.split('\n').map((line) => `  ${line}`),
     '',
-    `To repeat this run:    ${reproduceCommand({ scenario: path, seed, real: run.real })}`,
+    `To repeat this run:    ${reproduceCommand(runOfFile(path, seed, run))}`,
   ];
 };
 
 function failureHeader(failure: FailureToSave, evidence: readonly string[], path: string): readonly string[] {
   const { promise, seed, plan, drawn, foundBy } = failure;
   return [
-    `A run that breaks a promise of ZooKeeper${plan.steps ? ", or a step rule of Zabsim's model" : ''}: ${promise}`,
+    foundBy.around
+      ? `A run of ${printable(foundBy.around.scenario)} that fails: ${promise}`
+      : `A run that breaks a promise of ZooKeeper${plan.steps ? ", or a step rule of Zabsim's model" : ''}: ${promise}`,
     ...evidence.map((line) => `  ${line}`),
+    ...addedFaultsTexts(failure),
     ...explanationLines(promise, failure, plan.release),
     '',
     `Found by: ${fuzzCommand(foundBy)}`,
     `The seed ${JSON.stringify(seed)} drew ${planSizeText(drawn)}.`,
     ...shrinkLines(failure),
     '',
-    `To repeat this run:    ${replayCommand(path, foundBy.real)}`,
-    `To see it as a page:   ${viewFileCommand(path, foundBy.real)}`,
-    `To see all its events: ${reproduceCommand({ scenario: path, seed, real: foundBy.real })} --trace`,
+    `To repeat this run:    ${replayCommand(path, foundBy)}`,
+    `To see it as a page:   ${viewFileCommand(path, foundBy)}`,
+    `To see all its events: ${reproduceCommand(runOfFile(path, seed, foundBy))} --trace`,
   ];
 }
 
@@ -134,11 +148,13 @@ function shrinkLines({ attempts, isMinimal, keepsShape, plan, promise }: Failure
 /** `4 servers, 2 clients with 9 activities, 5 faults, 22.4 s` */
 function planSizeText({ ensemble, clients, timeline, durationMs }: RunPlan): string {
   const activities = sum(clients, (client) => client.activities.length);
+  const work =
+    activities === 0 && clients.some(({ java }) => java)
+      ? ''
+      : ` with ${counted(activities, 'activity', 'activities')}`;
   return [
     counted(ensemble.servers.length, 'server'),
-    clients.length === 0
-      ? 'no clients'
-      : `${counted(clients.length, 'client')} with ${counted(activities, 'activity', 'activities')}`,
+    clients.length === 0 ? 'no clients' : `${counted(clients.length, 'client')}${work}`,
     counted(timeline.length, 'fault'),
     `${(durationMs / 1000).toFixed(1)} s`,
   ].join(', ');

@@ -11,28 +11,31 @@ import { buildWith } from '../../scenarios/apps/real/standing.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import type { TextStyle } from './colours.ts';
-import { wrap } from './display-width.ts';
+import { printable, wrap } from './display-width.ts';
 import { harmWords, meaningTexts } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { usable } from './layout.ts';
 import {
   fuzzCommand,
+  regressionCommand,
   replayCommand,
   replayRunCommand,
   reproduceCommand,
+  runOfFile,
   viewCommand,
   viewFileCommand,
 } from './reproduce.ts';
 import { tableLines } from './table.ts';
-import { BROKEN, KEPT, UNKNOWN } from './verdict-text.ts';
+import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 import { differencesLines, uncaughtLines } from './real/differences-text.ts';
 import { uncontrolledLines } from './real/java-text.ts';
 import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
 import { suspectsText, unrepeatableText } from './real/words.ts';
-import { campaignOutcome, countedOf } from './campaign-verdict.ts';
+import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
+import { addedFaultsTexts, aroundNotes, libraryDefectTexts } from './around-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
@@ -54,10 +57,15 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     briefLines(brief, style),
     ...standingTables(report, (failure) => failureCommand(report, failure), style),
     regressionNotes(report).flatMap((note) => noteLines(note, style)),
+    aroundNotes(report).flatMap(({ text, command = [] }) =>
+      wrap(`${WARNING} ${text}`, width).map(palette.warning).concat(command),
+    ),
     notJudgedLines(report, style),
     unrepeatableLines(report, style),
-    real === undefined ? [] : [...differencesLines(real, report, style), ...uncaughtLines(real, style)],
-    uncontrolledLines(real ?? {}, style).slice(1),
+    real === undefined
+      ? []
+      : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
+    uncontrolledLines(report.tested ?? real ?? {}, style).slice(1),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
@@ -83,9 +91,13 @@ function notJudgedLines({ notJudged, ...report }: CampaignReport, { columns, pal
   return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index })];
 }
 
-function unrepeatableLines({ failures, remembered }: CampaignReport, style: TextStyle): string[] {
+function unrepeatableLines({ failures, remembered, around }: CampaignReport, style: TextStyle): string[] {
   const texts = [...failures, ...remembered.filter((one) => one.state === 'failing')].flatMap((one) =>
-    unrepeatableText(`${UNKNOWN} The failure ${one.file ?? `of ${one.promise}`}`, one),
+    unrepeatableText(
+      `${UNKNOWN} The failure ${one.file ?? `of ${one.promise}`}`,
+      one,
+      around?.draws.java !== undefined,
+    ),
   );
   return [...new Set(texts)].flatMap((text) => wrap(text, style.columns)).map(style.palette.warning);
 }
@@ -99,7 +111,7 @@ function findingText(
   const details = [...evidence.flatMap((line) => wrap(line, width - INDENT.length)), ...cause];
   return [
     ...wrap(`${BROKEN} ${subject}: ${summary}`, width).map(palette.bad),
-    ...details.map((line) => INDENT + line),
+    ...details.map((line) => line && INDENT + line),
     ...(view === undefined ? [] : [palette.strong(view)]),
     palette.strong(reproduce),
   ];
@@ -151,15 +163,13 @@ export function failureCommand(
   const { file, index } = failure;
   const real = buildWith(failure, realOf(report));
   if (file === undefined) return fuzzCommand({ ...report, real, index });
-  if (real?.realTime === undefined) return replayCommand(file, real);
+  if (real?.realTime === undefined) return replayCommand(file, { ...report, real });
   return reproduceCommand({ scenario: file, seed: seedOfRun(report.seed, index), real });
 }
 
 /** The command that repeats a run without a verdict. */
 export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
-  file === undefined
-    ? fuzzCommand({ ...report, index })
-    : reproduceCommand({ scenario: file, seed, real: report.real });
+  file === undefined ? fuzzCommand({ ...report, index }) : reproduceCommand(runOfFile(file, seed, report));
 
 /** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
 const withoutFileLines = (
@@ -193,14 +203,15 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
       kind: 'failure',
       subject: failure.promise,
       summary: `broken in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
-      evidence: [...meaningTexts(failure), ...failure.evidence, ...trialTexts(failure)],
+      evidence: evidenceTexts(failure),
       cause: [
+        ...detailLines(failure),
         ...explanationLines(failure.promise, failure, release, width),
         ...withoutFileLines(report, failure),
       ],
       reproduce: failureCommand(report, failure),
       ...(failure.file !== undefined &&
-        !realOf(report)?.realTime && { view: viewFileCommand(failure.file, report.real) }),
+        !realOf(report)?.realTime && { view: viewFileCommand(failure.file, report) }),
       ...briefly(report, failure),
     })),
     ...regressions.flatMap((regression) => regressionFinding(report, regression, width) ?? []),
@@ -219,11 +230,26 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
   ];
 }
 
+/** The details are of the shrunk run, so they replace the evidence of the drawn one. */
+const evidenceTexts = (
+  failure: DefectExplanation & Attribution & Pick<ReportedFailure, 'evidence'>,
+): readonly string[] => [
+  ...meaningTexts(failure),
+  ...addedFaultsTexts(failure),
+  ...(failure.details === undefined ? failure.evidence : []),
+  ...libraryDefectTexts(failure),
+  ...trialTexts(failure),
+];
+
+const detailLines = ({ details = [] }: DefectExplanation): readonly string[] => details.map(printable);
+
 /** The command of a row repeats the whole run, so the row names the worst harm of any promise in that run. */
 function briefly(report: CampaignReport, failure: ReportedFailure): Pick<FuzzFinding, 'harm' | 'row'> {
   const { index, runs } = failure;
   const { harm = 'unknown' } = worstOf(report.failures.filter((other) => other.index === index)) ?? {};
-  const row = [notesText({ ...failure, harm }), counted(runs, 'run'), replayRunCommand({ ...report, index })];
+  // The checks of a user's scenario have no harm.
+  const notes = notesText(report.around ? failure : { ...failure, harm });
+  const row = [notes, counted(runs, 'run'), replayRunCommand({ ...report, index })];
   return { harm, row };
 }
 
@@ -234,16 +260,16 @@ function regressionFinding(
 ): FuzzFinding | undefined {
   if (regression.state !== 'troubled' && regression.state !== 'failing') return undefined;
   const { file, seed } = regression;
-  const run = seed === undefined ? undefined : { scenario: file, seed, real: report.real };
-  const reproduce = run === undefined ? replayCommand(file, report.real) : reproduceCommand(run);
+  const run = seed === undefined ? undefined : runOfFile(file, seed, report);
+  const reproduce = regressionCommand(report, regression);
   if (regression.state === 'troubled')
     return { kind: 'error', subject: file, summary: errorText(regression), evidence: [], reproduce };
   // A regression that the campaign has found again is already among its failures.
   if (report.failures.some((failure) => failure.file === file)) return undefined;
   const { promise: subject } = regression;
-  const evidence = [...meaningTexts(regression), ...regression.evidence, ...trialTexts(regression)];
-  const cause = explanationLines(subject, regression, report.release, width);
-  const view = run === undefined ? viewFileCommand(file, report.real) : viewCommand(run);
+  const evidence = evidenceTexts(regression);
+  const cause = [...detailLines(regression), ...explanationLines(subject, regression, report.release, width)];
+  const view = run === undefined ? viewFileCommand(file, report) : viewCommand(run);
   const otherSeed =
     seed === undefined ? '' : `: kept with the recorded seed, but broken with the seed ${seed}`;
   return {
@@ -284,7 +310,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
-  return report.notJudged === undefined
+  return report.notJudged === undefined && neverTestedIn(report).length === 0
     ? `Every promise was kept in ${all}.`
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
@@ -295,8 +321,8 @@ function nameText(failure: DefectExplanation & { readonly promise: string }): st
   return notes === '' ? failure.promise : `${failure.promise} (${notes})`;
 }
 
-function notesText({ harm, brokenBy }: DefectExplanation): string {
-  const defects = brokenBy?.defects ?? [];
+function notesText({ harm, brokenBy, libraryDefect }: DefectExplanation & Attribution): string {
+  const defects = libraryDefect ? [libraryDefect.id] : (brokenBy?.defects ?? []);
   return [
     ...(harm === undefined ? [] : [harmWords(harm)]),
     ...(defects.length === 0 ? [] : [listed(defects)]),

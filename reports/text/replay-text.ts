@@ -6,6 +6,7 @@ import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { buildText, doctorCommand, reproduceCommand, seedsCommand } from './reproduce.ts';
 import { unrepeatableText } from './real/words.ts';
+import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 
 /** `zabsim replay` prints this text below the report of the run. */
 export function replayText(replay: Replay, outcome: ReplayOutcome): string {
@@ -17,11 +18,13 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
   return joinLines(['', ...outcomeLines(replay, outcome), ...code]);
 }
 
+const failureWords = (name: string): string => (name === EXPECTATION ? 'an expectation' : promiseWords(name));
+
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
   const { scenario, config, classPath, seed, fingerprint } = replay.result;
   const run = { scenario, config, classPath, release: replay.release, real: replay.real };
   const count = OTHER_SEEDS.length;
-  const promise = 'promise' in outcome ? promiseWords(outcome.promise) : '';
+  const promise = 'promise' in outcome ? failureWords(outcome.promise) : '';
   switch (outcome.kind) {
     case 'reproduced':
       return [`reproduced bit for bit: ${promise} is broken, fingerprint ${fingerprint}`];

@@ -2,6 +2,7 @@ import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/search
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
+import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
 
 interface NamedRun {
   readonly scenario: string;
@@ -77,13 +78,31 @@ export const nextCommands = ({
         reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command,
       };
 
+/** The code that the files of a campaign need. */
+type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;
+
+const codeWords = ({ real, around }: CampaignCode): readonly string[] => [
+  ...option('--class-path', around?.classPath),
+  ...serverWords({ real }),
+];
+
+/** A file of a campaign with this seed. The file has the release and the ensemble. */
+export const runOfFile = (file: string, seed: string, { real, around }: CampaignCode) =>
+  ({ scenario: file, seed, real, classPath: around?.classPath }) as const;
+
+/** `seed` is missing if the recorded one fails. */
+export const regressionCommand = (
+  code: CampaignCode,
+  { file, seed }: { file: string; seed?: string },
+): string => (seed === undefined ? replayCommand(file, code) : reproduceCommand(runOfFile(file, seed, code)));
+
 /** The shell command that opens a failure file in the browser, at the moment of the broken promise. */
-export const viewFileCommand = (file: string, real?: OnRealServers): string =>
-  zabsimCommand(['view', file, ...serverWords({ real })]);
+export const viewFileCommand = (file: string, code: CampaignCode = {}): string =>
+  zabsimCommand(['view', file, ...codeWords(code)]);
 
 /** The shell command that replays a failure file. */
-export const replayCommand = (file: string, real?: OnRealServers): string =>
-  zabsimCommand(['replay', file, ...serverWords({ real })]);
+export const replayCommand = (file: string, code: CampaignCode = {}): string =>
+  zabsimCommand(['replay', file, ...codeWords(code)]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
 export const doctorCommand = (file: string, real?: OnRealServers, classPath?: string): string =>
@@ -128,6 +147,7 @@ export interface CampaignWords {
   readonly strategy: StrategyName;
   readonly release?: string | undefined;
   readonly real?: OnRealServers;
+  readonly around?: Around | undefined;
   readonly shard?: Shard | undefined;
   readonly length: { readonly runs: number } | { readonly timeMs: number };
 }
@@ -136,9 +156,10 @@ export interface CampaignWords {
 export const fuzzCommand = (run: Draws & { readonly index: number }): string =>
   zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
 
-/** The `replay` command for one run of a campaign. Real time, and a seed that looks like an option, need `fuzz`. */
+/** `replay` for one run of a campaign. A scenario, real time, and a seed that looks like an option need `fuzz`. */
 export function replayRunCommand(run: Draws & { readonly index: number }): string {
-  if (run.real?.realTime !== undefined || !/^\w/.test(run.seed)) return fuzzCommand(run);
+  if (run.around !== undefined || run.real?.realTime !== undefined || !/^\w/.test(run.seed))
+    return fuzzCommand(run);
   return zabsimCommand(['replay', `${run.seed}/${run.index}`, ...drawWords(run)]);
 }
 
@@ -160,9 +181,17 @@ type Draws = Omit<CampaignWords, 'length' | 'shard'>;
 
 const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] => [
   'fuzz',
+  ...(draws.around === undefined ? [] : aroundWords(draws.around)),
   ...option('--seed', draws.seed),
   ...which,
   ...drawWords(draws),
+];
+
+const aroundWords = ({ scenario, config, classPath, calmMs }: Around): readonly string[] => [
+  scenario,
+  ...option('--config', config),
+  ...option('--class-path', classPath),
+  ...option('--calm', calmMs === undefined ? undefined : `${calmMs}ms`),
 ];
 
 const drawWords = ({ profile, strategy, ...servers }: Draws): readonly string[] => [

@@ -12,6 +12,7 @@ import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
 import type { Judged } from './campaign/judge.ts';
 import type { SavedFailure } from './campaign/journal.ts';
+import type { Tested } from './campaign/around.ts';
 
 /** A promise that a run has broken, with its first contradiction. */
 export interface BrokenPromise extends Judged {
@@ -45,6 +46,10 @@ export interface FuzzOutcome {
   readonly wallMs: number;
   /** The message, if the run threw an error. */
   readonly error?: string;
+  /** The error says that the user's program cannot run in Zabsim. That ends the campaign. */
+  readonly isRefused?: true;
+  /** Only around a scenario. */
+  readonly tested?: Tested;
   /** What the worker has noted for `Judge.summarize`. */
   readonly real?: object;
 }
@@ -83,11 +88,13 @@ export const brokenPromiseOf = ({
   evidence = [],
   rule,
   shape = name,
+  libraryDefect,
 }: PromiseResult): BrokenPromise => ({
   promise: name,
   evidence,
   ...(rule !== undefined && { rule }),
   shape,
+  ...(libraryDefect && { libraryDefect }),
 });
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>

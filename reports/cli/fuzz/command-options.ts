@@ -12,6 +12,8 @@ import {
 } from '../option-values.ts';
 import {
   BAIL,
+  CLASS_PATH,
+  CONFIG,
   COVERAGE,
   FAILURES_PAGE,
   JOBS,
@@ -21,11 +23,17 @@ import {
   QUEUE_URL,
   realOptions,
   RELEASE,
+  SCENARIO,
   seedOption,
   timeOption,
 } from '../shared-options.ts';
 
-const STRICT = ['--strict', 'also fail if no run was made, or if a promise was not judged in one'] as const;
+const STRICT = [
+  '--strict',
+  'also fail if no run was made, if a promise was not judged in one, or if none tested a part of the scenario',
+] as const;
+
+const calmMs = (text: string): number => (/^0(m?s)?$/.test(text) ? 0 : Math.ceil(durationMs(text)));
 
 export const fuzz = (command: Command): Command =>
   realOptions(
@@ -43,12 +51,13 @@ export const fuzz = (command: Command): Command =>
     .addOption(
       new Option(
         '--allow-known',
-        'with --real: only failures that no known defect of the release explains give status 1, and differences from the simulator are not looked for',
+        'with --real: only failures that no known defect of the release explains give status 1, and differences from the simulator are not looked for. With --class-path: known defects of Curator do not give status 1',
       ).conflicts('rounds'),
     );
 
 const campaignOptions = (command: Command): Command =>
   command
+    .argument('[scenario]', `add random faults to this one instead of drawing whole runs: ${SCENARIO}`)
     .addOption(option('--runs <n>', 'the number of runs; by default 1000', wholeNumber(1), 'time'))
     .addOption(
       option(
@@ -77,6 +86,13 @@ const campaignOptions = (command: Command): Command =>
       'random (the default), or priorities, which also delays links, disks and processes by random priorities',
     )
     .option(...RELEASE)
+    .option(...CONFIG)
+    .option(...CLASS_PATH)
+    .option(
+      '--calm <time>',
+      'add no faults in this time at the end of the scenario; by default a little more than the longest `Sim.within`, or else 0s',
+      calmMs,
+    )
     .option(...BAIL)
     .option(...STRICT)
     .option(...JOBS, jobs)
@@ -136,7 +152,11 @@ export const merge = (command: Command): Command =>
     .option(...JSON_OBJECT)
     .option(...JUNIT)
     .option(...FAILURES_PAGE, pageFile)
+    .option(...CLASS_PATH)
     .option(...COVERAGE);
 
 export const worker = (command: Command): Command =>
-  command.option('--queue [url]', `the queue: ${QUEUE_URL}`).option(...JOBS, jobs);
+  command
+    .option('--queue [url]', `the queue: ${QUEUE_URL}`)
+    .option(...JOBS, jobs)
+    .option(...CLASS_PATH);

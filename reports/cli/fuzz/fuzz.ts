@@ -19,7 +19,7 @@ import {
 import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, runTimeoutMs } from '../option-values.ts';
+import { DEFAULT_FAILURES, flagOf, runTimeoutMs } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';
@@ -39,6 +39,9 @@ export interface FuzzFlags extends PublishOptions {
   readonly profile?: string;
   readonly strategy?: string;
   readonly release?: string;
+  readonly config?: string;
+  readonly calm?: number;
+  readonly allowKnown?: boolean;
   readonly failures: string;
   readonly resume?: boolean;
   readonly journal?: string;
@@ -51,8 +54,29 @@ export interface FuzzFlags extends PublishOptions {
 }
 
 /** `zabsim fuzz`: runs the failures of earlier campaigns again, then many new plans, and reports what was found. */
-export function fuzz(deps: CommandLineDeps, flags: FuzzFlags): Promise<ExitStatus> {
-  return fuzzOn({}, deps, flags);
+export async function fuzz(
+  deps: CommandLineDeps,
+  scenario: string | undefined,
+  flags: FuzzFlags,
+): Promise<ExitStatus> {
+  checkFlags(scenario, flags);
+  if (flags.allowKnown === true && flags.java === undefined)
+    throw new UsageError('--allow-known can only be used with --real or --class-path');
+  if (scenario === undefined) return fuzzOn({}, deps, flags);
+  const [{ loadRun }, { aroundOptions }] = [await import('../load.ts'), await import('./around.ts')];
+  // A scenario has the same plan for every seed.
+  const run = loadRun(deps, scenario, { ...flags, seed: '' });
+  return fuzzOn(await aroundOptions(deps, run, flags), deps, flags);
+}
+
+const ONLY_WITH_SCENARIO = ['classPath', 'config', 'calm'];
+const ONLY_WITHOUT_SCENARIO = ['profile', 'strategy', 'baseline', 'rounds', 'realTime'];
+
+export function checkFlags(scenario: string | undefined, flags: FuzzFlags): void {
+  const [names, verb] =
+    scenario === undefined ? [ONLY_WITH_SCENARIO, 'can only'] : [ONLY_WITHOUT_SCENARIO, 'cannot'];
+  const stray = names.find((name) => name in flags);
+  if (stray !== undefined) throw new UsageError(`${flagOf(stray)} ${verb} be used with a scenario`);
 }
 
 export async function fuzzOn(
@@ -85,7 +109,7 @@ export async function fuzzOn(
     })
     .finally(() => progress.clear());
   const status = await publish(deps, report, flags, reports, async () =>
-    (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent),
+    (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent, flags.java),
   );
   // The error comes after the report, and decides the exit status. Its notice may have scrolled by hours ago.
   if (error !== undefined) throw error;
@@ -130,7 +154,7 @@ function shardOption(deps: CommandLineDeps, flags: FuzzFlags): Shard | undefined
 
 const printingCallbacks = (
   deps: CommandLineDeps,
-  { queue }: CampaignOptions,
+  { queue, around }: CampaignOptions,
   progress: Progress,
 ): CampaignCallbacks => ({
   chooseSeed: () => chooseSeeds({}, deps).at(0),
@@ -139,7 +163,7 @@ const printingCallbacks = (
     // Only a campaign on many machines names each failure at once, because its report may be hours away.
     if (notice.kind === 'failureSaved' && queue === undefined) return;
     progress.clear();
-    deps.stderr.write(noticeLine(notice));
+    deps.stderr.write(noticeLine(notice, around));
   },
   fileHeader: savedRunHeader,
 });

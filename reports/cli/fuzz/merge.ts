@@ -7,6 +7,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
 import { REAL_JUDGE } from '../../../scenarios/apps/real/judge.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
 
 /** `zabsim merge`: combines the reports of all shards into the report that the whole campaign would have given. */
 export function mergeReports(
@@ -16,12 +17,17 @@ export function mergeReports(
 ): Promise<ExitStatus> {
   const files = filesOf(deps);
   const report = mergeShards(files, paths, REAL_JUDGE);
+  const classes = report.around?.draws.java?.classes;
+  if (options.report !== undefined && classes !== undefined && classes !== options.java?.recorded.classes)
+    throw new UsageError(
+      '--report runs the Java clients again, so it needs the classes of the shards: --class-path',
+    );
   const builds = buildsText(report);
   // The text report has this warning in it.
   if (builds !== undefined && options.json === true) deps.stderr.write(`warning: ${printable(builds)}\n`);
   return publish(deps, report, options, openReports(files, options), async () => {
     const { campaignPage } = await import('./campaign-page.ts');
     const profile = await readProfile(report.profile);
-    return campaignPage(deps, report, profile, (file) => findFailureFile(files, paths, file));
+    return campaignPage(deps, report, profile, options.java, (file) => findFailureFile(files, paths, file));
   });
 }

@@ -16,11 +16,14 @@ import { writeForGithub, textStyle } from '../terminal-output.ts';
 import { realOf, type RealReport } from '../../../scenarios/apps/real/judge.ts';
 import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
 import { isDisagreement } from '../../../scenarios/apps/real/comparison.ts';
+import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
 
 export interface PublishOptions {
   readonly json?: boolean;
   readonly strict?: boolean;
   readonly junit?: string;
+  /** The classes of `--class-path`. */
+  readonly java?: ClientHost;
   /** The file for the page with the failures. */
   readonly report?: string;
   /** Also lists how often runs reached each situation. */

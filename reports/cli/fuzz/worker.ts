@@ -8,10 +8,15 @@ import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { lateInterrupt } from './late-interrupt.ts';
 import { queueAddress } from './queue-option.ts';
+import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
+import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
+import { aroundWorker } from './around.ts';
 
 interface WorkerFlags {
   readonly queue?: string | true;
   readonly jobs?: number;
+  readonly java?: ClientHost;
 }
 
 /** `zabsim worker`: runs batches of the campaigns in a queue, until it is stopped. */
@@ -19,7 +24,10 @@ export async function work(deps: CommandLineDeps, flags: WorkerFlags): Promise<E
   const address = queueAddress(flags.queue ?? true, deps.env);
   const interrupt = lateInterrupt(deps);
   let status: ExitStatus = ExitStatus.INTERRUPTED;
-  const { runs } = await runQueueWorker({ address, jobs: flags.jobs }, interrupt.signal, {
+  const createWorker: CreateWorker = (limits, isAround) =>
+    isAround ? aroundWorker(limits, { clients: flags.java?.forWorkers }) : new ProcessWorker(limits);
+  const options = { address, jobs: flags.jobs, code: flags.java?.recorded, createWorker };
+  const { runs } = await runQueueWorker(options, interrupt.signal, {
     onStart(jobs) {
       // Kubernetes and systemd end a service with SIGTERM, so that is a normal end.
       process.once('SIGTERM', () => (status = ExitStatus.PASSED));

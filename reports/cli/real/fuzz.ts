@@ -4,8 +4,8 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { flagOf } from '../option-values.ts';
 import { fillKeptRound } from './kept-round.ts';
-import { hostOf, type RealOptions, withServers } from './servers.ts';
-import { type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
+import { hostOf, type RealOptions, realRuns, withServers } from './servers.ts';
+import { checkFlags, type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real/judge.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
@@ -13,8 +13,9 @@ import { lockstepWorkers } from '../../../scenarios/apps/real/lockstep-worker.ts
 import { realTimeWorkers } from '../../../scenarios/apps/real/real-time-worker.ts';
 import type { RecordedRound } from '../../../scenarios/apps/real/rounds.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { aroundOptions } from '../fuzz/around.ts';
 
-type RealFuzzFlags = FuzzFlags & RealOptions & { readonly baseline?: string; readonly allowKnown?: boolean };
+type RealFuzzFlags = FuzzFlags & RealOptions & { readonly baseline?: string };
 
 const DEFAULTS = { runs: 20, rounds: 2, profile: 'default' } as const;
 
@@ -32,13 +33,19 @@ const ONLY_IN_LOCKSTEP = [
 ] as const;
 
 /** `zabsim fuzz --real` is a campaign like any other, with other workers and another judge. */
-export async function fuzzOnRealServers(deps: CommandLineDeps, flags: RealFuzzFlags): Promise<ExitStatus> {
+export async function fuzzOnRealServers(
+  deps: CommandLineDeps,
+  scenario: string | undefined,
+  flags: RealFuzzFlags,
+): Promise<ExitStatus> {
+  checkFlags(scenario, flags);
   // A mistake in the profile is reported before Java starts.
   await readProfile(flags.profile ?? DEFAULTS.profile);
   const hasLength = flags.time !== undefined || flags.resume === true;
   const fuzz = (campaign: Partial<CampaignOptions>): Promise<ExitStatus> =>
     fuzzOn(campaign, deps, hasLength ? flags : { runs: DEFAULTS.runs, ...flags });
-  return withServers(deps, flags, (servers) => {
+  return withServers(deps, flags, async (servers) => {
+    if (scenario !== undefined) return fuzz(await aroundScenario(deps, scenario, servers, flags));
     const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined);
     if (needed === undefined && !isInLockstep(servers)) return fuzz(inRealTime(deps, servers, flags));
     const host = hostOf(servers, flagOf(needed ?? 'real'));
@@ -65,6 +72,17 @@ export const inLockstep = (
   ...judgedOn(servers, options, { servers: host.recorded, allowsKnown: options.allowKnown }),
   ...lockstepWorkers(host),
 });
+
+async function aroundScenario(
+  deps: CommandLineDeps,
+  scenario: string,
+  servers: RealServers,
+  flags: RealFuzzFlags,
+): Promise<Partial<CampaignOptions>> {
+  const host = hostOf(servers, 'a scenario');
+  const [run] = realRuns(deps, [scenario], flags, servers);
+  return { ...inLockstep(servers, flags, host), ...(await aroundOptions(deps, run, flags, host)) };
+}
 
 function inRealTime(
   deps: CommandLineDeps,

@@ -28,10 +28,11 @@ export const suspectsText = (suspects: readonly string[]): readonly string[] =>
 export const unrepeatableText = (
   subject: string,
   { repeatable }: Pick<Round, 'repeatable'>,
+  hasJavaClients = false,
 ): readonly string[] =>
   repeatable === false
     ? [
-        `${subject} took another course in a new JVM, so its seed may not repeat it, and its logs may be of another run. The servers depend on something that the seed does not control.`,
+        `${subject} took another course in a new JVM, so its seed may not repeat it, and its logs may be of another run. ${hasJavaClients ? 'The Java code depends' : 'The servers depend'} on something that the seed does not control.`,
       ]
     : [];
 

@@ -1,10 +1,11 @@
 /** Decides what the replay of a failure file or of a tape has shown. */
 import { isDeepStrictEqual } from 'node:util';
 import type { RecordedPlan, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
-import { type BrokenBy, isBroken, type RunResult } from '../../../sim/trace/result.ts';
+import type { BrokenBy, RunResult } from '../../../sim/trace/result.ts';
 import { findResponsibleDefects } from '../../history/runs/defect-finder.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { OTHER_SEEDS, repeatsCode } from './other-seeds.ts';
+import { failureNamed } from './failures.ts';
 
 /** A run of a failure file or of a tape, with the recorded seed. */
 export interface Replay {
@@ -88,8 +89,7 @@ function judgeTape(replay: Replay): TapeOutcome['kind'] {
   return mustBeSameRun(replay) ? 'tapeNotReproduced' : 'tapeOfOtherBuild';
 }
 
-const breaks = ({ promises }: RunResult, promise: string): boolean =>
-  promises.some((each) => each.name === promise && isBroken(each));
+const breaks = (result: RunResult, promise: string): boolean => failureNamed(result, promise) !== undefined;
 
 const mustBeSameRun = ({ plan, result, recorded, release, real }: Replay): boolean =>
   isDeepStrictEqual(recorded.java, plan.java?.recorded) &&

@@ -21,7 +21,9 @@ import {
 import { drawsOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
 import type { Draws, ExplainedFailure, CampaignWorker } from './worker-jobs.ts';
-import { type Attribution, EVERY_FAILURE_COUNTS, type Judge } from './judge.ts';
+import { type Attribution, EVERY_FAILURE_COUNTS, type Judge, type Judged } from './judge.ts';
+import { failuresFolder, isAllowed } from './around.ts';
+import { UsageError } from '../../io/errors.ts';
 
 /** The part of a campaign that a queue needs to have its runs made on other machines. */
 export interface RemoteRuns {
@@ -56,6 +58,8 @@ export class CampaignRunner {
   readonly #unrepeatable = new Set<string>();
   /** By the number of their run. */
   readonly #errorFiles = new Map<number, string>();
+  /** The first of these ends the campaign. */
+  readonly #errors: unknown[] = [];
   #isStopped = false;
   /** Ends the wait of `run`, because idle workers may have a job now. */
   #wake: () => void = () => undefined;
@@ -86,7 +90,7 @@ export class CampaignRunner {
     // The worker whose job has ended last gets the next job. Its process is warm, and another may not have started.
     const idle = [...workers];
     let jobs = 0;
-    const errors: unknown[] = [];
+    const errors = this.#errors;
     const waitFor = (job: Promise<unknown>): void => {
       jobs++;
       void job
@@ -134,7 +138,7 @@ export class CampaignRunner {
   report(interrupted: boolean): CampaignReport {
     const { settings, options } = this.#context;
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
-    const { runs, events, virtualMs, coverage, notJudged, errors } = this.#totals;
+    const { runs, events, virtualMs, coverage, notJudged, tested, errors } = this.#totals;
     const seconds = this.#elapsedMs / 1000;
     return {
       version,
@@ -144,6 +148,8 @@ export class CampaignRunner {
       strategy,
       ...(release !== undefined && { release }),
       ...(settings.real && { real: this.#judge.summarize(settings.real, this.#totals.forJudge) }),
+      ...(settings.around && { around: settings.around }),
+      ...(tested && { tested }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),
       ...(shard !== undefined && { shard }),
@@ -170,7 +176,7 @@ export class CampaignRunner {
   get #bails(): boolean {
     if (this.#context.options.bail !== true) return false;
     const isNotFixed = (one: Regression): boolean =>
-      one.state === 'troubled' || (one.state === 'failing' && this.#judge.fails(one, this.#draws.real));
+      one.state === 'troubled' || (one.state === 'failing' && this.#fails(one));
     return (
       this.#firstFailed !== undefined || this.#totals.errors.length > 0 || this.#regressions.some(isNotFixed)
     );
@@ -178,9 +184,11 @@ export class CampaignRunner {
 
   /** The number of the first run that fails the campaign. */
   get #firstFailed(): number | undefined {
-    const fails = (group: FailureGroup): boolean =>
-      this.#judge.fails(this.#reported(group), this.#draws.real);
-    return this.#totals.failures.find(fails)?.index;
+    return this.#totals.failures.find((group) => this.#fails(this.#reported(group)))?.index;
+  }
+
+  #fails(failure: Judged): boolean {
+    return !isAllowed(failure, this.#context.settings.around) && this.#judge.fails(failure, this.#draws.real);
   }
 
   get #failures(): readonly FailureGroup[] {
@@ -189,8 +197,9 @@ export class CampaignRunner {
   }
 
   get #failuresToSave(): readonly FailureGroup[] {
+    const { around, real } = this.#context.settings;
     return this.#failures.filter(
-      (group) => group.file === undefined && !this.#judge.isExcused(group, this.#draws.real),
+      (group) => group.file === undefined && !isAllowed(group, around) && !this.#judge.isExcused(group, real),
     );
   }
 
@@ -231,11 +240,17 @@ export class CampaignRunner {
   }
 
   async #runEnded(outcome: FuzzOutcome): Promise<void> {
+    if (outcome.isRefused) return this.#refuse(outcome);
     this.#context.journal?.runEnded(outcome, this.#elapsedMs);
     this.#totals.add(outcome);
     this.#batches.ended(outcome);
     const error = runErrorOf(outcome);
     if (error !== undefined) await this.#saveRunError(error);
+  }
+
+  #refuse({ index, error }: FuzzOutcome): void {
+    this.#isStopped = true;
+    this.#errors.push(new UsageError(`in the run of --seed ${this.#draws.seed} --only ${index}, ${error}`));
   }
 
   /**
@@ -279,7 +294,7 @@ export class CampaignRunner {
         promise,
         foundBy: { ...settings, real: this.#judge.targetWith(group, settings.real), index },
       };
-      return saveFailure({ files, path: options.failures, header: callbacks.fileHeader }, failure);
+      return saveFailure({ files, path: failuresFolder(options), header: callbacks.fileHeader }, failure);
     });
     if (file === undefined) return undefined;
     const saved = savedFailure(file, shrunk);
@@ -291,7 +306,7 @@ export class CampaignRunner {
     const { options, files, callbacks } = this.#context;
     const folder = { files, path: join(dirname(options.failures), 'troubles'), header: callbacks.fileHeader };
     const file = await this.#save(error.seed, async () =>
-      saveRunError(folder, error, await this.#drawnPlan(error.index), this.#draws.real),
+      saveRunError(folder, error, await this.#drawnPlan(error.index), this.#context.settings),
     );
     if (file !== undefined) this.#errorFiles.set(error.index, file);
   }

@@ -1,6 +1,7 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
 import type { Attribution } from './judge.ts';
+import { joinTested, type Tested } from './around.ts';
 
 /** Runs that probably show the same defect: they break the same promise, and their failures have one shape. */
 export interface FailureGroup extends Attribution {
@@ -52,6 +53,7 @@ export class CampaignTotals {
   /** The field `real` of each outcome. */
   readonly forJudge: object[] = [];
   notJudged: NotJudgedRuns | undefined;
+  tested: Tested | undefined;
 
   get runs(): number {
     return this.#runs;
@@ -81,6 +83,7 @@ export class CampaignTotals {
   add(outcome: FuzzOutcome): void {
     this.#runs++;
     if (outcome.real !== undefined) this.forJudge.push(outcome.real);
+    this.tested = joinTested(this.tested, outcome.tested);
     this.#events += outcome.events;
     this.#virtualMs += outcome.virtualMs;
     for (const [name, times] of Object.entries(outcome.coverage))
@@ -89,13 +92,14 @@ export class CampaignTotals {
     if (error !== undefined) this.#errors.push(error);
     const { index, seed, notJudged: why } = outcome;
     if (why !== undefined) this.notJudged = joinNotJudged(this.notJudged, { runs: 1, index, seed, why });
-    for (const { promise, rule, shape, evidence, origin, defects, saved } of outcome.broken)
+    for (const { promise, rule, shape, evidence, origin, defects, libraryDefect, saved } of outcome.broken)
       this.#groups.add({
         promise,
         ...(rule !== undefined && { rule }),
         shape,
         ...(origin !== undefined && { origin }),
         ...(defects !== undefined && { defects }),
+        ...(libraryDefect && { libraryDefect }),
         ...saved,
         index,
         seed,

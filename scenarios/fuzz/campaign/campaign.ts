@@ -16,8 +16,9 @@ import { type CampaignCallbacks, type CampaignOptions, type CampaignProgress, is
 import { ProcessWorker } from './process-worker.ts';
 import { runRegressions } from './regressions.ts';
 import type { CampaignReport, Regression } from './report.ts';
-import { checkSettings, newSettings, resumedSettings, type CampaignSettings } from './settings.ts';
+import { checkSettings, drawsOf, newSettings, resumedSettings, type CampaignSettings } from './settings.ts';
 import type { CampaignWorker } from './worker-jobs.ts';
+import { failuresFolder } from './around.ts';
 
 export interface CampaignResult {
   readonly report: CampaignReport;
@@ -50,7 +51,9 @@ export async function runCampaign(
     : newSettings(given, callbacks.chooseSeed);
   const queue =
     options.queue &&
-    (await (await import('../queue/campaign-queue.ts')).CampaignQueue.open(options.queue, limits, onNotice));
+    (await (
+      await import('../queue/campaign-queue.ts')
+    ).CampaignQueue.open(options.queue, drawsOf(settings), limits, onNotice));
   try {
     callbacks.onStart?.(settings);
     const journal = isOneOff(options) ? undefined : openJournal(files, options, onNotice);
@@ -116,7 +119,8 @@ class Campaign {
     const [worker] = this.#workers;
     if (earlier?.regressions !== undefined) return earlier.regressions;
     if (isOneOff(options) || worker === undefined) return [];
-    const regressions = await runRegressions(files, options.failures, settings, async (plan, seed) => {
+    const folder = failuresFolder(options);
+    const regressions = await runRegressions(files, folder, settings, async (plan, seed) => {
       this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
       const outcome = await unlessAborted(signal, async () =>
         worker.replay?.({ kind: 'replay', plan, seed }),

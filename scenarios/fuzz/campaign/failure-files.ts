@@ -7,9 +7,10 @@ import type { Files } from '../../io/node-files.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import type { RunError } from './campaign-totals.ts';
 import type { DefectExplanation } from './report.ts';
-import type { CampaignSettings } from './settings.ts';
+import type { CampaignSettings, GivenSettings } from './settings.ts';
 import type { RecordedResult } from './worker-jobs.ts';
 import type { Target } from './judge.ts';
+import { failuresIn } from '../../explain/replay/failures.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
 export interface FailureToSave extends DefectExplanation {
@@ -27,7 +28,7 @@ export interface FailureToSave extends DefectExplanation {
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The campaign, and the number of the run in it. */
-  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release'> & {
+  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | 'around'> & {
     readonly real?: Target | undefined;
     readonly index: number;
   };
@@ -36,7 +37,9 @@ export interface FailureToSave extends DefectExplanation {
 /** The run that a file holds. `evidence` is that of the shrunk plan. */
 type SavedRun =
   | { readonly failure: FailureToSave; readonly evidence: readonly string[] }
-  | { readonly error: RunError; readonly description: string; readonly real?: Target | undefined };
+  | ({ readonly error: RunError; readonly description: string } & Code);
+
+type Code = Pick<GivenSettings, 'real' | 'around'>;
 
 /** Returns the lines of the comment at the top of the file at `path`. */
 export type FileHeader = (run: SavedRun, path: string) => readonly string[];
@@ -57,11 +60,14 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
   const broken = promises.find((each) => each.name === promise && isBroken(each));
   assert(broken !== undefined, `the failure that is saved does not break ${promise} with seed ${seed}`);
   const { evidence = [] } = broken;
+  const { real, around } = failure.foundBy;
   const plan: RunPlan = {
     ...failure.plan,
     name: promise,
+    // A file does not tell the written faults from the added ones, which need not have an effect.
+    idleFaults: undefined,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,
-    recorded: { seed, promise, version, build, fingerprint, real: failure.foundBy.real?.servers },
+    recorded: { seed, promise, version, build, fingerprint, real: real?.servers, java: around?.draws.java },
   };
   return writePlan(folder, plan, { failure, evidence });
 }
@@ -70,7 +76,8 @@ async function runAgain({ plan, seed }: FailureToSave): Promise<RecordedResult> 
   // Failures are also saved after the campaign was aborted, so this run has a signal that never aborts.
   const { signal } = new AbortController();
   const result = await runToEnd({ scenario: plan.name, plan, seed, options: { slices: false } }, signal);
-  return defined(result, 'a result');
+  assert(result !== undefined, 'the run has no result');
+  return { ...result, promises: failuresIn(result) };
 }
 
 const ERROR_PLANS = {
@@ -84,11 +91,11 @@ export function saveRunError(
   folder: RunFolder,
   error: RunError,
   drawn: RunPlan,
-  real?: Target,
+  { real, around }: Code = {},
 ): Promise<string> {
   const { name, description: simulated } = ERROR_PLANS[error.kind];
   const description = real === undefined ? simulated : 'A generated run that ended with an error.';
-  return writePlan(folder, { ...drawn, name, description }, { error, description, real });
+  return writePlan(folder, { ...drawn, name, description }, { error, description, real, around });
 }
 
 /** The name of a file has eight digits of its hash, and more only if another file has that name. */

@@ -25,7 +25,18 @@ export interface SavedFailure extends DefectExplanation {
 
 export const savedFailure = (
   file: string,
-  { harm, meaning, brokenBy, unexplained, suspects, folder, trial, repeatable }: DefectExplanation = {},
+  {
+    harm,
+    meaning,
+    brokenBy,
+    unexplained,
+    suspects,
+    folder,
+    trial,
+    repeatable,
+    faults,
+    details,
+  }: DefectExplanation = {},
 ): SavedFailure => ({
   file,
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
@@ -34,6 +45,7 @@ export const savedFailure = (
   ...(suspects !== undefined && { suspects, folder }),
   ...(trial !== undefined && { trial }),
   ...(repeatable !== undefined && { repeatable }),
+  ...(faults !== undefined && { faults, details }),
 });
 
 /**
@@ -137,6 +149,7 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
         profileContent: json.isObject,
         strategy: isText,
         release: optional(isText),
+        around: optional(json.isAround),
         shard: optional(json.isShard),
         length: json.isLength,
       }),
@@ -152,6 +165,7 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
         broken: listOf(json.isBrokenPromise),
         coverage: json.isCoverage,
         notJudged: json.optional(json.isText),
+        tested: optional(json.isTested),
         events: isNumber,
         virtualMs: isNumber,
         wallMs: isNumber,

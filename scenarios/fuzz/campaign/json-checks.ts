@@ -40,6 +40,24 @@ export const isShard: JsonCheck = (value) =>
     (number) => isCount(number) && Number(number) >= 1 && Number(number) <= MAX_SHARDS,
   );
 
+const areParts = listOf(objectWith({ kind: isText, name: isText, outcome: isText, why: optional(isText) }));
+
+export const isAround = objectWith({
+  draws: objectWith({ text: isText, calmMs: isCount, sessionsMs: listOf(isNumber) }),
+  hash: isText,
+  scenario: isText,
+  config: optional(isText),
+  classPath: optional(isText),
+  calmMs: optional(isCount),
+  outOfReach: areParts,
+});
+
+export const isTested = objectWith({
+  index: isCount,
+  parts: areParts,
+  uncontrolled: listOf(objectWith({ call: isText, place: isText })),
+});
+
 const isTally = objectWith({ seeds: isCount, failed: isCount });
 
 export const EXPLANATION = {
@@ -48,6 +66,9 @@ export const EXPLANATION = {
   brokenBy: optional(objectWith({ defects: listOf(isText) })),
   origin: optional((value) => ['patch', 'baseline', 'both', 'known'].some((origin) => origin === value)),
   defects: optional(listOf(isText)),
+  libraryDefect: optional(objectWith({ id: isText, title: isText, workaround: isText })),
+  faults: optional(listOf(isText)),
+  details: optional(listOf(isText)),
   trial: optional(objectWith({ patch: isTally, baseline: isTally })),
 };
 

@@ -1,6 +1,7 @@
 /** What the engine asks of its caller if the runs are not made on the simulator. */
 import type { RecordedServers } from '../../../sim/plan/plan.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
+import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 
 /** What the runs are made on. Journals and reports store it as `real`, with further fields that the judge reads. */
 export interface Target {
@@ -19,6 +20,8 @@ export interface Attribution {
   readonly origin?: Side | 'both' | 'known';
   /** The known defects that explain it. */
   readonly defects?: readonly string[];
+  /** The same for the library of Java clients. */
+  readonly libraryDefect?: LibraryDefect;
 }
 
 /** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */

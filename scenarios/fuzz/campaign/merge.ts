@@ -9,6 +9,7 @@ import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { roundOf, WHOLE } from './shard.ts';
 import { EVERY_FAILURE_COUNTS, type Judge } from './judge.ts';
+import { differenceOf, joinTested } from './around.ts';
 
 interface ShardFile {
   readonly path: string;
@@ -87,6 +88,8 @@ const isReport = objectWith({
   release: optional(isText),
   build: optional(isText),
   builds: optional(listOf(isText)),
+  around: optional(json.isAround),
+  tested: optional(json.isTested),
   asked: json.isLength,
   shard: optional(json.isShard),
   coverage: json.isCoverage,
@@ -106,6 +109,9 @@ const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', '
 function checkSameCampaign([first]: readonly ShardFile[], { path, report }: ShardFile, judge: Judge): void {
   const valueOf = (of: CampaignReport | undefined, key: (typeof SAME_IN_ALL_SHARDS)[number]): string =>
     valueText(key === 'real' ? judge.identityOf(of?.real) : of?.[key]);
+  const difference = differenceOf(first?.report.around, report.around);
+  if (difference !== undefined)
+    throw new UsageError(`${first?.path} and ${path} are of different campaigns: one has ${difference}`);
   for (const key of SAME_IN_ALL_SHARDS) {
     const [one, other] = [valueOf(first?.report, key), valueOf(report, key)];
     if (one !== other)
@@ -147,7 +153,8 @@ function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
 
 function mergedReport(reports: readonly CampaignReport[], judge: Judge): CampaignReport {
   const { version, seed, profile, strategy, release, real, asked, only } = defined(reports[0], 'a report');
-  const build = reports[0]?.build;
+  const { build, around } = reports[0] ?? {};
+  const tested = reports.map((report) => report.tested).reduce(joinTested);
   const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
   const total = (field: 'runs' | 'events' | 'virtualMs'): number => sum(reports, (report) => report[field]);
   const runs = total('runs');
@@ -169,6 +176,8 @@ function mergedReport(reports: readonly CampaignReport[], judge: Judge): Campaig
         reports.flatMap((report) => report.real ?? []),
       ),
     }),
+    ...(around && { around }),
+    ...(tested && { tested }),
     asked,
     ...(only !== undefined && { only }),
     interrupted: reports.some(({ interrupted }) => interrupted),

@@ -10,11 +10,14 @@ import { runErrorOf } from './campaign-totals.ts';
 import { CUT_SHORT, isCutShort } from './failure-files.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
+import { isAllowed } from './around.ts';
+import { EXPECTATION } from '../../explain/replay/failures.ts';
+import { UsageError } from '../../io/errors.ts';
 
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
-type Servers = Pick<GivenSettings, 'release' | 'real'>;
+type Servers = Pick<GivenSettings, 'release' | 'real' | 'around'>;
 
 /** A failure of real servers means nothing for the simulator, and the other way round. */
 const releaseText = (release = 'default', real?: object): string =>
@@ -46,7 +49,7 @@ async function runRegression(
   files: Files,
   folder: string,
   name: string,
-  { release, real }: Servers,
+  { release, real, around }: Servers,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
   const file = join(folder, name);
@@ -61,22 +64,34 @@ async function runRegression(
   if (recorded?.promise === undefined)
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
   const failedRelease = releaseText(plan.release, recorded.real);
-  if (failedRelease !== releaseText(release, real))
+  if (failedRelease !== releaseText(around ? plan.release : release, real))
     return { file, state: 'otherRelease', release: failedRelease };
   const { promise } = recorded;
-  const isSameBuild = recorded.build === BUILD_ID && isDeepStrictEqual(recorded.real, real?.servers);
-  const others = isSameBuild || repeatsCode(plan) ? [] : OTHER_SEEDS;
+  if (around === undefined && (recorded.java !== undefined || promise === EXPECTATION))
+    return { file, state: 'unusable', why: 'it belongs to a campaign around a scenario' };
+  const isSameBuild =
+    recorded.build === BUILD_ID &&
+    isDeepStrictEqual(recorded.real, real?.servers) &&
+    isDeepStrictEqual(recorded.java, around?.draws.java);
+  const lacksCode = around === undefined && repeatsCode(plan);
+  const others = isSameBuild || lacksCode ? [] : OTHER_SEEDS;
+  let allowed: Regression | undefined;
   for (const seed of [recorded.seed, ...others]) {
     const outcome = await run(plan, seed);
     if (outcome === undefined) return undefined;
+    if (outcome.isRefused) throw new UsageError(`in the run of ${file}, ${outcome.error}`);
     const failed = failureIn(outcome, file, promise);
-    if (failed !== undefined) return { ...failed, ...(seed !== recorded.seed && { seed }) };
+    // An allowed failure must not hide that a later seed still has the recorded one.
+    if (!isSameBuild && failed?.state === 'failing' && isAllowed(failed, around))
+      allowed ??= { ...failed, seed };
+    else if (failed !== undefined) return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }
+  if (allowed !== undefined) return allowed;
   // A file that is cut off is not fixed, because its missing part may have broken the promise.
   if (cutShort !== undefined) return cutShort;
   // The build that recorded a failure cannot have repaired it.
   if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
-  if (repeatsCode(plan))
+  if (lacksCode)
     return { file, state: 'unusable', why: `it needs the code of its test: ${recorded.test ?? promise}` };
   const movedTo = join(folder, FIXED_FOLDER, name);
   files.move(file, movedTo);

@@ -5,6 +5,7 @@ import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../search/strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
+import type { Around, Tested } from './around.ts';
 import type { Shard } from './shard.ts';
 import type { Attribution, Target, Trial } from './judge.ts';
 
@@ -21,6 +22,9 @@ export interface CampaignReport {
   readonly release?: string;
   /** Only if the runs were not made on the simulator: the summary of the judge. */
   readonly real?: Target;
+  /** These two are only in a campaign around a scenario. */
+  readonly around?: Around;
+  readonly tested?: Tested;
   /** The length of the campaign, all shards together. */
   readonly asked: CampaignLength;
   /** The number of the only run that was made. */
@@ -65,8 +69,11 @@ export interface DefectExplanation extends Partial<Meaning> {
   /** Only with a target: the known defects that violate the same rule, and the folder with the logs and data. */
   readonly suspects?: readonly string[] | undefined;
   readonly folder?: string | undefined;
-  /** Only with a target: whether a new process has made the same run of the failure. */
+  /** Only with Java: whether a new process has made the same run of the failure. */
   readonly repeatable?: boolean | undefined;
+  /** Only around a scenario: the added faults of the shrunk run as sentences, and the lines of its evidence. */
+  readonly faults?: readonly string[] | undefined;
+  readonly details?: readonly string[] | undefined;
   /** Only with a baseline. */
   readonly trial?: Trial | undefined;
 }

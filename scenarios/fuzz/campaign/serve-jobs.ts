@@ -6,13 +6,16 @@ import { setImmediate } from 'node:timers/promises';
 import { STOP_SIGNALS } from '../../io/signals.ts';
 import type { WorkerJob } from './worker-jobs.ts';
 import type * as simulated from './worker-tasks.ts';
+import type { FuzzOutcome } from '../run-one.ts';
+import type { DefectExplanation } from './report.ts';
 
 type Tasks = {
   readonly [Name in 'makeRun' | 'explainRun' | 'shrinkRun']: (
     job: Parameters<(typeof simulated)[Name]>[0],
   ) => Result<Name> | Promise<Result<Name>>;
 };
-type Result<Name extends keyof typeof simulated> = ReturnType<(typeof simulated)[Name]>;
+/** A run that does not repeat cannot be shrunk, and has only an explanation. */
+type Result<Name> = Name extends 'makeRun' ? FuzzOutcome : DefectExplanation;
 
 export async function serveJobs(
   tasksFor: (job: WorkerJob & { readonly setup?: unknown }) => Tasks,

@@ -8,6 +8,7 @@ import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../search/strat
 import type { Shard, Sharded } from './shard.ts';
 import type { Draws } from './worker-jobs.ts';
 import { EVERY_FAILURE_COUNTS, type Target } from './judge.ts';
+import { type Around, differenceOf } from './around.ts';
 
 /** The length of a campaign, all shards together. */
 export type CampaignLength = { readonly runs: number } | { readonly timeMs: number };
@@ -30,6 +31,8 @@ export interface CampaignSettings extends Sharded {
   readonly release?: string;
   /** Only if the runs are not made on the simulator. */
   readonly real?: Target;
+  /** The scenario to which the runs add faults. Profile and strategy then mean nothing. */
+  readonly around?: Around;
   readonly shard?: Shard;
   readonly length: CampaignLength;
 }
@@ -42,6 +45,7 @@ export interface GivenSettings {
   readonly strategy?: string | undefined;
   readonly release?: string | undefined;
   readonly real?: Target | undefined;
+  readonly around?: Around | undefined;
   readonly shard?: Shard | undefined;
   readonly length?: CampaignLength | undefined;
 }
@@ -50,7 +54,7 @@ export type CheckedSettings = Partial<Omit<CampaignSettings, 'version' | 'build'
 
 /** Looks the names up and reads the profile. Throws UsageError for an unknown name, and BadInput for a bad profile. */
 export async function checkSettings(given: GivenSettings): Promise<CheckedSettings> {
-  const { seed, profile, strategy, release, real, shard, length } = given;
+  const { seed, profile, strategy, release, real, around, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
   return {
     ...(seed !== undefined && { seed }),
@@ -58,6 +62,7 @@ export async function checkSettings(given: GivenSettings): Promise<CheckedSettin
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
     ...(real !== undefined && { real }),
+    ...(around !== undefined && { around }),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
   };
@@ -129,7 +134,9 @@ export function resumedSettings(
   isOfOtherBuild = false,
   judge = EVERY_FAILURE_COUNTS,
 ): CampaignSettings {
-  const { profileContent = started.profileContent } = given;
+  const { profileContent = started.profileContent, around } = given;
+  const difference = differenceOf(started.around, around);
+  if (difference !== undefined) throw new UsageError(`--resume: the campaign was started with ${difference}`);
   for (const key of SAME_WHEN_RESUMED)
     if (given[key] !== undefined && !isSame(given[key], started[key]))
       throw differentSetting(key, started[key], given[key]);
@@ -143,7 +150,13 @@ export function resumedSettings(
   const { length = started.length } = given;
   if (!isAtLeast(length, started.length))
     throw differentSetting('length', lengthOption(started.length), lengthOption(length));
-  return { ...started, profileContent, length, ...(hasOtherHash && given.real && { real: given.real }) };
+  return {
+    ...started,
+    profileContent,
+    length,
+    ...(around && { around }),
+    ...(hasOtherHash && given.real && { real: given.real }),
+  };
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
@@ -164,10 +177,18 @@ function differentSetting(name: string, started: unknown, given: unknown): Usage
   );
 }
 
-export const drawsOf = ({ profileContent, strategy, seed, release, real }: CampaignSettings): Draws => ({
+export const drawsOf = ({
+  profileContent,
+  strategy,
+  seed,
+  release,
+  real,
+  around,
+}: CampaignSettings): Draws => ({
   profile: profileContent,
   strategy,
   seed,
   ...(release !== undefined && { release }),
   ...(real !== undefined && { real }),
+  ...(around !== undefined && { around: around.draws }),
 });

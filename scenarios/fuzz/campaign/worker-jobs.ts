@@ -8,6 +8,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
 import type { Attribution, Target } from './judge.ts';
+import type { AroundDraws } from './around.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob;
@@ -19,6 +20,7 @@ export interface Draws {
   readonly seed: string;
   readonly release?: string | undefined;
   readonly real?: Target | undefined;
+  readonly around?: AroundDraws | undefined;
 }
 
 /** A run that the worker draws itself. */

@@ -13,7 +13,7 @@ import { WithoutNeedlessFaults } from './needless-faults.ts';
 /** More faults in one run hide each other more often than they add something. */
 const MAX_FAULTS = 5;
 /** Too short for a session to expire. */
-const SHORT_MS = 300;
+export const SHORT_MS = 300;
 
 export type FaultBuilder = (target: readonly Target[], ms: number) => Fault;
 
@@ -39,7 +39,7 @@ const EVENTS = ['invoked', 'invoked', 'invoked', 'answered', 'watchEvent', 'keep
 /**
  * Runs of one plan with other faults and seeds. The faults are inside the fault model, and aim mostly at these clients
  * and the servers that they use. They shrink to fewer and shorter ones, or to none. The seed never shrinks. The last
- * `calmMs` of the fault phase have no drawn faults.
+ * `calmMs` of the fault phase have no drawn faults. Without clients, only servers fail.
  */
 export function clientFaults(
   plan: RunPlan,
@@ -49,12 +49,15 @@ export function clientFaults(
   const lastMs = plan.durationMs - calmMs;
   if (lastMs <= 0)
     throw new RangeError(`the fault phase has to be longer than the option calm, ${timeText(calmMs)}`);
-  const sessionMs = Math.max(...plan.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
+  const sessions = plan.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs);
+  const sessionMs = sessions.length === 0 ? Infinity : Math.max(...sessions);
   const longestMs = Math.min(3 * sessionMs, Math.floor((2 * lastMs) / 3));
   const latestMs = calmMs === 0 ? lastMs : lastMs - longestMs;
   const phase = { clients, calmFromMs: calmMs === 0 ? undefined : lastMs, longestMs, latestMs };
   const names = plan.clients.map(({ name }) => name);
   const nameOf = scenarioNames(plan.ensemble.servers, names);
+  const lag = <Part>(eighths: number, part: () => fc.Arbitrary<Part>): fc.Arbitrary<Part | undefined> =>
+    clients.length === 0 ? fc.constant(undefined) : inEighths(eighths, part());
   const runs = fc
     .record({
       seed: fc.noShrink(fc.noBias(fc.nat({ max: 2 ** 31 - 1 }))),
@@ -64,14 +67,14 @@ export function clientFaults(
         size: 'max',
       }),
       // A new part belongs at the end, so that a seed of fast-check keeps drawing the parts before it.
-      slow: inEighths(3, slowServers(plan, phase)),
-      lost: inEighths(3, lostAnswers(phase)),
-      behind: inEighths(1, learnerBehind(plan, phase)),
+      slow: lag(3, () => slowServers(plan, phase)),
+      lost: lag(3, () => lostAnswers(phase)),
+      behind: lag(1, () => learnerBehind(plan, phase)),
     })
     .map(({ seed, faults, slow, lost, behind }) => {
       const lags = [slow ?? [], lost ?? []].flat();
       const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults;
-      const all = behind === undefined ? [...usual, ...lags.flatMap((lag) => lag.faults)] : [behind];
+      const all = behind === undefined ? [...usual, ...lags.flatMap((one) => one.faults)] : [behind];
       const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
       return { plan: { ...plan, timeline }, seed: String(seed) };
@@ -94,19 +97,20 @@ function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
     { kind: 'majority' },
     { kind: 'allServers' },
   );
-  const injection = fc.oneof(
-    {
-      weight: 3,
-      arbitrary: fc.record({
-        target: clientOf(phase),
-        kind: fc.constantFrom(...Object.values(CLIENT_FAULTS)),
-      }),
-    },
-    {
-      weight: 1,
-      arbitrary: fc.record({ target: server, kind: fc.constantFrom(...Object.values(SERVER_FAULTS)) }),
-    },
-  );
+  const ofServer = fc.record({ target: server, kind: fc.constantFrom(...Object.values(SERVER_FAULTS)) });
+  const injection =
+    phase.clients.length === 0
+      ? ofServer
+      : fc.oneof(
+          {
+            weight: 3,
+            arbitrary: fc.record({
+              target: clientOf(phase),
+              kind: fc.constantFrom(...Object.values(CLIENT_FAULTS)),
+            }),
+          },
+          { weight: 1, arbitrary: ofServer },
+        );
   return fc
     .record({ injection, trigger: triggerOf(phase), ms: lengthOf(phase) })
     .map(({ injection: { target, kind }, trigger, ms }) =>
@@ -123,6 +127,8 @@ export function built(build: FaultBuilder, target: Target, trigger: Trigger, ms:
 /** A fault comes at a drawn time, or at the next event of a client after that time. */
 function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
   const time = timeOf(phase);
+  const atTime = time.map((atMs) => ({ kind: 'at', atMs }) as const);
+  if (phase.clients.length === 0) return atTime;
   const atEvent = fc.record({
     event: fc.constantFrom(...EVENTS),
     on: clientOf(phase),
@@ -131,7 +137,7 @@ function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
     delayMs: fc.constantFrom(0, 1, 2, 3, 5, 10),
   });
   return fc.oneof(
-    time.map((atMs) => ({ kind: 'at', atMs }) as const),
+    atTime,
     atEvent.map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
   );
 }

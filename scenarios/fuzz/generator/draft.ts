@@ -105,7 +105,7 @@ const FEWEST_ACTIONS = 0.25;
 export const drawDraft = (profile: Profile, seed: string): RunDraft =>
   drawValue(drafts(profile, Math.floor(FEWEST_ACTIONS * profile.actions)), seed);
 
-function drawValue<T>(arbitrary: fc.Arbitrary<T>, seed: string): T {
+export function drawValue<T>(arbitrary: fc.Arbitrary<T>, seed: string): T {
   const word = new Random(seed).stream('fuzz').int(2 ** 32) - 2 ** 31;
   return defined(fc.sample(arbitrary, { seed: word, numRuns: 1 })[0], 'a value');
 }

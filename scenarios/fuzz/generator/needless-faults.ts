@@ -49,7 +49,7 @@ export class WithoutNeedlessFaults extends fc.Arbitrary<ScenarioRun> {
 /** An entry with the entries that wait for it. */
 type Chain = readonly TimelineEntry[];
 
-function chainsOf(entries: readonly TimelineEntry[]): readonly Chain[] {
+export function chainsOf(entries: readonly TimelineEntry[]): readonly Chain[] {
   const starts = entries.flatMap(({ trigger }, index) => (isChained(trigger) ? [] : [index]));
   return starts.map((start, index) => entries.slice(start, starts[index + 1]));
 }

@@ -4,11 +4,11 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { RemoteRuns } from '../campaign/campaign-runner.ts';
 import type { QueueOptions } from '../campaign/options.ts';
-import type { WorkerLimits } from '../campaign/worker-jobs.ts';
+import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
 import { Dispatcher } from './dispatcher.ts';
 import {
   ANSWER_MS,
-  buildsOfWorkers,
+  kindsOfWorkers,
   QueueServer,
   RETRY_MS,
   within,
@@ -16,6 +16,7 @@ import {
   type Connected,
   type QueueNotice,
 } from './queue-server.ts';
+import { codeOf, workerKind } from './messages.ts';
 
 /** The pause between two reconciliations. A batch takes much longer, so workers do not run out of batches. */
 const POLL_MS = 100;
@@ -62,10 +63,11 @@ export class CampaignQueue {
   /** Throws UsageError if the queue cannot be used. */
   static async open(
     { address, timeoutMs }: QueueOptions,
+    draws: Draws,
     limits: WorkerLimits,
     onNotice: (notice: QueueNotice) => void,
   ): Promise<CampaignQueue> {
-    const server = new QueueServer(address);
+    const server = new QueueServer(address, codeOf(draws));
     return new CampaignQueue(server, await server.firstQueue(), { timeoutMs, limits, onNotice });
   }
 
@@ -145,9 +147,12 @@ export class CampaignQueue {
     this.#lastDiagnosisMs = performance.now();
     await dispatcher.checkOldest(queue);
     if (this.#lastDiagnosisMs - this.#lastResultMs < DIAGNOSE_MS) return;
-    const builds = await within(ANSWER_MS, buildsOfWorkers(queue));
-    if (builds?.includes(BUILD_ID) ?? (await within(ANSWER_MS, queue.getActiveCount())) > 0) return;
-    this.#notifyOnce({ kind: 'noWorker', queue: this.#server.shown, otherBuilds: builds ?? [] });
+    const { code, shown } = this.#server;
+    const kinds = await within(ANSWER_MS, kindsOfWorkers(queue));
+    if (kinds?.includes(workerKind(code)) ?? (await within(ANSWER_MS, queue.getActiveCount())) > 0) return;
+    if (code !== undefined) return this.#notifyOnce({ kind: 'noWorkerWithCode', queue: shown });
+    const otherBuilds = kinds?.filter((kind) => !kind.startsWith('x')) ?? [];
+    this.#notifyOnce({ kind: 'noWorker', queue: shown, otherBuilds });
   }
 
   async #disconnect(): Promise<void> {
@@ -164,8 +169,9 @@ export class CampaignQueue {
 
   #noResultError(): UsageError {
     const time = duration(performance.now() - this.#lastResultMs);
+    const code = this.#server.code === undefined ? '' : ' with the same classes and JDK';
     const why =
-      this.#queue === undefined ? 'it is unreachable' : `no worker of build ${BUILD_ID} has sent one`;
+      this.#queue === undefined ? 'it is unreachable' : `no worker of build ${BUILD_ID}${code} has sent one`;
     return new UsageError(
       `no result has come from the queue at ${this.#server.shown} for ${time}: ${why}; --resume continues the campaign`,
     );

@@ -7,6 +7,8 @@ import { seedOfRun, STRATEGIES } from '../search/strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
+import type { Tested } from '../campaign/around.ts';
+import { isTested } from '../campaign/json-checks.ts';
 
 /**
  * The messages between campaigns and workers: a job and its result. Both are strings of JSON, because PostgreSQL's
@@ -14,13 +16,25 @@ import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 3;
+const FORMAT = 4;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
  * keys in the server, where a batch is called a portion.
  */
-export const QUEUE_NAME = `portions-${FORMAT}-${BUILD_ID}`;
+export const queueName = (code?: Code): string => `portions-${FORMAT}-${workerKind(code)}`;
+
+/**
+ * The hashes and versions of the code that runs need besides Zabsim, such as the classes of Java clients. They only
+ * choose the queue: a worker has its code from its own command line, and never from a message.
+ */
+export type Code = object | undefined;
+
+/** Workers of the same kind make the same runs. The kind is short, because PostgreSQL cuts the names of connections. */
+export const workerKind = (code: Code): string =>
+  code === undefined ? BUILD_ID : `x${hashOf(JSON.stringify([BUILD_ID, code])).slice(0, 8)}`;
+
+export const codeOf = ({ around }: Draws): Code => around?.java;
 
 export interface Batch {
   readonly draws: Draws;
@@ -52,6 +66,14 @@ const batchSchema = z.object({
     strategy: z.enum(STRATEGIES),
     seed: z.string(),
     release: z.string().exactOptional(),
+    around: z
+      .object({
+        text: z.string(),
+        calmMs: count,
+        sessionsMs: z.array(ms),
+        java: z.object({ classes: z.string(), jdk: z.string() }).exactOptional(),
+      })
+      .exactOptional(),
   }),
   indexes: z.array(count).max(MAX_BATCH),
   limits: z.object({ timeoutMs: z.number().positive(), heapMb: z.int().positive() }),
@@ -67,6 +89,7 @@ const brokenPromiseSchema = z.object({
   evidence: z.array(z.string()),
   rule: z.string().exactOptional(),
   shape: z.string(),
+  libraryDefect: z.object({ id: z.string(), title: z.string(), workaround: z.string() }).exactOptional(),
 });
 
 const outcomesSchema = z.array(
@@ -85,6 +108,8 @@ const outcomesSchema = z.array(
       virtualMs: ms,
       wallMs: ms,
       error: z.string().exactOptional(),
+      isRefused: z.literal(true).exactOptional(),
+      tested: z.custom<Tested>(isTested).exactOptional(),
     })
     .refine(({ kind, broken }) => (kind === 'broken') === broken.length > 0),
 );

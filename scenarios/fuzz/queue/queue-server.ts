@@ -1,10 +1,9 @@
 import { Socket } from 'node:net';
 import type { BackendFactory, IQueueBackend, Job, JobProgress, Queue, Worker } from 'bullmq';
-import { BUILD_ID } from '../../io/build-id.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { QueueAddress } from './address.ts';
-import { QUEUE_NAME } from './messages.ts';
+import { type Code, queueName, workerKind } from './messages.ts';
 import { loadBull, type Bull } from './packages.ts';
 
 export type BatchQueue = Queue<unknown, unknown, string, unknown, unknown, string, IQueueBackend, object>;
@@ -18,6 +17,8 @@ export type QueueNotice =
   | { readonly kind: 'queueBack'; readonly queue: string }
   /** No worker of this build is connected. */
   | { readonly kind: 'noWorker'; readonly queue: string; readonly otherBuilds: readonly string[] }
+  /** No worker with the code of the campaign is connected. */
+  | { readonly kind: 'noWorkerWithCode'; readonly queue: string }
   /** The job or the result of a batch was damaged, so the campaign dispatches its runs again. */
   | { readonly kind: 'batchDamaged'; readonly reason: string }
   /** A worker has taken a job that no campaign has written like this. */
@@ -54,10 +55,12 @@ const KEPT_EVENTS = 10;
 /** Makes connections to Redis or PostgreSQL. */
 export class QueueServer {
   readonly bull: Bull;
+  readonly code: Code;
   readonly #address: QueueAddress;
 
   /** Throws UsageError if the packages are not installed. */
-  constructor(address: QueueAddress) {
+  constructor(address: QueueAddress, code?: Code) {
+    this.code = code;
     this.#address = address;
     this.bull = loadBull(address.server);
   }
@@ -83,7 +86,7 @@ export class QueueServer {
   async queue(): Promise<Connected<BatchQueue>> {
     const { options, backend, cut } = this.#connection();
     const streams = { events: { maxLen: KEPT_EVENTS } };
-    const client: BatchQueue = new this.bull.Queue(QUEUE_NAME, { ...options, streams }, backend);
+    const client: BatchQueue = new this.bull.Queue(queueName(this.code), { ...options, streams }, backend);
     const close = (): Promise<void> => cut(client.getBackend().close(true));
     // Later errors need no handling here, because each request to the queue rejects with its own error.
     const errors: Error[] = [];
@@ -106,8 +109,8 @@ export class QueueServer {
   worker(concurrency: number, processor: BatchProcessor): Connected<BatchWorker> {
     const { options, backend, cut } = this.#connection();
     const times = { lockDuration: LOCK_MS, stalledInterval: LOCK_MS / 2, runRetryDelay: RETRY_MS };
-    const all = { ...options, ...times, concurrency, name: `${NAMESPACE}-${BUILD_ID}` };
-    const client: BatchWorker = new this.bull.Worker(QUEUE_NAME, processor, all, backend);
+    const all = { ...options, ...times, concurrency, name: `${NAMESPACE}-${workerKind(this.code)}` };
+    const client: BatchWorker = new this.bull.Worker(queueName(this.code), processor, all, backend);
     // Only a close without force waits for such a batch. It would then also wait for a silent server for ever.
     const connections = client.getBackend();
     connections.close = connections.close.bind(connections, true);
@@ -144,14 +147,14 @@ export class QueueServer {
   }
 }
 
-/** The builds of all connected workers, from the names of their connections. Undefined if the server refuses. */
-export async function buildsOfWorkers(queue: BatchQueue): Promise<readonly string[] | undefined> {
+/** The kinds of all connected workers, from the names of their connections. Undefined if the server refuses. */
+export async function kindsOfWorkers(queue: BatchQueue): Promise<readonly string[] | undefined> {
   const lists = await queue
     .getBackend()
     .getClientList()
     .catch(() => undefined);
-  const names = lists?.join('\n').matchAll(new RegExp(`:w:${NAMESPACE}-([0-9a-f]{8})\\b`, 'g'));
-  return names && [...new Set([...names].map(([, build = '']) => build))];
+  const names = lists?.join('\n').matchAll(new RegExp(`:w:${NAMESPACE}-(x?[0-9a-f]{8})\\b`, 'g'));
+  return names && [...new Set([...names].map(([, kind = '']) => kind))];
 }
 
 const redisOptions = (url: string): object => ({

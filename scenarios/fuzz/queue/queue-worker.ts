@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import type { QueueAddress } from './address.ts';
-import { batchIn, resultMessage } from './messages.ts';
+import { batchIn, type Code, codeOf, resultMessage, workerKind } from './messages.ts';
 import {
   GIVE_BACK_MS,
   QueueServer,
@@ -10,12 +10,15 @@ import {
   type BatchProcessor,
   type QueueNotice,
 } from './queue-server.ts';
-import { WorkerPool } from './worker-pool.ts';
+import { type CreateWorker, WorkerPool } from './worker-pool.ts';
 
 interface QueueWorkerOptions {
   readonly address: QueueAddress;
   /** The number of batches at a time, by default one for each core. */
   readonly jobs?: number | undefined;
+  /** The worker gets only the batches that need exactly this code. */
+  readonly code?: Code;
+  readonly createWorker: CreateWorker;
 }
 
 interface QueueWorkerCallbacks {
@@ -29,14 +32,14 @@ interface QueueWorkerCallbacks {
  * UsageError if the first connection fails. Later it connects again by itself.
  */
 export async function runQueueWorker(
-  { address, jobs = availableParallelism() }: QueueWorkerOptions,
+  { address, code, createWorker, jobs = availableParallelism() }: QueueWorkerOptions,
   signal: AbortSignal,
   { onStart, onNotice = () => undefined }: QueueWorkerCallbacks = {},
 ): Promise<{ readonly runs: number }> {
-  const server = new QueueServer(address);
+  const server = new QueueServer(address, code);
   await (await server.firstQueue()).close();
   onStart?.(jobs);
-  const worker = new QueueWorker(server, jobs, onNotice);
+  const worker = new QueueWorker(server, new WorkerPool(jobs, createWorker), onNotice);
   const stop = (): void => worker.stop();
   signal.addEventListener('abort', stop);
   try {
@@ -57,7 +60,6 @@ export async function runQueueWorker(
 class QueueWorker {
   runs = 0;
   readonly #server: QueueServer;
-  readonly #jobs: number;
   readonly #onNotice: (notice: QueueNotice) => void;
   readonly #pool: WorkerPool;
   readonly #underWay = new Set<Promise<unknown>>();
@@ -65,11 +67,10 @@ class QueueWorker {
   /** Ends the present connection. */
   #leave: (error?: unknown) => void = () => undefined;
 
-  constructor(server: QueueServer, jobs: number, onNotice: (notice: QueueNotice) => void) {
+  constructor(server: QueueServer, pool: WorkerPool, onNotice: (notice: QueueNotice) => void) {
     this.#server = server;
-    this.#jobs = jobs;
     this.#onNotice = onNotice;
-    this.#pool = new WorkerPool(jobs);
+    this.#pool = pool;
   }
 
   /** Returns after `stop`. */
@@ -89,7 +90,7 @@ class QueueWorker {
    * has lost, and it repeats a query that fails without a pause.
    */
   async #takeBatches(): Promise<void> {
-    const { client, close } = this.#server.worker(this.#jobs, (job, token) => {
+    const { client, close } = this.#server.worker(this.#pool.size, (job, token) => {
       const result = this.#runBatch(job, token).finally(() => this.#underWay.delete(result));
       this.#underWay.add(result);
       return result;
@@ -126,7 +127,7 @@ class QueueWorker {
   async #runBatch(...[job, token]: Parameters<BatchProcessor>): Promise<string> {
     const { UnrecoverableError, WaitingError } = this.#server.bull;
     const batch = batchIn(job.id ?? '', job.data);
-    if (batch === undefined) {
+    if (batch === undefined || workerKind(codeOf(batch.draws)) !== workerKind(this.#server.code)) {
       this.#onNotice({ kind: 'jobRefused' });
       throw new UnrecoverableError('a worker has found it malformed');
     }

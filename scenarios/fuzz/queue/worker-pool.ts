@@ -1,23 +1,27 @@
-import { ProcessWorker } from '../campaign/process-worker.ts';
 import type { FuzzWorker, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import type { Batch } from './messages.ts';
 
+/** `isAround`: the worker is for campaigns around a scenario. */
+export type CreateWorker = (limits: WorkerLimits, isAround: boolean) => FuzzWorker;
+
 /** The processes that make the runs of a queue. They stay warm from batch to batch, and from campaign to campaign. */
 export class WorkerPool {
-  readonly #size: number;
-  /** Each worker, with its limits as JSON. */
+  readonly size: number;
+  readonly #create: CreateWorker;
+  /** Each worker, with the arguments of its creation as JSON. */
   readonly #all = new Map<FuzzWorker, string>();
   readonly #idle = new Set<FuzzWorker>();
   #isClosed = false;
 
-  constructor(size: number) {
-    this.#size = size;
+  constructor(size: number, create: CreateWorker) {
+    this.size = size;
+    this.#create = create;
   }
 
   /** Returns undefined if the pool is closed before the batch has ended. */
   async run({ draws, indexes, limits }: Batch): Promise<readonly FuzzOutcome[] | undefined> {
-    const worker = await this.#take(limits);
+    const worker = await this.#take(limits, draws.around !== undefined);
     const outcomes: FuzzOutcome[] = [];
     while (outcomes.length < indexes.length && !this.#isClosed)
       for await (const outcome of worker.run({ kind: 'run', draws, indexes: indexes.slice(outcomes.length) }))
@@ -32,17 +36,17 @@ export class WorkerPool {
   }
 
   /** The worker has the limits of the campaign, so that a run ends in the same way on every machine. */
-  async #take(limits: WorkerLimits): Promise<FuzzWorker> {
-    const wanted = JSON.stringify(limits);
+  async #take(limits: WorkerLimits, isAround: boolean): Promise<FuzzWorker> {
+    const wanted = JSON.stringify([limits, isAround]);
     const warm = [...this.#idle].findLast((worker) => this.#all.get(worker) === wanted);
     if (warm !== undefined && this.#idle.delete(warm)) return warm;
     const [other] = this.#idle;
-    if (other !== undefined && this.#all.size >= this.#size) {
+    if (other !== undefined && this.#all.size >= this.size) {
       this.#idle.delete(other);
       this.#all.delete(other);
       await other.close();
     }
-    const worker = new ProcessWorker(limits);
+    const worker = this.#create(limits, isAround);
     this.#all.set(worker, wanted);
     return worker;
   }

@@ -4,6 +4,8 @@ import { type Course, FINAL_PASSES, PASSES, type Pass, TIME_PASSES } from './pas
 
 interface ShrinkTask {
   readonly plan: RunPlan;
+  /** By default, everything in the plan may shrink. */
+  readonly passes?: readonly Pass[];
   /** Whether a smaller plan fails in the same way. */
   readonly fails: (plan: RunPlan) => boolean;
   /** What the run of a plan that fails has shown. It saves attempts. */
@@ -30,8 +32,8 @@ const MUCH_SHORTER = 0.85;
  */
 export function shrinkPlan(task: ShrinkTask): Shrunk {
   const shrinking = new Shrinking(task);
-  shrinking.untilNoneHelps(PASSES);
-  for (const pass of FINAL_PASSES) shrinking.apply(pass);
+  shrinking.untilNoneHelps(task.passes ?? PASSES);
+  if (task.passes === undefined) for (const pass of FINAL_PASSES) shrinking.apply(pass);
   const { plan, attempts, isMinimal } = shrinking;
   return { plan, attempts, isMinimal };
 }

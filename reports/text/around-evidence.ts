@@ -1,0 +1,19 @@
+import type { Describe } from '../../scenarios/apps/around/tasks.ts';
+import { partyNamesOf } from '../../sim/plan/text/names.ts';
+import { evidenceLines } from './evidence-text.ts';
+import { faultSentences } from './fault-sentences.ts';
+import { clientLines } from './real/clients-text.ts';
+import { javaLines } from './real/java-text.ts';
+import { UNWRAPPED } from './znode-history-text.ts';
+
+/** Journals and reports store these lines, so they have neither colours nor the width of a terminal. */
+export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => ({
+  faults: faultSentences(plan.timeline.slice(ownFaults), partyNamesOf(plan)),
+  details: [
+    // The report indents the lines itself.
+    ...evidenceLines(failure, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),
+    ...javaLines(result, UNWRAPPED),
+    '',
+    ...clientLines(result, UNWRAPPED, 'replay --verbose'),
+  ],
+});

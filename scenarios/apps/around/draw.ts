@@ -1,0 +1,44 @@
+import type fc from 'fast-check';
+import { assert, defined } from '../../../protocol/assert.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { loadText } from '../../format/loader.ts';
+import type { AroundDraws } from '../../fuzz/campaign/around.ts';
+import type { Draws, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import { clientFaults } from '../../fuzz/generator/client-faults.ts';
+import { drawValue } from '../../fuzz/generator/draft.ts';
+import { seedOfRun } from '../../fuzz/search/strategies.ts';
+import type { FileReader } from '../../io/files.ts';
+
+/** The text may come from a queue, so it must not make a worker read a file. */
+const NO_FILES: FileReader = {
+  read: () => ({ ok: false, reason: 'a campaign has no files' }),
+  list: () => [],
+};
+
+/** PERF: loading a scenario costs as much as a short run. */
+let last:
+  { readonly key: string; readonly plan: RunPlan; readonly runs: fc.Arbitrary<PlannedRun> } | undefined;
+
+function loaded(around: AroundDraws): NonNullable<typeof last> {
+  const key = JSON.stringify(around);
+  if (last?.key === key) return last;
+  const result = loadText('scenario', around.text, NO_FILES);
+  assert(result.ok, 'the scenario of the campaign cannot be read');
+  const { plan } = result;
+  const clients = plan.clients.map((client, index) => ({
+    ...client,
+    sessionTimeoutMs: defined(around.sessionsMs[index], 'a session timeout'),
+  }));
+  const targets = clients.filter(({ java }) => around.java === undefined || java).map(({ name }) => name);
+  return (last = { key, plan, runs: clientFaults({ ...plan, clients }, targets, around.calmMs) });
+}
+
+/** The timeline of each run begins with so many entries of the scenario. */
+export const ownFaultsOf = (around: AroundDraws): number => loaded(around).plan.timeline.length;
+
+/** The faults are those of `faultsAround`. They aim at the Java clients, or at all clients if there are none. */
+export function drawAround(draws: Pick<Draws, 'around' | 'seed'>, index: number): PlannedRun {
+  const { plan, runs } = loaded(defined(draws.around, 'a scenario'));
+  const seed = seedOfRun(draws.seed, index);
+  return { plan: { ...plan, timeline: drawValue(runs, seed).plan.timeline }, seed };
+}

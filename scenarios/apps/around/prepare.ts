@@ -1,0 +1,87 @@
+/** Decides once for a whole campaign how faults are drawn around a scenario. */
+import { createHash } from 'node:crypto';
+import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { timeText } from '../../../sim/plan/text/quantities.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
+import { clientIndex, isClient } from '../../../sim/trace/party.ts';
+import type { TraceSink } from '../../../sim/trace/trace-events.ts';
+import { needsProgram } from '../../explain/replay/judge-replay.ts';
+import { repeatsCode } from '../../explain/replay/other-seeds.ts';
+import { writeScenario } from '../../format/scenario.ts';
+import type { Around } from '../../fuzz/campaign/around.ts';
+import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
+import { UsageError } from '../../io/errors.ts';
+import { runToEnd } from '../../io/run-to-end.ts';
+
+/** The time of a deadline starts again when the servers are back, so the calm time is a little longer. */
+const CALM_PER_DEADLINE = 1.2;
+/** By default, at most this share of a scenario is calm. */
+const MOST_CALM = 2 / 3;
+/** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
+const SESSIONS_BEFORE_CALM = 2;
+
+type Given = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'>;
+
+/** The times that Java programs choose themselves. */
+interface Chosen {
+  /** By the index of the client. */
+  readonly sessionsMs: ReadonlyMap<number, number>;
+  /** The longest time of `Sim.within`, or 0. */
+  readonly deadlineMs: number;
+}
+
+/** Throws UsageError if no faults can be added to the plan. */
+export async function prepareAround(plan: RunPlan, given: Given, signal: AbortSignal): Promise<Around> {
+  const { durationMs, java } = plan;
+  if (plan.tape !== undefined || repeatsCode(plan) || needsProgram(plan))
+    throw new UsageError(`${given.scenario} is a recording, whose clients cannot react to other faults`);
+  const chosen = await chosenTimes(given.scenario, plan, signal);
+  const wantedMs = given.calmMs ?? Math.ceil(CALM_PER_DEADLINE * chosen.deadlineMs);
+  const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MOST_CALM * durationMs));
+  if (durationMs - calmMs < SHORT_MS)
+    throw new UsageError(
+      `${given.scenario} lasts ${timeText(durationMs)}, which leaves no time for faults; give it a longer duration${calmMs > 0 ? ', or a shorter --calm' : ''}`,
+    );
+  const clients = plan.clients.map((client) => (client.java ? { ...client, code: [] } : client));
+  const text = writeScenario({ ...plan, clients, recorded: undefined, places: undefined });
+  const sessionsMs = clients.map((client, index) => chosen.sessionsMs.get(index) ?? client.sessionTimeoutMs);
+  return {
+    ...given,
+    classPath: java?.classPath,
+    hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
+    draws: { text, calmMs, sessionsMs, java: java?.recorded },
+    outOfReach: outOfReach(durationMs, wantedMs, Math.max(0, ...chosen.sessionsMs.values())),
+  };
+}
+
+function outOfReach(durationMs: number, calmMs: number, sessionMs: number): readonly PartOutcome[] {
+  const neededMs = Math.max(calmMs / MOST_CALM, calmMs + SESSIONS_BEFORE_CALM * sessionMs);
+  if (sessionMs === 0 || neededMs <= durationMs) return [];
+  const name = `faults that outlast a session of ${timeText(sessionMs)}${calmMs > 0 ? `, and then ${timeText(calmMs)} of calm for deadlines` : ''}`;
+  const why = `that needs a duration of ${Math.ceil(neededMs / 1000)}s`;
+  return [{ kind: 'clients', name, outcome: 'notTested', why }];
+}
+
+/** Watches a run without added faults. It also shows a missing class before any worker starts. */
+async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
+  const [granted, sessionsMs] = [new Map<unknown, number>(), new Map<number, number>()];
+  let deadlineMs = 0;
+  if (plan.java === undefined) return { sessionsMs, deadlineMs };
+  const watcher: TraceSink = {
+    onEvent(_at, party, event) {
+      if (event.type === 'expected') deadlineMs = Math.max(deadlineMs, event.withinMs);
+      if (event.type === 'sessionAttached') granted.set(event.sessionId, event.timeOut);
+      if (event.type !== 'keeperState' || !isClient(party)) return;
+      const [index, ms] = [clientIndex(party), granted.get(event.sessionId) ?? 0];
+      if (plan.clients[index]?.java && ms > (sessionsMs.get(index) ?? 0)) sessionsMs.set(index, ms);
+    },
+  };
+  const options = { sinks: [watcher], slices: false };
+  const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
+  if (result === undefined) throw signal.reason;
+  plan.java.close();
+  // Code that sets its deadlines only after a fault gets a third of the scenario for them.
+  const usesDeadlines = result.outcomes.some(({ name, remark }) => name === JUDGED_BY.within && !remark);
+  return { sessionsMs, deadlineMs: deadlineMs === 0 && usesDeadlines ? plan.durationMs / 3 : deadlineMs };
+}

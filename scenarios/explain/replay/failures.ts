@@ -1,0 +1,20 @@
+import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+
+/** Campaigns and failure files treat the first missed expectation of a run as a broken promise of this name. */
+export const EXPECTATION = 'expectation';
+
+export function failuresIn({ promises, expectations }: RunResult): readonly PromiseResult[] {
+  const missed = expectations
+    .filter(({ met }) => !met)
+    .map(({ text, seen = 'nothing' }) => ({
+      name: EXPECTATION,
+      kept: false,
+      checked: 1,
+      evidence: [`the run missed \`${text}\``, `seen instead: ${seen}`],
+      shape: `${EXPECTATION}/${text}`,
+    }));
+  return [...promises.filter(isBroken), ...missed.slice(0, 1)];
+}
+
+export const failureNamed = (result: RunResult, promise: string): PromiseResult | undefined =>
+  failuresIn(result).find(({ name }) => name === promise);

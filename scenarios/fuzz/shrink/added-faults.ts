@@ -1,0 +1,33 @@
+import { withEntry } from '../../../sim/plan/edit-plan.ts';
+import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import { chainsOf } from '../generator/needless-faults.ts';
+import { minimizeList, minimizeNumber, minimizeTime } from './minimize.ts';
+import type { Pass } from './passes.ts';
+
+/**
+ * The passes for a user's scenario, whose timeline has `own` entries. They only remove and shorten the entries after
+ * these, so no fault reaches into the calm time.
+ */
+export const addedFaultPasses = (own: number): readonly Pass[] => [
+  (plan, attempt) => {
+    const { timeline } = plan();
+    minimizeList(chainsOf(timeline.slice(own)), (left) =>
+      attempt({ ...plan(), timeline: [...timeline.slice(0, own), ...left.flat()] }),
+    );
+  },
+  (plan, attempt) => {
+    for (const [index, entry] of plan().timeline.entries())
+      if (index >= own) shorten(entry, (change) => attempt(withEntry(plan(), index, change)));
+  },
+];
+
+function shorten(
+  { trigger, fault, ending }: TimelineEntry,
+  attempt: (change: Partial<TimelineEntry>) => boolean,
+): void {
+  if (ending?.kind === 'for') minimizeTime(ending.ms, 1, (ms) => attempt({ ending: { ...ending, ms } }));
+  if (fault.kind === 'crash' && fault.restartAfterMs !== undefined)
+    minimizeTime(fault.restartAfterMs, 1, (ms) => attempt({ fault: { ...fault, restartAfterMs: ms } }));
+  if (trigger.kind === 'every')
+    minimizeNumber(trigger.times, 1, (times) => attempt({ trigger: { ...trigger, times } }));
+}
