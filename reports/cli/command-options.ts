@@ -113,7 +113,12 @@ export const view = (command: Command): Command =>
     .option('--no-open', 'only write the page, and print its path');
 
 export const init = (command: Command): Command =>
-  command.argument('[folder]', 'the root of your project', '.');
+  command
+    .argument('[folder]', 'the root of your project', '.')
+    .option(
+      '--java',
+      'for Maven or Gradle instead: a Java program with Curator, its JUnit test, and a workflow',
+    );
 
 export const check = (command: Command): Command =>
   command

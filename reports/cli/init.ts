@@ -6,6 +6,7 @@ import { tableLines } from '../text/table.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
+import { javaProject } from './init-java.ts';
 
 const SCENARIO = `# Run it with: npx zabsim run scenarios --strict
 description: Three servers lose their leader while two clients write.
@@ -74,9 +75,21 @@ const FILES = [
   ['.github/workflows/zabsim.yml', WORKFLOW, 'runs both on GitHub'],
 ] as const;
 
-export function initProject(deps: CommandLineDeps, folder: string): ExitStatus {
+export interface Project {
+  readonly files: readonly (readonly [name: string, text: string, purpose: string])[];
+  /** What the user has yet to install, as sentences. */
+  readonly needs: readonly string[];
+}
+
+function nodeProject(read: (name: string) => string | undefined): Project {
+  const hasVitest = read('package.json')?.includes('"vitest"') === true;
+  return { files: FILES, needs: hasVitest ? [] : ['The test needs Vitest: npm install --save-dev vitest'] };
+}
+
+export function initProject(deps: CommandLineDeps, folder: string, { java = false }): ExitStatus {
   const files = filesOf(deps);
-  const rows = FILES.map(([name, text, purpose]) => {
+  const project = (java ? javaProject : nodeProject)((name) => files.read(join(folder, name)));
+  const rows = project.files.map(([name, text, purpose]) => {
     const path = join(folder, name);
     // A link counts as a file, also if it leads nowhere.
     if (writing(path, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined)
@@ -84,8 +97,7 @@ export function initProject(deps: CommandLineDeps, folder: string): ExitStatus {
     files.write(path, text);
     return ['wrote', path, purpose];
   });
-  const hasVitest = files.read(join(folder, 'package.json'))?.includes('"vitest"') === true;
-  const next = hasVitest ? [] : ['', 'The test needs Vitest: npm install --save-dev vitest'];
+  const next = project.needs.length === 0 ? [] : ['', ...project.needs];
   deps.stdout.write(`${[...tableLines(rows), ...next].join('\n')}\n`);
   return ExitStatus.PASSED;
 }

@@ -16,6 +16,8 @@ import { JOURNAL, timeless, upTo } from '../../../support/scenarios/campaigns.ts
 import { PASSWORD, startServer, type TestServer } from '../../../support/scenarios/queue-servers.ts';
 import { start, until, type StartOptions, type Started } from './commands.ts';
 import { containerOf } from './manifests.ts';
+import type { CreateWorker } from '../../../../scenarios/fuzz/queue/worker-pool.ts';
+import { ProcessWorker } from '../../../../scenarios/fuzz/campaign/process-worker.ts';
 
 const RUNS = 24;
 const PLAIN = `--runs ${RUNS} --seed 6 --profile quick`;
@@ -111,7 +113,10 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
     const stop = new AbortController();
     // Only the answer that brings a job has the limits of its batch.
     const url = await proxyFor(server.url, (bytes) => bytes.includes('heapMb') && stop.abort());
-    expect(await runQueueWorker({ address: queueAddress(url, {}), jobs: 1 }, stop.signal)).toEqual({
+    const createWorker: CreateWorker = (limits) => new ProcessWorker(limits);
+    expect(
+      await runQueueWorker({ address: queueAddress(url, {}), jobs: 1, createWorker }, stop.signal),
+    ).toEqual({
       runs: 0,
     });
     expect(await (await inspect()).getActiveCount()).toBe(0);
