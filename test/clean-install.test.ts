@@ -167,6 +167,10 @@ describe('the packed package', () => {
     expect([again.status, REPEAT_LINES.exec(again.output)?.[1]], again.output).toEqual([1, fingerprint]);
     writeFileSync(join(checkout, test), right);
     await succeed(checkout, command);
+
+    await succeed(checkout, 'npx zabsim init --java');
+    const copy = readFileSync(join(checkout, 'src/test/java/zabsim/Sim.java'), 'utf8');
+    expect(copy).toBe(readFileSync('sim/real/clients/Sim.java', 'utf8'));
   });
 
   it("has types that fit the declarations of npm's zookeeper", async () => {

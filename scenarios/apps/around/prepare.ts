@@ -46,21 +46,22 @@ export async function prepareAround(plan: RunPlan, given: Given, signal: AbortSi
   const clients = plan.clients.map((client) => (client.java ? { ...client, code: [] } : client));
   const text = writeScenario({ ...plan, clients, recorded: undefined, places: undefined });
   const sessionsMs = clients.map((client, index) => chosen.sessionsMs.get(index) ?? client.sessionTimeoutMs);
+  const sessionMs = Math.max(0, ...chosen.sessionsMs.values());
+  const hasRoom = calmMs === wantedMs && calmMs + SESSIONS_BEFORE_CALM * sessionMs <= durationMs;
   return {
     ...given,
     classPath: java?.classPath,
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
     draws: { text, calmMs, sessionsMs, java: java?.recorded },
-    outOfReach: outOfReach(durationMs, wantedMs, Math.max(0, ...chosen.sessionsMs.values())),
+    outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],
   };
 }
 
-function outOfReach(durationMs: number, calmMs: number, sessionMs: number): readonly PartOutcome[] {
+function tooShortFor(sessionMs: number, calmMs: number): PartOutcome {
   const neededMs = Math.max(calmMs / MOST_CALM, calmMs + SESSIONS_BEFORE_CALM * sessionMs);
-  if (sessionMs === 0 || neededMs <= durationMs) return [];
   const name = `faults that outlast a session of ${timeText(sessionMs)}${calmMs > 0 ? `, and then ${timeText(calmMs)} of calm for deadlines` : ''}`;
   const why = `that needs a duration of ${Math.ceil(neededMs / 1000)}s`;
-  return [{ kind: 'clients', name, outcome: 'notTested', why }];
+  return { kind: 'clients', name, outcome: 'notTested', why };
 }
 
 /** Watches a run without added faults. It also shows a missing class before any worker starts. */

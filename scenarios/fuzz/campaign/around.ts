@@ -63,5 +63,9 @@ export function joinTested(one: Tested | undefined, other: Tested | undefined): 
   const never = new NeverTested();
   for (const { parts } of [one, other]) never.add(parts);
   const uncontrolled = distinctCalls([...one.uncontrolled, ...other.uncontrolled]);
-  return { index: one.index, parts: never.summary, uncontrolled };
+  // The evidence of failures is elsewhere. Here it would depend on the order in which runs end.
+  const parts = never.summary.map(({ why, ...part }) =>
+    part.outcome === 'notTested' && why !== undefined ? { ...part, why } : part,
+  );
+  return { index: one.index, parts, uncontrolled };
 }

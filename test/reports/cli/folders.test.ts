@@ -1,4 +1,4 @@
-import { symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandInFolder, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
@@ -106,6 +106,18 @@ describe('zabsim init', () => {
       'test/lock.test.ts',
     ]);
     expect((await commandInFolder(['run', 'scenarios', '--seed', '1'], { folder })).status).toBe(0);
+  });
+
+  it.each([
+    [{ 'pom.xml': 'junit-jupiter' }, 'mvn -B test'],
+    [{ 'build.gradle.kts': 'junit-jupiter', gradlew: '' }, './gradlew test --info'],
+  ])('with --java copies Sim.java, and fits the workflow and its advice to %j', async (disk, command) => {
+    const { files, stdout } = await zabsim('init --java', disk);
+    expect(files.get('src/test/java/zabsim/Sim.java')).toBe(
+      readFileSync('sim/real/clients/Sim.java', 'utf8'),
+    );
+    expect(files.get('.github/workflows/zabsim-java.yml')).toContain(`- run: ${command}\n`);
+    expect(stdout.match(/needs \S+/g)).toEqual(['needs org.apache.curator:curator-recipes']);
   });
 
   it('changes no file that exists, and writes the others', async () => {

@@ -6,6 +6,8 @@ const INSTALLATION = { testedBy: 'test/clean-install.test.ts' };
 
 const IN_A_CHANGED_CLONE = { testedBy: 'test/reports/manual/long-examples.test.ts' };
 
+const WITH_MAVEN = { testedBy: 'test/real/clients/guide.test.ts' };
+
 const keptIn = (runs: number) => ({
   prints: new RegExp(`^✔ Every promise was kept in all ${runs} runs`, 'm'),
 });
@@ -46,6 +48,11 @@ export const FOR_GUIDES: Expectations = {
     'npm run build': IN_A_CHANGED_CLONE,
     'npx zabsim fuzz --runs 30 --seed 1 --bail': IN_A_CHANGED_CLONE,
     'npx zabsim fuzz --runs 10 --seed 1 --profile steps.yaml': keptIn(10),
+    // java.md
+    'npx zabsim init --java': WITH_MAVEN,
+    'mvn test': WITH_MAVEN,
+    "npx zabsim run locks.yaml --class-path 'target/test-classes:lib/*' --seed 7": WITH_MAVEN,
+    "npx zabsim fuzz locks.yaml --class-path 'target/test-classes:lib/*' --runs 5": WITH_MAVEN,
     // concepts.md
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
@@ -55,6 +62,9 @@ export const FOR_GUIDES: Expectations = {
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
     block('change-the-protocol.md', 'return voters', IN_A_CHANGED_CLONE.testedBy),
     block('change-the-protocol.md', 'broken in', IN_A_CHANGED_CLONE.testedBy),
+    ...['<project', '.check()', 'System.exit', 'Added faults'].map((has) =>
+      block('java.md', has, WITH_MAVEN.testedBy),
+    ),
   ],
   longPages: ['README.md', `${MANUAL}/getting-started.md`],
 };

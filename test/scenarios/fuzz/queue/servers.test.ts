@@ -124,6 +124,16 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
     expect(await campaign.status).toBe(130);
   });
 
+  it('gives a campaign around a scenario the result of one machine, although the worker lacks the file', async () => {
+    const disk = { 'own.yaml': 'ensemble: { servers: 3 }\nduration: 9s' };
+    const words = 'own.yaml --runs 6 --seed 1';
+    const started = worker();
+    const result = await resultOf(queued(words, { folder: newFolder(disk) }));
+    expect(result).toEqual(await resultOf(fuzz(words, { folder: newFolder(disk) })));
+    started.signal('SIGTERM');
+    await started.says('Stopped after 6 runs');
+  });
+
   it('gives two campaigns at once the results of one machine, tells of a failure at once, and keeps no job', async () => {
     const { command } = containerOf('workers.yaml');
     const workers = [start(command, { env: env() }), worker()];

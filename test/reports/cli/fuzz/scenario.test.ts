@@ -1,0 +1,198 @@
+/** test/real/clients/campaign.test.ts has the campaigns with Java clients, and those on real servers. */
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import fc from 'fast-check';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { assert, defined } from '../../../../protocol/assert.ts';
+import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
+import { drawAround } from '../../../../scenarios/apps/around/draw.ts';
+import { prepareAround } from '../../../../scenarios/apps/around/prepare.ts';
+import { libraryNames } from '../../../../scenarios/format/library.ts';
+import { loadScenario, loadText } from '../../../../scenarios/format/loader.ts';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { joinTested, type Tested } from '../../../../scenarios/fuzz/campaign/around.ts';
+import { untestedIn } from '../../../../sim/trace/outcome.ts';
+import {
+  commandInFolder,
+  type EndedInFolder,
+  type InFolder,
+} from '../../../support/reports/real-command-line.ts';
+import { timeless } from '../../../support/scenarios/campaigns.ts';
+
+const SERVERS = 'ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }\nduration: 12s\n';
+const STURDY = `${SERVERS}clients:
+  ann: { session: 4s, does: [{ every: 1s, create: '/ann-{n}' }] }
+  ben: { session: 4s, does: [{ every: 1s, create: '/ben-{n}' }] }
+timeline:
+  - { at: 11s, pause: ben, for: 321ms }
+`;
+const FRAGILE = `${STURDY}expect: [{ outage: { atMost: 2s } }]\n`;
+const FUZZ = 'fuzz mine.yaml --seed 1 --jobs 1';
+const CAMPAIGN = `${FUZZ} --runs 30 --json`;
+
+const zabsim = (words: string, text = FRAGILE, more: InFolder = {}): Promise<EndedInFolder> =>
+  commandInFolder(words.replace('npx zabsim ', '').split(' '), {
+    ...more,
+    disk: { 'mine.yaml': text, ...more.disk },
+  });
+
+const reportOf = ({ stdout }: EndedInFolder): FuzzJson => timeless(JSON.parse(stdout) as FuzzJson);
+
+describe('a campaign around a scenario that misses an expectation', () => {
+  let found: EndedInFolder;
+  beforeAll(async () => void (found = await zabsim(`${CAMPAIGN} --junit j.xml --report html=p.html`)));
+  const failure = () => defined(reportOf(found).failures[0], 'a failure');
+  const file = (): string => failure().file ?? '';
+  const saved = (): InFolder => ({ disk: { [file()]: found.files.get(file()) ?? '' } });
+
+  it('shrinks the added faults, and keeps the written fault, the clients and the duration', () => {
+    expect([found.status, failure().promise, failure().faults?.length]).toEqual([1, 'expectation', 1]);
+    expect(loadText('file', found.files.get(file()) ?? '')).toMatchObject({
+      plan: { durationMs: 12_000, clients: [{}, {}], timeline: [{ ending: { ms: 321 } }, {}] },
+    });
+  });
+
+  it('has the failure in its JUnit report and in its page', () => {
+    expect(found.files.get('j.xml')).toMatch(/<failure [^]*Added faults: [^]*seen instead/);
+    expect(found.files.get('p.html')).toContain(`"seed":"${failure().seed}"`);
+  });
+
+  it('writes a file that replay reproduces', async () => {
+    const { status, stdout } = await zabsim(failure().reproduce, '', saved());
+    expect([status, stdout]).toEqual([1, expect.stringContaining('reproduced bit for bit: an expectation')]);
+  });
+
+  it('prints a command with its options, which writes the same file in a new folder', async () => {
+    const disk = { 'zoo.cfg': readFileSync('test/testdata/zoo-cfg/five-servers.cfg', 'utf8') };
+    const first = await zabsim(`${FUZZ} --bail --calm 1s --config zoo.cfg --release 3.9.3`, FRAGILE, {
+      disk,
+    });
+    const again = await zabsim(/Without the file: (.*)/.exec(first.stdout)?.[1] ?? '', FRAGILE, { disk });
+    const path = /replay (\S+)/.exec(first.stdout)?.[1] ?? '';
+    expect(first.files.get(path)).toMatch(/drew 5 servers[^]*release: .?3\.9\.3/);
+    expect(again.files.get(path)).toBe(first.files.get(path));
+  });
+
+  it('gives the same report when it is resumed with more jobs, and refuses a changed scenario', async () => {
+    const { folder } = await zabsim(`${FUZZ} --runs 20`);
+    const changed = await zabsim(`${CAMPAIGN} --resume`, STURDY, { folder });
+    expect([changed.status, changed.stderr]).toEqual([2, expect.stringContaining('with another scenario')]);
+    expect(reportOf(await zabsim(`${CAMPAIGN} --resume --jobs 2`, FRAGILE, { folder }))).toEqual(
+      reportOf(found),
+    );
+  });
+
+  it('gives the same report in shards, and refuses the shard of a changed scenario', async () => {
+    const shard = async (part: number, text?: string) =>
+      (await zabsim(`${CAMPAIGN} --shard ${part}/2`, text)).stdout;
+    const disk = { a: await shard(1), b: await shard(2), c: await shard(2, STURDY) };
+    const merged = reportOf(await zabsim('merge b a --json', '', { disk }));
+    expect(merged).toEqual({
+      ...reportOf(found),
+      virtualMs: expect.closeTo(reportOf(found).virtualMs) as number,
+    });
+    expect((await zabsim('merge a c', '', { disk })).stderr).toContain('one has another scenario');
+  });
+
+  it('runs the file again first, which no campaign of another scenario or without one does', async () => {
+    const earlier = async (words: string, text?: string) =>
+      reportOf(await zabsim(`${words} --runs 1 --json`, text, saved())).remembered;
+    expect(await earlier(FUZZ)).toMatchObject([{ state: 'failing', faults: failure().faults }]);
+    expect(await earlier(FUZZ, STURDY)).toEqual([]);
+    expect(await earlier('fuzz --profile quick')).toEqual([]);
+    expect(await earlier(`fuzz --profile quick --failures ${dirname(file())}`)).toMatchObject([
+      { state: 'unusable' },
+    ]);
+  });
+});
+
+describe('a campaign around a scenario', () => {
+  const waitingFor = (count: number): string =>
+    `${STURDY}  - { when: { event: sessionExpired, count: ${count} }, pause: zk1, for: 1ms }\n`;
+
+  it('holds if only some of its runs test a written fault', async () => {
+    expect((await zabsim('run mine.yaml --seed 1 --strict', waitingFor(1))).status).toBe(1);
+    const { status, stdout } = await zabsim(`${FUZZ} --runs 30 --strict`, waitingFor(1));
+    expect([status, stdout]).toEqual([0, expect.stringContaining('✔')]);
+  });
+
+  it.each([
+    ['', 0, '<skipped'],
+    [' --strict', 1, '<failure'],
+  ])('gets no tick if no run tests it, and with "%s" the status %i', async (flag, expected, element) => {
+    const { status, stdout, files } = await zabsim(`${FUZZ} --runs 3 --junit j.xml${flag}`, waitingFor(99));
+    expect(stdout).toContain('not tested in any of 3 runs: the fault');
+    expect([status, stdout.includes('✔'), files.get('j.xml')]).toEqual([
+      expected,
+      false,
+      expect.stringContaining(element),
+    ]);
+  });
+
+  it('names the known defect of a release that has broken a promise', async () => {
+    const { failures } = reportOf(
+      await zabsim('fuzz ZOOKEEPER-4685 --release ZOOKEEPER-4685 --seed 1 --runs 5 --jobs 1 --json'),
+    );
+    expect(failures.flatMap(({ brokenBy }) => brokenBy?.defects)).toContain('ZOOKEEPER-4685');
+  });
+
+  it('lets servers fail if there are no clients', async () => {
+    const { outcome, coverage } = reportOf(await zabsim(`${FUZZ} --runs 10 --json`, SERVERS));
+    expect([outcome, Boolean(coverage['fault: crash'])]).toEqual(['held', true]);
+  });
+
+  it.each([
+    ['fuzz --calm 1s', '--calm can only be used with a scenario'],
+    [`${FUZZ} --profile quick`, '--profile cannot be used with a scenario'],
+    [`${FUZZ} --real-time`, '--real-time cannot be used with a scenario'],
+    [`${FUZZ} --allow-known`, 'only be used with --real or --class-path'],
+    [`${FUZZ} --calm 12s`, 'leaves no time for faults'],
+    ['fuzz code.yaml', 'code.yaml is a recording'],
+  ])('refuses %s', async (words, message) => {
+    const disk = { 'code.yaml': readFileSync('test/testdata/version-1/failure-of-code.yaml', 'utf8') };
+    const { status, stderr } = await zabsim(words, FRAGILE, { disk });
+    expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+
+  it.each(libraryNames())('draws runs around %s that a failure file can hold', async (scenario) => {
+    const loaded = loadScenario(scenario);
+    assert(loaded.ok, 'the scenario has a mistake');
+    const { draws } = await prepareAround(loaded.plan, { scenario }, new AbortController().signal);
+    for (let index = 0; index < 3; index++) {
+      const { plan } = drawAround({ around: draws, seed: scenario }, index);
+      const read = loadText('file', writeScenario(plan));
+      expect(read.ok ? read.plan.timeline.length : read.problems).toBeGreaterThan(
+        loaded.plan.timeline.length,
+      );
+    }
+  });
+
+  it('reads no file that the scenario of a job names', () => {
+    const text = 'ensemble: { config: test/testdata/zoo-cfg/five-servers.cfg }\nduration: 9s';
+    expect(loadText('scenario', text).ok).toBe(true);
+    expect(() => drawAround({ around: { text, calmMs: 0, sessionsMs: [] }, seed: '1' }, 0)).toThrow(
+      'cannot be read',
+    );
+  });
+
+  it('sums up what was tested in the same way, in whatever order the runs end', () => {
+    const runs = fc.uniqueArray(fc.tuple(fc.nat(), fc.constantFrom('held', 'notTested', 'failed')), {
+      selector: ([index]) => index,
+      minLength: 1,
+    });
+    fc.assert(
+      fc.property(runs, (drawn) => {
+        const all = drawn.map(([index, outcome]): Tested => ({
+          index,
+          parts: [{ kind: 'fault', name: 'f', outcome, why: `${index}` }],
+          uncontrolled: [],
+        }));
+        const joined = all.reduce(joinTested, undefined);
+        expect(all.reduceRight(joinTested, undefined)).toEqual(joined);
+        expect(untestedIn(joined?.parts ?? []).length > 0).toBe(
+          drawn.every(([, outcome]) => outcome === 'notTested'),
+        );
+      }),
+    );
+  });
+});
