@@ -86,7 +86,7 @@ function nodeProject(read: (name: string) => string | undefined): Project {
   return { files: FILES, needs: hasVitest ? [] : ['The test needs Vitest: npm install --save-dev vitest'] };
 }
 
-export function initProject(deps: CommandLineDeps, folder: string, { java = false }): ExitStatus {
+export function initProject(deps: CommandLineDeps, folder: string, { java }: { java?: true }): ExitStatus {
   const files = filesOf(deps);
   const project = (java ? javaProject : nodeProject)((name) => files.read(join(folder, name)));
   const rows = project.files.map(([name, text, purpose]) => {

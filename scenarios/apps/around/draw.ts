@@ -1,4 +1,3 @@
-import type fc from 'fast-check';
 import { assert, defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
@@ -17,7 +16,8 @@ const NO_FILES: FileReader = {
 
 /** PERF: loading a scenario costs as much as a short run. */
 let last:
-  { readonly key: string; readonly plan: RunPlan; readonly runs: fc.Arbitrary<PlannedRun> } | undefined;
+  | { readonly key: string; readonly plan: RunPlan; readonly runs: ReturnType<typeof clientFaults> }
+  | undefined;
 
 function loaded(around: AroundDraws): NonNullable<typeof last> {
   const key = JSON.stringify(around);

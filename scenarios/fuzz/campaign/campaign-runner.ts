@@ -240,7 +240,10 @@ export class CampaignRunner {
   }
 
   async #runEnded(outcome: FuzzOutcome): Promise<void> {
-    if (outcome.isRefused) return this.#refuse(outcome);
+    if (outcome.isRefused) {
+      this.#refuse(outcome);
+      return;
+    }
     this.#context.journal?.runEnded(outcome, this.#elapsedMs);
     this.#totals.add(outcome);
     this.#batches.ended(outcome);

@@ -16,7 +16,7 @@ import {
   type Connected,
   type QueueNotice,
 } from './queue-server.ts';
-import { codeOf, workerKind } from './messages.ts';
+import { codeOf, isBuild, workerKind } from './messages.ts';
 
 /** The pause between two reconciliations. A batch takes much longer, so workers do not run out of batches. */
 const POLL_MS = 100;
@@ -150,9 +150,9 @@ export class CampaignQueue {
     const { code, shown } = this.#server;
     const kinds = await within(ANSWER_MS, kindsOfWorkers(queue));
     if (kinds?.includes(workerKind(code)) ?? (await within(ANSWER_MS, queue.getActiveCount())) > 0) return;
-    if (code !== undefined) return this.#notifyOnce({ kind: 'noWorkerWithCode', queue: shown });
-    const otherBuilds = kinds?.filter((kind) => !kind.startsWith('x')) ?? [];
-    this.#notifyOnce({ kind: 'noWorker', queue: shown, otherBuilds });
+    const otherBuilds = kinds?.filter(isBuild) ?? [];
+    if (code === undefined) this.#notifyOnce({ kind: 'noWorker', queue: shown, otherBuilds });
+    else this.#notifyOnce({ kind: 'noWorkerWithCode', queue: shown });
   }
 
   async #disconnect(): Promise<void> {

@@ -34,6 +34,8 @@ export type Code = object | undefined;
 export const workerKind = (code: Code): string =>
   code === undefined ? BUILD_ID : `x${hashOf(JSON.stringify([BUILD_ID, code])).slice(0, 8)}`;
 
+export const isBuild = (kind: string): boolean => !kind.startsWith('x');
+
 export const codeOf = ({ around }: Draws): Code => around?.java;
 
 export interface Batch {
