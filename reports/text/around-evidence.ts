@@ -7,18 +7,16 @@ import { javaLines } from './real/java-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
 
 /** Journals and reports store these lines, so they have neither colours nor the width of a terminal. */
-export const describeFailure: Describe = ({
-  plan,
-  ownFaults,
-  result,
-  failure: { libraryDefect: _, ...failure },
-}) => ({
-  faults: faultSentences(plan.timeline.slice(ownFaults), partyNamesOf(plan)),
-  details: [
-    // The report itself indents the lines, and names a known defect.
-    ...evidenceLines(failure, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),
-    ...javaLines(result, UNWRAPPED),
-    '',
-    ...clientLines(result, UNWRAPPED, 'replay --verbose'),
-  ],
-});
+export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => {
+  // The report itself names a known defect, and indents the lines.
+  const { libraryDefect: _, ...broken } = failure;
+  return {
+    faults: faultSentences(plan.timeline.slice(ownFaults), partyNamesOf(plan)),
+    details: [
+      ...evidenceLines(broken, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),
+      ...javaLines(result, UNWRAPPED),
+      '',
+      ...clientLines(result, UNWRAPPED, 'replay --verbose'),
+    ],
+  };
+};
