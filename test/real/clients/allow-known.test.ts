@@ -1,0 +1,48 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { DEFECTS } from '../../../sim/real/clients/curator/defects.ts';
+import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
+import { CURATOR, SIM_SOURCE } from './class-paths.ts';
+
+const RECIPES = 'test/real/clients/recipes';
+const SCENARIO = readFileSync(`${RECIPES}/defects/counted-twice.yaml`, 'utf8');
+const { title, workaround } = DEFECTS['curator/counted-twice'];
+const NAMED = `the known defect curator/counted-twice. ${title} ${workaround}`;
+
+describe('a campaign that meets a known defect of Curator', () => {
+  const classes = newFolder();
+  execFileSync('javac', [
+    '-cp',
+    `${RECIPES}:${CURATOR['5.9.0']}`,
+    '-d',
+    classes,
+    `${RECIPES}/Counter.java`,
+    SIM_SOURCE,
+  ]);
+
+  async function fuzz(text: string, ...flags: readonly string[]) {
+    const words = 'fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --bail --calm 0s --class-path'.split(' ');
+    const { status, stdout } = await commandInFolder([...words, `${classes}:${CURATOR['5.9.0']}`, ...flags], {
+      disk: { 'mine.yaml': text },
+    });
+    return { status, report: stdout.replaceAll(/\s+/g, ' ') };
+  }
+
+  it('fails, and names the defect and the way around it once', async () => {
+    const { status, report } = await fuzz(SCENARIO);
+    expect([status, report.split(title).length - 1, report]).toEqual([1, 1, expect.stringContaining(NAMED)]);
+  });
+
+  it('makes all its runs and passes with --allow-known', async () => {
+    const { status, report } = await fuzz(SCENARIO, '--allow-known');
+    expect(report).toContain(NAMED);
+    expect([status, report]).toEqual([0, expect.stringContaining('No unexplained failure in 4 runs')]);
+  });
+
+  it('still fails with --allow-known for another failure of the same run', async () => {
+    const { status, report } = await fuzz(`${SCENARIO}expect: [{ znode: /missing }]`, '--allow-known');
+    expect(report).toContain(NAMED);
+    expect([status, report]).toEqual([1, expect.stringContaining('✘ 1 failure: expectation.')]);
+  });
+});
