@@ -1,10 +1,10 @@
 /** The parts of a campaign's report that only a campaign around a scenario has. */
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
-import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { neverTestedIn } from './campaign-verdict.ts';
 import { printable } from './display-width.ts';
+import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
 import { fuzzCommand, regressionCommand } from './reproduce.ts';
 
@@ -12,9 +12,6 @@ export function addedFaultsTexts({ faults }: DefectExplanation): readonly string
   if (faults === undefined) return [];
   return [faults.length === 0 ? 'It needs no added fault.' : `Added faults: ${faults.join('; ')}.`];
 }
-
-export const libraryDefectTexts = ({ libraryDefect: defect }: Attribution): readonly string[] =>
-  defect === undefined ? [] : [`This is the known defect ${defect.id}. ${defect.title} ${defect.workaround}`];
 
 /** What was not tested, and the failures that `--allow-known` lets pass, each with the command that shows it. */
 export function aroundNotes(report: CampaignReport): readonly { text: string; command?: string }[] {

@@ -15,7 +15,7 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   const { columns: width, palette } = style;
   const { evidence = [], slice = [], knownGap = [] } = raw ? promise : plainEvidence(promise);
   return [
-    ...[...defectTexts(promise), ...evidence, ...knownGap].flatMap((line) => indented(line, width)),
+    ...[...libraryDefectTexts(promise), ...evidence, ...knownGap].flatMap((line) => indented(line, width)),
     ...(promise.story === undefined ? [] : checkHistoryLines(promise.story, INDENT, style)),
     ...(slice.length === 0
       ? []
@@ -25,7 +25,9 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   ];
 }
 
-const defectTexts = ({ libraryDefect: defect }: PromiseResult): readonly string[] =>
+export const libraryDefectTexts = ({
+  libraryDefect: defect,
+}: Pick<PromiseResult, 'libraryDefect'>): readonly string[] =>
   defect === undefined ? [] : [`This is the known defect ${defect.id}. ${defect.title} ${defect.workaround}`];
 
 type EvidenceTexts = Pick<PromiseResult, 'evidence' | 'slice' | 'knownGap'>;

@@ -35,7 +35,8 @@ import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
-import { addedFaultsTexts, aroundNotes, libraryDefectTexts } from './around-text.ts';
+import { addedFaultsTexts, aroundNotes } from './around-text.ts';
+import { libraryDefectTexts } from './evidence-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {

@@ -29,5 +29,5 @@ duration: 60s`,
   );
   assert(loaded.ok, 'the scenario has a mistake');
   const names = loaded.plan.clients.map(({ name }) => name);
-  return fc.sample(clientFaults(loaded.plan, names, 30_000), { seed, numRuns: runs, unbiased: true });
+  return fc.sample(fc.noBias(clientFaults(loaded.plan, names, 30_000)), { seed, numRuns: runs });
 }

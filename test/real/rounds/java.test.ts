@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { CURATOR, SIM_SOURCE, sparkJars } from '../clients/class-paths.ts';
 import { DEBIANS_JAR, runJdk } from './java-25.ts';
 
 /** The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. */
@@ -11,6 +12,8 @@ const SOURCES = ['sim', 'test'].flatMap((folder) =>
     .map((name) => join(folder, name)),
 );
 const SCHEDULER = 'sim/jvm/scheduler';
+/** These are programs as users write them. */
+const isClient = (file: string): boolean => /^(test\/real\/clients|sim\/real\/project)\//.test(file);
 
 // The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
 const compile = (...words: readonly string[]): string =>
@@ -20,13 +23,24 @@ const compile = (...words: readonly string[]): string =>
 it('our Java compiles without a warning', () => {
   const base = newFolder();
   const inBase = SOURCES.filter((file) => file.startsWith(SCHEDULER));
-  const others = SOURCES.filter((file) => !inBase.includes(file));
+  const others = SOURCES.filter((file) => !inBase.includes(file) && !isClient(file));
   const patched = [
     `--patch-module=java.base=${base}`,
     '--add-exports=java.base/zabsim.scheduler=ALL-UNNAMED',
   ];
   expect(compile(`--patch-module=java.base=${SCHEDULER}`, '-d', base, ...inBase)).toBe('');
   expect(compile(...patched, '-cp', DEBIANS_JAR, '-d', newFolder(), ...others)).toBe('');
+});
+
+it('the Java clients compile without a warning', () => {
+  const jars = [
+    CURATOR['5.9.0'],
+    sparkJars(/^(jackson|log4j|metrics-core)-/),
+    '/usr/share/java/junit-jupiter-api.jar',
+  ];
+  // Curator's jars lack the classes of their annotations.
+  const options = ['-Xlint:-classfile', '-cp', jars.join(':'), '-d', newFolder()];
+  expect(compile(...options, SIM_SOURCE, ...SOURCES.filter(isClient))).toBe('');
 });
 
 it('the hooks need no more than Java 11', () => {
