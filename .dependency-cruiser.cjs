@@ -35,7 +35,7 @@ const LAYERS = {
     ['gateway', 'user-code', 'real'],
   ],
   scenarios: [['io'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
-  'scenarios/apps': [['load'], ['serve', 'logs', 'real'], ['hunt', 'downtime', 'around']],
+  'scenarios/apps': [['load'], ['serve', 'logs', 'real'], ['hunt', 'downtime', 'around', 'patch']],
   reports: [['text'], ['page'], ['formats'], ['cli', 'api']],
 };
 

@@ -13,7 +13,7 @@ import {
 } from '../text/fuzz-text.ts';
 import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
-import { realOf, type RealReport, releasesOf } from '../../scenarios/apps/real/judge.ts';
+import { coverageOf, realOf, type RealReport, releasesOf } from '../../scenarios/apps/real/judge.ts';
 import { type Standing, standingOf } from '../../scenarios/apps/real/standing.ts';
 import { campaignOutcome, neverTestedIn } from '../text/campaign-verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real/comparison.ts';
@@ -56,6 +56,7 @@ function realJson(report: CampaignReport) {
       ...real,
       release: releasesOf(real).split(',')[0],
       simulatedRelease: report.release,
+      coverage: coverageOf(report),
       ...(isCompared && { agrees: !real.differences.some(isDisagreement) }),
       errors: report.troubles.map(({ index, seed, file, error }) => ({ index, seed, file, message: error })),
     },

@@ -1,5 +1,5 @@
-import { realOf } from '../../scenarios/apps/real/judge.ts';
-import { failsCampaign } from '../../scenarios/apps/real/standing.ts';
+import { coverageOf, realOf } from '../../scenarios/apps/real/judge.ts';
+import { failsCampaign, standingOf } from '../../scenarios/apps/real/standing.ts';
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
 import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
@@ -22,8 +22,17 @@ export function campaignOutcome(report: CampaignReport): Outcome {
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-export const neverTestedIn = ({ around, tested }: CampaignReport): readonly PartOutcome[] =>
-  untestedIn([...(tested?.parts ?? []), ...(around?.outOfReach ?? [])]);
+export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
+  untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report)]);
+
+function openOfPatch(report: CampaignReport): readonly PartOutcome[] {
+  const open = (name: string, why: string) => [{ kind: 'check', name, outcome: 'notTested', why }] as const;
+  if (campaignVerdict(report) === 'broken') return [];
+  if (coverageOf(report)?.reachedLines === 0) return open('the patch', 'no changed line was reached');
+  const failures = [...report.failures, ...report.remembered.filter((one) => one.state === 'failing')];
+  const isUndecided = failures.some((one) => one.origin === 'patch' && standingOf(one) === 'undecided');
+  return isUndecided ? open('the cause of an undecided failure', 'it is too rare, so read it') : [];
+}
 
 const counts = (failure: Judged, report: CampaignReport): boolean =>
   !isAllowed(failure, report.around) && failsCampaign(failure, realOf(report));

@@ -1,4 +1,5 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
+import { changedLinesTexts, exceptionLines } from './real/patch-text.ts';
 import type { RunError } from '../../scenarios/fuzz/campaign/campaign-totals.ts';
 import type {
   CampaignReport,
@@ -163,7 +164,7 @@ export function failureCommand(
 ): string {
   const { file, index } = failure;
   const real = buildWith(failure, realOf(report));
-  if (file === undefined) return fuzzCommand({ ...report, real, index });
+  if (file === undefined) return fuzzCommand({ ...report, index });
   if (real?.realTime === undefined) return replayCommand(file, { ...report, real });
   return reproduceCommand({ scenario: file, seed: seedOfRun(report.seed, index), real });
 }
@@ -240,9 +241,13 @@ const evidenceTexts = (
   ...(failure.details === undefined ? failure.evidence : []),
   ...libraryDefectTexts(failure),
   ...trialTexts(failure),
+  ...changedLinesTexts(failure),
 ];
 
-const detailLines = ({ details = [] }: DefectExplanation): readonly string[] => details.map(printable);
+const detailLines = (failure: DefectExplanation): readonly string[] => [
+  ...(failure.details ?? []).map(printable),
+  ...exceptionLines(failure),
+];
 
 /** The command of a row repeats the whole run, so the row names the worst harm of any promise in that run. */
 function briefly(report: CampaignReport, failure: ReportedFailure): Pick<FuzzFinding, 'harm' | 'row'> {

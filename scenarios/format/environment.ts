@@ -102,6 +102,12 @@ export const environmentKeys = {
     .optional()
     .describe('Server → how its clocks are wrong from the start.'),
   processes: z.strictObject(keysOf(PROCESSES)).optional(),
+  preempt: z
+    .array(z.string().regex(/^[^\s.,]+\.[^\s.,]+$/, { error: 'a class and a method, such as Leader.lead' }), {
+      error: 'a list of methods',
+    })
+    .optional()
+    .describe('Only for real servers in lockstep: the methods in which their threads often lose time.'),
   startLater: serverList
     .optional()
     .describe(
@@ -121,7 +127,18 @@ const environment = z.strictObject(environmentKeys);
 type WrittenEnvironment = z.output<typeof environment>;
 
 export function readEnvironment(
-  { network, sites, disks, data, clocks, processes, startLater, supervisor, dns }: WrittenEnvironment,
+  {
+    network,
+    sites,
+    disks,
+    data,
+    clocks,
+    processes,
+    preempt,
+    startLater,
+    supervisor,
+    dns,
+  }: WrittenEnvironment,
   ensemble: EnsembleConfig,
   names: Names,
   file: SourceLocation,
@@ -133,6 +150,7 @@ export function readEnvironment(
     ...(data && { data: readStatedData(data) }),
     clocks: readClocks(clocks ?? {}, names, file.at('clocks')),
     processes: readFields(PROCESSES, processes, names, file),
+    ...(preempt && { preempt }),
     ...(startLater && { startLater: readStartLater(startLater, names, file.at('startLater')) }),
     ...(supervisor && { supervisor: readFields(SUPERVISOR, supervisor, names, file) }),
     ...(dns && { dns: readFields(DNS, dns, names, file) }),
@@ -199,7 +217,7 @@ function readClocks(
 
 /** Writes the environment as far as it differs from the default. */
 export const environmentLines = (
-  { network, sites, disks, data, clocks, processes, startLater, supervisor, dns }: RunPlan,
+  { network, sites, disks, data, clocks, processes, preempt, startLater, supervisor, dns }: RunPlan,
   nameOf: NameOf,
 ): Lines => [
   ...block('network', pairs(writeFields(NETWORK, network, nameOf))),
@@ -216,7 +234,7 @@ export const environmentLines = (
     ),
   ),
   ...block('processes', pairs(writeFields(PROCESSES, processes, nameOf))),
-  ...pairs({ startLater: startLater?.map(nameOf) }),
+  ...pairs({ preempt, startLater: startLater?.map(nameOf) }),
   ...(supervisor === undefined
     ? []
     : block('supervisor', pairs(writeFields(SUPERVISOR, supervisor, nameOf)))),

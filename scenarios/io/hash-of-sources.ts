@@ -15,6 +15,7 @@ const IO_THAT_DETERMINES_RUNS = [
   'sim/user-code/',
   'scenarios/apps/load/',
   'scenarios/apps/real/',
+  'scenarios/apps/patch/',
   'scenarios/apps/around/',
   'scenarios/apps/hunt/',
   'scenarios/apps/serve/',

@@ -49,6 +49,8 @@ export interface RunPlan {
   /** Servers whose clocks are wrong from the start. */
   readonly clocks: readonly ClockPlan[];
   readonly processes: ProcessPlan;
+  /** The methods in which the threads of real servers in lockstep often lose time, such as `Leader.lead`. */
+  readonly preempt?: readonly string[] | undefined;
   /** Undefined: a process that has ended stays down until something starts it. */
   readonly supervisor?: SupervisorPlan | undefined;
   /** Without it, names always resolve and addresses never change. */

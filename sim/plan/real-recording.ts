@@ -26,10 +26,18 @@ export type Lockstep = {
   readonly round: number;
   /** The servers of the longer run that follows an outage which is open at the end of this one. */
   readonly longer?: Lockstep;
-} & (
-  | { readonly open: (ensemble: EnsembleConfig, data: StatedDataPlan | undefined) => AskServer }
-  | { readonly answers: readonly string[] }
-);
+  readonly onReached?: OnReached | undefined;
+} & ({ readonly open: (plan: ServersPlan) => AskServer } | { readonly answers: readonly string[] });
+
+/** What the JVM needs of a plan. */
+export interface ServersPlan {
+  readonly ensemble: EnsembleConfig;
+  readonly data?: StatedDataPlan | undefined;
+  readonly preempt?: readonly string[] | undefined;
+}
+
+/** Threads of a server have reached these probes of changed lines, since the last event that it has reported. */
+export type OnReached = (sid: Sid, probes: readonly number[], at: Micros) => void;
 
 /** The answer has a line for each report. That of a turn ends with the time of the next alarm, or −1, and a `;`. */
 export type AskServer = (sid: Sid, request: ServerRequest) => string;

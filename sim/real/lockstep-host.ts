@@ -1,14 +1,12 @@
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { assert, defined } from '../../protocol/assert.ts';
-import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { nearestVersion } from '../../protocol/release/versions.ts';
 import { JvmFailure, SealedJvm } from '../jvm/sealed-jvm.ts';
 import { amountOfStated } from '../plan/data-times.ts';
-import type { StatedDataPlan } from '../plan/environment-plan.ts';
 import type { RecordedServers, RunPlan } from '../plan/plan.ts';
-import type { AskServer, Lockstep, JvmSetup, Turn } from '../plan/real-recording.ts';
+import type { AskServer, Lockstep, OnReached, ServersPlan, JvmSetup, Turn } from '../plan/real-recording.ts';
 import { jarFor } from '../plan/real-refusals.ts';
 import { RealServersError, ThreadNeverYields } from './errors.ts';
 import type { LockstepClasses } from './lockstep-classes.ts';
@@ -22,6 +20,7 @@ interface RunOptions {
   readonly answers?: string[] | undefined;
   /** The same for the run of `Lockstep.longer`. */
   readonly longerAnswers?: string[];
+  readonly onReached?: OnReached;
 }
 
 /** One JVM that runs real servers in virtual time, one run after the other. */
@@ -58,7 +57,8 @@ export class LockstepHost {
   attach(plan: RunPlan, options: RunOptions = {}): RunPlan {
     const recordedIn = (answers: string[] | undefined): Lockstep => ({
       round: options.round ?? 1,
-      open: (ensemble, data) => this.#beginRun(ensemble, data, { ...options, answers }),
+      onReached: options.onReached,
+      open: (opened) => this.#beginRun(opened, { ...options, answers }),
     });
     const lockstep = { ...recordedIn(options.answers), longer: recordedIn(options.longerAnswers) };
     return { ...plan, real: { reports: [], lagMs: 0, lockstep } };
@@ -74,7 +74,7 @@ export class LockstepHost {
     this.#jvm.close();
   }
 
-  #beginRun(ensemble: EnsembleConfig, data: StatedDataPlan | undefined, options: RunOptions): AskServer {
+  #beginRun({ ensemble, data, preempt }: ServersPlan, options: RunOptions): AskServer {
     const { answers, hasLogs = false } = options;
     for (const { folder } of this.#servers.values()) fs.rmSync(folder, { recursive: true, force: true });
     const servers = new Map(
@@ -82,9 +82,10 @@ export class LockstepHost {
     );
     this.#servers = servers;
     this.#jvm.beginRun(hostsFile(ensemble.servers.map(({ host }) => host)));
-    const stated = [
+    const ofPlan = [
       `-Dzabsim.dataBytes=${data?.bytes ?? 0}`,
       `-Dzabsim.snapshotBytes=${amountOfStated(data).bytes}`,
+      ...(preempt === undefined ? [] : [`-Dzabsim.preempt=${preempt.join()}`]),
     ];
     answers?.splice(0);
     const ask: AskServer = (sid, request) => {
@@ -94,7 +95,7 @@ export class LockstepHost {
         return files.change(request.change, request.setup, this.#planned[0]) ?? '';
       // The property is always there, because ProviderRegistry.initialize takes a lock for each one.
       const log = `-Dzabsim.log=${hasLogs ? join(folderName(sid), LOG_FILE) : ''}`;
-      if (request.setup !== undefined) this.#start(sid, files, request.setup, [...stated, log]);
+      if (request.setup !== undefined) this.#start(sid, files, request.setup, [...ofPlan, log]);
       for (const command of request.commands) this.#jvm.send(sid, commandLine(command));
       return this.#turn(sid, request.turn, ensemble.servers.find((server) => server.sid === sid)?.host ?? '');
     };

@@ -192,6 +192,7 @@ function createServers(
   const lockstep = plan.real?.lockstep && {
     ask: serversOf(plan.real.lockstep, plan),
     round: plan.real.lockstep.round,
+    onReached: plan.real.lockstep.onReached,
   };
   return config.servers.map((spec) => {
     const clock = clocks.find(({ sid }) => sid === spec.sid);

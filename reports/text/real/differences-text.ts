@@ -16,16 +16,14 @@ export function differencesLines(
   report: CampaignReport,
   { columns, palette, verbose = false }: TextStyle,
 ): string[] {
-  const { servers, differences, baseline, changed = 0 } = real;
+  const { servers, differences, baseline, changed = 0, compared = report.runs } = real;
   const { runs } = report;
   const about = `${realServersText({ release: releasesOf(real) })} ${servers ? `on Java ${servers.jdk}` : 'in real time'}`;
-  if (baseline !== undefined) {
-    const caveat = changed === 0 ? ' Either it changes no behaviour, or no run has reached it.' : '';
+  if (baseline !== undefined)
     return wrap(
-      `${about}: the patch changed the course of ${grouped(changed)} of ${counted(runs, 'run')}.${caveat}`,
+      `${about}: the baseline made ${counted(compared, 'run')} too, and took another course in ${grouped(changed)}.`,
       columns,
     );
-  }
   if (real.allowsKnown === true) return wrap(`${about}.`, columns);
   const runsOf = (all: RealReport['differences']): readonly number[] => [
     ...new Set(all.map(({ index }) => index)),

@@ -4,17 +4,19 @@ import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/ca
 import { type Standing, standingOf } from '../../../scenarios/apps/real/standing.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
-import { wrap } from '../display-width.ts';
+import { printable, wrap } from '../display-width.ts';
 import { tableRows } from '../table.ts';
 import type { Judged, Trial } from '../../../scenarios/fuzz/campaign/judge.ts';
-import { realOf } from '../../../scenarios/apps/real/judge.ts';
+import { campaignOutcome } from '../campaign-verdict.ts';
+import { coverageText } from './patch-text.ts';
+import { coverageOf, realOf } from '../../../scenarios/apps/real/judge.ts';
 
 type Failure = Judged &
-  Pick<ReportedFailure, 'promise' | 'rule' | 'file' | 'index'> & { readonly runs?: number };
+  Pick<ReportedFailure, 'promise' | 'rule' | 'shape' | 'file' | 'index'> & { readonly runs?: number };
 
 /** The failures of these standings get a row each, and no evidence. */
 const TITLES: readonly (readonly [Standing, string])[] = [
-  ['undecided', 'Undecided: only one build has failed, but too rarely to rule out chance'],
+  ['undecided', 'Undecided: only one build has failed, but chance may explain that'],
   ['repaired', 'Repaired: only the baseline fails'],
   ['both', 'Both builds fail'],
   ['known', 'Known defects of the release explain these'],
@@ -39,26 +41,37 @@ export function withoutKnown(report: CampaignReport): CampaignReport {
 }
 
 /** The first lines of the report. There are none for the simulator, in real time, and without a run. */
-export function standingAnswerLines(report: CampaignReport, { columns, palette }: TextStyle): string[] {
+export function standingAnswerLines(
+  report: CampaignReport,
+  { columns, palette, verbose }: TextStyle,
+): string[] {
   const has = (...standings: readonly Standing[]): boolean =>
     standings.some((standing) => failuresOf(report, standing).length > 0);
   if (report.real?.servers === undefined || report.runs === 0) return [];
   if (realOf(report)?.baseline === undefined && !has('unexplained', 'known')) return [];
-  const text = realOf(report)?.baseline === undefined ? knownText(report) : patchText(report);
-  const isOpen = has('undecided', 'known') || report.troubles.length > 0;
+  const text = realOf(report)?.baseline === undefined ? knownText(report) : patchText(report, verbose);
+  const isOpen = has('known') || campaignOutcome(report) !== 'held';
   const colour = has('new', 'unexplained') ? palette.bad : isOpen ? palette.warning : palette.good;
   return wrap(text, columns).map((line) => palette.strong(colour(line)));
 }
 
-function patchText(report: CampaignReport): string {
-  const names = (standing: Standing): string => {
+function patchText(report: CampaignReport, verbose: boolean | undefined): string {
+  const naming = (standing: Standing, start: string): readonly string[] => {
     const promises = new Set(failuresOf(report, standing).map(({ promise }) => promise));
-    return promises.size === 0 ? 'nothing' : listed([...promises]);
+    return promises.size === 0 ? [] : [`${start} ${listed([...promises])}.`];
   };
-  const errors = report.troubles.length;
+  const [runs, errors, coverage] = [counted(report.runs, 'run'), report.troubles.length, coverageOf(report)];
+  const [answer = `No new failure in ${runs}.`] = naming('new', `In ${runs}, the patch breaks`);
+  const isUntested =
+    campaignOutcome(report) === 'notTested' && (report.interrupted || coverage?.reachedLines === 0);
   return [
-    `In ${counted(report.runs, 'run')}, the patch breaks ${names('new')} and repairs ${names('repaired')}; both builds break ${names('both')}.`,
-    ...(failuresOf(report, 'undecided').length === 0 ? [] : [`Undecided: ${names('undecided')}.`]),
+    ...(isUntested
+      ? [`The patch is not tested${report.interrupted ? ', because the campaign was stopped' : ''}.`]
+      : []),
+    answer,
+    ...(coverage === undefined ? [] : [coverageText(coverage, verbose)]),
+    ...naming('repaired', 'The patch repairs a failure of'),
+    ...naming('undecided', 'Undecided:'),
     ...(errors === 0 ? [] : [`${counted(errors, 'run')} ended with an error.`]),
   ].join(' ');
 }
@@ -67,10 +80,10 @@ const knownText = (report: CampaignReport): string =>
   `${counted(failuresOf(report, 'unexplained').length, 'unexplained failure')}, and ${failuresOf(report, 'known').length} that known defects of the release explain.`;
 
 const trialText = ({ patch, baseline }: Trial): string =>
-  `${patch.failed} of ${counted(patch.seeds, 'seed')} with the patch, ${baseline.failed} of ${baseline.seeds} without it`;
+  `${patch.failed} of ${counted(patch.seeds, 'try', 'tries')} with the patch, ${baseline.failed} of ${baseline.seeds} without it`;
 
 export const trialTexts = ({ trial }: Judged): readonly string[] =>
-  trial === undefined ? [] : [`The shrunk scenario failed with ${trialText(trial)}.`];
+  trial === undefined ? [] : [`The scenario of its file failed in ${trialText(trial)}.`];
 
 export function standingTables(
   report: CampaignReport,
@@ -80,15 +93,19 @@ export function standingTables(
   const rowOf = ({
     promise,
     rule,
+    shape,
+    origin,
     runs,
     brokenBy,
     defects = brokenBy?.defects ?? [],
     trial,
   }: Failure): readonly string[] => [
-    rule === undefined ? promise : `${promise}/${rule}`,
+    realOf(report)?.baseline ? printable(shape) : rule === undefined ? promise : `${promise}/${rule}`,
     runs === undefined ? 'earlier' : counted(runs, 'run'),
     [
-      ...(trial === undefined ? [] : [trialText(trial)]),
+      ...(origin === 'patch' || origin === 'baseline'
+        ? [`first on the ${origin}`, trial === undefined ? 'no trial was finished' : trialText(trial)]
+        : []),
       ...(defects.length === 0 ? [] : [listed(defects)]),
     ].join('; '),
   ];

@@ -1,6 +1,6 @@
 /** Draws runs that real servers can carry out. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { drawDraft } from '../../fuzz/generator/draft.ts';
+import { drawDraft, type RunDraft } from '../../fuzz/generator/draft.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import type { Profile } from '../../fuzz/generator/profiles.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -10,13 +10,13 @@ import { drawRunSpec } from '../../fuzz/search/search.ts';
 import type { NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { settingsOf } from './judge.ts';
 
-export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun {
+export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun & { readonly draft: RunDraft } {
   const { profile, strategy, seed } = draws;
   const spec = drawRunSpec(profile, strategy, seed, index);
   for (let draw = 0; draw < MOST_DRAWS; draw++) {
     const { draft } = draw === 0 ? spec : drawRunSpec(profile, strategy, spec.seed, draw);
     const plan = fitPlan(planOf(draft, spec.seed), settingsOf(draws).releases, true);
-    if (plan !== undefined) return { plan, seed: spec.seed };
+    if (plan !== undefined) return { plan, draft, seed: spec.seed };
   }
   throw new UsageError(`--profile: real servers can carry out none of ${MOST_DRAWS} drawn runs`);
 }

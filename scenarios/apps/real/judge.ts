@@ -1,4 +1,5 @@
 /** The judge of a campaign on real servers, and what it has besides the usual settings and results. */
+import { type ChangeCoverage, changeCoverage, type ChangedLine } from '../../../sim/trace/changed-lines.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { Judge, Target } from '../../fuzz/campaign/judge.ts';
 import { isCount, isText, listOf, objectWith, optional } from '../../fuzz/campaign/json-checks.ts';
@@ -16,8 +17,10 @@ export interface RealSettings extends Target {
   readonly releases: readonly string[];
   /** A run that differs from the simulator gets up to this many rounds. */
   readonly rounds: number;
-  /** The build without the patch. Each run is compared with it, and not with the simulator. */
+  /** The build without the patch. Runs are compared with it, and not with the simulator. */
   readonly baseline?: Target | undefined;
+  /** What the patch changes. Missing in the reports of builds that did not compare the classes. */
+  readonly changes?: readonly ChangedLine[] | undefined;
   /** Failures that known defects explain do not fail the campaign, and no run is compared with the simulator. */
   readonly allowsKnown?: boolean | undefined;
 }
@@ -48,8 +51,11 @@ export interface Uncaught {
 export interface RealTotals {
   readonly rounds: number;
   readonly differences: readonly RealDifference[];
-  /** How many runs had another fingerprint on the baseline. */
+  /** How many runs were also made on the baseline, and how many of these had another fingerprint there. */
+  readonly compared?: number;
   readonly changed?: number;
+  /** The probes of `changes` that the runs have reached. */
+  readonly reached?: readonly number[];
   readonly uncaught?: readonly Uncaught[];
   readonly uncontrolled?: readonly UncontrolledCall[];
 }
@@ -61,6 +67,11 @@ export type RealReport = Reported & RealTotals;
 export const realOf = (report: CampaignReport): RealReport | undefined =>
   report.real as RealReport | undefined;
 export const settingsOf = (draws: Draws): RealSettings => draws.real as RealSettings;
+
+export function coverageOf(report: CampaignReport): ChangeCoverage | undefined {
+  const { changes, reached = [] } = realOf(report) ?? {};
+  return changes && changeCoverage(changes, reached);
+}
 
 export const releasesOf = ({ servers, realTime }: Reported): string =>
   servers?.zookeeper ?? realTime?.release ?? '';
@@ -78,6 +89,9 @@ export const REAL_JUDGE: Judge = {
   isSummary: objectWith({
     ...BUILD,
     baseline: optional(objectWith(BUILD)),
+    changes: optional(listOf(objectWith({ file: isText, line: isCount, branches: isCount }))),
+    reached: optional(listOf(isCount)),
+    compared: optional(isCount),
     changed: optional(isCount),
     uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
     uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
@@ -102,7 +116,13 @@ function summarize(real: Reported, all: readonly RealTotals[]): RealReport {
     differences: all.flatMap(({ differences }) => differences).sort((a, b) => a.index - b.index),
     uncaught: joinUncaught(all.flatMap(({ uncaught = [] }) => uncaught)),
     uncontrolled: distinctCalls(all.flatMap(({ uncontrolled = [] }) => uncontrolled)),
-    ...(baseline && { baseline, changed: sum(all, ({ changed = 0 }) => changed) }),
+    ...(baseline && {
+      baseline,
+      changes: real.changes,
+      reached: [...new Set(all.flatMap(({ reached = [] }) => reached))].sort((a, b) => a - b),
+      compared: sum(all, ({ rounds, compared = rounds }) => compared),
+      changed: sum(all, ({ changed = 0 }) => changed),
+    }),
   };
 }
 

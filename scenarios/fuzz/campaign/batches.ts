@@ -1,3 +1,4 @@
+import type { Guide } from './guide.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 
 /** The runs that a campaign has to make. */
@@ -7,6 +8,7 @@ export interface PlannedRuns {
   /** Infinity if the campaign has a time instead. */
   readonly count: number;
   readonly timeLeftMs: () => number;
+  readonly guide?: Pick<Guide, 'needsBelow'> | undefined;
 }
 
 /** The runs that ended before a campaign was resumed. Each run takes one bit, because there may be millions. */
@@ -91,7 +93,12 @@ export class Batches {
     const size = this.#size(workers, leftMs > 0 ? Math.min(targetMs, leftMs) : targetMs);
     const indexes = this.#givenBack.slice(0, size).filter((index) => index < below);
     this.#givenBack = this.#givenBack.slice(indexes.length);
-    while (indexes.length < size && this.#next !== undefined && this.#next < below) {
+    while (
+      indexes.length < size &&
+      this.#next !== undefined &&
+      this.#next < below &&
+      this.#isReady(this.#next)
+    ) {
       indexes.push(this.#next);
       this.#advance();
     }
@@ -118,7 +125,13 @@ export class Batches {
     );
   }
 
+  #isReady(index: number): boolean {
+    const { guide } = this.#planned;
+    return guide === undefined || this.haveAllEndedBefore(guide.needsBelow(index) - 1);
+  }
+
   #size(workers: number, ms: number): number {
+    if (this.#planned.guide !== undefined) return 1;
     const waiting = this.#planned.count - this.#ended - this.#dispatched.size;
     const size = Math.min(
       MAX_BATCH,

@@ -1,3 +1,4 @@
+import type { Guide } from './guide.ts';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { asError } from '../../../sim/kernel/errors.ts';
@@ -6,7 +7,14 @@ import { CannotWrite } from '../../io/whole-file.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { Batches, type PlannedRuns } from './batches.ts';
 import type { CampaignContext } from './campaign.ts';
-import { CampaignTotals, groupKey, runErrorOf, type FailureGroup, type RunError } from './campaign-totals.ts';
+import {
+  CampaignTotals,
+  groupKey,
+  withRetrials,
+  runErrorOf,
+  type FailureGroup,
+  type RunError,
+} from './campaign-totals.ts';
 import { isCutShort, saveFailure, saveRunError } from './failure-files.ts';
 import { savedFailure, type SavedFailure } from './journal.ts';
 import type { CampaignProgress } from './options.ts';
@@ -27,7 +35,7 @@ import { UsageError } from '../../io/errors.ts';
 
 /** The part of a campaign that a queue needs to have its runs made on other machines. */
 export interface RemoteRuns {
-  readonly draws: Draws;
+  readonly drawsFor: (indexes: readonly number[]) => Draws;
   readonly batches: Batches;
   /** Must receive the outcome of each run exactly once. */
   readonly onOutcomes: (outcomes: readonly FuzzOutcome[]) => Promise<void>;
@@ -39,6 +47,9 @@ export interface RemoteRuns {
  */
 const BATCH_MS = 500;
 
+/** The failures for which a trial has not blamed the patch are in this subfolder, so no campaign runs them again. */
+const ACQUITTED_FOLDER = 'not-new';
+
 /** Makes the runs of a campaign, shrinks every new failure, and writes it to a file. */
 export class CampaignRunner {
   /** The error of the first file that could not be written. */
@@ -48,6 +59,7 @@ export class CampaignRunner {
   readonly #totals: CampaignTotals;
   readonly #draws: Draws;
   readonly #judge: Judge;
+  readonly #guide: Guide | undefined;
   readonly #startedMs: number;
   readonly #batches: Batches;
   /** The keys of the groups that have a file or are being shrunk. */
@@ -72,10 +84,14 @@ export class CampaignRunner {
     this.#judge = context.options.judge ?? EVERY_FAILURE_COUNTS;
     this.#startedMs = performance.now() - (earlier?.spentMs ?? 0);
     this.#totals = earlier?.totals ?? new CampaignTotals();
+    this.#guide = context.options.createGuide?.(this.#draws);
+    for (const real of this.#totals.forJudge) this.#guide?.learn(real);
     this.#batches = new Batches(this.#plannedRuns(), earlier?.ended);
     const saved = [
       ...regressions.flatMap((one) =>
-        one.state === 'failing' ? [[groupKey(one), savedFailure(one.file, one)] as const] : [],
+        one.state === 'failing' && !this.#isAcquitted(one)
+          ? [[groupKey(one), savedFailure(one.file, one)] as const]
+          : [],
       ),
       ...(earlier?.saved ?? []),
     ];
@@ -124,13 +140,13 @@ export class CampaignRunner {
   progress(): CampaignProgress {
     const { settings } = this.#context;
     const { length } = settings;
-    const { runs, failures, errors } = this.#totals;
+    const { runs, errors } = this.#totals;
     return {
       phase: 'runs',
       planned: 'runs' in length ? { runs: runsOfShard(settings, length.runs) } : length,
       runs,
       runsPerSecond: runsPerSecond(runs, this.#elapsedMs / 1000),
-      failures: failures.length,
+      failures: this.#groups.length,
       errors: errors.length,
     };
   }
@@ -184,16 +200,24 @@ export class CampaignRunner {
 
   /** The number of the first run that fails the campaign. */
   get #firstFailed(): number | undefined {
-    return this.#totals.failures.find((group) => this.#fails(this.#reported(group)))?.index;
+    return this.#groups.find((group) => this.#fails(this.#reported(group)))?.index;
   }
 
   #fails(failure: Judged): boolean {
     return !isAllowed(failure, this.#context.settings.around) && this.#judge.fails(failure, this.#draws.real);
   }
 
+  #isAcquitted(failure: Judged): boolean {
+    return failure.trial !== undefined && !this.#fails(failure);
+  }
+
+  get #groups(): readonly FailureGroup[] {
+    return withRetrials(this.#totals.failures, (group) => this.#isAcquitted(this.#reported(group)));
+  }
+
   get #failures(): readonly FailureGroup[] {
     const last = (this.#bails ? this.#firstFailed : undefined) ?? Infinity;
-    return this.#totals.failures.filter(({ index }) => index <= last);
+    return this.#groups.filter(({ index }) => index <= last);
   }
 
   get #failuresToSave(): readonly FailureGroup[] {
@@ -224,19 +248,22 @@ export class CampaignRunner {
   }
 
   async #runBatch(worker: CampaignWorker, indexes: readonly number[]): Promise<void> {
-    for await (const outcome of worker.run({ kind: 'run', draws: this.#draws, indexes })) {
+    for await (const outcome of worker.run({ kind: 'run', draws: this.#drawsFor(indexes), indexes })) {
       if (this.#isStopped || (await isCausedByAbort(outcome, this.#context.signal))) return;
       await this.#runEnded(outcome);
     }
     this.#batches.giveBack(indexes);
   }
 
+  readonly #drawsFor = ([index = 0]: readonly number[]): Draws =>
+    this.#guide === undefined ? this.#draws : { ...this.#draws, choice: this.#guide.choiceFor(index) };
+
   #remoteRuns(): RemoteRuns {
     const onOutcomes = async (outcomes: readonly FuzzOutcome[]): Promise<void> => {
       for (const outcome of outcomes) if (!this.#isStopped) await this.#runEnded(outcome);
       this.#wake();
     };
-    return { draws: this.#draws, batches: this.#batches, onOutcomes };
+    return { drawsFor: this.#drawsFor, batches: this.#batches, onOutcomes };
   }
 
   async #runEnded(outcome: FuzzOutcome): Promise<void> {
@@ -244,9 +271,12 @@ export class CampaignRunner {
       this.#refuse(outcome);
       return;
     }
+    this.#batches.ended(outcome);
+    this.#guide?.learn(outcome.real ?? {});
+    // With `only`, the other runs are made only for the guide.
+    if (outcome.index !== (this.#context.options.only ?? outcome.index)) return;
     this.#context.journal?.runEnded(outcome, this.#elapsedMs);
     this.#totals.add(outcome);
-    this.#batches.ended(outcome);
     const error = runErrorOf(outcome);
     if (error !== undefined) await this.#saveRunError(error);
   }
@@ -269,8 +299,16 @@ export class CampaignRunner {
 
   async #shrink(worker: CampaignWorker, group: FailureGroup): Promise<void> {
     const { options, journal, callbacks } = this.#context;
-    const { index, promise, seed, origin } = group;
-    const job = { draws: this.#draws, index, promise, timeMs: options.shrinkMs, origin };
+    const { index, promise, rule, shape, seed, origin } = group;
+    const job = {
+      draws: this.#drawsFor([index]),
+      index,
+      promise,
+      rule,
+      shape,
+      timeMs: options.shrinkMs,
+      origin,
+    };
     const shrunk: ExplainedFailure | DefectExplanation =
       (await worker.shrink?.({ kind: 'shrink', ...job })) ?? {};
     if (this.#isStopped) return;
@@ -297,7 +335,11 @@ export class CampaignRunner {
         promise,
         foundBy: { ...settings, real: this.#judge.targetWith(group, settings.real), index },
       };
-      return saveFailure({ files, path: failuresFolder(options), header: callbacks.fileHeader }, failure);
+      const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';
+      return saveFailure(
+        { files, path: join(failuresFolder(options), subfolder), header: callbacks.fileHeader },
+        failure,
+      );
     });
     if (file === undefined) return undefined;
     const saved = savedFailure(file, shrunk);
@@ -327,7 +369,7 @@ export class CampaignRunner {
 
   /** Workers draw their own runs, so this process loads the generator only if something has gone wrong. */
   async #drawnPlan(index: number, failure: Attribution = {}): Promise<RunPlan> {
-    const run = { draws: this.#draws, index };
+    const run = { draws: this.#drawsFor([index]), index };
     return (
       this.#context.options.drawPlan?.(run, failure) ?? (await import('./worker-jobs.ts')).drawnRun(run).plan
     );
@@ -338,10 +380,19 @@ export class CampaignRunner {
     const { length } = settings;
     const timeLeftMs = (): number =>
       this.#bails ? 0 : 'timeMs' in length ? length.timeMs - this.#elapsedMs : Infinity;
-    if (options.only !== undefined) return { indexes: [options.only].values(), count: 1, timeLeftMs };
+    const [{ only }, guide] = [options, this.#guide];
+    if (only !== undefined) {
+      const indexes = [...indexesOf({}, guide?.needsBelow(only) ?? 0), only];
+      return { indexes: indexes.values(), count: indexes.length, timeLeftMs, guide };
+    }
     return 'runs' in length
-      ? { indexes: indexesOf(settings, length.runs), count: runsOfShard(settings, length.runs), timeLeftMs }
-      : { indexes: indexesOf(settings, Infinity), count: Infinity, timeLeftMs };
+      ? {
+          indexes: indexesOf(settings, length.runs),
+          count: runsOfShard(settings, length.runs),
+          timeLeftMs,
+          guide,
+        }
+      : { indexes: indexesOf(settings, Infinity), count: Infinity, timeLeftMs, guide };
   }
 }
 

@@ -17,6 +17,8 @@ export interface FailureGroup extends Attribution {
   readonly file?: string;
   /** The number of runs in the group. */
   readonly runs: number;
+  /** So many earlier runs of a patch had this shape, and their trials did not blame the patch. */
+  readonly retrial?: number | undefined;
 }
 
 /** A run that gave no verdict. */
@@ -48,7 +50,8 @@ export class CampaignTotals {
   readonly #coverage = new Map<string, number>(
     SITUATION_NAMES.filter((name) => !NEVER_DRAWN.has(name)).map((name) => [name, 0]),
   );
-  readonly #groups = new FailureGroups<FailureGroup>();
+  /** A run in which only the patch has failed stays alone here: see `withRetrials`. */
+  readonly #groups = new FailureGroups<FailureGroup>((group) => group.origin === 'patch' && group.index);
   readonly #errors: RunError[] = [];
   /** The field `real` of each outcome. */
   readonly forJudge: object[] = [];
@@ -125,18 +128,42 @@ export function withoutVerdict(error: RunError, startedMs: number): FuzzOutcome 
   };
 }
 
-export type GroupName = Pick<FailureGroup, 'promise' | 'shape' | 'origin'>;
+export type GroupName = Pick<FailureGroup, 'promise' | 'shape' | 'origin' | 'retrial'>;
 
-export const groupKey = ({ promise, shape, origin }: GroupName): string =>
-  JSON.stringify([promise, shape, origin]);
+export const groupKey = ({ promise, shape, origin, retrial }: GroupName): string =>
+  JSON.stringify([promise, shape, origin, retrial]);
+
+/**
+ * A trial that does not blame the patch says nothing about another run of that shape, whose cause may be another. So
+ * the next such run begins a new group, with a trial of its own. `failures` are in the order of their runs.
+ */
+export function withRetrials(
+  failures: readonly FailureGroup[],
+  isAcquitted: (group: FailureGroup) => boolean,
+): readonly FailureGroup[] {
+  const [groups, retrials] = [new FailureGroups<FailureGroup>(), new Map<string, number>()];
+  for (const one of failures) {
+    const retrial = retrials.get(groupKey(one));
+    const group = retrial === undefined ? one : { ...one, retrial };
+    groups.add(group);
+    if (isAcquitted(group)) retrials.set(groupKey(one), (retrial ?? 0) + 1);
+  }
+  return groups.sorted();
+}
 
 /** Joins the groups that have the same key. */
 export class FailureGroups<Group extends FailureGroup> {
   readonly #byKey = new Map<string, Group>();
+  readonly #partOf: (group: Group) => number | boolean;
+
+  /** Groups also stay apart if `partOf` gives them different values. */
+  constructor(partOf: (group: Group) => number | boolean = () => false) {
+    this.#partOf = partOf;
+  }
 
   /** The joined group keeps the seed and the evidence of the run with the lower number, and the defects of both. */
   add(group: Group): void {
-    const key = groupKey(group);
+    const key = `${groupKey(group)} ${this.#partOf(group)}`;
     const before = this.#byKey.get(key);
     const first = before !== undefined && before.index <= group.index ? before : group;
     const defects = [...new Set([...(before?.defects ?? []), ...(group.defects ?? [])])].sort((a, b) =>

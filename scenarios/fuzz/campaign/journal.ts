@@ -33,6 +33,8 @@ export const savedFailure = (
     suspects,
     folder,
     trial,
+    changedLines,
+    exception,
     repeatable,
     faults,
     details,
@@ -44,6 +46,7 @@ export const savedFailure = (
   ...(unexplained !== undefined && { unexplained }),
   ...(suspects !== undefined && { suspects, folder }),
   ...(trial !== undefined && { trial }),
+  ...(changedLines !== undefined && { changedLines, exception }),
   ...(repeatable !== undefined && { repeatable }),
   ...(faults !== undefined && { faults, details }),
 });
@@ -89,8 +92,15 @@ export class Journal {
     this.#append({ kind: 'run', ms: Math.round(ms), outcome });
   }
 
-  failureSaved({ promise, shape, origin }: GroupName, saved: SavedFailure, ms: number): void {
-    this.#append({ kind: 'saved', ms: Math.round(ms), promise, shape, ...(origin && { origin }), ...saved });
+  failureSaved({ promise, shape, origin, retrial }: GroupName, saved: SavedFailure, ms: number): void {
+    this.#append({
+      kind: 'saved',
+      ms: Math.round(ms),
+      promise,
+      shape,
+      ...(origin && { origin, retrial }),
+      ...saved,
+    });
   }
 
   close(): void {

@@ -171,6 +171,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: Judge): Campaig
     strategy,
     ...(release !== undefined && { release }),
     ...(real && {
+      shards: reports[0]?.shard?.of ?? reports[0]?.shards,
       real: judge.summarize(
         real,
         reports.flatMap((report) => report.real ?? []),
@@ -208,7 +209,8 @@ function mergedCoverage(reports: readonly CampaignReport[]): CampaignReport['cov
 }
 
 function mergedFailures(reports: readonly CampaignReport[]): CampaignReport['failures'] {
-  const groups = new FailureGroups<ReportedFailure>();
+  // A trial is about its own run, so it must not replace that of another shard.
+  const groups = new FailureGroups<ReportedFailure>(({ origin, index }) => origin === 'patch' && index);
   for (const failure of reports.flatMap(({ failures }) => failures))
     groups.add({ ...failure, shape: currentShape(failure.shape) });
   return groups.sorted();

@@ -1,11 +1,12 @@
 /** What a caller gives to `runCampaign`, and what the callbacks receive while the campaign runs. */
+import type { Guide } from './guide.ts';
 import type { Files } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
 import type { QueueAddress } from '../queue/address.ts';
 import type { QueueNotice } from '../queue/queue-server.ts';
 import type { FileHeader } from './failure-files.ts';
 import type { CampaignSettings, GivenSettings } from './settings.ts';
-import type { CampaignWorker, NumberedRun, WorkerLimits } from './worker-jobs.ts';
+import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
 import type { Attribution, Judge } from './judge.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
@@ -35,6 +36,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly createWorker?: (limits: WorkerLimits) => CampaignWorker;
   /** Gives the plan that those workers make of a run, ready to run in this process, if they could not save it. */
   readonly drawPlan?: (run: NumberedRun, failure: Attribution) => RunPlan | Promise<RunPlan>;
+  /** By default each run follows from its number alone. */
+  readonly createGuide?: (draws: Draws) => Guide;
   /** By default every failure counts. */
   readonly judge?: Judge;
 }

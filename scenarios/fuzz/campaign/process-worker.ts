@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { COMPILER_FLAGS } from '../../io/compiler-flags.ts';
 import type { FuzzOutcome } from '../run-one.ts';
-import { seedOfRun } from '../search/strategies.ts';
+import { seedIn } from './guide.ts';
 import { JobProcess, type ProcessError, type ProcessReply } from './job-process.ts';
 import type { DefectExplanation } from './report.ts';
 import type {
@@ -16,7 +16,7 @@ import type {
 } from './worker-jobs.ts';
 import { withoutVerdict } from './campaign-totals.ts';
 
-export type Violated = Pick<ExplainJob, 'promise' | 'origin'> & Pick<ExplainedFailure, 'rule'>;
+export type Violated = Pick<ShrinkJob, 'promise' | 'origin' | 'rule' | 'shape'>;
 
 /** The program of a worker. `npm run build` bundles it, because one file loads much sooner than its modules. */
 export function builtEntry(): URL {
@@ -72,7 +72,7 @@ export class ProcessWorker implements FuzzWorker {
       // A signal from outside says nothing about the run, so the run gets one more attempt.
       if ('error' in reply && reply.kind === 'killed')
         reply = await this.#reply({ ...job, indexes: job.indexes.slice(at) }, timeoutMs);
-      const outcome = outcomeIn(reply, index, seedOfRun(job.draws.seed, index), startedMs);
+      const outcome = outcomeIn(reply, index, seedIn(job.draws, index), startedMs);
       yield outcome;
       if (outcome.kind !== 'kept') return;
     }
@@ -91,17 +91,22 @@ export class ProcessWorker implements FuzzWorker {
   }
 
   async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
-    const { draws, index, timeMs } = job;
+    const { draws, index } = job;
     const explanation = await this.explain({ draws, index }, job);
-    const task = { ...job, defects: explanation.brokenBy?.defects ?? [] };
-    // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
-    const reply = await this.#reply<ExplainedFailure>(task, timeMs + 2 * this.#limits.timeoutMs);
-    return 'error' in reply ? explanation : { ...reply.result, ...explanation };
+    const shrunk = await this.shrinkAlone({ ...job, defects: explanation.brokenBy?.defects ?? [] });
+    return { ...shrunk, ...explanation };
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#process?.end();
+  }
+
+  /** Undefined if one of the runs had no verdict. */
+  protected async shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | undefined> {
+    // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
+    const reply = await this.#reply<ExplainedFailure>(job, job.timeMs + 2 * this.#limits.timeoutMs);
+    return 'error' in reply ? undefined : reply.result;
   }
 
   protected async runPlan(job: ReplayJob): Promise<FuzzOutcome> {

@@ -25,6 +25,8 @@ export interface CampaignReport {
   /** These two are only in a campaign around a scenario. */
   readonly around?: Around;
   readonly tested?: Tested;
+  /** Only if shards on real servers were merged: their number. */
+  readonly shards?: number | undefined;
   /** The length of the campaign, all shards together. */
   readonly asked: CampaignLength;
   /** The number of the only run that was made. */
@@ -76,6 +78,9 @@ export interface DefectExplanation extends Partial<Meaning> {
   readonly details?: readonly string[] | undefined;
   /** Only with a baseline. */
   readonly trial?: Trial | undefined;
+  /** The lines of the patch that ran before the failure, and an exception that a server logged before it. */
+  readonly changedLines?: readonly string[] | undefined;
+  readonly exception?: { readonly server: string; readonly stack: readonly string[] } | undefined;
 }
 
 /** A failure file of an earlier campaign, and what happened when it was run again. */

@@ -1,3 +1,4 @@
+import type { Choice } from './guide.ts';
 import { planOf } from '../generator/plan.ts';
 import type { Profile } from '../generator/profiles.ts';
 import type { FuzzOutcome } from '../run-one.ts';
@@ -21,6 +22,8 @@ export interface Draws {
   readonly release?: string | undefined;
   readonly real?: Target | undefined;
   readonly around?: AroundDraws | undefined;
+  /** Only with a guide. A batch then has one run. */
+  readonly choice?: Choice | undefined;
 }
 
 /** A run that the worker draws itself. */
@@ -45,6 +48,8 @@ export interface RunJob {
 export interface ShrinkJob extends NumberedRun {
   readonly kind: 'shrink';
   readonly promise: string;
+  readonly rule?: string | undefined;
+  readonly shape?: string;
   /** The responsible known defects. The worker finds them before it shrinks the run. */
   readonly defects?: readonly string[];
   readonly timeMs: number;
@@ -62,8 +67,10 @@ export interface ExplainJob {
 /** Runs the plan of a failure file. */
 export interface ReplayJob extends PlannedRun {
   readonly kind: 'replay';
-  /** Only in a trial: the build that makes the run. */
+  /** Only in a trial: the build that makes the run, its round, and the promise at whose failure it ends. */
   readonly origin?: Attribution['origin'];
+  readonly round?: number;
+  readonly until?: string;
 }
 
 /** The part of a result that a failure file records. */

@@ -118,7 +118,7 @@ export class Dispatcher {
     while (added.length < count) {
       const indexes = this.#runs.batches.dispatch(workers, BATCH_MS);
       if (indexes.length === 0) break;
-      const batch = { draws: this.#runs.draws, indexes, limits: this.#limits };
+      const batch = { draws: this.#runs.drawsFor(indexes), indexes, limits: this.#limits };
       const sent = { ...batchJob(`${this.#prefix}${this.#serial++}`, batch), batch };
       this.#sent.set(sent.id, sent);
       added.push(sent);

@@ -19,6 +19,7 @@ export function environment(plan: () => RunPlan, attempt: Attempt): void {
     attemptChange(plan, attempt, { disks: { ...plan().disks, ...property } });
   for (const property of propertiesOf(processes, QUIET_PROCESSES))
     attemptChange(plan, attempt, { processes: { ...plan().processes, ...property } });
+  if (plan().preempt !== undefined) attempt({ ...plan(), preempt: undefined });
   for (const { sid } of plan().clocks)
     attemptChange(plan, attempt, { clocks: plan().clocks.filter((clock) => clock.sid !== sid) });
 }

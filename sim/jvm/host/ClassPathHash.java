@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,13 +25,16 @@ import java.util.zip.ZipException;
  */
 public final class ClassPathHash {
 
-  private final Map<String, Long> checksums = new TreeMap<>();
+  final Map<String, Long> checksums = new TreeMap<>();
   private final Set<Path> entries = new HashSet<>();
 
+  ClassPathHash(List<String> classPath) throws IOException {
+    for (String entry : classPath) add(Path.of(entry));
+    checksums.keySet().removeIf(name -> !name.endsWith(".class") || name.endsWith("module-info.class"));
+  }
+
   public static void main(String[] classPath) throws IOException, NoSuchAlgorithmException {
-    ClassPathHash all = new ClassPathHash();
-    for (String entry : classPath) all.add(Path.of(entry));
-    all.checksums.keySet().removeIf(name -> !name.endsWith(".class") || name.endsWith("module-info.class"));
+    ClassPathHash all = new ClassPathHash(List.of(classPath));
     byte[] hash = MessageDigest.getInstance("SHA-256").digest(all.checksums.toString().getBytes());
     System.out.println(HexFormat.of().formatHex(hash, 0, 8));
     all.entries.forEach(System.out::println);

@@ -60,9 +60,14 @@ public final class Vm {
 
   // ---------------------------------------------------------------------------------------------- preemption
 
-  public static void point(int place) {
+  public static void point(int place, int method) {
     Task task = task();
-    if (task != null && task.atomic == 0) task.machine.mayPreempt(task, place);
+    if (task != null && task.atomic == 0) task.machine.mayPreempt(task, place, method);
+  }
+
+  public static void reach(int probe) {
+    Task task = task();
+    if (task != null) task.machine.onReached(probe);
   }
 
   // ---------------------------------------------------------------------------------------------- monitors

@@ -5,11 +5,15 @@ import type { AskServer, Command, FileChange, JvmSetup, Lockstep, Turn } from '.
 import type { Jvm, Report } from './jvm.ts';
 
 /** Begins a run on the servers that are at hand, or repeats their answers. */
-export function serversOf(lockstep: Lockstep, { ensemble, data }: RunPlan): AskServer {
-  if ('open' in lockstep) return lockstep.open(ensemble, data);
+export function serversOf(lockstep: Lockstep, plan: RunPlan): AskServer {
+  if ('open' in lockstep) return lockstep.open(plan);
   let next = 0;
   return () => defined(lockstep.answers[next++], 'the next answer in the recording of real servers');
 }
+
+/** Machine.onReached puts these before a line. They get no step of their own, which would change the run. */
+const PROBES = /^~([\d~]+)~/;
+const withoutProbes = (line: string): string => line.replace(PROBES, '');
 
 /** The machine of the server. */
 interface Machine {
@@ -20,6 +24,7 @@ interface Machine {
   /** The time is on the monotonic clock. */
   setAlarm(elapsed: Micros | undefined): void;
   onReport(report: Report): void;
+  onReached(probes: readonly number[]): void;
 }
 
 /**
@@ -33,7 +38,7 @@ export class LockstepJvm implements Jvm {
   #commands: Command[] = [];
   #isDue = false;
   /** A pause may reorder steps, so each one takes the oldest report. */
-  #reports: string[] = [];
+  #reports: { readonly line: string; readonly next: string }[] = [];
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -70,24 +75,34 @@ export class LockstepJvm implements Jvm {
 
   dumpThreads(): void {
     this.#commands = [['threads']];
-    const line = this.#turn().find((one) => one.startsWith('{"type":"threads"'));
+    const line = this.#turn()
+      .map(withoutProbes)
+      .find((one) => one.startsWith('{"type":"threads"'));
     if (line !== undefined) this.#machine.onReport(JSON.parse(line) as Report);
   }
 
   readonly #takeTurn = (): void => {
     this.#isDue = false;
     const lines = this.#turn();
-    const alarm = Number.parseInt(lines.pop() ?? '');
+    const alarm = Number.parseInt(withoutProbes(lines.at(-1) ?? ''));
     this.#machine.setAlarm(alarm < 0 ? undefined : alarm);
-    for (const line of lines) {
-      this.#reports.push(line);
+    this.#noteProbes(lines[0] ?? '');
+    for (const [at, next] of lines.slice(1).entries()) {
+      this.#reports.push({ line: withoutProbes(lines[at] ?? ''), next });
       this.#machine.schedule(this.#report);
     }
   };
 
   readonly #report = (): void => {
-    this.#machine.onReport(JSON.parse(defined(this.#reports.shift(), 'a report')) as Report);
+    const { line, next } = defined(this.#reports.shift(), 'a report');
+    this.#machine.onReport(JSON.parse(line) as Report);
+    this.#noteProbes(next);
   };
+
+  #noteProbes(line: string): void {
+    const [, numbers] = PROBES.exec(line) ?? [];
+    if (numbers !== undefined) this.#machine.onReached(numbers.split('~').map(Number));
+  }
 
   #turn(): string[] {
     const request = { setup: this.#isNew ? this.#setup : undefined, commands: this.#commands };

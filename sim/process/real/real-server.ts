@@ -10,7 +10,7 @@ import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { ConnectFailure } from '../../network/machine.ts';
 import { loadingMs, serializingMs, snapMs } from '../../plan/data-times.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
-import type { AskServer, FileChange, JvmSetup, Turn } from '../../plan/real-recording.ts';
+import type { AskServer, FileChange, JvmSetup, Lockstep, Turn } from '../../plan/real-recording.ts';
 import type { JavaEvidence, UncontrolledCall } from '../../trace/java-evidence.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import type { ServerEffect } from '../effects.ts';
@@ -23,8 +23,10 @@ import { RealDisk } from './real-disk.ts';
 import { RealPeer } from './real-peer.ts';
 import type { Sockets } from './sockets.ts';
 
+type InLockstep = { readonly ask: AskServer } & Pick<Lockstep, 'round' | 'onReached'>;
+
 interface RealServerInit extends ServerInit {
-  readonly jvm: Jvm | { readonly ask: AskServer; readonly round: number };
+  readonly jvm: Jvm | InLockstep;
   readonly proposals: Proposals;
   /** The name of the release that the server starts with, if it is not that of the ensemble. */
   readonly releaseName: string | undefined;
@@ -68,7 +70,7 @@ export class RealServer extends Server {
   constructor(init: RealServerInit) {
     super(init);
     this.#round = 'ask' in init.jvm ? init.jvm.round : 1;
-    this.jvm = 'ask' in init.jvm ? this.#inLockstep(init.jvm.ask) : init.jvm;
+    this.jvm = 'ask' in init.jvm ? this.#inLockstep(init.jvm) : init.jvm;
     this.#proposals = init.proposals;
     this.releaseName = init.releaseName;
     this.disk = new RealDisk(this.deviceInit, this.jvm, init.proposals);
@@ -78,7 +80,7 @@ export class RealServer extends Server {
     return this.draws.draw(this.sid, key, this.context.queue.now, this.incarnation, this.#round);
   }
 
-  #inLockstep(ask: AskServer): Jvm {
+  #inLockstep({ ask, onReached }: InLockstep): Jvm {
     const { queue } = this.context;
     return new LockstepJvm({
       ask: (request) => ask(this.sid, request),
@@ -95,6 +97,7 @@ export class RealServer extends Server {
         elapsed === undefined
           ? this.recorder.cancelTimer(ALARM)
           : this.recorder.setTimer(ALARM, toMs(elapsed - this.clock.elapsed(queue.now))),
+      onReached: (probes) => onReached?.(this.sid, probes, queue.now),
       onReport: (report) => (report.type === 'damaged' ? this.#onDamaged(report) : this.#handle(report)),
     });
   }

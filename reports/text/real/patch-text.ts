@@ -1,0 +1,44 @@
+/** What the runs of a campaign have to do with the lines of a patch. */
+import type { DefectExplanation } from '../../../scenarios/fuzz/campaign/report.ts';
+import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import type { ChangeCoverage } from '../../../sim/trace/changed-lines.ts';
+import { printable } from '../display-width.ts';
+
+const MOST_RANGES = 8;
+const MOST_FRAMES = 14;
+
+function rangesText(ranges: readonly string[], most = MOST_RANGES): string {
+  const more = ranges.length > most ? `, and ${counted(ranges.length - most, 'further place')}` : '';
+  return printable(ranges.slice(0, most).join(', ')) + more;
+}
+
+export function coverageText(coverage: ChangeCoverage, verbose = false): string {
+  const { lines, reachedLines, branches, reachedBranches, never, partly } = coverage;
+  if (lines === 0) return 'Zabsim has found no changed line; compile the classes with line numbers.';
+  const rest = (words: string, ranges: readonly string[]): string =>
+    ranges.length === 0 ? '.' : `; ${words} ${rangesText(ranges, verbose ? Infinity : MOST_RANGES)}.`;
+  const ofLines = `They reached ${grouped(reachedLines)} of ${counted(lines, 'changed line')}${rest('never', never)}`;
+  if (branches === 0 || reachedLines === 0) return ofLines;
+  return `${ofLines} They took ${grouped(reachedBranches)} of ${grouped(branches)} branches${rest('not all at', partly)}`;
+}
+
+export function changedLinesTexts({ changedLines }: DefectExplanation): readonly string[] {
+  if (changedLines === undefined) return [];
+  return [
+    `Changed lines that ran before it: ${changedLines.length === 0 ? 'none' : rangesText(changedLines)}.`,
+  ];
+}
+
+/** These lines must not be wrapped, so that an IDE can read them. */
+export function exceptionLines({ exception, folder }: DefectExplanation): readonly string[] {
+  if (exception === undefined) return [];
+  const { server, stack } = exception;
+  const cause = Math.max(
+    0,
+    stack.findLastIndex((line) => line.startsWith('Caused by: ')),
+  );
+  return [
+    `Before it, ${server} logged this exception${folder === undefined ? '' : ` (the logs are in ${folder})`}:`,
+    ...stack.slice(cause, cause + MOST_FRAMES).map((line) => (line.startsWith('at ') ? '    ' : '  ') + line),
+  ].map(printable);
+}

@@ -1,0 +1,50 @@
+/** What the patch has to do with a failure. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { folderName, LOG_FILE } from '../../../sim/real/server-files.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
+import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/trace/changed-lines.ts';
+import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+
+/** The run stops at the failure, so that nothing later is in the logs. */
+export function patchEvidence(
+  host: LockstepHost,
+  changes: readonly ChangedLine[],
+  { plan, seed }: PlannedRun,
+  promise: string,
+): Pick<DefectExplanation, 'changedLines' | 'exception'> {
+  const ran = new Set<ChangedLine | undefined>();
+  const onReached = (_sid: number, probes: readonly number[]): void => {
+    for (const probe of probes) ran.add(lineOfProbe(changes, probe));
+  };
+  new JudgedRun(host.attach(plan, { hasLogs: true, onReached }), seed).runUntilBroken(promise);
+  const logs = plan.ensemble.servers.flatMap(({ sid, host: server }) => {
+    const file = join(host.serverFolders.find((one) => basename(one) === folderName(sid)) ?? '', LOG_FILE);
+    return existsSync(file) ? [{ server, text: readFileSync(file, 'utf8') }] : [];
+  });
+  return { changedLines: rangesOf(changes, (line) => ran.has(line)), exception: exceptionIn(logs, changes) };
+}
+
+/**
+ * Every fault makes servers warn of exceptions. So this is the last one that was an error and has passed through a
+ * changed method, or else the last of which one of the two is true.
+ */
+export function exceptionIn(
+  logs: readonly { readonly server: string; readonly text: string }[],
+  changes: readonly ChangedLine[],
+): DefectExplanation['exception'] {
+  const methods = new Set(changes.map(({ method }) => method));
+  const exceptions = logs.flatMap(({ server, text }) =>
+    text.split(/^(?=\d{4}-\d\d-\d\d )/m).flatMap((entry) => {
+      const [header = '', ...stack] = entry.trimEnd().split('\n');
+      const frames = stack.flatMap((line) => /^\tat .*?([^.]+\.[^.(]+)\(/.exec(line)?.[1] ?? []);
+      const isChanged = frames.some((frame) => methods.has(frame.replace(/lambda\$|\$\d+/g, '')));
+      const rank = 2 * Number(isChanged) + Number(header.includes('] - ERROR ['));
+      return frames.length === 0 || rank === 0 ? [] : [{ order: `${rank} ${header}`, server, stack }];
+    }),
+  );
+  const last = exceptions.sort((a, b) => (a.order < b.order ? -1 : 1)).at(-1);
+  return last && { server: last.server, stack: last.stack.map((line) => line.trim()) };
+}

@@ -1,0 +1,137 @@
+/** Chooses the runs of a campaign on a patch. README.md says why in this way. */
+import { isDeepStrictEqual } from 'node:util';
+import { defined } from '../../../protocol/assert.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { Random } from '../../../sim/kernel/random.ts';
+import { lineOfProbe } from '../../../sim/trace/changed-lines.ts';
+import type { Guide } from '../../fuzz/campaign/guide.ts';
+import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
+import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
+import { RandomSource } from '../../fuzz/generator/random-source.ts';
+import { seedOfRun } from '../../fuzz/search/strategies.ts';
+import { settingsOf } from '../real/judge.ts';
+import { type Recipe, repairedDefects } from './recipe.ts';
+import type { Moment, Visit } from './visits.ts';
+
+/** What a run tells the guide. */
+export interface Lesson {
+  readonly index: number;
+  readonly visits: readonly Visit[];
+  /** What the run and its consequences cost, in events. */
+  readonly cost: number;
+}
+
+/** A run of `swarm` costs as much as several others. */
+const WEIGHTS: Readonly<Record<ProfileName, number>> = {
+  default: 10,
+  features: 8,
+  recovery: 4,
+  sessions: 3,
+  reconfig: 3,
+  elections: 2,
+  disk: 2,
+  quick: 2,
+  clocks: 1,
+  swarm: 1,
+};
+const PROFILES = Object.entries(WEIGHTS).flatMap(([name, weight]) =>
+  Array.from({ length: weight }, () => name as ProfileName),
+);
+
+const VARIED_SHARE = 0.6;
+/** A variation does not wait for so many runs before it, nor for a further eighth. Workers make those meanwhile. */
+const WINDOW = 8;
+const MOST_FAULTS = 3;
+
+/** Multiples of the golden ratio spread evenly over [0, 1), also among the numbers of one shard. */
+const spread = (index: number): number => (index * 0.6180339887498949) % 1;
+const horizonOf = (index: number): number => Math.max(0, index - WINDOW - Math.floor(index / 8));
+
+/** The runs that have reached one probe, by the phase in which they did. */
+interface Reached {
+  runs: number;
+  readonly phases: Map<string, { readonly lesson: Lesson; readonly moment: Moment | undefined }[]>;
+}
+
+export class PatchGuide implements Guide {
+  readonly #draws: Draws;
+  /** A user who gives a profile wants only runs of that kind. */
+  readonly #hasOwnProfile: boolean;
+  readonly #defects: readonly string[];
+  readonly #lessons = new Map<number, Lesson>();
+  /** The recipes are chosen in order. `#reached` has exactly the lessons below `#horizon`. */
+  readonly #recipes: Recipe[] = [];
+  readonly #reached = new Map<number, Reached>();
+  #horizon = 0;
+
+  constructor(draws: Draws) {
+    this.#draws = draws;
+    this.#hasOwnProfile = !isDeepStrictEqual(draws.profile, PROFILE.default);
+    this.#defects = this.#hasOwnProfile ? [] : repairedDefects(settingsOf(draws).releases);
+  }
+
+  learn({ lesson }: { readonly lesson?: Lesson }): void {
+    if (lesson !== undefined) this.#lessons.set(lesson.index, lesson);
+  }
+
+  needsBelow(index: number): number {
+    return index >= this.#defects.length && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
+  }
+
+  choiceFor(index: number): Recipe {
+    if (this.needsBelow(index) === 0) return this.#fresh(index);
+    for (let next = this.#recipes.length; next <= index; next++) {
+      while (this.#horizon < this.needsBelow(next)) this.#take(this.#lessons.get(this.#horizon++));
+      const isVaried = this.needsBelow(next) > 0 && this.#reached.size > 0;
+      this.#recipes.push(isVaried ? this.#varied(next) : this.#fresh(next));
+    }
+    return defined(this.#recipes[index], 'a recipe');
+  }
+
+  #fresh(index: number): Recipe {
+    return { seed: seedOfRun(this.#draws.seed, index), base: this.#defects[index] ?? this.#source(index) };
+  }
+
+  #source(index: number) {
+    const share = (spread(index) / (1 - VARIED_SHARE)) % 1;
+    return {
+      index,
+      profile: this.#hasOwnProfile ? undefined : PROFILES[Math.floor(share * PROFILES.length)],
+    };
+  }
+
+  #take(lesson: Lesson | undefined): void {
+    if (lesson === undefined) return;
+    const own = new Set<Reached>();
+    for (const { probes, phase, moment } of lesson.visits)
+      for (const probe of probes) {
+        const reached = getOrAdd(this.#reached, probe, (): Reached => ({ runs: 0, phases: new Map() }));
+        getOrAdd(reached.phases, phase, () => []).push({ lesson, moment });
+        own.add(reached);
+      }
+    for (const reached of own) reached.runs++;
+  }
+
+  /** Prefers a probe that few runs have reached, a phase in which few have, and a cheap run. */
+  #varied(index: number): Recipe {
+    const seed = seedOfRun(this.#draws.seed, index);
+    const random = new RandomSource(new Random(seed).stream('guide'));
+    const leastOf = <Item>(items: Iterable<Item>, sizeOf: (item: Item) => number): Item =>
+      random.weighted([...items].map((item) => [1 / sizeOf(item), item]));
+    const [probe, { phases }] = leastOf(this.#reached, ([, { runs }]) => runs);
+    const visits = leastOf(phases.values(), ({ length }) => length);
+    const { lesson, moment } = leastOf(visits, (visit) => visit.lesson.cost);
+    const parent = defined(this.#recipes[lesson.index], 'the recipe of an earlier run');
+    const { base, mixes = [], faults = [] } = parent;
+    const method = lineOfProbe(settingsOf(this.#draws).changes ?? [], probe)?.method;
+    const variations: (readonly [number, Recipe])[] = [
+      [2, { ...parent, seed, preempt: method ? [method] : [] }],
+    ];
+    // With the seed of its parent, a run is the same up to the added fault.
+    if (moment !== undefined && faults.length < MOST_FAULTS)
+      variations.push([4, { ...parent, faults: [...faults, { moment, subSeed: random.int(0, 2 ** 31) }] }]);
+    if (typeof base !== 'string')
+      variations.push([4, { seed, base, mixes: [...mixes, this.#source(index)] }]);
+    return random.weighted(variations);
+  }
+}

@@ -1,0 +1,140 @@
+/** A recipe says in a few words how to make the plan of a run, so that any worker can make it. */
+import { assert, defined } from '../../../protocol/assert.ts';
+import { asTimeline } from '../../../sim/plan/chain.ts';
+import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { scenarioNames } from '../../../sim/plan/text/names.ts';
+import { defectNames } from '../../format/library.ts';
+import { loadScenario } from '../../format/loader.ts';
+import type { Choice } from '../../fuzz/campaign/guide.ts';
+import type { Draws, NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import * as faults from '../../fuzz/generator/builders.ts';
+import type { RunDraft } from '../../fuzz/generator/draft.ts';
+import { planOf } from '../../fuzz/generator/plan.ts';
+import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
+import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
+import { drawRunSpec } from '../../fuzz/search/search.ts';
+import { knownDefectsOf } from '../../history/responsible-defects.ts';
+import { drawForLockstep } from '../real/draw.ts';
+import { fitPlan } from '../real/fit-plan.ts';
+import { settingsOf } from '../real/judge.ts';
+import type { Moment } from './visits.ts';
+
+/** The random run of this number. Without a profile, it has that of the campaign. */
+export interface Source {
+  readonly index: number;
+  readonly profile?: ProfileName | undefined;
+}
+
+export interface Recipe extends Choice {
+  /** The scenario of a repaired defect, or a random run. */
+  readonly base: string | Source;
+  /** Each of these replaces some parts of a random run, such as its clients or its settings. */
+  readonly mixes?: readonly Source[];
+  readonly faults?: readonly { readonly moment: Moment; readonly subSeed: number }[];
+  readonly preempt?: readonly string[];
+}
+
+export const recipeOf = ({ choice }: Draws): Recipe => defined(choice, 'the recipe of the run') as Recipe;
+
+/** The defects that these releases do not have, and whose scenarios real servers can carry out. */
+export const repairedDefects = (releases: readonly string[]): readonly string[] =>
+  defectNames().filter((issue) => {
+    const plan = planOfDefect(issue, releases);
+    return plan !== undefined && !knownDefectsOf(plan).includes(issue);
+  });
+
+function planOfDefect(issue: string, releases: readonly string[]): RunPlan | undefined {
+  // A recipe may come from a queue, so it must not name a file.
+  const loaded = defectNames().includes(issue) ? loadScenario(issue) : undefined;
+  assert(loaded?.ok === true, `the scenario ${issue} cannot be read`);
+  return fitPlan(
+    { ...loaded.plan, expectations: [], history: undefined, captions: undefined },
+    releases,
+    true,
+  );
+}
+
+export function chosenRun({ draws }: NumberedRun): PlannedRun {
+  const { seed, base, mixes = [], faults: added = [], preempt } = recipeOf(draws);
+  const plan =
+    typeof base === 'string'
+      ? defined(planOfDefect(base, settingsOf(draws).releases), `the plan of ${base}`)
+      : mixedPlan(draws, base, mixes);
+  const names = scenarioNames(
+    plan.ensemble.servers,
+    plan.clients.map(({ name }) => name),
+  );
+  const entries = added
+    .flatMap(({ moment, subSeed }) => faultsAt(moment, randomFor('at change', subSeed), plan))
+    .map((fault) => ({ ...fault, source: 'fuzz' }));
+  return { plan: { ...plan, timeline: [...plan.timeline, ...asTimeline(entries, names)], preempt }, seed };
+}
+
+/** Most of a run stays, so it will probably reach the same code again. */
+const SHARE_OF_MIX = 0.35;
+
+function mixedPlan(draws: Draws, base: Source, mixes: readonly Source[]): RunPlan {
+  const profileOf = ({ profile }: Source) => (profile === undefined ? draws.profile : PROFILE[profile]);
+  let { plan, draft, seed } = drawForLockstep({
+    draws: { ...draws, profile: profileOf(base) },
+    index: base.index,
+  });
+  for (const source of mixes) {
+    const other = drawRunSpec(profileOf(source), draws.strategy, draws.seed, source.index);
+    const parts = randomFor('mix', other.draft.seed).some(Object.entries(other.draft), SHARE_OF_MIX);
+    const mixed: RunDraft = { ...draft, ...Object.fromEntries(parts) };
+    const fitted = fitPlan(planOf(mixed, seed), settingsOf(draws).releases, true);
+    if (fitted !== undefined) [plan, draft, seed] = [fitted, mixed, other.seed];
+  }
+  return plan;
+}
+
+const THERE: readonly Target[] = [{ kind: 'thatProcess' }];
+
+/** Damage on a disk shows only when the disk is read, so a restart of all servers may follow. */
+function faultsAt(
+  moment: Moment,
+  random: RandomSource,
+  { ensemble, clients }: RunPlan,
+): readonly faults.TimedFault[] {
+  const { packet, ...event } = moment;
+  const fields = packet === undefined ? {} : { packet };
+  const trigger: Trigger = {
+    kind: 'when',
+    ...event,
+    fields,
+    on: undefined,
+    afterMs: 0,
+    afterPrevious: false,
+  };
+  const crash = (target: readonly Target[]): Fault =>
+    faults.crashOf(target, {
+      restartAfterMs: random.ms(50, 2000),
+      ...(random.chance(0.5) && { power: 'lost', lose: random.oneOf(['some', 'all'] as const) }),
+    });
+  const once = (fault: Fault) => faults.when(trigger, fault);
+  const lasting = (kind: 'pause' | 'isolate' | 'stallDisk' | 'failWrites') =>
+    faults.lasting(random.ms(20, 2 * ensemble.syncLimit * ensemble.tickTime), once({ kind, target: THERE }));
+  const first = random.weighted([
+    [3, once(crash(THERE))],
+    [2, once(crash(faults.LEADER))],
+    [1, once(crash(faults.ALL_SERVERS))],
+    [3, once(faults.disconnectOf(THERE))],
+    [
+      Math.min(1, clients.length),
+      once({
+        kind: 'disconnect',
+        between: [THERE, clients.map(({ name }) => ({ kind: 'client', name }))],
+        told: 'both',
+      }),
+    ],
+    [1, lasting('pause')],
+    [1, lasting('isolate')],
+    [1, lasting('stallDisk')],
+    [1, lasting('failWrites')],
+  ]);
+  return random.chance(0.3)
+    ? [first, faults.later(random.ms(500, 4000), crash(faults.ALL_SERVERS))]
+    : [first];
+}
