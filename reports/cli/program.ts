@@ -57,7 +57,7 @@ function loaderFor(
 ): typeof load {
   if (loadReal === undefined) return load;
   if ('real' in options) return loadReal;
-  const stray = ['zookeeper', 'rounds', 'baseline'].find((name) => name in options);
+  const stray = ['zookeeper', 'property', 'rounds', 'baseline'].find((name) => name in options);
   if (stray !== undefined) throw new UsageError(`${flagOf(stray)} can only be used with --real`);
   return load;
 }

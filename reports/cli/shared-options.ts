@@ -65,6 +65,11 @@ export const serverOptions = (command: Command, does: string, excludes: string[]
       '--zookeeper <path>',
       "with --real: an unpacked release, a folder with jars, or a class path; by default ZOOKEEPER_HOME, or else Debian's package. Repeat it for the releases of restarts",
       repeatable,
+    )
+    .option(
+      '--property <name=value>',
+      'with --real: give each server this Java system property. Repeat it for several',
+      repeatable,
     );
 
 /** The same for a command that makes rounds, also in real time. */

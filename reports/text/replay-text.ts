@@ -4,7 +4,7 @@ import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
 import type { RecordedClasses, RecordedServers } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
-import { buildText, doctorCommand, reproduceCommand, seedsCommand } from './reproduce.ts';
+import { buildText, doctorCommand, propertiesText, reproduceCommand, seedsCommand } from './reproduce.ts';
 import { unrepeatableText } from './real/words.ts';
 import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 
@@ -106,7 +106,7 @@ function differenceLines(replay: Replay): readonly string[] {
 const serversText = (servers: RecordedServers | undefined): string =>
   servers === undefined
     ? ''
-    : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}`;
+    : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}${servers.properties ? ` with ${propertiesText(servers.properties)}` : ''}`;
 
 const classesText = (java: RecordedClasses | undefined): string =>
   java === undefined ? '' : ` with the classes ${java.classes} on Java ${java.jdk}`;

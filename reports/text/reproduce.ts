@@ -3,6 +3,8 @@ import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
+import type { Target } from '../../scenarios/fuzz/campaign/judge.ts';
+import type { RealSettings } from '../../scenarios/apps/real/judge.ts';
 
 interface NamedRun {
   readonly scenario: string;
@@ -14,8 +16,13 @@ interface NamedRun {
 }
 
 /** Given for a run on real servers. `paths` are the values of `--zookeeper`. */
-type OnRealServers =
-  { readonly paths: readonly string[]; readonly realTime?: object | undefined } | undefined;
+type OnRealServers = (Target & Pick<RealSettings, 'realTime'>) | undefined;
+
+const propertyWords = (properties: readonly string[] = []): readonly string[] =>
+  properties.flatMap((property) => option('--property', property));
+
+export const propertiesText = (properties: readonly string[]): string =>
+  otherCommand(propertyWords(properties));
 
 /** The jars decide the release of real servers. */
 const serverWords = ({ real, release }: Pick<NamedRun, 'real' | 'release'>): readonly string[] =>
@@ -24,6 +31,7 @@ const serverWords = ({ real, release }: Pick<NamedRun, 'real' | 'release'>): rea
     : [
         real.realTime ? '--real-time' : '--real',
         ...real.paths.flatMap((path) => option('--zookeeper', path)),
+        ...propertyWords((real.servers ?? real.realTime)?.properties),
       ];
 
 /** The shell command that reproduces a run. */
@@ -41,6 +49,7 @@ interface RealRun extends Omit<NamedRun, 'release' | 'real'> {
   readonly realTime?: boolean | undefined;
   readonly seed: string | undefined;
   readonly zookeeper: readonly string[] | undefined;
+  readonly property: readonly string[] | undefined;
   readonly rounds?: number | undefined;
 }
 
@@ -51,6 +60,7 @@ export const realCommand = ({
   classPath,
   seed,
   zookeeper = [],
+  property,
   rounds,
   realTime,
   failsStrict,
@@ -60,6 +70,7 @@ export const realCommand = ({
     scenario,
     realTime === true ? '--real-time' : '--real',
     ...zookeeper.flatMap((path) => option('--zookeeper', path)),
+    ...propertyWords(property),
     ...option('--rounds', rounds?.toString()),
     ...option('--config', config),
     ...option('--class-path', classPath),

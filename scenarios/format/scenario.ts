@@ -152,9 +152,16 @@ export const scenarioSchema = z
         fingerprint: z.string().regex(/^[0-9a-f]{16}$/, { error: '16 hexadecimal digits' }),
         test: z.string().optional().describe('The command that runs the test whose code the clients had.'),
         real: z
-          .strictObject({ zookeeper: z.string(), jars: z.string(), jdk: z.string() })
+          .strictObject({
+            zookeeper: z.string(),
+            jars: z.string(),
+            jdk: z.string(),
+            properties: z.array(z.string()).optional(),
+          })
           .optional()
-          .describe('The real servers of the run: their release, the hash of their classes, and their JDK.'),
+          .describe(
+            'The real servers of the run: their release, the hash of their classes, their JDK, and the values of --property.',
+          ),
         java: z
           .strictObject({ classes: z.string(), jdk: z.string() })
           .optional()

@@ -169,6 +169,8 @@ export interface RecordedServers {
   /** The hash of ZooKeeper's classes. */
   readonly jars: string;
   readonly jdk: string;
+  /** The values of `--property`, if there were any. They are only compared and printed, and never set from here. */
+  readonly properties?: readonly string[] | undefined;
 }
 
 /** As in the `to:` of an expectation about answers. Other requests, such as sync and close, are neither. */

@@ -53,15 +53,22 @@ class HookedRelease {
 /** The releases for rounds in real time, in which each server is a JVM of its own. */
 export class Launcher {
   readonly hooked: readonly [HookedRelease, ...HookedRelease[]];
+  /** The system properties that the user gives each server. */
+  readonly properties: readonly string[];
   readonly #folder: string;
 
-  private constructor(hooked: Launcher['hooked'], folder: string) {
+  private constructor(hooked: Launcher['hooked'], folder: string, properties: readonly string[]) {
     this.hooked = hooked;
+    this.properties = properties;
     this.#folder = folder;
   }
 
   /** `findJars` says what the paths can be. */
-  static async open(paths: readonly string[], signal?: AbortSignal): Promise<Launcher> {
+  static async open(
+    paths: readonly string[],
+    signal?: AbortSignal,
+    properties: readonly string[] = [],
+  ): Promise<Launcher> {
     const [first, ...others] = findJars(paths);
     const folder = await mkdtemp(join(tmpdir(), 'zabsim-hooks-'));
     const hooks = join(folder, 'hooks');
@@ -73,7 +80,7 @@ export class Launcher {
       await compile(['-d', hooks, ...javaSources('hooks')], signal);
       const hooked: [HookedRelease, ...HookedRelease[]] = [await withHooks(first, 0)];
       for (const other of others) hooked.push(await withHooks(other, hooked.length));
-      return new Launcher(hooked, folder);
+      return new Launcher(hooked, folder, properties);
     } catch (error) {
       await rm(folder, { recursive: true, force: true });
       throw error;

@@ -13,6 +13,8 @@ export interface LockstepClasses {
   readonly options: readonly string[];
   /** The first is that of the ensemble. Each hash leaves out the hooks. */
   readonly releases: readonly (Program & { readonly release: string })[];
+  /** The system properties that the user gives each server. */
+  readonly properties?: readonly string[];
 }
 
 /** Returns the reason if this JDK cannot run in lockstep. `temporary` stands in for a cache that cannot be used. */

@@ -43,6 +43,10 @@ export class LockstepHost {
     return this.classes.releases.map(({ release }) => release);
   }
 
+  get properties(): readonly string[] {
+    return this.classes.properties ?? [];
+  }
+
   /** A worker makes a host of its own from these. The owner of this host removes the folder. */
   get forWorkers(): { readonly classes: LockstepClasses; readonly folder: string } {
     return { classes: this.classes, folder: dirname(this.#folder) };
@@ -51,7 +55,8 @@ export class LockstepHost {
   /** What a failure file records of these servers. */
   get recorded(): RecordedServers {
     const { jdk, releases } = this.classes;
-    return { zookeeper: this.releases.join(), jars: releases.map(({ hash }) => hash).join(), jdk };
+    const build = { zookeeper: this.releases.join(), jars: releases.map(({ hash }) => hash).join(), jdk };
+    return this.properties.length === 0 ? build : { ...build, properties: this.properties };
   }
 
   /** The plan on these servers. It runs like any other, but each run that begins ends the one before. */
@@ -107,7 +112,7 @@ export class LockstepHost {
   }
 
   #start(sid: Sid, files: ServerFiles, setup: JvmSetup, more: readonly string[]): void {
-    const { options, words } = files.prepare(setup);
+    const { options, words } = files.prepare(setup, this.properties);
     const release = Math.max(0, jarFor(setup.release, this.#planned));
     this.#jvm.start(sid, release, [
       '-Dzabsim.lockstep=true',

@@ -47,13 +47,16 @@ export class ServerFiles {
   }
 
   /** Writes the zoo.cfg. Returns the options for the JVM, and the arguments of ServerHooks. */
-  prepare(setup: JvmSetup): { readonly options: readonly string[]; readonly words: readonly string[] } {
+  prepare(
+    setup: JvmSetup,
+    properties: readonly string[],
+  ): { readonly options: readonly string[]; readonly words: readonly string[] } {
     if (!this.hasZooCfgOf(setup)) writeFileSync(join(this.folder, 'zoo.cfg'), this.#zooCfgOf(setup));
     this.#zooCfg = this.#zooCfgOf(setup);
     const own = [`zabsim.sid=${this.#sid}`, `zabsim.data=${join(this.#path, DATA_DIR)}`];
     const addresses = this.#ensemble.servers.flatMap((spec) => [quorumAddress(spec), electionAddress(spec)]);
     return {
-      options: [...own, ...systemProperties(setup.config)].map((property) => `-D${property}`),
+      options: [...own, ...systemProperties(setup.config), ...properties].map((property) => `-D${property}`),
       words: [`${this.#path}/zoo.cfg`, ...addresses],
     };
   }
@@ -100,20 +103,21 @@ export function zooCfg(config: EnsembleConfig, sid: Sid, dataDir = DATA_DIR): st
   return [`dataDir=${dataDir}`, ...clientPort, ...keys, NO_METRICS, ...members, ''].join('\n');
 }
 
+export const FIXED_PROPERTIES = [
+  'zookeeper.admin.enableServer=false',
+  'zookeeper.jmx.log4j.disable=true',
+  'zookeeper.4lw.commands.whitelist=isro',
+  // This check would send ICMP to the hosts.
+  'zookeeper.multiAddress.reachabilityCheckEnabled=false',
+];
+
 export function systemProperties(config: EnsembleConfig): readonly string[] {
   const changed = SETTING_NAMES.flatMap((name) => {
     const { property } = definitionOf(name).inZooKeeper;
     const isDefault = config[name] === defaultOf(name, config);
     return property === undefined || isDefault ? [] : [`${property}=${valueOf(config, name)}`];
   });
-  return [
-    'zookeeper.admin.enableServer=false',
-    'zookeeper.jmx.log4j.disable=true',
-    'zookeeper.4lw.commands.whitelist=isro',
-    // This check would send ICMP to the hosts.
-    'zookeeper.multiAddress.reachabilityCheckEnabled=false',
-    ...changed,
-  ];
+  return [...FIXED_PROPERTIES, ...changed];
 }
 
 function valueOf(config: EnsembleConfig, name: SettingName): string {

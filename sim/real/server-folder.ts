@@ -101,7 +101,7 @@ export class ServerFolder implements Jvm {
     const { plan, launcher, clock, listener } = this.#init;
     this.#setup = setup;
     const release = launcher.hooked[jarFor(setup.release, launcher.releases)] ?? launcher.hooked[0];
-    const { options, words } = this.#files.prepare(setup);
+    const { options, words } = this.#files.prepare(setup, launcher.properties);
     const own = [`-Dzabsim.wallStartMs=${clock.wallStartMs}`, '-Djdk.net.hosts.file=hosts'];
     this.#jvm = new JvmProcess(
       this.#files.folder,

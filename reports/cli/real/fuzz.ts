@@ -52,7 +52,7 @@ export async function fuzzOnRealServers(
     if (flags.baseline === undefined) return fuzz(inLockstep(servers, flags, host));
     // The releases of restarts are the same for both builds.
     const paths = [flags.baseline, ...(flags.zookeeper ?? []).slice(1)];
-    return withServers(deps, { zookeeper: paths }, (other) => {
+    return withServers(deps, { zookeeper: paths, property: flags.property }, (other) => {
       const baseline = hostOf(other, '--baseline');
       if (baseline.recorded.jars === host.recorded.jars)
         throw new UsageError(
@@ -91,7 +91,7 @@ function inRealTime(
 ): Partial<CampaignOptions> {
   const fill = (recorded: RecordedRound, folder: string) => fillKeptRound(deps, recorded, folder, flags);
   return {
-    ...judgedOn(servers, flags, { realTime: { release: servers.release } }),
+    ...judgedOn(servers, flags, { realTime: { release: servers.release, properties: flags.property } }),
     ...realTimeWorkers({ servers, signal: deps.interruptSignal(), fill }, flags.jobs),
   };
 }

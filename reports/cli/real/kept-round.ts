@@ -17,13 +17,13 @@ export async function fillKeptRound(
   deps: CommandLineDeps,
   { plan, round }: RecordedRound,
   folder: string,
-  { zookeeper, realTime }: RealOptions,
+  { zookeeper, property, realTime }: RealOptions,
 ): Promise<void> {
   const files = filesOf(deps);
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
   const run = { scenario, seed, plan };
-  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, realTime, classPath: plan.java?.classPath })}`;
+  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, property, realTime, classPath: plan.java?.classPath })}`;
   files.write(scenario, writeScenario(plan, header));
   files.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real: round })]));
   const file = files.open(join(folder, 'trace.txt'), 'replace');

@@ -30,7 +30,7 @@ import { TimelineRecorder } from '../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../text/run-record.ts';
 import { isRepeatable } from '../../../scenarios/apps/real/repeat.ts';
 
-type RealRunOptions = RunOptions & RealOptions & { readonly isReplay?: boolean };
+type RealRunOptions = RunOptions & RealOptions;
 
 export async function runOnRealServers(
   deps: CommandLineDeps,
@@ -167,7 +167,7 @@ async function makeRounds(
   options: RealRunOptions,
 ): Promise<readonly RunResult[]> {
   const { deps, outputs, progress } = context;
-  const { rounds: count = 1, zookeeper, config, realTime, strict = false } = options;
+  const { rounds: count = 1, zookeeper, property, config, realTime, strict = false } = options;
   const { scenario, plan } = run;
   const signal = deps.interruptSignal();
   const rounds = new Rounds(run, servers, signal);
@@ -178,6 +178,7 @@ async function makeRounds(
     config,
     classPath: plan.java?.classPath,
     zookeeper,
+    property,
     realTime,
     rounds: options.rounds,
     failsStrict: strict,

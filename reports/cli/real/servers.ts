@@ -3,6 +3,7 @@ import { exactName } from '../../../protocol/release/release.ts';
 import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import { loadPlanSources } from '../../../scenarios/apps/load/sources.ts';
+import { missingProperties } from '../../../scenarios/apps/real/properties.ts';
 import {
   isInLockstep,
   type RealServers,
@@ -13,7 +14,7 @@ import {
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
 import { problemsText } from '../../text/problem-text.ts';
-import { DEFAULT_REAL_SEED } from '../../text/reproduce.ts';
+import { DEFAULT_REAL_SEED, propertiesText } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { loadSources, type OneRunOptions } from '../load.ts';
@@ -23,6 +24,7 @@ import { givenSeed } from '../seeds.ts';
 /** The options that all commands have for real servers. */
 export interface RealOptions extends ServerOptions {
   readonly rounds?: number;
+  readonly isReplay?: boolean;
 }
 
 export async function withServers(
@@ -59,7 +61,7 @@ export function hostOf(servers: RealServers, what: string): LockstepHost {
 export function realRuns(
   deps: CommandLineDeps,
   names: readonly string[],
-  options: OneRunOptions,
+  options: OneRunOptions & RealOptions,
   servers?: RealServers,
 ): readonly [RunRequest, ...RunRequest[]] {
   const { config, java } = options;
@@ -71,12 +73,24 @@ export function realRuns(
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
   });
+  if (servers !== undefined) for (const run of runs) checkRecordedProperties(deps, run, options);
   const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
   const [first, ...others] = runs.filter((_, index) => refusals[index]?.length === 0);
   const last = first === undefined ? refusals.pop() : undefined;
   for (const problems of refusals) deps.stderr.write(problemsText(problems));
   if (first === undefined) throw new BadInput(last ?? []);
   return [first, ...others];
+}
+
+/** A replay is refused, because it would call a failure fixed whose feature is only switched off. */
+function checkRecordedProperties(deps: CommandLineDeps, run: RunRequest, options: RealOptions): void {
+  const missing = missingProperties(run.plan, options.property);
+  if (missing.length === 0) return;
+  const text = printable(
+    `${run.scenario} was recorded with system properties, which a file never sets; if you trust them, add ${propertiesText(missing)}`,
+  );
+  if (options.isReplay === true) throw new UsageError(text);
+  deps.stderr.write(`note: ${text}\n`);
 }
 
 export function releaseNote({ scenario, plan: { release } }: RunRequest, servers: RealServers): string {

@@ -50,12 +50,14 @@ export async function checkFit(
 ): Promise<void> {
   const hooks = javaSources('hooks').map((file) => readFileSync(file, 'utf8'));
   const key = [...hooks, ...DUTIES.flat(), ...SCENARIOS, ...jars.entries.flatMap(stampsOf)];
-  await new Cache(temporary).folder(key, async () => {
+  // A property can switch on code that passes the hooks by.
+  const build = [jars.path, ...runner.properties].join(' with ');
+  await new Cache(temporary).folder([...key, ...runner.properties], async () => {
     for (const scenario of SCENARIOS) {
       const misfit = await misfitIn(planOf(scenario, release), runner, signal);
       if (misfit !== undefined)
         throw new RealServersError(
-          `Zabsim does not fit this build, ${jars.path}: in a run without faults, ${misfit}.`,
+          `Zabsim does not fit this build, ${build}: in a run without faults, ${misfit}.`,
         );
     }
   });

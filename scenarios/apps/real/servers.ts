@@ -19,10 +19,13 @@ import { writing } from '../../io/whole-file.ts';
 import { type Problem, sortProblems, toProblem } from '../../io/problem.ts';
 import { YamlSource } from '../../format/yaml/yaml-source.ts';
 import { checkFit } from './fit.ts';
+import { checkedProperties } from './properties.ts';
 
 export interface ServerOptions {
   /** Where the releases are. The first is that of the ensemble. */
   readonly zookeeper?: readonly string[] | undefined;
+  /** System properties for each server, as `NAME=VALUE`. */
+  readonly property?: readonly string[] | undefined;
   /** The release that the caller expects to find. */
   readonly release?: string | undefined;
   /** True for real time, even if the JDK can run in lockstep. */
@@ -52,6 +55,7 @@ export async function withRealServers<Result>(
   work: (servers: RealServers) => Promise<Result>,
 ): Promise<Result | undefined> {
   const { zookeeper = [], realTime = false } = options;
+  const properties = checkedProperties(options.property);
   const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-lockstep-')));
   let runner: RealServers['runner'] | undefined;
   try {
@@ -59,8 +63,8 @@ export async function withRealServers<Result>(
     const classes = realTime ? undefined : await lockstepClasses(jars, folder, signal);
     runner =
       typeof classes === 'object'
-        ? new LockstepHost(classes, folder)
-        : await Launcher.open(zookeeper, signal);
+        ? new LockstepHost({ ...classes, properties }, folder)
+        : await Launcher.open(zookeeper, signal, properties);
     const servers = serversOf(runner, options);
     // Of several builds of one release, only the first ever runs.
     for (const release of new Set(servers.simulatedReleases)) {
