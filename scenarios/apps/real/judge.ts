@@ -11,7 +11,8 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 
 export interface RealSettings extends Target {
   /** Only in real time, which has no `servers`: the release as its jar names it. */
-  readonly realTime?: { readonly release: string } | undefined;
+  readonly realTime?:
+    { readonly release: string; readonly properties?: readonly string[] | undefined } | undefined;
   /** The releases as plans name them. The first is that of the ensemble. */
   readonly releases: readonly string[];
   /** A run that differs from the simulator gets up to this many rounds. */
@@ -65,7 +66,10 @@ export const settingsOf = (draws: Draws): RealSettings => draws.real as RealSett
 export const releasesOf = ({ servers, realTime }: Reported): string =>
   servers?.zookeeper ?? realTime?.release ?? '';
 
-const BUILD = { paths: listOf(isText), servers: objectWith({ zookeeper: isText, jars: isText }) };
+const BUILD = {
+  paths: listOf(isText),
+  servers: objectWith({ zookeeper: isText, jars: isText, properties: optional(listOf(isText)) }),
+};
 
 export const REAL_JUDGE: Judge = {
   isExcused: (failure, real?: Reported) => isExcused(failure, real),

@@ -69,6 +69,14 @@ async function runRegression(
   const { promise } = recorded;
   if (around === undefined && (recorded.java !== undefined || promise === EXPECTATION))
     return { file, state: 'unusable', why: 'it belongs to a campaign around a scenario' };
+  // A failure is not fixed if other properties only keep the servers away from its code.
+  const properties = recorded.real?.properties;
+  if (!isDeepStrictEqual(properties, real?.servers?.properties))
+    return {
+      file,
+      state: 'unusable',
+      why: `its values of --property were ${properties?.join(', ') ?? 'none'}`,
+    };
   const isSameBuild =
     recorded.build === BUILD_ID &&
     isDeepStrictEqual(recorded.real, real?.servers) &&
