@@ -110,6 +110,15 @@ export const pingAfterClose = rule<AfterClose & { client: Party }>('ping-after-c
   butClosed(facts, words),
 ]);
 
+export const ephemeralOutlivesClose = rule<{
+  operation: Operation;
+  sessionId: SessionId;
+  paths: readonly string[];
+}>('ephemeral-outlives-close', ({ operation, sessionId, paths }, { operationText, when, session }) => [
+  `${operationText(operation)} was answered OK ${when()}`,
+  `but no committed txn had closed ${session(sessionId)}, which still owned ${paths.join(', ')}`,
+]);
+
 export const revived = rule<{ server: Party; sessionId: SessionId; askedAt: Micros; closedAt: Micros }>(
   'session-revived',
   ({ server, sessionId, askedAt, closedAt }, { who, when, session }) => [

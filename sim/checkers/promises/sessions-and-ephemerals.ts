@@ -8,7 +8,7 @@ import type { EventOf } from '../../trace/trace-events.ts';
 import { PromiseChecker, type EventHandlers } from '../checker.ts';
 import { isSessionOver } from '../../../protocol/client-events.ts';
 import { CommittedSessions } from './sessions/committed-sessions.ts';
-import { isConnected } from '../state/client-record.ts';
+import { isConnected, type Operation } from '../state/client-record.ts';
 import { ClientStates } from './sessions/client-states.ts';
 import { type ConnectResponse, Handshakes } from './sessions/handshakes.ts';
 import { allOf } from '../trace-reader.ts';
@@ -170,13 +170,24 @@ export class SessionsAndEphemerals extends PromiseChecker {
   #onAnswered({ sessionId, err, zxid }: EventOf<'answered'>): void {
     const operation = this.context.clients.answered;
     if (operation === undefined || err !== ErrorCode.OK) return;
-    if (operation.body.op === 'closeSession') return this.#onClosing(sessionId);
+    if (operation.body.op === 'closeSession') return this.#onCloseAnswered(operation, sessionId);
     const closedBy = this.sessions.closed.get(sessionId);
     if (closedBy === undefined || zxid < closedBy || this.context.log.isForked) return;
     this.fail(
       { zxids: [closedBy], sessions: [sessionId], operations: [operation] },
       rules.answerAfterClose.with({ operation, zxid, sessionId, closedBy }),
     );
+  }
+
+  /** A server answers the close of a global session when it applies the txn, so its ephemerals are gone by then. */
+  #onCloseAnswered(operation: Operation, sessionId: SessionId): void {
+    const paths = [...(this.sessions.open.get(sessionId)?.ephemerals ?? [])];
+    if (paths.length > 0 && !this.context.log.isForked)
+      this.fail(
+        { paths, sessions: [sessionId], operations: [operation] },
+        rules.ephemeralOutlivesClose.with({ operation, sessionId, paths }),
+      );
+    this.#onClosing(sessionId);
   }
 
   /** A server closes the connection when it applies the end of the session. So an idle client hears of it too. */

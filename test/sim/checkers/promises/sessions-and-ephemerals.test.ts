@@ -70,6 +70,19 @@ describe(`${NAME} in the committed log`, () => {
     expect(trace.evidence(NAME)).toContain('but it does not delete /e2');
   });
 
+  it('is broken when a close is answered while the session still has ephemerals', () => {
+    const trace = setUp({ localSessionsEnabled: true });
+    trace.ask(ALICE, ALICE_SESSION, { op: 'closeSession' }, makeZxid(1, 4));
+    expect(trace.evidence(NAME)).toContain('session 0x1 (of alice), which still owned /e1, /e2');
+  });
+
+  it('is kept when a close is answered after its txn, and when a local session closes without one', () => {
+    const trace = commit(setUp({ localSessionsEnabled: true }), ALICE_SESSION, closeTxn('/e1', '/e2'), 3);
+    trace.ask(ALICE, ALICE_SESSION, { op: 'closeSession' }, makeZxid(1, 5));
+    trace.ask(BOB, sessionId('0x9'), { op: 'closeSession' }, makeZxid(1, 5));
+    expect(trace.broken).not.toContain(NAME);
+  });
+
   it('is broken when a closeSession deletes another node', () => {
     const trace = setUp();
     commit(trace, BOB_SESSION, createTxn('/p', 3), 1);
