@@ -1,0 +1,115 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { assert, defined } from '../../../../protocol/assert.ts';
+import { exceptionIn } from '../../../../scenarios/apps/patch/evidence.ts';
+import { type Lesson, PatchGuide } from '../../../../scenarios/apps/patch/guide.ts';
+import { chosenRun, type Recipe, repairedDefects } from '../../../../scenarios/apps/patch/recipe.ts';
+import { Visits } from '../../../../scenarios/apps/patch/visits.ts';
+import { loadText } from '../../../../scenarios/format/loader.ts';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { PROFILE, PROFILES } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { toMs } from '../../../../sim/kernel/time.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
+import type { TraceSink } from '../../../../sim/trace/trace-events.ts';
+import { upTo } from '../../../support/scenarios/campaigns.ts';
+
+const changes = [
+  { file: 'a/Leader.java', line: 5, branches: 0, method: 'Leader.lead' },
+  { file: 'a/Learner.java', line: 9, branches: 0, method: 'Learner.shutdown' },
+];
+const real = { paths: [], releases: ['3.9.4'], changes };
+const DRAWS = { profile: PROFILE.default, strategy: 'random', seed: '7', real } as const;
+const DEFECTS = repairedDefects(real.releases);
+const RARE = 3;
+
+/** Every run reaches the first line, and only one reaches the second. */
+const lessonOf = (index: number): Lesson => ({
+  index,
+  cost: 1,
+  visits: [{ probes: index === RARE ? [0, 32] : [0], phase: '', moment: { event: 'serving', count: 1, delayMs: 0.25 } }],
+});
+const runOf = (choice: Recipe) => chosenRun({ draws: { ...DRAWS, choice }, index: 0 });
+
+function allKnowing(): PatchGuide {
+  const guide = new PatchGuide(DRAWS);
+  for (const index of upTo(200).reverse()) guide.learn({ lesson: lessonOf(index) });
+  return guide;
+}
+
+describe('the guide', () => {
+  const guide = allKnowing();
+  const recipes = upTo(200).map((index) => guide.choiceFor(index));
+
+  it('begins with the scenarios of the defects that the release has repaired', () => {
+    expect(recipes.slice(0, DEFECTS.length).map(({ base }) => base)).toEqual(DEFECTS);
+    expect(DEFECTS).toContain('ZOOKEEPER-4925');
+    expect(DEFECTS).not.toContain('ZABSIM-1');
+  });
+
+  it('then draws from all profiles, unless the user has given one', () => {
+    const profiles = recipes.flatMap(({ base }) => (typeof base === 'string' ? [] : [base.profile]));
+    expect(new Set(profiles)).toEqual(new Set(PROFILES));
+    expect(new PatchGuide({ ...DRAWS, profile: PROFILE.disk }).choiceFor(0).base).toEqual({ index: 0 });
+  });
+
+  it('spends most variations on the run that has reached a rare line', () => {
+    const varied = recipes.filter((_, index) => guide.needsBelow(index) > 0);
+    const ofRare = varied.filter(({ base }) => base === DEFECTS[RARE]);
+    expect(ofRare.length).toBeGreaterThan(varied.length / 2);
+    expect(ofRare.flatMap(({ preempt = [] }) => preempt)).toContain('Learner.shutdown');
+  });
+
+  it('chooses the same if it learns of each run as late as possible, or is asked for a late run first', () => {
+    const late = new PatchGuide(DRAWS);
+    const chosen = upTo(200).map((index) => {
+      for (const earlier of upTo(late.needsBelow(index))) late.learn({ lesson: lessonOf(earlier) });
+      return late.choiceFor(index);
+    });
+    const other = allKnowing();
+    expect(chosen).toEqual(recipes);
+    expect(upTo(200).map((index) => other.choiceFor(199 - index))).toEqual(recipes.toReversed());
+  });
+
+  it('chooses runs that a failure file can hold', () => {
+    for (const { plan } of recipes.slice(0, 80).map(runOf)) {
+      const loaded = loadText('run.yaml', writeScenario(plan, ''));
+      assert(loaded.ok, writeScenario(plan, ''));
+      expect(loaded.plan.preempt).toEqual(plan.preempt);
+      expect(loaded.plan.timeline.map(({ trigger }) => trigger)).toEqual(plan.timeline.map(({ trigger }) => trigger));
+    }
+  });
+});
+
+it.each(['newLeaderAcked', 'applied', 'logFlushed'])('an added fault strikes when a thread is at a line after %s', (type) => {
+  const parent = { seed: '7/0', base: 'ZOOKEEPER-4537' };
+  const { plan, seed } = runOf(parent);
+  const [visits, times] = [new Visits(seed, plan.durationMs), [] as number[]];
+  const line: TraceSink = {
+    onEvent(at, party, event) {
+      if (event.type === type && times.push(toMs(at)) === 2) visits.onReached(party, [0], at);
+    },
+  };
+  runSimulation(plan, seed, { sinks: [visits, line] });
+  const moment = defined(visits.all[0]?.moment, 'a moment');
+  const { faults } = runSimulation(runOf({ ...parent, faults: [{ moment, subSeed: 1 }] }).plan, seed);
+  expect(faults.map(({ atMs }) => atMs)).toContain(times[1]);
+});
+
+describe('the exception before a failure', () => {
+  const entry = (second: number, level: string, method: string): string =>
+    `2026-01-01 00:00:0${second},000 [myid:] - ${level} [t:C@1] - Oops\njava.io.E${second}\n\tat a.b.${method}(C.java:1)\n`;
+  const chosenOf = (...texts: string[]) => exceptionIn(texts.map((text) => ({ server: 'zk', text })), changes)?.stack[0];
+
+  it.each([
+    ['is none if servers only warn of others', [entry(1, 'WARN ', 'C.run')], undefined],
+    ['is the last error of any server', [entry(2, 'ERROR', 'C.run'), entry(1, 'ERROR', 'C.run')], 'java.io.E2'],
+    ['is one in a changed method first', [entry(1, 'WARN ', 'Leader.lambda$lead$0') + entry(2, 'ERROR', 'C.run')], 'java.io.E1'],
+  ])('%s', (_, texts, expected) => {
+    expect(chosenOf(...texts)).toBe(expected);
+  });
+
+  it('is found after any other text in the log', () => {
+    const finds = (text: string): boolean => chosenOf(`${text}\n${entry(1, 'ERROR', 'Leader.lead')}`) === 'java.io.E1';
+    expect(fc.check(fc.property(fc.string({ unit: 'binary' }), finds), { seed: 1 }).failed).toBe(false);
+  });
+});
