@@ -18,7 +18,7 @@ export async function changesBetween(
   });
   const rows = readFileSync(join(folder, 'changes'), 'utf8').split('\n').slice(0, -1);
   const lines = rows.map((row) => {
-    const [file = '', line, branches, method = ''] = row.split('\t');
+    const [file = '', method = '', line, branches] = row.split('\t');
     return { file, line: Number(line), branches: Number(branches), method };
   });
   return { folder, lines };

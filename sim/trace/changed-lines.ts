@@ -4,6 +4,7 @@ import { sum } from '../kernel/numbers.ts';
 export interface ChangedLine {
   /** With the folders of its package. */
   readonly file: string;
+  /** 0 stands for a whole method that has no line numbers. */
   readonly line: number;
   /** Two for each of its conditions. */
   readonly branches: number;
@@ -52,12 +53,12 @@ export function rangesOf(lines: readonly ChangedLine[], isChosen: (line: Changed
   for (const [at, one] of sorted.entries()) {
     if (!isChosen(one)) continue;
     const open = ranges.at(-1);
-    const isNear = open?.last.file === one.file && one.line <= open.last.line + LONGEST_GAP + 1;
+    const isNear =
+      open?.last.file === one.file && open.first > 0 && one.line <= open.last.line + LONGEST_GAP + 1;
     if (isNear && open.last === sorted[at - 1]) open.last = one;
     else ranges.push({ first: one.line, last: one });
   }
-  return ranges.map(
-    ({ first, last: { file, line } }) =>
-      `${file.replace(/.*\//, '')}:${first}${line > first ? `-${line}` : ''}`,
+  return ranges.map(({ first, last: { file, line, method } }) =>
+    line === 0 ? method : `${file.replace(/.*\//, '')}:${first}${line > first ? `-${line}` : ''}`,
   );
 }

@@ -14,7 +14,7 @@ function rangesText(ranges: readonly string[], most = MOST_RANGES): string {
 
 export function coverageText(coverage: ChangeCoverage, verbose = false): string {
   const { lines, reachedLines, branches, reachedBranches, never, partly } = coverage;
-  if (lines === 0) return 'Zabsim has found no changed line; compile the classes with line numbers.';
+  if (lines === 0) return 'The builds differ in no line of code.';
   const rest = (words: string, ranges: readonly string[]): string =>
     ranges.length === 0 ? '.' : `; ${words} ${rangesText(ranges, verbose ? Infinity : MOST_RANGES)}.`;
   const ofLines = `They reached ${grouped(reachedLines)} of ${counted(lines, 'changed line')}${rest('never', never)}`;

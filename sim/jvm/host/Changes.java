@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.*;
 
 /**
- * Finds the lines whose bytecode differs between two class paths. The arguments are a folder of the cache, the new class
- * path and the old one. The folder gets the file that Probes reads.
+ * Finds the lines whose bytecode differs between two class paths. The arguments are a folder of the cache, the new
+ * class path and the old one. The folder gets the file that Probes reads.
  */
 public final class Changes {
 
@@ -40,15 +40,14 @@ public final class Changes {
     differing.removeIf(name -> Objects.equals(ofNow.get(name), ofBefore.get(name)));
     Map<Method, List<Piece>> old = methodsIn(new Loader(result, before), differing);
     List<String> rows = new ArrayList<>();
-    Set<String> places = new HashSet<>();
     methodsIn(new Loader(result, now), differing).forEach((method, pieces) -> {
       List<Piece> changed = changedIn(pieces, old.getOrDefault(method, List.of()));
       // Of the pieces of one line, that with the most conditions counts.
       changed.sort(Comparator.comparingInt(Piece::line).thenComparingInt(piece -> -piece.conditions.size()));
+      Set<Integer> lines = new HashSet<>();
       for (Piece piece : changed) {
-        String place = method.file + "\t" + piece.line;
         int branches = 2 * Math.min(piece.conditions.size(), Probes.MOST_CONDITIONS);
-        if (piece.line > 0 && places.add(place)) rows.add(place + "\t" + branches + "\t" + method.name);
+        if (lines.add(piece.line)) rows.add(method.file + "\t" + method.name + "\t" + piece.line + "\t" + branches);
       }
     });
     Files.write(result, rows);
@@ -83,7 +82,7 @@ public final class Changes {
       if (element instanceof Instruction) count++;
     }
     List<Piece> pieces = new ArrayList<>();
-    int line = -1;
+    int line = Probes.firstLineOf(code);
     int position = 0;
     for (CodeElement element : code) {
       if (element instanceof LineNumber number) line = number.line();

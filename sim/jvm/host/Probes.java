@@ -19,14 +19,16 @@ final class Probes implements CodeTransform {
   record Line(int probe, int branches) {}
 
   private final Map<String, Line> lines;
-  private final String source;
+  private final String method;
+  private final int firstLine;
   /** Null in a line that has not changed. */
   private Line line;
   private int branches;
 
-  Probes(Map<String, Line> lines, ClassModel type) {
+  Probes(Map<String, Line> lines, ClassModel type, MethodModel model) {
     this.lines = lines;
-    source = sourceOf(type);
+    method = sourceOf(type) + "\t" + nameOf(type, model);
+    firstLine = firstLineOf(model.code().orElseThrow());
   }
 
   /** There are none unless Changes has written this file. */
@@ -34,18 +36,26 @@ final class Probes implements CodeTransform {
     Map<String, Line> lines = new HashMap<>();
     if (!Files.exists(file)) return lines;
     for (String row : Files.readAllLines(file)) {
-      String[] cells = row.split("\t");
-      lines.put(cells[0] + ":" + cells[1], new Line(PER_LINE * lines.size(), Integer.parseInt(cells[2])));
+      int end = row.lastIndexOf('\t');
+      lines.put(row.substring(0, end), new Line(PER_LINE * lines.size(), Integer.parseInt(row.substring(end + 1))));
     }
     return lines;
+  }
+
+  @Override
+  public void atStart(CodeBuilder code) {
+    enter(code, firstLine);
   }
 
   @Override
   public void accept(CodeBuilder code, CodeElement element) {
     if (line != null && branches < line.branches && isCondition(element)) branch(code, (BranchInstruction) element);
     else code.with(element);
-    if (!(element instanceof LineNumber number)) return;
-    Line next = lines.get(source + ":" + number.line());
+    if (element instanceof LineNumber number) enter(code, number.line());
+  }
+
+  private void enter(CodeBuilder code, int number) {
+    Line next = lines.get(method + "\t" + number);
     if (next != line) branches = 0;
     line = next;
     if (line != null) probe(code, 0);
@@ -61,6 +71,12 @@ final class Probes implements CodeTransform {
 
   private CodeBuilder probe(CodeBuilder code, int branch) {
     return Redirects.invoke(code.loadConstant(line.probe + branch), "Vm.reach");
+  }
+
+  /** A method without line numbers counts as one line, with the number 0. */
+  static int firstLineOf(CodeModel code) {
+    for (CodeElement element : code) if (element instanceof LineNumber number) return number.line();
+    return 0;
   }
 
   static boolean isCondition(CodeElement element) {

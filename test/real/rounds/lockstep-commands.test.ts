@@ -2,9 +2,12 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
+import { entryIn } from '../../../scenarios/fuzz/campaign/journal.ts';
+import { start } from '../../scenarios/fuzz/queue/commands.ts';
+import { startServer } from '../../support/scenarios/queue-servers.ts';
 import { MAIN, statesIn, zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25, planted } from './java-25.ts';
 
@@ -136,12 +139,54 @@ describe('a campaign on a patched ZooKeeper', () => {
     const { zabsim } = inNewFolder();
     const builds = `--zookeeper ${planted(EMPTY_COMMIT)} --baseline ${DEBIANS_JAR}`;
     const found = await zabsim(`${FUZZ} ${builds}`);
-    expect(found.stdout).toMatch(/^In 1 run, the patch breaks quorum-commits and repairs nothing/);
+    expect(found.stdout).toMatch(/^In 1 run, the patch breaks quorum-commits\. They reached 1 of/);
+    expect(found.stdout).toContain('Changed lines that ran before it: FileTxnLog.commit.');
+    const [, replay = ''] = /^npx zabsim (replay .*)/m.exec(found.stdout) ?? [];
+    expect((await zabsim(replay)).stdout).toContain('reproduced bit for bit');
     const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);
     expect((JSON.parse(again.stdout) as FuzzJson).remembered).toMatchObject([
       { state: 'failing', trial: { patch: { failed: 2 }, baseline: { failed: 0 } } },
     ]);
     expect([found.status, again.status]).toEqual([1, 1]);
+  });
+
+  it('shows the exception of a new failure, also without time for shrinking', async () => {
+    const builds = `--zookeeper ${planted('ZKDatabase.getData=fail')} --baseline ${DEBIANS_JAR}`;
+    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --shrink-time 1ms ${builds}`);
+    expect(stdout).toMatch(/IllegalStateException: planted\n +at org.apache.zookeeper.Planted.fail/);
+    expect(status).toBe(1);
+  });
+
+  it('does not pass --strict if no run has reached the patch', async () => {
+    const builds = `--zookeeper ${planted('ZKDatabase.getACL=fail')} --baseline ${DEBIANS_JAR}`;
+    const { status, stdout } = await inNewFolder().zabsim(`${FUZZ} --strict ${builds}`);
+    expect(stdout).toMatch(/^The patch is not tested\..* 0 of \d+ changed lines/);
+    expect(status).toBe(1);
+  });
+
+  it('makes the same runs with any jobs, with --only, and when it is resumed through a queue', async () => {
+    const { folder, zabsim } = inNewFolder();
+    const builds = `--real --zookeeper ${planted('quorum/QuorumPeer.run=once')} --baseline ${DEBIANS_JAR}`;
+    const runsOf = async (words: string): Promise<readonly string[]> => {
+      await zabsim(`fuzz --profile short.yaml --seed 1 --journal j.jsonl ${builds} ${words}`);
+      const lines = readFileSync(join(folder, 'j.jsonl'), 'utf8').split('\n').map(entryIn);
+      return lines
+        .flatMap((one) =>
+          one?.kind === 'run' ? [[one.outcome.index, one.outcome.seed, one.outcome.events].join()] : [],
+        )
+        .sort();
+    };
+    const alone = await runsOf('--runs 20 --jobs 1');
+    // A run with an added fault has the seed of an earlier one.
+    const [index, , events] = alone.find((run) => !/^(\d+),1\/\1,/.test(run))?.split(',') ?? [];
+    const only = await zabsim(`fuzz --profile short.yaml --seed 1 --only ${index} --json ${builds}`);
+    expect(JSON.parse(only.stdout)).toMatchObject({ runs: 1, events: Number(events) });
+    await runsOf('--runs 9 --jobs 2');
+    const server = await startServer('redis');
+    onTestFinished(() => server.remove());
+    const env = { JAVA_HOME: JAVA_25, TMPDIR: newFolder() };
+    start(`zabsim worker --jobs 2 --queue ${server.url} ${builds}`.split(' '), { env, folder: newFolder() });
+    expect(await runsOf(`--runs 20 --resume --queue ${server.url}`)).toEqual(alone);
   });
 
   it('passes a patch that repairs a bug', async () => {

@@ -9,7 +9,20 @@ import { campaignVerdict } from '../../../reports/text/campaign-verdict.ts';
 
 const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
 const REAL: RealReport = { paths: ['patched'], servers, rounds: 8, differences: [] };
-const WITH_BASELINE = { ...REAL, baseline: { paths: ['plain'], servers }, changed: 5 };
+const changes = [600, 612, 613, 616, 700].map((line) => ({
+  file: 'a/Learner.java',
+  line,
+  branches: line === 600 ? 2 : 0,
+  method: 'Learner.run',
+}));
+const WITH_BASELINE = {
+  ...REAL,
+  changes,
+  reached: [0, 1],
+  baseline: { paths: ['plain'], servers },
+  changed: 5,
+};
+const UNREACHED = { ...WITH_BASELINE, reached: [] };
 const [ALWAYS, NEVER] = [
   { seeds: 7, failed: 7 },
   { seeds: 20, failed: 0 },
@@ -37,14 +50,14 @@ const OTHERS = [
 ];
 const KNOWN = failure('watches', { origin: 'known', defects: ['ZOOKEEPER-4466'] });
 
-const textOf = (report: CampaignReport): string => fuzzText(report, { columns: 200, palette: PLAIN });
+const textOf = (report: CampaignReport): string => fuzzText(report, { columns: 300, palette: PLAIN });
 
 describe('the report of a campaign with a baseline', () => {
   const report = reportOf({ real: WITH_BASELINE, failures: [NEW, ...OTHERS] });
 
-  it('says first what the patch breaks and repairs, what both builds break, and what is undecided', () => {
+  it('says first what the patch breaks and repairs, what the runs have reached, and what is undecided', () => {
     expect(textOf(report).split('\n')[0]).toBe(
-      'In 8 runs, the patch breaks atomicity and repairs liveness; both builds break watches. Undecided: session-reads.',
+      'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Undecided: session-reads.',
     );
   });
 
@@ -54,10 +67,38 @@ describe('the report of a campaign with a baseline', () => {
   });
 
   it('fails only for the new failure, also in JUnit', () => {
-    const without = { ...report, failures: OTHERS };
+    const without = { ...report, failures: OTHERS.slice(0, 2) };
     expect([campaignVerdict(report), campaignVerdict(without)]).toEqual(['broken', 'kept']);
     expect(fuzzSuite(report).cases.map(({ name }) => name)).toEqual(['atomicity']);
     expect(textOf(without)).toMatch(/✔ No new failure in 8 runs\.\n$/);
+  });
+
+  it.each<[string, Partial<CampaignReport>, string]>([
+    [
+      'no changed line was reached',
+      { real: UNREACHED },
+      'The patch is not tested. No new failure in 8 runs. They reached 0 of 5',
+    ],
+    [
+      'the campaign was stopped',
+      { interrupted: true },
+      'The patch is not tested, because the campaign was stopped.',
+    ],
+    [
+      'a failure of the patch is undecided',
+      { failures: OTHERS },
+      'first on the patch; no trial was finished',
+    ],
+  ])('has no ✔ if %s', (_, change, words) => {
+    const open = { ...report, failures: [], ...change };
+    expect(fuzzJson(open).outcome).toBe('notTested');
+    expect(textOf(open)).toContain(words);
+    expect(textOf(open)).not.toContain('✔');
+  });
+
+  it('repeats a run without its file on both builds, and after the earlier runs of its shard', () => {
+    expect(textOf(report)).toContain('fuzz --seed 7 --only 1 --real --zookeeper patched --baseline plain');
+    expect(textOf({ ...report, shards: 4 })).toContain('fuzz --seed 7 --runs 2 --shard 2/4 --real');
   });
 
   it('has the standing of each failure in JSON, and does not claim that the simulator agrees', () => {

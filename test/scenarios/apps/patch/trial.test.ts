@@ -1,15 +1,32 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { failsCampaign, makeTrial, standingOf } from '../../../../scenarios/apps/real/standing.ts';
+import { failsCampaign, standingOf } from '../../../../scenarios/apps/real/standing.ts';
+import { besideBaseline, type Finding, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
+import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
+import { REAL_JUDGE } from '../../../../scenarios/apps/real/judge.ts';
+import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
+import { unshrunk } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
+import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
+import {
+  BROKEN_PROMISE,
+  brokenRuns,
+  campaign,
+  FAILING,
+  outcomeOf,
+  RUNS,
+} from '../../../support/scenarios/campaigns.ts';
 import type { Judged, Side } from '../../../../scenarios/fuzz/campaign/judge.ts';
 
-const OWN_SEED = '7/3';
-type Fails = (seed: number) => boolean;
+type Fails = (seed: number) => boolean | Finding;
 const [always, never]: readonly [Fails, Fails] = [() => true, () => false];
 
 /** The seed with which the failure was found has the number 0. */
 const trialOf = (side: Side, fails: Readonly<Record<Side, Fails>>) =>
-  makeTrial(side, OWN_SEED, (on, seed) => Promise.resolve(fails[on](seed === OWN_SEED ? 0 : Number(seed))));
+  makeTrial(side, (on, number) => {
+    const found = fails[on](number);
+    return Promise.resolve(found === true ? 'fails' : found || 'passes');
+  });
 
 describe('the trial of a failure that one build has had', () => {
   it.each<[string, Side, Fails, Fails, string, number, number]>([
@@ -30,8 +47,27 @@ describe('the trial of a failure that one build has had', () => {
       (seed) => seed % 10 === 0,
       never,
       'undecided',
-      60,
-      60,
+      8,
+      8,
+    ],
+    [
+      'the baseline sometimes has another reason',
+      'patch',
+      always,
+      (seed) => seed % 4 === 1 && 'otherwise',
+      'new',
+      10,
+      20,
+    ],
+    ['the patch may only have reworded the reason', 'patch', always, () => 'otherwise', 'undecided', 8, 8],
+    [
+      'a run of the baseline has no verdict',
+      'patch',
+      always,
+      (seed) => seed === 5 && 'unknown',
+      'undecided',
+      2,
+      4,
     ],
     ['the baseline fails with the seed of the failure', 'patch', always, (seed) => seed === 0, 'both', 1, 1],
     ['the baseline fails with its twentieth seed', 'patch', always, (seed) => seed === 20, 'both', 2, 20],
@@ -60,6 +96,17 @@ describe('the trial of a failure that one build has had', () => {
   );
 });
 
+it.each([
+  [['p/r(reason=a)'], [], ['patch']],
+  [[], ['p/r(reason=a)'], ['baseline']],
+  [['p/r(reason=a)'], ['p/r(reason=a)'], ['both']],
+  [['p/r(reason=a)'], ['p/r(reason=b)'], ['patch', 'baseline']],
+])('if the patch fails with %j and the baseline with %j, the origins are %j', (patch, baseline, expected) => {
+  const resultOf = (shapes: readonly string[]) =>
+    observationOf({ promises: shapes.map((shape) => ({ ...BROKEN, shape })) }).result;
+  expect(besideBaseline(resultOf(patch), resultOf(baseline)).map(({ origin }) => origin)).toEqual(expected);
+});
+
 const ONLY_PATCH = { patch: { seeds: 7, failed: 7 }, baseline: { seeds: 20, failed: 0 } };
 
 it.each<[string, Judged, boolean, boolean]>([
@@ -73,3 +120,32 @@ it.each<[string, Judged, boolean, boolean]>([
 ])('whether %s fails a campaign, by default and with --allow-known', (_, failure, ...expected) => {
   expect([failsCampaign(failure, {}), failsCampaign(failure, { allowsKnown: true })]).toEqual(expected);
 });
+
+it.each([1, 3])(
+  'a later run of the same shape gets a trial of its own until one blames the patch, with %d jobs',
+  async (jobs) => {
+    const draws = { ...FAILING, profile: PROFILE.quick, strategy: 'random' } as const;
+    const { plan, seed } = drawnRun({ draws, index: brokenRuns()[0] });
+    const failure = unshrunk(plan, runSimulation(plan, seed), BROKEN_PROMISE);
+    const broken = [{ promise: BROKEN_PROMISE, shape: 'same', evidence: [], origin: 'patch' }] as const;
+    const worker: CampaignWorker = {
+      async *run({ indexes: [index = 0] }) {
+        yield await Promise.resolve(outcomeOf(index, { kind: 'broken', broken }));
+      },
+      shrink: ({ index }) =>
+        Promise.resolve({
+          ...failure,
+          trial: index < 2 ? { ...ONLY_PATCH, baseline: { seeds: 1, failed: 1 } } : ONLY_PATCH,
+        }),
+      close: () => Promise.resolve(),
+    };
+    const { report } = await campaign({ ...FAILING, jobs, judge: REAL_JUDGE, createWorker: () => worker });
+    expect(
+      report.failures.map((one) => [standingOf(one), one.runs, one.file?.includes('/not-new/')]),
+    ).toEqual([
+      ['both', 1, true],
+      ['both', 1, true],
+      ['new', RUNS - 2, false],
+    ]);
+  },
+);
