@@ -28,8 +28,9 @@ export interface RealDifference extends Difference {
   readonly stable: boolean;
   readonly index: number;
   readonly seed: string;
-  readonly file: string;
-  readonly folder: string;
+  /** These two are missing if the worker of a queue has made the run. */
+  readonly file?: string;
+  readonly folder?: string;
   readonly rounds: number;
   readonly parting: Parting | undefined;
   readonly lagMs: number;
@@ -86,7 +87,7 @@ export const REAL_JUDGE: Judge = {
     uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
     uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
     rounds: isCount,
-    differences: listOf(objectWith({ index: isCount, seed: isText, file: isText })),
+    differences: listOf(objectWith({ index: isCount, seed: isText, file: optional(isText) })),
   }),
 };
 

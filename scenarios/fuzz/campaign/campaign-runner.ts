@@ -279,7 +279,8 @@ export class CampaignRunner {
     if (saved === undefined) return;
     // The journal omits a failure that could not be shrunk, so a resumed campaign tries again.
     if ('plan' in shrunk) journal?.failureSaved(group, saved, this.#elapsedMs);
-    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file: saved.file });
+    const real = this.#judge.targetWith(group, this.#draws.real);
+    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file: saved.file, real });
   }
 
   async #saveFailure(

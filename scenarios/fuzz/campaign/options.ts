@@ -88,6 +88,12 @@ export type CampaignNotice =
   /** The journal does not record the rest of the campaign. */
   | { readonly kind: 'journalFailed'; readonly error: CannotWrite }
   /** A new failure has been written to its file. */
-  | { readonly kind: 'failureSaved'; readonly promise: string; readonly seed: string; readonly file: string }
+  | {
+      readonly kind: 'failureSaved';
+      readonly promise: string;
+      readonly seed: string;
+      readonly file: string;
+      readonly real?: GivenSettings['real'];
+    }
   | { readonly kind: 'runNotSaved'; readonly seed: string; readonly error: Error }
   | QueueNotice;
