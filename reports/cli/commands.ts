@@ -141,6 +141,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'fuzzing.md',
         addOptions: campaignOptions.merge,
         load: async () => (await import('./fuzz/merge.ts')).mergeReports,
+        loadReal: async () => (await import('./real/fuzz.ts')).mergeOnRealServers,
       },
       {
         name: 'worker',
@@ -150,6 +151,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'fuzzing.md',
         addOptions: campaignOptions.worker,
         load: async () => (await import('./fuzz/worker.ts')).work,
+        loadReal: async () => (await import('./real/fuzz.ts')).workOnRealServers,
       },
     ],
   },

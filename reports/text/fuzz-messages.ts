@@ -10,6 +10,8 @@ import { printable } from './display-width.ts';
 import { explanationLines } from './fuzz-text.ts';
 import {
   buildText,
+  buildWords,
+  type CampaignCode,
   campaignCommand,
   campaignRunIn,
   type CampaignWords,
@@ -18,9 +20,10 @@ import {
   replayRunCommand,
   reproduceCommand,
   runOfFile,
+  serversText,
   viewFileCommand,
 } from './reproduce.ts';
-import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
+import { zabsimCommand } from './shell-words.ts';
 import { addedFaultsTexts } from './around-text.ts';
 
 /** `120 of 1,000 runs, 45 runs/s, 1 failure` */
@@ -36,17 +39,17 @@ export function progressText(progress: CampaignProgress): string {
 }
 
 /** One line for standard error. Paths, seeds and the answers of a server cannot control the terminal. */
-export const noticeLine = (notice: CampaignNotice, around?: Around): string =>
-  `${printable(noticeText(notice, around))}\n`;
+export const noticeLine = (notice: CampaignNotice, code: CampaignCode = {}): string =>
+  `${printable(noticeText(notice, code))}\n`;
 
-function noticeText(notice: CampaignNotice, around: Around | undefined): string {
+function noticeText(notice: CampaignNotice, code: CampaignCode): string {
   switch (notice.kind) {
     case 'otherBuild':
       return `${notice.journal} was written by ${buildText(notice.writer)}. ${keptRunsText(notice.kept, notice.discarded)}.`;
     case 'journalFailed':
       return `cannot write the journal, so --resume will not know what follows: ${notice.error.message}`;
     case 'failureSaved':
-      return `Run ${notice.seed} breaks ${notice.promise}: ${replayCommand(notice.file, { around })}`;
+      return `Run ${notice.seed} breaks ${notice.promise}: ${replayCommand(notice.file, { ...code, real: notice.real })}`;
     case 'runNotSaved':
       return `cannot save the run ${notice.seed}: ${notice.error.message}`;
     case 'queueLost':
@@ -60,7 +63,7 @@ function noticeText(notice: CampaignNotice, around: Around | undefined): string 
       return `Waiting for a worker of build ${BUILD_ID} at ${queue}.${others} Start one with: npx zabsim worker --queue URL`;
     }
     case 'noWorkerWithCode':
-      return `Waiting for a worker of build ${BUILD_ID} with the same classes and JDK at ${notice.queue}. Start one with: npx zabsim worker --queue URL --class-path PATH`;
+      return `Waiting for a worker of build ${BUILD_ID} with the same classes and JDK at ${notice.queue}.${code.real ? ` The campaign runs${serversText(code.real.servers)}.` : ''} Start one with: ${zabsimCommand(['worker', '--queue', 'URL', ...buildWords(code)])}`;
     case 'batchDamaged':
       return `A batch is dispatched again: ${notice.reason}.`;
     case 'jobRefused':

@@ -1,10 +1,10 @@
 import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
 import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
-import type { RecordedClasses, RecordedServers } from '../../sim/plan/plan.ts';
+import type { RecordedClasses } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
-import { buildText, doctorCommand, propertiesText, reproduceCommand, seedsCommand } from './reproduce.ts';
+import { buildText, doctorCommand, reproduceCommand, seedsCommand, serversText } from './reproduce.ts';
 import { unrepeatableText } from './real/words.ts';
 import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 
@@ -102,11 +102,6 @@ function differenceLines(replay: Replay): readonly string[] {
     `recorded by ${buildText(recorded)}${serversText(recorded.real)}${classesText(recorded.java)}; run by ${runBy}`,
   ];
 }
-
-const serversText = (servers: RecordedServers | undefined): string =>
-  servers === undefined
-    ? ''
-    : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}${servers.properties ? ` with ${propertiesText(servers.properties)}` : ''}`;
 
 const classesText = (java: RecordedClasses | undefined): string =>
   java === undefined ? '' : ` with the classes ${java.classes} on Java ${java.jdk}`;

@@ -3,6 +3,7 @@ import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
+import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { Target } from '../../scenarios/fuzz/campaign/judge.ts';
 import type { RealSettings } from '../../scenarios/apps/real/judge.ts';
 
@@ -16,7 +17,7 @@ interface NamedRun {
 }
 
 /** Given for a run on real servers. `paths` are the values of `--zookeeper`. */
-type OnRealServers = (Target & Pick<RealSettings, 'realTime'>) | undefined;
+type OnRealServers = (Target & Pick<RealSettings, 'realTime' | 'baseline'>) | undefined;
 
 const propertyWords = (properties: readonly string[] = []): readonly string[] =>
   properties.flatMap((property) => option('--property', property));
@@ -90,11 +91,17 @@ export const nextCommands = ({
       };
 
 /** The code that the files of a campaign need. */
-type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;
+export type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;
 
 const codeWords = ({ real, around }: CampaignCode): readonly string[] => [
   ...option('--class-path', around?.classPath),
   ...serverWords({ real }),
+];
+
+/** The options that give `worker` and `merge` all code of a campaign. */
+export const buildWords = (code: CampaignCode): readonly string[] => [
+  ...codeWords(code),
+  ...option('--baseline', code.real?.baseline?.paths[0]),
 ];
 
 /** A file of a campaign with this seed. The file has the release and the ensemble. */
@@ -263,6 +270,12 @@ function command(
 /** `Zabsim 0.2.0, build 3f2a9c1d` */
 export const buildText = ({ version, build }: Built): string =>
   `Zabsim ${version}, ${build === undefined ? 'an older build' : `build ${build}`}`;
+
+/** Follows `buildText`. */
+export const serversText = (servers: RecordedServers | undefined): string =>
+  servers === undefined
+    ? ''
+    : ` on ZooKeeper ${servers.zookeeper} (jar ${servers.jars}) and Java ${servers.jdk}${servers.properties ? ` with ${propertiesText(servers.properties)}` : ''}`;
 
 /** The Zabsim that made a run or a file. Files of older builds have no `build`. */
 interface Built {

@@ -1,36 +1,93 @@
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
-import { drawnRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
+import { drawnRun, type NumberedRun, type PlannedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { MAX_RUNS_IN_PAGE, pageWith, runRequest } from '../../formats/page-file.ts';
 import type { RunRequest } from '../../page/run-request.ts';
 import type { CommandLineDeps } from '../deps.ts';
-import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import { drawAround } from '../../../scenarios/apps/around/draw.ts';
+import { drawForLockstep } from '../../../scenarios/apps/real/draw.ts';
+import { makeRound } from '../../../scenarios/apps/real/rounds.ts';
+import { serversOf } from '../../../scenarios/apps/real/servers.ts';
+import { messageOf } from '../../../sim/kernel/errors.ts';
+import { explained } from '../../../sim/real/errors.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { printable } from '../../text/display-width.ts';
+import { runTimeoutMs } from '../option-values.ts';
+import type { FuzzFlags } from './fuzz.ts';
+
+type ShownRun = PlannedRun & { readonly scenario: string };
 
 /**
  * A page with the failures of a campaign, or with its first run if there are none. `pathOf` finds a failure file that
  * the report names.
  */
-export function campaignPage(
-  deps: Pick<CommandLineDeps, 'pages'>,
-  { failures, remembered: regressions, only = 0, seed, strategy, release, around }: CampaignReport,
+export async function campaignPage(
+  deps: Pick<CommandLineDeps, 'pages' | 'stderr'>,
+  report: CampaignReport,
   profile: Profile,
-  java: JavaClients | undefined,
+  { java, builds, runTimeout = runTimeoutMs(true) }: Pick<FuzzFlags, 'java' | 'builds' | 'runTimeout'>,
   pathOf: (file: string) => string = (file) => file,
-): string {
+): Promise<string> {
+  const { failures, only = 0, seed, strategy, release, around } = report;
+  const draws = { profile, strategy, seed, release, around: around?.draws, real: builds?.campaign.real };
+  const failed = failedRuns(report, pathOf);
+  const runs = failed.length > 0 ? failed : [{ ...drawn({ draws, index: only }), scenario: 'fuzz' }];
+  // Ctrl-C may have ended these JVMs. The next run starts another.
+  for (const host of [builds?.host, builds?.baseline]) host?.close();
+  const requests: RunRequest[] = [];
+  for (const one of runs) {
+    const run = { ...one, plan: java?.attach(one.plan) ?? one.plan };
+    const isOfBaseline = failures.some(({ file, origin }) => file === run.scenario && origin === 'baseline');
+    const host = isOfBaseline ? builds?.baseline : builds?.host;
+    const request = host === undefined ? runRequest(run) : await recordedOn(host, deps, run, runTimeout);
+    if (request !== undefined) requests.push(request);
+  }
+  return pageWith(deps.pages.built(), requests);
+}
+
+function failedRuns(
+  { failures, remembered: regressions }: CampaignReport,
+  pathOf: (file: string) => string,
+): readonly ShownRun[] {
   const seeds = new Map([
     ...failures.flatMap(({ file }) => (file === undefined ? [] : [[file, undefined] as const])),
     ...regressions.flatMap((one) => (one.state === 'failing' ? [[one.file, one.seed] as const] : [])),
   ]);
-  const failed = [...seeds].slice(0, MAX_RUNS_IN_PAGE).flatMap(([file, seed]): readonly RunRequest[] => {
+  return [...seeds].slice(0, MAX_RUNS_IN_PAGE).flatMap(([file, seed]) => {
     const loaded = loadScenario(pathOf(file));
     if (!loaded.ok || loaded.plan.recorded === undefined) return [];
-    const plan = java?.attach(loaded.plan) ?? loaded.plan;
-    return [runRequest({ scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan })];
+    return [{ scenario: file, seed: seed ?? loaded.plan.recorded.seed, plan: loaded.plan }];
   });
-  const draws = { profile, strategy, seed, release, around: around?.draws };
-  const first = around === undefined ? drawnRun({ draws, index: only }) : drawAround(draws, only);
-  const firstRun = { ...first, scenario: 'fuzz', plan: java?.attach(first.plan) ?? first.plan };
-  return pageWith(deps.pages.built(), failed.length > 0 ? failed : [runRequest(firstRun)]);
+}
+
+function drawn(run: NumberedRun): PlannedRun {
+  if (run.draws.around !== undefined) return drawAround(run.draws, run.index);
+  return run.draws.real === undefined ? drawnRun(run) : drawForLockstep(run);
+}
+
+/** A browser has no JVM, so the page gets a recording. A run that gives none must not cost the campaign its report. */
+async function recordedOn(
+  host: LockstepHost,
+  { stderr }: Pick<CommandLineDeps, 'stderr'>,
+  run: ShownRun,
+  timeoutMs: number,
+): Promise<RunRequest | undefined> {
+  const servers = serversOf(host);
+  // An interrupted campaign has a page too, so only the time ends the round.
+  const signal = AbortSignal.timeout(Math.ceil(timeoutMs));
+  try {
+    const { plan } = await makeRound(run, servers, {
+      number: 1,
+      folder: '',
+      signal,
+      onProgress: () => undefined,
+    });
+    return runRequest({ ...run, plan, real: { release: servers.release, number: 1 } });
+  } catch (error) {
+    stderr.write(
+      `warning: ${printable(`the page lacks the run ${run.seed}: ${messageOf(explained(error))}`)}\n`,
+    );
+    return undefined;
+  }
 }

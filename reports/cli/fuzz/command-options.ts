@@ -25,6 +25,7 @@ import {
   RELEASE,
   SCENARIO,
   seedOption,
+  serverOptions,
   timeOption,
 } from '../shared-options.ts';
 
@@ -40,7 +41,6 @@ export const fuzz = (command: Command): Command =>
     campaignOptions(command),
     'make the runs on real ZooKeeper servers, by default 20, and also report where they differ from the simulator',
     'how many rounds a run gets if it differs; by default 2',
-    ['queue', 'queueTimeout', 'report'],
   )
     .addOption(
       new Option(
@@ -145,8 +145,11 @@ const campaignOptions = (command: Command): Command =>
       DEFAULT_LIMITS.runMemory,
     );
 
+const BASELINE = ['--baseline <path>', 'with --real: the same baseline as the campaign has'] as const;
+
 export const merge = (command: Command): Command =>
-  command
+  serverOptions(command, 'for --report: repeat the failures on the real servers of the shards')
+    .option(...BASELINE)
     .argument('<file...>', 'the output of `zabsim fuzz --shard I/N --json`, one file per shard')
     .option(...STRICT)
     .option(...JSON_OBJECT)
@@ -156,7 +159,11 @@ export const merge = (command: Command): Command =>
     .option(...COVERAGE);
 
 export const worker = (command: Command): Command =>
-  command
+  serverOptions(
+    command,
+    'make the runs of campaigns on real servers that have the same jars, JDK and properties',
+  )
+    .option(...BASELINE)
     .option('--queue [url]', `the queue: ${QUEUE_URL}`)
     .option(...JOBS, jobs)
     .option(...CLASS_PATH);

@@ -109,7 +109,7 @@ export async function fuzzOn(
     })
     .finally(() => progress.clear());
   const status = await publish(deps, report, flags, reports, async () =>
-    (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent, flags.java),
+    (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent, flags),
   );
   // The error comes after the report, and decides the exit status. Its notice may have scrolled by hours ago.
   if (error !== undefined) throw error;
@@ -154,7 +154,7 @@ function shardOption(deps: CommandLineDeps, flags: FuzzFlags): Shard | undefined
 
 const printingCallbacks = (
   deps: CommandLineDeps,
-  { queue, around }: CampaignOptions,
+  { queue, around, real }: CampaignOptions,
   progress: Progress,
 ): CampaignCallbacks => ({
   chooseSeed: () => chooseSeeds({}, deps).at(0),
@@ -163,7 +163,7 @@ const printingCallbacks = (
     // Only a campaign on many machines names each failure at once, because its report may be hours away.
     if (notice.kind === 'failureSaved' && queue === undefined) return;
     progress.clear();
-    deps.stderr.write(noticeLine(notice, around));
+    deps.stderr.write(noticeLine(notice, { around, real }));
   },
   fileHeader: savedRunHeader,
 });

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { findFailureFile, mergeShards } from '../../../scenarios/fuzz/campaign/merge.ts';
 import { readProfile } from '../../../scenarios/fuzz/campaign/settings.ts';
 import { printable } from '../../text/display-width.ts';
@@ -8,6 +9,9 @@ import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
 import { REAL_JUDGE } from '../../../scenarios/apps/real/judge.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
+import { serversIn } from '../../../scenarios/fuzz/queue/messages.ts';
+import { buildWords } from '../../text/reproduce.ts';
+import { zabsimCommand } from '../../text/shell-words.ts';
 
 /** `zabsim merge`: combines the reports of all shards into the report that the whole campaign would have given. */
 export function mergeReports(
@@ -22,12 +26,21 @@ export function mergeReports(
     throw new UsageError(
       '--report runs the Java clients again, so it needs the classes of the shards: --class-path',
     );
+  if (
+    options.report !== undefined &&
+    !isDeepStrictEqual(serversIn(report.real), serversIn(options.builds?.campaign.real))
+  )
+    throw new UsageError(
+      report.real === undefined
+        ? 'the shards are simulated; leave --real out'
+        : `--report runs the real servers again, so it needs the jars, JDK and properties of the shards: ${zabsimCommand(['merge', ...paths, '--report', `html=${options.report}`, ...buildWords(report)])}`,
+    );
   const builds = buildsText(report);
   // The text report has this warning in it.
   if (builds !== undefined && options.json === true) deps.stderr.write(`warning: ${printable(builds)}\n`);
   return publish(deps, report, options, openReports(files, options), async () => {
     const { campaignPage } = await import('./campaign-page.ts');
     const profile = await readProfile(report.profile);
-    return campaignPage(deps, report, profile, options.java, (file) => findFailureFile(files, paths, file));
+    return campaignPage(deps, report, profile, options, (file) => findFailureFile(files, paths, file));
   });
 }

@@ -17,6 +17,7 @@ import { realOf, type RealReport } from '../../../scenarios/apps/real/judge.ts';
 import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
 import { isDisagreement } from '../../../scenarios/apps/real/comparison.ts';
 import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { Builds } from '../real/builds.ts';
 
 export interface PublishOptions {
   readonly json?: boolean;
@@ -24,6 +25,8 @@ export interface PublishOptions {
   readonly junit?: string;
   /** The classes of `--class-path`. */
   readonly java?: ClientHost;
+  /** The real servers in lockstep. */
+  readonly builds?: Builds | undefined;
   /** The file for the page with the failures. */
   readonly report?: string;
   /** Also lists how often runs reached each situation. */

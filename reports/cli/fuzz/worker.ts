@@ -3,7 +3,8 @@ import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { noticeLine } from '../../text/fuzz-messages.ts';
-import { buildText } from '../../text/reproduce.ts';
+import { buildText, serversText } from '../../text/reproduce.ts';
+import { printable } from '../../text/display-width.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { lateInterrupt } from './late-interrupt.ts';
@@ -12,28 +13,34 @@ import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
 import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { aroundWorker } from './around.ts';
+import type { Builds } from '../real/builds.ts';
+import { codeWith } from '../../../scenarios/fuzz/queue/messages.ts';
 
-interface WorkerFlags {
+export interface WorkerFlags {
   readonly queue?: string | true;
   readonly jobs?: number;
   readonly java?: ClientHost;
 }
 
 /** `zabsim worker`: runs batches of the campaigns in a queue, until it is stopped. */
-export async function work(deps: CommandLineDeps, flags: WorkerFlags): Promise<ExitStatus> {
+export async function work(deps: CommandLineDeps, flags: WorkerFlags, builds?: Builds): Promise<ExitStatus> {
   const address = queueAddress(flags.queue ?? true, deps.env);
   const interrupt = lateInterrupt(deps);
   let status: ExitStatus = ExitStatus.INTERRUPTED;
   const createWorker: CreateWorker = (limits, isAround) =>
-    isAround ? aroundWorker(limits, { clients: flags.java?.forWorkers }) : new ProcessWorker(limits);
-  const options = { address, jobs: flags.jobs, code: flags.java?.recorded, createWorker };
+    isAround
+      ? aroundWorker(limits, { clients: flags.java?.forWorkers, servers: builds?.host.forWorkers })
+      : (builds?.campaign.createWorker?.(limits) ?? new ProcessWorker(limits));
+  const code = codeWith(flags.java?.recorded, builds?.campaign.real);
+  const options = { address, jobs: flags.jobs, code, createWorker };
   const { runs } = await runQueueWorker(options, interrupt.signal, {
     onStart(jobs) {
       // Kubernetes and systemd end a service with SIGTERM, so that is a normal end.
       process.once('SIGTERM', () => (status = ExitStatus.PASSED));
       interrupt.listen();
       const build = buildText({ version: VERSION, build: BUILD_ID });
-      deps.stderr.write(`${build}, takes batches from ${address.shown}, ${jobs} at a time.\n`);
+      const servers = printable(serversText(builds?.host.recorded));
+      deps.stderr.write(`${build}${servers}, takes batches from ${address.shown}, ${jobs} at a time.\n`);
     },
     onNotice: (notice) => deps.stderr.write(noticeLine(notice)),
   });

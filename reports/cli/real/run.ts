@@ -23,7 +23,7 @@ import { showProgress } from '../progress.ts';
 import { campaignRunOf, judgeAndPrint } from '../replay.ts';
 import { openReports, type RunContext, runOnce, type RunOptions, withTestedCauses } from '../run.ts';
 import { openTraces, traceFilter } from '../traces.ts';
-import { inLockstep } from './fuzz.ts';
+import { inLockstep } from './builds.ts';
 import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../text/timeline-recorder.ts';

@@ -3,7 +3,7 @@ import { type RealReport, releasesOf } from '../../../scenarios/apps/real/judge.
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, wrap } from '../display-width.ts';
-import { reproduceCommand } from '../reproduce.ts';
+import { fuzzCommand, reproduceCommand } from '../reproduce.ts';
 import { differenceText, realServersText, unknownReleaseText } from './words.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 
@@ -42,10 +42,14 @@ export function differencesLines(
     ...wrap(`${about}: ${summary}`, columns),
     ...listed.flatMap((index) => {
       const own = differences.filter((one) => one.index === index);
-      const command = own[0] && reproduceCommand({ scenario: own[0].file, seed: own[0].seed, real });
+      const [first] = own;
+      const command =
+        first?.file === undefined
+          ? fuzzCommand({ ...report, index })
+          : reproduceCommand({ scenario: first.file, seed: first.seed, real });
       return [
         ...hanging(`  run ${index}: `, own.map(differenceText).join('; '), columns),
-        `    ${palette.strong(command ?? '')}`,
+        `    ${palette.strong(command)}`,
       ];
     }),
     ...realTimeTexts(real, report).flatMap((text) => wrap(text, columns)),

@@ -169,7 +169,7 @@ export class CampaignQueue {
 
   #noResultError(): UsageError {
     const time = duration(performance.now() - this.#lastResultMs);
-    const code = this.#server.code === undefined ? '' : ' with the same classes and JDK';
+    const code = this.#server.code === undefined ? '' : ' with the same classes, JDK and properties';
     const why =
       this.#queue === undefined ? 'it is unreachable' : `no worker of build ${BUILD_ID}${code} has sent one`;
     return new UsageError(

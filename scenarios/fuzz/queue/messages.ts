@@ -9,6 +9,7 @@ import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { Tested } from '../campaign/around.ts';
 import { isTested } from '../campaign/json-checks.ts';
+import type { Target } from '../campaign/judge.ts';
 
 /**
  * The messages between campaigns and workers: a job and its result. Both are strings of JSON, because PostgreSQL's
@@ -16,7 +17,7 @@ import { isTested } from '../campaign/json-checks.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 4;
+const FORMAT = 5;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -36,7 +37,14 @@ export const workerKind = (code: Code): string =>
 
 export const isBuild = (kind: string): boolean => !kind.startsWith('x');
 
-export const codeOf = ({ around }: Draws): Code => around?.java;
+/** The real servers of a campaign without their paths, which differ between machines. */
+export const serversIn = (real: (Target & { readonly baseline?: Target | undefined }) | undefined): Code =>
+  real && [real.servers, real.baseline?.servers];
+
+export const codeWith = (java: Code, real: Target | undefined): Code =>
+  real === undefined ? java : [java, serversIn(real)];
+
+export const codeOf = ({ around, real }: Draws): Code => codeWith(around?.java, real);
 
 export interface Batch {
   readonly draws: Draws;
@@ -68,6 +76,10 @@ const batchSchema = z.object({
     strategy: z.enum(STRATEGIES),
     seed: z.string(),
     release: z.string().exactOptional(),
+    // A worker only compares the servers with its own, and opens none of the paths.
+    real: z
+      .looseObject({ paths: z.array(z.string()), releases: z.array(z.string()), rounds: count })
+      .exactOptional(),
     around: z
       .object({
         text: z.string(),
@@ -91,7 +103,36 @@ const brokenPromiseSchema = z.object({
   evidence: z.array(z.string()),
   rule: z.string().exactOptional(),
   shape: z.string(),
+  origin: z.enum(['patch', 'baseline', 'both', 'known']).exactOptional(),
+  defects: z.array(z.string()).exactOptional(),
   libraryDefect: z.object({ id: z.string(), title: z.string(), workaround: z.string() }).exactOptional(),
+});
+
+const factValue = z.union([z.string(), z.number()]);
+
+/** This schema drops `file` and `folder`, because they are on the machine of the worker. */
+const differenceSchema = z.object({
+  kind: z.enum(['promise', 'expectation', 'trigger', 'outage', 'sessions', 'synchronization']),
+  subject: z.string(),
+  server: z.string().exactOptional(),
+  real: factValue,
+  simulated: z.array(factValue),
+  stable: z.boolean(),
+  index: count,
+  seed: z.string(),
+  rounds: count,
+  parting: z.looseObject({}).exactOptional(),
+  lagMs: ms,
+});
+
+/** Further fields reach the judge as they are. */
+const realTotalsSchema = z.looseObject({
+  rounds: count,
+  differences: z.array(differenceSchema),
+  uncaught: z
+    .array(z.object({ frame: z.string(), state: z.string(), index: count, runs: count }))
+    .exactOptional(),
+  uncontrolled: z.array(z.object({ call: z.string(), place: z.string() })).exactOptional(),
 });
 
 const outcomesSchema = z.array(
@@ -111,6 +152,7 @@ const outcomesSchema = z.array(
       wallMs: ms,
       error: z.string().exactOptional(),
       isRefused: z.literal(true).exactOptional(),
+      real: realTotalsSchema.exactOptional(),
       tested: z.custom<Tested>(isTested).exactOptional(),
     })
     .refine(({ kind, broken }) => (kind === 'broken') === broken.length > 0),

@@ -1,17 +1,17 @@
-import type { FuzzWorker, WorkerLimits } from '../campaign/worker-jobs.ts';
+import type { CampaignWorker, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import type { Batch } from './messages.ts';
 
 /** `isAround`: the worker is for campaigns around a scenario. */
-export type CreateWorker = (limits: WorkerLimits, isAround: boolean) => FuzzWorker;
+export type CreateWorker = (limits: WorkerLimits, isAround: boolean) => CampaignWorker;
 
 /** The processes that make the runs of a queue. They stay warm from batch to batch, and from campaign to campaign. */
 export class WorkerPool {
   readonly size: number;
   readonly #create: CreateWorker;
   /** Each worker, with the arguments of its creation as JSON. */
-  readonly #all = new Map<FuzzWorker, string>();
-  readonly #idle = new Set<FuzzWorker>();
+  readonly #all = new Map<CampaignWorker, string>();
+  readonly #idle = new Set<CampaignWorker>();
   #isClosed = false;
 
   constructor(size: number, create: CreateWorker) {
@@ -36,7 +36,7 @@ export class WorkerPool {
   }
 
   /** The worker has the limits of the campaign, so that a run ends in the same way on every machine. */
-  async #take(limits: WorkerLimits, isAround: boolean): Promise<FuzzWorker> {
+  async #take(limits: WorkerLimits, isAround: boolean): Promise<CampaignWorker> {
     const wanted = JSON.stringify([limits, isAround]);
     const warm = [...this.#idle].findLast((worker) => this.#all.get(worker) === wanted);
     if (warm !== undefined && this.#idle.delete(warm)) return warm;

@@ -46,6 +46,11 @@ public final class Planted {
     Thread.sleep(new java.util.Random().nextInt(100));
   }
 
+  /** A feature that only a system property switches on. */
+  public static void failIfAsked() {
+    if ("a=$b".equals(System.getProperty("planted.feature"))) fail();
+  }
+
   public static void fail() {
     throw new IllegalStateException("planted");
   }

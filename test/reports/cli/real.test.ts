@@ -11,7 +11,14 @@ describe('a command for real servers', () => {
     ['run --real', 'no scenario is given'],
     ['run quiet.yaml --real --rounds 0', 'at least 1'],
     ['run quiet.yaml --real --seeds 1..3', "'--real' cannot be used with option '--seeds"],
-    ['fuzz --real --queue', "'--real' cannot be used with option '--queue"],
+    ['worker --baseline zk', '--baseline can only be used with --real'],
+    ['fuzz --property a=b', '--property can only be used with --real'],
+    ['fuzz --real --property a', 'expected NAME=VALUE'],
+    ['fuzz --real --property=-Da=b', 'without -D'],
+    ['worker --real --property zabsim.log=x', 'zabsim.log: Zabsim needs its own value'],
+    ['view quiet.yaml --real --property zookeeper.admin.enableServer=false', 'leave it out'],
+    ['run quiet.yaml --real --property zookeeper.forceSync=no', 'set `forceSync` in the `ensemble`'],
+    ['run quiet.yaml --real-time --property zookeeper.tickTime=5', 'set `tickTime` in the `ensemble`'],
     ['history --real', '--real needs an issue'],
   ])('rejects %s', async (words, message) => {
     const { status, stdout, stderr } = await zabsim(words);

@@ -4,6 +4,8 @@ import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import {
   batchIn,
   batchJob,
+  codeOf,
+  queueName,
   outcomesIn,
   resultMessage,
   type Batch,
@@ -50,7 +52,50 @@ describe('a job', () => {
   });
 });
 
+describe('the queue of a campaign on real servers', () => {
+  const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
+  const queueOf = (changed: object): string =>
+    queueName(codeOf({ ...BATCH.draws, real: { paths: ['here'], servers, ...changed } }));
+
+  it('does not depend on where the jars are', () => {
+    expect(queueOf({ paths: ['there'] })).toBe(queueOf({}));
+  });
+
+  it('is another one for other jars, another JDK, other properties, another baseline and the simulator', () => {
+    const others = [{ jars: 'b' }, { jdk: '26' }, { properties: ['a=b'] }].map((one) => ({
+      servers: { ...servers, ...one },
+    }));
+    const names = [queueName(), ...[{}, ...others, ...others.map((baseline) => ({ baseline }))].map(queueOf)];
+    expect(new Set(names).size).toBe(names.length);
+  });
+});
+
 describe('a result', () => {
+  it('brings what real servers have shown, but no path of the worker', () => {
+    const difference = {
+      kind: 'outage',
+      subject: 'writes',
+      real: 1,
+      simulated: [2],
+      stable: true,
+      index: 3,
+      seed: '7/3',
+      rounds: 2,
+      lagMs: 0,
+    };
+    const broken = [{ ...BROKEN.broken[0], origin: 'known', defects: ['ZABSIM-4'] }] as const;
+    const outcomes = (paths: object) =>
+      OUTCOMES.with(
+        0,
+        outcomeOf(3, {
+          ...BROKEN,
+          broken,
+          real: { rounds: 2, changed: 1, differences: [{ ...difference, ...paths }] },
+        }),
+      );
+    expect(outcomesIn(resultMessage(outcomes({ file: 'a/b', folder: 'a' })), BATCH)).toEqual(outcomes({}));
+  });
+
   it('brings the outcomes to the campaign', () => {
     expect(outcomesIn(resultMessage(OUTCOMES), BATCH)).toEqual(OUTCOMES);
   });
