@@ -128,7 +128,7 @@ function failureHeader(failure: FailureToSave, evidence: readonly string[], path
     ...addedFaultsTexts(failure),
     ...explanationLines(promise, failure, plan.release),
     '',
-    `Found by: ${fuzzCommand(foundBy)}`,
+    `Found by: ${fuzzCommand({ ...foundBy, real: failure.foundOn ?? foundBy.real })}`,
     `The seed ${JSON.stringify(seed)} drew ${planSizeText(drawn)}.`,
     ...shrinkLines(failure),
     '',

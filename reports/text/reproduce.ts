@@ -170,13 +170,21 @@ export interface CampaignWords {
   readonly length: { readonly runs: number } | { readonly timeMs: number };
 }
 
-/** The shell command that repeats one run of a campaign. */
-export const fuzzCommand = (run: Draws & { readonly index: number }): string =>
-  zabsimCommand(fuzzWords(run, ['--only', String(run.index)]));
+/** The shell command that repeats one run of a campaign. A run on a patch depends on the earlier ones of its shard. */
+export function fuzzCommand(run: Draws & Sharded & { readonly index: number }): string {
+  const { index, real, shard, shards = shard?.of } = run;
+  const which =
+    real?.baseline === undefined || shards === undefined
+      ? ['--only', String(index)]
+      : ['--runs', String(index + 1), '--shard', `${(index % shards) + 1}/${shards}`];
+  return zabsimCommand(fuzzWords(run, which));
+}
 
-/** `replay` for one run of a campaign. A scenario, real time, and a seed that looks like an option need `fuzz`. */
+type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undefined };
+
+/** `replay` for one run of a campaign. A scenario, a patch, real time, and a seed like an option need `fuzz`. */
 export function replayRunCommand(run: Draws & { readonly index: number }): string {
-  if (run.around !== undefined || run.real?.realTime !== undefined || !/^\w/.test(run.seed))
+  if ((run.around ?? run.real?.realTime ?? run.real?.baseline) !== undefined || !/^\w/.test(run.seed))
     return fuzzCommand(run);
   return zabsimCommand(['replay', `${run.seed}/${run.index}`, ...drawWords(run)]);
 }
@@ -203,6 +211,7 @@ const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] =>
   ...option('--seed', draws.seed),
   ...which,
   ...drawWords(draws),
+  ...option('--baseline', draws.real?.baseline?.paths[0]),
 ];
 
 const aroundWords = ({ scenario, config, classPath, calmMs }: Around): readonly string[] => [

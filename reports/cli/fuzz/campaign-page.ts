@@ -1,3 +1,5 @@
+import { chosenRun } from '../../../scenarios/apps/patch/recipe.ts';
+import type { Guide } from '../../../scenarios/fuzz/campaign/guide.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { drawnRun, type NumberedRun, type PlannedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
@@ -32,7 +34,10 @@ export async function campaignPage(
   const { failures, only = 0, seed, strategy, release, around } = report;
   const draws = { profile, strategy, seed, release, around: around?.draws, real: builds?.campaign.real };
   const failed = failedRuns(report, pathOf);
-  const runs = failed.length > 0 ? failed : [{ ...drawn({ draws, index: only }), scenario: 'fuzz' }];
+  const runs =
+    failed.length > 0
+      ? failed
+      : [{ ...drawn({ draws, index: only }, builds?.campaign.createGuide?.(draws)), scenario: 'fuzz' }];
   // Ctrl-C may have ended these JVMs. The next run starts another.
   for (const host of [builds?.host, builds?.baseline]) host?.close();
   const requests: RunRequest[] = [];
@@ -61,7 +66,10 @@ function failedRuns(
   });
 }
 
-function drawn(run: NumberedRun): PlannedRun {
+/** A variation would need the runs before it, so a campaign on a patch shows run 0 in its place. */
+function drawn(run: NumberedRun, guide: Guide | undefined): PlannedRun {
+  const choice = guide?.choiceFor(guide.needsBelow(run.index) === 0 ? run.index : 0);
+  if (choice !== undefined) return chosenRun({ ...run, draws: { ...run.draws, choice } });
   if (run.draws.around !== undefined) return drawAround(run.draws, run.index);
   return run.draws.real === undefined ? drawnRun(run) : drawForLockstep(run);
 }

@@ -1,4 +1,5 @@
 /** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
+import { patchWorkers, preparePatch } from '../../../scenarios/apps/patch/worker.ts';
 import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real/judge.ts';
 import { lockstepWorkers } from '../../../scenarios/apps/real/lockstep-worker.ts';
 import type { RealServers } from '../../../scenarios/apps/real/servers.ts';
@@ -34,14 +35,22 @@ export function withBuilds(
   if (flags.baseline === undefined) return work({ host, campaign: inLockstep(servers, flags, host) });
   // The releases of restarts are the same for both builds.
   const paths = [flags.baseline, ...(flags.zookeeper ?? []).slice(1)];
-  return withServers(deps, { zookeeper: paths, property: flags.property }, (other) => {
+  return withServers(deps, { zookeeper: paths, property: flags.property }, async (other) => {
     const baseline = hostOf(other, '--baseline');
     if (baseline.recorded.jars === host.recorded.jars)
       throw new UsageError(
         `--baseline: ${flags.baseline} has the same classes as the patched build; in a class path, the patched classes must come first`,
       );
-    const recorded = { servers: host.recorded, baseline: { paths, servers: baseline.recorded } };
-    const campaign = { ...judgedOn(servers, flags, recorded), ...lockstepWorkers(host, baseline) };
+    const setup = await preparePatch(host, baseline, deps.interruptSignal());
+    const recorded = {
+      servers: host.recorded,
+      changes: setup.changes,
+      baseline: { paths, servers: baseline.recorded },
+    };
+    const campaign = {
+      ...judgedOn(servers, flags, recorded),
+      ...patchWorkers(setup, { patch: host, baseline }),
+    };
     return work({ host, baseline, campaign });
   });
 }

@@ -17,7 +17,8 @@ import { type BuildFlags, type Builds, judgedOn, withBuilds } from './builds.ts'
 
 type RealFuzzFlags = FuzzFlags & BuildFlags;
 
-const DEFAULTS = { runs: 20, profile: 'default' } as const;
+/** The scenarios of repaired defects take about the first 30 runs of a patch. */
+const DEFAULTS = { runs: 20, runsOfPatch: 120, profile: 'default' } as const;
 
 /** These need runs that repeat. */
 const ONLY_IN_LOCKSTEP = [
@@ -43,9 +44,10 @@ export async function fuzzOnRealServers(
   checkFlags(scenario, flags);
   // A mistake in the profile is reported before Java starts.
   await readProfile(flags.profile ?? DEFAULTS.profile);
+  const runs = flags.baseline === undefined ? DEFAULTS.runs : DEFAULTS.runsOfPatch;
   const hasLength = flags.time !== undefined || flags.resume === true;
   const fuzz = (campaign: Partial<CampaignOptions>, builds?: Builds): Promise<ExitStatus> =>
-    fuzzOn(campaign, deps, { ...(!hasLength && { runs: DEFAULTS.runs }), ...flags, builds });
+    fuzzOn(campaign, deps, { ...(!hasLength && { runs }), ...flags, builds });
   const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined);
   const neededBy = scenario === undefined ? flagOf(needed ?? 'real') : 'a scenario';
   return withServers(deps, flags, (servers) => {

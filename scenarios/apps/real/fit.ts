@@ -87,7 +87,7 @@ async function misfitIn(plan: RunPlan, runner: Runner, signal: AbortSignal): Pro
 function overheard(plan: RunPlan, duties: HookDuties): RunPlan {
   const { real } = plan;
   assert(real?.lockstep !== undefined && 'open' in real.lockstep, 'the servers are at hand');
-  const ask = real.lockstep.open(plan.ensemble, plan.data);
+  const ask = real.lockstep.open(plan);
   const overhear: AskServer = (sid, request) => {
     const answer = ask(sid, request);
     for (const line of answer.split('\n')) if (line.startsWith('{')) duties.onReport(sid, line);

@@ -334,6 +334,7 @@ export class CampaignRunner {
         ...plans,
         seed,
         promise,
+        foundOn: settings.real,
         foundBy: { ...settings, real: this.#judge.targetWith(group, settings.real), index },
       };
       const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';

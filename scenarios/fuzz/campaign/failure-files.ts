@@ -28,6 +28,8 @@ export interface FailureToSave extends DefectExplanation {
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
   /** The campaign, and the number of the run in it. */
+  /** The target of the campaign. That of `foundBy` is the build that fails, which may be the baseline. */
+  readonly foundOn?: GivenSettings['real'];
   readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | 'around'> & {
     readonly real?: Target | undefined;
     readonly index: number;

@@ -3,12 +3,13 @@ import { z } from 'zod';
 import { SITUATION_NAMES } from '../coverage.ts';
 import type { Profile } from '../generator/profiles.ts';
 import type { FuzzOutcome } from '../run-one.ts';
-import { seedOfRun, STRATEGIES } from '../search/strategies.ts';
+import { STRATEGIES } from '../search/strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { Tested } from '../campaign/around.ts';
 import { isTested } from '../campaign/json-checks.ts';
+import { seedIn } from '../campaign/guide.ts';
 import type { Target } from '../campaign/judge.ts';
 
 /**
@@ -80,6 +81,7 @@ const batchSchema = z.object({
     real: z
       .looseObject({ paths: z.array(z.string()), releases: z.array(z.string()), rounds: count })
       .exactOptional(),
+    choice: z.looseObject({ seed: z.string() }).exactOptional(),
     around: z
       .object({
         text: z.string(),
@@ -164,7 +166,7 @@ export const resultMessage = (outcomes: readonly FuzzOutcome[]): string => JSON.
 export function outcomesIn(result: unknown, { draws, indexes }: Batch): readonly FuzzOutcome[] | undefined {
   const outcomes = typeof result === 'string' ? parsed(result, outcomesSchema) : undefined;
   const isOfRun = ({ index, seed }: FuzzOutcome, at: number): boolean =>
-    index === indexes[at] && seed === seedOfRun(draws.seed, index);
+    index === indexes[at] && seed === seedIn(draws, index);
   return outcomes?.length === indexes.length && outcomes.every(isOfRun) ? outcomes : undefined;
 }
 

@@ -17,8 +17,12 @@ const CASES = [
   ['a new variable before others', 'int d = a * a;|f(d);', '!long c = 5;|int d = a * a;|f(d);'],
   ['a deleted line', 'f(1);|f(2);|f(3);|f(4);|f(5);', 'f(1);|!f(2);|!f(4);|f(5);'],
   ['a moved brace', 'if (a < b) {|f(1);|}|f(2);', '!if (a < b) {|f(1);|f(2);|}'],
-  ['a new lambda before another', 'run(() ->|f(1));', '!run(() -> f(2));|run(() ->|f(1));'],
-  ['another caught type', 'try {|f(1);|} catch (Error e) {|f(2);|}', 'try {|f(1);|!} catch (Exception e) {|f(2);|}'],
+  ['a new lambda before another', 'run(() ->|f(1));', '!run(() -> f(a));|run(() ->|f(1));'],
+  [
+    'another caught type',
+    'try {|f(1);|} catch (Error e) {|f(2);|}',
+    'try {|f(1);|!} catch (Exception e) {|f(2);|}',
+  ],
   ['a field that became volatile', 'f(1);|f(shared);', 'f(1);|!f(shared);'],
   ['only comments', 'f(1);|f(2);', '// One.|f(1);||f(2);'],
 ] as const;
@@ -52,7 +56,9 @@ describe('the changed lines of a build', () => {
   });
 
   it.each(CASES.map(([name, , now], at) => ({ name, now, at })))('are right for $name', ({ now, at }) => {
-    const texts = lines.filter(({ method }) => method === `Main.m${at}`).map(({ line }) => sourceOf(2)[line - 1]);
+    const texts = lines
+      .filter(({ method }) => method === `Main.m${at}`)
+      .map(({ line }) => sourceOf(2)[line - 1]);
     expect(texts).toEqual(now.split('|').filter((line) => line.startsWith('!')));
   });
 

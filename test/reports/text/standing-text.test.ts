@@ -50,13 +50,13 @@ const OTHERS = [
 ];
 const KNOWN = failure('watches', { origin: 'known', defects: ['ZOOKEEPER-4466'] });
 
-const textOf = (report: CampaignReport): string => fuzzText(report, { columns: 300, palette: PLAIN });
+const textOf = (report: CampaignReport): string => fuzzText(report, { columns: 200, palette: PLAIN });
 
 describe('the report of a campaign with a baseline', () => {
   const report = reportOf({ real: WITH_BASELINE, failures: [NEW, ...OTHERS] });
 
   it('says first what the patch breaks and repairs, what the runs have reached, and what is undecided', () => {
-    expect(textOf(report).split('\n')[0]).toBe(
+    expect(textOf(report).split('\n\n')[0]?.replaceAll('\n', ' ')).toBe(
       'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Undecided: session-reads.',
     );
   });
