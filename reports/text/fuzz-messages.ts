@@ -33,7 +33,7 @@ export function progressText(progress: CampaignProgress): string {
   const { planned, runs, runsPerSecond, failures, errors } = progress;
   const length =
     'runs' in planned ? `of ${counted(planned.runs, 'run')}` : `runs, ${duration(planned.timeMs)} in all`;
-  const speed = `${grouped(Math.round(runsPerSecond))} runs/s`;
+  const speed = `${runsPerSecond < 1 ? runsPerSecond : grouped(Math.round(runsPerSecond))} runs/s`;
   const withoutVerdict = errors === 0 ? '' : `, ${counted(errors, 'run')} without a verdict`;
   return `${grouped(runs)} ${length}, ${speed}, ${counted(failures, 'failure')}${withoutVerdict}`;
 }

@@ -88,7 +88,7 @@ export const trialTexts = ({ trial }: Judged): readonly string[] =>
 export function standingTables(
   report: CampaignReport,
   commandOf: (failure: Failure) => string,
-  { columns, palette }: TextStyle,
+  { columns, palette, verbose = false }: TextStyle,
 ): string[][] {
   const rowOf = ({
     promise,
@@ -111,6 +111,8 @@ export function standingTables(
   ];
   return (report.real === undefined ? [] : TITLES).map(([standing, title]) => {
     const failures = failuresOf(report, standing);
+    if (standing === 'both' && failures.length > 0 && !verbose)
+      return wrap(`Both builds have ${counted(failures.length, 'failure')} (--verbose lists them).`, columns);
     const lines = tableRows(failures.map(rowOf), columns - 2).flatMap((row, at) => [
       ...row,
       `  ${palette.faint(commandOf(defined(failures[at], 'a failure')))}`,

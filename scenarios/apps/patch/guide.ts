@@ -39,6 +39,8 @@ const PROFILES = Object.entries(WEIGHTS).flatMap(([name, weight]) =>
 );
 
 const VARIED_SHARE = 0.6;
+/** The more lines no run has reached, the more variations give way to random runs, up to this share. */
+const MOST_SEARCH = 0.6;
 /** A variation does not wait for so many runs before it, nor for a further eighth. Workers make those meanwhile. */
 const WINDOW = 8;
 const MOST_FAULTS = 3;
@@ -116,6 +118,9 @@ export class PatchGuide implements Guide {
   #varied(index: number): Recipe {
     const seed = seedOfRun(this.#draws.seed, index);
     const random = new RandomSource(new Random(seed).stream('guide'));
+    const { changes = [] } = settingsOf(this.#draws);
+    const lines = new Set([...this.#reached.keys()].map((probe) => lineOfProbe(changes, probe)));
+    if (random.chance(Math.min(MOST_SEARCH, 1 - lines.size / changes.length))) return this.#fresh(index);
     const leastOf = <Item>(items: Iterable<Item>, sizeOf: (item: Item) => number): Item =>
       random.weighted([...items].map((item) => [1 / sizeOf(item), item]));
     const [probe, { phases }] = leastOf(this.#reached, ([, { runs }]) => runs);
@@ -123,7 +128,7 @@ export class PatchGuide implements Guide {
     const { lesson, moment } = leastOf(visits, (visit) => visit.lesson.cost);
     const parent = defined(this.#recipes[lesson.index], 'the recipe of an earlier run');
     const { base, mixes = [], faults = [] } = parent;
-    const method = lineOfProbe(settingsOf(this.#draws).changes ?? [], probe)?.method;
+    const method = lineOfProbe(changes, probe)?.method;
     const variations: (readonly [number, Recipe])[] = [
       [2, { ...parent, seed, preempt: method ? [method] : [] }],
     ];

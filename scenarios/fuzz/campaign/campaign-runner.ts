@@ -146,7 +146,7 @@ export class CampaignRunner {
       planned: 'runs' in length ? { runs: runsOfShard(settings, length.runs) } : length,
       runs,
       runsPerSecond: runsPerSecond(runs, this.#elapsedMs / 1000),
-      failures: this.#groups.length,
+      failures: this.#groups.filter((one) => !this.#judge.isExcused(one, settings.real)).length,
       errors: errors.length,
     };
   }

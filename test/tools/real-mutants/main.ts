@@ -89,7 +89,7 @@ function verdictOf(report: FuzzJson | undefined): Verdict {
   if (report.failures.some(({ origin, standing }) => origin === 'patch' && standing === 'undecided'))
     return 'undecided';
   if (report.runs === 0) return 'undecided';
-  return report.real?.changed === 0 ? 'no change' : 'survived';
+  return 'survived';
 }
 
 try {
@@ -109,7 +109,7 @@ try {
     ];
     const report = fuzz(folder, [...judging, '--seed', values.seed], 1000 * Number(values.seconds));
     const { promise = '' } = report?.failures.find(({ standing }) => standing === 'new') ?? {};
-    const runs = `${report?.real?.changed ?? 0}/${report?.runs ?? 0}`;
+    const runs = String(report?.runs ?? 0);
     row([
       String(number),
       place,
@@ -124,7 +124,7 @@ try {
   const count = (...kinds: readonly Verdict[]): number =>
     verdicts.filter((one) => kinds.includes(one)).length;
   print(
-    `${count('new', 'error')} of the ${verdicts.length - count('no change')} mutants that changed a run failed the job, ${count('error')} of them with an error. ${count('no change')} changed no run.`,
+    `${count('new', 'error')} of the ${verdicts.length} mutants failed the job, ${count('error')} of them with an error.`,
   );
 } finally {
   rmSync(temporary, { recursive: true, force: true });
