@@ -79,7 +79,7 @@ function drawMutants(): readonly (readonly [number: number, place: string, what:
   });
 }
 
-type Verdict = 'new' | 'error' | 'undecided' | 'survived' | 'no change';
+type Verdict = 'new' | 'error' | 'undecided' | 'survived';
 
 function verdictOf(report: FuzzJson | undefined): Verdict {
   const has = (standing: string): boolean =>
