@@ -3,6 +3,8 @@ import { defined, unreachable } from '../../../protocol/assert.ts';
 import {
   type ClientPacket,
   type OpName,
+  NOTIFICATION_XID,
+  OPERATIONS,
   PING_XID,
   type ServerPacket,
 } from '../../../protocol/client-packets.ts';
@@ -67,6 +69,8 @@ export type StatOfCreated = (zxid: Zxid) => Stat | undefined;
 
 /** ReplyHeader: the xid, the zxid and the error. */
 const REPLY_HEADER_BYTES = 16;
+/** WatcherEvent: the path follows the type and the state. */
+const EVENT_PATH_OFFSET = REPLY_HEADER_BYTES + 8;
 
 export class ClientStream implements Stream {
   readonly #received = new ByteQueue();
@@ -113,29 +117,43 @@ export class ClientStream implements Stream {
     const packets: ServerPacket[] = [];
     // The client decides whether a reply is too long for it.
     for (let frame; (frame = takeFrame(this.#received, Infinity)) !== undefined;)
-      packets.push(this.#readFrame(new JuteReader(frame), frame.length === REPLY_HEADER_BYTES));
+      packets.push(this.#readFrame(frame));
     return packets;
   }
 
-  #readFrame(from: JuteReader, isBare: boolean): ServerPacket {
+  #readFrame(frame: Uint8Array): ServerPacket {
+    const from = new JuteReader(frame);
     if (this.#next === 'connectResponse') {
       this.#next = 'reply';
       const { readOnly, ...response } = connectResponse.read(from);
       return readOnly === true ? { ...response, readOnly } : response;
     }
-    // ZOOKEEPER-3253: a request can have the xid of pings, whose replies overtake its own.
+    // ZOOKEEPER-3253: a request can have the negative xid of pings, auth or setWatches. Their replies have no body,
+    // and can overtake its own.
+    const isBare = frame.length === REPLY_HEADER_BYTES;
     const asked = (xid: number): OpName =>
-      this.#pending.get(xid)?.find((op) => xid !== PING_XID || (op === 'ping') === isBare) ?? 'ping';
+      this.#pending.get(xid)?.find((op) => xid >= 0 || (OPERATIONS[op].answer.length === 0) === isBare) ??
+      'ping';
     const isOld = this.#statOfCreated !== undefined;
     const operationOf = (xid: number): OpName => (isOld && asked(xid) === 'create2' ? 'create' : asked(xid));
-    // ZOOKEEPER-3253: a request can have the xid of watch events. The hook announces each true watch event.
-    const packet = readReply(from, operationOf, this.watchZxids.length > 0);
+    const packet = readReply(from, operationOf, this.#mayBeWatchEvent(frame));
     if (packet.type === 'watcherEvent') return { ...packet, zxid: this.watchZxids.shift() ?? packet.zxid };
     const op = asked(packet.xid);
     this.#dropPending(packet.xid, op);
     const stat =
       op === 'create2' && packet.body !== undefined ? this.#statOfCreated?.(packet.zxid) : undefined;
     return stat === undefined ? packet : { ...packet, body: { ...packet.body, stat } };
+  }
+
+  /**
+   * ZOOKEEPER-3253: a request can have the xid of watch events. The hook announces each true event, but a reply may
+   * still wait in front of it. Then the form decides: an event has a type, a state and a path, and nothing else.
+   */
+  #mayBeWatchEvent(frame: Uint8Array): boolean {
+    if (this.watchZxids.length === 0) return false;
+    if (!this.#pending.has(NOTIFICATION_XID)) return true;
+    const path = new JuteReader(frame.subarray(EVENT_PATH_OFFSET));
+    return path.left > 4 && path.int() === path.left;
   }
 
   #dropPending(xid: number, op: OpName): void {

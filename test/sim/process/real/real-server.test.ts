@@ -161,6 +161,8 @@ describe('a txn that a server applies', () => {
 
 describe('the bytes of a JVM', () => {
   const connectResponse = bytesOf((to) => to.withLength(() => to.bytes(new Uint8Array(20))));
+  const frameOf = (packet: Parameters<typeof writeReply>[1]): Uint8Array =>
+    bytesOf((to) => to.withLength(() => writeReply(to, packet)));
   const cuts = fc.array(fc.nat(200)).map((ends) => ends.toSorted((a, b) => a - b));
   const chunksOf = (bytes: Buffer, ends: readonly number[]): readonly Buffer[] =>
     [0, ...ends].map((start, index) => bytes.subarray(start, ends[index]));
@@ -184,6 +186,42 @@ describe('the bytes of a JVM', () => {
     stream.write({ type: 'request', xid: -1, body: { op: 'delete', path: '/a', version: -1 } });
     stream.read(connectResponse);
     expect(stream.read(bytesOf((to) => to.withLength(() => writeReply(to, reply))))).toMatchObject([reply]);
+  });
+
+  it.each([
+    [-2, { op: 'ping' }],
+    [-4, { op: 'auth', scheme: 'digest', auth: 'a:b' }],
+  ] as const)('are the replies to two requests with the xid %i, in any order', (xid, reserved) => {
+    const bare = { type: 'reply', xid, zxid: zxid(7), err: 0 } as const;
+    const bodies = fc.shuffledSubarray([reserved, { op: 'sync', path: '/a' } as const], { minLength: 2 });
+    const answers = fc
+      .constantFrom({ ...bare, body: { path: '/a' } }, { ...bare, err: -6 })
+      .chain((reply) => fc.shuffledSubarray([bare, reply], { minLength: 2 }));
+    fc.assert(
+      fc.property(bodies, answers, (asked, replies) => {
+        const stream = new ClientStream(undefined);
+        for (const body of asked) stream.write({ type: 'request', xid, body });
+        stream.read(connectResponse);
+        expect(replies.flatMap((reply) => stream.read(frameOf(reply)))).toEqual(replies);
+      }),
+    );
+  });
+
+  it('are a reply with the xid of watch events, and then the event whose report has overtaken it', () => {
+    const reply = { type: 'reply', xid: -1, zxid: zxid(6), err: 0, body: { path: '/a/long/path' } } as const;
+    const event = { type: 'watcherEvent', eventType: 'NodeDeleted', path: '/a', zxid: zxid(7) } as const;
+    const stream = new ClientStream(undefined);
+    stream.write({ type: 'request', xid: -1, body: { op: 'sync', ...reply.body } });
+    stream.read(connectResponse);
+    stream.watchZxids.push(event.zxid);
+    expect([reply, event].flatMap((packet) => stream.read(frameOf(packet)))).toEqual([reply, event]);
+  });
+
+  it('cannot be read if an ordinary reply lacks its body', () => {
+    const stream = new ClientStream(undefined);
+    stream.write({ type: 'request', xid: 1, body: { op: 'sync', path: '/a' } });
+    stream.read(connectResponse);
+    expect(() => stream.read(frameOf({ type: 'reply', xid: 1, zxid: zxid(7), err: 0 }))).toThrow('too early');
   });
 
   it('give a watch event the zxid that the hook has reported, however they are divided', () => {
