@@ -38,7 +38,9 @@ final class DiskHooks {
       boolean isNew = !file.exists();
       call.proceed();
       if (isNew) DiskFile.requireSeen(file, "QuorumPeer.writeLongToFile");
-      Link.report("epochWritten: file, epoch", call.argument(0), call.argument(1));
+      // A patch may store other numbers with this method.
+      boolean isEpoch = file.getName().equals("acceptedEpoch") || file.getName().equals("currentEpoch");
+      if (isEpoch) Link.report("epochWritten: file, epoch", call.argument(0), call.argument(1));
       return null;
     });
     // With forceSync=no, the page cache is all that ZooKeeper waits for.

@@ -46,6 +46,14 @@ public final class Planted {
     Thread.sleep(new java.util.Random().nextInt(100));
   }
 
+  /** This harmless change stores a number of its own as the epochs are stored. The thread must be the QuorumPeer. */
+  public static void storeNumber() throws Exception {
+    Thread peer = Thread.currentThread();
+    var write = peer.getClass().getDeclaredMethod("writeLongToFile", String.class, long.class);
+    write.setAccessible(true);
+    write.invoke(peer, "number", 99L);
+  }
+
   /** A feature that only a system property switches on. */
   public static void failIfAsked() {
     if ("a=$b".equals(System.getProperty("planted.feature"))) fail();

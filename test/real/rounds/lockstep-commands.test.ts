@@ -45,6 +45,12 @@ describe('in lockstep', () => {
     expect(JSON.parse(stdout)).toMatchObject({ expectations: [{ met: false }, { met: true }] });
   });
 
+  it('takes no other file of a patch for an epoch', async () => {
+    const build = planted('quorum/FastLeaderElection.lookForLeader=storeNumber');
+    const { stdout } = await inNewFolder().zabsim(`run power.yaml --real --zookeeper ${build} --json`);
+    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'kept' });
+  });
+
   it('why and view take real servers', async () => {
     const { zabsim } = inNewFolder();
     const real = `power.yaml --seed 7 --real --zookeeper ${planted(EMPTY_COMMIT)}`;
