@@ -1,4 +1,4 @@
-/** The system properties of `--property`, each as `NAME=VALUE`. They can name classes and paths, so no file sets one. */
+/** The values of `--property`, each as `NAME=VALUE`. They can name classes and paths, so no file sets one. */
 import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { FIXED_PROPERTIES } from '../../../sim/real/server-files.ts';

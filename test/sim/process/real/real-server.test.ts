@@ -190,7 +190,7 @@ describe('the bytes of a JVM', () => {
 
   it.each([
     [-2, { op: 'ping' }],
-    [-4, { op: 'auth', scheme: 'digest', auth: 'a:b' }],
+    [-4, { op: 'auth', scheme: 'digest', auth: null }],
   ] as const)('are the replies to two requests with the xid %i, in any order', (xid, reserved) => {
     const bare = { type: 'reply', xid, zxid: zxid(7), err: 0 } as const;
     const bodies = fc.shuffledSubarray([reserved, { op: 'sync', path: '/a' } as const], { minLength: 2 });
