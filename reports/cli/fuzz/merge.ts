@@ -29,12 +29,19 @@ export function mergeReports(
   if (
     options.report !== undefined &&
     !isDeepStrictEqual(serversIn(report.real), serversIn(options.builds?.campaign.real))
-  )
-    throw new UsageError(
-      report.real === undefined
-        ? 'the shards are simulated; leave --real out'
-        : `--report runs the real servers again, so it needs the jars, JDK and properties of the shards: ${zabsimCommand(['merge', ...paths, '--report', `html=${options.report}`, ...buildWords(report)])}`,
-    );
+  ) {
+    if (report.real === undefined) throw new UsageError('the shards are simulated; leave --real out');
+    const command = zabsimCommand([
+      'merge',
+      ...paths,
+      '--report',
+      `html=${options.report}`,
+      ...buildWords(report),
+    ]);
+    const remedy = `the real runs need the jars, JDK and properties of the shards: ${command}`;
+    if (options.builds !== undefined) throw new UsageError(`--report: ${remedy}`);
+    deps.stderr.write(`warning: the page shows simulated runs, because ${printable(remedy)}\n`);
+  }
   const builds = buildsText(report);
   // The text report has this warning in it.
   if (builds !== undefined && options.json === true) deps.stderr.write(`warning: ${printable(builds)}\n`);

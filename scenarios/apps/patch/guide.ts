@@ -124,8 +124,10 @@ export class PatchGuide implements Guide {
     const leastOf = <Item>(items: Iterable<Item>, sizeOf: (item: Item) => number): Item =>
       random.weighted([...items].map((item) => [1 / sizeOf(item), item]));
     const [probe, { phases }] = leastOf(this.#reached, ([, { runs }]) => runs);
-    const visits = leastOf(phases.values(), ({ length }) => length);
-    const { lesson, moment } = leastOf(visits, (visit) => visit.lesson.cost);
+    const visits = [...phases.values()].flatMap((all) =>
+      all.map((visit) => ({ ...visit, peers: all.length })),
+    );
+    const { lesson, moment } = leastOf(visits, (visit) => visit.peers * visit.peers * visit.lesson.cost);
     const parent = defined(this.#recipes[lesson.index], 'the recipe of an earlier run');
     const { base, mixes = [], faults = [] } = parent;
     const method = lineOfProbe(changes, probe)?.method;
@@ -136,7 +138,7 @@ export class PatchGuide implements Guide {
     if (moment !== undefined && faults.length < MOST_FAULTS)
       variations.push([4, { ...parent, faults: [...faults, { moment, subSeed: random.int(0, 2 ** 31) }] }]);
     if (typeof base !== 'string')
-      variations.push([4, { seed, base, mixes: [...mixes, this.#source(index)] }]);
+      variations.push([6, { seed, base, mixes: [...mixes, this.#source(index)] }]);
     return random.weighted(variations);
   }
 }

@@ -82,12 +82,23 @@ function mixedPlan(draws: Draws, base: Source, mixes: readonly Source[]): RunPla
   });
   for (const source of mixes) {
     const other = drawRunSpec(profileOf(source), draws.strategy, draws.seed, source.index);
-    const parts = randomFor('mix', other.draft.seed).some(Object.entries(other.draft), SHARE_OF_MIX);
-    const mixed: RunDraft = { ...draft, ...Object.fromEntries(parts) };
+    const mixed = mixOf(draft, other.draft);
     const fitted = fitPlan(planOf(mixed, seed), settingsOf(draws).releases, true);
     if (fitted !== undefined) [plan, draft, seed] = [fitted, mixed, other.seed];
   }
   return plan;
+}
+
+/** The kind of the run or an optional part may be what has reached the change, so they mostly get only a new seed. */
+function mixOf(draft: RunDraft, other: RunDraft): RunDraft {
+  const random = randomFor('mix', other.seed);
+  const names = random.some(Object.keys(other) as (keyof RunDraft)[], SHARE_OF_MIX);
+  const partOf = (name: keyof RunDraft): unknown => {
+    if (random.chance(SHARE_OF_MIX)) return other[name];
+    if (name === 'schedule') return { ...other.schedule, kind: draft.schedule.kind };
+    return other[name] ?? (typeof draft[name] === 'number' ? other.seed : undefined);
+  };
+  return { ...draft, ...Object.fromEntries(names.map((name) => [name, partOf(name)])) };
 }
 
 const THERE: readonly Target[] = [{ kind: 'thatProcess' }];

@@ -27,6 +27,11 @@ export const FOR_OPERATORS: Expectations = {
   },
   blocks: [
     {
+      page: `${MANUAL}/patches.md`,
+      has: 'the patch breaks',
+      testedBy: 'test/real/rounds/lockstep-commands.test.ts',
+    },
+    {
       page: `${MANUAL}/logs.md`,
       has: 'txns compared',
       testedBy: 'test/scenarios/apps/logs/data/data-folders.test.ts',
