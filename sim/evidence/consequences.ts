@@ -137,7 +137,6 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
   'session-not-upgraded': {
     text: 'A client could not create an ephemeral znode, although the settings allow it.',
   },
-  'absent-watch-found': { text: 'A server confirmed a watch that it did not have.' },
   'too-many-watches-fired': { text: 'A watcher got an event that was not meant for it.' },
   'pinged-late': CLIENT_TIMING,
   'closing-client-reconnected': CLIENT_TIMING,
@@ -146,6 +145,7 @@ const OF_STEP_RULES: Readonly<Record<string, Consequence>> = {
 /** The rules that mean something else than the others of their promise, by their ids. */
 export const OF_RULES: Readonly<Record<string, Consequence>> = {
   ...OF_STEP_RULES,
+  'absent-watch-found': { text: 'A server confirmed a watch that it did not have.' },
   'leader-lacks-txn': LOST_BY_LEADER,
   'leader-has-unproposed': DATA_DIFFER,
   'txn-has-wrong-digest': {

@@ -1,40 +1,7 @@
-import { type EventType, isSetWatches, type RequestBody } from '../../../protocol/client-packets.ts';
-import { ErrorCode } from '../../../protocol/errors.ts';
+import type { EventType, RequestBody } from '../../../protocol/client-packets.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './watches.rules.ts';
 import type { Process } from './process.ts';
-
-/** A server finds a watch only on a path for which the connection has asked for one (DataTree.containsWatcher). */
-export class ConnectionWatches {
-  readonly #client: Process;
-  readonly #asked = new Set<string>();
-  /** By xid: the paths of the checkWatches and removeWatches that must fail. */
-  readonly #absent = new Map<number, string>();
-
-  constructor(client: Process) {
-    this.#client = client;
-  }
-
-  onRequest(xid: number, body: RequestBody): void {
-    if (body.op === 'checkWatches' || body.op === 'removeWatches') {
-      if (!this.#asked.has(body.path)) this.#absent.set(xid, body.path);
-    } else if (body.op === 'addWatch' || ('watch' in body && body.watch)) this.#asked.add(body.path);
-    else if (isSetWatches(body)) {
-      const lists = [body.dataWatches, body.existWatches, body.childWatches];
-      if (body.op === 'setWatches2') lists.push(body.persistentWatches, body.persistentRecursiveWatches);
-      for (const path of lists.flat()) this.#asked.add(path);
-    }
-  }
-
-  onReply(xid: number, err: number): void {
-    const path = this.#absent.get(xid);
-    if (path === undefined) return;
-    this.#absent.delete(xid);
-    const client = this.#client;
-    const isRight = err !== ErrorCode.OK || client.mayHave('checkWatchesFindsOthers');
-    client.expect('watches', isRight, () => rules.absentWatchFound.with({ client: client.party, path }));
-  }
-}
 
 type Kind = 'data' | 'children' | 'persistent' | 'recursive';
 

@@ -7,7 +7,7 @@ import type { ClientPlan } from '../../plan/client-plan.ts';
 import { releaseOfClient } from '../../plan/plan-release.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import * as rules from './sessions-and-ephemerals.rules.ts';
-import { ApplicationWatches, ConnectionWatches } from './client-watches.ts';
+import { ApplicationWatches } from './client-watches.ts';
 import { TOLERANCE } from '../limits/process-clocks.ts';
 import { type End, Process, type ProcessInit } from './process.ts';
 
@@ -63,7 +63,6 @@ export class ClientProcess extends Process {
 
 class Connection implements End {
   readonly #client: ClientProcess;
-  readonly #watches: ConnectionWatches;
   /** A third of the session timeout. Undefined until a server has accepted the session. */
   #interval: Micros | undefined;
   #sent: Micros = 0;
@@ -71,17 +70,14 @@ class Connection implements End {
 
   constructor(client: ClientProcess) {
     this.#client = client;
-    this.#watches = new ConnectionWatches(client);
   }
 
   onRead(packet: Packet): void {
     const client = this.#client;
     const { now } = client;
     this.#checkPinged(now);
-    if (packet.type === 'reply') {
-      client.reply = packet;
-      this.#watches.onReply(packet.xid, packet.err);
-    } else if (packet.type === 'connectResponse' && packet.timeOut > 0) {
+    if (packet.type === 'reply') client.reply = packet;
+    else if (packet.type === 'connectResponse' && packet.timeOut > 0) {
       this.#interval = fromMs(packet.timeOut) / 3;
       this.#pingDue = Math.max(now, this.#sent + this.#interval);
     }
@@ -95,7 +91,6 @@ class Connection implements End {
     const client = this.#client;
     const { now } = client;
     this.#checkPinged(now);
-    if (packet.type === 'request') this.#watches.onRequest(packet.xid, packet.body);
     if (packet.type === 'request' && this.#interval !== undefined) {
       if (packet.body.op === 'closeSession') client.closedAt = client.context.now;
       this.#pingDue = now + this.#interval;

@@ -8,11 +8,6 @@ interface OfPath {
   readonly path: string;
 }
 
-export const absentWatchFound = rule<OfPath>('absent-watch-found', ({ client, path }, { who, when }) => [
-  `a server told ${who(client)} ${when()} that it had found a watch on ${path}`,
-  'but the client had asked for none on that connection',
-]);
-
 export const tooManyWatchesFired = rule<OfPath & { eventType: EventType; fired: number; most: number }>(
   'too-many-watches-fired',
   ({ client, path, eventType, fired, most }, { who, when }) => [

@@ -118,3 +118,11 @@ export const libraryRepeatedWatch = rule<{ client: Party; event: WatchEvent }>(
     'because its client library had repeated setWatches on one connection, and a server answers each request',
   ],
 );
+
+export const absentWatchFound = rule<{ client: Party; path: string }>(
+  'absent-watch-found',
+  ({ client, path }, { who, when }) => [
+    `a server told ${who(client)} ${when()} that it had found a watch on ${path}`,
+    'but the client had asked for none of that type on that connection',
+  ],
+);

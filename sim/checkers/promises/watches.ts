@@ -24,6 +24,8 @@ import {
   type SetWatches,
   watchesIn,
 } from './watches/restored-watches.ts';
+import { allOf } from '../trace-reader.ts';
+import { AskedWatches } from './watches/asked-watches.ts';
 import { WatchPermissions } from './watches/watch-permissions.ts';
 import {
   CHANGE_OF,
@@ -68,7 +70,7 @@ import { when } from '../words.ts';
  */
 export class Watches extends PromiseChecker {
   readonly name = 'watches';
-  readonly handlers: EventHandlers = {
+  readonly handlers: EventHandlers = allOf(new AskedWatches(this.context, this.expect).handlers, {
     answered: (client, told) => {
       this.#stopIfForgotten(client, told.zxid);
       if (this.#hasStopped) return;
@@ -110,7 +112,7 @@ export class Watches extends PromiseChecker {
     },
     established: () => this.#onCommitted(),
     committed: () => this.#onCommitted(),
-  };
+  });
   readonly #table = new WatchTable(this.context.model.tree);
   readonly #persistent = new PersistentWatches(this.context.log);
   readonly #restored = new RestoredWatches();

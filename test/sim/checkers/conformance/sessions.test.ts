@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { KeeperState } from '../../../../protocol/client-events.ts';
 import { NO_PASSWORD, PING_XID, type RequestBody } from '../../../../protocol/client-packets.ts';
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
-import { ErrorCode } from '../../../../protocol/errors.ts';
 import type { SessionStepName } from '../../../../protocol/events.ts';
 import { NO_SESSION, sessionId as idOf } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
@@ -112,17 +111,6 @@ describe('a Java client', () => {
     };
     expect(refused(DEFAULT_CONFIG.juteMaxBuffer + 1).broken).toEqual([]);
     expect(refused(DEFAULT_CONFIG.juteMaxBuffer).broken).toEqual(['reply-refused']);
-  });
-
-  it('can remove only a watch that it has asked for on this connection', () => {
-    const removed = (watched: string, err: number): StepTrace =>
-      connected()
-        .send(request({ op: 'exists', path: watched, watch: true }))
-        .send(request({ op: 'removeWatches', path: '/a', type: 3 }, 2))
-        .read({ type: 'reply', xid: 2, zxid: NO_TXNS, err });
-    expect(removed('/a', ErrorCode.OK).broken).toEqual([]);
-    expect(removed('/b', ErrorCode.NOWATCHER).broken).toEqual([]);
-    expect(removed('/b', ErrorCode.OK).broken).toEqual(['absent-watch-found']);
   });
 
   it.each([

@@ -602,3 +602,25 @@ describe('an exists watch whose node is created, deleted and created again after
     expect(alice.commit(createTxn('/b', 3)).reply(z(5)).isBroken).toBe(isBroken);
   });
 });
+
+describe('a server that is asked to remove a watch on /a', () => {
+  const [DATA, ANY, PERSISTENT] = [2, 3, 4];
+  const { OK, NOWATCHER } = ErrorCode;
+  const exists = (path: string): RequestBody => ({ op: 'exists', path, watch: true });
+  const persistent: RequestBody = { op: 'addWatch', path: '/a', mode: 0 };
+
+  it.each([
+    ['may find one that was set', exists('/a'), ANY, OK, false],
+    ['may find a persistent one', persistent, PERSISTENT, OK, false],
+    ['may find none if another path is watched', exists('/b'), ANY, NOWATCHER, false],
+    ['must not find one if another path is watched', exists('/b'), ANY, OK, true],
+    ['must not take a persistent one for a data watch', persistent, DATA, OK, true],
+  ])('%s', (_, watch, type, err, isBroken) => {
+    const trace = new TraceBuilder().lead(1, 1);
+    const delivered = { type: 'delivered', connection: 1 } as const;
+    for (const [xid, body] of [watch, { op: 'removeWatches', path: '/a', type } as const].entries())
+      trace.emit(1, { ...delivered, from: ALICE, packet: { type: 'request', xid, body } });
+    trace.emit(ALICE, { ...delivered, from: 1, packet: { type: 'reply', xid: 1, zxid: z(0), err } });
+    expect(trace.broken.includes(NAME)).toBe(isBroken);
+  });
+});
