@@ -4,10 +4,11 @@
  */
 
 /**
- * `delay`: something takes longer. `standstill`: servers may never find each other. `answers`: clients get wrong
- * answers or events, or none, while the servers agree on their data. `any`: all that, and damage to the data.
+ * `delay`: something takes longer. `standstill`: servers may never find each other. `refusal`: a server does not start.
+ * `answers`: clients get wrong answers or events, or none, while the servers agree on their data. `any`: all that, and
+ * damage to the data.
  */
-type Harm = 'delay' | 'standstill' | 'answers' | 'any';
+type Harm = 'delay' | 'standstill' | 'refusal' | 'answers' | 'any';
 
 const zookeeper = (...numbers: readonly number[]): string[] => numbers.map((number) => `ZOOKEEPER-${number}`);
 
@@ -22,9 +23,11 @@ const ISSUES: Readonly<Record<Exclude<Harm, 'any'>, readonly string[]>> = {
     'ZABSIM-32',
     ...zookeeper(1506, 2164, 3320, 3991, 4728),
   ],
+  refusal: ['ZABSIM-24', ...zookeeper(1653, 2332)],
   answers: [
     'ZABSIM-5',
     'ZABSIM-8',
+    'ZABSIM-11',
     'ZABSIM-29',
     'ZABSIM-34',
     'ZABSIM-35',
@@ -34,7 +37,8 @@ const ISSUES: Readonly<Record<Exclude<Harm, 'any'>, readonly string[]>> = {
 };
 
 const harmOf = (issue: string): Harm =>
-  (['delay', 'standstill', 'answers'] as const).find((harm) => ISSUES[harm].includes(issue)) ?? 'any';
+  (['delay', 'standstill', 'refusal', 'answers'] as const).find((harm) => ISSUES[harm].includes(issue)) ??
+  'any';
 
 /** The kinds of harm that can break a promise, apart from `any`. */
 function harmsThatBreak(promise: string): readonly Harm[] {
@@ -43,8 +47,9 @@ function harmsThatBreak(promise: string): readonly Harm[] {
     case 'quorum-commits':
     case 'committed-logs-agree':
     case 'nothing-committed-lost':
-    case 'crash-recovery':
       return [];
+    case 'crash-recovery':
+      return ['refusal'];
     case 'atomicity':
     case 'linearizable-writes':
     case 'session-reads':
@@ -55,9 +60,9 @@ function harmsThatBreak(promise: string): readonly Harm[] {
       return ['answers'];
     case 'servers-equal':
     case 'liveness':
-      return ['standstill', 'delay'];
+      return ['standstill', 'refusal', 'delay'];
     default:
-      return ['answers', 'standstill', 'delay'];
+      return ['answers', 'standstill', 'refusal', 'delay'];
   }
 }
 

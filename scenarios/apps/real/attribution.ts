@@ -1,128 +1,128 @@
 /** Gives each broken promise of a run on real servers its origin. */
-import { txnHasWrongDigest } from '../../../sim/checkers/promises/committed-logs-agree.rules.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { type BrokenBy, isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
-import type { Observation } from './observation.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
-import { DEFECT_MESSAGES, type DefectMessage, longestPartOf } from '../../history/defect-messages.ts';
+import { shortRuns } from '../../fuzz/shrink/attempts.ts';
+import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
-import { brokenInOrder } from './suspects.ts';
+import type { Signs } from './signs.ts';
+import { brokenInOrder, scenarioThatBreaks } from './suspects.ts';
 
 const violates = ({ promises }: RunResult, { name, rule }: PromiseResult): boolean =>
   promises.some((one) => isBroken(one) && one.name === name && one.rule === rule);
 
-/**
- * Shortens `rule(learner, reason=…)` to `rule(learner`. Real servers word their reasons differently, so the values in a
- * shape cannot be compared.
- */
-const outlineOf = ({ shape = '' }: PromiseResult): string => shape.replace(/(\(|, )\w+=.*|\)$/s, '');
+/** Each of these matches one reason, in the words of real servers and in those of the simulator. */
+const REASONS = [
+  /is older than/,
+  /unreasonable length/i,
+  /Invalid path/,
+  /cached out of order|is not the next committed txn/,
+  /EOFException/,
+  /no snapshot found/i,
+  /CRC check failed/,
+  /not able to find valid snapshots/i,
+  /NullPointerException\)$|COMMIT of # without a proposal/,
+];
 
-const failsAlike = ({ promises }: RunResult, broken: PromiseResult): boolean =>
-  promises.some((one) => isBroken(one) && outlineOf(one) === outlineOf(broken));
+/** A shape with one wording for its reason. Chance decides how the last process has ended, so that is left out. */
+const comparable = (shape = ''): string =>
+  shape
+    .replace(/after=\w+, /, '')
+    .replace(/reason=.*/s, (reason) => REASONS.find((words) => words.test(reason))?.source ?? reason);
 
-/** `harm` is what has followed a failure in its run. But nothing follows from a wrong digest of a right tree. */
-const isHarmful = ({ harm, rule }: PromiseResult): boolean =>
-  harm !== 'none' && rule !== txnHasWrongDigest.id;
+export const failsAlike = (one: PromiseResult, other: PromiseResult): boolean =>
+  comparable(one.shape) === comparable(other.shape);
 
-/** Whether simulated runs have each failure of the real run, up to the first that has done harm. */
-export function isShown(result: RunResult, simulated: readonly Observation[]): boolean {
-  const all = brokenInOrder(result);
-  const harmful = all.findIndex(isHarmful);
-  return all
-    .slice(0, harmful < 0 ? all.length : harmful + 1)
-    .every((broken) => simulated.some((run) => failsAlike(run.result, broken)));
-}
+/** The budgets of the search count runs and events, so that neither the machine nor its load changes a verdict. */
+const SEEDS = { most: 100, events: 600_000 };
+const SHRINKING = { most: 80, events: 800_000 };
 
-/** With these, the ensemble never settles. Such a run may cost a hundred times as much as one that does. */
-const isStuck = (promise: string): boolean => promise === 'liveness' || promise === 'servers-equal';
-
-const simulatorViolates = (plan: RunPlan, seed: string, promise: string, rule = ''): boolean =>
-  new JudgedRun(plan, seed).runUntilBroken(promise)?.rule === rule;
-
-/** The defects that have explained each rule in this process. */
-const EXPLAINING = new Map<string | undefined, Set<string>>();
-
-/**
- * `responsibleFor` takes many runs, so the defects of earlier failures are first tried alone. In a stuck run all are,
- * because most runs of that search would be stuck again.
- */
+/** The known defects with which one of the seeds gives such a failure in the simulator. */
 function causeIn(
   plan: RunPlan,
-  seed: string,
+  seeds: readonly string[],
+  promise: string,
+  isSame: (broken: PromiseResult) => boolean,
+): BrokenBy | undefined {
+  let events = 0;
+  const fails = (of: RunPlan, seed: string): boolean => {
+    const run = new JudgedRun(of, seed);
+    const broken = run.runUntilBroken(promise);
+    events += run.cluster.queue.processed;
+    return broken !== undefined && isSame(broken);
+  };
+  const seed = seeds.slice(0, SEEDS.most).find((one) => events < SEEDS.events && fails(plan, one));
+  if (seed === undefined) return undefined;
+  // `responsibleFor` takes many runs, so the likely defects are first tried alone.
+  const alone = knownDefectsOf(plan).find(
+    (issue) =>
+      scenarioThatBreaks(issue, promise) !== undefined && fails(withOnlyDefects(plan, [issue]), seed),
+  );
+  const isCause = alone !== undefined && !fails(withOnlyDefects(plan, []), seed);
+  return isCause ? { defects: [alone] } : responsibleFor(promise, plan, seed);
+}
+
+export const simulatedCause = (
+  plan: RunPlan,
   promise: string,
   rule: string | undefined,
-): BrokenBy | undefined {
-  const earlier = getOrAdd(EXPLAINING, rule, () => new Set<string>());
-  const known = knownDefectsOf(plan);
-  const candidates = new Set([...earlier, ...(isStuck(promise) ? known : [])]);
-  const alone = [...candidates].find(
-    (defect) =>
-      known.includes(defect) && simulatorViolates(withOnlyDefects(plan, [defect]), seed, promise, rule),
-  );
-  const cause = alone === undefined ? responsibleFor(promise, plan, seed) : { defects: [alone] };
-  for (const defect of cause?.defects ?? []) earlier.add(defect);
-  return cause;
+): BrokenBy | undefined => causeIn(plan, OTHER_SEEDS, promise, (broken) => broken.rule === rule);
+
+/** A run of real servers. */
+interface RealRun {
+  /** It is attached to the servers, so that smaller plans can run on them. */
+  readonly plan: RunPlan;
+  readonly result: RunResult;
+  readonly signs: Signs;
 }
 
-/** Known defects that the simulator lacks, by the message that only releases with that defect have. */
-const UNSIMULATED: Readonly<Record<string, string>> = { 'ZOOKEEPER-4689': 'Failed to fetch acls for' };
-
-/** The defects of the plan's release whose message a server has given as the reason of this failure. */
-function defectsByMessage(plan: RunPlan, { shape = '' }: PromiseResult): readonly string[] {
-  const reason = /reason=(.*)\)$/s.exec(shape)?.[1] ?? '';
-  const known = knownDefectsOf(plan);
-  const simulated = DEFECT_MESSAGES.filter((message) => isReason(message, reason)).flatMap(
-    ({ issues }) => issues,
-  );
-  const lacking = Object.entries(UNSIMULATED).flatMap(([issue, text]) =>
-    reason.includes(text) ? [issue] : [],
-  );
-  return [...simulated.filter((issue) => known.includes(issue)), ...lacking];
+/** A smaller plan that fails with the same shape. It leaves less to chance, so more simulated seeds meet its race. */
+function smallerPlan({ plan, result }: RealRun, { name, shape }: PromiseResult): RunPlan | undefined {
+  let left = Math.min(SHRINKING.most, Math.floor(SHRINKING.events / result.events));
+  const failureOf = shortRuns(result.seed, name);
+  const fails = (smaller: RunPlan): boolean => failureOf(smaller)?.shape === shape;
+  if (!fails(plan)) return undefined;
+  return shrinkPlan({ plan, fails, courseOf: failureOf, hasTime: () => left-- > 0 }).plan;
 }
 
-/** The name of an exception tells nothing without its stack. */
-const isReason = (message: DefectMessage, reason: string): boolean =>
-  longestPartOf(message).includes(' ') && reason.includes(longestPartOf(message));
+function simulatedDefects(run: RealRun, broken: PromiseResult): readonly string[] {
+  const seeds = [run.result.seed, ...OTHER_SEEDS];
+  const causeWith = (plan: RunPlan | undefined): BrokenBy | undefined =>
+    plan && causeIn({ ...plan, real: undefined }, seeds, broken.name, (one) => failsAlike(one, broken));
+  return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
+}
+
+/** These strike in many runs and nearly always leave the data right, so they would hide whatever fails later. */
+const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27'];
+
+/** A server that gives a reason names its own defect. Trees differ only if their data are damaged. */
+const canFollow = (defect: string, { name, rule, shape = '' }: PromiseResult): boolean =>
+  !WITHOUT_CONSEQUENCES.includes(defect) &&
+  !shape.includes('reason=') &&
+  canBreak(defect, rule === 'trees-differ' ? 'committed-logs-agree' : name);
 
 /**
- * A failure is known if known defects make a simulated run of the plan fail in the same way, if a server fails with
- * the message of one, or if `signs` of one come before it. If it has done harm, it also explains those later failures
- * of its run that such a defect can cause.
+ * A failure is known if the trace has the sign of a defect, if it can follow from a known failure that has done harm,
+ * or if known defects make the simulator fail in the same way. That search is not made after an unexplained failure,
+ * which may have caused the later ones.
  */
-export function besideSimulator(
-  plan: RunPlan,
-  result: RunResult,
-  simulated: readonly Observation[],
-  signs: ReadonlyMap<string, number> = new Map(),
-): readonly BrokenPromise[] {
-  const struckBefore = ({ atMs = Infinity }: PromiseResult): readonly string[] =>
-    [...signs].flatMap(([issue, ms]) => (ms <= atMs ? [issue] : []));
+export function besideSimulator(run: RealRun): readonly BrokenPromise[] {
+  const harmful = new Set<string>();
+  let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
-    const same = simulated.find((run) => failsAlike(run.result, broken))?.result;
-    const found = same && causeIn(plan, same.seed, broken.name, broken.rule)?.defects;
-    return found ?? [...defectsByMessage(plan, broken), ...struckBefore(broken)];
+    const shown = run.signs.defectsOf(broken);
+    const defects = shown.length > 0 ? shown : [...harmful].filter((defect) => canFollow(defect, broken));
+    return defects.length === 0 && areAllKnown ? simulatedDefects(run, broken) : defects;
   };
-  let earlier: readonly string[] = [];
-  return brokenInOrder(result).map((broken) => {
-    const inherited = earlier.filter((defect) => canBreak(defect, broken.name));
-    const defects = inherited.length > 0 ? inherited : defectsOf(broken);
-    if (isHarmful(broken)) earlier = defects;
+  return brokenInOrder(run.result).map((broken) => {
+    const defects = defectsOf(broken);
+    areAllKnown &&= defects.length > 0;
+    if (broken.harm !== 'none') for (const defect of defects) harmful.add(defect);
     return { ...brokenPromiseOf(broken), ...(defects.length > 0 && { origin: 'known', defects }) };
   });
-}
-
-/** A shrunk plan is quick to simulate, so it gets enough seeds for races that the comparison of its run has missed. */
-export function simulatedCause(
-  plan: RunPlan,
-  promise: string,
-  rule: string | undefined,
-): BrokenBy | undefined {
-  const seed = OTHER_SEEDS.find((one) => simulatorViolates(plan, one, promise, rule));
-  return seed === undefined ? undefined : causeIn(plan, seed, promise, rule);
 }
 
 /** Of the failures that only one build has, the first is enough. The others are mostly its consequences. */

@@ -1,28 +1,249 @@
-import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { limitsRoot } from '../../../protocol/database/quotas.ts';
+import type { Txn, TxnBody } from '../../../protocol/database/txn.ts';
+import type { Sid } from '../../../protocol/ids.ts';
+import type { ConfigurationFiles } from '../../../protocol/membership.ts';
+import { createVerifier } from '../../../protocol/quorum.ts';
+import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
+import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
-import type { Party } from '../../../sim/trace/party.ts';
-import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { type Party, serverParty } from '../../../sim/trace/party.ts';
+import type { PromiseResult } from '../../../sim/trace/result.ts';
+import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
+import { knownDefectsOf } from '../../history/responsible-defects.ts';
 
-/** Finds known defects that the trace of real servers shows by itself, so that no simulated run has to repeat them. */
+/** The simulator lacks these defects. Every release that runs as real servers has their code. */
+const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZOOKEEPER-4689'];
+
+/** The shapes of the failures by which a server with a wrong tree is first noticed. */
+const WRONG_TREE =
+  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|wrong-(read|reply|txn))/;
+const HOLE = /cached out of order/;
+
+/** A defect has struck. It explains failures with such a shape at that moment, and later ones if its damage lasts. */
+type Sign = readonly [issue: string, shape: RegExp, damage?: 'lasts'];
+
+/** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
 export class Signs implements TraceSink {
-  /** When each defect first struck. */
-  readonly firstMs = new Map<string, number>();
-  /** The last txn in the tree of each server. */
-  readonly #last = new Map<Party, Zxid>();
+  readonly #plan: RunPlan;
+  readonly #found: { readonly sign: Sign; readonly ms: number }[] = [];
+  readonly #servers = new Map<Party, Server>();
+
+  constructor(plan: RunPlan) {
+    this.#plan = plan;
+  }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    const last = this.#last.get(party) ?? NO_TXNS;
-    const issue = signIn(event, last);
-    if (issue !== undefined && !this.firstMs.has(issue)) this.firstMs.set(issue, toMs(at));
-    if (event.type === 'applied') this.#last.set(party, event.txn.zxid);
-    else if (event.type === 'snapshotInstalled') this.#last.set(party, event.zxid);
-    else if (event.type === 'recovered' || event.type === 'reloaded') this.#last.set(party, event.lastZxid);
+    const server = this.#server(party);
+    for (const sign of this.#signsOfAcks(event) ?? signsIn(event, server, this.#plan))
+      this.#found.push({ sign, ms: toMs(at) });
+    server.follow(event);
+  }
+
+  #server(party: Party): Server {
+    return getOrAdd(this.#servers, party, () => new Server());
+  }
+
+  #signsOfAcks(event: TraceEvent): readonly Sign[] | undefined {
+    if (event.type !== 'committed' && event.type !== 'established') return undefined;
+    const zxid = event.type === 'committed' ? event.zxid : event.lastZxid;
+    return event.acks.flatMap((sid) => signsOfAck(zxid, this.#server(serverParty(sid))));
+  }
+
+  /** The defects of the plan's releases that explain this failure. */
+  defectsOf({ shape = '', atMs = Infinity }: Pick<PromiseResult, 'shape' | 'atMs'>): readonly string[] {
+    const issues = this.#found.flatMap(({ sign: [issue, explained, damage], ms }) =>
+      explained.test(shape) && (damage === 'lasts' ? ms <= atMs : ms === atMs) ? [issue] : [],
+    );
+    return [...knownDefectsOf(this.#plan), ...IN_EVERY_RELEASE].filter((issue) => issues.includes(issue));
   }
 }
 
-function signIn(event: TraceEvent, last: Zxid): string | undefined {
-  // The CommitProcessor of a role that has ended applies a txn which the tree already has.
-  if (event.type === 'applied' && event.cause === 'commit' && event.txn.zxid <= last) return 'ZABSIM-31';
-  // The tree that a TRUNC has loaded again has a later txn.
-  return event.type === 'truncated' && event.zxid < last ? 'ZABSIM-33' : undefined;
+/** What the trace has shown of a server before the present event. */
+class Server {
+  /** The last txn in its tree, the last one in its log, and the last one that a CommitProcessor has applied. */
+  tree = NO_TXNS;
+  logged = NO_TXNS;
+  delivered = NO_TXNS;
+  /** The last txn that it has taken from its log at the end of a role. */
+  fastForwarded = NO_TXNS;
+  /** How it has last loaded its tree, and the last two txns that it has ever replayed. */
+  recovered: EventOf<'recovered'> | undefined;
+  replayed: readonly Zxid[] = [];
+  /** How far its last synchronization and the role after it have come. */
+  phase: 'synchronizing' | 'acked' | 'serving' | undefined;
+  /** Whether it has stopped serving in this process, and no CommitProcessor has applied a txn twice since. */
+  hasEndedRole = false;
+  /** The writes that have failed in its present role. */
+  readonly failed = new Set<EventOf<'writeFailed'>['write']>();
+  /** Whether a write of its log has failed in an earlier role of this process. */
+  hasLogFailed = false;
+  /** The ends of the holes in its log that failed writes have left, and of the one that its last SNAP has left. */
+  readonly unlogged: Zxid[] = [];
+  installed = NO_TXNS;
+  hasFuzzySnapshot = false;
+  members: ConfigurationFiles | undefined;
+  /** As a leader: the txns that it has proposed and not applied. */
+  outstanding: Txn[] = [];
+
+  follow(event: TraceEvent): void {
+    this.#followData(event);
+    this.#followRole(event);
+  }
+
+  #followData(event: TraceEvent): void {
+    if (event.type === 'applied') this.#onApplied(event);
+    else if (event.type === 'logFlushed') this.logged = event.zxid;
+    else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = true;
+    else if (event.type === 'writeFailed') this.failed.add(event.write);
+    else if (event.type === 'configurationWritten') this.members = event;
+    else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
+    else if (event.type === 'recovered') {
+      this.recovered = event;
+      this.tree = this.logged = event.lastZxid;
+    }
+  }
+
+  #followRole(event: TraceEvent): void {
+    if (event.type === 'zabState' && event.to === 'SYNCHRONIZATION') this.phase = 'synchronizing';
+    else if (event.type === 'newLeaderAcked') this.phase = 'acked';
+    else if (event.type === 'serving') this.phase = 'serving';
+    else if (event.type === 'proposed') this.outstanding.push(event.txn);
+    else if (event.type === 'started') this.#onStart();
+    else if (event.type === 'stoppedServing') [this.hasEndedRole, this.phase] = [true, undefined];
+    else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole();
+  }
+
+  #onApplied({ txn: { zxid }, cause }: EventOf<'applied'>): void {
+    if (cause === 'commit' && zxid <= this.tree) this.hasEndedRole = false;
+    if (cause === 'commit') this.delivered = zxid;
+    if (cause === 'fastForward') this.fastForwarded = zxid;
+    if (cause === 'replay') this.replayed = [...this.replayed.slice(-1), zxid];
+    if (zxid > this.tree) this.tree = zxid;
+    this.outstanding = this.outstanding.filter((txn) => txn.zxid > zxid);
+  }
+
+  #onStart(): void {
+    this.hasEndedRole = this.hasLogFailed = false;
+    this.failed.clear();
+  }
+
+  #onNewRole(): void {
+    this.hasLogFailed ||= this.failed.has('log');
+    if (this.failed.has('log') && this.tree > this.logged) this.unlogged.push(this.tree);
+    this.failed.clear();
+    this.outstanding = [];
+  }
+}
+
+function signsIn(event: TraceEvent, server: Server, plan: RunPlan): Iterable<Sign> {
+  switch (event.type) {
+    case 'proposed':
+      return signsOfProposal(event.txn, server, plan);
+    case 'applied':
+      return isAppliedLate(event, server) ? [['ZABSIM-31', WRONG_TREE, 'lasts']] : [];
+    case 'truncated':
+      return signsOfTruncation(event.zxid, server);
+    case 'recovered':
+      return replaysHole(event, server) ? [['ZABSIM-4', WRONG_TREE, 'lasts']] : [];
+    case 'syncDecision':
+      return signsOfSynchronization(event, server);
+    case 'epochFixed':
+      return signsOfQuorum(event.connecting, server);
+    case 'epochAcked':
+      return [
+        ...signsOfQuorum(event.acks, server),
+        ...(server.failed.has('epoch') ? [UNACCEPTED_EPOCH] : []),
+      ];
+    case 'exited':
+      return signsOfError(event.reason, server);
+    case 'protocolError':
+      return signsOfError(event.what, server);
+    default:
+      return [];
+  }
+}
+
+/** A leader has gone on although it could not write acceptedEpoch (Leader.getEpochToPropose). */
+const UNACCEPTED_EPOCH: Sign = [
+  'ZABSIM-37',
+  /current-above-accepted|step=acceptedEpoch|is less than the current epoch/,
+  'lasts',
+];
+
+function* signsOfProposal(txn: Txn, { outstanding }: Server, { ensemble }: RunPlan): Iterable<Sign> {
+  if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:\)/, 'lasts'];
+  if (txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * ensemble.juteMaxBuffer)
+    yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
+  if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', /\/(no-write|no-leader|not-serving)/, 'lasts'];
+  const changes = [...outstanding, txn].flatMap(({ body }): readonly TxnBody[] =>
+    body.type === 'multi' ? body.txns : [body],
+  );
+  if (changes.some(setsRoot) && changes.some(changesChildOfRoot))
+    yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'lasts'];
+}
+
+const setsRoot = (body: TxnBody): boolean =>
+  (body.type === 'setData' || body.type === 'setACL') && body.path === '/';
+
+const changesChildOfRoot = (body: TxnBody): boolean =>
+  /^(create|delete)/.test(body.type) && 'path' in body && body.path.lastIndexOf('/') === 0;
+
+/**
+ * The CommitProcessor of an ended role applies the one txn that it had taken, although the tree has got it in another
+ * way. Once the server serves again, only a txn from the log of that role is certainly such a one.
+ */
+const isAppliedLate = ({ txn: { zxid }, cause }: EventOf<'applied'>, server: Server): boolean =>
+  cause === 'commit' &&
+  server.hasEndedRole &&
+  zxid > server.delivered &&
+  zxid <= (server.phase === 'serving' ? server.fastForwarded : server.tree);
+
+/** A TRUNC keeps later snapshots. FileTxnLog.truncate also keeps one txn too many if the log cannot contain `zxid`. */
+function* signsOfTruncation(zxid: Zxid, { installed, recovered, replayed }: Server): Iterable<Sign> {
+  if (recovered === undefined || recovered.lastZxid <= zxid) return;
+  const keepsOne = recovered.replayed === 1 || replayed.some((one) => one < zxid);
+  if (recovered.snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'lasts'];
+  else if (keepsOne && (zxid === installed || isEpochStart(zxid))) yield ['ZABSIM-33', WRONG_TREE, 'lasts'];
+}
+
+/** A server whose log has failed has acknowledged a txn that is only in its tree, or in a file that it never syncs. */
+function signsOfAck(zxid: Zxid, { hasLogFailed, logged, unlogged }: Server): readonly Sign[] {
+  if (!hasLogFailed || zxid <= logged) return [];
+  if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
+  return [
+    ['ZABSIM-30', /\/too-few-disks/],
+    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'lasts'],
+  ];
+}
+
+const replaysHole = ({ snapshotZxid, lastZxid }: EventOf<'recovered'>, { unlogged }: Server): boolean =>
+  unlogged.some((end) => snapshotZxid < end && end < lastZxid);
+
+/** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
+function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: Server): Iterable<Sign> {
+  const isSkipped = (end: Zxid): boolean =>
+    sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
+  for (const shape of [WRONG_TREE, HOLE]) {
+    if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'lasts'];
+    if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'lasts'];
+  }
+}
+
+/** A leader that knows of proposed members has a quorum of the old ones. */
+function* signsOfQuorum(sids: readonly Sid[], { members }: Server): Iterable<Sign> {
+  if (members?.next !== undefined && createVerifier(members.current).containsQuorum(new Set(sids)))
+    yield ['ZABSIM-17', /\/leader-without-quorum.*step=(connect|ackEpoch)/];
+}
+
+/** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
+function* signsOfError(message: string, server: Server): Iterable<Sign> {
+  const { phase, installed, hasFuzzySnapshot, unlogged, hasEndedRole, delivered } = server;
+  if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
+  if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
+  const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
+  if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
+  // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
+  else if (hasEndedRole && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
 }

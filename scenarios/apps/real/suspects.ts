@@ -10,6 +10,12 @@ import { observe } from './observation.ts';
 export const brokenInOrder = ({ promises, virtualMs }: RunResult): readonly PromiseResult[] =>
   promises.filter(isBroken).toSorted((a, b) => (a.atMs ?? virtualMs) - (b.atMs ?? virtualMs));
 
+/** The scenario of this defect, if it has one that breaks the promise. */
+export function scenarioThatBreaks(issue: string, promise: string): RunPlan | undefined {
+  const loaded = defectNames().includes(issue) ? loadScenario(issue) : undefined;
+  return loaded?.ok === true && loaded.plan.history?.breaks === promise ? loaded.plan : undefined;
+}
+
 /**
  * The known defects of the plan's releases whose own scenarios violate the same rule as the first broken promise. They
  * are only suspects, because real servers cannot be run without one of their defects.
@@ -21,16 +27,12 @@ export async function suspectsOf(
 ): Promise<readonly string[]> {
   const [broken] = brokenInOrder(result);
   if (broken === undefined) return [];
-  const withScenario = defectNames();
   const suspects: string[] = [];
-  for (const issue of knownDefectsOf(plan).filter((one) => withScenario.includes(one))) {
+  for (const issue of knownDefectsOf(plan)) {
     await setImmediate();
-    const loaded = loadScenario(issue);
-    if (!loaded.ok || loaded.plan.history?.breaks !== broken.name) continue;
-    const shown = await observe(
-      { scenario: issue, seed: '1', plan: { ...loaded.plan, release: issue } },
-      signal,
-    );
+    const own = scenarioThatBreaks(issue, broken.name);
+    if (own === undefined) continue;
+    const shown = await observe({ scenario: issue, seed: '1', plan: { ...own, release: issue } }, signal);
     if (shown.result.promises.some(({ name, rule }) => name === broken.name && rule === broken.rule))
       suspects.push(issue);
   }

@@ -22,7 +22,7 @@ import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { writing } from '../../io/whole-file.ts';
 import { type Observation, observeAtOnce } from './observation.ts';
-import { besideBaseline, besideSimulator, isShown, simulatedCause } from './attribution.ts';
+import { besideBaseline, besideSimulator } from './attribution.ts';
 import { newKeptFolder, SCENARIO_FILE } from './round-folder.ts';
 import { Rounds } from './rounds.ts';
 import { type RealServers, serversOf } from './servers.ts';
@@ -45,9 +45,11 @@ const SEEDS_IF_STABLE = 100;
 
 /**
  * Shrinking a run and keeping its logs takes at least five further runs. So a run that has taken longer than this, and
- * longer than the time for shrinking, is saved as it is.
+ * longer than the time for shrinking, is saved as it is. That changes only its file: its standing is already decided.
  */
 const SLOW_RUN_MS = 10_000;
+/** The file of a known failure is only one more example of its defect, so few runs are spent on shrinking it. */
+const ATTEMPTS_IF_KNOWN = 10;
 
 type Judgement = Pick<FuzzOutcome, 'broken'> & { readonly real?: RealTotals };
 
@@ -74,7 +76,7 @@ class RealTasks {
     const startedMs = performance.now();
     const { plan, seed } = planned(run);
     const index = 'index' in run ? run.index : 0;
-    const [coverage, signs] = [new Coverage(), new Signs()];
+    const [coverage, signs] = [new Coverage(), new Signs(plan)];
     try {
       const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage, signs]);
       if ('draws' in run) this.#last = { index, result: observed.result, ms: performance.now() - startedMs };
@@ -101,10 +103,9 @@ class RealTasks {
     const side = sideOf({ origin });
     const { plan, seed } = planned(run);
     const { result } = this.#remembered(run) ?? observeAtOnce(this.#host.attach(plan), seed);
-    const { harm, meaning, rule } = result.promises.find(({ name }) => name === promise) ?? {};
-    // The trial decides about a failure of one build. A drawn run gets its cause when it has been shrunk.
+    const { harm, meaning } = result.promises.find(({ name }) => name === promise) ?? {};
+    // The trial decides about a failure of one build.
     const suspects = side === undefined ? await suspectsOf(plan, result, signal) : [];
-    const brokenBy = side === undefined && 'plan' in run && simulatedCause(plan, promise, rule);
     // A drawn run is repeated when it has been shrunk.
     const repeated = 'plan' in run && {
       repeatable: breaks(result, promise) && isRepeatable(this.#host, plan, result),
@@ -112,7 +113,6 @@ class RealTasks {
     return {
       ...(harm && meaning && { harm, meaning }),
       suspects,
-      ...(brokenBy && { brokenBy }),
       ...repeated,
     };
   }
@@ -120,19 +120,23 @@ class RealTasks {
   shrinkRun(job: ShrinkJob): ExplainedFailure {
     const drawn = drawForLockstep(job);
     const last = this.#remembered(job);
-    if (last !== undefined && last.ms > Math.max(job.timeMs, SLOW_RUN_MS))
+    const isKnown = job.origin === 'known';
+    if (last !== undefined && last.ms > Math.max(isKnown ? 0 : job.timeMs, SLOW_RUN_MS))
       return {
         ...unshrunk(drawn.plan, last.result, job.promise),
         repeatable: isRepeatable(this.#host, drawn.plan, last.result),
       };
-    const shrunk = shrinkRun(job, { ...drawn, plan: this.#host.attach(drawn.plan) });
+    const shrunk = shrinkRun(
+      job,
+      { ...drawn, plan: this.#host.attach(drawn.plan) },
+      isKnown ? ATTEMPTS_IF_KNOWN : Infinity,
+    );
     const plan = { ...shrunk.plan, real: undefined };
     const folder = keepScenario({ ...plan, name: job.promise }, drawn.seed);
     const result = { ...defined(shrunk.result, 'the result of the shrunk run'), seed: drawn.seed };
     const isSame = writing(folder, () => isRepeatable(this.#host, plan, result, { folder }));
     const repeatable = isSame && breaks(result, job.promise);
-    const brokenBy = sideOf(job) === undefined && simulatedCause(plan, job.promise, shrunk.rule);
-    return { ...shrunk, plan, drawn: drawn.plan, folder, repeatable, ...(brokenBy && { brokenBy }) };
+    return { ...shrunk, plan, drawn: drawn.plan, folder, repeatable };
   }
 
   #remembered(run: NumberedRun | PlannedRun) {
@@ -157,8 +161,7 @@ class RealTasks {
     const rounds = new Rounds({ scenario: plan.name, plan, seed: result.seed }, this.#servers, signal);
     const isCompared = 'draws' in run && settingsOf(run.draws).allowsKnown !== true;
     const real = isCompared ? await this.#compare(rounds, plan, first, run) : { rounds: 1, differences: [] };
-    await rounds.simulateUntil(() => isShown(result, rounds.simulated));
-    return { broken: besideSimulator(plan, result, rounds.simulated, signs.firstMs), real };
+    return { broken: besideSimulator({ plan: this.#host.attach(plan), result, signs }), real };
   }
 
   /** A run that differs gets further rounds, as long as a difference is in each of them. */

@@ -35,10 +35,15 @@ export function explainRun({ run, promise }: ExplainJob): DefectExplanation {
   return { ...(harm && meaning && { harm, meaning }), ...(brokenBy && { brokenBy }) };
 }
 
-export function shrinkRun(job: ShrinkJob, { plan: drawn, seed } = drawnRun(job)): ExplainedFailure {
+export function shrinkRun(
+  job: ShrinkJob,
+  { plan: drawn, seed } = drawnRun(job),
+  mostAttempts = Infinity,
+): ExplainedFailure {
   const { promise, defects = [], timeMs } = job;
   const endMs = performance.now() + timeMs;
-  const hasTime = (): boolean => performance.now() < endMs;
+  let attempts = 0;
+  const hasTime = (): boolean => attempts++ < mostAttempts && performance.now() < endMs;
   const shrunk = shrinkFailure({ plan: drawn, seed, promise, defects, hasTime });
   const result = new Simulation(shrunk.plan, seed, { slices: false }).advance(Infinity);
   return { ...unshrunk(drawn, defined(result, 'the result of the shrunk run'), promise), ...shrunk };

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { brokenInOrder } from '../../../scenarios/apps/real/suspects.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
@@ -167,9 +168,25 @@ describe('servers in lockstep', () => {
     ['no defect after a crash', CRASH, '1', []],
     ['no defect after a right TRUNC', libraryPlan('ZOOKEEPER-1154'), '1', []],
   ])('show the signs of %s in their trace', (_, plan, seed, expected) => {
-    const signs = new Signs();
-    runSimulation(host.attach({ ...plan, release: '3.8.0' }), seed, { slices: false, sinks: [signs] });
-    expect([...signs.firstMs.keys()]).toEqual(expected);
+    const released = { ...plan, release: '3.8.0' };
+    const signs = new Signs(released);
+    runSimulation(host.attach(released), seed, { slices: false, sinks: [signs] });
+    expect(signs.defectsOf({ shape: 'committed-logs-agree/digests-differ' })).toEqual(expected);
+  });
+
+  it.each([
+    'ZABSIM-12',
+    'ZABSIM-17',
+    'ZABSIM-27',
+    'ZOOKEEPER-1653',
+    'ZOOKEEPER-2846',
+    'ZOOKEEPER-4306',
+    'ZOOKEEPER-4837',
+  ])('show the sign of %s for the first failure of its scenario', (issue) => {
+    const plan = { ...libraryPlan(issue), release: '3.8.0' };
+    const signs = new Signs(plan);
+    const result = runSimulation(host.attach(plan), '101', { slices: false, sinks: [signs] });
+    expect(signs.defectsOf(brokenInOrder(result)[0] ?? {})).toEqual([issue]);
   });
 
   it('refuse a joining server with the address of a member, although their addresses are on loopback', () => {

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { observeAtOnce } from '../../../../scenarios/apps/real/observation.ts';
-import { besideBaseline, besideSimulator, isShown } from '../../../../scenarios/apps/real/attribution.ts';
-import { isBroken } from '../../../../sim/trace/result.ts';
+import { besideBaseline, besideSimulator, failsAlike } from '../../../../scenarios/apps/real/attribution.ts';
+import { Signs } from '../../../../scenarios/apps/real/signs.ts';
+import type { RunPlan } from '../../../../sim/plan/plan.ts';
+import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
-import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
+import { BROKEN } from '../../../support/scenarios/observations.ts';
 
-const runWith = (shape: string) => observationOf({ promises: [{ ...BROKEN, shape }] });
+const withoutSigns = (plan: RunPlan, result: RunResult) =>
+  besideSimulator({ plan, result, signs: new Signs(plan) });
 
 /** A simulated run stands for that of real servers. */
 const runOf = (issue: string, release: string | undefined) => {
@@ -17,9 +20,7 @@ describe('a failure of real servers', () => {
   it('gets the defect of its own run, although another one has explained the same shape before', () => {
     const failures = ['ZOOKEEPER-4643', 'ZOOKEEPER-4646'].map((issue) => {
       const { plan, observed } = runOf(issue, issue);
-      return besideSimulator(plan, observed.result, [observed]).find(
-        ({ promise }) => promise === 'nothing-committed-lost',
-      );
+      return withoutSigns(plan, observed.result).find(({ promise }) => promise === 'nothing-committed-lost');
     });
     expect(failures[0]?.shape).toBe(failures[1]?.shape);
     expect(failures).toMatchObject([
@@ -29,44 +30,28 @@ describe('a failure of real servers', () => {
   });
 
   it.each([
-    ['ZOOKEEPER-4643', ['ZOOKEEPER-4643']],
-    ['ZABSIM-27', undefined],
-    ['ZABSIM-35', undefined],
-  ])('that follows one of %s has the defects %j', (issue, expected) => {
+    ['ZOOKEEPER-4643', 'crash-recovery/rule', ['ZOOKEEPER-4643']],
+    ['ZOOKEEPER-4643', 'crash-recovery/rule(reason=another)', undefined],
+    ['ZABSIM-27', 'crash-recovery/rule', undefined],
+    ['ZABSIM-35', 'crash-recovery/rule', undefined],
+    ['ZABSIM-11', 'crash-recovery/rule', undefined],
+    ['ZOOKEEPER-1653', 'servers-equal/not-serving', ['ZOOKEEPER-1653']],
+    ['ZOOKEEPER-1653', 'servers-equal/trees-differ', undefined],
+  ])('that follows one of %s with the shape %s has the defects %j', (issue, shape, expected) => {
+    const [name = '', rule = ''] = shape.split(/[/(]/);
     const { plan, observed } = runOf(issue, issue);
     const first = observed.result.promises
       .filter(isBroken)
       .map((one) => ({ ...one, harm: 'dataLost' as const }));
-    const later = { ...BROKEN, name: 'crash-recovery', shape: 'crash-recovery/rule', atMs: 1e9 };
-    const failures = besideSimulator(plan, { ...observed.result, promises: [...first, later] }, [observed]);
+    const later = { ...BROKEN, name, rule, shape, atMs: 1e9 };
+    const failures = withoutSigns(plan, { ...observed.result, promises: [...first, later] });
     expect(failures.at(-1)?.defects).toEqual(expected);
-  });
-
-  it('gets a defect whose sign has come before it, and not a later one', () => {
-    const { result } = observationOf({ promises: [{ ...BROKEN, atMs: 2000 }] });
-    const signs = new Map([
-      ['ZABSIM-31', 1500],
-      ['ZABSIM-33', 2500],
-    ]);
-    expect(besideSimulator(libraryPlan('first'), result, [], signs)[0]?.defects).toEqual(['ZABSIM-31']);
   });
 
   it('has no origin if no simulated run fails alike', () => {
     const [real, simulated] = [runOf('ZABSIM-1', 'ZABSIM-1'), runOf('ZABSIM-1', undefined)];
-    const failures = besideSimulator(real.plan, real.observed.result, [simulated.observed]);
+    const failures = withoutSigns(simulated.plan, real.observed.result);
     expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([undefined]));
-  });
-
-  it.each([
-    ['java.lang.IllegalArgumentException: Invalid path:', '3.9.4', ['ZABSIM-12']],
-    ['The current epoch, #, is older than the last zxid, #', '3.9.4', ['ZOOKEEPER-1653']],
-    ['java.lang.RuntimeException: Failed to fetch acls for #', '3.9.4', ['ZOOKEEPER-4689']],
-    ['Cannot read field "hdr" because "pif" is null', '3.8.0', ['ZOOKEEPER-4394']],
-    ['Cannot read field "hdr" because "pif" is null', '3.9.4', undefined],
-    ['java.lang.NullPointerException', '3.8.0', undefined],
-  ])('with the reason %s on %s has the defects %j', (reason, release, expected) => {
-    const { result } = runWith(`p/rule(learner, reason=${reason})`);
-    expect(besideSimulator({ ...libraryPlan('first'), release }, result, [])[0]?.defects).toEqual(expected);
   });
 
   it.each([
@@ -83,12 +68,30 @@ describe('a failure of real servers', () => {
 describe('the simulator shows a failure of real servers', () => {
   it.each([
     ['with the same shape', 'p/rule(learner)', 'p/rule(learner)', true],
-    ['with a reason in other words', 'p/rule(learner, reason=a, b)', 'p/rule(learner, reason=c)', true],
-    ['with a value that only one has', 'p/rule(reason=a)', 'p/rule', true],
+    [
+      'with a reason in other words',
+      'p/rule(reason=Unreasonable length = #)',
+      'p/rule(reason=unreasonable length of #)',
+      true,
+    ],
+    [
+      'after another end of the process',
+      'p/rule(after=crash, reason=a)',
+      'p/rule(after=exit, reason=a)',
+      true,
+    ],
+    [
+      'not with another reason',
+      'p/rule(reason=java.io.EOFException)',
+      'p/rule(reason=currentEpoch # is older than zxid #)',
+      false,
+    ],
+    ['not with another difference', 'p/rule(difference=a)', 'p/rule(difference=b)', false],
+    ['not with a value that only one has', 'p/rule(reason=a)', 'p/rule', false],
     ['not if another role fails', 'p/rule(learner, reason=a)', 'p/rule(leader, reason=a)', false],
     ['not if only one has a detail', 'p/rule(newLeader)', 'p/rule', false],
     ['not with another rule', 'p/rule', 'p/other-rule', false],
   ])('%s', (_, real, simulated, expected) => {
-    expect(isShown(runWith(real).result, [runWith(simulated)])).toBe(expected);
+    expect(failsAlike({ ...BROKEN, shape: real }, { ...BROKEN, shape: simulated })).toBe(expected);
   });
 });

@@ -1,0 +1,171 @@
+import { describe, expect, it } from 'vitest';
+import type { TxnBody } from '../../../../protocol/database/txn.ts';
+import type { ApplyCause } from '../../../../protocol/events.ts';
+import { sessionId, sid } from '../../../../protocol/ids.ts';
+import { initialConfiguration } from '../../../../protocol/membership.ts';
+import { makeZxid } from '../../../../protocol/zxid.ts';
+import { Signs } from '../../../../scenarios/apps/real/signs.ts';
+import { fromMs } from '../../../../sim/kernel/time.ts';
+import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
+import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
+import { createTxn } from '../../../support/sim/trace-builder.ts';
+
+const PLAN = { ...libraryPlan('ZABSIM-27'), release: '3.9.4' };
+const z = (counter: number) => makeZxid(1, counter);
+const txn = (counter: number, body: TxnBody = createTxn('/a', 1)) => ({
+  zxid: z(counter),
+  sessionId: sessionId('0x1'),
+  cxid: 1,
+  time: 0,
+  body,
+});
+
+const proposed = (counter: number, body?: TxnBody): TraceEvent => ({
+  type: 'proposed',
+  epoch: 1,
+  txn: txn(counter, body),
+});
+const applied = (counter: number, cause: ApplyCause = 'commit'): TraceEvent => ({
+  type: 'applied',
+  txn: txn(counter),
+  digest: 0,
+  cause,
+});
+const at = (type: 'logFlushed' | 'snapshotInstalled' | 'truncated', counter: number): TraceEvent => ({
+  type,
+  zxid: z(counter),
+});
+const committed = (counter: number): TraceEvent => ({
+  type: 'committed',
+  epoch: 1,
+  zxid: z(counter),
+  acks: [1, 2].map(sid),
+});
+const error = (what = ''): TraceEvent => ({ type: 'protocolError', what });
+const holeBefore = (counter: number) => error(`cached out of order: 0x10000000${counter} is not the next`);
+const connected = (...connecting: number[]): TraceEvent => ({
+  type: 'epochFixed',
+  epoch: 2,
+  connecting: connecting.map(sid),
+});
+const recovered = (snapshot: number, last: number): TraceEvent => ({
+  type: 'recovered',
+  snapshotZxid: z(snapshot),
+  lastZxid: z(last),
+  replayed: last - snapshot,
+  acceptedEpoch: 1,
+  currentEpoch: 1,
+  tornRecords: 0,
+  damagedSnapshots: 0,
+  behindHole: 0,
+});
+const diffFrom = (counter: number): TraceEvent => ({
+  type: 'syncDecision',
+  learner: sid(2),
+  mode: 'DIFF',
+  peerLastZxid: z(counter),
+  minCommittedLog: z(8),
+  maxCommittedLog: z(9),
+  lastProcessedZxid: z(9),
+  queued: 2,
+});
+
+const STOPPED: TraceEvent = { type: 'stoppedServing', reason: '' };
+const NEW_ROLE: TraceEvent = { type: 'state', from: 'LOOKING', to: 'FOLLOWING', reason: '' };
+const SYNCHRONIZING: TraceEvent = { type: 'zabState', to: 'SYNCHRONIZATION' };
+const ACKED: TraceEvent = { type: 'newLeaderAcked', epoch: 1 };
+const EPOCH_ACKED: TraceEvent = { type: 'epochAcked', epoch: 2, acks: [1, 2].map(sid) };
+const MEMBERS = initialConfiguration(PLAN.ensemble);
+const RECONFIGURING: TraceEvent = { type: 'configurationWritten', current: MEMBERS, next: MEMBERS };
+const SNAP = at('snapshotInstalled', 5);
+const SET_ROOT = proposed(1, { type: 'setData', path: '/', data: null, version: 1 });
+/** Txn 2 stays in the tree, but not in the log. */
+const LOST_WRITE: readonly TraceEvent[] = [
+  at('logFlushed', 1),
+  applied(2),
+  { type: 'writeFailed', write: 'log' },
+  NEW_ROLE,
+];
+const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
+
+const WRONG_TREE = 'p/digests-differ';
+const refused = (reason: string): string => `p/refused-to-start(reason=${reason})`;
+const HOLE = refused('Committed proposal cached out of order');
+
+/** All events are those of server 1 at 1 s. */
+function defectsOf(events: readonly TraceEvent[], shape: string, atMs = 1000, plan = PLAN) {
+  const signs = new Signs(plan);
+  for (const event of events) signs.onEvent(fromMs(1000), 1, event);
+  return signs.defectsOf({ shape, atMs });
+}
+
+type Case = readonly [issue: string, bug: string, shape: string, ofDefect: TraceEvent[], ofBug: TraceEvent[]];
+
+// prettier-ignore
+const CASES: readonly Case[] = [
+  ['ZABSIM-31', 'a txn that a running role applies twice', WRONG_TREE,
+    APPLIED_LATE, [applied(1), applied(1)]],
+  ['ZABSIM-31', 'a txn that is delivered twice after a role has ended', WRONG_TREE,
+    APPLIED_LATE, [STOPPED, applied(1), applied(1)]],
+  ['ZABSIM-31', 'a hole while the server serves', HOLE,
+    [applied(1), STOPPED, holeBefore(2)], [applied(1), holeBefore(2)]],
+  ['ZABSIM-33', 'a wrong TRUNC to a txn of the log', WRONG_TREE,
+    [SNAP, recovered(5, 6), at('truncated', 5)], [recovered(5, 6), at('truncated', 5)]],
+  ['ZABSIM-33', 'a TRUNC that keeps two txns', WRONG_TREE,
+    [recovered(0, 1), at('truncated', 0)], [SNAP, recovered(5, 7), at('truncated', 5)]],
+  ['ZOOKEEPER-4837', 'a wrong TRUNC without a later snapshot', WRONG_TREE,
+    [recovered(6, 6), at('truncated', 5)], [recovered(4, 6), at('truncated', 5)]],
+  ['ZABSIM-4', 'a hole at another place', HOLE,
+    [...LOST_WRITE, holeBefore(3)], [...LOST_WRITE, holeBefore(7)]],
+  ['ZABSIM-4', 'a wrong tree from a snapshot behind the hole', WRONG_TREE,
+    [...LOST_WRITE, recovered(0, 3)], [...LOST_WRITE, recovered(2, 3)]],
+  ['ZABSIM-4', 'a commit of what that server has logged', 'p/too-few-disks',
+    [...LOST_WRITE, committed(2)], [...LOST_WRITE, committed(1)]],
+  ['ZABSIM-30', 'an early ACK with a healthy log', 'p/too-few-disks',
+    [...LOST_WRITE, committed(3)], [NEW_ROLE, committed(3)]],
+  ['ZOOKEEPER-2846', 'a wrong DIFF that begins behind the hole', WRONG_TREE,
+    [SNAP, diffFrom(4)], [SNAP, diffFrom(5)]],
+  ['ZABSIM-17', 'a leader without a quorum of the old members', 'p/leader-without-quorum(step=connect)',
+    [RECONFIGURING, connected(1, 2)], [RECONFIGURING, connected(1)]],
+  ['ZABSIM-37', 'wrong epochs without a failed write', 'p/current-above-accepted',
+    [{ type: 'writeFailed', write: 'epoch' }, EPOCH_ACKED], [EPOCH_ACKED]],
+  ['ZABSIM-27', 'a wrong digest after the change of the root was applied', 'p/txn-has-wrong-digest',
+    [SET_ROOT, proposed(2)], [SET_ROOT, applied(1), proposed(2)]],
+  ['ZABSIM-12', 'its message without a quota for the root', refused('IllegalArgumentException: Invalid path:'),
+    [proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1))], [proposed(1)]],
+  ['ZOOKEEPER-4306', 'its message without a long txn', refused('Unreasonable length = #'),
+    [proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] })],
+    [proposed(1, { type: 'closeSession', paths: ['/a'] })]],
+  ['ZOOKEEPER-1653', 'its message after a whole synchronization', refused('#, is older than the last zxid'),
+    [SYNCHRONIZING, error()], [SYNCHRONIZING, ACKED, error()]],
+  ['ZOOKEEPER-4689', 'its message without a snapshot', refused('Failed to fetch acls for #'),
+    [SNAP, error()], [error()]],
+];
+
+describe('the sign of a defect', () => {
+  it.each(CASES)('explains %s, but not %s', (issue, _, shape, ofDefect, ofBug) => {
+    expect(defectsOf(ofDefect, shape)).toEqual([issue]);
+    expect(defectsOf(ofBug, shape)).toEqual([]);
+  });
+
+  it('explains no earlier failure, and none that its defect cannot cause', () => {
+    for (const [, , shape, events] of CASES)
+      expect([...defectsOf(events, shape, 999), ...defectsOf(events, 'p/two-leaders')]).toEqual([]);
+  });
+
+  it('explains a later failure only if the damage lasts', () => {
+    expect(defectsOf(APPLIED_LATE, WRONG_TREE, 2000)).toEqual(['ZABSIM-31']);
+    expect(defectsOf([...LOST_WRITE, holeBefore(3)], HOLE, 2000)).toEqual([]);
+  });
+
+  it('explains an ensemble that cannot write only with a snapSizeLimit of 0', () => {
+    const plan = { ...PLAN, ensemble: { ...PLAN.ensemble, snapSizeLimit: 0 } };
+    expect(defectsOf([proposed(1)], 'p/no-write', 2000, plan)).toEqual(['ZABSIM-28']);
+    expect(defectsOf([proposed(1)], 'p/no-write', 2000)).toEqual([]);
+  });
+
+  it('explains nothing on a release that has repaired the defect', () => {
+    const [shape, plan] = [refused('#, is older than the last zxid'), { ...PLAN, release: '3.4.14' }];
+    expect(defectsOf([SYNCHRONIZING, error()], shape, 1000, plan)).toEqual([]);
+  });
+});
