@@ -1,7 +1,7 @@
 /** Gives each broken promise of a run on real servers its origin. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import { type BrokenBy, isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
+import { type BrokenBy, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
@@ -10,9 +10,6 @@ import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/r
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import type { Signs } from './signs.ts';
 import { brokenInOrder, scenarioThatBreaks } from './suspects.ts';
-
-const violates = ({ promises }: RunResult, { name, rule }: PromiseResult): boolean =>
-  promises.some((one) => isBroken(one) && one.name === name && one.rule === rule);
 
 /** Each of these matches one reason, in the words of real servers and in those of the simulator. */
 const REASONS = [
@@ -123,18 +120,4 @@ export function besideSimulator(run: RealRun): readonly BrokenPromise[] {
     if (broken.harm !== 'none') for (const defect of defects) harmful.add(defect);
     return { ...brokenPromiseOf(broken), ...(defects.length > 0 && { origin: 'known', defects }) };
   });
-}
-
-/** Of the failures that only one build has, the first is enough. The others are mostly its consequences. */
-export function besideBaseline(patch: RunResult, baseline: RunResult): readonly BrokenPromise[] {
-  const firstOnlyIn = (own: RunResult, other: RunResult): readonly PromiseResult[] =>
-    brokenInOrder(own)
-      .filter((broken) => !violates(other, broken))
-      .slice(0, 1);
-  const byOrigin = [
-    ['patch', firstOnlyIn(patch, baseline)],
-    ['baseline', firstOnlyIn(baseline, patch)],
-    ['both', brokenInOrder(patch).filter((broken) => violates(baseline, broken))],
-  ] as const;
-  return byOrigin.flatMap(([origin, all]) => all.map((broken) => ({ ...brokenPromiseOf(broken), origin })));
 }

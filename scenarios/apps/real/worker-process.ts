@@ -1,12 +1,8 @@
-/** The program of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own for each build. */
-import { writeFileSync } from 'node:fs';
+/** The program of a campaign's worker on real servers in lockstep. Each worker has a JVM of its own. */
 import { join } from 'node:path';
-import { messageOf } from '../../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { explained, ThreadNeverYields } from '../../../sim/real/errors.ts';
 import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
-import { writeScenario } from '../../format/scenario.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import { serveJobs } from '../../fuzz/campaign/serve-jobs.ts';
 import type {
@@ -14,7 +10,6 @@ import type {
   ExplainJob,
   NumberedRun,
   PlannedRun,
-  ReplayJob,
   ShrinkJob,
 } from '../../fuzz/campaign/worker-jobs.ts';
 import { shrinkRun, unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
@@ -22,19 +17,16 @@ import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { writing } from '../../io/whole-file.ts';
 import { type Observation, observeAtOnce } from './observation.ts';
-import { besideBaseline, besideSimulator } from './attribution.ts';
-import { newKeptFolder, SCENARIO_FILE } from './round-folder.ts';
+import { besideSimulator } from './attribution.ts';
+import { SCENARIO_FILE } from './round-folder.ts';
 import { Rounds } from './rounds.ts';
 import { type RealServers, serversOf } from './servers.ts';
 import { Signs } from './signs.ts';
 import { suspectsOf } from './suspects.ts';
-import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
-import type { Side } from '../../fuzz/campaign/judge.ts';
 import { alsoIn } from './comparison.ts';
 import { drawForLockstep } from './draw.ts';
 import { type RealDifference, type RealTotals, settingsOf, uncaughtIn } from './judge.ts';
-import type { WorkerSetup } from './lockstep-worker.ts';
-import { sideOf } from './standing.ts';
+import { keepScenario, outcomeOfError } from './worker-tasks.ts';
 import { isRepeatable } from './repeat.ts';
 import { defined } from '../../../protocol/assert.ts';
 
@@ -61,18 +53,15 @@ const breaks = ({ promises }: Pick<RunResult, 'promises'>, promise: string): boo
 class RealTasks {
   readonly #host: LockstepHost;
   readonly #servers: RealServers;
-  readonly #baseline: LockstepHost | undefined;
   /** The last drawn run. Its failures are explained and shrunk next, mostly by this worker. */
   #last: { readonly index: number; readonly result: RunResult; readonly ms: number } | undefined;
 
-  constructor(host: LockstepHost, baseline?: LockstepHost) {
-    this.#host = host;
-    this.#servers = serversOf(host);
-    this.#baseline = baseline;
+  constructor({ classes, folder }: LockstepHost['forWorkers']) {
+    this.#host = new LockstepHost(classes, folder);
+    this.#servers = serversOf(this.#host);
   }
 
-  /** The run of a trial, which names its build, is compared with nothing. */
-  async makeRun(run: (NumberedRun | PlannedRun) & Pick<ReplayJob, 'origin'>): Promise<FuzzOutcome> {
+  async makeRun(run: NumberedRun | PlannedRun): Promise<FuzzOutcome> {
     const startedMs = performance.now();
     const { plan, seed } = planned(run);
     const index = 'index' in run ? run.index : 0;
@@ -80,9 +69,7 @@ class RealTasks {
     try {
       const observed = observeAtOnce(this.#host.attach(plan), seed, [coverage, signs]);
       if ('draws' in run) this.#last = { index, result: observed.result, ms: performance.now() - startedMs };
-      const judged =
-        run.origin === undefined &&
-        (await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run, signs));
+      const judged = await this.#judge({ ...plan, name: `fuzz-${index}` }, observed, run, signs);
       const outcome = { ...outcomeOf(index, seed, observed.result, coverage), ...judged };
       const { uncontrolled = [] } = observed.result;
       const real = outcome.real && {
@@ -92,20 +79,16 @@ class RealTasks {
       };
       const kind = outcome.broken.length > 0 ? 'broken' : 'kept';
       return { ...outcome, ...(real && { real }), kind, wallMs: performance.now() - startedMs };
-    } catch (thrown) {
-      const error = explained(thrown);
-      const kind = error instanceof ThreadNeverYields ? 'hung' : 'threw';
-      return withoutVerdict({ index, seed, kind, error: messageOf(error) }, startedMs);
+    } catch (error) {
+      return outcomeOfError(error, { index, seed }, startedMs);
     }
   }
 
-  async explainRun({ run, promise, origin }: ExplainJob): Promise<DefectExplanation> {
-    const side = sideOf({ origin });
+  async explainRun({ run, promise }: ExplainJob): Promise<DefectExplanation> {
     const { plan, seed } = planned(run);
     const { result } = this.#remembered(run) ?? observeAtOnce(this.#host.attach(plan), seed);
     const { harm, meaning } = result.promises.find(({ name }) => name === promise) ?? {};
-    // The trial decides about a failure of one build.
-    const suspects = side === undefined ? await suspectsOf(plan, result, signal) : [];
+    const suspects = await suspectsOf(plan, result, signal);
     // A drawn run is repeated when it has been shrunk.
     const repeated = 'plan' in run && {
       repeatable: breaks(result, promise) && isRepeatable(this.#host, plan, result),
@@ -150,14 +133,6 @@ class RealTasks {
     signs: Signs,
   ): Promise<Judgement> {
     const { result } = first;
-    if (this.#baseline !== undefined) {
-      const other = observeAtOnce(this.#baseline.attach(plan), result.seed).result;
-      const broken = besideBaseline(result, other);
-      const real = { rounds: 1, differences: [], changed: Number(other.fingerprint !== result.fingerprint) };
-      return 'draws' in run
-        ? { broken, real }
-        : { broken: broken.filter(({ origin }) => origin !== 'baseline') };
-    }
     const rounds = new Rounds({ scenario: plan.name, plan, seed: result.seed }, this.#servers, signal);
     const isCompared = 'draws' in run && settingsOf(run.draws).allowsKnown !== true;
     const real = isCompared ? await this.#compare(rounds, plan, first, run) : { rounds: 1, differences: [] };
@@ -192,24 +167,5 @@ class RealTasks {
   }
 }
 
-/** Returns a new folder with the scenario. */
-function keepScenario(plan: RunPlan, seed: string): string {
-  const folder = newKeptFolder(plan.name);
-  writing(folder, () =>
-    writeFileSync(join(folder, SCENARIO_FILE), writeScenario(plan, `The run has the seed ${seed}.`)),
-  );
-  return folder;
-}
-
-let tasks: Readonly<Record<Side, RealTasks>> | undefined;
-
-/** A JVM starts only with its first run. */
-function tasksOf({ classes, baseline, folder }: WorkerSetup): Readonly<Record<Side, RealTasks>> {
-  const [host, other] = [new LockstepHost(classes, folder), baseline && new LockstepHost(baseline, folder)];
-  return { patch: new RealTasks(host, other), baseline: new RealTasks(other ?? host) };
-}
-
-await serveJobs((job) => {
-  tasks ??= tasksOf(job.setup as WorkerSetup);
-  return job.kind !== 'run' && job.origin === 'baseline' ? tasks.baseline : tasks.patch;
-});
+let tasks: RealTasks | undefined;
+await serveJobs((job) => (tasks ??= new RealTasks(job.setup as LockstepHost['forWorkers'])));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { observeAtOnce } from '../../../../scenarios/apps/real/observation.ts';
-import { besideBaseline, besideSimulator, failsAlike } from '../../../../scenarios/apps/real/attribution.ts';
+import { besideSimulator, failsAlike } from '../../../../scenarios/apps/real/attribution.ts';
 import { Signs } from '../../../../scenarios/apps/real/signs.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
@@ -52,16 +52,6 @@ describe('a failure of real servers', () => {
     const [real, simulated] = [runOf('ZABSIM-1', 'ZABSIM-1'), runOf('ZABSIM-1', undefined)];
     const failures = withoutSigns(simulated.plan, real.observed.result);
     expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([undefined]));
-  });
-
-  it.each([
-    ['patch', 'ZABSIM-1', undefined],
-    ['baseline', undefined, 'ZABSIM-1'],
-    ['both', 'ZABSIM-1', 'ZABSIM-1'],
-  ])('has the origin %s if those builds have it', (expected, patch, baseline) => {
-    const resultOf = (release: string | undefined) => runOf('ZABSIM-1', release).observed.result;
-    const failures = besideBaseline(resultOf(patch), resultOf(baseline));
-    expect(new Set(failures.map(({ origin }) => origin))).toEqual(new Set([expected]));
   });
 });
 
