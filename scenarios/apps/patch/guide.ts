@@ -21,10 +21,10 @@ export interface Lesson {
   readonly cost: number;
 }
 
-/** A run of `swarm` costs as much as several others. */
+/** Each run of `features` has only one of them. A run of `swarm` costs as much as several others. */
 const WEIGHTS: Readonly<Record<ProfileName, number>> = {
   default: 10,
-  features: 8,
+  features: 14,
   recovery: 4,
   sessions: 3,
   reconfig: 3,
@@ -39,8 +39,8 @@ const PROFILES = Object.entries(WEIGHTS).flatMap(([name, weight]) =>
 );
 
 const VARIED_SHARE = 0.6;
-/** The more lines no run has reached, the more variations give way to random runs, up to this share. */
-const MOST_SEARCH = 0.6;
+/** Up to this share of variations gives way to random runs: if many lines are unreached, or if any run gets there. */
+const MOST_SEARCH = 0.5;
 /** A variation does not wait for so many runs before it, nor for a further eighth. Workers make those meanwhile. */
 const WINDOW = 8;
 const MOST_FAULTS = 3;
@@ -65,6 +65,7 @@ export class PatchGuide implements Guide {
   readonly #recipes: Recipe[] = [];
   readonly #reached = new Map<number, Reached>();
   #horizon = 0;
+  #taken = 0;
 
   constructor(draws: Draws) {
     this.#draws = draws;
@@ -104,6 +105,7 @@ export class PatchGuide implements Guide {
 
   #take(lesson: Lesson | undefined): void {
     if (lesson === undefined) return;
+    this.#taken++;
     const own = new Set<Reached>();
     for (const { probes, phase, moment } of lesson.visits)
       for (const probe of probes) {
@@ -120,10 +122,11 @@ export class PatchGuide implements Guide {
     const random = new RandomSource(new Random(seed).stream('guide'));
     const { changes = [] } = settingsOf(this.#draws);
     const lines = new Set([...this.#reached.keys()].map((probe) => lineOfProbe(changes, probe)));
-    if (random.chance(Math.min(MOST_SEARCH, 1 - lines.size / changes.length))) return this.#fresh(index);
     const leastOf = <Item>(items: Iterable<Item>, sizeOf: (item: Item) => number): Item =>
       random.weighted([...items].map((item) => [1 / sizeOf(item), item]));
-    const [probe, { phases }] = leastOf(this.#reached, ([, { runs }]) => runs);
+    const [probe, { phases, runs }] = leastOf(this.#reached, ([, reached]) => reached.runs);
+    const search = Math.max(1 - lines.size / changes.length, runs / this.#taken);
+    if (random.chance(Math.min(MOST_SEARCH, search))) return this.#fresh(index);
     const visits = [...phases.values()].flatMap((all) =>
       all.map((visit) => ({ ...visit, peers: all.length })),
     );
