@@ -1,7 +1,6 @@
 import { limitsRoot } from '../../../protocol/database/quotas.ts';
-import type { Txn, TxnBody } from '../../../protocol/database/txn.ts';
+import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import type { Sid } from '../../../protocol/ids.ts';
-import type { ConfigurationFiles } from '../../../protocol/membership.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
@@ -12,6 +11,7 @@ import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { PromiseResult } from '../../../sim/trace/result.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
+import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
 const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZOOKEEPER-4689'];
@@ -28,7 +28,7 @@ type Sign = readonly [issue: string, shape: RegExp, damage?: 'lasts'];
 export class Signs implements TraceSink {
   readonly #plan: RunPlan;
   readonly #found: { readonly sign: Sign; readonly ms: number }[] = [];
-  readonly #servers = new Map<Party, Server>();
+  readonly #servers = new Map<Party, TracedServer>();
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
@@ -39,10 +39,12 @@ export class Signs implements TraceSink {
     for (const sign of this.#signsOfAcks(event) ?? signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
     server.follow(event);
+    if (event.type === 'syncDecision' && cutsProposals(event, server))
+      this.#server(serverParty(event.learner)).cut = event;
   }
 
-  #server(party: Party): Server {
-    return getOrAdd(this.#servers, party, () => new Server());
+  #server(party: Party): TracedServer {
+    return getOrAdd(this.#servers, party, () => new TracedServer());
   }
 
   #signsOfAcks(event: TraceEvent): readonly Sign[] | undefined {
@@ -60,89 +62,14 @@ export class Signs implements TraceSink {
   }
 }
 
-/** What the trace has shown of a server before the present event. */
-class Server {
-  /** The last txn in its tree, the last one in its log, and the last one that a CommitProcessor has applied. */
-  tree = NO_TXNS;
-  logged = NO_TXNS;
-  delivered = NO_TXNS;
-  /** The last txn that it has taken from its log at the end of a role. */
-  fastForwarded = NO_TXNS;
-  /** How it has last loaded its tree, and the last two txns that it has ever replayed. */
-  recovered: EventOf<'recovered'> | undefined;
-  replayed: readonly Zxid[] = [];
-  /** How far its last synchronization and the role after it have come. */
-  phase: 'synchronizing' | 'acked' | 'serving' | undefined;
-  /** Whether it has stopped serving in this process, and no CommitProcessor has applied a txn twice since. */
-  hasEndedRole = false;
-  /** The writes that have failed in its present role. */
-  readonly failed = new Set<EventOf<'writeFailed'>['write']>();
-  /** Whether a write of its log has failed in an earlier role of this process. */
-  hasLogFailed = false;
-  /** The ends of the holes in its log that failed writes have left, and of the one that its last SNAP has left. */
-  readonly unlogged: Zxid[] = [];
-  installed = NO_TXNS;
-  hasFuzzySnapshot = false;
-  members: ConfigurationFiles | undefined;
-  /** As a leader: the txns that it has proposed and not applied. */
-  outstanding: Txn[] = [];
-
-  follow(event: TraceEvent): void {
-    this.#followData(event);
-    this.#followRole(event);
-  }
-
-  #followData(event: TraceEvent): void {
-    if (event.type === 'applied') this.#onApplied(event);
-    else if (event.type === 'logFlushed') this.logged = event.zxid;
-    else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = true;
-    else if (event.type === 'writeFailed') this.failed.add(event.write);
-    else if (event.type === 'configurationWritten') this.members = event;
-    else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
-    else if (event.type === 'recovered') {
-      this.recovered = event;
-      this.tree = this.logged = event.lastZxid;
-    }
-  }
-
-  #followRole(event: TraceEvent): void {
-    if (event.type === 'zabState' && event.to === 'SYNCHRONIZATION') this.phase = 'synchronizing';
-    else if (event.type === 'newLeaderAcked') this.phase = 'acked';
-    else if (event.type === 'serving') this.phase = 'serving';
-    else if (event.type === 'proposed') this.outstanding.push(event.txn);
-    else if (event.type === 'started') this.#onStart();
-    else if (event.type === 'stoppedServing') [this.hasEndedRole, this.phase] = [true, undefined];
-    else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole();
-  }
-
-  #onApplied({ txn: { zxid }, cause }: EventOf<'applied'>): void {
-    if (cause === 'commit' && zxid <= this.tree) this.hasEndedRole = false;
-    if (cause === 'commit') this.delivered = zxid;
-    if (cause === 'fastForward') this.fastForwarded = zxid;
-    if (cause === 'replay') this.replayed = [...this.replayed.slice(-1), zxid];
-    if (zxid > this.tree) this.tree = zxid;
-    this.outstanding = this.outstanding.filter((txn) => txn.zxid > zxid);
-  }
-
-  #onStart(): void {
-    this.hasEndedRole = this.hasLogFailed = false;
-    this.failed.clear();
-  }
-
-  #onNewRole(): void {
-    this.hasLogFailed ||= this.failed.has('log');
-    if (this.failed.has('log') && this.tree > this.logged) this.unlogged.push(this.tree);
-    this.failed.clear();
-    this.outstanding = [];
-  }
-}
-
-function signsIn(event: TraceEvent, server: Server, plan: RunPlan): Iterable<Sign> {
+function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterable<Sign> {
   switch (event.type) {
     case 'proposed':
-      return signsOfProposal(event.txn, server, plan);
+      return [...signsOfProposal(event.txn, server, plan), ...signsOfOldRequest(event.txn, server)];
+    case 'logTruncated':
+      return event.zxid === server.cut?.maxCommittedLog ? [['ZABSIM-1', /\/lost-in-truncation/]] : [];
     case 'applied':
-      return isAppliedLate(event, server) ? [['ZABSIM-31', WRONG_TREE, 'lasts']] : [];
+      return event.cause === 'commit' ? signsOfDelivery(event.txn.zxid, server) : [];
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
@@ -172,7 +99,7 @@ const UNACCEPTED_EPOCH: Sign = [
   'lasts',
 ];
 
-function* signsOfProposal(txn: Txn, { outstanding }: Server, { ensemble }: RunPlan): Iterable<Sign> {
+function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
   if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:\)/, 'lasts'];
   if (txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * ensemble.juteMaxBuffer)
     yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
@@ -184,6 +111,17 @@ function* signsOfProposal(txn: Txn, { outstanding }: Server, { ensemble }: RunPl
     yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'lasts'];
 }
 
+/** The session has come back to the learner that has forwarded this request, after a later one had been proposed. */
+function* signsOfOldRequest({ sessionId, cxid, body }: Txn, leader: TracedServer): Iterable<Sign> {
+  const { move, requests } = leader.session(sessionId);
+  const request = requests.get(cxid);
+  if (move === undefined || request?.from !== move.to || cxid >= move.lastXid || hasFailed(body)) return;
+  yield [request.move === move ? 'ZABSIM-8' : 'ZABSIM-5', /\/requests-reordered/, 'lasts'];
+}
+
+const cutsProposals = ({ mode, peerLastZxid }: EventOf<'syncDecision'>, leader: TracedServer): boolean =>
+  mode === 'TRUNC' && leader.outstanding.some(({ zxid }) => zxid === peerLastZxid);
+
 const setsRoot = (body: TxnBody): boolean =>
   (body.type === 'setData' || body.type === 'setACL') && body.path === '/';
 
@@ -194,22 +132,28 @@ const changesChildOfRoot = (body: TxnBody): boolean =>
  * The CommitProcessor of an ended role applies the one txn that it had taken, although the tree has got it in another
  * way. Once the server serves again, only a txn from the log of that role is certainly such a one.
  */
-const isAppliedLate = ({ txn: { zxid }, cause }: EventOf<'applied'>, server: Server): boolean =>
-  cause === 'commit' &&
-  server.hasEndedRole &&
-  zxid > server.delivered &&
-  zxid <= (server.phase === 'serving' ? server.fastForwarded : server.tree);
+function* signsOfDelivery(
+  zxid: Zxid,
+  { endOfRole, tree, fastForwarded, phase, delivered }: TracedServer,
+): Iterable<Sign> {
+  if (endOfRole === undefined || zxid <= endOfRole || zxid > tree || zxid === delivered) return;
+  if (phase === 'serving' && zxid > fastForwarded) return;
+  yield ['ZABSIM-31', /\/delivered-uncommitted/];
+  yield ['ZABSIM-31', WRONG_TREE, 'lasts'];
+}
 
 /** A TRUNC keeps later snapshots. FileTxnLog.truncate also keeps one txn too many if the log cannot contain `zxid`. */
-function* signsOfTruncation(zxid: Zxid, { installed, recovered, replayed }: Server): Iterable<Sign> {
+function* signsOfTruncation(zxid: Zxid, { installed, recovered, replayed }: TracedServer): Iterable<Sign> {
   if (recovered === undefined || recovered.lastZxid <= zxid) return;
   const keepsOne = recovered.replayed === 1 || replayed.some((one) => one < zxid);
   if (recovered.snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'lasts'];
   else if (keepsOne && (zxid === installed || isEpochStart(zxid))) yield ['ZABSIM-33', WRONG_TREE, 'lasts'];
 }
 
-/** A server whose log has failed has acknowledged a txn that is only in its tree, or in a file that it never syncs. */
-function signsOfAck(zxid: Zxid, { hasLogFailed, logged, unlogged }: Server): readonly Sign[] {
+/** An ACK counts for a txn that is truncated, or after a failed write only in the tree or in a file without syncs. */
+function signsOfAck(zxid: Zxid, { hasLogFailed, logged, unlogged, cut }: TracedServer): readonly Sign[] {
+  if (cut !== undefined && cut.maxCommittedLog < zxid && zxid <= cut.peerLastZxid)
+    return [['ZABSIM-1', /\/too-few-disks/]];
   if (!hasLogFailed || zxid <= logged) return [];
   if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
   return [
@@ -218,11 +162,11 @@ function signsOfAck(zxid: Zxid, { hasLogFailed, logged, unlogged }: Server): rea
   ];
 }
 
-const replaysHole = ({ snapshotZxid, lastZxid }: EventOf<'recovered'>, { unlogged }: Server): boolean =>
+const replaysHole = ({ snapshotZxid, lastZxid }: EventOf<'recovered'>, { unlogged }: TracedServer): boolean =>
   unlogged.some((end) => snapshotZxid < end && end < lastZxid);
 
 /** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
-function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: Server): Iterable<Sign> {
+function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedServer): Iterable<Sign> {
   const isSkipped = (end: Zxid): boolean =>
     sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
   for (const shape of [WRONG_TREE, HOLE]) {
@@ -232,18 +176,18 @@ function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: Server):
 }
 
 /** A leader that knows of proposed members has a quorum of the old ones. */
-function* signsOfQuorum(sids: readonly Sid[], { members }: Server): Iterable<Sign> {
+function* signsOfQuorum(sids: readonly Sid[], { members }: TracedServer): Iterable<Sign> {
   if (members?.next !== undefined && createVerifier(members.current).containsQuorum(new Set(sids)))
     yield ['ZABSIM-17', /\/leader-without-quorum.*step=(connect|ackEpoch)/];
 }
 
 /** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
-function* signsOfError(message: string, server: Server): Iterable<Sign> {
-  const { phase, installed, hasFuzzySnapshot, unlogged, hasEndedRole, delivered } = server;
+function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
+  const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
   if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
   if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
   const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
   if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
   // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
-  else if (hasEndedRole && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
+  else if (endOfRole !== undefined && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
 }

@@ -175,6 +175,7 @@ describe('servers in lockstep', () => {
   });
 
   it.each([
+    'ZABSIM-8',
     'ZABSIM-12',
     'ZABSIM-17',
     'ZABSIM-27',

@@ -15,7 +15,7 @@ const z = (counter: number) => makeZxid(1, counter);
 const txn = (counter: number, body: TxnBody = createTxn('/a', 1)) => ({
   zxid: z(counter),
   sessionId: sessionId('0x1'),
-  cxid: 1,
+  cxid: counter,
   time: 0,
   body,
 });
@@ -31,7 +31,10 @@ const applied = (counter: number, cause: ApplyCause = 'commit'): TraceEvent => (
   digest: 0,
   cause,
 });
-const at = (type: 'logFlushed' | 'snapshotInstalled' | 'truncated', counter: number): TraceEvent => ({
+const at = (
+  type: 'logFlushed' | 'logTruncated' | 'snapshotInstalled' | 'truncated',
+  counter: number,
+): TraceEvent => ({
   type,
   zxid: z(counter),
 });
@@ -59,20 +62,40 @@ const recovered = (snapshot: number, last: number): TraceEvent => ({
   damagedSnapshots: 0,
   behindHole: 0,
 });
-const diffFrom = (counter: number): TraceEvent => ({
+const syncFrom = (counter: number, mode: 'DIFF' | 'TRUNC' = 'DIFF'): TraceEvent => ({
   type: 'syncDecision',
-  learner: sid(2),
-  mode: 'DIFF',
+  learner: sid(1),
+  mode,
   peerLastZxid: z(counter),
   minCommittedLog: z(8),
   maxCommittedLog: z(9),
   lastProcessedZxid: z(9),
   queued: 2,
 });
+const movedTo = (from: number): TraceEvent => ({
+  type: 'delivered',
+  from,
+  connection: 1,
+  packet: { type: 'REVALIDATE', sessionId: sessionId('0x1'), timeOut: 1 },
+});
 
+const OLD_REQUEST: TraceEvent = {
+  type: 'delivered',
+  from: 2,
+  connection: 1,
+  packet: {
+    type: 'REQUEST',
+    sessionId: sessionId('0x1'),
+    cxid: 1,
+    body: { op: 'closeSession' },
+    authInfo: [],
+  },
+};
+const CUT = [proposed(10), syncFrom(10, 'TRUNC')];
 const STOPPED: TraceEvent = { type: 'stoppedServing', reason: '' };
 const NEW_ROLE: TraceEvent = { type: 'state', from: 'LOOKING', to: 'FOLLOWING', reason: '' };
 const SYNCHRONIZING: TraceEvent = { type: 'zabState', to: 'SYNCHRONIZATION' };
+const SERVING: TraceEvent = { type: 'serving', epoch: 1, lastZxid: z(1), digest: 0 };
 const ACKED: TraceEvent = { type: 'newLeaderAcked', epoch: 1 };
 const EPOCH_ACKED: TraceEvent = { type: 'epochAcked', epoch: 2, acks: [1, 2].map(sid) };
 const MEMBERS = initialConfiguration(PLAN.ensemble);
@@ -107,6 +130,9 @@ const CASES: readonly Case[] = [
     APPLIED_LATE, [applied(1), applied(1)]],
   ['ZABSIM-31', 'a txn that is delivered twice after a role has ended', WRONG_TREE,
     APPLIED_LATE, [STOPPED, applied(1), applied(1)]],
+  ['ZABSIM-31', 'a txn of a DIFF that the next role applies again', 'p/delivered-uncommitted',
+    [STOPPED, applied(1, 'fastForward'), SERVING, applied(1)],
+    [STOPPED, applied(1, 'syncCommit'), SERVING, applied(1)]],
   ['ZABSIM-31', 'a hole while the server serves', HOLE,
     [applied(1), STOPPED, holeBefore(2)], [applied(1), holeBefore(2)]],
   ['ZABSIM-33', 'a wrong TRUNC to a txn of the log', WRONG_TREE,
@@ -124,7 +150,15 @@ const CASES: readonly Case[] = [
   ['ZABSIM-30', 'an early ACK with a healthy log', 'p/too-few-disks',
     [...LOST_WRITE, committed(3)], [NEW_ROLE, committed(3)]],
   ['ZOOKEEPER-2846', 'a wrong DIFF that begins behind the hole', WRONG_TREE,
-    [SNAP, diffFrom(4)], [SNAP, diffFrom(5)]],
+    [SNAP, syncFrom(4)], [SNAP, syncFrom(5)]],
+  ['ZABSIM-1', 'a TRUNC that also removes applied txns', 'p/lost-in-truncation',
+    [...CUT, at('logTruncated', 9)], [...CUT, at('logTruncated', 8)]],
+  ['ZABSIM-1', 'an early ACK of a later txn', 'p/too-few-disks',
+    [...CUT, committed(10)], [...CUT, committed(11)]],
+  ['ZABSIM-5', 'an old request from a server that does not own the session', 'p/requests-reordered',
+    [proposed(2), OLD_REQUEST, movedTo(2), proposed(1)], [proposed(2), OLD_REQUEST, movedTo(3), proposed(1)]],
+  ['ZABSIM-8', 'requests that one server has reordered', 'p/requests-reordered',
+    [proposed(2), movedTo(2), OLD_REQUEST, proposed(1)], [movedTo(2), proposed(2), OLD_REQUEST, proposed(1)]],
   ['ZABSIM-17', 'a leader without a quorum of the old members', 'p/leader-without-quorum(step=connect)',
     [RECONFIGURING, connected(1, 2)], [RECONFIGURING, connected(1)]],
   ['ZABSIM-37', 'wrong epochs without a failed write', 'p/current-above-accepted',

@@ -1,0 +1,116 @@
+import type { Txn } from '../../../protocol/database/txn.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
+import type { ConfigurationFiles } from '../../../protocol/membership.ts';
+import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import type { Party } from '../../../sim/trace/party.ts';
+import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
+
+/** What a leader has seen of a session. */
+interface Session {
+  /** The highest xid that it has proposed. */
+  lastXid: number;
+  /** The learner that has last asked for the session, and `lastXid` at that time. */
+  move?: { readonly to: Party; readonly lastXid: number };
+  /** By xid: who has forwarded the request, and the last move before it. */
+  readonly requests: Map<number, { readonly from: Party; readonly move: Session['move'] }>;
+}
+
+/** What the trace has shown of a server before the present event. */
+export class TracedServer {
+  /** The last txn in its tree, the last one in its log, and the last one that a CommitProcessor has applied. */
+  tree = NO_TXNS;
+  logged = NO_TXNS;
+  delivered = NO_TXNS;
+  /** The last txn that it has taken from its log at the end of a role. */
+  fastForwarded = NO_TXNS;
+  /** How it has last loaded its tree, and the last two txns that it has ever replayed. */
+  recovered: EventOf<'recovered'> | undefined;
+  replayed: readonly Zxid[] = [];
+  /** How far its last synchronization and the role after it have come. */
+  phase: 'synchronizing' | 'acked' | 'serving' | undefined;
+  /** Its last txn when this process last stopped serving. Undefined once a txn has been applied twice. */
+  endOfRole: Zxid | undefined;
+  /** The writes that have failed in its present role. */
+  readonly failed = new Set<EventOf<'writeFailed'>['write']>();
+  /** Whether a write of its log has failed in an earlier role of this process. */
+  hasLogFailed = false;
+  /** The ends of the holes in its log that failed writes have left, and of the one that its last SNAP has left. */
+  readonly unlogged: Zxid[] = [];
+  installed = NO_TXNS;
+  hasFuzzySnapshot = false;
+  members: ConfigurationFiles | undefined;
+  /** As a leader: the txns that it has proposed and not applied. */
+  outstanding: Txn[] = [];
+  readonly #sessions = new Map<SessionId, Session>();
+  /** As a learner: the last TRUNC that was to remove outstanding proposals of its leader. */
+  cut: EventOf<'syncDecision'> | undefined;
+
+  session(id: SessionId): Session {
+    return getOrAdd(this.#sessions, id, () => ({ lastXid: 0, requests: new Map() }));
+  }
+
+  follow(event: TraceEvent): void {
+    this.#followData(event);
+    this.#followRole(event);
+    if (event.type === 'delivered') this.#onPacket(event);
+  }
+
+  #onPacket({ from, packet }: EventOf<'delivered'>): void {
+    if (packet.type !== 'REQUEST' && packet.type !== 'REVALIDATE') return;
+    const session = this.session(packet.sessionId);
+    if (packet.type === 'REQUEST') session.requests.set(packet.cxid, { from, move: session.move });
+    else session.move = { to: from, lastXid: session.lastXid };
+  }
+
+  #followData(event: TraceEvent): void {
+    if (event.type === 'applied') this.#onApplied(event);
+    else if (event.type === 'logFlushed') this.logged = event.zxid;
+    else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = true;
+    else if (event.type === 'writeFailed') this.failed.add(event.write);
+    else if (event.type === 'configurationWritten') this.members = event;
+    else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
+    else if (event.type === 'recovered') {
+      this.recovered = event;
+      this.tree = this.logged = event.lastZxid;
+    }
+  }
+
+  #followRole(event: TraceEvent): void {
+    if (event.type === 'zabState' && event.to === 'SYNCHRONIZATION') this.phase = 'synchronizing';
+    else if (event.type === 'newLeaderAcked') this.phase = 'acked';
+    else if (event.type === 'serving') this.phase = 'serving';
+    else if (event.type === 'proposed') this.#onProposed(event.txn);
+    else if (event.type === 'started') this.#onStart();
+    else if (event.type === 'stoppedServing') [this.endOfRole, this.phase] = [this.tree, undefined];
+    else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole();
+  }
+
+  #onApplied({ txn: { zxid }, cause }: EventOf<'applied'>): void {
+    if (cause === 'commit' && zxid <= this.tree) this.endOfRole = undefined;
+    if (cause === 'commit') this.delivered = zxid;
+    if (cause === 'fastForward') this.fastForwarded = zxid;
+    if (cause === 'replay') this.replayed = [...this.replayed.slice(-1), zxid];
+    if (zxid > this.tree) this.tree = zxid;
+    this.outstanding = this.outstanding.filter((txn) => txn.zxid > zxid);
+  }
+
+  #onProposed(txn: Txn): void {
+    const session = this.session(txn.sessionId);
+    session.lastXid = Math.max(session.lastXid, txn.cxid);
+    this.outstanding.push(txn);
+  }
+
+  #onStart(): void {
+    this.endOfRole = undefined;
+    this.hasLogFailed = false;
+    this.failed.clear();
+  }
+
+  #onNewRole(): void {
+    this.hasLogFailed ||= this.failed.has('log');
+    if (this.failed.has('log') && this.tree > this.logged) this.unlogged.push(this.tree);
+    this.failed.clear();
+    this.outstanding = [];
+  }
+}
