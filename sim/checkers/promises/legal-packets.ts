@@ -37,19 +37,26 @@ export class LegalPackets extends PromiseChecker {
         this.#onError(exitAfterPacket, party, reason);
     },
     writeFailed: (party, { write }) => {
-      if (write === 'truncation') this.#truncationFailed.add(party);
+      // FileTxnSnapLog.truncateLog first closes the log, which writes what is still buffered.
+      if (write === 'truncation' || (write === 'log' && this.#truncating.has(party)))
+        this.#truncationFailed.add(party);
     },
+    truncated: (party) => void this.#truncating.delete(party),
     syncDecision: (leader, event) => {
       const learner = serverParty(event.learner);
       const sync = { at: this.now, leader, learner, mode: event.mode };
       this.#syncs.set(leader, sync);
       this.#syncs.set(learner, sync);
+      if (event.mode === 'TRUNC') this.#truncating.add(learner);
+      else this.#truncating.delete(learner);
     },
     newLeaderAcked: (party) => this.#onSuccess(party),
     serving: (party) => this.#onSuccess(party),
   };
   /** The newest synchronization in which each server takes part. */
   readonly #syncs = new Map<Party, Synchronization>();
+  /** Learners that have not yet carried out their TRUNC. */
+  readonly #truncating = new Set<Party>();
   /** Servers whose disk failed to truncate the log. */
   readonly #truncationFailed = new Set<Party>();
 

@@ -9,11 +9,11 @@ const LEADER = 1;
 const LEARNER = 2;
 
 /** Server 1 leads and has started to synchronize server 2. */
-function synchronizing(): TraceBuilder {
+function synchronizing(mode: 'DIFF' | 'TRUNC' = 'DIFF'): TraceBuilder {
   return new TraceBuilder().lead(LEADER, 1).emit(LEADER, {
     type: 'syncDecision',
     learner: sid(LEARNER),
-    mode: 'DIFF',
+    mode,
     peerLastZxid: makeZxid(1, 1),
     minCommittedLog: makeZxid(1, 1),
     maxCommittedLog: makeZxid(1, 4),
@@ -66,6 +66,14 @@ describe(NAME, () => {
   it('is kept when a learner exits because its disk cannot truncate the log', () => {
     const trace = synchronizing().emit(LEARNER, { type: 'writeFailed', write: 'truncation' });
     expect(trace.emit(LEARNER, exited(13)).broken).toEqual([]);
+  });
+
+  it('allows an exit after a failed write of the log only while a TRUNC closes that log', () => {
+    const truncated = synchronizing('TRUNC').emit(LEARNER, { type: 'truncated', zxid: makeZxid(1, 1) });
+    const broken = [synchronizing('TRUNC'), synchronizing('DIFF'), truncated].map(
+      (trace) => trace.emit(LEARNER, { type: 'writeFailed', write: 'log' }).emit(LEARNER, exited(13)).broken,
+    );
+    expect(broken).toEqual([[], [NAME], [NAME]]);
   });
 
   it('is broken when the truncation failed on another server, or before the last successful synchronization', () => {
