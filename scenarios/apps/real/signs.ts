@@ -150,8 +150,11 @@ function* signsOfTruncation(zxid: Zxid, { installed, recovered, replayed }: Trac
   else if (keepsOne && (zxid === installed || isEpochStart(zxid))) yield ['ZABSIM-33', WRONG_TREE, 'lasts'];
 }
 
-/** An ACK counts for a txn that is truncated, or after a failed write only in the tree or in a file without syncs. */
-function signsOfAck(zxid: Zxid, { hasLogFailed, logged, unlogged, cut }: TracedServer): readonly Sign[] {
+/** An ACK has counted for a txn that a TRUNC was to remove, or that was never synced after a failed write. */
+function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
+  const { hasLogFailed, logged, unlogged, cut, truncatedTo, recovered } = server;
+  if (truncatedTo !== undefined && truncatedTo < zxid && zxid === recovered?.lastZxid)
+    return [...signsOfTruncation(truncatedTo, server)].map(([issue]) => [issue, /\/too-few-disks/]);
   if (cut !== undefined && cut.maxCommittedLog < zxid && zxid <= cut.peerLastZxid)
     return [['ZABSIM-1', /\/too-few-disks/]];
   if (!hasLogFailed || zxid <= logged) return [];

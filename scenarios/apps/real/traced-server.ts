@@ -27,6 +27,8 @@ export class TracedServer {
   /** How it has last loaded its tree, and the last two txns that it has ever replayed. */
   recovered: EventOf<'recovered'> | undefined;
   replayed: readonly Zxid[] = [];
+  /** The zxid of the TRUNC, if that was why it has last loaded its tree. */
+  truncatedTo: Zxid | undefined;
   /** How far its last synchronization and the role after it have come. */
   phase: 'synchronizing' | 'acked' | 'serving' | undefined;
   /** Its last txn when this process last stopped serving. Undefined once a txn has been applied twice. */
@@ -70,7 +72,9 @@ export class TracedServer {
     else if (event.type === 'writeFailed') this.failed.add(event.write);
     else if (event.type === 'configurationWritten') this.members = event;
     else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
+    else if (event.type === 'truncated') this.truncatedTo = event.zxid;
     else if (event.type === 'recovered') {
+      this.truncatedTo = undefined;
       this.recovered = event;
       this.tree = this.logged = event.lastZxid;
     }

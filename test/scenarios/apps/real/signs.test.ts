@@ -139,6 +139,8 @@ const CASES: readonly Case[] = [
     [SNAP, recovered(5, 6), at('truncated', 5)], [recovered(5, 6), at('truncated', 5)]],
   ['ZABSIM-33', 'a TRUNC that keeps two txns', WRONG_TREE,
     [recovered(0, 1), at('truncated', 0)], [SNAP, recovered(5, 7), at('truncated', 5)]],
+  ['ZABSIM-33', 'an early ACK of another txn than the kept one', 'p/too-few-disks',
+    [recovered(0, 1), at('truncated', 0), committed(1)], [recovered(0, 1), at('truncated', 0), committed(2)]],
   ['ZOOKEEPER-4837', 'a wrong TRUNC without a later snapshot', WRONG_TREE,
     [recovered(6, 6), at('truncated', 5)], [recovered(4, 6), at('truncated', 5)]],
   ['ZABSIM-4', 'a hole at another place', HOLE,
