@@ -37,6 +37,7 @@ export const fuzzJson = (report: CampaignReport): FuzzJson => ({
   ...(report as Omit<CampaignReport, 'real'>),
   ...realJson(report),
   failures: report.failures.map((failure) => ({
+    ...(failure.defects && { brokenBy: { defects: failure.defects } }),
     ...failure,
     ...(report.real?.servers && { standing: standingOf(failure) }),
     reproduce: failureCommand(report, failure),

@@ -85,9 +85,7 @@ const BUILD = {
 
 export const REAL_JUDGE: Judge = {
   isExcused: (failure, real?: Reported) => isExcused(failure, real),
-  // With `allowsKnown`, a failure that seems unexplained may turn out to be known when it has been shrunk.
-  fails: (failure, real?: Reported) =>
-    (real?.allowsKnown !== true || failure.file !== undefined) && failsCampaign(failure, real),
+  fails: (failure, real?: Reported) => failsCampaign(failure, real),
   targetWith: buildWith<Reported>,
   identityOf,
   summarize,

@@ -36,8 +36,8 @@ export interface Judged extends Attribution {
 export interface Judge {
   /** Such a failure is neither shrunk nor saved. */
   isExcused(failure: Attribution, target?: Target): boolean;
-  /** Whether it is certain by now that the failure fails the campaign. It has a `file` once it has been shrunk. */
-  fails(failure: Judged & { readonly file?: string }, target?: Target): boolean;
+  /** Whether it is certain by now that the failure fails the campaign. */
+  fails(failure: Judged, target?: Target): boolean;
   /** The target that the file of this failure names. */
   targetWith(failure: Attribution, target?: Target): Target | undefined;
   /** What must be the same in all shards, and on resuming. `acrossBuilds`: without hashes, which builds may change. */
