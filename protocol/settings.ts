@@ -159,7 +159,7 @@ const SETTINGS = {
     description: 'Share of the snapshot’s size up to which the log on disk is sent instead; negative: never.',
   },
   juteMaxBuffer: {
-    value: { type: 'bytes', default: MAX_FRAME_LENGTH, min: 4096 },
+    value: { type: 'bytes', default: MAX_FRAME_LENGTH, min: 2048 },
     inZooKeeper: { property: 'jute.maxbuffer', reader: 'getInteger', since: '3.0.0' },
     description: 'jute.maxbuffer of servers and clients: the longest request and reply.',
   },

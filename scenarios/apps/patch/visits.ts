@@ -76,7 +76,7 @@ export class Visits implements TraceSink {
     const probesOf = new Map<Ranked, number[]>();
     for (const kept of this.#kept.values())
       for (const [probe, visit] of kept) getOrAdd(probesOf, visit, () => []).push(probe);
-    return [...probesOf].map(([{ rank: _, ...visit }, probes]) => ({ ...visit, probes }));
+    return [...probesOf].map(([{ phase, moment }, probes]) => ({ phase, probes, ...(moment && { moment }) }));
   }
 
   #momentOf(server: Party, now: Micros): Moment | undefined {

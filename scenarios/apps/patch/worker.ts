@@ -45,13 +45,15 @@ function withoutHooks({ classes }: LockstepHost) {
 /** Node cannot start the sources, so they use the workers of the last build. */
 const BUILT = import.meta.url.endsWith('.ts') ? '../../../dist/scenarios/apps/patch' : '.';
 
-export const patchWorkers = (setup: PatchSetup, hosts: Readonly<Record<Side, LockstepHost>>) =>
-  ({
-    createWorker: (limits) =>
-      new PatchWorker(limits, undefined, new URL(`${BUILT}/worker-process.js`, import.meta.url), setup),
-    createGuide: (draws) => new PatchGuide(draws),
-    drawPlan: (run, failure) => hosts[sideOf(failure)].attach(chosenRun(run).plan),
-  }) satisfies Partial<CampaignOptions>;
+export const patchWorkers = (
+  setup: PatchSetup,
+  hosts: Readonly<Record<Side, LockstepHost>>,
+): Partial<CampaignOptions> => ({
+  createWorker: (limits) =>
+    new PatchWorker(limits, undefined, new URL(`${BUILT}/worker-process.js`, import.meta.url), setup),
+  createGuide: (draws) => new PatchGuide(draws),
+  drawPlan: (run, failure) => hosts[sideOf(failure)].attach(chosenRun(run).plan),
+});
 
 export const sideOf = ({ origin }: Pick<ShrinkJob, 'origin'>): Side =>
   origin === 'baseline' ? origin : 'patch';

@@ -19,6 +19,7 @@ const REASONS = [
   /cached out of order|is not the next committed txn/,
   /EOFException/,
   /no snapshot found/i,
+  /not able to truncate/i,
   /CRC check failed/,
   /not able to find valid snapshots/i,
   /NullPointerException\)$|COMMIT of # without a proposal/,

@@ -36,7 +36,9 @@ export class Signs implements TraceSink {
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const server = this.#server(party);
-    for (const sign of this.#signsOfAcks(event) ?? signsIn(event, server, this.#plan))
+    for (const sign of this.#signsOfAcks(event) ??
+      this.#signsOfRefusal(event) ??
+      signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
     server.follow(event);
     if (event.type === 'syncDecision' && cutsProposals(event, server))
@@ -51,6 +53,16 @@ export class Signs implements TraceSink {
     if (event.type !== 'committed' && event.type !== 'established') return undefined;
     const zxid = event.type === 'committed' ? event.zxid : event.lastZxid;
     return event.acks.flatMap((sid) => signsOfAck(zxid, this.#server(serverParty(sid))));
+  }
+
+  /** A server has loaded a log that lacks the txn which created this very session. */
+  #signsOfRefusal(event: TraceEvent): readonly Sign[] | undefined {
+    if (event.type !== 'sessionRefused') return undefined;
+    const hasLostIt = ({ unloggedSessions, recovered }: TracedServer): boolean =>
+      unloggedSessions.some(
+        ({ sessionId, zxid }) => sessionId === event.sessionId && replays(recovered, zxid),
+      );
+    return [...this.#servers.values()].some(hasLostIt) ? [['ZABSIM-4', /\/false-expiry/, 'lasts']] : [];
   }
 
   /** The defects of the plan's releases that explain this failure. */
@@ -73,7 +85,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
-      return replaysHole(event, server) ? [['ZABSIM-4', WRONG_TREE, 'lasts']] : [];
+      return server.unlogged.some((end) => replays(event, end)) ? [['ZABSIM-4', WRONG_TREE, 'lasts']] : [];
     case 'syncDecision':
       return signsOfSynchronization(event, server);
     case 'epochFixed':
@@ -165,8 +177,8 @@ function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
   ];
 }
 
-const replaysHole = ({ snapshotZxid, lastZxid }: EventOf<'recovered'>, { unlogged }: TracedServer): boolean =>
-  unlogged.some((end) => snapshotZxid < end && end < lastZxid);
+const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid): boolean =>
+  recovered !== undefined && recovered.snapshotZxid < zxid && zxid < recovered.lastZxid;
 
 /** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
 function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedServer): Iterable<Sign> {
@@ -189,8 +201,13 @@ function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
   const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
   if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
   if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
+  // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.
+  if (server.truncatedTo !== undefined && server.truncatedTo < installed && server.logged === installed)
+    yield ['ZOOKEEPER-4837', /Not able to truncate/];
   const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
   if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
+  else if (server.unsynced.some(([after, before]) => after < missing && missing < before))
+    yield ['ZABSIM-30', HOLE];
   // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
   else if (endOfRole !== undefined && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
 }

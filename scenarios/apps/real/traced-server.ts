@@ -40,6 +40,12 @@ export class TracedServer {
   /** The ends of the holes in its log that failed writes have left, and of the one that its last SNAP has left. */
   readonly unlogged: Zxid[] = [];
   installed = NO_TXNS;
+  /** The txns that have created sessions: those of its role, and those in the holes of failed writes. */
+  #created: Txn[] = [];
+  readonly unloggedSessions: Txn[] = [];
+  /** The txns between a failed write of its log and the next sync of that process. Their file may have had no sync. */
+  readonly unsynced: (readonly [after: Zxid, before: Zxid])[] = [];
+  #awaitsSync = false;
   hasFuzzySnapshot = false;
   members: ConfigurationFiles | undefined;
   /** As a leader: the txns that it has proposed and not applied. */
@@ -67,7 +73,7 @@ export class TracedServer {
 
   #followData(event: TraceEvent): void {
     if (event.type === 'applied') this.#onApplied(event);
-    else if (event.type === 'logFlushed') this.logged = event.zxid;
+    else if (event.type === 'logFlushed') this.#onFlushed(event.zxid);
     else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = true;
     else if (event.type === 'writeFailed') this.failed.add(event.write);
     else if (event.type === 'configurationWritten') this.members = event;
@@ -90,13 +96,21 @@ export class TracedServer {
     else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole();
   }
 
-  #onApplied({ txn: { zxid }, cause }: EventOf<'applied'>): void {
+  #onApplied({ txn, cause }: EventOf<'applied'>): void {
+    const { zxid } = txn;
+    if (txn.body.type === 'createSession') this.#created.push(txn);
     if (cause === 'commit' && zxid <= this.tree) this.endOfRole = undefined;
     if (cause === 'commit') this.delivered = zxid;
     if (cause === 'fastForward') this.fastForwarded = zxid;
     if (cause === 'replay') this.replayed = [...this.replayed.slice(-1), zxid];
     if (zxid > this.tree) this.tree = zxid;
     this.outstanding = this.outstanding.filter((txn) => txn.zxid > zxid);
+  }
+
+  #onFlushed(zxid: Zxid): void {
+    if (this.#awaitsSync) this.unsynced.push([this.logged, zxid]);
+    this.#awaitsSync = false;
+    this.logged = zxid;
   }
 
   #onProposed(txn: Txn): void {
@@ -107,13 +121,18 @@ export class TracedServer {
 
   #onStart(): void {
     this.endOfRole = undefined;
-    this.hasLogFailed = false;
+    this.hasLogFailed = this.#awaitsSync = false;
     this.failed.clear();
   }
 
   #onNewRole(): void {
+    this.#awaitsSync ||= this.failed.has('log');
     this.hasLogFailed ||= this.failed.has('log');
-    if (this.failed.has('log') && this.tree > this.logged) this.unlogged.push(this.tree);
+    if (this.failed.has('log') && this.tree > this.logged) {
+      this.unlogged.push(this.tree);
+      this.unloggedSessions.push(...this.#created.filter(({ zxid }) => zxid > this.logged));
+    }
+    this.#created = [];
     this.failed.clear();
     this.outstanding = [];
   }

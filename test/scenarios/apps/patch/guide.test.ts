@@ -26,7 +26,13 @@ const RARE = 3;
 const lessonOf = (index: number): Lesson => ({
   index,
   cost: 1,
-  visits: [{ probes: index === RARE ? [0, 32] : [0], phase: '', moment: { event: 'serving', count: 1, delayMs: 0.25 } }],
+  visits: [
+    {
+      probes: index === RARE ? [0, 32] : [0],
+      phase: '',
+      moment: { event: 'serving', count: 1, delayMs: 0.25 },
+    },
+  ],
 });
 const runOf = (choice: Recipe) => chosenRun({ draws: { ...DRAWS, choice }, index: 0 });
 
@@ -73,43 +79,61 @@ describe('the guide', () => {
   it('chooses runs that a failure file can hold', () => {
     for (const { plan } of recipes.slice(0, 80).map(runOf)) {
       const loaded = loadText('run.yaml', writeScenario(plan, ''));
-      assert(loaded.ok, writeScenario(plan, ''));
+      assert(loaded.ok, loaded.ok ? '' : JSON.stringify(loaded.problems));
       expect(loaded.plan.preempt).toEqual(plan.preempt);
-      expect(loaded.plan.timeline.map(({ trigger }) => trigger)).toEqual(plan.timeline.map(({ trigger }) => trigger));
+      expect(loaded.plan.timeline.map(({ trigger }) => trigger)).toEqual(
+        plan.timeline.map(({ trigger }) => trigger),
+      );
     }
   });
 });
 
-it.each(['newLeaderAcked', 'applied', 'logFlushed'])('an added fault strikes when a thread is at a line after %s', (type) => {
-  const parent = { seed: '7/0', base: 'ZOOKEEPER-4537' };
-  const { plan, seed } = runOf(parent);
-  const [visits, times] = [new Visits(seed, plan.durationMs), [] as number[]];
-  const line: TraceSink = {
-    onEvent(at, party, event) {
-      if (event.type === type && times.push(toMs(at)) === 2) visits.onReached(party, [0], at);
-    },
-  };
-  runSimulation(plan, seed, { sinks: [visits, line] });
-  const moment = defined(visits.all[0]?.moment, 'a moment');
-  const { faults } = runSimulation(runOf({ ...parent, faults: [{ moment, subSeed: 1 }] }).plan, seed);
-  expect(faults.map(({ atMs }) => atMs)).toContain(times[1]);
-});
+it.each(['newLeaderAcked', 'applied', 'logFlushed'])(
+  'an added fault strikes when a thread is at a line after %s',
+  (type) => {
+    const parent = { seed: '7/0', base: 'ZOOKEEPER-4537' };
+    const { plan, seed } = runOf(parent);
+    const [visits, times] = [new Visits(seed, plan.durationMs), [] as number[]];
+    const line: TraceSink = {
+      onEvent(at, party, event) {
+        if (event.type === type && times.push(toMs(at)) === 2) visits.onReached(party, [0], at);
+      },
+    };
+    runSimulation(plan, seed, { sinks: [visits, line] });
+    const moment = defined(visits.all[0]?.moment, 'a moment');
+    const { faults } = runSimulation(runOf({ ...parent, faults: [{ moment, subSeed: 1 }] }).plan, seed);
+    expect(faults.map(({ atMs }) => atMs)).toContain(times[1]);
+  },
+);
 
 describe('the exception before a failure', () => {
   const entry = (second: number, level: string, method: string): string =>
     `2026-01-01 00:00:0${second},000 [myid:] - ${level} [t:C@1] - Oops\njava.io.E${second}\n\tat a.b.${method}(C.java:1)\n`;
-  const chosenOf = (...texts: string[]) => exceptionIn(texts.map((text) => ({ server: 'zk', text })), changes)?.stack[0];
+  const chosenOf = (...texts: string[]) =>
+    exceptionIn(
+      texts.map((text) => ({ server: 'zk', text })),
+      changes,
+    )?.stack[0];
 
   it.each([
     ['is none if servers only warn of others', [entry(1, 'WARN ', 'C.run')], undefined],
-    ['is the last error of any server', [entry(2, 'ERROR', 'C.run'), entry(1, 'ERROR', 'C.run')], 'java.io.E2'],
-    ['is one in a changed method first', [entry(1, 'WARN ', 'Leader.lambda$lead$0') + entry(2, 'ERROR', 'C.run')], 'java.io.E1'],
+    [
+      'is the last error of any server',
+      [entry(2, 'ERROR', 'C.run'), entry(1, 'ERROR', 'C.run')],
+      'java.io.E2',
+    ],
+    [
+      'is one in a changed method first',
+      [entry(1, 'WARN ', 'Leader.lambda$lead$0') + entry(2, 'ERROR', 'C.run')],
+      'java.io.E1',
+    ],
   ])('%s', (_, texts, expected) => {
     expect(chosenOf(...texts)).toBe(expected);
   });
 
   it('is found after any other text in the log', () => {
-    const finds = (text: string): boolean => chosenOf(`${text}\n${entry(1, 'ERROR', 'Leader.lead')}`) === 'java.io.E1';
+    const finds = (text: string): boolean =>
+      chosenOf(`${text}\n${entry(1, 'ERROR', 'Leader.lead')}`) === 'java.io.E1';
     expect(fc.check(fc.property(fc.string({ unit: 'binary' }), finds), { seed: 1 }).failed).toBe(false);
   });
 });

@@ -200,6 +200,41 @@ describe('the sign of a defect', () => {
     expect(defectsOf([proposed(1)], 'p/no-write', 2000)).toEqual([]);
   });
 
+  it('explains the expiry only of a session whose creation is in a hole that was loaded', () => {
+    const created: TraceEvent = {
+      type: 'applied',
+      txn: txn(2, { type: 'createSession', timeOut: 1 }),
+      digest: 0,
+      cause: 'commit',
+    };
+    const after = (snapshot: number, id: string) =>
+      defectsOf(
+        [
+          created,
+          ...LOST_WRITE,
+          recovered(snapshot, 5),
+          { type: 'sessionRefused', sessionId: sessionId(id), reason: 'expired' },
+        ],
+        'p/false-expiry',
+      );
+    expect([after(0, '0x1'), after(0, '0x2'), after(3, '0x1')]).toEqual([['ZABSIM-4'], [], []]);
+  });
+
+  it('explains a hole after a failed write only up to the next sync', () => {
+    const before = (counter: number) =>
+      defectsOf([...LOST_WRITE, at('logFlushed', 6), at('logFlushed', 9), holeBefore(counter)], HOLE);
+    expect([before(6), before(8)]).toEqual([['ZABSIM-30'], []]);
+  });
+
+  it('explains a failed TRUNC only if it goes to before a SNAP', () => {
+    const to = (counter: number) =>
+      defectsOf(
+        [at('snapshotInstalled', 3), at('truncated', counter), error()],
+        'p/r(reason=Not able to truncate)',
+      );
+    expect([to(2), to(3)]).toEqual([['ZOOKEEPER-4837'], []]);
+  });
+
   it('explains nothing on a release that has repaired the defect', () => {
     const [shape, plan] = [refused('#, is older than the last zxid'), { ...PLAN, release: '3.4.14' }];
     expect(defectsOf([SYNCHRONIZING, error()], shape, 1000, plan)).toEqual([]);
