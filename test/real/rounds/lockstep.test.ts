@@ -72,6 +72,15 @@ describe('servers in lockstep', () => {
       .map(({ at }) => at);
   }
 
+  it('lose time in the methods of `preempt`', () => {
+    const longestCommit = (method: string): number => {
+      const plan = scenario(`${WRITER}\npreempt: [${method}]\nduration: 3s`);
+      const [proposed, committed] = [timesOf('proposed', plan), timesOf('committed', plan)];
+      return Math.max(...committed.map((at, index) => at - (proposed[index] ?? at)));
+    };
+    expect(longestCommit('SyncRequestProcessor.run')).toBeGreaterThan(2 * longestCommit('Nobody.calls'));
+  });
+
   it('give a seed the same run in a new JVM, after other runs, with logs, and from their recording', () => {
     const answers: string[] = [];
     const { fingerprint } = runOn(host, CRASH, '1', { answers });
