@@ -1,7 +1,7 @@
 /** The lines in which two programs differ, and the probes with which a process reports that it has reached them. */
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import type { ChangedLine } from '../trace/changed-lines.ts';
+import type { ChangedLine } from './changed-lines.ts';
 import type { Cache } from './cache.ts';
 import { runJava } from './jdk.ts';
 import type { Program } from './prepare.ts';

@@ -1,7 +1,7 @@
 /** What the runs of a campaign have to do with the lines of a patch. */
 import type { DefectExplanation } from '../../../scenarios/fuzz/campaign/report.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
-import type { ChangeCoverage } from '../../../sim/trace/changed-lines.ts';
+import type { ChangeCoverage } from '../../../sim/jvm/changed-lines.ts';
 import { printable } from '../display-width.ts';
 
 const MOST_RANGES = 8;

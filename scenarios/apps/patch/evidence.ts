@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { folderName, LOG_FILE } from '../../../sim/real/server-files.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/trace/changed-lines.ts';
+import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/jvm/changed-lines.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../protocol/assert.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { Random } from '../../../sim/kernel/random.ts';
-import { lineOfProbe } from '../../../sim/trace/changed-lines.ts';
+import { lineOfProbe } from '../../../sim/jvm/changed-lines.ts';
 import type { Guide } from '../../fuzz/campaign/guide.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';

@@ -21,7 +21,7 @@ import { settingsOf } from '../real/judge.ts';
 import type { Moment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
-export interface Source {
+interface Source {
   readonly index: number;
   readonly profile?: ProfileName | undefined;
 }
@@ -35,7 +35,7 @@ export interface Recipe extends Choice {
   readonly preempt?: readonly string[];
 }
 
-export const recipeOf = ({ choice }: Draws): Recipe => defined(choice, 'the recipe of the run') as Recipe;
+const recipeOf = ({ choice }: Draws): Recipe => defined(choice, 'the recipe of the run') as Recipe;
 
 /** The defects that these releases do not have, and whose scenarios real servers can carry out. */
 export const repairedDefects = (releases: readonly string[]): readonly string[] =>

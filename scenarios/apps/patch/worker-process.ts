@@ -2,7 +2,7 @@
 import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import type { ChangedLine } from '../../../sim/trace/changed-lines.ts';
+import type { ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { Side } from '../../fuzz/campaign/judge.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';

@@ -3,7 +3,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { changesBetween } from '../../../sim/jvm/changes.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
-import type { ChangedLine } from '../../../sim/trace/changed-lines.ts';
+import type { ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import type { Side, Trial } from '../../fuzz/campaign/judge.ts';
 import type { CampaignOptions } from '../../fuzz/campaign/options.ts';
 import { ProcessWorker, type Violated } from '../../fuzz/campaign/process-worker.ts';

@@ -1,5 +1,5 @@
 /** The judge of a campaign on real servers, and what it has besides the usual settings and results. */
-import { type ChangeCoverage, changeCoverage, type ChangedLine } from '../../../sim/trace/changed-lines.ts';
+import { type ChangeCoverage, changeCoverage, type ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { Judge, Target } from '../../fuzz/campaign/judge.ts';
 import { isCount, isText, listOf, objectWith, optional } from '../../fuzz/campaign/json-checks.ts';

@@ -5,7 +5,7 @@ import { Cache } from '../../../sim/jvm/cache.ts';
 import { changesBetween } from '../../../sim/jvm/changes.ts';
 import { prepareJdk, prepareProgram } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
-import { changeCoverage, type ChangedLine } from '../../../sim/trace/changed-lines.ts';
+import { changeCoverage, type ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { JAVA_25, runJdk } from './java-25.ts';
 

@@ -1,5 +1,3 @@
-import { sum } from '../kernel/numbers.ts';
-
 /** A line of a patched build whose bytecode the baseline does not have, or that stands beside deleted code. */
 export interface ChangedLine {
   /** With the folders of its package. */
@@ -36,7 +34,7 @@ export function changeCoverage(lines: readonly ChangedLine[], reached: readonly 
   return {
     lines: lines.length,
     reachedLines: probes.size,
-    branches: sum(lines, ({ branches }) => branches),
+    branches: lines.reduce((total, { branches }) => total + branches, 0),
     reachedBranches: reached.filter((probe) => probe % PROBES_PER_LINE !== 0).length,
     never: rangesOf(lines, (line) => !probes.has(line)),
     partly: rangesOf(lines, (line) => (probes.get(line) ?? Infinity) <= line.branches),
