@@ -14,7 +14,7 @@ import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
-const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZOOKEEPER-4689'];
+const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZOOKEEPER-4689'];
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
@@ -29,6 +29,8 @@ export class Signs implements TraceSink {
   readonly #plan: RunPlan;
   readonly #found: { readonly sign: Sign; readonly ms: number }[] = [];
   readonly #servers = new Map<Party, TracedServer>();
+  /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
+  readonly #appliedEarly = new Set<number>();
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
@@ -38,6 +40,7 @@ export class Signs implements TraceSink {
     const server = this.#server(party);
     for (const sign of this.#signsOfAcks(event) ??
       this.#signsOfRefusal(event) ??
+      this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
     server.follow(event);
@@ -65,6 +68,19 @@ export class Signs implements TraceSink {
     return [...this.#servers.values()].some(hasLostIt) ? [['ZABSIM-4', /\/false-expiry/, 'lasts']] : [];
   }
 
+  /** LearnerHandler.run refuses a learner whose members are newer than the leader's. */
+  #signsOfMembers(event: TraceEvent, { phase, members }: TracedServer): readonly Sign[] | undefined {
+    if (event.type === 'reconfigured' && phase === 'acked') {
+      const proposals = [...this.#servers.values()].flatMap(({ outstanding }) => outstanding);
+      if (proposals.some(({ zxid }) => zxid === event.version)) this.#appliedEarly.add(event.version);
+    }
+    if (event.type !== 'delivered' || !('configVersion' in event.packet)) return undefined;
+    const { configVersion = 0 } = event.packet;
+    const isRefused =
+      configVersion > (members?.current.version ?? 0) && this.#appliedEarly.delete(configVersion);
+    return isRefused ? [['ZABSIM-14', /\/not-serving\(up/, 'lasts']] : [];
+  }
+
   /** The defects of the plan's releases that explain this failure. */
   defectsOf({ shape = '', atMs = Infinity }: Pick<PromiseResult, 'shape' | 'atMs'>): readonly string[] {
     const issues = this.#found.flatMap(({ sign: [issue, explained, damage], ms }) =>
@@ -85,7 +101,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
-      return server.unlogged.some((end) => replays(event, end)) ? [['ZABSIM-4', WRONG_TREE, 'lasts']] : [];
+      return signsOfRecovery(event, server);
     case 'syncDecision':
       return signsOfSynchronization(event, server);
     case 'epochFixed':
@@ -175,6 +191,16 @@ function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
     ['ZABSIM-30', /\/too-few-disks/],
     ['ZABSIM-30', /refused-to-start.*cached out of order/, 'lasts'],
   ];
+}
+
+function* signsOfRecovery(
+  recovered: EventOf<'recovered'>,
+  { unlogged, cutAtRoll }: TracedServer,
+): Iterable<Sign> {
+  if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'lasts'];
+  // FileTxnIterator.init begins at the empty file, so nothing is replayed.
+  if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
+    yield ['ZABSIM-39', /\/lost-in-recovery/];
 }
 
 const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid): boolean =>

@@ -47,6 +47,9 @@ export class TracedServer {
   readonly unsynced: (readonly [after: Zxid, before: Zxid])[] = [];
   #awaitsSync = false;
   hasFuzzySnapshot = false;
+  /** The end of its log after a crash that has taken txns just after a roll. An empty file may have a later name. */
+  cutAtRoll: Zxid | undefined;
+  #hasRolled = false;
   members: ConfigurationFiles | undefined;
   /** As a leader: the txns that it has proposed and not applied. */
   outstanding: Txn[] = [];
@@ -74,7 +77,9 @@ export class TracedServer {
   #followData(event: TraceEvent): void {
     if (event.type === 'applied') this.#onApplied(event);
     else if (event.type === 'logFlushed') this.#onFlushed(event.zxid);
-    else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = true;
+    else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = this.#hasRolled = true;
+    else if (event.type === 'crashed' && event.lost > 0 && this.#hasRolled)
+      this.cutAtRoll = event.durableZxid;
     else if (event.type === 'writeFailed') this.failed.add(event.write);
     else if (event.type === 'configurationWritten') this.members = event;
     else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
@@ -109,7 +114,7 @@ export class TracedServer {
 
   #onFlushed(zxid: Zxid): void {
     if (this.#awaitsSync) this.unsynced.push([this.logged, zxid]);
-    this.#awaitsSync = false;
+    this.#awaitsSync = this.#hasRolled = false;
     this.logged = zxid;
   }
 

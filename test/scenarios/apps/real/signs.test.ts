@@ -226,6 +226,29 @@ describe('the sign of a defect', () => {
     expect([before(6), before(8)]).toEqual([['ZABSIM-30'], []]);
   });
 
+  it('explains a log that is not replayed only after a loss of power just after a roll', () => {
+    const roll: TraceEvent = { type: 'snapshotStarted', zxid: z(1) };
+    const crash = (lost: number): TraceEvent => ({ type: 'crashed', lost, durableZxid: z(2) });
+    const after = (...events: TraceEvent[]) => defectsOf([...events, recovered(5, 5)], 'p/lost-in-recovery');
+    expect(after(roll, crash(1))).toEqual(['ZABSIM-39']);
+    expect([after(roll, crash(0)), after(roll, at('logFlushed', 2), crash(1))]).toEqual([[], []]);
+  });
+
+  it('explains a refused learner only if its members were applied before their commit', () => {
+    const joins: readonly TraceEvent[] = [
+      { type: 'newLeaderAcked', epoch: 1 },
+      { type: 'reconfigured', version: z(2), voters: [], observers: [] },
+      {
+        type: 'delivered',
+        from: 2,
+        connection: 1,
+        packet: { type: 'FOLLOWERINFO', zxid: z(0), sid: sid(2), configVersion: z(2) },
+      },
+    ];
+    const after = (...events: TraceEvent[]) => defectsOf([...events, ...joins], 'p/not-serving(up)');
+    expect([after(proposed(2)), after(proposed(2), applied(2))]).toEqual([['ZABSIM-14'], []]);
+  });
+
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
     const to = (counter: number) =>
       defectsOf(
