@@ -127,8 +127,8 @@ export abstract class Server<Code extends ClientProcess = ClientProcess> extends
   /** The dynamic configurations on its disk. */
   abstract get configuration(): ConfigurationFiles | undefined;
 
-  /** Whether ZooKeeper ended the last process because a write to the disk had failed. */
-  abstract get exitedOverWrite(): boolean;
+  /** Whether the last process ended because a write had failed, or because a fault had damaged its data as it ran. */
+  abstract get exitedOverDisk(): boolean;
 
   /**
    * `lose` says which unflushed writes are lost. With `powerLost`, peers do not learn that their connections are gone.

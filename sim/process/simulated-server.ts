@@ -43,7 +43,7 @@ export class SimulatedServer extends Server<ServerMain> {
   readonly #threads = new Map<Stage, Thread>();
   override peer: ServerMain | undefined = undefined;
   #stageDelay: Distribution;
-  #exitedOverWrite = false;
+  #exitedOverDisk = false;
   /** Undefined unless the plan has `dns`. */
   #addresses: ServerAddresses | undefined = undefined;
 
@@ -95,7 +95,7 @@ export class SimulatedServer extends Server<ServerMain> {
       statedData: this.init.statedData.planned,
     });
     this.peer = peer;
-    this.#exitedOverWrite = false;
+    this.#exitedOverDisk = false;
     this.#addresses =
       network.dns &&
       new ServerAddresses(config, this.release, (address) => network.lookUp(this, address, true));
@@ -144,8 +144,8 @@ export class SimulatedServer extends Server<ServerMain> {
     this.disk.files.configuration = undefined;
   }
 
-  override get exitedOverWrite(): boolean {
-    return !this.isUp && this.#exitedOverWrite;
+  override get exitedOverDisk(): boolean {
+    return !this.isUp && this.#exitedOverDisk;
   }
 
   // -------------------------------------------------------------------------------------------- effects
@@ -238,7 +238,7 @@ export class SimulatedServer extends Server<ServerMain> {
     this.step(() => {
       if (write === 'log') this.disk.reopenLog();
       this.peer?.onWriteFailed(write);
-      this.#exitedOverWrite = this.recorder.has('exit');
+      this.#exitedOverDisk = this.recorder.has('exit');
     });
   }
 }

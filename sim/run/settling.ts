@@ -151,8 +151,7 @@ export class Settling implements TraceSink {
     const { queue, processes } = this.#cluster;
     // A server that exits over an earlier fault is started again. A server that was paused may only now learn of a
     // failed write, and a listener exits a second after its last attempt to bind.
-    for (const server of processes.servers)
-      if (server.exitedOverWrite || server.exitedOverName) server.boot();
+    for (const server of processes.servers) if (server.exitedOverDisk || server.exitedOverName) server.boot();
     this.#explainLateWrite(deadline);
     if (this.#isReached()) {
       this.#record('settlingReached');

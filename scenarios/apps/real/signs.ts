@@ -170,11 +170,17 @@ function* signsOfDelivery(
   yield ['ZABSIM-31', WRONG_TREE, 'lasts'];
 }
 
-/** A TRUNC keeps later snapshots. FileTxnLog.truncate also keeps one txn too many if the log cannot contain `zxid`. */
-function* signsOfTruncation(zxid: Zxid, { installed, recovered, replayed }: TracedServer): Iterable<Sign> {
-  if (recovered === undefined || recovered.lastZxid <= zxid) return;
-  const keepsOne = recovered.replayed === 1 || replayed.some((one) => one < zxid);
-  if (recovered.snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'lasts'];
+/**
+ * A TRUNC keeps the snapshots that contain later txns, also a fuzzy one with an earlier name. FileTxnLog.truncate keeps
+ * one txn too many if the log cannot contain `zxid`.
+ */
+function* signsOfTruncation(zxid: Zxid, server: TracedServer): Iterable<Sign> {
+  const { installed, recovered, replayed, snapshotEnds } = server;
+  if (recovered === undefined) return;
+  const { snapshotZxid, lastZxid } = recovered;
+  const keepsOne = lastZxid > zxid && (recovered.replayed === 1 || replayed.some((one) => one < zxid));
+  if (Math.max(snapshotZxid, snapshotEnds.get(snapshotZxid) ?? NO_TXNS) > zxid)
+    yield ['ZOOKEEPER-4837', WRONG_TREE, 'lasts'];
   else if (keepsOne && (zxid === installed || isEpochStart(zxid))) yield ['ZABSIM-33', WRONG_TREE, 'lasts'];
 }
 

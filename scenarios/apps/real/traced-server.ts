@@ -47,6 +47,8 @@ export class TracedServer {
   readonly unsynced: (readonly [after: Zxid, before: Zxid])[] = [];
   #awaitsSync = false;
   hasFuzzySnapshot = false;
+  /** The last txn that each snapshot may contain, by the zxid in its name. */
+  readonly snapshotEnds = new Map<Zxid, Zxid>();
   /** The end of its log after a crash that has taken txns just after a roll. An empty file may have a later name. */
   cutAtRoll: Zxid | undefined;
   #hasRolled = false;
@@ -65,6 +67,7 @@ export class TracedServer {
     this.#followData(event);
     this.#followRole(event);
     if (event.type === 'delivered') this.#onPacket(event);
+    else if (event.type === 'snapshotTaken') this.snapshotEnds.set(event.zxid, this.tree);
   }
 
   #onPacket({ from, packet }: EventOf<'delivered'>): void {

@@ -63,6 +63,8 @@ export class RealServer extends Server {
   readonly #round: number;
   #lastError = '';
   #hasExited = false;
+  /** A fault has made the data unreadable while the last process ran. */
+  #hasDamagedData = false;
   #zooCfgEdition = 0;
   /** Set by the fault slowCpu. */
   #stageDelay: Distribution | undefined;
@@ -110,8 +112,8 @@ export class RealServer extends Server {
     return this.disk.view;
   }
 
-  override get exitedOverWrite(): boolean {
-    return this.#hasExited && this.disk.hasFailed;
+  override get exitedOverDisk(): boolean {
+    return this.#hasExited && (this.disk.hasFailed || this.#hasDamagedData);
   }
 
   protected override get process(): Sockets | undefined {
@@ -161,7 +163,7 @@ export class RealServer extends Server {
       members: this.configuration,
     });
     this.#lastError = '';
-    this.#hasExited = false;
+    this.#hasExited = this.#hasDamagedData = false;
     this.disk.onStart();
     jvm.send('slowCpu', this.#stageDelay !== undefined);
     jvm.send('start');
@@ -214,7 +216,10 @@ export class RealServer extends Server {
 
   /** A running server has gone on logging since its files were read. */
   #onDamaged(report: Omit<EventOf<'dataDamaged'>, 'type'>): void {
-    if (this.isUp && report.refuses) this.jvm.send('dataDamaged');
+    if (this.isUp && report.refuses) {
+      this.#hasDamagedData = true;
+      this.jvm.send('dataDamaged');
+    }
     const isIntact = this.isUp && report.lastZxid === report.before;
     const { flushedZxid } = this.disk;
     const positions = isIntact && { before: flushedZxid, lastZxid: flushedZxid };

@@ -1,4 +1,4 @@
-/** The commands of reports/manual/real-servers.md with Java 25, on Debian's ZooKeeper 3.8.0. */
+/** The commands of real-servers.md and patches.md in reports/manual, with Java 25, on Debian's ZooKeeper 3.8.0. */
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -266,6 +266,17 @@ duration: 5s`,
     expect([struck(runOn(host, plan)), struck(runSimulation(plan, '1'))]).toEqual([count, count]);
   });
 
+  it('are started again if they meet damaged data only after the faults, and then refuse to start', () => {
+    const faults =
+      '{ at: 2s, flipBit: zk1 }, { then: 0s, flipBit: zk1, in: snapshot }, { at: 2999ms, crash: leader }';
+    const plan = scenario(`${WRITER}\nnetwork: { latency: 5ms }\ntimeline: [${faults}]\nduration: 3s`);
+    const { records, broken } = traceOf(plan);
+    const order = records
+      .map(({ event }) => event.type)
+      .filter((type) => /^(settlingBegan|exited)$/.test(type));
+    expect([order, broken]).toEqual([['settlingBegan', 'exited', 'exited'], []]);
+  });
+
   it('let a fault change the data of a server that has never started', () => {
     const timeline = 'timeline: [{ at: 1500ms, copyData: zk3, source: zk1 }, { at: 1600ms, restart: zk3 }]';
     const plan = scenario(`${WRITER}\nstartLater: [zk3]\n${timeline}\nduration: 3s`);

@@ -38,6 +38,7 @@ const at = (
   type,
   zxid: z(counter),
 });
+const taken = (counter: number): TraceEvent => ({ type: 'snapshotTaken', zxid: z(counter), nodes: 1 });
 const committed = (counter: number): TraceEvent => ({
   type: 'committed',
   epoch: 1,
@@ -143,6 +144,9 @@ const CASES: readonly Case[] = [
     [recovered(0, 1), at('truncated', 0), committed(1)], [recovered(0, 1), at('truncated', 0), committed(2)]],
   ['ZOOKEEPER-4837', 'a wrong TRUNC without a later snapshot', WRONG_TREE,
     [recovered(6, 6), at('truncated', 5)], [recovered(4, 6), at('truncated', 5)]],
+  ['ZOOKEEPER-4837', 'a wrong TRUNC with a fuzzy snapshot that ends before it', WRONG_TREE,
+    [applied(6), taken(4), recovered(4, 5), at('truncated', 5)],
+    [applied(5), taken(4), applied(6), recovered(4, 5), at('truncated', 5)]],
   ['ZABSIM-4', 'a hole at another place', HOLE,
     [...LOST_WRITE, holeBefore(3)], [...LOST_WRITE, holeBefore(7)]],
   ['ZABSIM-4', 'a wrong tree from a snapshot behind the hole', WRONG_TREE,
