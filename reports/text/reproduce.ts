@@ -276,7 +276,7 @@ function command(
   ]);
 }
 
-/** `Zabsim 0.2.0, build 3f2a9c1d` */
+/** `Zabsim 0.3.0, build 3f2a9c1d` */
 export const buildText = ({ version, build }: Built): string =>
   `Zabsim ${version}, ${build === undefined ? 'an older build' : `build ${build}`}`;
 

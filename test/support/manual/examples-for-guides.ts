@@ -21,7 +21,7 @@ export const FOR_GUIDES: Expectations = {
     'npm ci && npm start': INSTALLATION,
     'npm cit': { notRunBecause: 'it runs these tests' },
     'npm pack': INSTALLATION,
-    'npm install --save-dev ../zabsim/zabsim-0.2.0.tgz': INSTALLATION,
+    'npm install --save-dev ../zabsim/zabsim-0.3.0.tgz': INSTALLATION,
     'npx zabsim run first --seed 1': { prints: /^Expectations +✔ 16 of 16 met/m },
     'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
       prints: /^npx zabsim replay .zabsim\/failures/m,
