@@ -102,11 +102,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'SIZE ZNODES [PATH]',
     command: script('tools/real-data'),
   },
-  'real-mutants': {
-    does: "counts the random mutants of ZooKeeper's bytecode that `fuzz --real --baseline` finds",
-    usage: '[--seed N]',
-    command: script('tools/real-mutants/main'),
-  },
   'real-defects': {
     does: 'finds the seeds with which real servers show each known defect',
     usage: '--zookeeper PATH… [ISSUE…]',
