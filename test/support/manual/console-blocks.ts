@@ -16,7 +16,7 @@ export const PAGES_WITH_OUTPUT: readonly string[] = DOCUMENTS.filter((document) 
 );
 
 /** Both output streams of a command, without the variables that change what Zabsim prints. */
-function outputOf(command: string, folder: string): string {
+export function outputOf(command: string, folder: string): string {
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(ZABSIM|GITHUB_|FORCE_COLOR)/.test(name),
   );

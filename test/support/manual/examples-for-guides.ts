@@ -8,6 +8,8 @@ const IN_A_CHANGED_CLONE = { testedBy: 'test/reports/manual/long-examples.test.t
 
 const WITH_MAVEN = { testedBy: 'test/real/clients/guide.test.ts' };
 
+const WITH_JAVA = { testedBy: 'test/real/clients/readme.test.ts' };
+
 const keptIn = (runs: number) => ({
   prints: new RegExp(`^✔ Every promise was kept in all ${runs} runs`, 'm'),
 });
@@ -22,7 +24,8 @@ export const FOR_GUIDES: Expectations = {
     'npm cit': { notRunBecause: 'it runs these tests' },
     'npm pack': INSTALLATION,
     'npm install --save-dev ../zabsim/zabsim-0.3.0.tgz': INSTALLATION,
-    'npx zabsim run first --seed 1': { prints: /^Expectations +✔ 16 of 16 met/m },
+    'npx zabsim run paused-leader.yaml --seed 1': { prints: /No write was committed for/, status: 1 },
+    'npx zabsim run ZABSIM-1 --real --seed 1': WITH_JAVA,
     'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
       prints: /^npx zabsim replay .zabsim\/failures/m,
       status: 1,
@@ -57,6 +60,7 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
   blocks: [
+    { page: 'README.md', has: 'RECIPES=', ...WITH_JAVA },
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
     block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
