@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { defined } from '../../protocol/assert.ts';
@@ -10,7 +10,7 @@ import { temporaryFolder } from './temporary.ts';
 const PAGE = 'reports/manual/other-languages.md';
 const LOCK_EXAMPLE = 'test/reports/serve/examples/test_lock.py';
 
-/** What the example for JUnit needs, as Debian names its files in /usr/share/java. */
+/** What the test with JUnit needs, as Debian names its files in /usr/share/java. */
 export const JARS: readonly string[] = [
   ...['junit-jupiter-api', 'junit-jupiter-engine', 'junit-platform-console', 'junit-platform-commons'],
   ...[
@@ -24,12 +24,12 @@ export const JARS: readonly string[] = [
   ...['netty-handler', 'netty-transport', 'netty-common', 'netty-buffer', 'netty-codec', 'netty-resolver'],
 ].map((name) => `/usr/share/java/${name}.jar`);
 
-/** Runs the examples for pytest and JUnit as they stand in other-languages.md, and the lock that it links. */
+/** Runs the example for pytest as it stands in other-languages.md, the lock that it links, and a test with JUnit. */
 export async function runFixtures(print: (text: string) => void): Promise<boolean> {
   const folder = temporaryFolder();
   await installZabsim(folder);
   writeFileSync(join(folder, 'test_writes.py'), example('import pytest'));
-  writeFileSync(join(folder, 'KeepsWritesTest.java'), example('class KeepsWritesTest'));
+  writeFileSync(join(folder, 'KeepsWritesTest.java'), sourceOf('KeepsWritesTest.java'));
   copyFileSync(LOCK_EXAMPLE, join(folder, 'test_lock.py'));
   const classpath = ['.', ...JARS].join(':');
   const launcher = 'org.junit.platform.console.ConsoleLauncher';
@@ -61,6 +61,9 @@ export const example = (has: string): string =>
     blocksOf(PAGE).find(({ text }) => text.includes(has)),
     `an example with ${has}`,
   ).text;
+
+export const sourceOf = (name: string): string =>
+  readFileSync(join('test/conformance/programs', name), 'utf8');
 
 export function run(folder: string, command: string, args: readonly string[]): boolean {
   const { status, stdout, stderr, error } = spawnSync(command, args, {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { HuntReport } from '../../reports/text/hunt-text.ts';
-import { example, JARS, run } from './fixtures.ts';
+import { example, JARS, run, sourceOf } from './fixtures.ts';
 import { temporaryFolder } from './temporary.ts';
 
 const LONGEST_SECONDS = 300;
@@ -22,7 +22,7 @@ interface Hunted {
 
 const programs = (): Readonly<Record<string, Hunted>> => ({
   curator: {
-    files: { 'Leaders.java': example('class Leaders') },
+    files: { 'Leaders.java': sourceOf('Leaders.java') },
     build: ['javac', '-cp', CLASSPATH, 'Leaders.java'],
     command: ['java', '-cp', CLASSPATH, 'Leaders'],
     breaks: 'mutual-exclusion',
@@ -34,14 +34,14 @@ const programs = (): Readonly<Record<string, Hunted>> => ({
   },
   'kazoo-right': { files: { 'test_lock.py': example('def test_one_holder') }, command: PYTEST },
   go: {
-    files: { 'lock.go': example('package main') },
+    files: { 'lock.go': sourceOf('lock.go') },
     build: ['env', 'GO111MODULE=off', 'GOPATH=/usr/share/gocode', 'go', 'build', 'lock.go'],
     command: ['./lock'],
     breaks: 'deadlines-met',
   },
 });
 
-/** Lets `zabsim hunt` search around the programs of other-languages.md, as they stand there. Go has to be named. */
+/** Lets `zabsim hunt` search around the lock of other-languages.md, and the folder programs/. Go has to be named. */
 export function runHunts([seed = '1', ...names]: readonly string[], print: (text: string) => void): boolean {
   const all = programs();
   const results = (names.length > 0 ? names : ['curator', 'kazoo-wrong', 'kazoo-right']).map((name) => {
