@@ -141,12 +141,22 @@ describe('a campaign on a patched ZooKeeper', () => {
     return [status, ...new Set((JSON.parse(stdout) as FuzzJson).failures.map(({ standing }) => standing))];
   };
 
+  /** The guide shows the report on another patch, which has the same sentences. */
+  const SENTENCES = [
+    /In \d+ runs?, the patch breaks [\w-]+\. They reached \d+ of \d+ changed line/,
+    /The scenario of its file failed in \d+ of \d+ tries with the patch, 0 of \d+ without it\./,
+    /Changed lines that ran before it: FileTxnLog/,
+    /npx zabsim replay \.zabsim\/failures\/\S+ --real --zookeeper /,
+  ];
+
   it('calls a planted bug new, also when it finds its failure file again', async () => {
     const { zabsim } = inNewFolder();
     const builds = `--zookeeper ${planted(EMPTY_COMMIT)} --baseline ${DEBIANS_JAR}`;
     const found = await zabsim(`${FUZZ} ${builds}`);
     expect(found.stdout).toMatch(/^In 1 run, the patch breaks quorum-commits\. They reached 1 of/);
     expect(found.stdout).toContain('Changed lines that ran before it: FileTxnLog.commit.');
+    for (const text of [found.stdout, readFileSync('reports/manual/patches.md', 'utf8')])
+      expect(SENTENCES.filter((sentence) => !sentence.test(text.replaceAll(/\s+/g, ' ')))).toEqual([]);
     const [, replay = ''] = /^npx zabsim (replay .*)/m.exec(found.stdout) ?? [];
     expect((await zabsim(replay)).stdout).toContain('reproduced bit for bit');
     const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);

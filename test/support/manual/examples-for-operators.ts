@@ -16,7 +16,7 @@ export const FOR_OPERATORS: Expectations = {
     'npx zabsim run first --real': ON_REAL_SERVERS,
     'npx zabsim history 4643 --real --rounds 3': ON_REAL_SERVERS,
     'npx zabsim fuzz --real --runs 2 --seed 1': ON_REAL_SERVERS,
-    'npx zabsim fuzz --real --zookeeper patched:released --baseline released --time 10m': {
+    'npx zabsim fuzz --real --zookeeper patched:released --baseline released --seed 1 --bail': {
       testedBy: 'test/real/rounds/lockstep-commands.test.ts',
     },
     'npx zabsim history --release 3.8.4': { prints: /^Of \d+ known defects, 3.8.4 has \d+/m },

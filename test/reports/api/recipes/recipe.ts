@@ -17,7 +17,7 @@ export type Clients = Readonly<Record<string, ClientFunction>>;
 
 /** A recipe, once as it went wrong, and once right. */
 export interface Recipe {
-  /** As in the table of reports/manual/api.md, which says what is wrong. */
+  /** As in the table of the README, which says what is wrong. */
   readonly name: string;
   /** Called for each run, because the clients may share something that has to be new each time. */
   readonly clients: (version: Version) => Clients;

@@ -12,9 +12,9 @@ import { SERVICES } from './services.ts';
 
 const RUNS = storedRuns();
 
-it('the manual lists every recipe with the check that finds it', () => {
-  const manual = readFileSync('reports/manual/api.md', 'utf8').replaceAll(/ +/g, ' ');
-  for (const { name, breaks } of RECIPES) expect(manual).toContain(`| ${name} | \`${breaks}\` |`);
+it('the README lists every recipe with the check that finds it', () => {
+  const readme = readFileSync('test/reports/api/recipes/README.md', 'utf8').replaceAll(/ +/g, ' ');
+  for (const { name, breaks } of RECIPES) expect(readme).toContain(`| ${name} | \`${breaks}\` |`);
 });
 
 it.each(RECIPES)('$name: only the wrong code fails, and the evidence names the culprit', async (recipe) => {

@@ -606,13 +606,29 @@ describe('code-progresses', () => {
     expect(brokenIn(await run({ alice: behindGone(wait) }))).toEqual(['code-progresses']);
   });
 
-  it('has the texts that the manual shows', async () => {
+  const withFixedPlace = (text: string): string =>
+    text.replaceAll(/LINE|\/\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8');
+
+  it('has the text that the manual shows', async () => {
     const manual = readFileSync(new URL('../../../../reports/manual/api.md', import.meta.url), 'utf8');
     const broken = evidenceOf(await run({ alice: later(untilVersion3), bob: author }));
+    expect(manual).toContain(`\`\`\`text\n${withFixedPlace(broken)}\n\`\`\``);
+  });
+
+  it('explains each suspicion below the wait of its client', async () => {
     const kept = explain(await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER));
-    for (const text of [broken, kept])
-      expect(manual).toContain(
-        `\`\`\`text\n${text.replaceAll(/LINE|\/\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8')}\n\`\`\``,
-      );
+    expect(withFixedPlace(kept).split('\n')).toEqual([
+      'kept: no promise was broken, and no expectation was missed',
+      '  alice has waited since 5.911 s for its watch on /queue/n-0000000001, at /app/lock.ts:12:8; changing or deleting /queue/n-0000000001 (an ephemeral of bob) would end that',
+      '    client alice owns /queue/n-0000000000, and has asked for another place behind it',
+      '    but that znode stays as long as its session: it was created at 3.026 s, and the answer to that create was lost',
+      "    that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",
+      "    if that is intended, say so in its code: mayWait('/queue')",
+      '  bob has waited since 4.028 s for its watch on /queue/n-0000000000, at /app/lock.ts:12:8; changing or deleting /queue/n-0000000000 (an ephemeral of alice) would end that',
+      '    client bob waits for /queue/n-0000000000 of alice',
+      '    but alice waits for /queue/n-0000000001 of bob',
+      "    that is no proof of a hang; if the client has to get on, set a deadline in its code: within('10s', 'done')",
+      "    if that is intended, say so in its code: mayWait('/queue')",
+    ]);
   });
 });
