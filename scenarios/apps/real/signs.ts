@@ -1,3 +1,4 @@
+import { parentPath } from '../../../protocol/database/path.ts';
 import { limitsRoot } from '../../../protocol/database/quotas.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import type { Sid } from '../../../protocol/ids.ts';
@@ -132,9 +133,7 @@ function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }:
   if (txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * ensemble.juteMaxBuffer)
     yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
   if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', /\/(no-write|no-leader|not-serving)/, 'lasts'];
-  const changes = [...outstanding, txn].flatMap(({ body }): readonly TxnBody[] =>
-    body.type === 'multi' ? body.txns : [body],
-  );
+  const changes = changesOf([...outstanding, txn]);
   if (changes.some(setsRoot) && changes.some(changesChildOfRoot))
     yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'lasts'];
 }
@@ -149,6 +148,9 @@ function* signsOfOldRequest({ sessionId, cxid, body }: Txn, leader: TracedServer
 
 const cutsProposals = ({ mode, peerLastZxid }: EventOf<'syncDecision'>, leader: TracedServer): boolean =>
   mode === 'TRUNC' && leader.outstanding.some(({ zxid }) => zxid === peerLastZxid);
+
+const changesOf = (txns: readonly Txn[]): readonly TxnBody[] =>
+  txns.flatMap(({ body }): readonly TxnBody[] => (body.type === 'multi' ? body.txns : [body]));
 
 const setsRoot = (body: TxnBody): boolean =>
   (body.type === 'setData' || body.type === 'setACL') && body.path === '/';
@@ -199,14 +201,33 @@ function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
   ];
 }
 
-function* signsOfRecovery(
-  recovered: EventOf<'recovered'>,
-  { unlogged, cutAtRoll }: TracedServer,
-): Iterable<Sign> {
+function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer): Iterable<Sign> {
+  const { unlogged, cutAtRoll, beforeSync, replaying } = server;
+  const isSkipped = (zxid: Zxid): boolean =>
+    replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
   if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'lasts'];
+  // FileTxnIterator.goToNextLog deletes a file without a header, although FileTxnLog goes on writing to it.
+  else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
+    yield ['ZABSIM-30', WRONG_TREE, 'lasts'];
+  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'lasts'];
   // FileTxnIterator.init begins at the empty file, so nothing is replayed.
   if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
     yield ['ZABSIM-39', /\/lost-in-recovery/];
+}
+
+/** While the loaded snapshot was being taken, a znode was deleted, and then got a child again. */
+function refillsParent(
+  { snapshotZxid }: EventOf<'recovered'>,
+  { replaying, snapshotEnds }: TracedServer,
+): boolean {
+  const end = snapshotEnds.get(snapshotZxid) ?? snapshotZxid;
+  const deleted = new Set<string>();
+  for (const change of changesOf(replaying.filter(({ zxid }) => zxid <= end))) {
+    if (!('path' in change)) continue;
+    if (change.type.startsWith('delete')) deleted.add(change.path);
+    else if (change.type.startsWith('create') && deleted.has(parentPath(change.path))) return true;
+  }
+  return false;
 }
 
 const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid): boolean =>
@@ -238,8 +259,7 @@ function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
     yield ['ZOOKEEPER-4837', /Not able to truncate/];
   const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
   if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
-  else if (server.unsynced.some(([after, before]) => after < missing && missing < before))
-    yield ['ZABSIM-30', HOLE];
+  else if (server.mayBeUnsynced(missing)) yield ['ZABSIM-30', HOLE];
   // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
   else if (endOfRole !== undefined && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
 }

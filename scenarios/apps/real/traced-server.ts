@@ -27,6 +27,8 @@ export class TracedServer {
   /** How it has last loaded its tree, and the last two txns that it has ever replayed. */
   recovered: EventOf<'recovered'> | undefined;
   replayed: readonly Zxid[] = [];
+  /** The txns that it has replayed for the tree that it is loading. */
+  replaying: Txn[] = [];
   /** The zxid of the TRUNC, if that was why it has last loaded its tree. */
   truncatedTo: Zxid | undefined;
   /** How far its last synchronization and the role after it have come. */
@@ -43,9 +45,11 @@ export class TracedServer {
   /** The txns that have created sessions: those of its role, and those in the holes of failed writes. */
   #created: Txn[] = [];
   readonly unloggedSessions: Txn[] = [];
-  /** The txns between a failed write of its log and the next sync of that process. Their file may have had no sync. */
-  readonly unsynced: (readonly [after: Zxid, before: Zxid])[] = [];
-  #awaitsSync = false;
+  /** The txns between a failed write of its log and the next sync of a later txn. Their file may have had no sync. */
+  readonly #unsynced: (readonly [after: Zxid, before: Zxid])[] = [];
+  #awaitsSyncAfter: Zxid | undefined;
+  /** The txns that it has proposed, received or applied while it awaited that sync. */
+  readonly beforeSync = new Set<Zxid>();
   hasFuzzySnapshot = false;
   /** The last txn that each snapshot may contain, by the zxid in its name. */
   readonly snapshotEnds = new Map<Zxid, Zxid>();
@@ -63,7 +67,13 @@ export class TracedServer {
     return getOrAdd(this.#sessions, id, () => ({ lastXid: 0, requests: new Map() }));
   }
 
+  mayBeUnsynced(zxid: number): boolean {
+    return this.#unsynced.some(([after, before]) => after < zxid && zxid < before);
+  }
+
   follow(event: TraceEvent): void {
+    const carrier = event.type === 'delivered' ? event.packet : event;
+    if (this.#awaitsSyncAfter !== undefined && 'txn' in carrier) this.beforeSync.add(carrier.txn.zxid);
     this.#followData(event);
     this.#followRole(event);
     if (event.type === 'delivered') this.#onPacket(event);
@@ -90,6 +100,7 @@ export class TracedServer {
     else if (event.type === 'recovered') {
       this.truncatedTo = undefined;
       this.recovered = event;
+      this.replaying = [];
       this.tree = this.logged = event.lastZxid;
     }
   }
@@ -110,14 +121,22 @@ export class TracedServer {
     if (cause === 'commit' && zxid <= this.tree) this.endOfRole = undefined;
     if (cause === 'commit') this.delivered = zxid;
     if (cause === 'fastForward') this.fastForwarded = zxid;
-    if (cause === 'replay') this.replayed = [...this.replayed.slice(-1), zxid];
+    if (cause === 'replay') this.#onReplayed(txn);
     if (zxid > this.tree) this.tree = zxid;
     this.outstanding = this.outstanding.filter((txn) => txn.zxid > zxid);
   }
 
+  #onReplayed(txn: Txn): void {
+    this.replayed = [...this.replayed.slice(-1), txn.zxid];
+    this.replaying.push(txn);
+  }
+
   #onFlushed(zxid: Zxid): void {
-    if (this.#awaitsSync) this.unsynced.push([this.logged, zxid]);
-    this.#awaitsSync = this.#hasRolled = false;
+    if (zxid > (this.#awaitsSyncAfter ?? Infinity)) {
+      this.#unsynced.push([this.logged, zxid]);
+      this.#awaitsSyncAfter = undefined;
+    }
+    this.#hasRolled = false;
     this.logged = zxid;
   }
 
@@ -128,13 +147,14 @@ export class TracedServer {
   }
 
   #onStart(): void {
-    this.endOfRole = undefined;
-    this.hasLogFailed = this.#awaitsSync = false;
+    this.replaying = [];
+    this.endOfRole = this.#awaitsSyncAfter = undefined;
+    this.hasLogFailed = false;
     this.failed.clear();
   }
 
   #onNewRole(): void {
-    this.#awaitsSync ||= this.failed.has('log');
+    if (this.failed.has('log')) this.#awaitsSyncAfter = this.tree;
     this.hasLogFailed ||= this.failed.has('log');
     if (this.failed.has('log') && this.tree > this.logged) {
       this.unlogged.push(this.tree);

@@ -25,9 +25,9 @@ const proposed = (counter: number, body?: TxnBody): TraceEvent => ({
   epoch: 1,
   txn: txn(counter, body),
 });
-const applied = (counter: number, cause: ApplyCause = 'commit'): TraceEvent => ({
+const applied = (counter: number, cause: ApplyCause = 'commit', body?: TxnBody): TraceEvent => ({
   type: 'applied',
-  txn: txn(counter),
+  txn: txn(counter, body),
   digest: 0,
   cause,
 });
@@ -110,6 +110,13 @@ const LOST_WRITE: readonly TraceEvent[] = [
   { type: 'writeFailed', write: 'log' },
   NEW_ROLE,
 ];
+const refilled = (child: string) => [
+  applied(2, 'replay', { type: 'delete', path: '/p' }),
+  applied(3, 'replay', createTxn('/p', 1)),
+  applied(4, 'replay', createTxn(child, 1)),
+  recovered(1, 4),
+];
+const UNSYNCED = [...LOST_WRITE, at('logFlushed', 2), proposed(3), at('logFlushed', 4)];
 const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
 
 const WRONG_TREE = 'p/digests-differ';
@@ -155,6 +162,14 @@ const CASES: readonly Case[] = [
     [...LOST_WRITE, committed(2)], [...LOST_WRITE, committed(1)]],
   ['ZABSIM-30', 'an early ACK with a healthy log', 'p/too-few-disks',
     [...LOST_WRITE, committed(3)], [NEW_ROLE, committed(3)]],
+  ['ZABSIM-30', 'a wrong tree although the txn without a sync was replayed', WRONG_TREE,
+    [...UNSYNCED, recovered(2, 4)], [...UNSYNCED, applied(3, 'replay'), recovered(2, 4)]],
+  ['ZABSIM-30', 'a replay that skips a txn behind the next sync', WRONG_TREE,
+    [...UNSYNCED, recovered(2, 6)], [...UNSYNCED, applied(5), recovered(3, 6)]],
+  ['ZABSIM-13', 'a wrong replay of a child that came after the snapshot', WRONG_TREE,
+    [applied(4), taken(1), ...refilled('/p/c')], [applied(3), taken(1), ...refilled('/p/c')]],
+  ['ZABSIM-13', 'a wrong replay of the child of another parent', WRONG_TREE,
+    [applied(4), taken(1), ...refilled('/p/c')], [applied(4), taken(1), ...refilled('/q/c')]],
   ['ZOOKEEPER-2846', 'a wrong DIFF that begins behind the hole', WRONG_TREE,
     [SNAP, syncFrom(4)], [SNAP, syncFrom(5)]],
   ['ZABSIM-1', 'a TRUNC that also removes applied txns', 'p/lost-in-truncation',
