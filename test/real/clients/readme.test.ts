@@ -1,11 +1,12 @@
 /** The commands of README.md that show a defect of ZooKeeper and one of Curator. */
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { outputOf } from '../../support/manual/console-blocks.ts';
 import { blocksOf } from '../../support/manual/examples.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { JAVA_25 } from '../rounds/java-25.ts';
 import { CURATOR } from './class-paths.ts';
 
 const commandsWith = (word: string): string =>
@@ -13,6 +14,11 @@ const commandsWith = (word: string): string =>
     blocksOf('README.md').find(({ text }) => text.includes(word)),
     `a block with ${word}`,
   ).text;
+
+beforeEach(() => {
+  vi.stubEnv('JAVA_HOME', JAVA_25);
+  return vi.unstubAllEnvs;
+});
 
 it('real servers lose an acknowledged write', () => {
   expect(outputOf(commandsWith('ZABSIM-1'), newFolder())).toContain(

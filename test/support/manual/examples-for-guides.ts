@@ -22,8 +22,6 @@ export const FOR_GUIDES: Expectations = {
     // README.md
     'npm ci && npm start': INSTALLATION,
     'npm cit': { notRunBecause: 'it runs these tests' },
-    'npm pack': INSTALLATION,
-    'npm install --save-dev ../zabsim/zabsim-0.3.0.tgz': INSTALLATION,
     'npx zabsim run paused-leader.yaml --seed 1': { prints: /No write was committed for/, status: 1 },
     'npx zabsim run ZABSIM-1 --real --seed 1': WITH_JAVA,
     'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
