@@ -1,6 +1,7 @@
-/** The faults of a plan as sentences, for the counterexample of a property. The words are those of the causes. */
+/** The faults of a plan as sentences, for counterexamples and for the page. The words are those of the causes. */
+import { counted, listed } from '../../sim/kernel/numbers.ts';
 import { definitionOf } from '../../sim/plan/fault-kinds.ts';
-import type { Fault, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
+import type { Fault, FaultKind, Target, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import { type NameOf, targetWord } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { causeClause } from '../../sim/trace/cause-clause.ts';
@@ -24,15 +25,36 @@ const losesAnswer = (hold: TimelineEntry | undefined, next: TimelineEntry | unde
   hold.ending?.kind === 'untilNext' &&
   next?.fault.kind === 'disconnect';
 
-function faultWords({ fault, ending, text }: TimelineEntry, nameOf: NameOf): string {
+/** No cause describes these faults. */
+const CLAUSES: Partial<Record<FaultKind, (who: string) => string>> = {
+  resume: (who) => `the pause of ${who} ended`,
+  release: (who) => `the held traffic of ${who} was released`,
+  backup: (who) => `the data of ${who} was backed up`,
+  ring: (who) => `the network of ${who} became a ring`,
+  heal: () => 'all lasting faults but pauses ended',
+};
+
+/** `struck` has the names on each side of the fault, if a run has resolved its roles. */
+export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, struck?: string[][]): string {
   const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
-  if (id === undefined) return `\`${text}\` was injected`;
-  const [who = [], ...others] = sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
+  const [who = [], ...rest] = struck ?? sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
   const isPlural = who.some((noun) => /^(?:all|the) \w+s$/.test(noun));
-  const clause = causeClause({ id, who, others: others.length > 0 ? others.flat() : undefined }, isPlural);
+  const cause = { id: id ?? 'unknown', who, others: rest.length > 0 ? rest.flat() : undefined };
+  const clause = (CLAUSES[fault.kind]?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
-  if (restartMs !== undefined) return `${clause}, and restarted ${timeText(restartMs)} later`;
+  const restart = id === 'damagedData' ? 'with a restart' : 'and restarted';
+  if (restartMs !== undefined) return `${clause}, ${restart} ${timeText(restartMs)} later`;
   return ending?.kind === 'for' ? `${clause} for ${timeText(ending.ms)}` : clause;
+}
+
+/** Without these words, a delayed crash would seem to happen at once, and an upgrade would be a plain restart. */
+function detailOf(fault: Fault): string {
+  if (fault.kind === 'crash' && fault.afterWrites)
+    return ` after ${counted(fault.afterWrites, 'more write')}`;
+  if (fault.kind === 'crash' && fault.afterEffects)
+    return ` after ${counted(fault.afterEffects, 'more effect')}`;
+  if (fault.kind === 'restart' && fault.members) return ` with ${counted(fault.members.length, 'member')}`;
+  return fault.kind === 'restart' && fault.release ? ` with the release ${fault.release}` : '';
 }
 
 function sidesOf(fault: Fault): readonly (readonly Target[])[] {
