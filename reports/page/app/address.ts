@@ -22,7 +22,9 @@ export async function openAddress(page: Page): Promise<boolean> {
   const open = page.state.runs.findIndex(({ request }) => isSameRun(request, link.request));
   if (open >= 0) page.show(open);
   else await page.open(link.request);
-  page.set({ axis: link.axis ?? 'compact', visible: link.visible });
+  page.set({ axis: link.axis ?? 'compact' });
+  // A link with a moment but no visible part was copied from the whole run. One with neither only names the run.
+  if (link.moment !== undefined || link.visible !== undefined) page.set({ visible: link.visible });
   if (link.moment !== undefined) page.goTo(link.moment);
   return true;
 }

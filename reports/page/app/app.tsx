@@ -1,19 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import type { RunRequest } from '../run-request.ts';
 import { DARK, LIGHT, type Theme } from '../timeline/theme.ts';
-import { Header, LogsHeader, RealHeader } from './header.tsx';
+import { Header, type Props } from './header.tsx';
 import { Help } from './help.tsx';
 import { handleKey } from './keyboard.ts';
-import type { Page } from './page.ts';
 import { Panel } from './panel.tsx';
 import { TimelineView } from './timeline-view.tsx';
-
-interface Props {
-  readonly page: Page;
-  /** The runs that were written into this page. */
-  readonly attached: readonly RunRequest[];
-}
 
 export function App({ page, attached }: Props): JSX.Element {
   const [, setState] = useState(page.state);
@@ -38,13 +30,7 @@ export function App({ page, attached }: Props): JSX.Element {
           void file.text().then((text) => page.openFile(file.name, text));
       }}
     >
-      {page.logs !== undefined ? (
-        <LogsHeader page={page} />
-      ) : attached[0]?.real !== undefined ? (
-        <RealHeader page={page} attached={attached} />
-      ) : (
-        <Header page={page} attached={attached} />
-      )}
+      <Header page={page} attached={attached} />
       {error !== undefined && <p role="alert">{error}</p>}
       {task !== undefined && (
         <p role="status">

@@ -1,7 +1,6 @@
 import { OUTCOME_MARKS } from '../../text/outcome-text.ts';
 import type { JSX } from 'preact';
 import { clockTime } from '../../../sim/kernel/time.ts';
-import { labelOf } from '../model/compared-runs.ts';
 import type { Step } from '../model/evidence.ts';
 import { Steps } from './links.tsx';
 import type { PageProps, RunProps } from './page.ts';
@@ -76,10 +75,10 @@ export function Difference({ page, run }: RunProps): JSX.Element | null {
         <OwnSteps page={page} steps={own} />
       </section>
       <section>
-        <h3>{labelOf(other)}</h3>
+        <h3>{page.state.runs[switchTo]?.label}</h3>
         <OwnSteps page={page} steps={others} />
       </section>
-      <button onClick={() => page.show(switchTo)}>Switch to “{labelOf(other)}”</button>
+      <button onClick={() => page.show(switchTo)}>Switch to “{page.state.runs[switchTo]?.label}”</button>
     </div>
   );
 }

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { VERSION } from '../../../sim/run/version.ts';
-import { duration, sum } from '../../../sim/kernel/numbers.ts';
+import { isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts';
+import { duration, listed, sum } from '../../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { harmWords } from '../../text/harm-text.ts';
 import { resultText } from '../../text/result-text.ts';
@@ -10,17 +11,38 @@ import { isSameRun } from '../model/compared-runs.ts';
 import type { RunRequest } from '../run-request.ts';
 import { addressOf } from './address.ts';
 import { startTour } from './keyboard.ts';
-import type { OpenRun, Page, PageProps } from './page.ts';
+import type { OpenRun, PageProps, RunProps } from './page.ts';
 
-interface Props {
-  readonly page: Page;
+export interface Props extends PageProps {
+  /** The runs that were written into this page. */
   readonly attached: readonly RunRequest[];
 }
 
 const titleOf = ({ scenario, seed, release }: RunRequest): string =>
   `${scenario}, seed ${seed}${release === undefined ? '' : `, ${release}`}`;
 
-export function Header({ page, attached }: Props): JSX.Element {
+export const Header = ({ page, attached }: Props): JSX.Element => (
+  <header>
+    <h1>
+      Zabsim <small>{VERSION}</small>
+    </h1>
+    {page.logs !== undefined ? (
+      <span>From the logs of real servers. Nothing here is simulated.</span>
+    ) : attached[0]?.real !== undefined ? (
+      <Rounds page={page} attached={attached} />
+    ) : (
+      <Scenarios page={page} attached={attached} />
+    )}
+    <button class={page.isSimulated ? 'keys' : 'keys last'} onClick={() => page.set({ isHelpOpen: true })}>
+      Keys
+    </button>
+    <button onClick={() => page.set({ isDark: !page.state.isDark })}>
+      {page.state.isDark ? 'Light' : 'Dark'}
+    </button>
+  </header>
+);
+
+function Scenarios({ page, attached }: Props): JSX.Element {
   const { run } = page;
   const { library } = page.state;
   const request = run?.request;
@@ -32,10 +54,7 @@ export function Header({ page, attached }: Props): JSX.Element {
   };
   const attachedIndex = attached.findIndex((each) => isSameRun(each, request));
   return (
-    <header>
-      <h1>
-        Zabsim <small>{VERSION}</small>
-      </h1>
+    <>
       <label>
         Scenario{' '}
         <select
@@ -86,17 +105,13 @@ export function Header({ page, attached }: Props): JSX.Element {
       <button title="As a scenario file, to run it again or to share it" onClick={() => void page.save()}>
         Save
       </button>
-      <KeysAndTheme page={page} />
-    </header>
+    </>
   );
 }
 
 /** A page with rounds of real servers offers only these, so that nothing simulated is taken for real. */
-export const RealHeader = ({ page, attached }: Props): JSX.Element => (
-  <header>
-    <h1>
-      Zabsim <small>{VERSION}</small>
-    </h1>
+const Rounds = ({ page, attached }: Props): JSX.Element => (
+  <>
     <strong>Real servers, ZooKeeper {attached[0]?.real?.release}</strong>
     <select
       aria-label="Round"
@@ -113,35 +128,10 @@ export const RealHeader = ({ page, attached }: Props): JSX.Element => (
       ))}
     </select>
     {page.run !== undefined && <Verdict page={page} run={page.run} />}
-    <span class="last" />
-    <KeysAndTheme page={page} />
-  </header>
+  </>
 );
 
-export const LogsHeader = ({ page }: PageProps): JSX.Element => (
-  <header>
-    <h1>
-      Zabsim <small>{VERSION}</small>
-    </h1>
-    <span>From the logs of real servers. Nothing here is simulated.</span>
-    <span class="last" />
-    <KeysAndTheme page={page} />
-  </header>
-);
-
-function KeysAndTheme({ page }: PageProps): JSX.Element {
-  const { isDark } = page.state;
-  return (
-    <>
-      <button class="keys" onClick={() => page.set({ isHelpOpen: true })}>
-        Keys
-      </button>
-      <button onClick={() => page.set({ isDark: !isDark })}>{isDark ? 'Light' : 'Dark'}</button>
-    </>
-  );
-}
-
-function CopyLink({ page }: { readonly page: Page }): JSX.Element {
+function CopyLink({ page }: PageProps): JSX.Element {
   const [isCopied, setIsCopied] = useState(false);
   const copy = async (): Promise<void> => {
     const address = (await addressOf(page)) ?? '';
@@ -156,7 +146,7 @@ function CopyLink({ page }: { readonly page: Page }): JSX.Element {
   );
 }
 
-function Verdict({ page, run }: { readonly page: Page; readonly run: OpenRun }): JSX.Element | null {
+function Verdict({ page, run }: RunProps): JSX.Element | null {
   const { result } = run.drawn.run;
   if (result === undefined) return null;
   const { outages, verdict: judged } = result;
@@ -188,7 +178,11 @@ function verdictOf(
 ): readonly [string, string] {
   const broken = run.evidence.length;
   const split = splitBrainText(result);
-  if (split !== undefined) return ['harmed', `${verdict === 'kept' ? '!' : '✘'} ${split.title}`];
+  if (split !== undefined)
+    return verdict === 'kept' ? ['harmed', `! ${split.title}`] : [verdict, `✘ ${split.title}`];
+  const names = run.evidence.map(({ promise }) => promise.name);
+  if (broken > 0 && !names.some(isPromise))
+    return [verdict, `✘ The clients' code broke ${listed(names.map(promiseWords))}`];
   const harm = result.harm === undefined ? '' : `: ${harmWords(result.harm)}`;
   if (broken > 0)
     return [verdict, `✘ ${broken === 1 ? 'A promise was' : `${broken} promises were`} broken${harm}`];

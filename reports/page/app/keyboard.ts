@@ -95,7 +95,7 @@ export function handleKey(page: Page, event: KeyboardEvent): void {
   if (ctrlKey || metaKey || altKey || page.run === undefined) return;
   const key = ALSO[pressed] ?? pressed;
   const isTyping = target instanceof HTMLElement && target.matches('input, select, textarea');
-  const isPressing = target instanceof HTMLButtonElement && key === ' ';
+  const isPressing = target instanceof HTMLElement && target.matches('button, summary') && key === ' ';
   if (key !== 'Escape' && (isTyping || isPressing)) return;
   const name = shiftKey && key.startsWith('Arrow') ? `Shift+${key}` : key;
   const run = shortcutsOf(page).find(({ keys }) => keys.includes(name))?.run;

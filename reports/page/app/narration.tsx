@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Step, stepsOf, historySteps } from '../model/evidence.ts';
-import { namesOf } from '../model/recorded-run.ts';
 import { readQuery } from '../model/query.ts';
 import { momentText } from '../model/round-time.ts';
 import type { Sentence } from '../model/sentences.ts';
@@ -58,7 +57,7 @@ function Found({
         {count > events.length && `The first ${events.length} of `}
         {count === 1 ? '1 event' : `${count.toLocaleString('en')} events`} in the trace
       </p>
-      <Steps page={page} steps={stepsOf(events, namesOf(run.drawn.run))} />
+      <Steps page={page} steps={stepsOf(events, run.drawn.run)} />
     </>
   );
 }

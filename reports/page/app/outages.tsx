@@ -5,7 +5,7 @@ import { absentServersText } from '../../text/absent-servers-text.ts';
 import { becauseText, PHASES, remedyText } from '../../text/cause-text.ts';
 import { type OutageWithReturns, returnsText, withReturns } from '../../text/outages-text.ts';
 import { expiredText } from '../../text/sessions-text.ts';
-import type { LogsPage } from '../logs-page.ts';
+import type { LogsPage, PageOutage } from '../logs-page.ts';
 import { TimeLink } from './links.tsx';
 import type { PageProps, RunProps } from './page.ts';
 
@@ -48,28 +48,26 @@ function OutageSection({ page, one }: PageProps & { readonly one: OutageWithRetu
         {toMs === undefined && ', when the fault phase ended'}
         {becauseText(one.outage)} {returnsText(one)}
       </p>
-      <table>
-        <tbody>
-          {causes.map(({ why, ms: part }) => (
-            <tr>
-              <th scope="row">{PHASES[why][0]}</th>
-              <Share part={part} whole={ms} />
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Phases phases={causes.map((cause) => ({ name: PHASES[cause.why][0], ms: cause.ms }))} ms={ms} />
       <p>{remedyText(one.outage).join(' ')}</p>
     </section>
   );
 }
 
-const Share = ({ part, whole }: { readonly part: number; readonly whole: number }): JSX.Element => (
-  <>
-    <td>{duration(part)}</td>
-    <td class="share">
-      <span style={{ width: `${(100 * part) / whole}%` }} />
-    </td>
-  </>
+const Phases = ({ phases, ms: whole }: Pick<PageOutage, 'phases' | 'ms'>): JSX.Element => (
+  <table>
+    <tbody>
+      {phases.map(({ name, ms }) => (
+        <tr>
+          <th scope="row">{name}</th>
+          <td>{duration(ms)}</td>
+          <td class="share">
+            <span style={{ width: `${(100 * ms) / whole}%` }} />
+          </td>
+        </tr>
+      ))}
+    </tbody>
+  </table>
 );
 
 const OUTAGES_AT_ONCE = 20;
@@ -99,16 +97,7 @@ function LoggedOutages({ page, logs }: PageProps & { readonly logs: LogsPage }):
               </button>
             </h3>
             <p>{outage.text}</p>
-            <table>
-              <tbody>
-                {outage.phases.map(({ name, ms }) => (
-                  <tr>
-                    <th scope="row">{name}</th>
-                    <Share part={ms} whole={outage.ms} />
-                  </tr>
-                ))}
-              </tbody>
-            </table>
+            <Phases phases={outage.phases} ms={outage.ms} />
           </section>
         ))}
       {logs.sections.map(({ title, items }) => (

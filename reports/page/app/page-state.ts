@@ -120,7 +120,7 @@ export async function loadRun(
 ): Promise<OpenRun> {
   const opened = (run: RecordedRun): OpenRun => ({
     request,
-    label: labelOf(request),
+    label: labelOf(run),
     drawn: new DrawnRun(run),
     sentences: sentencesOf(run),
     evidence: evidenceOf(run),
@@ -148,13 +148,3 @@ export const chancesOf = ({ estimates, times, brokenAt }: Explanation): readonly
     at: times[moment] ?? brokenAt,
     share: failed / futures,
   }));
-
-/**
- * The broken promise, or else the first fault, or else the first leader. As long as the run goes on: its
- * newest event.
- */
-export function interestingMoment({ drawn: { run, faults }, evidence: [first] }: OpenRun): number {
-  if (run.result === undefined) return run.end;
-  if (first?.promise.atMs !== undefined) return first.promise.atMs * 1000;
-  return faults[0]?.from ?? (run.result.leaders[0]?.atMs ?? 0) * 1000;
-}

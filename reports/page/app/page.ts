@@ -4,22 +4,14 @@ import type { SearchProgress } from '../engine/engine.ts';
 import { counterpartOf, entryAt, withDefect } from '../model/compared-runs.ts';
 import { differentSteps, stepsOf } from '../model/evidence.ts';
 import type { LogsPage, PageOutage } from '../logs-page.ts';
-import { namesOf } from '../model/recorded-run.ts';
 import { lessonAt, type Stop } from '../model/tour.ts';
 import { MESSAGE_KINDS } from '../model/message-kinds.ts';
 import { readQuery } from '../model/query.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { RunRequest } from '../run-request.ts';
-import {
-  chancesOf,
-  type Difference,
-  interestingMoment,
-  loadRun,
-  openedLogs,
-  type OpenRun,
-  INITIAL,
-  type PageState,
-} from './page-state.ts';
+import { openingOf } from './opening.ts';
+import { chancesOf, INITIAL, loadRun, openedLogs } from './page-state.ts';
+import type { Difference, OpenRun, PageState } from './page-state.ts';
 import type { TimelineHandle } from './use-timeline.ts';
 
 export type { OpenRun } from './page-state.ts';
@@ -109,10 +101,9 @@ export class Page {
   }
 
   #replaceRuns(run: OpenRun): void {
-    const tab = run.evidence.length > 0 ? 'promises' : 'moment';
     const { speed, axis, hidden, isDark, library, task } = this.#state;
-    this.set({ ...INITIAL, speed, axis, hidden, isDark, library, task, runs: [run], tab });
-    this.goTo(interestingMoment(run));
+    this.set({ ...INITIAL, speed, axis, hidden, isDark, library, task, runs: [run], ...openingOf(run) });
+    this.goTo(this.#state.moment);
   }
 
   async #openCounterpart(run: OpenRun, request: RunRequest): Promise<void> {
@@ -156,8 +147,8 @@ export class Page {
     const found = await this.#engine.call('difference', [first.request, second.request]);
     if (found === undefined) return;
     const { at } = found;
-    const nameOf = namesOf(first.drawn.run);
-    const [own, others] = differentSteps(stepsOf(found.first, nameOf), stepsOf(found.second, nameOf));
+    const steps = [stepsOf(found.first, first.drawn.run), stepsOf(found.second, second.drawn.run)] as const;
+    const [own, others] = differentSteps(...steps);
     const difference = (other: OpenRun, parts: Pick<Difference, 'own' | 'others'>): Partial<OpenRun> => ({
       difference: { other: other.request, at, ...parts },
     });

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { becauseText, splitBrainText } from '../../text/split-brain-text.ts';
+import { withoutYaml } from '../model/recorded-run.ts';
 import type { Lesson as Teaching } from '../model/tour.ts';
 import { Difference } from './compared-runs.tsx';
 import { TimeLink } from './links.tsx';
@@ -64,7 +65,8 @@ function SplitBrain({ page, run }: RunProps): JSX.Element | null {
   return (
     <p class="split-brain">
       The split began at {link(split.fromMs)}
-      {becauseText(split)}. {split.toMs !== undefined && <>It ended at {link(split.toMs)}. </>}
+      {withoutYaml(run.drawn.run, becauseText(split))}.{' '}
+      {split.toMs !== undefined && <>It ended at {link(split.toMs)}. </>}
       {splitBrainText(result)?.details}
     </p>
   );
@@ -103,7 +105,6 @@ function Lesson({ page, lesson: { stops, index } }: PageProps & { readonly lesso
         </button>
         <button
           ref={next}
-
           class="next"
           onClick={() => (isLast ? page.set({ lesson: undefined }) : page.teach(stops, index + 1))}
         >

@@ -6,12 +6,30 @@ import { type CheckStory, isBroken, type PromiseResult } from '../../../sim/trac
 import { meaningTexts } from '../../text/harm-text.ts';
 import { OUTCOME_MARKS } from '../../text/outcome-text.ts';
 import type { Step } from '../model/evidence.ts';
-import { namesOf } from '../model/recorded-run.ts';
+import { namesOf, withoutYaml } from '../model/recorded-run.ts';
 import { lastMessageRead } from '../model/in-flight.ts';
 import { messageName } from '../timeline/draw-messages.ts';
-import { TimeLink } from './links.tsx';
+import { Steps, TimeLink } from './links.tsx';
 import type { PageProps, RunProps } from './page.ts';
-import { Steps } from './links.tsx';
+
+/** From this width on, the style sheet puts the panel beside the timeline. */
+const TWO_COLUMNS = 900;
+
+/** Says why the run has failed. Only a narrow screen shows it, because there the panel is out of sight. */
+export function Summary({ run: { drawn, evidence, request } }: RunProps): JSX.Element | null {
+  const failed = drawn.run.result?.outcomes.find(({ outcome }) => outcome === 'failed');
+  // The scenario expects what happens without the reader's faults.
+  if (failed === undefined || (failed.kind === 'expectation' && request.faults.length > 0)) return null;
+  const { meaning, evidence: facts = [failed.why ?? ''], story } = evidence[0]?.promise ?? {};
+  return (
+    <div class="summary clue">
+      <b>{meaning ?? `${OUTCOME_MARKS.failed} ${failed.name}`}</b>
+      {[...facts.slice(0, 2), ...(story?.clues.slice(0, 1) ?? [])].map((line) => (
+        <p>{withoutYaml(drawn.run, line)}</p>
+      ))}
+    </div>
+  );
+}
 
 /** Lists the broken promises with their evidence, the missed expectations, and the outcomes of all other parts. */
 export function Promises({ page, run }: RunProps): JSX.Element | null {
@@ -37,6 +55,13 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
   const others = outcomes
     .map((part, index) => ({ ...part, promise: promises[index] }))
     .filter(({ outcome, promise }) => (promise === undefined ? outcome !== 'failed' : !isBroken(promise)));
+  const inWords = (text = ''): string => withoutYaml(run.drawn.run, text);
+  const itemOf = ({ kind, name, outcome, why, remark, promise }: (typeof others)[number]): JSX.Element => (
+    <li>
+      {remark ? '–' : OUTCOME_MARKS[outcome]} {inWords(name)}{' '}
+      <em>{inWords(kind === 'harm' ? why : detailOf(promise, why))}</em>
+    </li>
+  );
   return (
     <div class="promises">
       {run.evidence.map(({ promise, steps }, index) => (
@@ -50,10 +75,10 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
             <b>{promise.harm === harmInHeader ? promise.meaning : meaningTexts(promise)}</b>
           )}
           {promise.evidence?.map((line) => (
-            <p>{line}</p>
+            <p>{inWords(line)}</p>
           ))}
           {promise.story !== undefined && <Clues page={page} story={promise.story} />}
-          {index === 0 && promise.story === undefined && page.isSimulated && (
+          {promise.name === run.drawn.run.explained && promise.story === undefined && page.isSimulated && (
             <Decision page={page} run={run} />
           )}
           {index === page.state.promise && (
@@ -77,14 +102,11 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
           </ul>
         </section>
       )}
-      <ul>
-        {others.map(({ kind, name, outcome, why, remark, promise }) => (
-          <li>
-            {remark ? '–' : OUTCOME_MARKS[outcome]} {name}{' '}
-            <em>{kind === 'harm' ? why : detailOf(promise, why)}</em>
-          </li>
-        ))}
-      </ul>
+      <ul>{others.filter(({ outcome }) => outcome !== 'held').map(itemOf)}</ul>
+      <details open={innerWidth >= TWO_COLUMNS}>
+        <summary>What has held</summary>
+        <ul>{others.filter(({ outcome }) => outcome === 'held').map(itemOf)}</ul>
+      </details>
       <p>
         Fingerprint <code>{fingerprint}</code>
       </p>

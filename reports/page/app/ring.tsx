@@ -1,14 +1,16 @@
 import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Party } from '../../../sim/trace/party.ts';
 import { type Flight, flightsAt } from '../model/in-flight.ts';
 import { type Lane, segmentAt } from '../model/lanes.ts';
 import { messageName, shortMessageName } from '../timeline/draw-messages.ts';
+import { intersect } from '../timeline/pen.ts';
 import type { RunProps } from './page.ts';
 
 const WIDTH = 364;
-const HEIGHT = 240;
+const HEIGHT = 246;
 const CENTRE = { x: WIDTH / 2, y: 108 };
-const CLIENTS_Y = 214;
+const CLIENTS_Y = 220;
 /** With more servers or clients there is no room for their names. */
 const MOST_NAMES = 9;
 
@@ -36,9 +38,11 @@ export function Ring({ page, run }: RunProps): JSX.Element {
     isTarget: active.some(({ targets }) => targets.includes(lane.party)),
     hasName: length <= MOST_NAMES,
   });
+  const svg = useRef<SVGSVGElement>(null);
+  useLayoutEffect(() => hideCovered([...(svg.current?.querySelectorAll('text') ?? [])]));
   const count = `${messages.length} ${messages.length === 1 ? 'message' : 'messages'} on the way`;
   return (
-    <svg class="ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={count}>
+    <svg ref={svg} class="ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={count}>
       <Flights run={run} flights={flights} circles={circles} />
       {servers.map((lane) => (
         <g onClick={() => page.set({ server: lane.party })}>
@@ -50,6 +54,16 @@ export function Ring({ page, run }: RunProps): JSX.Element {
       ))}
     </svg>
   );
+}
+
+/** As on the timeline, a label gives way to later ones. */
+function hideCovered(labels: readonly SVGTextElement[]): void {
+  const taken: DOMRect[] = [];
+  for (const [label, box] of labels.map((one) => [one, one.getBoundingClientRect()] as const).reverse()) {
+    const isFree = !taken.some((other) => intersect(box, other));
+    label.style.visibility = isFree ? '' : 'hidden';
+    if (isFree) taken.push(box);
+  }
 }
 
 function circlesOf(servers: readonly Lane[], clients: readonly Lane[]): ReadonlyMap<Party, Circle> {
@@ -133,11 +147,10 @@ function Flights({ run, flights, circles }: FlightsProps): JSX.Element {
   });
   return (
     <>
-      {shapes.map((shape, index) => {
-        const { flight, path, x, y } = shape;
+      {shapes.map(({ flight, path, x, y }) => {
         const { kind, messages, isHeld } = flight;
         const name = messageName(run.drawn.run, messages[0] ?? 0);
-        const hasName = !isHeld && kind !== 'clients' && !shapes.slice(0, index).some(isNear(shape));
+        const hasName = !isHeld && kind !== 'clients';
         // The names stand towards the centre.
         const side = x < CENTRE.x ? 1 : -1;
         return (
@@ -169,12 +182,6 @@ interface Shape {
   readonly x: number;
   readonly y: number;
 }
-
-/** Two messages are near if their names would cover one another. */
-const isNear =
-  (one: Shape) =>
-  (other: Shape): boolean =>
-    Math.abs(one.x - other.x) < 90 && Math.abs(one.y - other.y) < 13;
 
 /** The two directions of a link lie side by side. A held message stops at a bar next to its sender. */
 function shapeOf(flight: Flight, from: Circle, to: Circle): Shape {

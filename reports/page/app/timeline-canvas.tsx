@@ -1,16 +1,13 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import { namesOf } from '../model/recorded-run.ts';
 import { microsText, momentText } from '../model/round-time.ts';
 import { messageName } from '../timeline/draw-messages.ts';
-import type { OpenRun, Page } from './page.ts';
+import type { OpenRun, RunProps } from './page.ts';
 import type { TimelineHandle } from './use-timeline.ts';
 
-interface Props {
-  readonly page: Page;
-  readonly run: OpenRun;
+interface Props extends RunProps {
   readonly handle: TimelineHandle;
-  /** `target`: the server or client at this position, or a role. */
-  readonly onMenu: (x: number, y: number, target: string) => void;
 }
 
 interface Tip {
@@ -23,7 +20,7 @@ interface Tip {
 const DRAG = 4;
 
 /** The lanes, and what the pointer does on them. */
-export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Element {
+export function TimelineCanvas({ page, run, handle }: Props): JSX.Element {
   const { canvas, timeline, move } = handle;
   const [tip, setTip] = useState<Tip>();
   const drag = useRef<{ readonly x: number; readonly y: number; readonly hasMoved: boolean }>(undefined);
@@ -72,8 +69,9 @@ export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Elemen
   const onContextMenu = (event: MouseEvent): void => {
     if (timeline === undefined || page.logs !== undefined) return;
     event.preventDefault();
-    page.goTo(timeline.view.timeAt(event.offsetX));
-    onMenu(event.offsetX, event.offsetY, timeline.laneAt(event.offsetY)?.name ?? 'leader');
+    const { offsetX: x, offsetY: y } = event;
+    page.goTo(timeline.view.timeAt(x));
+    page.set({ menu: { x, y, target: timeline.laneAt(y)?.name ?? 'leader' } });
   };
 
   return (
@@ -99,8 +97,7 @@ export function TimelineCanvas({ page, run, handle, onMenu }: Props): JSX.Elemen
 function MessageTip({ run, tip }: { readonly run: OpenRun; readonly tip: Tip }): JSX.Element {
   const { run: recorded } = run.drawn;
   const { messages } = recorded;
-  const nameOf = (party = 0): string =>
-    recorded.parties.find((each) => each.party === party)?.name ?? String(party);
+  const nameOf = (party = 0): string => namesOf(recorded)(party);
   const took = (messages.endedAt[tip.message] ?? NaN) - (messages.sentAt[tip.message] ?? NaN);
   const end = Number.isNaN(took) ? 'still on its way when the run ended' : microsText(took);
   const fate = messages.isLost[tip.message] === 1 ? `lost after ${end}` : end;

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
-import type { PageProps, RunProps, Page } from './page.ts';
+import type { PageProps, RunProps } from './page.ts';
 import { SPEEDS } from './player.ts';
+import { Summary } from './promises.tsx';
 import { Runs } from './compared-runs.tsx';
 import { TimelineCanvas } from './timeline-canvas.tsx';
 import { type TimelineHandle, useTimeline } from './use-timeline.ts';
@@ -16,33 +16,25 @@ export function TimelineView({ page, run }: RunProps): JSX.Element {
   const height = HEAD + placeLanes(run.drawn, 0, 0).hidden + footOf(run.drawn, run.chances);
   return (
     <section class="timeline" aria-label="Timeline">
-      <div class="about">
-        <h2>{title}</h2>
-        {/* A long description scrolls, also by keyboard. */}
-        <p tabIndex={0}>{description}</p>
-      </div>
+      <h2>{title}</h2>
+      <Summary page={page} run={run} />
+      {/* A long description scrolls, also by keyboard. */}
+      <p class="description" tabIndex={0}>
+        {description}
+      </p>
       <Runs page={page} />
       <div class="toolbar">
         <Legend page={page} />
         <TimeAxis page={page} />
       </div>
       <div class="canvas" style={{ '--lanes': `${height}px` }}>
-        <TimelineCanvas
-          page={page}
-          run={run}
-          handle={handle}
-          onMenu={(x, y, target) => page.set({ menu: { x, y, target } })}
-        />
+        <TimelineCanvas page={page} run={run} handle={handle} />
         {menu !== undefined && page.isSimulated && <WhatIf page={page} menu={menu} />}
       </div>
       <footer>
         <Playback page={page} />
         <OverviewStrip {...handle} />
-        {page.isSimulated && (
-          <button class="what-if" onClick={() => page.offerFaults()}>
-            What if …
-          </button>
-        )}
+        {page.isSimulated && <button onClick={() => page.offerFaults()}>What if …</button>}
       </footer>
     </section>
   );
@@ -74,7 +66,6 @@ function Playback({ page }: PageProps): JSX.Element {
 
 /** The whole run. The visible part follows the pointer. */
 function OverviewStrip({ overview, move }: TimelineHandle): JSX.Element {
-  const isDragged = useRef(false);
   const centreAt = (x: number): void => {
     const width = overview.current?.clientWidth ?? 1;
     move((view) => view.centre(x / width));
@@ -88,21 +79,13 @@ function OverviewStrip({ overview, move }: TimelineHandle): JSX.Element {
       title="Drag to move the visible part. Keys: A, D, W, S; 0 shows all."
       onPointerDown={({ offsetX, pointerId }) => {
         overview.current?.setPointerCapture(pointerId);
-        isDragged.current = true;
         centreAt(offsetX);
       }}
-      onPointerMove={({ offsetX }) => {
-        if (isDragged.current) centreAt(offsetX);
-      }}
-      onPointerUp={() => {
-        isDragged.current = false;
+      onPointerMove={({ offsetX, pointerId }) => {
+        if (overview.current?.hasPointerCapture(pointerId) === true) centreAt(offsetX);
       }}
     />
   );
-}
-
-interface Props {
-  readonly page: Page;
 }
 
 const TITLES: Readonly<Record<MessageKind, string>> = {
@@ -116,7 +99,7 @@ const TITLES: Readonly<Record<MessageKind, string>> = {
 };
 
 /** The kinds of messages as they are drawn. Each can be hidden. */
-function Legend({ page }: Props): JSX.Element {
+function Legend({ page }: PageProps): JSX.Element {
   const { hidden } = page.state;
   const toggle = (kind: MessageKind): void => {
     const next = new Set(hidden);
@@ -155,7 +138,7 @@ const AXES = [
   ['clock', 'Clock time', 'Every second has the same width'],
 ] as const;
 
-function TimeAxis({ page }: Props): JSX.Element {
+function TimeAxis({ page }: PageProps): JSX.Element {
   return (
     <div class="switch" role="group" aria-label="Time">
       {AXES.map(([axis, title, meaning]) => (

@@ -73,6 +73,8 @@ export function useTimeline(page: Page, run: OpenRun): TimelineHandle {
     timeline.requestDraw();
   }, [timeline, visible]);
 
+  // A movement in the run that was shown before must not replace the opening of this one.
+  useEffect(() => clearTimeout(settled.current), [timeline]);
   useEffect(() => move((view) => view.reveal(moment)), [timeline, moment]);
 
   const handle = { canvas, overview, timeline, move, scroll: (by: number): void => timeline?.scroll(by) };

@@ -3,13 +3,7 @@ import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import { namesOf } from '../model/recorded-run.ts';
 import { microsText } from '../model/round-time.ts';
 import { type Leg, writePath } from '../model/write-path.ts';
-import type { OpenRun, Page } from './page.ts';
-
-interface Props {
-  readonly page: Page;
-  readonly run: OpenRun;
-  readonly zxid: number;
-}
+import type { RunProps } from './page.ts';
 
 const NAMES: Readonly<Record<Leg['kind'], string>> = {
   request: 'request',
@@ -22,7 +16,7 @@ const NAMES: Readonly<Record<Leg['kind'], string>> = {
 };
 
 /** The way of one write, and how long each part of it took. */
-export function WriteTable({ page, run, zxid }: Props): JSX.Element {
+export function WriteTable({ page, run, zxid }: RunProps & { readonly zxid: number }): JSX.Element {
   const nameOf = namesOf(run.drawn.run);
   const legs = writePath(run.drawn.run.messages, zxid);
   const took = (legs.at(-1)?.endedAt ?? 0) - (legs[0]?.startedAt ?? 0);

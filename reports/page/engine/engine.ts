@@ -1,9 +1,10 @@
-import { explainFailure, type Explanation, maxRuns } from '../../../scenarios/explain/why/explain.ts';
+import type { Explanation } from '../../../scenarios/explain/why/explain.ts';
+import { explainedPromise, explainFailure, maxRuns } from '../../../scenarios/explain/why/explain.ts';
 import { defectNames, libraryNames } from '../../../scenarios/format/library.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
-import { reporterParty, reporterNames } from '../../../sim/trace/party-names.ts';
+import { partyNames, reporterParty, reporterNames } from '../../../sim/trace/party-names.ts';
 import { clientParty, serverParty } from '../../../sim/trace/party.ts';
 import { type RunPlan, UNNAMED } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
@@ -13,6 +14,8 @@ import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { reproduceCommand } from '../../text/reproduce.ts';
 import type { Chance, RecordedParty, RecordedRun, ShownDefect } from '../model/recorded-run.ts';
+import { faultWords } from '../../text/fault-sentences.ts';
+import { recordedFaults } from './faults.ts';
 import type { RunRequest } from '../run-request.ts';
 import { CaptionWatcher, RunRecorder } from './run-recorder.ts';
 import { findEvents } from './find-events.ts';
@@ -60,6 +63,7 @@ export class Engine {
     const options = { sinks: [recorder, captions], messages: recorder };
     const simulation = new Simulation(plan, request.seed, options);
     const defect = shownDefect(plan);
+    const nameOf = partyNames(plan);
     const recorded = (result?: RunResult): RecordedRun => {
       const seen = recorder.recorded;
       return {
@@ -73,6 +77,10 @@ export class Engine {
         ...(result !== undefined && { result }),
         ...(captions.stops.length > 0 && { captions: captions.stops }),
         ...(defect !== undefined && { defect }),
+        timeline: plan.timeline.map((entry) => ({ written: entry.text, text: faultWords(entry, nameOf) })),
+        ...recordedFaults(simulation.cluster.faults.injections, nameOf),
+        explained: explainedPromise(result?.promises ?? [], plan)?.name,
+        expectations: plan.expectations,
         ...seen,
       };
     };

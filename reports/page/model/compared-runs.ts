@@ -1,3 +1,4 @@
+import type { RecordedRun } from './recorded-run.ts';
 import type { RunRequest } from '../run-request.ts';
 
 /** The name of the release without known defects. */
@@ -33,18 +34,14 @@ export function counterpartOf(request: RunRequest, isBroken: boolean): RunReques
 }
 
 /** A short name for the tab of the run. */
-export function labelOf(request: RunRequest): string {
-  const fault = request.faults.at(-1);
-  if (fault !== undefined) return faultOf(fault);
+export function labelOf({ request, timeline }: Pick<RecordedRun, 'request' | 'timeline'>): string {
+  if (request.faults.length > 0) return timeline?.at(-1)?.text ?? '';
   if (request.release === REPAIRED) return 'repaired';
   return isKnownDefect(request) ? 'with the defect' : 'as it was';
 }
 
 /** A fault as an entry of a timeline. */
 export const entryAt = (at: number, fault: string): string => `{ at: ${Math.round(at) / 1000}ms, ${fault} }`;
-
-/** Links store faults as entries of a timeline, so the label of a run has to leave the time out again. */
-const faultOf = (entry: string): string => entry.replace(/^\{ at: [^,]+, (.*) \}$/, '$1');
 
 interface OfferedFault {
   readonly label: string;

@@ -3,10 +3,9 @@ import { isBroken, type PromiseResult, type StoryStep } from '../../../sim/trace
 import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
 import { stepOrigins, stepText } from '../../../sim/evidence/history-steps.ts';
 import { eventText } from '../../../sim/trace/event-kinds.ts';
-import type { PartyNames } from '../../../sim/trace/party-names.ts';
 import { type Party, ENVIRONMENT } from '../../../sim/trace/party.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
-import { namesOf, type RecordedRun } from './recorded-run.ts';
+import { namesOf, type RecordedRun, reworded } from './recorded-run.ts';
 
 /** A broken promise, with the events that led to it. */
 export interface BrokenPromiseSteps {
@@ -27,37 +26,40 @@ export interface Step {
   readonly origin?: string;
 }
 
+/** The earliest comes first, because the others mostly follow from it. */
 export function evidenceOf(run: RecordedRun): readonly BrokenPromiseSteps[] {
-  const nameOf = namesOf(run);
   return (run.result?.promises ?? [])
     .filter(isBroken)
+    .sort((a, b) => (a.atMs ?? Number.MAX_VALUE) - (b.atMs ?? Number.MAX_VALUE))
     .map(withCluesFirst)
     .map((promise) => ({
       promise,
       steps:
         promise.story !== undefined
           ? historySteps(promise.story.steps, run)
-          : stepsOf(promise.sliceEvents ?? [], nameOf),
+          : stepsOf(promise.sliceEvents ?? [], run),
     }));
 }
 
-export const stepsOf = (records: readonly TraceRecord[], nameOf: PartyNames): readonly Step[] =>
-  records.map(({ at, party, event }, index) => ({
+export function stepsOf(records: readonly TraceRecord[], run: RecordedRun): readonly Step[] {
+  const nameOf = namesOf(run);
+  return records.map(({ at, party, event }, index) => ({
     number: index + 1,
     at,
     party,
     who: party === ENVIRONMENT ? undefined : nameOf(party),
-    text: eventText(event, party, nameOf),
+    text: reworded(run, eventText(event, party, nameOf)),
   }));
+}
 
-export function historySteps(steps: readonly StoryStep[], { parties }: RecordedRun): readonly Step[] {
+export function historySteps(steps: readonly StoryStep[], run: RecordedRun): readonly Step[] {
   const origins = stepOrigins(steps);
   return steps.map((step, index) => ({
     number: index + 1,
     at: fromMs(step.atMs),
-    party: parties.find(({ name }) => name === step.who)?.party ?? ENVIRONMENT,
+    party: run.parties.find(({ name }) => name === step.who)?.party ?? ENVIRONMENT,
     who: step.who,
-    text: stepText(step),
+    text: reworded(run, stepText(step)),
     origin: origins[index]?.join(' · ') ?? '',
   }));
 }

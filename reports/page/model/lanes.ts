@@ -1,3 +1,5 @@
+import { isPromise } from '../../../sim/checkers/promise-names.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
 import type { LoggedRecord } from '../logs-page.ts';
 import { firstStatus, type ServerStatus, statusAfter } from '../../text/server-status.ts';
 import type { RecordedParty, RecordedRun } from './recorded-run.ts';
@@ -13,10 +15,15 @@ export interface Lane extends RecordedParty {
   readonly segments: readonly Segment[];
 }
 
-export function lanesOf({ parties, events, end, logs }: RecordedRun): readonly Lane[] {
+/** If the code of clients has failed, their lanes are on top, and first those that the evidence names. */
+export function lanesOf({ parties, events, end, logs, result }: RecordedRun): readonly Lane[] {
+  const failed = result?.promises.find((promise) => isBroken(promise) && !isPromise(promise.name));
+  const named = new Set(failed?.story?.steps.map(({ who }) => who));
+  const rank = ({ kind, name }: RecordedParty): number => (kind === 'server' ? 2 : named.has(name) ? 0 : 1);
+  const ordered = failed === undefined ? parties : parties.toSorted((a, b) => rank(a) - rank(b));
   const all: readonly LoggedRecord[] = logs?.records ?? events;
   const first = firstStatus(logs !== undefined);
-  return parties.map((lane) => {
+  return ordered.map((lane) => {
     const own = all.filter(({ party }) => party === lane.party);
     return { ...lane, segments: lane.kind === 'server' ? segmentsOf(own, first, end) : [] };
   });

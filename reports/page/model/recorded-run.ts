@@ -1,3 +1,4 @@
+import type { Expectation } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { PartyNames } from '../../../sim/trace/party-names.ts';
 import type { Party } from '../../../sim/trace/party.ts';
@@ -28,6 +29,15 @@ export interface RecordedRun {
   readonly defect?: ShownDefect;
   /** Events that are worth a sentence or change the state of a server, in order. */
   readonly events: readonly TraceRecord[];
+  /** One for each event `fault`. Logs have none, because their events already are sentences. */
+  readonly faults?: readonly { readonly text: string; readonly targets: readonly Party[] }[];
+  /** What the page says in place of the trace's sentences about faults, which quote the scenario file. */
+  readonly rewordings?: ReadonlyMap<string, string>;
+  /** Each planned fault as the scenario has it, and as a sentence. Those that the reader has added come last. */
+  readonly timeline?: readonly { readonly written: string; readonly text: string }[];
+  /** The broken promise that `Engine.explain` examines. */
+  readonly explained?: string | undefined;
+  readonly expectations?: readonly Expectation[];
   readonly messages: MessageColumns;
   /** Txns that servers applied because they were committed. */
   readonly commits: TimeColumns;
@@ -54,6 +64,14 @@ export function namesOf({ parties }: Pick<RecordedRun, 'parties'>): PartyNames {
   const names = new Map(parties.map(({ party, name }) => [party, name]));
   return (party) => names.get(party) ?? formatParty(party);
 }
+
+export const reworded = ({ rewordings }: RecordedRun, text: string): string => rewordings?.get(text) ?? text;
+
+/** Results quote faults from the scenario file. The longest quote is replaced first, because it may contain another. */
+export const withoutYaml = ({ timeline = [] }: RecordedRun, quoting: string): string =>
+  timeline
+    .toSorted((a, b) => b.written.length - a.written.length)
+    .reduce((result, { written, text }) => result.replaceAll(written, () => `“${text}”`), quoting);
 
 /** How likely a promise was to be broken, if all later draws had been different. */
 export interface Chance {

@@ -1,7 +1,7 @@
 import { eventText, isNarrated } from '../../../sim/trace/event-kinds.ts';
 import { type Party, ENVIRONMENT } from '../../../sim/trace/party.ts';
 import type { TraceEventType, EventOf } from '../../../sim/trace/trace-events.ts';
-import { namesOf, type RecordedRun } from './recorded-run.ts';
+import { namesOf, type RecordedRun, reworded } from './recorded-run.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
 import type { PartyNames } from '../../../sim/trace/party-names.ts';
@@ -24,7 +24,7 @@ export function sentencesOf(run: RecordedRun): readonly Sentence[] {
   const nameOf = namesOf(run);
   return run.events.flatMap(({ at, party, event }, index) => {
     if (!isNarrated(event)) return [];
-    const text = eventText(event, party, nameOf);
+    const text = reworded(run, eventText(event, party, nameOf));
     const { type } = event;
     const who = party === ENVIRONMENT ? undefined : nameOf(party);
     if (event.type !== 'elected' || event.leader !== party) return [{ at, type, party, who, text }];

@@ -50,7 +50,7 @@ const gapLength = (gapMs: number): number =>
 const secondOf = (time: number): number => Math.floor(time / 1_000_000);
 
 /** The length of a second with an election. */
-const CROWDED = 130;
+export const CROWDED = 130;
 
 /**
  * Servers that vote forever would leave no room for what led to it. So a second in which much happens gets

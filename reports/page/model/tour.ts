@@ -48,7 +48,7 @@ export function tourOf(run: RecordedRun): readonly Stop[] {
     ...stop(
       vote?.at,
       'The servers look for a leader',
-      'Every server first votes for itself and sends its vote to the others: these are the purple lines. A server that hears of a better candidate changes its vote.',
+      'Every server first votes for itself and sends its vote to the others: these are the plum-coloured arrows. A server that hears of a better candidate changes its vote.',
       around(started?.at, established?.at),
     ),
     ...stop(
@@ -74,13 +74,13 @@ export function tourOf(run: RecordedRun): readonly Stop[] {
     ...stop(
       crash?.at,
       `${nameOf(crash?.party ?? 0)} crashes`,
-      'Red is always a fault, or something that is broken. This fault is in the scenario file. The shaded area shows which server it hits, and for how long.',
+      'Violet is a fault or its effect. Only a check that fails is red. This fault is in the scenario file. The shaded area shows which server it hits, and for how long.',
       around(crash?.at, next?.at),
     ),
     ...stop(
       outage === undefined ? undefined : Math.max(crash?.at ?? 0, outage.fromMs * 1000),
       'No client can write',
-      `Without a leader no write is committed. This takes ${duration(outage?.ms ?? 0)}: the followers have to notice the crash, elect a leader and synchronize. Clients whose write was on its way do not know whether it happened: these are the red dots.`,
+      `Without a leader no write is committed. This takes ${duration(outage?.ms ?? 0)}: the followers have to notice the crash, elect a leader and synchronize. Clients whose write was on its way do not know whether it happened: these are the violet dots.`,
       around(crash?.at, outage?.toMs === undefined ? undefined : outage.toMs * 1000),
     ),
     ...stop(

@@ -4,7 +4,7 @@ import { type CurvePoint, latencyCurves } from '../model/latency-curve.ts';
 import { ALL_CLIENTS } from '../model/logged-run.ts';
 import { overlapsOf, type Visit } from '../model/sections.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
-import { HEAD, type Scene } from './scene.ts';
+import { secondGroupOf, type Scene } from './scene.ts';
 
 /** Draws what clients experience: their answers, how long these took, the outages, and their sections. */
 
@@ -27,7 +27,7 @@ export function drawAnswers({ pen, theme, view, run, lanes, laneOf }: Scene): vo
     if (lane === undefined || drawn.get(key) === x) continue;
     drawn.set(key, x);
     if (OUTCOMES[result] === 'ok') pen.box(theme.secondary, [x - 0.5, lane.y - 4, 1, 8]);
-    else if (OUTCOMES[result] === 'unknown') pen.dot(theme.bad, x, lane.y, 3, theme.bad);
+    else if (OUTCOMES[result] === 'unknown') pen.dot(theme.fault, x, lane.y, 3, theme.fault);
     else pen.dot(theme.background, x, lane.y, 3, theme.messages.sync);
   }
 }
@@ -40,12 +40,10 @@ export function drawOutages({ pen, theme, view, run, lanes }: Scene): void {
     const right = Math.min(view.right, view.xOf((fromMs + ms) * 1000));
     if (right <= left) continue;
     const affected = lanes.filter(({ kind, name }) => kind === 'client' && clients.includes(name));
-    for (const { y } of affected) pen.box(theme.bad, [left, y - 1.5, right - left, 3]);
-    const [first] = affected;
-    const text = `no writes for ${duration(ms)}`;
-    const style = { font: '600 10.5px', colour: theme.bad, baseline: 'bottom' } as const;
-    if (first !== undefined && pen.widthOf(text, style) < right - left)
-      pen.text(text, left + 2, first.y - 5, style);
+    for (const { y } of affected) pen.box(theme.fault, [left, y - 1.5, right - left, 3]);
+    const style = { size: 10.5, colour: theme.fault, fill: theme.background, room: right - left };
+    const places = affected.map(({ y }) => [left + 1, y - 12] as const);
+    pen.label(`no writes for ${duration(ms)}`, { ...style, padding: [4, 0] }, ...places);
   }
 }
 
@@ -57,10 +55,9 @@ export function drawSections({ pen, theme, view, run, laneOf }: Scene, visits: r
     const ys = parties.map((party) => laneOf.get(party)?.y ?? NaN);
     const [top, width] = [Math.min(...ys) - 7, Math.max(3, right - left)];
     pen.roundBox(`${colour}44`, [left, top, width, Math.max(...ys) + 7 - top], 2, { colour, width: 1.5 });
-    const style = { font: '600 10.5px', colour: theme.background };
-    const room = pen.widthOf(text, style) + 8;
-    for (const y of ys) pen.box(colour, [left, y - 7, Math.min(width, room), 14]);
-    if (room <= width) for (const y of ys) pen.text(text, left + 4, y + 0.5, style);
+    const style = { size: 10.5, colour: theme.background, fill: colour, padding: [4, 2] } as const;
+    const last = right - pen.widthOf(text, style) - 2 * style.padding[0];
+    if (last >= left) for (const y of ys) pen.label(text, style, [left, y], [last, y]);
   };
   for (const { section, from, to, party } of visits)
     mark(theme.messages.proposals, `in ${section}`, from, to, [party]);
@@ -79,13 +76,13 @@ const SCALE = [
 const GAP = 30;
 const HEIGHT = 38;
 /** Below the curves is room for the texts of outages. */
-const ABOVE_CLIENT = 20;
+const ABOVE_LANE = 22;
 
 /** Undefined if there are no clients. Logs tell nothing about latency. */
-const bottomOf = ({ lanes, run }: Scene): number | undefined =>
-  run.logs !== undefined
-    ? undefined
-    : lanes.flatMap(({ kind, y }) => (kind === 'client' ? [y - ABOVE_CLIENT] : []))[0];
+function bottomOf({ lanes, run }: Scene): number | undefined {
+  const below = lanes[secondGroupOf(lanes)];
+  return below === undefined || run.logs !== undefined ? undefined : below.y - ABOVE_LANE;
+}
 
 function heightOf(took: number): number {
   const share = Math.log(took / FASTEST) / Math.log(SLOWEST / FASTEST);
@@ -123,11 +120,11 @@ function curveOf(points: readonly CurvePoint[], bottom: number): Path2D {
 /** On the left, where the lanes have their names. */
 export function drawLatencyScale(scene: Scene): void {
   const bottom = bottomOf(scene);
-  const { pen, theme, view, laneSpace } = scene;
-  if (bottom === undefined || bottom - HEIGHT < HEAD || bottom > HEAD + laneSpace) return;
-  const small = { font: '500 9.5px', isMono: true, colour: theme.secondary };
-  pen.text('latency', 20, bottom - HEIGHT / 2 - 7, { font: '500 12px', colour: theme.secondary });
-  pen.text('— writes ┄ reads', 20, bottom - HEIGHT / 2 + 8, { ...small, maxWidth: view.left - 24 });
+  const { pen, theme, view } = scene;
+  if (bottom === undefined) return;
+  const small = { size: 9.5, isMono: true, colour: theme.secondary };
+  pen.label('latency', { size: 12, weight: 500, colour: theme.secondary }, [20, bottom - HEIGHT / 2 - 7]);
+  pen.label('— writes ┄ reads', small, [20, bottom - HEIGHT / 2 + 7]);
   for (const [text, took] of SCALE)
-    pen.text(text, view.left - 6, bottom - heightOf(took), { ...small, align: 'right' });
+    pen.label(text, { ...small, align: 'right' }, [view.left - 6, bottom - heightOf(took)]);
 }

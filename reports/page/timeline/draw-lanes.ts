@@ -2,7 +2,7 @@ import type { Segment } from '../model/lanes.ts';
 import { counted, sum } from '../../../sim/kernel/numbers.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
 import type { Line } from './pen.ts';
-import { HEAD, type PlacedLane, type Scene } from './scene.ts';
+import type { PlacedLane, Scene } from './scene.ts';
 
 const OPACITY = { DISCOVERY: 0.36, SYNCHRONIZATION: 0.62, BROADCAST: 1, ELECTION: 0.36 } as const;
 
@@ -34,16 +34,20 @@ function drawBar(scene: Scene, lane: PlacedLane, segments: Bar): void {
   const { pen, theme, view } = scene;
   const left = Math.max(view.xOf(first.from), view.left - 20);
   const right = Math.max(left + 1, Math.min(view.xOf(end), view.right + 20));
+  const label = (text: string, colour: string, from: number, y = lane.y): void => {
+    const start = Math.max(from, view.left) + 7;
+    pen.label(text, { size: 10.5, colour, room: Math.min(right, view.right) - start - 4 }, [start, y]);
+  };
   if (first.role === 'DOWN') return drawDown(scene, lane.y, left, right, first.from > 0);
   if (first.role === 'UNKNOWN') {
     drawDown(scene, lane.y, left, right, false);
-    return label(scene, 'unknown', theme.secondary, left, right, lane.y - 9);
+    return label('unknown', theme.secondary, left, lane.y - 9);
   }
   if (first.role === 'LOOKING') {
     const box = [left, lane.y - 8, right - left, 16] as const;
     const border = { colour: theme.secondary, dash: [3, 2] };
     pen.roundBox(theme.looking, box, Math.min(4, (right - left) / 2), border);
-    return label(scene, 'looking', theme.lookingText, left, right, lane.y);
+    return label('looking', theme.lookingText, left);
   }
   const isLeader = first.role === 'LEADING' || first.role === 'STANDALONE';
   const half = isLeader ? 11 : 8;
@@ -57,9 +61,8 @@ function drawBar(scene: Scene, lane: PlacedLane, segments: Bar): void {
   if (serving === undefined) return;
   const text = roleText(serving);
   const ink = isLeader ? theme.leaderText : theme.followerText;
-  const start = Math.max(view.xOf(serving.from), view.left);
-  label(scene, first.isPaused ? `${text}, paused` : text, ink, start, right, lane.y);
-  drawCommits(scene, lane, serving.from, end, lane.y + half + 3);
+  label(first.isPaused ? `${text}, paused` : text, ink, view.xOf(serving.from));
+  drawCommits(scene, lane, serving.from, end, lane.y + half + 8);
 }
 
 function roleText({ role, epoch }: Segment): string {
@@ -69,13 +72,12 @@ function roleText({ role, epoch }: Segment): string {
 }
 
 function drawDown({ pen, theme }: Scene, y: number, left: number, right: number, hasCrashed: boolean): void {
-  const colour = hasCrashed ? theme.bad : theme.secondary;
+  const colour = hasCrashed ? theme.fault : theme.secondary;
   pen.lines({ colour, width: 1.5, dash: [1.5, 4] }, [[left, y, right, y]]);
   if (!hasCrashed) return;
   pen.lines({ colour, width: 2.2 }, cross(left, y, 5));
-  if (right - left < 60) return;
-  pen.box(theme.background, [left + 11, y - 7, 36, 14]);
-  pen.text('down', left + 14, y, { font: '600 10.5px', colour });
+  const style = { size: 10.5, colour, fill: theme.background, padding: [3, 2] } as const;
+  pen.label('down', { ...style, room: right - left - 24 }, [left + 11, y]);
 }
 
 export const cross = (x: number, y: number, size: number): readonly Line[] => [
@@ -83,26 +85,12 @@ export const cross = (x: number, y: number, size: number): readonly Line[] => [
   [x + size, y - size, x - size, y + size],
 ];
 
-/** Writes into the visible part of a bar, if there is room. */
-function label(
-  { pen, view }: Scene,
-  text: string,
-  colour: string,
-  from: number,
-  to: number,
-  y: number,
-): void {
-  const [start, end] = [Math.max(from, view.left), Math.min(to, view.right)];
-  const style = { font: '600 10.5px', colour };
-  if (pen.widthOf(text, style) + 14 <= end - start) pen.text(text, start + 7, y + 0.5, style);
-}
-
 /** Diagonal lines, for what must not depend on colour alone. */
 export function hatch({ pen, theme }: Scene, x: number, y: number, width: number, height: number): void {
   const lines: Line[] = [];
   for (let start = Math.floor((x - height) / 7) * 7; start < x + width; start += 7)
     lines.push([start, y + height, start + height, y]);
-  pen.inside([x, y, width, height], () => pen.lines({ colour: theme.bad, opacity: 0.35 }, lines));
+  pen.inside([x, y, width, height], () => pen.lines({ colour: theme.fault, opacity: 0.35 }, lines));
 }
 
 /**
@@ -114,31 +102,19 @@ function drawCommits(scene: Scene, { party }: PlacedLane, from: number, to: numb
   const { at, party: parties } = run.commits;
   const visible = parties.subarray(lowerBound(at, Math.max(from, first)), lowerBound(at, Math.min(to, last)));
   const txns = sum(visible, (each) => (each === party ? 1 : 0));
-  const text = counted(txns, 'txn');
-  const left = Math.max(view.xOf(from), view.left) + 7;
-  const style = { font: '500 10px', isMono: true, colour: theme.secondary, baseline: 'top' } as const;
-  const width = pen.widthOf(text, style);
-  if (txns === 0 || left + width + 8 > view.xOf(Math.min(to, last))) return;
-  pen.box(theme.background, [left - 2, y - 1, width + 4, 12], 0.82);
-  pen.text(text, left, y, style);
+  const left = Math.max(view.xOf(from), view.left) + 5;
+  const room = view.xOf(Math.min(to, last)) - left - 4;
+  const style = { size: 10, isMono: true, colour: theme.secondary, fill: theme.background, room };
+  if (txns > 0) pen.label(counted(txns, 'txn'), { ...style, padding: [2, 1] }, [left, y]);
 }
 
-export function drawNames({ pen, theme, lanes, chances, height, laneSpace, run, view }: Scene): void {
-  const { secondary, text, bad } = theme;
-  const maxWidth = view.left - 26;
+export function drawNames({ pen, theme, lanes, run }: Scene): void {
   for (const { kind, name, party, y } of lanes) {
-    if (y < HEAD || y > HEAD + laneSpace) continue;
-    if (kind === 'client') pen.text(name, 20, y, { font: '500 12px', colour: secondary, maxWidth });
+    if (kind === 'client') pen.label(name, { size: 12, weight: 500, colour: theme.text }, [20, y]);
     else {
-      pen.text(name, 20, y - 7, { font: '600 13px', colour: text, maxWidth });
-      pen.text(run.logs?.servers.find(({ sid }) => sid === party)?.detail ?? `server ${party}`, 20, y + 9, {
-        font: '500 10.5px',
-        isMono: true,
-        colour: secondary,
-      });
+      const detail = run.logs?.servers.find(({ sid }) => sid === party)?.detail ?? `server ${party}`;
+      pen.label(name, { size: 13, colour: theme.text }, [20, y - 7]);
+      pen.label(detail, { size: 10.5, isMono: true, colour: theme.secondary }, [20, y + 9]);
     }
   }
-  if (chances.length === 0) return;
-  pen.text('How likely', 20, height - 52, { font: '600 12px', colour: bad });
-  pen.text('it was', 20, height - 37, { font: '600 12px', colour: bad });
 }

@@ -3,7 +3,7 @@ import { MESSAGE_KINDS, type MessageKind } from '../model/message-kinds.ts';
 import type { MessageIndex } from '../model/message-index.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
 import { cross } from './draw-lanes.ts';
-import type { Line } from './pen.ts';
+import type { Line, Point } from './pen.ts';
 import { edgeOf, type Scene } from './scene.ts';
 
 /** A message as a line on the canvas. */
@@ -82,7 +82,7 @@ export function drawMessages(scene: Scene, index: MessageIndex): void {
   }
   const labelled = followed > 0 ? emphasized : others.filter(({ isLost, isLate }) => !isLost && !isLate);
   if (labelled.length <= MOST_ARROWS) for (const line of labelled) drawArrow(scene, line);
-  if (labelled.length <= MOST_NAMES) drawNames(scene, labelled);
+  if (labelled.length <= MOST_NAMES) for (const line of labelled) drawName(scene, line);
 }
 
 /** Where many messages follow one another, they must not look more important than a single one. */
@@ -101,12 +101,10 @@ function lostPath({ x1, y1, x2, y2 }: MessageLine): readonly Line[] {
   return [[x1, y1, x, y], ...cross(x, y, 2.5)];
 }
 
-const angleOf = ({ x1, y1, x2, y2 }: MessageLine): number => Math.atan2(y2 - y1, x2 - x1);
-
 function drawArrow({ pen: { context }, theme, run }: Scene, line: MessageLine): void {
   // A logged vote may have no length at any zoom.
   if (line.x2 - line.x1 < 3 && run.logs === undefined) return;
-  const angle = angleOf(line);
+  const angle = Math.atan2(line.y2 - line.y1, line.x2 - line.x1);
   context.fillStyle = theme.messages[line.kind];
   context.beginPath();
   context.moveTo(line.x2, line.y2);
@@ -115,23 +113,12 @@ function drawArrow({ pen: { context }, theme, run }: Scene, line: MessageLine): 
   context.fill();
 }
 
-/** Writes the name of a message along its line, if it is long enough and no other name is there. */
-function drawNames({ pen, run, theme }: Scene, lines: readonly MessageLine[]): void {
-  const positions: { readonly x: number; readonly y: number }[] = [];
-  const style = { font: '500 10px', isMono: true, align: 'center', baseline: 'bottom' } as const;
-  for (const line of lines) {
-    const text = messageName(run, line.index);
-    const length = Math.hypot(line.x2 - line.x1, line.y2 - line.y1);
-    if (line.x2 - line.x1 < 34 || pen.widthOf(text, style) > length - 24) continue;
-    const [x, y] = [(line.x1 + line.x2) / 2, (line.y1 + line.y2) / 2];
-    if (positions.some((other) => Math.abs(other.x - x) < 13 && Math.abs(other.y - y) < 60)) continue;
-    positions.push({ x, y });
-    pen.context.save();
-    pen.context.translate(x, y);
-    pen.context.rotate(angleOf(line));
-    pen.text(text, 0, -2, { ...style, colour: theme.messages[line.kind] });
-    pen.context.restore();
-  }
+/** Writes the name of a message on its line, if that is wide enough to be told from its neighbours. */
+function drawName({ pen, run, theme }: Scene, { index, kind, x1, y1, x2, y2 }: MessageLine): void {
+  if (x2 - x1 < 34) return;
+  const style = { size: 10, isMono: true, colour: theme.messages[kind], fill: theme.background };
+  const places = [0.35, 0.65, 0.2, 0.8].map((part): Point => [x1 + part * (x2 - x1), y1 + part * (y2 - y1)]);
+  pen.label(messageName(run, index), { ...style, align: 'centre', padding: [2, 1] }, ...places);
 }
 
 /** `vote for slave02`, `PROPOSAL`. */

@@ -34,7 +34,7 @@ export class Overview {
     const xOf = (time: number): number => (scale.positionOf(time) / scale.length) * width;
     pen.context.clearRect(0, 0, width, height);
     for (const { from, to } of this.#drawn.faults)
-      pen.box(theme.badArea, [xOf(from), 0, Math.max(2, xOf(to) - xOf(from)), height]);
+      pen.box(theme.faultArea, [xOf(from), 0, Math.max(2, xOf(to) - xOf(from)), height]);
     for (const [index, share] of this.#commitsOf(scale).entries()) {
       const size = share * (height - LEADER_HEIGHT - 6);
       pen.box(theme.messages.commits, [index * BAR, height - size, BAR - 1, size]);

@@ -1,4 +1,5 @@
 export type Line = readonly [x1: number, y1: number, x2: number, y2: number];
+export type Point = readonly [x: number, y: number];
 type Box = readonly [x: number, y: number, width: number, height: number];
 
 interface Ink {
@@ -8,26 +9,39 @@ interface Ink {
   readonly opacity?: number;
 }
 
-interface TextStyle {
-  /** `600 11px`. */
-  readonly font: string;
-  readonly colour: string;
+interface Font {
+  readonly size: number;
+  readonly weight?: number;
   /** For numbers, and for texts from the protocol. */
   readonly isMono?: boolean;
-  readonly align?: CanvasTextAlign;
-  readonly baseline?: CanvasTextBaseline;
-  readonly maxWidth?: number;
 }
 
-const fontOf = ({ font, isMono = false }: Pick<TextStyle, 'font' | 'isMono'>): string =>
-  `${font} ${isMono ? 'ui-monospace, Consolas, monospace' : 'system-ui, sans-serif'}`;
+interface LabelStyle extends Font {
+  readonly colour: string;
+  readonly align?: keyof typeof SHARE_ON_THE_LEFT;
+  /** A wider label is left out. */
+  readonly room?: number;
+  readonly fill?: string;
+  readonly border?: string;
+  readonly padding?: Point;
+}
 
-/** Draws on a canvas. Nothing that one call sets has an effect on the next one. */
+const SHARE_ON_THE_LEFT = { left: 0, centre: 0.5, right: 1 };
+
+const fontOf = ({ size, weight = 600, isMono = false }: Font): string =>
+  isMono ? `500 ${size}px ui-monospace, Consolas, monospace` : `${weight} ${size}px system-ui, sans-serif`;
+
+export const intersect = (a: DOMRect, b: DOMRect): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+/** Draws on a canvas. Shapes appear at once, and labels at the end of the frame, so that nothing covers them. */
 export class Pen {
   readonly context: CanvasRenderingContext2D;
   /** In pixels of the page. 0 before the first `resize`. */
   width = 0;
   height = 0;
+  #clip = new DOMRect();
+  readonly #labels: { text: string; style: LabelStyle; places: readonly DOMRect[] }[] = [];
 
   constructor(canvas: HTMLCanvasElement, settings: CanvasRenderingContext2DSettings = {}) {
     const context = canvas.getContext('2d', settings);
@@ -86,12 +100,15 @@ export class Pen {
 
   /** Clips all drawing to the box. */
   inside(box: Box, draw: () => void): void {
+    const outer = this.#clip;
+    this.#clip = new DOMRect(...box);
     this.context.save();
     this.context.beginPath();
     this.context.rect(...box);
     this.context.clip();
     draw();
     this.context.restore();
+    this.#clip = outer;
   }
 
   #shape(colour: string, path: Path2D, border: Ink | undefined): void {
@@ -100,17 +117,37 @@ export class Pen {
     if (border !== undefined) this.stroke(border, path);
   }
 
-  widthOf(text: string, style: Pick<TextStyle, 'font' | 'isMono'>): number {
+  widthOf(text: string, style: Font): number {
     this.context.font = fontOf(style);
     return this.context.measureText(text).width;
   }
 
-  text(text: string, x: number, y: number, style: TextStyle): void {
-    const { context } = this;
-    context.font = fontOf(style);
-    context.fillStyle = style.colour;
-    context.textAlign = style.align ?? 'left';
-    context.textBaseline = style.baseline ?? 'middle';
-    context.fillText(text, x, y, style.maxWidth);
+  /** Asks for a label at the first free one of these points. It stays within the box of `inside`. */
+  label(text: string, style: LabelStyle, ...points: readonly Point[]): void {
+    const { size, align = 'left', room = Infinity, padding: [padX, padY] = [0, 0] } = style;
+    const { left, right, top, bottom } = this.#clip;
+    const [width, height] = [Math.min(this.widthOf(text, style) + 2 * padX, right - left), size + 2 * padY];
+    const leftOf = (x: number): number =>
+      Math.max(left, Math.min(x - width * SHARE_ON_THE_LEFT[align], right - width));
+    const places = points
+      .filter(([x, y]) => x >= left && x <= right && y - height / 2 >= top && y + height / 2 <= bottom)
+      .map(([x, y]) => new DOMRect(leftOf(x), y - height / 2, width, height));
+    if (width <= room) this.#labels.push({ text, style, places });
+  }
+
+  /** Later labels choose their places first. A label without a free place is left out. */
+  writeLabels(): void {
+    const taken: DOMRect[] = [];
+    for (const { text, style, places } of this.#labels.splice(0).reverse()) {
+      const place = places.find((one) => !taken.some((other) => intersect(one, other)));
+      if (place === undefined) continue;
+      taken.push(place);
+      const { x, y, width, height } = place;
+      const { colour, fill, border, padding: [padX] = [0] } = style;
+      const ink = border === undefined ? undefined : { colour: border, width: 1.5 };
+      if (fill !== undefined) this.roundBox(fill, [x, y, width, height], 4, ink);
+      Object.assign(this.context, { font: fontOf(style), fillStyle: colour, textBaseline: 'middle' });
+      this.context.fillText(text, x + padX, y + height / 2 + 0.5, width - 2 * padX);
+    }
   }
 }

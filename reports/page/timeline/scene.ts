@@ -47,16 +47,20 @@ export interface Scene extends TimelineOptions {
 }
 
 /** Space for times and faults above the lanes, and for names on their left. */
-export const HEAD = 58;
+export const HEAD = 70;
 export const NAMES = 132;
 export const MARGIN = 14;
 
-/** Space below the lanes: for the curve of chances, or for the name of a broken promise, which would cover sections. */
-export const footOf = ({ visits }: DrawnRun, chances: readonly Chance[]): number =>
-  chances.length > 0 ? 74 : visits.length > 0 ? 20 : 0;
+/** Space below the lanes: for the curve of chances, or for the name of a broken promise. */
+export const footOf = ({ run }: DrawnRun, chances: readonly Chance[]): number =>
+  chances.length > 0 ? 74 : run.result?.promises.some(({ kept }) => !kept) === true ? 20 : 0;
 
-/** Space for the curves of latency, above the first client. */
+/** Space for the curves of latency, between servers and clients. */
 const LATENCY = 54;
+
+/** The index of the first lane below these curves, or -1. */
+export const secondGroupOf = (lanes: readonly Lane[]): number =>
+  lanes.findIndex(({ kind }) => kind !== lanes[0]?.kind);
 
 /** The least distance between two servers. More lanes than fit are scrolled. */
 const LEAST_DISTANCE = 62;
@@ -69,27 +73,27 @@ export interface Placement {
 
 /** `space`: the height for all lanes. `scrolled`: how many pixels of lanes are above it. */
 export function placeLanes({ lanes, visits }: DrawnRun, space: number, scrolled: number): Placement {
+  const second = secondGroupOf(lanes);
   const weights = lanes.map(({ kind }, index): number => {
     if (index === 0) return 0;
-    if (kind === 'server') return 1;
+    if (kind === 'server' && index !== second) return 1;
     // The numbers of events stand between the lanes, so that they do not cover sections.
-    return lanes[index - 1]?.kind === 'server' || visits.length > 0 ? 0.62 : 0.36;
+    return index === second || lanes[0]?.kind === 'client' || visits.length > 0 ? 0.62 : 0.36;
   });
   const total = sum(weights) || 1;
-  const firstClient = lanes.findIndex(({ kind }) => kind === 'client');
-  const inner = space - 2 * LANE_MARGIN - (firstClient < 0 ? 0 : LATENCY);
+  const inner = space - 2 * LANE_MARGIN - (second < 0 ? 0 : LATENCY);
   const distance = Math.max(inner / total, LEAST_DISTANCE);
   let y = HEAD + LANE_MARGIN - scrolled;
   return {
     hidden: Math.max(0, Math.round(distance * total - inner)),
     lanes: lanes.map((lane, index) => {
-      y += distance * (weights[index] ?? 0) + (index === firstClient ? LATENCY : 0);
+      y += distance * (weights[index] ?? 0) + (index === second ? LATENCY : 0);
       const size = lane.kind === 'server' ? Math.min(distance, 64) : Math.min(distance * 0.36, 26);
       return { ...lane, y, height: size };
     }),
   };
 }
-const LANE_MARGIN = 24;
+const LANE_MARGIN = 28;
 
 /** Where messages leave and reach a lane. */
 export const edgeOf = ({ kind }: PlacedLane): number => (kind === 'server' ? 11 : 4);

@@ -2,8 +2,8 @@ import type { MessageKind } from '../model/message-kinds.ts';
 
 /**
  * The colours of the page. Brightness shows the role, so the leader is the most conspicuous bar. Hue shows
- * the kind of a message. Red is only for faults and broken promises. The hues stay apart for people with
- * protanopia, deuteranopia and tritanopia.
+ * the kind of a message. The hues of messages stay apart for people with protanopia,
+ * deuteranopia and tritanopia.
  */
 export interface Theme {
   readonly background: string;
@@ -20,8 +20,11 @@ export interface Theme {
   readonly followerText: string;
   readonly looking: string;
   readonly lookingText: string;
+  /** Violet is for faults and their effects, which a run that passes has too. */
+  readonly fault: string;
+  readonly faultArea: string;
+  /** Red is only for a failed check and its evidence. */
   readonly bad: string;
-  readonly badText: string;
   readonly badArea: string;
   readonly messages: Readonly<Record<MessageKind, string>>;
 }
@@ -39,8 +42,9 @@ export const DARK: Theme = {
   followerText: '#b9c5d3',
   looking: '#20262f',
   lookingText: '#93a0ae',
+  fault: '#b49cff',
+  faultArea: 'rgba(180, 156, 255, 0.13)',
   bad: '#f4593a',
-  badText: '#1a0d0b',
   badArea: 'rgba(244, 89, 58, 0.13)',
   messages: {
     votes: '#cf7daa',
@@ -66,8 +70,9 @@ export const LIGHT: Theme = {
   followerText: '#47525f',
   looking: '#efece5',
   lookingText: '#5f6770',
+  fault: '#6a3fd0',
+  faultArea: 'rgba(106, 63, 208, 0.09)',
   bad: '#b5300f',
-  badText: '#ffffff',
   badArea: 'rgba(181, 48, 15, 0.09)',
   messages: {
     votes: '#7d2a5e',

@@ -77,7 +77,7 @@ export class Timeline {
     pen.inside([left, 0, inner, height], () => {
       frame.drawTimes(scene);
       frame.drawFaultPhaseEnd(scene);
-      frame.drawFaultStarts(scene);
+      frame.drawFaultNames(scene);
     });
     pen.inside([left, HEAD, inner, laneSpace], () => {
       frame.drawFaultAreas(scene);
@@ -92,12 +92,14 @@ export class Timeline {
       frame.drawDivergence(scene);
       frame.drawChances(scene);
       frame.drawMoment(scene);
-      frame.drawFaultNames(scene);
       frame.drawBrokenPromises(scene);
     });
     pen.inside([left, HEAD, inner, laneSpace], () => frame.drawNumberedEvents(scene));
-    drawNames(scene);
-    clients.drawLatencyScale(scene);
+    pen.inside([20, HEAD, view.left - 26, laneSpace], () => {
+      drawNames(scene);
+      clients.drawLatencyScale(scene);
+    });
+    pen.writeLabels();
     frame.drawScrollBar(scene, this.#scrolled, this.#placement.hidden);
     this.#overview.draw(this.view, this.#options);
   }

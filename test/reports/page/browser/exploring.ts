@@ -41,7 +41,7 @@ export function exploringTests(driver: PageDriver): void {
     await driver.page.getByText('there is no server, client or role `nobody`').waitFor();
     await fault.fill('pause: alice, for: 1s');
     await fault.press('Enter');
-    await runs().getByRole('tab', { name: 'pause: alice, for: 1s', selected: true }).waitFor();
+    await runs().getByRole('tab', { name: 'alice was paused for 1s', selected: true }).waitFor();
     await driver.page.goBack();
     await runs().getByRole('tab', { name: 'as it was', selected: true }).waitFor();
   });

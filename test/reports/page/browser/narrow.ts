@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
+import { canvasLabels } from './labels.ts';
 import type { PageDriver } from './page-driver.ts';
 import { BROKEN, SPLIT } from './runs.ts';
 
-const PHONE = { width: 390, height: 844 };
+export const PHONE = { width: 390, height: 844 };
 
 /** The tabs in which the page or its panel scrolls sideways. */
 export async function tooWide({ page }: PageDriver): Promise<readonly string[]> {
@@ -74,6 +75,8 @@ export function narrowTests(driver: PageDriver): void {
       await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     };
     const y = (await boxOf('.canvas')).y + 200;
+    await canvasLabels(driver.page);
+    await driver.page.keyboard.press('0');
     await expect.poll(() => inAddress('visible')).toBeNull();
     await swipe((step) => [220 - 15 * step, 260 + 15 * step].map((x) => ({ x, y })));
     await expect.poll(() => inAddress('visible')).toMatch(/^[\d.]+\.\.[\d.]+$/);

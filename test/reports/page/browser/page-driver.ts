@@ -17,11 +17,12 @@ export class PageDriver {
   #browser: Browser | undefined = undefined;
   #page: Page | undefined = undefined;
 
-  async start(executablePath: string): Promise<void> {
+  async start(executablePath: string, deviceScaleFactor = 1): Promise<void> {
     this.#browser = await chromium.launch({ executablePath });
     this.#page = await this.#browser.newPage({
       viewport: { width: 1440, height: 900 },
       colorScheme: 'light',
+      deviceScaleFactor,
       hasTouch: true,
     });
     // This only ends a test that hangs, and no busy machine reaches it.

@@ -2,8 +2,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityTests } from './accessibility.ts';
 import { exploringTests } from './exploring.ts';
 import { findBrowser } from './find-browser.ts';
+import { KEEP_LABELS } from './labels.ts';
 import { logsTests } from './logs.ts';
 import { narrowTests } from './narrow.ts';
+import { openingTests } from './opening.ts';
 import { outcomeTests } from './outcomes.ts';
 import { PageDriver } from './page-driver.ts';
 import { REQUESTS, runTests } from './runs.ts';
@@ -14,6 +16,7 @@ describe('the page', () => {
   const driver = new PageDriver();
   beforeAll(async () => {
     await driver.start(findBrowser());
+    await driver.page.addInitScript(KEEP_LABELS);
     await driver.open(REQUESTS);
   });
   afterAll(() => driver.stop());
@@ -23,6 +26,7 @@ describe('the page', () => {
   describe('in each theme', () => accessibilityTests(driver));
   describe('on a narrow screen', () => narrowTests(driver));
   describe('with code that enters sections', () => sectionTests(driver));
+  describe('at first sight', () => openingTests(driver));
   describe('beside the other outputs', () => outcomeTests(driver));
   describe('with the logs of real servers', () => logsTests(driver));
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { counterpartOf, entryAt, labelOf, withDefect } from '../../../../reports/page/model/compared-runs.ts';
-import { request } from '../../../support/reports/recorded-run.ts';
+import { recordedRun, request } from '../../../support/reports/recorded-run.ts';
 
 describe('a run with an added fault', () => {
   const entry = entryAt(8_000_123, 'crash: leader, restartAfter: 5s');
@@ -11,7 +11,8 @@ describe('a run with an added fault', () => {
   });
 
   it('is called after the last fault', () => {
-    expect(labelOf(run)).toBe('crash: leader, restartAfter: 5s');
+    const faults = ['{ at: 9s, pause: alice }', entry];
+    expect(labelOf(recordedRun({ ...run, faults }))).toBe('the leader crashed, and restarted 5s later');
   });
 
   it('is compared with the run without the last fault', () => {
@@ -32,7 +33,10 @@ describe('a known defect', () => {
     const repaired = counterpartOf(defect, true);
     expect(repaired).toEqual({ ...defect, release: 'default' });
     expect(repaired && counterpartOf(repaired, false)).toEqual(defect);
-    expect([defect, repaired ?? defect].map(labelOf)).toEqual(['with the defect', 'repaired']);
+    expect([defect, repaired ?? defect].map((one) => labelOf({ request: one }))).toEqual([
+      'with the defect',
+      'repaired',
+    ]);
   });
 });
 

@@ -13,9 +13,9 @@ describe('the evidence of a broken promise', () => {
       [
         "zk2 becomes a follower",
         "zk3 leads epoch 1, because a quorum has its history: zk3 and zk2",
-        "Fault: isolate: zk3, until: { event: serving, on: zk2 } → zk3",
+        "Fault: zk3 was cut off from everybody",
         "zk2 leads epoch 2, because a quorum has its history: zk1 and zk2",
-        "Fault: crash: zk3, restartAfter: 100ms → zk3",
+        "Fault: zk3 crashed, and restarted 100ms later",
         "zk3 crashes",
         "zk3 reads its log up to 0x200000001, with acceptedEpoch 2 and currentEpoch 2",
         "zk3 notices that its tree differs from the leader's after 0x200000002",

@@ -16,12 +16,12 @@ function contrast(one: string, other: string): number {
 
 const textOn = (theme: Theme): readonly (readonly [text: string, background: string])[] => [
   ...[theme.background, theme.panel, theme.selected].flatMap((background) =>
-    [theme.text, theme.secondary, theme.bad].map((text) => [text, background] as const),
+    [theme.text, theme.secondary, theme.bad, theme.fault].map((text) => [text, background] as const),
   ),
   [theme.leaderText, theme.leader],
   [theme.followerText, theme.follower],
   [theme.lookingText, theme.looking],
-  [theme.badText, theme.bad],
+  [theme.background, theme.bad],
 ];
 
 describe.each([

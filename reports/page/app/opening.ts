@@ -1,0 +1,64 @@
+import { isPromise } from '../../../sim/checkers/promise-names.ts';
+import { fromMs } from '../../../sim/kernel/time.ts';
+import { overlapsOf } from '../model/sections.ts';
+import { CROWDED } from '../model/time-scale.ts';
+import type { OpenRun, PageState } from './page-state.ts';
+
+type Span = readonly [from: number, to: number];
+
+/** About three elections can be read side by side. Lengths are in compact time. */
+const WIDEST = 3 * CROWDED;
+/** The room on each side shows the state before and after, even around a single moment. */
+const [MARGIN_SHARE, LEAST_MARGIN] = [0.12, 12];
+
+/** A run opens on its failure, or else on its first fault. Without either, and while it goes on, all of it is shown. */
+export function openingOf(open: OpenRun): Pick<PageState, 'moment' | 'visible' | 'tab'> {
+  const { run, faults } = open.drawn;
+  if (run.result === undefined) return { moment: run.end, visible: undefined, tab: 'moment' };
+  const { scale } = open.drawn.axis('compact');
+  const moved = (time: number, by: number): number =>
+    Math.min(run.end, Math.max(0, scale.timeAt(scale.positionOf(time) + by)));
+  const around = (from: number, to: number): Span => {
+    const margin = Math.max(LEAST_MARGIN, (scale.positionOf(to) - scale.positionOf(from)) * MARGIN_SHARE);
+    return [moved(from, -margin), moved(to, margin)];
+  };
+  const starts = faults.filter(({ targets }) => targets.length > 0).map(({ from }) => from);
+  const begin = starts[0] ?? fromMs(run.result.leaders[0]?.atMs ?? 0);
+  const failure = brokenSpan(open) ?? missedSpan(open, begin);
+  if (failure === undefined) {
+    const visible = starts.length > 0 ? around(begin, moved(begin, WIDEST)) : undefined;
+    return { moment: begin, visible, tab: 'moment' };
+  }
+  const [from, to] = failure;
+  const [broken] = open.evidence;
+  // Elections explain little about the code of clients, and would take the room of its few events.
+  const earliest = moved(from, broken === undefined || isPromise(broken.promise.name) ? -WIDEST : -CROWDED);
+  const leads = [...starts, ...(broken?.steps.map(({ at }) => at) ?? [])];
+  const lead = leads.find((at) => at >= earliest && at <= from) ?? from;
+  return { moment: from, visible: around(lead, to), tab: 'promises' };
+}
+
+/** The moment of the first broken promise. For `mutual-exclusion`, it is the whole overlap. */
+function brokenSpan({ drawn: { run, visits }, evidence: [broken] }: OpenRun): Span | undefined {
+  if (broken === undefined) return undefined;
+  const { name, atMs } = broken.promise;
+  const at = atMs === undefined ? run.end : fromMs(atMs);
+  const [overlap] = name === 'mutual-exclusion' ? overlapsOf(visits) : [];
+  return overlap === undefined ? [at, at] : [overlap[1].from, Math.min(overlap[0].to, overlap[1].to)];
+}
+
+/** A missed expectation has no moment. It concerns the longest outage, its own window, or all from `begin` on. */
+function missedSpan({ drawn: { run }, request }: OpenRun, begin: number): Span | undefined {
+  // The scenario expects what happens without the reader's faults.
+  if (run.result?.verdict !== 'failed' || request.faults.length > 0) return undefined;
+  const missed = run.expectations?.[run.result.expectations.findIndex(({ met }) => !met)];
+  if (missed !== undefined && 'fromMs' in missed) {
+    const until = Math.min(run.end, fromMs(missed.untilMs));
+    return [missed.fromMs === 0 && begin < until ? begin : fromMs(missed.fromMs), until];
+  }
+  if (missed?.kind !== 'outage') return [begin, run.end];
+  const [longest] = run.result.outages
+    .filter((one) => (missed.client === undefined ? one.ensemble : one.clients.includes(missed.client)))
+    .toSorted((a, b) => b.ms - a.ms);
+  return longest ? [fromMs(longest.fromMs), fromMs(longest.fromMs + longest.ms)] : [begin, run.end];
+}

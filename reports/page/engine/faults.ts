@@ -1,0 +1,46 @@
+import type { Injection } from '../../../sim/faults/fault-runner.ts';
+import { eventText } from '../../../sim/trace/event-kinds.ts';
+import type { PartyNames } from '../../../sim/trace/party-names.ts';
+import { ENVIRONMENT, isServer, type Party } from '../../../sim/trace/party.ts';
+import { faultWords } from '../../text/fault-sentences.ts';
+import type { RecordedRun } from '../model/recorded-run.ts';
+
+type Faults = Pick<RecordedRun, 'faults' | 'rewordings'>;
+
+/** Puts faults into words. The trace cannot do that, because it has neither their parameters nor their sides. */
+export function recordedFaults(injections: readonly Injection[], nameOf: PartyNames): Faults {
+  const rewordings = new Map<string, string>();
+  const faults = injections.map((injection) => {
+    const { entry, targets: struck, sides = [] } = injection;
+    const text = sentenceOf(injection, nameOf);
+    const event = { kind: entry.fault.kind, text: entry.text, cause: '', struck };
+    for (const [type, title] of [
+      ['fault', 'Fault'],
+      ['faultEnded', 'Fault ends'],
+    ] as const) {
+      const traced = eventText({ ...event, type }, ENVIRONMENT, nameOf);
+      // Repetitions read the same in the trace, so they are called idle only if all of them are.
+      if (!isIdle(injection) || !rewordings.has(traced)) rewordings.set(traced, `${title}: ${text}`);
+    }
+    return { text, targets: event.kind === 'partition' ? cutOff(sides) : struck };
+  });
+  return { faults, rewordings };
+}
+
+const isIdle = ({ entry, targets, whyIdle }: Injection): boolean =>
+  whyIdle?.() !== undefined || (targets.length === 0 && entry.fault.kind !== 'heal');
+
+function sentenceOf(injection: Injection, nameOf: PartyNames): string {
+  const { entry, targets, sides = [targets] } = injection;
+  if (isIdle(injection)) return `(no effect) ${faultWords(entry, nameOf)}`;
+  const [first = [], ...rest] = sides.filter((side) => side.length > 0).map((side) => side.map(nameOf));
+  const others = rest.flat().filter((name) => !first.includes(name));
+  return faultWords(entry, nameOf, others.length > 0 ? [first, others] : [first, ...rest]);
+}
+
+/** A partition cuts off all groups but the largest, or all groups if several groups are equally large. */
+function cutOff(groups: readonly (readonly Party[])[]): readonly Party[] {
+  const serversIn = (group: readonly Party[] = []): number => group.filter(isServer).length;
+  const [largest, ...others] = groups.toSorted((a, b) => serversIn(b) - serversIn(a));
+  return (serversIn(largest) > serversIn(others[0]) ? others : groups).flat();
+}
