@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { defined } from '../../protocol/assert.ts';
 import type { RunRequest } from '../../reports/page/run-request.ts';
 import { findBrowser } from '../reports/page/browser/find-browser.ts';
 import { PageDriver } from '../reports/page/browser/page-driver.ts';
@@ -18,7 +19,6 @@ interface Picture {
 }
 
 const PICTURES: readonly Picture[] = [
-  { name: 'first', link: 'scenario=first&seed=1' },
   { name: 'partition', link: 'scenario=minority-partition&seed=1' },
   { name: 'known-defect', link: 'scenario=ZOOKEEPER-2845&seed=1', tab: 'Promises' },
   { name: 'sections', link: '', runs: [await pausedHolder()] },
@@ -41,4 +41,17 @@ for (const { name, link, runs = [], tab } of PICTURES) {
   if (tab !== undefined) await driver.click('tab', tab);
   await driver.page.screenshot({ path: join(FOLDER, `${name}.png`) });
 }
+
+// The README shows only the servers' part of the timeline, at the width that it has there.
+await driver.stop();
+await driver.start(findBrowser(), 2);
+await driver.page.setViewportSize({ width: 898, height: 900 });
+await driver.open([], 'scenario=first&seed=1&t=8.001&visible=1.005..20');
+await driver.page.addStyleTag({
+  content:
+    '.toolbar { order: 0; padding-bottom: 0 } .switch, .legend > span, [aria-pressed=false] { display: none !important }',
+});
+await driver.page.waitForTimeout(SETTLED_MS);
+const { y } = defined((await driver.page.locator('.toolbar').boundingBox()) ?? undefined, 'the legend');
+await driver.page.screenshot({ path: join(FOLDER, 'first.png'), clip: { x: 0, y, width: 898, height: 292 } });
 await driver.stop();
