@@ -4,9 +4,10 @@
  * `node build.mjs [TSCONFIG]`: the tests name a configuration that also compiles their tools.
  */
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { build } from 'rolldown';
 
@@ -14,12 +15,14 @@ const BUILD_ID_MODULE = 'dist/scenarios/io/build-id.js';
 const PAGE = 'reports/page';
 const LIBRARY_MODULE = 'virtual:library';
 const PACKAGE_FOLDER = /^.*node_modules.(@[\w.-]+.)?[\w.-]+/;
+const RELATIVE_IMPORT = /(?<=(?:from |import |import\()['"])\.[^'"]+(?=\.[jt]s['"])/g;
 /** The files in `dist/` that have no source of their own. */
 const GENERATED = [
   '.tsbuildinfo',
   'page.html',
   'command-line.cjs',
   'command-line.cjs.map',
+  'command-line.cjs.map.gz',
   'command-line.licences.txt',
   'scenarios/fuzz/campaign/worker-bundle.js',
 ];
@@ -177,6 +180,8 @@ async function writeCommandLine() {
     output: { ...script, file: 'dist/command-line.cjs', sourcemap: 'hidden', sourcemapExcludeSources: true },
     logLevel: 'warn',
   });
+  // Only the report of an internal error reads the map, so the package has it compressed.
+  writeFileSync('dist/command-line.cjs.map.gz', gzipSync(read('dist/command-line.cjs.map')));
   const folders = output[0].moduleIds.flatMap((id) => PACKAGE_FOLDER.exec(relative('.', id))?.[0] ?? []);
   const licences = [...new Set(folders)].map((folder) => {
     // seedrandom has its licence in its README.
@@ -199,10 +204,28 @@ function writeOldPaths() {
   for (const [old, path] of Object.entries(copies)) cpSync(path, old, { recursive: true });
 }
 
+/**
+ * Keeps source maps, and the declarations that no export reaches, out of the package. They stay in `dist/`, because the
+ * compiler does not write a deleted file again.
+ */
+function writeIgnored() {
+  /** @type {{ exports: Record<string, { types?: string }> }} */
+  const { exports } = JSON.parse(read('package.json'));
+  const entries = Object.values(exports).flatMap(({ types }) => types ?? []);
+  const reached = new Set(entries.map((path) => posix.normalize(path)));
+  for (const path of reached)
+    for (const [name] of read(path).matchAll(RELATIVE_IMPORT))
+      reached.add(posix.join(path, '..', `${name}.d.ts`));
+  writeFileSync('dist/.npmignore', '*.map\n*.d.ts\n');
+  // One long list would cost npm seconds. `mirrorSources` has removed the lists of the last build.
+  for (const path of reached) appendFileSync(join(path, '../.npmignore'), `!/${basename(path)}\n`);
+}
+
 compile(process.argv[2] ?? 'tsconfig.build.json');
 (await compiled('scenarios/io/mirror-sources.js')).mirrorSources('.', GENERATED);
 const buildId = await writeBuildId();
 await Promise.all([writePage(buildId), writeWorker(), writeJsonSchema()]);
 writeOldPaths();
+writeIgnored();
 // This comes last, because a clone compares the time of this bundle with the times of its sources.
 await writeCommandLine();

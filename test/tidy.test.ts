@@ -1,9 +1,9 @@
-import { execSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { VERSION } from '../sim/run/version.ts';
 import { DOCUMENTS } from './support/manual/examples.ts';
+import { packedFiles } from './support/packed-files.ts';
 
 /** Rules of this repository that no other tool checks. */
 const SOURCES = ['protocol', 'sim', 'scenarios', 'reports'];
@@ -60,9 +60,17 @@ const leadsNowhere = ({ path, heading }: Link): boolean =>
   !existsSync(path) || (heading !== undefined && !headingsOf(path).includes(heading));
 
 describe('the package', () => {
-  const packed = execSync('npm pack --dry-run --json --ignore-scripts', { encoding: 'utf8' });
-  const [{ files }] = JSON.parse(packed) as [{ files: readonly { path: string }[] }];
+  const files = packedFiles();
   const paths = new Set(files.map(({ path }) => path));
+
+  it('has at most 1,594 files and 16 MB', () => {
+    expect(files.length).toBeLessThanOrEqual(1594);
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(16_000_000);
+  });
+
+  it('has the source map of the bundle, and none for the sources that it lacks', () => {
+    expect([...paths].filter((path) => path.includes('.map'))).toEqual(['dist/command-line.cjs.map.gz']);
+  });
 
   it('contains the schema of scenarios, which is not in Git', () => {
     expect(paths).toContain('scenarios/scenario.schema.json');

@@ -3,12 +3,14 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, SourceMap, type SourceMapPayload } from 'node:module';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { cachedScript } from './code-cache.ts';
 import type * as Entry from './entry.ts';
 
 const IS_SOURCE = import.meta.url.endsWith('.ts');
 const ROOT = fileURLToPath(new URL(IS_SOURCE ? '../../..' : '../../../..', import.meta.url));
 const BUNDLE = join(ROOT, 'dist', 'command-line.cjs');
+const BUNDLE_MAP = `${BUNDLE}.map.gz`;
 
 /** Undefined if the modules must run: for the sources, and with `--enable-source-maps`, which ignores a script. */
 export async function loadBundle(): Promise<typeof Entry | undefined> {
@@ -23,8 +25,8 @@ export async function loadBundle(): Promise<typeof Entry | undefined> {
 
 /** Replaces the places in the bundle that a stack trace names by their places in the modules. */
 export function withPlacesInModules(text: string): string {
-  if (!text.includes(BUNDLE) || !existsSync(`${BUNDLE}.map`)) return text;
-  const map = new SourceMap(JSON.parse(readFileSync(`${BUNDLE}.map`, 'utf8')) as SourceMapPayload);
+  if (!text.includes(BUNDLE) || !existsSync(BUNDLE_MAP)) return text;
+  const map = new SourceMap(JSON.parse(gunzipSync(readFileSync(BUNDLE_MAP)).toString()) as SourceMapPayload);
   return text.replace(/command-line\.cjs:(\d+):(\d+)/g, (place, line, column) => {
     const entry = map.findEntry(line - 1, column - 1);
     return 'originalSource' in entry ? `${entry.originalSource}:${entry.originalLine + 1}` : place;
