@@ -99,17 +99,6 @@ export class LogsReader {
   }
 }
 
-/** Reads whole files from memory; the keys are their paths. `modifiedAt` supplies the date or year that lines lack. */
-export function logsOf(texts: Readonly<Record<string, string>>, modifiedAt = Date.UTC(2000, 11, 31)): Logs {
-  const reader = new LogsReader();
-  for (const [path, text] of Object.entries(texts)) {
-    const file = reader.open(path, modifiedAt);
-    file.write(text);
-    file.end();
-  }
-  return reader.finish();
-}
-
 /** Lines of other programs show nothing about a server. A paste of nothing but messages counts as a server's. */
 function writerOf(
   source: Stream | Origin,

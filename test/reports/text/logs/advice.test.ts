@@ -8,7 +8,7 @@ import { timelineOf } from '../../../../reports/text/logs/timeline.ts';
 import { FAILURE_IDS, adviceOn } from '../../../../scenarios/apps/logs/clients/failures.ts';
 import { incidentOf } from '../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import type { Analysis } from '../../../../scenarios/apps/logs/incident.ts';
-import { logsOf } from '../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../support/scenarios/logs-of.ts';
 import { fitted } from '../../../../scenarios/apps/logs/symptoms/advice.ts';
 import { ROWS } from '../../../../scenarios/apps/logs/symptoms/table.ts';
 import { traceOf } from '../../../../scenarios/apps/logs/trace/trace.ts';

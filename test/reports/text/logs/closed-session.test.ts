@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sessionItems } from '../../../../reports/text/logs/sessions-text.ts';
 import { incidentOf } from '../../../../scenarios/apps/logs/diagnose/diagnose.ts';
-import { logsOf } from '../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../support/scenarios/logs-of.ts';
 
 it('a session without any details gets a sentence, and not only its file and line', () => {
   const logs = logsOf({ 'app.log': 'INFO org.apache.zookeeper.ZooKeeper - Session: 0x1a closed' });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { logsOf } from '../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../support/scenarios/logs-of.ts';
 import type { Analysis } from '../../../../scenarios/apps/logs/incident.ts';
 import { incidentOf } from '../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { EXAMPLE_LOGS } from '../../../support/manual/examples.ts';

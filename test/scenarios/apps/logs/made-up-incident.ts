@@ -1,6 +1,6 @@
 import { sid } from '../../../../protocol/ids.ts';
 import type { Incident, LoggedFault, LoggedOutage } from '../../../../scenarios/apps/logs/incident.ts';
-import { logsOf } from '../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../support/scenarios/logs-of.ts';
 import { incidentOf } from '../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 
 export const fault = (kind: LoggedFault['kind'], server: number, from: number, to?: number): LoggedFault => ({

@@ -5,7 +5,7 @@ import { FAILURE_IDS } from '../../../../../scenarios/apps/logs/clients/failures
 import { MAX_SESSIONS } from '../../../../../scenarios/apps/logs/clients/reader.ts';
 import { repeatSession } from '../../../../../scenarios/apps/logs/clients/repeat-session.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 
 const recorded = (name: string): string => readFileSync(`test/testdata/logs/clients/${name}.log`, 'utf8');
 const sessionsIn = (text: string) => incidentOf(logsOf({ 'app.log': text })).sessions;

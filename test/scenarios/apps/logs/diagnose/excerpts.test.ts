@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { line } from '../read/samples.ts';
 import {

@@ -1,6 +1,6 @@
 /** Writes small logs with the messages of ZooKeeper. */
 import type { Analysis, Incident } from '../../../../../scenarios/apps/logs/incident.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { parseZooCfg } from '../../../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
 import { stamp } from './variants.ts';

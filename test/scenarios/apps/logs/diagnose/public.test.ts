@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { spanMs } from '../../../../../scenarios/apps/logs/facts.ts';
 import type { Incident } from '../../../../../scenarios/apps/logs/incident.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { commandInFolder } from '../../../../support/reports/real-command-line.ts';
 import { HAS_SHARED, SHARED } from '../../../../tools/projects.ts';

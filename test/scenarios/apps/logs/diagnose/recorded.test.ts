@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Logs, type Span, spanMs } from '../../../../../scenarios/apps/logs/facts.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
 import { duration } from '../../../../../sim/kernel/numbers.ts';
 import { line, withTables } from '../../../../support/manual/readme-table.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { verdictWords } from '../../../../../reports/text/logs/verdict-text.ts';
 import { incidentOf } from '../../../../../scenarios/apps/logs/diagnose/diagnose.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { traceOf } from '../../../../../scenarios/apps/logs/trace/trace.ts';
 import {
   analyze,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { findSources, readLogs } from '../../../../../scenarios/apps/logs/files/sources.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { essence, folderWith, ZK1, ZK2, ZK3 } from '../read/samples.ts';
 
 describe('files', () => {

@@ -8,7 +8,7 @@ import type { Logs } from '../../../../../scenarios/apps/logs/facts.ts';
 import { writeAnonymizedCopies } from '../../../../../scenarios/apps/logs/files/anonymized-copies.ts';
 import { findSources, readLogs } from '../../../../../scenarios/apps/logs/files/sources.ts';
 import { FormReader } from '../../../../../scenarios/apps/logs/read/form.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { HAS_SHARED, sharedCase } from '../../../../tools/projects.ts';
 import { essence, folderWith, line, shifted, timeOf, ZK1, ZK2, ZK3 } from './samples.ts';
 

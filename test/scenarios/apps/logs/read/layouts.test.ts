@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FormReader } from '../../../../../scenarios/apps/logs/read/form.ts';
 import { MAX_LINE_LENGTH } from '../../../../../scenarios/apps/logs/read/lines.ts';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { Anonymizer } from '../../../../../scenarios/apps/logs/read/anonymizer.ts';
 import { essence, line, NOON, shifted, timeOf, timeText, ZK2 } from './samples.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { MAX_FACTS } from '../../../../../scenarios/apps/logs/read/stream.ts';
 import { essence, line, NOON, shifted, ZK1, ZK2, ZK3 } from './samples.ts';
 

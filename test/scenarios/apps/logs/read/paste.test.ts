@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { repaired } from '../../../../../scenarios/apps/logs/read/paste.ts';
 import { wrapped } from '../../../../support/manual/readme-table.ts';
 import { essence, line } from './samples.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { logsOf } from '../../../../../scenarios/apps/logs/read/logs.ts';
+import { logsOf } from '../../../../support/scenarios/logs-of.ts';
 import { fitted } from '../../../../../scenarios/apps/logs/symptoms/advice.ts';
 import { phrasesOf } from '../../../../../scenarios/apps/logs/symptoms/row.ts';
 import { ROWS } from '../../../../../scenarios/apps/logs/symptoms/table.ts';
