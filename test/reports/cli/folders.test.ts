@@ -120,6 +120,38 @@ describe('zabsim init', () => {
     expect(stdout.match(/needs \S+/g)).toEqual(['needs org.apache.curator:curator-recipes']);
   });
 
+  it.each([
+    [{}, 'npm ci'],
+    [{ 'package.json': '{ not JSON' }, 'npm ci'],
+    [{ 'pnpm-lock.yaml': '' }, 'pnpm install'],
+    [{ 'yarn.lock': '', 'package-lock.json': '' }, 'yarn install'],
+    [{ 'bun.lockb': '' }, 'bun install'],
+    [{ 'package.json': '{ "packageManager": "pnpm@10.0.0" }', 'yarn.lock': '' }, 'pnpm install'],
+    [{ 'package.json': '{ "packageManager": "npm@11.0.0" }', 'yarn.lock': '' }, 'npm ci'],
+  ])('beside %j writes workflows with `%s`', async (disk, install) => {
+    for (const [line, name] of [
+      ['init', 'zabsim'],
+      ['init --java', 'zabsim-java'],
+    ] as const)
+      expect((await zabsim(line, disk)).files.get(`.github/workflows/${name}.yml`)).toContain(
+        `- run: ${install}`,
+      );
+  });
+
+  it('names the packages that the test still needs', async () => {
+    const disk = { 'package.json': '{ "devDependencies": { "vitest": "4" } }', 'pnpm-lock.yaml': '' };
+    expect((await zabsim('init', disk)).stdout).toContain(': pnpm add -D @types/node\n');
+  });
+
+  it.each([
+    [{ 'package.json': '{ "type": "module" }' }, 'test/lock.test.ts'],
+    [{ 'package.json': '{}' }, 'test/lock.test.mts'],
+    [{ 'package.json': '{}', 'test/lock.test.ts': 'of an earlier release' }, 'test/lock.test.ts'],
+  ])('beside %j leaves one test, %s', async (disk, test) => {
+    const { files } = await zabsim('init', disk);
+    expect([...files.keys()].filter((name) => name.startsWith('test/'))).toEqual([test]);
+  });
+
   it('changes no file that exists, and writes the others', async () => {
     const { files, stdout } = await zabsim('init app', { 'app/test/lock.test.ts': 'mine' });
     expect([files.size, files.get('app/test/lock.test.ts')]).toEqual([3, 'mine']);
