@@ -104,6 +104,26 @@ describe.each([
   });
 });
 
+describe.each(['e4e61dac', 'c3c72a9d/simulated'])('the files of 0.2.0 in %s', (release) => {
+  const copy = copies((text) => text);
+  const at = (name: string): string => copy(`${release}/${name}`);
+
+  it.each([
+    ['failure.yaml', 'legal-packets'],
+    ['failure-of-code.yaml', 'mutual-exclusion'],
+    ['hunt.tape', 'mutual-exclusion'],
+  ])('can be replayed: %s breaks %s', async (file, promise) => {
+    const { status, stdout } = await zabsim('replay', at(file));
+    expect([status, stdout]).toEqual([1, expect.stringMatching(`✘ ${promise} +BROKEN`)]);
+  });
+
+  it('can be resumed and merged', async () => {
+    const report = { seed: '6', runs: 6, failures: [{ promise: 'legal-packets' }] };
+    const ends = [await resume(at('campaign.jsonl')), await zabsim('merge', at('report.json'), '--json')];
+    for (const { status, stdout } of ends) expect([status, JSON.parse(stdout)]).toMatchObject([1, report]);
+  });
+});
+
 describe('a failure that 0.1.0 has stored is recognized when this release finds it again', () => {
   const stored = (name: string): string => readFileSync(join(STORED, '9105d272', name), 'utf8');
   const report = JSON.parse(stored('report.json')) as FuzzJson;
@@ -161,18 +181,21 @@ describe('a failure that 0.1.0 has stored is recognized when this release finds 
   });
 });
 
-it('the faults that `zabsim hunt` of 9105d272 has stored make its program fail again', async () => {
-  const words = ['--failures', newFolder(), '--repeat', `${STORED}/9105d272/hunt.yaml`];
-  const { status, stdout } = await zabsim(
-    'hunt',
-    ...words,
-    '--',
-    process.execPath,
-    'test/testdata/hunted-program.mjs',
-  );
-  expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
-  expect(status).toBe(1);
-});
+it.each(['9105d272', 'e4e61dac', 'c3c72a9d/simulated'])(
+  'the faults that `zabsim hunt` of %s has stored make its program fail again',
+  async (release) => {
+    const words = ['--failures', newFolder(), '--repeat', `${STORED}/${release}/hunt.yaml`];
+    const { status, stdout } = await zabsim(
+      'hunt',
+      ...words,
+      '--',
+      process.execPath,
+      'test/testdata/hunted-program.mjs',
+    );
+    expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
+    expect(status).toBe(1);
+  },
+);
 
 describe("stored files in UTF-16, as PowerShell's > saves them,", () => {
   const at = copies((text) => Buffer.from(withWindowsEnds(text), 'utf16le'));

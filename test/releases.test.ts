@@ -1,0 +1,65 @@
+/** test/testdata/version-1/README.md says what is recorded of each release, and how. */
+import { resolve } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { compileIn, exampleProject, nodeIn } from './support/manual/example-project.ts';
+import { filesIn } from './support/reports/real-command-line.ts';
+import { READERS, recordedFacts } from './tools/interface/facts.ts';
+
+/** These fields still exist, but today's results for the same input have nothing to put into them. */
+const EMPTY = [
+  // The only server of this run is standalone, so it has no leaders.
+  'json replay.leaders[]',
+  // These logs lack nothing.
+  'json logs.missing[]',
+  // No defect has a reason why real servers cannot show it.
+  'json history[].notShown',
+];
+
+it.each(Object.entries(READERS))('this build has all that the releases had: %s', async (kind, read) => {
+  const released = recordedFacts().filter((fact) => fact.startsWith(`${kind} `));
+  const today = new Set((await read(resolve('.'))).map((fact) => `${kind} ${fact}`));
+  expect(released).not.toEqual([]);
+  expect(released.filter((fact) => !today.has(fact) && !EMPTY.some((one) => fact.startsWith(one)))).toEqual(
+    [],
+  );
+});
+
+const SETUP = [
+  [
+    'vitest.config.js',
+    "export default { test: { setupFiles: 'seed.js', isolate: false, server: { deps: { external: [/dist/] } } } };",
+  ],
+  [
+    'seed.js',
+    "import { fc } from 'zabsim/fast-check'; fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: 1 });",
+  ],
+  ['node_modules/zookeeper.js', 'throw new Error("the programs replace this package");'],
+] as const;
+
+/** Two runs of each property are enough to show that it still works. */
+const briefly = (text: string): string => text.replace(/numRuns: \d+/, 'numRuns: 2');
+
+describe.each(['e4e61dac', 'c3c72a9d'])('the programs in the manual of %s', (release) => {
+  const files = [...filesIn(`test/testdata/programs/${release}`)].map(
+    ([name, text]) => [name.replace(/\.txt$/, ''), briefly(text)] as const,
+  );
+  const named = (pattern: RegExp) => files.map(([name]) => name).filter((name) => pattern.test(name));
+  let folder = '';
+  beforeAll(() => {
+    folder = exampleProject([...files, ...SETUP]);
+    expect(compileIn(folder, named(/\.ts$/))).toBe('');
+  });
+
+  it('pass in Vitest', () => {
+    const tests = named(/\.test\./);
+    const vitest = resolve('node_modules/vitest/vitest.mjs');
+    const { status, output } = nodeIn(folder, vitest, 'run', '--testTimeout=0', ...tests);
+    expect(output).toContain(`${tests.length} passed (${tests.length})`);
+    expect(status).toBe(0);
+  });
+
+  it.each(named(/^(count-events|leaders|\w+-test)\./))('run in Node: %s', (name) => {
+    const { status, output } = nodeIn(folder, name.replace(/ts$/, 'js'));
+    expect([status, output]).toEqual([0, expect.stringMatching(/\d/)]);
+  });
+});

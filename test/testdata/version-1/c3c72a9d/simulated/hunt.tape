@@ -1,0 +1,10 @@
+{"zabsimTape":1,"version":"0.2.0","build":"b5517719","seed":"1","scenario":"name: hunt\ndescription: Faults around a real program.\ngenerated: true\nensemble:\n  servers: [zk1, zk2, zk3]\n  snapCount: 10000\n  purgeInterval: 10s\nnetwork:\n  latency: 100us\n  offset: 0s\ndisks:\n  fsync: 0s\nclocks:\n  zk1: { offset: 31356307818ms }\n  zk2: { offset: 31356307818ms }\n  zk3: { offset: 31356307818ms }\nprocesses:\n  boot: 0s\n  stage: 0s\nclients:\n  client:\n    count: 1000\n    address: 127.0.0.1\n    external: true\ntimeline:\n  - { when: { event: invoked, with: { body: create }, on: client-1 }, after: 150us, disconnect: [client-1, all] }\nduration: 87600h\nsettling: 210600ms\n"}
+[201501,"connect",1,2,"AAAAAAAAAAAAAAAAAAB1MAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAAAAAAA="]
+[208418,"send",1,"AAAAAAAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[233345,"connect",2,3,"AAAAAAAAAAAAAAAAAAB1MAIAKOaI4gAAAAAAEOymWVYJTEmmqkHSNfr53ls="]
+[234536,"send",2,"AAAAAQAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[320564,"say","alice",{"type":"entered","section":"lock","overlapMs":0}]
+[367386,"say","bob",{"type":"entered","section":"lock","overlapMs":0}]
+[580132,"close",2]
+[581413,"advanced"]
+[581414,"end","e8ce3cda9cb481ac"]

@@ -1,0 +1,10 @@
+{"zabsimTape":1,"version":"0.2.0","build":"8d3049df","seed":"1","scenario":"name: hunt\ndescription: Faults around a real program.\ngenerated: true\nensemble:\n  servers: [zk1, zk2, zk3]\n  snapCount: 10000\n  purgeInterval: 10s\nnetwork:\n  latency: 100us\n  offset: 0s\ndisks:\n  fsync: 0s\nclocks:\n  zk1: { offset: 31356271314ms }\n  zk2: { offset: 31356271314ms }\n  zk3: { offset: 31356271314ms }\nprocesses:\n  boot: 0s\n  stage: 0s\nclients:\n  client:\n    count: 1000\n    address: 127.0.0.1\n    external: true\ntimeline:\n  - { when: { event: invoked, with: { body: create }, on: client-1 }, after: 150us, disconnect: [client-1, all] }\nduration: 87600h\nsettling: 2m\n"}
+[201501,"connect",1,2,"AAAAAAAAAAAAAAAAAAB1MAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAAAAAAA="]
+[216302,"send",1,"AAAAAAAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[237773,"connect",2,1,"AAAAAAAAAAAAAAAAAAB1MAIAKOaI4gAAAAAAEOymWVYJTEmmqkHSNfr53ls="]
+[241362,"send",2,"AAAAAQAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[346243,"say","alice",{"type":"entered","section":"lock","overlapMs":0}]
+[400005,"say","bob",{"type":"entered","section":"lock","overlapMs":0}]
+[718237,"close",2]
+[720051,"advanced"]
+[720052,"end","f96e3a28888f11dd"]
