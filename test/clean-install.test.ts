@@ -1,13 +1,15 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BUILD_ID } from '../scenarios/io/build-id.ts';
 import { runSimulation } from '../sim/run/simulation.ts';
+import { VERSION } from '../sim/run/version.ts';
+import { JAVA_25 } from './real/rounds/java-25.ts';
 import { commandsToRun } from './support/manual/documented-commands.ts';
 import { exampleFiles, exampleFolder, USER_PAGES } from './support/manual/examples.ts';
+import { newFolder } from './support/reports/real-command-line.ts';
 import { libraryPlan } from './support/scenarios/library-plan.ts';
 import { startServer } from './support/scenarios/queue-servers.ts';
 
@@ -16,6 +18,16 @@ const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as 
 };
 const TYPESCRIPT = `typescript@${devDependencies.typescript}`;
 const NODE_TYPES = `@types/node@${devDependencies['@types/node']}`;
+const TOOLS = `vitest@${devDependencies.vitest} ${TYPESCRIPT} ${NODE_TYPES}`;
+const PNPM = 'npx --yes pnpm@10.34.10';
+const TARBALL = `zabsim-${VERSION}.tgz`;
+const COMMIT = 'git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm all';
+
+const CURATOR = '/usr/share/java/curator-recipes.jar';
+const JAVA_SCENARIO = `ensemble: { servers: 3 }
+clients: { worker: { count: 2, java: example.Worker } }
+duration: 40s
+expect: [{ event: entered, atLeast: 2 }]`;
 
 /** The test files that the manual shows. */
 const EXAMPLE_TESTS = [...new Set(USER_PAGES.flatMap((page) => [...exampleFiles(page).keys()]))].filter(
@@ -55,7 +67,7 @@ function shell(folder: string, command: string): Promise<Ended> {
   );
   const child = spawn(command, {
     cwd: folder,
-    env: { ...env, ZABSIM_SEED: '7', ZABSIM_PROGRESS: '0' },
+    env: { ...env, JAVA_HOME: JAVA_25, ZABSIM_SEED: '7', ZABSIM_PROGRESS: '0' },
     shell: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -83,14 +95,36 @@ function failureFile(): string {
   return `${readFileSync(file, 'utf8')}recorded: ${JSON.stringify(recorded)}\n`;
 }
 
+/** Makes a repository of the working tree, so that changes are tested before they are committed. */
+async function commitWorkingTree(folder: string): Promise<void> {
+  const names = await succeed('.', 'git ls-files -z --cached --others --exclude-standard');
+  for (const name of names.split('\0').filter(existsSync)) cpSync(name, join(folder, name));
+  await succeed(folder, COMMIT);
+}
+
+/** Commits a project, and clones it to a place where no clone of Zabsim is beside it. */
+async function freshCheckout(project: string): Promise<string> {
+  const checkout = newFolder();
+  writeFileSync(join(project, '.gitignore'), 'node_modules\n.zabsim\n');
+  await succeed(project, `${COMMIT} && git clone -q . ${checkout}`);
+  return checkout;
+}
+
+const stepsIn = (project: string): readonly string[] =>
+  readFileSync(join(project, '.github/workflows/zabsim.yml'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
+
 /** Installs the packed package as its users do, and runs every example of the documentation there. */
 describe('the packed package', () => {
-  let tarball = '';
+  const home = newFolder();
+  const [clone, app] = [join(home, 'zabsim'), join(home, 'app')];
+  const tarball = join(app, TARBALL);
+  let firstRun = '';
 
   beforeAll(async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'zabsim-pack-'));
-    const packed = await succeed('.', `npm pack --silent --ignore-scripts --pack-destination ${folder}`);
-    tarball = join(folder, packed.trim());
+    await commitWorkingTree(clone);
+    firstRun = await succeed(clone, 'npm ci && npm start');
+    mkdirSync(app);
+    await succeed(app, 'npm init -y && npm pack ../zabsim');
   });
 
   /** A project with the files of the examples, and the package. */
@@ -105,10 +139,7 @@ describe('the packed package', () => {
   describe('installed with npm', () => {
     let folder = '';
     beforeAll(async () => {
-      folder = await project(
-        'commonjs',
-        `npm install --save-dev vitest@${devDependencies.vitest} ${TYPESCRIPT} ${NODE_TYPES}`,
-      );
+      folder = await project('commonjs', `npm install --save-dev ${TOOLS}`);
       writeFileSync(join(folder, 'found.yaml'), failureFile());
     });
 
@@ -143,34 +174,106 @@ describe('the packed package', () => {
     );
   });
 
-  it('starts a project with `init`, and repeats a failure of its CI in a fresh checkout, from the log alone', async () => {
-    const [ci = '', checkout = ''] = ['ci', 'checkout'].map((name) => mkdtempSync(join(tmpdir(), name)));
-    const steps = (): readonly string[] =>
-      readFileSync(join(ci, '.github/workflows/zabsim.yml'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
-    await succeed(ci, `npm init -y && npm install --save-dev ${tarball} vitest@${devDependencies.vitest}`);
-    await succeed(ci, 'npx zabsim init');
-    expect(steps()).toEqual(['npm ci', 'npx zabsim run scenarios --seeds 1..20 --strict', 'npx vitest run']);
-    for (const step of steps()) await succeed(ci, step);
+  /** The tests for each way to install. `folder` is a project in which `init` has run. */
+  function itDoesEveryJob(exec: string, folder: string): void {
+    it('has a test that compiles with the settings of `tsc --init`', async () => {
+      const listed = await succeed(folder, `${exec} tsc --init && ${exec} tsc --noEmit --listFiles`);
+      expect(listed).toContain('test/lock.test.');
+    });
 
-    const test = 'test/lock.test.ts';
-    const right = readFileSync(join(ci, test), 'utf8');
-    writeFileSync(join(ci, test), right.replace(/(?<=Delete the next line.*\n).*\n/, ''));
-    const commit = 'git -c user.name=a -c user.email=a@example.com commit -qm broken';
-    await succeed(ci, `git init -q && git add package*.json scenarios test .github && ${commit}`);
-    const failed = await shell(ci, 'npx vitest run');
-    const [, fingerprint, command = ''] = REPEAT_LINES.exec(failed.output) ?? [];
-    expect([failed.status, fingerprint], failed.output).toEqual([1, expect.any(String)]);
+    it('finds a defect with `fuzz`, and repeats it from its seed', async () => {
+      const options = '--profile quick --release ZOOKEEPER-4685';
+      const found = await shell(folder, `${exec} zabsim fuzz --runs 1 --seed 6 --shrink-time 1ms ${options}`);
+      expect([found.status, found.output]).toEqual([1, expect.stringContaining('zabsim replay 6/0')]);
+      const again = await shell(folder, `${exec} zabsim replay 6/0 ${options}`);
+      expect([again.status, again.output]).toEqual([1, expect.stringContaining('legal-packets is broken')]);
+    });
 
-    await succeed(checkout, `git clone -q ${ci} . && npm ci`);
-    const again = await shell(checkout, command);
-    expect(again.output).toContain('mutual-exclusion');
-    expect([again.status, REPEAT_LINES.exec(again.output)?.[1]], again.output).toEqual([1, fingerprint]);
-    writeFileSync(join(checkout, test), right);
-    await succeed(checkout, command);
+    it('shows a lost write on real servers', async () => {
+      const { output } = await shell(folder, `${exec} zabsim history ZABSIM-1 --real --seed 1`);
+      expect(output).toContain('the write to /order was lost in 1 of 1 round');
+    });
 
-    await succeed(checkout, 'npx zabsim init --java');
-    const copy = readFileSync(join(checkout, 'src/test/java/zabsim/Sim.java'), 'utf8');
-    expect(copy).toBe(readFileSync('sim/real/clients/Sim.java', 'utf8'));
+    it('runs the Java client of `init --java`', async () => {
+      await succeed(folder, `${exec} zabsim init --java`);
+      const [sim, worker] = ['src/test/java/zabsim/Sim.java', 'src/test/java/example/Worker.java'];
+      expect(readFileSync(join(folder, sim), 'utf8')).toBe(readFileSync('sim/real/clients/Sim.java', 'utf8'));
+      await succeed(folder, `javac -cp ${CURATOR} -d classes ${sim} ${worker}`);
+      writeFileSync(join(folder, 'java.yaml'), JAVA_SCENARIO);
+      await succeed(folder, `${exec} zabsim run java.yaml --class-path classes:${CURATOR}`);
+    });
+  }
+
+  describe('committed in a CommonJS project with npm', () => {
+    beforeAll(async () => {
+      await succeed(app, `npm install --save-dev ./${TARBALL} ${TOOLS} && npx zabsim init`);
+    });
+
+    it('passes the workflow of `init` in a fresh checkout, and repeats a failure from the log alone', async () => {
+      const ci = await freshCheckout(app);
+      expect(stepsIn(ci)).toEqual([
+        'npm ci',
+        'npx zabsim run scenarios --seeds 1..20 --strict',
+        'npx vitest run',
+      ]);
+      // npm would also find a file outside of the project in its cache, which a new runner does not have.
+      expect(readFileSync(join(ci, 'package-lock.json'), 'utf8')).toContain(`"resolved": "file:${TARBALL}"`);
+      for (const step of stepsIn(ci)) await succeed(ci, step);
+
+      const test = 'test/lock.test.mts';
+      const right = readFileSync(join(ci, test), 'utf8');
+      writeFileSync(join(ci, test), right.replace(/(?<=Delete the next line.*\n).*\n/, ''));
+      const checkout = await freshCheckout(ci);
+      const failed = await shell(ci, 'npx vitest run');
+      const [, fingerprint, command = ''] = REPEAT_LINES.exec(failed.output) ?? [];
+      expect([failed.status, fingerprint], failed.output).toEqual([1, expect.any(String)]);
+
+      await succeed(checkout, 'npm ci');
+      const again = await shell(checkout, command);
+      expect(again.output).toContain('mutual-exclusion');
+      expect([again.status, REPEAT_LINES.exec(again.output)?.[1]], again.output).toEqual([1, fingerprint]);
+      writeFileSync(join(checkout, test), right);
+      await succeed(checkout, command);
+    });
+
+    it('has no module that names a source map', async () => {
+      expect(await shell(app, 'grep -rl sourceMappingURL node_modules/zabsim/dist')).toEqual({
+        status: 1,
+        output: '',
+      });
+    });
+
+    itDoesEveryJob('npx', app);
+  });
+
+  describe('committed in a project of ES modules with pnpm', () => {
+    const folder = newFolder({ 'package.json': '{ "type": "module" }' });
+    beforeAll(async () => {
+      cpSync(tarball, join(folder, TARBALL));
+      await succeed(folder, `${PNPM} add -D ./${TARBALL} ${TOOLS} && ${PNPM} exec zabsim init`);
+    });
+
+    it('passes the workflow of `init` in a fresh checkout', async () => {
+      const ci = await freshCheckout(folder);
+      const [setup, ...steps] = stepsIn(ci);
+      expect([setup, steps.length]).toEqual(['npm install --global pnpm', 3]);
+      for (const step of steps) await succeed(ci, step.replace(/^pnpm/, PNPM));
+    });
+
+    itDoesEveryJob(`${PNPM} exec`, folder);
+  });
+
+  describe('built by npm from a git URL', () => {
+    const folder = newFolder({ 'package.json': '{}' });
+    beforeAll(async () => {
+      await succeed(folder, `npm install --save-dev git+file://${clone} ${TOOLS} && npx zabsim init`);
+    });
+
+    it('passes the scenario and the property of `init`', async () => {
+      await succeed(folder, 'npx zabsim run scenarios --strict && npx vitest run');
+    });
+
+    itDoesEveryJob('npx', folder);
   });
 
   it("has types that fit the declarations of npm's zookeeper", async () => {
@@ -185,14 +288,13 @@ describe('the packed package', () => {
   });
 
   it('works with pnpm and Vitest 5', async () => {
-    const pnpm = 'npx --yes pnpm@10.34.10';
     const folder = await project(
       'module',
-      `${pnpm} add --save-dev vitest@5.1.2 ${TYPESCRIPT} @types/node@22`,
+      `${PNPM} add --save-dev vitest@5.1.2 ${TYPESCRIPT} @types/node@22`,
     );
-    expect(await succeed(folder, `${pnpm} ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);
-    await succeed(folder, `${pnpm} tsc --noEmit --strict --target es2022 --module nodenext my-lock.test.ts`);
-    expect(await succeed(folder, `${pnpm} zabsim list`)).toContain('majority-lost');
+    expect(await succeed(folder, `${PNPM} ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);
+    await succeed(folder, `${PNPM} tsc --noEmit --strict --target es2022 --module nodenext my-lock.test.ts`);
+    expect(await succeed(folder, `${PNPM} zabsim list`)).toContain('majority-lost');
   });
 
   it.each([
@@ -213,10 +315,7 @@ describe('the packed package', () => {
     expect(output).toContain('Stopped after 5 runs');
   });
 
-  it('runs the first scenario in a clone after npm ci && npm start', async () => {
-    const folder = join(mkdtempSync(join(tmpdir(), 'zabsim-clone-')), 'zabsim');
-    mkdirSync(folder);
-    await succeed('.', `git archive HEAD | tar -x -C ${folder}`);
-    expect(await succeed(folder, 'npm ci && npm start')).toContain('npx zabsim run first --seed 1');
+  it('runs the first scenario in a clone after npm ci && npm start', () => {
+    expect(firstRun).toContain('npx zabsim run first --seed 1');
   });
 });
