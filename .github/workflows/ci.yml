@@ -18,16 +18,13 @@ jobs:
       options: --init
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-        with:
-          # One test installs Zabsim from a git URL of this clone.
-          fetch-depth: 0
+      - uses: actions/checkout@v7
       # The runner's user owns the clone, and the container runs as root.
       - run: git config --global --add safe.directory '*'
       # Node 20 comes with npm 10, and the project is tested with npm 11.
       - run: npm install --global npm@11
-      # .ci/run installs Java 25, the jars of ZooKeeper 3.9.4 and Docker Compose with micromamba.
-      - uses: mamba-org/setup-micromamba@v2
+      # .ci/run installs Java 25, the jars of ZooKeeper 3.9.4, Docker Compose and actionlint with micromamba.
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
 
   fingerprints:
@@ -37,13 +34,16 @@ jobs:
       matrix:
         node: [20, 22, 24]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
       - run: npm ci
+      # The workflow that `zabsim init` writes uses Node 24.
+      - run: npm test
+        if: matrix.node == 24
       - run: npm run --silent tool -- fingerprints > node-${{ matrix.node }}.txt
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: node-${{ matrix.node }}
           path: node-${{ matrix.node }}.txt
@@ -53,7 +53,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 5
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: node-*
           merge-multiple: true

@@ -21,15 +21,15 @@ jobs:
           - { tool: passes, runs: 5000 }
           - { tool: random, runs: 100000 }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
       - run: npm ci
       - run: |
           first=$((100000000 + GITHUB_RUN_NUMBER * 100000))
           npm run --silent tool -- ${{ matrix.tool }} "$first..$((first + ${{ matrix.runs }} - 1))"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: alarms-${{ matrix.tool }}
@@ -39,19 +39,29 @@ jobs:
 
   real-servers:
     runs-on: ubuntu-latest
-    container: node:20-bookworm
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
-      - run: apt-get update -q && apt-get install -qy --no-install-recommends zookeeper
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v3
+      # Spark has the released jars of ZooKeeper 3.9.4, on which reports/manual/measurements.md has measured the share.
+      - run: |
+          cd "$RUNNER_TEMP"
+          micromamba create -qy -p "$PWD/spark" --no-deps --override-channels -c conda-forge pyspark=4.1.2
+          mkdir zookeeper
+          cp spark/pyspark/jars/{zookeeper,commons-io,metrics-core,slf4j-api,snappy-java,netty}-*.jar zookeeper
       - run: npm ci
-      # The limit is above the share in reports/manual/measurements.md, so the job fails if the model gets worse.
-      - run: npm run --silent tool -- lockstep agreement --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.05
-      - uses: actions/upload-artifact@v4
+      # The limit is that share, and what chance adds to it in 1,000 runs. So the job fails if the model gets worse.
+      - run: >-
+          npm run --silent tool -- lockstep agreement --zookeeper "$RUNNER_TEMP/zookeeper"
+          --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.035
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: real-servers

@@ -18,8 +18,8 @@ const SLOW = [
 export const OTHER_PROJECTS = [
   {
     name: 'package',
-    needs: "npm's registry and both servers",
-    files: ['test/clean-install.test.ts', 'test/reports/manual/long-examples.test.ts'],
+    needs: "npm's registry, both servers, Java 25, and Debian's ZooKeeper and Curator",
+    files: ['test/{clean-install,releases}.test.ts', 'test/reports/manual/long-examples.test.ts'],
   },
   {
     name: 'real',
@@ -32,13 +32,15 @@ export const OTHER_PROJECTS = [
     needs: 'Docker Compose',
     files: ['test/scenarios/format/deployment/real-compose.test.ts'],
   },
+  { name: 'workflows', needs: 'actionlint', files: ['test/workflows.test.ts'] },
   { name: 'browser', needs: 'Chromium', files: ['test/reports/page/browser/*.test.ts'] },
   { name: 'system', needs: 'more time', files: SLOW },
 ] as const;
 
 /** Logs and configurations that other people have published are not in the repository, but in this folder. */
 export const SHARED = '../shared';
-export const HAS_SHARED = existsSync(SHARED);
+/** The name is common, so the folder counts only if it has one of those files. */
+export const HAS_SHARED = existsSync(`${SHARED}/cases/zoo-cfg/expected.json`);
 
 /** The path of a case of a user. A case leaves the folder `open` once it is repaired. */
 export const sharedCase = (name: string): string =>

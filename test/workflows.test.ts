@@ -1,0 +1,42 @@
+import { spawnSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { blocksOf, DOCUMENTS } from './support/manual/examples.ts';
+import { commandInFolder, filesIn } from './support/reports/real-command-line.ts';
+
+/** The newest released major version of each action. All of them run on Node 24. */
+const CURRENT = new Set([
+  'actions/checkout@v7',
+  'actions/download-artifact@v8',
+  'actions/setup-java@v5',
+  'actions/setup-node@v7',
+  'actions/upload-artifact@v7',
+  'mamba-org/setup-micromamba@v3',
+]);
+
+function expectSound(workflow: string): void {
+  const program = process.env.ACTIONLINT ?? 'actionlint';
+  const { error, status, stdout } = spawnSync(program, ['-'], { input: workflow, encoding: 'utf8' });
+  expect(error, 'install actionlint, or give its path in ACTIONLINT').toBeUndefined();
+  expect([status, stdout]).toEqual([0, '']);
+  expect(workflow.match(/(?<=uses: )\S+/g)?.filter((action) => !CURRENT.has(action))).toEqual([]);
+}
+
+describe('a workflow passes actionlint and uses current actions', () => {
+  it.each([...filesIn('.github/workflows')])('in this repository: %s', (_name, text) => expectSound(text));
+
+  it.each(['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'])(
+    'from `init` beside %s',
+    async (lock) => {
+      const { folder } = await commandInFolder(['init'], { disk: { [lock]: '' } });
+      const { files } = await commandInFolder(['init', '--java'], { folder });
+      for (const name of ['zabsim', 'zabsim-java'])
+        expectSound(files.get(`.github/workflows/${name}.yml`) ?? '');
+    },
+  );
+
+  it('in the documents', () => {
+    const workflows = DOCUMENTS.flatMap(blocksOf).filter(({ text }) => /^jobs:/m.test(text));
+    expect(workflows).not.toEqual([]);
+    for (const { text } of workflows) expectSound(text);
+  });
+});
