@@ -18,6 +18,8 @@ export const BASELINE: string = RELEASES[3];
 
 /** Git and all tools ignore this folder, and what is built in it finds today's dependencies. */
 const CACHE = 'node_modules/.cache/zabsim';
+/** The bundler ignores a tsconfig.json inside node_modules, so a release is built here. */
+const DRAFTS = '.zabsim';
 const COMPILER = 'node_modules/typescript7/bin/tsc';
 
 export class MissingCommit extends Error {
@@ -25,16 +27,16 @@ export class MissingCommit extends Error {
 }
 
 /**
- * Returns the absolute path of a folder with the files of this commit and their `dist/`, whose page does not work. The
- * first call builds it from git; later calls find it. Throws MissingCommit if git does not have the commit.
+ * Returns the absolute path of a folder with the files of this commit and their `dist/`. The first call builds it from
+ * git; later calls find it. Throws MissingCommit if git does not have the commit.
  */
 export function builtBaseline(commit = BASELINE): string {
   const hash = hashOf(commit);
   const folder = resolve(CACHE, hash);
   if (existsSync(folder)) return folder;
-  mkdirSync(CACHE, { recursive: true });
+  for (const parent of [CACHE, DRAFTS]) mkdirSync(parent, { recursive: true });
   // It gets its name last, so that a build that was interrupted is never used.
-  const unfinished = mkdtempSync(`${folder}-`);
+  const unfinished = mkdtempSync(resolve(DRAFTS, 'baseline-'));
   try {
     const archive = execFileSync('git', ['archive', hash], { maxBuffer: Infinity });
     execFileSync('tar', ['-x', '-f', '-', '-C', unfinished], { input: archive });
@@ -57,7 +59,7 @@ function build(folder: string, commit: string): void {
     // The release's own build replaces this module, which would hash the sources at each start of a worker.
     writeFileSync(join(folder, 'dist/reports/build-id.js'), `export const BUILD_ID = '${commit}';\n`);
   }
-  // The folder is inside node_modules, so the link would form a loop.
+  // The folder moves into node_modules, where the link would form a loop.
   unlinkSync(packages);
 }
 
