@@ -13,7 +13,8 @@ const SOURCES = ['sim', 'test'].flatMap((folder) =>
 );
 const SCHEDULER = 'sim/jvm/scheduler';
 /** These are programs as users write them. */
-const isClient = (file: string): boolean => /^(test\/real\/clients|sim\/real\/project)\//.test(file);
+const isClient = (file: string): boolean =>
+  /^(test\/(real\/clients|conformance\/programs)|sim\/real\/project)\//.test(file);
 
 // The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
 const compile = (...words: readonly string[]): string =>
