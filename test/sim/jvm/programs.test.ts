@@ -116,6 +116,12 @@ describe('a process', () => {
     expect(answerOf(`Surroundings.${name}`)).toBe(answer);
   });
 
+  it('fails for a whole batch within a second, and is slowed down only if it goes on failing', () => {
+    const [batch, further] = answerOf('Surroundings.failingLoop').split(' ').map(Number);
+    expect(batch).toBe(0);
+    expect(further).toBeGreaterThan(30);
+  });
+
   const placeOf = (name: string): string => `at programs.Surroundings.${name}\\(Surroundings.java:\\d+\\)`;
 
   it.each([

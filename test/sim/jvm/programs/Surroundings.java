@@ -13,12 +13,28 @@ import java.util.concurrent.*;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
+import zabsim.scheduler.Machine;
 
 /** Programs that ask for something outside of their process. None of them connects a socket. */
 public final class Surroundings {
 
   static Object threadIds() {
     return Thread.currentThread().threadId() + " " + new Thread();
+  }
+
+  /** The seconds that a loop takes for its first 1,000 failures, and then for 100 more. */
+  static Object failingLoop() {
+    return secondsOfFailures(1000) + " " + secondsOfFailures(100);
+  }
+
+  private static long secondsOfFailures(int count) {
+    long start = System.nanoTime();
+    for (int pass = 0; pass < count; pass++) {
+      synchronized (Surroundings.class) {
+        Machine.current().onException();
+      }
+    }
+    return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
   }
 
   static Object nameOfAPool() {
