@@ -93,8 +93,8 @@ function simulatedDefects(run: RealRun, broken: PromiseResult): readonly string[
   return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
 }
 
-/** These strike in many runs and nearly always leave the data right, so they would hide whatever fails later. */
-const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27'];
+/** These nearly always leave the data right, so they would hide whatever fails later. */
+const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27', 'ZABSIM-40'];
 
 /** A server that gives a reason names its own defect. Trees differ only if their data are damaged. */
 const canFollow = (defect: string, { name, rule, shape = '' }: PromiseResult): boolean =>

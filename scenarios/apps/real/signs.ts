@@ -15,11 +15,12 @@ import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
-const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZOOKEEPER-4689'];
+const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZABSIM-40', 'ZOOKEEPER-4689'];
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
   /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|wrong-(read|reply|txn))/;
+const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 const HOLE = /cached out of order/;
 
 /** A defect has struck. It explains failures with such a shape at that moment, and later ones if its damage lasts. */
@@ -98,7 +99,11 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'logTruncated':
       return event.zxid === server.cut?.maxCommittedLog ? [['ZABSIM-1', /\/lost-in-truncation/]] : [];
     case 'applied':
-      return event.cause === 'commit' ? signsOfDelivery(event.txn.zxid, server) : [];
+      return server.isLate(event) ? APPLIED_LATE : [];
+    case 'digestMismatch':
+      return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'lasts']] : [];
+    case 'serving':
+      return server.isObserver && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
@@ -128,11 +133,16 @@ const UNACCEPTED_EPOCH: Sign = [
   'lasts',
 ];
 
+const APPLIED_LATE: readonly Sign[] = [
+  ['ZABSIM-31', /\/delivered-uncommitted/],
+  ['ZABSIM-31', WRONG_TREE, 'lasts'],
+];
+
 function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
   if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:\)/, 'lasts'];
   if (txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * ensemble.juteMaxBuffer)
     yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
-  if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', /\/(no-write|no-leader|not-serving)/, 'lasts'];
+  if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', UNSETTLED, 'lasts'];
   const changes = changesOf([...outstanding, txn]);
   if (changes.some(setsRoot) && changes.some(changesChildOfRoot))
     yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'lasts'];
@@ -157,20 +167,6 @@ const setsRoot = (body: TxnBody): boolean =>
 
 const changesChildOfRoot = (body: TxnBody): boolean =>
   /^(create|delete)/.test(body.type) && 'path' in body && body.path.lastIndexOf('/') === 0;
-
-/**
- * The CommitProcessor of an ended role applies the one txn that it had taken, although the tree has got it in another
- * way. Once the server serves again, only a txn from the log of that role is certainly such a one.
- */
-function* signsOfDelivery(
-  zxid: Zxid,
-  { endOfRole, tree, fastForwarded, phase, delivered }: TracedServer,
-): Iterable<Sign> {
-  if (endOfRole === undefined || zxid <= endOfRole || zxid > tree || zxid === delivered) return;
-  if (phase === 'serving' && zxid > fastForwarded) return;
-  yield ['ZABSIM-31', /\/delivered-uncommitted/];
-  yield ['ZABSIM-31', WRONG_TREE, 'lasts'];
-}
 
 /**
  * A TRUNC keeps the snapshots that contain later txns, also a fuzzy one with an earlier name. FileTxnLog.truncate keeps
@@ -252,6 +248,7 @@ function* signsOfQuorum(sids: readonly Sid[], { members }: TracedServer): Iterab
 /** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
 function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
   const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
+  if (server.hasRootQuota && /Invalid path: *$/.test(message)) yield ['ZABSIM-12', UNSETTLED, 'lasts'];
   if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
   if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
   // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.

@@ -1,3 +1,4 @@
+import { limitsRoot } from '../../../protocol/database/quotas.ts';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../../protocol/membership.ts';
@@ -35,6 +36,11 @@ export class TracedServer {
   phase: 'synchronizing' | 'acked' | 'serving' | undefined;
   /** Its last txn when this process last stopped serving. Undefined once a txn has been applied twice. */
   endOfRole: Zxid | undefined;
+  /** The last txn for which `isLate` was true. */
+  appliedLate: Zxid | undefined;
+  isObserver = false;
+  /** Whether it has proposed or received a quota for the root. */
+  hasRootQuota = false;
   /** The writes that have failed in its present role. */
   readonly failed = new Set<EventOf<'writeFailed'>['write']>();
   /** Whether a write of its log has failed in an earlier role of this process. */
@@ -71,9 +77,28 @@ export class TracedServer {
     return this.#unsynced.some(([after, before]) => after < zxid && zxid < before);
   }
 
+  /** The loaded snapshot contains txns that the server has not yet applied. */
+  get isTreeFuzzy(): boolean {
+    return (
+      this.recovered !== undefined &&
+      this.tree < (this.snapshotEnds.get(this.recovered.snapshotZxid) ?? NO_TXNS)
+    );
+  }
+
+  /**
+   * The CommitProcessor of an ended role applies the one txn that it had taken, although the tree has got it in another
+   * way. Once the server serves again, only a txn from the log of that role is certainly such a one.
+   */
+  isLate({ txn: { zxid }, cause }: EventOf<'applied'>): boolean {
+    if (cause !== 'commit' || zxid <= (this.endOfRole ?? Infinity) || zxid === this.delivered) return false;
+    return zxid <= this.tree && (this.phase !== 'serving' || zxid <= this.fastForwarded);
+  }
+
   follow(event: TraceEvent): void {
     const carrier = event.type === 'delivered' ? event.packet : event;
     if (this.#awaitsSyncAfter !== undefined && 'txn' in carrier) this.beforeSync.add(carrier.txn.zxid);
+    this.hasRootQuota ||= 'txn' in carrier && limitsRoot(carrier.txn.body);
+    if (event.type === 'applied' && this.isLate(event)) this.appliedLate = event.txn.zxid;
     this.#followData(event);
     this.#followRole(event);
     if (event.type === 'delivered') this.#onPacket(event);
@@ -112,7 +137,7 @@ export class TracedServer {
     else if (event.type === 'proposed') this.#onProposed(event.txn);
     else if (event.type === 'started') this.#onStart();
     else if (event.type === 'stoppedServing') [this.endOfRole, this.phase] = [this.tree, undefined];
-    else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole();
+    else if (event.type === 'state' && event.from === 'LOOKING') this.#onNewRole(event);
   }
 
   #onApplied({ txn, cause }: EventOf<'applied'>): void {
@@ -153,7 +178,8 @@ export class TracedServer {
     this.failed.clear();
   }
 
-  #onNewRole(): void {
+  #onNewRole({ to }: EventOf<'state'>): void {
+    this.isObserver = to === 'OBSERVING';
     if (this.failed.has('log')) this.#awaitsSyncAfter = this.tree;
     this.hasLogFailed ||= this.failed.has('log');
     if (this.failed.has('log') && this.tree > this.logged) {

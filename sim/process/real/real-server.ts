@@ -301,6 +301,8 @@ export class RealServer extends Server {
       report.type === 'uncaught'
         ? [{ name: report.thread, state: `ended with ${report.error}`, holds: [], stack: report.stack }]
         : report.threads.map(([name, state, holds, stack]) => ({ name, state, holds, stack }));
+    // QuorumPeerMain ends normally with this thread, whose exception ZooKeeperThread logs only as a warning.
+    if (report.type === 'uncaught' && report.thread.startsWith('QuorumPeer[')) this.#lastError = report.error;
     const kind = report.type === 'threads' ? 'stuck' : report.type;
     if (kind !== 'uncaught' || this.javaEvidence.length < MOST_EVIDENCE)
       this.javaEvidence.push({ kind, server: this.name, atMs: toMs(this.context.queue.now), threads });

@@ -1,13 +1,15 @@
 /** The released jars of ZooKeeper 3.9.4, which `.ci/run` installs with Spark. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { assert, defined } from '../../../protocol/assert.ts';
 import { drawForLockstep } from '../../../scenarios/apps/real/draw.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
 
@@ -53,5 +55,33 @@ it('drawn runs on 3.9.4 are the same in another JVM and in the reverse order', a
     await servers.runner.close();
     expect([2, 1, 0].map(fingerprintOf)).toEqual(first.toReversed());
     expect(new Set(first).size).toBe(3);
+  });
+});
+
+const ROOT_QUOTA = `name: root-quota
+description: The followers meet a quota for the root when they apply the rest of their logs, and end.
+ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }
+clients:
+  app: { does: [{ at: 3s, create: /zookeeper/quota/zookeeper_limits, data: 'count=9,bytes=-1' }] }
+timeline:
+  - { at: 2900ms, slowDisk: all, fsync: 200ms }
+  - { at: 3100ms, crash: leader, power: lost, lose: all }
+duration: 3200ms
+`;
+
+it.each([
+  ['ZABSIM-12', ROOT_QUOTA, '1', 'liveness'],
+  ['ZABSIM-40', readFileSync('scenarios/history/real/ZABSIM-40.yaml', 'utf8'), '2', 'committed-logs-agree'],
+])('the trace of 3.9.4 has the sign of %s', async (issue, text, seed, promise) => {
+  vi.stubEnv('JAVA_HOME', JAVA_25);
+  await withRealServers({ zookeeper: [CLASS_PATH] }, new AbortController().signal, (servers) => {
+    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
+    const plan = { ...planOf(text), release: '3.9.4' };
+    const signs = new Signs(plan);
+    const { promises } = runSimulation(servers.runner.attach(plan), seed, { sinks: [signs] });
+    expect(promises.filter(({ name }) => name === promise).map((one) => signs.defectsOf(one))).toEqual([
+      [issue],
+    ]);
+    return Promise.resolve();
   });
 });

@@ -32,7 +32,7 @@ const applied = (counter: number, cause: ApplyCause = 'commit', body?: TxnBody):
   cause,
 });
 const at = (
-  type: 'logFlushed' | 'logTruncated' | 'snapshotInstalled' | 'truncated',
+  type: 'digestMismatch' | 'logFlushed' | 'logTruncated' | 'snapshotInstalled' | 'truncated',
   counter: number,
 ): TraceEvent => ({
   type,
@@ -119,6 +119,10 @@ const refilled = (child: string) => [
 const UNSYNCED = [...LOST_WRITE, at('logFlushed', 2), proposed(3), at('logFlushed', 4)];
 const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
 
+const OBSERVING: TraceEvent = { ...NEW_ROLE, to: 'OBSERVING' };
+const FUZZY = [applied(3), taken(1), recovered(1, 2)];
+const ROOT_QUOTA = proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1));
+
 const WRONG_TREE = 'p/digests-differ';
 const refused = (reason: string): string => `p/refused-to-start(reason=${reason})`;
 const HOLE = refused('Committed proposal cached out of order');
@@ -187,7 +191,17 @@ const CASES: readonly Case[] = [
   ['ZABSIM-27', 'a wrong digest after the change of the root was applied', 'p/txn-has-wrong-digest',
     [SET_ROOT, proposed(2)], [SET_ROOT, applied(1), proposed(2)]],
   ['ZABSIM-12', 'its message without a quota for the root', refused('IllegalArgumentException: Invalid path:'),
-    [proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1))], [proposed(1)]],
+    [ROOT_QUOTA], [proposed(1)]],
+  ['ZABSIM-12', 'servers that have ended with another error', 'p/no-write',
+    [ROOT_QUOTA, error('Invalid path: ')], [ROOT_QUOTA, error('Invalid path: /a')]],
+  ['ZABSIM-12', 'servers that have ended without such a quota', 'p/no-write',
+    [ROOT_QUOTA, error('Invalid path: ')], [proposed(1), error('Invalid path: ')]],
+  ['ZABSIM-31', 'a wrong digest that begins at another txn', 'p/txn-has-wrong-digest',
+    [...APPLIED_LATE, at('digestMismatch', 1)], [...APPLIED_LATE, at('digestMismatch', 2)]],
+  ['ZABSIM-40', 'a follower that serves a fuzzy tree', WRONG_TREE,
+    [...FUZZY, OBSERVING, SERVING], [...FUZZY, NEW_ROLE, SERVING]],
+  ['ZABSIM-40', 'a wrong tree of an observer that has applied all of its snapshot', WRONG_TREE,
+    [...FUZZY, OBSERVING, SERVING], [...FUZZY, OBSERVING, applied(3), SERVING]],
   ['ZOOKEEPER-4306', 'its message without a long txn', refused('Unreasonable length = #'),
     [proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] })],
     [proposed(1, { type: 'closeSession', paths: ['/a'] })]],
