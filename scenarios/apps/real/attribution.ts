@@ -94,7 +94,7 @@ function simulatedDefects(run: RealRun, broken: PromiseResult): readonly string[
 }
 
 /** These nearly always leave the data right, so they would hide whatever fails later. */
-const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27', 'ZABSIM-40'];
+const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27', 'ZABSIM-40', 'ZABSIM-41'];
 
 /** A server that gives a reason names its own defect. Trees differ only if their data are damaged. */
 const canFollow = (defect: string, { name, rule, shape = '' }: PromiseResult): boolean =>

@@ -1,7 +1,7 @@
 import { parentPath } from '../../../protocol/database/path.ts';
 import { limitsRoot } from '../../../protocol/database/quotas.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
-import type { Sid } from '../../../protocol/ids.ts';
+import type { SessionId, Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
@@ -15,7 +15,7 @@ import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
-const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZABSIM-40', 'ZOOKEEPER-4689'];
+const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZABSIM-40', 'ZABSIM-41', 'ZOOKEEPER-4689'];
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
@@ -33,6 +33,10 @@ export class Signs implements TraceSink {
   readonly #servers = new Map<Party, TracedServer>();
   /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
   readonly #appliedEarly = new Set<number>();
+  /** The txn that has made each session a global one. */
+  readonly #creations = new Map<SessionId, Zxid>();
+  /** By client: that txn for its present connection, and whether a request has reached a learner before it. */
+  readonly #connections = new Map<Party, { readonly creation: Zxid; isEarly: boolean }>();
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
@@ -42,6 +46,7 @@ export class Signs implements TraceSink {
     const server = this.#server(party);
     for (const sign of this.#signsOfAcks(event) ??
       this.#signsOfRefusal(event) ??
+      this.#signsOfEarlyRequest(event, party) ??
       this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
@@ -68,6 +73,24 @@ export class Signs implements TraceSink {
         ({ sessionId, zxid }) => sessionId === event.sessionId && replays(recovered, zxid),
       );
     return [...this.#servers.values()].some(hasLostIt) ? [['ZABSIM-4', /\/false-expiry/, 'lasts']] : [];
+  }
+
+  /** With local sessions, LearnerSessionTracker.touchSession knows a global one only once its creation is applied. */
+  #signsOfEarlyRequest(event: TraceEvent, party: Party): readonly Sign[] | undefined {
+    if (event.type === 'proposed' && event.txn.body.type === 'createSession')
+      this.#creations.set(event.txn.sessionId, event.txn.zxid);
+    if (event.type !== 'delivered' || !this.#plan.ensemble.localSessionsEnabled) return undefined;
+    const { from, packet } = event;
+    const { role, tree } = this.#server(party);
+    const connection = this.#connections.get(from);
+    if (packet.type === 'connectRequest')
+      this.#connections.set(from, {
+        creation: this.#creations.get(packet.sessionId) ?? NO_TXNS,
+        isEarly: false,
+      });
+    else if (connection !== undefined)
+      connection.isEarly ||= role !== 'LEADING' && tree < connection.creation;
+    return this.#connections.get(party)?.isEarly === true ? [['ZABSIM-41', /\/request-skipped/]] : undefined;
   }
 
   /** LearnerHandler.run refuses a learner whose members are newer than the leader's. */
@@ -103,7 +126,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'digestMismatch':
       return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'lasts']] : [];
     case 'serving':
-      return server.isObserver && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
+      return server.role === 'OBSERVING' && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':

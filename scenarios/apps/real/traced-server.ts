@@ -38,7 +38,7 @@ export class TracedServer {
   endOfRole: Zxid | undefined;
   /** The last txn for which `isLate` was true. */
   appliedLate: Zxid | undefined;
-  isObserver = false;
+  role: EventOf<'state'>['to'] | undefined;
   /** Whether it has proposed or received a quota for the root. */
   hasRootQuota = false;
   /** The writes that have failed in its present role. */
@@ -179,7 +179,7 @@ export class TracedServer {
   }
 
   #onNewRole({ to }: EventOf<'state'>): void {
-    this.isObserver = to === 'OBSERVING';
+    this.role = to;
     if (this.failed.has('log')) this.#awaitsSyncAfter = this.tree;
     this.hasLogFailed ||= this.failed.has('log');
     if (this.failed.has('log') && this.tree > this.logged) {

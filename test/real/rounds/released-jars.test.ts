@@ -69,9 +69,12 @@ timeline:
 duration: 3200ms
 `;
 
+const scenarioOf = (issue: string): string => readFileSync(`scenarios/history/real/${issue}.yaml`, 'utf8');
+
 it.each([
   ['ZABSIM-12', ROOT_QUOTA, '1', 'liveness'],
-  ['ZABSIM-40', readFileSync('scenarios/history/real/ZABSIM-40.yaml', 'utf8'), '2', 'committed-logs-agree'],
+  ['ZABSIM-40', scenarioOf('ZABSIM-40'), '2', 'committed-logs-agree'],
+  ['ZABSIM-41', scenarioOf('ZABSIM-41'), '1', 'requests-answered'],
 ])('the trace of 3.9.4 has the sign of %s', async (issue, text, seed, promise) => {
   vi.stubEnv('JAVA_HOME', JAVA_25);
   await withRealServers({ zookeeper: [CLASS_PATH] }, new AbortController().signal, (servers) => {

@@ -6,6 +6,7 @@ import { initialConfiguration } from '../../../../protocol/membership.ts';
 import { makeZxid } from '../../../../protocol/zxid.ts';
 import { Signs } from '../../../../scenarios/apps/real/signs.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
+import { clientParty } from '../../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { createTxn } from '../../../support/sim/trace-builder.ts';
@@ -280,6 +281,24 @@ describe('the sign of a defect', () => {
     ];
     const after = (...events: TraceEvent[]) => defectsOf([...events, ...joins], 'p/not-serving(up)');
     expect([after(proposed(2)), after(proposed(2), applied(2))]).toEqual([['ZABSIM-14'], []]);
+  });
+
+  it('explains a skipped request only if it has reached a learner with local sessions before its session', () => {
+    const [client, creation] = [clientParty(0), { type: 'createSession', timeOut: 1 } as const];
+    const after = (localSessionsEnabled: boolean, ...events: TraceEvent[]) => {
+      const signs = new Signs({ ...PLAN, ensemble: { ...PLAN.ensemble, localSessionsEnabled } });
+      const deliver = (from: number, to: number, packet: object): void =>
+        signs.onEvent(0, to, { type: 'delivered', from, connection: 1, packet } as TraceEvent);
+      for (const event of [proposed(2, creation), ...events]) signs.onEvent(0, 1, event);
+      deliver(client, 1, { type: 'connectRequest', sessionId: sessionId('0x1') });
+      deliver(client, 1, { type: 'request' });
+      deliver(1, client, { type: 'reply' });
+      return signs.defectsOf({ shape: 'p/request-skipped', atMs: 0 });
+    };
+    expect(after(true, NEW_ROLE)).toEqual(['ZABSIM-41']);
+    expect(after(true, NEW_ROLE, applied(2))).toEqual([]);
+    expect(after(true, { ...NEW_ROLE, to: 'LEADING' })).toEqual([]);
+    expect(after(false, NEW_ROLE)).toEqual([]);
   });
 
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
