@@ -108,8 +108,8 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: script('tools/real-defects/main'),
   },
   lockstep: {
-    does: 'measures whether real servers in lockstep repeat, and what they cost',
-    usage: 'twice|memory|first|campaign|agreement',
+    does: 'measures whether real servers in lockstep repeat, and agree with the simulator',
+    usage: 'twice|agreement',
     command: script('tools/lockstep'),
   },
   'java-clients': {
