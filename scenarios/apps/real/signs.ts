@@ -15,7 +15,15 @@ import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
-const IN_EVERY_RELEASE = ['ZABSIM-31', 'ZABSIM-37', 'ZABSIM-39', 'ZABSIM-40', 'ZABSIM-41', 'ZOOKEEPER-4689'];
+const IN_EVERY_RELEASE = [
+  'ZABSIM-31',
+  'ZABSIM-37',
+  'ZABSIM-39',
+  'ZABSIM-40',
+  'ZABSIM-41',
+  'ZABSIM-42',
+  'ZOOKEEPER-4689',
+];
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
@@ -228,6 +236,7 @@ function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer)
   // FileTxnIterator.goToNextLog deletes a file without a header, although FileTxnLog goes on writing to it.
   else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
     yield ['ZABSIM-30', WRONG_TREE, 'lasts'];
+  if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'lasts'];
   if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'lasts'];
   // FileTxnIterator.init begins at the empty file, so nothing is replayed.
   if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)

@@ -56,6 +56,10 @@ export class TracedServer {
   #awaitsSyncAfter: Zxid | undefined;
   /** The txns that it has proposed, received or applied while it awaited that sync. */
   readonly beforeSync = new Set<Zxid>();
+  /** The txns that it has proposed or received in its role. */
+  #received: Zxid[] = [];
+  /** Those that a failed write may have left in the buffer of its log, and that it has not got again. */
+  readonly buffered = new Set<Zxid>();
   hasFuzzySnapshot = false;
   /** The last txn that each snapshot may contain, by the zxid in its name. */
   readonly snapshotEnds = new Map<Zxid, Zxid>();
@@ -96,13 +100,20 @@ export class TracedServer {
 
   follow(event: TraceEvent): void {
     const carrier = event.type === 'delivered' ? event.packet : event;
-    if (this.#awaitsSyncAfter !== undefined && 'txn' in carrier) this.beforeSync.add(carrier.txn.zxid);
-    this.hasRootQuota ||= 'txn' in carrier && limitsRoot(carrier.txn.body);
+    if ('txn' in carrier) this.#onTxn(carrier.txn, event.type !== 'applied');
     if (event.type === 'applied' && this.isLate(event)) this.appliedLate = event.txn.zxid;
     this.#followData(event);
     this.#followRole(event);
     if (event.type === 'delivered') this.#onPacket(event);
     else if (event.type === 'snapshotTaken') this.snapshotEnds.set(event.zxid, this.tree);
+  }
+
+  #onTxn({ zxid, body }: Txn, isReceived: boolean): void {
+    if (this.#awaitsSyncAfter !== undefined) this.beforeSync.add(zxid);
+    this.hasRootQuota ||= limitsRoot(body);
+    if (!isReceived) return;
+    this.#received.push(zxid);
+    this.buffered.delete(zxid);
   }
 
   #onPacket({ from, packet }: EventOf<'delivered'>): void {
@@ -180,14 +191,19 @@ export class TracedServer {
 
   #onNewRole({ to }: EventOf<'state'>): void {
     this.role = to;
-    if (this.failed.has('log')) this.#awaitsSyncAfter = this.tree;
-    this.hasLogFailed ||= this.failed.has('log');
-    if (this.failed.has('log') && this.tree > this.logged) {
-      this.unlogged.push(this.tree);
-      this.unloggedSessions.push(...this.#created.filter(({ zxid }) => zxid > this.logged));
-    }
+    if (this.failed.has('log')) this.#afterFailedLog();
+    this.#received = [];
     this.#created = [];
     this.failed.clear();
     this.outstanding = [];
+  }
+
+  #afterFailedLog(): void {
+    this.#awaitsSyncAfter = this.tree;
+    this.hasLogFailed = true;
+    for (const zxid of this.#received) if (zxid > Math.max(this.tree, this.logged)) this.buffered.add(zxid);
+    if (this.tree <= this.logged) return;
+    this.unlogged.push(this.tree);
+    this.unloggedSessions.push(...this.#created.filter(({ zxid }) => zxid > this.logged));
   }
 }

@@ -120,6 +120,7 @@ const refilled = (child: string) => [
 const UNSYNCED = [...LOST_WRITE, at('logFlushed', 2), proposed(3), at('logFlushed', 4)];
 const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
 
+const REPLAYED = [applied(3, 'replay'), recovered(2, 3)];
 const OBSERVING: TraceEvent = { ...NEW_ROLE, to: 'OBSERVING' };
 const FUZZY = [applied(3), taken(1), recovered(1, 2)];
 const ROOT_QUOTA = proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1));
@@ -199,6 +200,10 @@ const CASES: readonly Case[] = [
     [ROOT_QUOTA, error('Invalid path: ')], [proposed(1), error('Invalid path: ')]],
   ['ZABSIM-31', 'a wrong digest that begins at another txn', 'p/txn-has-wrong-digest',
     [...APPLIED_LATE, at('digestMismatch', 1)], [...APPLIED_LATE, at('digestMismatch', 2)]],
+  ['ZABSIM-42', 'the replay of an abandoned txn without a failed write', WRONG_TREE,
+    [proposed(3), ...LOST_WRITE, ...REPLAYED], [proposed(3), NEW_ROLE, ...REPLAYED]],
+  ['ZABSIM-42', 'a wrong replay of a txn that the server has got again', WRONG_TREE,
+    [proposed(3), ...LOST_WRITE, ...REPLAYED], [proposed(3), ...LOST_WRITE, proposed(3), ...REPLAYED]],
   ['ZABSIM-40', 'a follower that serves a fuzzy tree', WRONG_TREE,
     [...FUZZY, OBSERVING, SERVING], [...FUZZY, NEW_ROLE, SERVING]],
   ['ZABSIM-40', 'a wrong tree of an observer that has applied all of its snapshot', WRONG_TREE,
