@@ -77,7 +77,7 @@ export class DataFiles {
         return this.#delete(folder, newest('snapshot'));
       case 'flipBit snapshot': {
         // The checksum covers the id of the database in the header, which nothing else reads.
-        const file = newest('snapshot');
+        const file = filesOf(folder, 'snapshot').findLast(isWholeSnapshot);
         return file && this.#flipBit(folder, file, 15);
       }
       case 'flipBit log': {
@@ -177,9 +177,12 @@ export function durableStateOf(folder: Folder): DurableState {
   };
 }
 
+/** SnapStream.isValidSnapshot: otherwise the file was not written to its end. */
+const isWholeSnapshot = ({ bytes }: DataFile): boolean =>
+  bytes.subarray(-5).toString('latin1') === '\0\0\0\x01/';
+
 function snapshotOf(file: DataFile): readonly Snapshot[] {
-  // SnapStream.isValidSnapshot: otherwise the file was not written to its end.
-  if (file.bytes.subarray(-5).toString('latin1') !== '\0\0\0\x01/') return [];
+  if (!isWholeSnapshot(file)) return [];
   try {
     return [readSnapshotFile(file.bytes, zxidOf(file))];
   } catch (error) {

@@ -68,6 +68,12 @@ describe('the files of a real server', () => {
     expect(statSync(join(folder, LOG)).size).toBe(PREALLOCATED);
   });
 
+  it('get a flipped bit in the newest whole snapshot while another one is being written', () => {
+    const { folder, change } = twoServers();
+    writeFileSync(join(folder, 'snapshot.100000002'), '');
+    expect(change({ kind: 'flipBit snapshot' })).toMatchObject({ refuses: true });
+  });
+
   it('report no damage if there is nothing to damage', () => {
     const { change } = twoServers();
     change({ kind: 'wipe' });
