@@ -1,7 +1,7 @@
 import { parentPath } from '../../../protocol/database/path.ts';
 import { limitsRoot } from '../../../protocol/database/quotas.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
-import type { SessionId, Sid } from '../../../protocol/ids.ts';
+import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
@@ -12,6 +12,7 @@ import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { PromiseResult } from '../../../sim/trace/result.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
+import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
 
 /** The simulator lacks these defects. Every release that runs as real servers has their code. */
@@ -41,10 +42,7 @@ export class Signs implements TraceSink {
   readonly #servers = new Map<Party, TracedServer>();
   /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
   readonly #appliedEarly = new Set<number>();
-  /** The txn that has made each session a global one. */
-  readonly #creations = new Map<SessionId, Zxid>();
-  /** By client: that txn for its present connection, and whether a request has reached a learner before it. */
-  readonly #connections = new Map<Party, { readonly creation: Zxid; isEarly: boolean }>();
+  readonly #requests = new TracedRequests();
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
@@ -54,10 +52,11 @@ export class Signs implements TraceSink {
     const server = this.#server(party);
     for (const sign of this.#signsOfAcks(event) ??
       this.#signsOfRefusal(event) ??
-      this.#signsOfEarlyRequest(event, party) ??
+      this.#signsOfReply(event, party) ??
       this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
+    this.#requests.follow(event, server);
     server.follow(event);
     if (event.type === 'syncDecision' && cutsProposals(event, server))
       this.#server(serverParty(event.learner)).cut = event;
@@ -83,22 +82,12 @@ export class Signs implements TraceSink {
     return [...this.#servers.values()].some(hasLostIt) ? [['ZABSIM-4', /\/false-expiry/, 'lasts']] : [];
   }
 
-  /** With local sessions, LearnerSessionTracker.touchSession knows a global one only once its creation is applied. */
-  #signsOfEarlyRequest(event: TraceEvent, party: Party): readonly Sign[] | undefined {
-    if (event.type === 'proposed' && event.txn.body.type === 'createSession')
-      this.#creations.set(event.txn.sessionId, event.txn.zxid);
-    if (event.type !== 'delivered' || !this.#plan.ensemble.localSessionsEnabled) return undefined;
-    const { from, packet } = event;
-    const { role, tree } = this.#server(party);
-    const connection = this.#connections.get(from);
-    if (packet.type === 'connectRequest')
-      this.#connections.set(from, {
-        creation: this.#creations.get(packet.sessionId) ?? NO_TXNS,
-        isEarly: false,
-      });
-    else if (connection !== undefined)
-      connection.isEarly ||= role !== 'LEADING' && tree < connection.creation;
-    return this.#connections.get(party)?.isEarly === true ? [['ZABSIM-41', /\/request-skipped/]] : undefined;
+  #signsOfReply(event: TraceEvent, client: Party): readonly Sign[] | undefined {
+    if (event.type === 'answered' && this.#requests.metStaleAcl(client, event))
+      return [['ZABSIM-11', /\/wrong-txn.*NOAUTH/]];
+    // With local sessions, LearnerSessionTracker.touchSession knows a global one only once its creation is applied.
+    const wasDropped = this.#plan.ensemble.localSessionsEnabled && this.#requests.wasEarly(client);
+    return wasDropped ? [['ZABSIM-41', /\/request-skipped/]] : undefined;
   }
 
   /** LearnerHandler.run refuses a learner whose members are newer than the leader's. */

@@ -121,6 +121,14 @@ const UNSYNCED = [...LOST_WRITE, at('logFlushed', 2), proposed(3), at('logFlushe
 const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
 
 const REPLAYED = [applied(3, 'replay'), recovered(2, 3)];
+const setAcl = (path: string) => proposed(1, { type: 'setACL', path, acl: [], version: 1 });
+/** The party is its own client here, whose request becomes txn 2. */
+const DELETE = [
+  { type: 'delivered', from: 1, packet: { type: 'connectRequest' } },
+  { type: 'delivered', from: 1, packet: { type: 'request', xid: 2, body: { op: 'delete', path: '/p/c' } } },
+  proposed(2),
+  { type: 'answered', xid: 2, zxid: z(2) },
+] as TraceEvent[];
 const OBSERVING: TraceEvent = { ...NEW_ROLE, to: 'OBSERVING' };
 const FUZZY = [applied(3), taken(1), recovered(1, 2)];
 const ROOT_QUOTA = proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1));
@@ -204,6 +212,10 @@ const CASES: readonly Case[] = [
     [proposed(3), ...LOST_WRITE, ...REPLAYED], [proposed(3), NEW_ROLE, ...REPLAYED]],
   ['ZABSIM-42', 'a wrong replay of a txn that the server has got again', WRONG_TREE,
     [proposed(3), ...LOST_WRITE, ...REPLAYED], [proposed(3), ...LOST_WRITE, proposed(3), ...REPLAYED]],
+  ['ZABSIM-11', 'a forbidden write after the ACL was applied', 'p/wrong-txn(expected=NOAUTH)',
+    [setAcl('/p'), ...DELETE], [setAcl('/p'), applied(1), ...DELETE]],
+  ['ZABSIM-11', 'a forbidden write while another ACL changes', 'p/wrong-txn(expected=NOAUTH)',
+    [setAcl('/p'), ...DELETE], [setAcl('/q'), ...DELETE]],
   ['ZABSIM-40', 'a follower that serves a fuzzy tree', WRONG_TREE,
     [...FUZZY, OBSERVING, SERVING], [...FUZZY, NEW_ROLE, SERVING]],
   ['ZABSIM-40', 'a wrong tree of an observer that has applied all of its snapshot', WRONG_TREE,
