@@ -124,6 +124,8 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
       return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'lasts']] : [];
     case 'serving':
       return server.role === 'OBSERVING' && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
+    case 'state':
+      return event.from === 'LEADING' ? signsOfEndedRole(server, plan) : [];
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
@@ -158,10 +160,18 @@ const APPLIED_LATE: readonly Sign[] = [
   ['ZABSIM-31', WRONG_TREE, 'lasts'],
 ];
 
+const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
+  txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * juteMaxBuffer;
+
+/** A leader that cannot read the rest of its log clears its tree, and then fails to load it again and again. */
+function* signsOfEndedRole({ outstanding, logged }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
+  if (outstanding.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble)))
+    yield ['ZOOKEEPER-4306', /\/not-serving\(up/, 'lasts'];
+}
+
 function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
-  if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:\)/, 'lasts'];
-  if (txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * ensemble.juteMaxBuffer)
-    yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
+  if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:?\)/, 'lasts'];
+  if (isTooLong(txn, ensemble)) yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
   if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', UNSETTLED, 'lasts'];
   const changes = changesOf([...outstanding, txn]);
   if (changes.some(setsRoot) && changes.some(changesChildOfRoot))
@@ -269,7 +279,7 @@ function* signsOfQuorum(sids: readonly Sid[], { members }: TracedServer): Iterab
 /** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
 function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
   const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
-  if (server.hasRootQuota && /Invalid path: *$/.test(message)) yield ['ZABSIM-12', UNSETTLED, 'lasts'];
+  if (server.hasRootQuota && /Invalid path:? *$/.test(message)) yield ['ZABSIM-12', UNSETTLED, 'lasts'];
   if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
   if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
   // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.

@@ -1,5 +1,5 @@
 import type { RequestBody } from '../../../protocol/client-packets.ts';
-import { parentPath } from '../../../protocol/database/path.ts';
+import { parentPath, watchedPath } from '../../../protocol/database/path.ts';
 import type { Txn } from '../../../protocol/database/txn.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
@@ -32,7 +32,9 @@ export class TracedRequests {
     const body = this.#connections.get(client)?.requests.get(xid);
     if (body === undefined || !('path' in body)) return false;
     return (
-      this.#staleAcls.get(zxid)?.some((path) => path === body.path || path === parentPath(body.path)) === true
+      this.#staleAcls
+        .get(zxid)
+        ?.some((path) => path === body.path || path === watchedPath(parentPath(body.path))) === true
     );
   }
 

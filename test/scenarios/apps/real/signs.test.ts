@@ -129,6 +129,8 @@ const DELETE = [
   proposed(2),
   { type: 'answered', xid: 2, zxid: z(2) },
 ] as TraceEvent[];
+const LONG_CLOSE = proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] });
+const DEPOSED: TraceEvent = { ...NEW_ROLE, from: 'LEADING', to: 'LOOKING' };
 const OBSERVING: TraceEvent = { ...NEW_ROLE, to: 'OBSERVING' };
 const FUZZY = [applied(3), taken(1), recovered(1, 2)];
 const ROOT_QUOTA = proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1));
@@ -221,8 +223,9 @@ const CASES: readonly Case[] = [
   ['ZABSIM-40', 'a wrong tree of an observer that has applied all of its snapshot', WRONG_TREE,
     [...FUZZY, OBSERVING, SERVING], [...FUZZY, OBSERVING, applied(3), SERVING]],
   ['ZOOKEEPER-4306', 'its message without a long txn', refused('Unreasonable length = #'),
-    [proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] })],
-    [proposed(1, { type: 'closeSession', paths: ['/a'] })]],
+    [LONG_CLOSE], [proposed(1, { type: 'closeSession', paths: ['/a'] })]],
+  ['ZOOKEEPER-4306', 'a deposed leader that stays away without such a txn in its log', 'p/not-serving(up)',
+    [LONG_CLOSE, at('logFlushed', 1), DEPOSED], [LONG_CLOSE, DEPOSED]],
   ['ZOOKEEPER-1653', 'its message after a whole synchronization', refused('#, is older than the last zxid'),
     [SYNCHRONIZING, error()], [SYNCHRONIZING, ACKED, error()]],
   ['ZOOKEEPER-4689', 'its message without a snapshot', refused('Failed to fetch acls for #'),
