@@ -56,12 +56,12 @@ export class ExpectedSessionTracker {
     return createdAt === undefined ? [] : [...this.#expiredAt].filter(([, at]) => at < createdAt);
   }
 
-  /** The leader has certainly touched the session because of this. */
+  /** The leader has certainly touched the session because of this, unless its threads are slowed. */
   touch(session: SessionId, at: Micros): void {
     const signs = this.#signsOf(session);
     const elapsed = this.#clock.elapsed(at);
     signs.latest = elapsed;
-    if (elapsed - signs.touched < this.#grace) return;
+    if (elapsed - signs.touched < this.#grace || this.#clock.isSlowed) return;
     signs.touchedBefore = signs.touched;
     signs.touched = elapsed;
   }

@@ -44,12 +44,22 @@ const OLDEST_OPERATIONS: ReadonlySet<OpName> = new Set([
  */
 export class Expiries extends CheckerPart {
   readonly handlers: EventHandlers = {
-    packets: ['connectRequest', 'connectResponse', 'request', 'UPTODATE', 'PING', 'REVALIDATE', 'REQUEST'],
+    packets: [
+      'connectRequest',
+      'connectResponse',
+      'request',
+      'UPTODATE',
+      'PING',
+      'REVALIDATE',
+      'REQUEST',
+      ...(this.context.plan.real === undefined ? [] : (['reply'] as const)),
+    ],
     delivered: (party, event) => {
       const { connection, packet } = event;
       if (isServer(party)) this.#onPacket(party, event);
       else if (packet.type === 'connectResponse' && packet.timeOut > 0)
         this.#onAccepted(connection, packet.sessionId);
+      else if (packet.type === 'reply') this.#onReply(event, packet.xid);
     },
     established: (party) => {
       this.#onCommitted();
@@ -183,8 +193,14 @@ export class Expiries extends CheckerPart {
     if (isCertain) this.#trackerOf(server)?.touch(session, now);
     else this.#mayTouch(server, session);
     if (this.#leaders.has(server) || !this.#known.sessions.open.has(session)) return;
-    if (isCertain) this.#reportsOf(server).touch(session, now);
-    else this.#reportsOf(server).mayTouch(session, now);
+    if (!isCertain) this.#reportsOf(server).mayTouch(session, now);
+    else if (plan.real === undefined) this.#reportsOf(server).touch(session, now);
+    else this.#reportsOf(server).touchIfAnswered(session, packet.xid);
+  }
+
+  #onReply({ from, connection }: EventOf<'delivered'>, xid: number): void {
+    const session = this.#sessionOn.get(connection);
+    if (session !== undefined) this.#reports.get(from)?.onReply(session, xid, this.context.now);
   }
 
   #onPing(server: Party, from: Party, { touched }: Extract<Packet, { type: 'PING' }>): void {

@@ -1,4 +1,5 @@
 import type { SessionId } from '../../../protocol/ids.ts';
+import { addTo, type Multimap } from '../../../protocol/multimap.ts';
 import type { TouchedSession } from '../../../protocol/packets.ts';
 import { Queue } from '../../../protocol/queue.ts';
 import type { Micros } from '../../kernel/time.ts';
@@ -22,6 +23,8 @@ export class LearnerReports {
   readonly #unanswered = new Queue<Interval>();
   /** When the learner last had a reason to touch each session. */
   readonly #sessions = new Map<SessionId, Micros>();
+  /** The xids of the requests of each session in the current interval, on a real server. */
+  readonly #asked: Multimap<SessionId, number> = new Map();
 
   onUpToDate(leader: Party): void {
     this.onStoppedServing();
@@ -31,12 +34,14 @@ export class LearnerReports {
   onStoppedServing(): void {
     this.#leader = undefined;
     this.#unanswered.clear();
+    this.#asked.clear();
     this.#current = { from: -Infinity, touched: undefined };
   }
 
   onPing(from: Party, at: Micros): void {
     if (from !== this.#leader) return;
     this.#unanswered.push(this.#current);
+    if (this.#asked.size > 0) this.#asked.clear();
     this.#current = { from: at, touched: undefined };
   }
 
@@ -44,6 +49,20 @@ export class LearnerReports {
   touch(session: SessionId, at: Micros): void {
     this.mayTouch(session, at);
     (this.#current.touched ??= new Set()).add(session);
+  }
+
+  /**
+   * A real learner answers PINGs in another thread, and RequestThrottler drops the requests of a closed connection. So
+   * only a reply before the next PING proves the touch, which may happen at any time until the reply.
+   */
+  touchIfAnswered(session: SessionId, xid: number): void {
+    this.mayTouch(session, Infinity);
+    addTo(this.#asked, session, xid);
+  }
+
+  onReply(session: SessionId, xid: number, at: Micros): void {
+    if (this.#asked.get(session)?.has(xid) === true) this.touch(session, at);
+    else this.mayTouch(session, at);
   }
 
   /** The learner may touch the session. */

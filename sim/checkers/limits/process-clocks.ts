@@ -24,6 +24,11 @@ export class ProcessClock {
   #pausedAt: Micros | undefined;
   #slowdowns = 0;
 
+  /** Any thread of this real server may stand still. */
+  get isSlowed(): boolean {
+    return this.#slowdowns > 0;
+  }
+
   /** The time that the clock shows at a moment of virtual time. */
   elapsed(at: Micros): Micros {
     return this.#elapsedThen + (at - this.#changedAt) * this.#rate;
@@ -31,7 +36,7 @@ export class ProcessClock {
 
   /** For how long the process has been running without a pause since its clock showed `elapsed`. */
   runningSince(elapsed: Micros, at: Micros): Micros {
-    if (this.#slowdowns > 0) return 0;
+    if (this.isSlowed) return 0;
     return (this.#pausedAt ?? this.elapsed(at)) - Math.max(elapsed, this.#resumedAt);
   }
 

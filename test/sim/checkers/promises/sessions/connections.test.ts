@@ -4,6 +4,7 @@ import { NO_SESSION, sessionId } from '../../../../../protocol/ids.ts';
 import type { Packet } from '../../../../../protocol/packets.ts';
 import { makeZxid, NO_TXNS } from '../../../../../protocol/zxid.ts';
 import type { ClientPlan } from '../../../../../sim/plan/client-plan.ts';
+import type { RunPlan } from '../../../../../sim/plan/plan.ts';
 import { ALICE, TraceBuilder } from '../../../../support/sim/trace-builder.ts';
 
 const NAME = 'sessions-and-ephemerals';
@@ -16,8 +17,8 @@ type Fields<Type extends Packet['type']> = Partial<Extract<Packet, { type: Type 
 class Alice {
   readonly trace: TraceBuilder;
 
-  constructor(plan: Partial<ClientPlan> = {}) {
-    this.trace = new TraceBuilder({ clients: [plan] }).lead(LEADER, 1);
+  constructor(plan: Partial<ClientPlan> = {}, run: Partial<RunPlan> = {}) {
+    this.trace = new TraceBuilder({ clients: [plan], plan: run }).lead(LEADER, 1);
     this.deliver(LEADER, FOLLOWER, { type: 'UPTODATE' });
   }
 
@@ -161,6 +162,38 @@ describe('a session at a learner', () => {
     const heard = (): Alice => inSession().isReported(false, 6).pings().isReported(isReported, 1);
     expect(heard().wait(9000).expires().evidence).toContain('last sign of life');
     expect(heard().wait(10_000).expires().evidence).toBe('');
+  });
+
+  const onRealServers = (): Alice =>
+    new Alice({}, { real: { reports: [], lagMs: 0 } })
+      .asks()
+      .created()
+      .gets()
+      .connected()
+      .isReported(false, 6);
+  const REPLY: Packet = { type: 'reply', xid: PING_XID, zxid: z(1), err: 0 };
+
+  it('need not be reported by a real learner that has not answered its client before the PING', () => {
+    const after = (alice: Alice): string => alice.isReported(false, 1).wait(4000).expires().evidence;
+    expect(after(onRealServers().pings())).toBe('');
+    expect(after(onRealServers().pings().deliver(FOLLOWER, ALICE, REPLY))).toContain('last sign of life');
+  });
+
+  it('is alive if a real learner reports it late, but not if that is long after the reply', () => {
+    const after = (alice: Alice): string =>
+      alice.isReported(false, 8).isReported(true, 1).wait(9000).leaderStops().evidence;
+    expect(after(onRealServers().pings())).toBe('');
+    expect(after(onRealServers().pings().deliver(FOLLOWER, ALICE, REPLY))).toContain('no sign of life');
+  });
+
+  it.each([
+    [LEADER, false],
+    [FOLLOWER, true],
+  ])('may expire in spite of a report only if the real leader is slow (slow: %i)', (slow, isBroken) => {
+    const alice = onRealServers();
+    alice.trace.emit(LEADER, { type: 'fault', kind: 'slowCpu', text: '', cause: '', struck: [slow] });
+    const { evidence } = alice.pings().isReported(true, 1).wait(4000).expires();
+    expect(evidence.includes('last sign of life')).toBe(isBroken);
   });
 
   it('may expire if the learner has heard its client, but no PING since', () => {
