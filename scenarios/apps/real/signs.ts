@@ -23,6 +23,7 @@ const IN_EVERY_RELEASE = [
   'ZABSIM-40',
   'ZABSIM-41',
   'ZABSIM-42',
+  'ZABSIM-43',
   'ZOOKEEPER-4689',
 ];
 
@@ -126,6 +127,8 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
       return server.role === 'OBSERVING' && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
     case 'state':
       return event.from === 'LEADING' ? signsOfEndedRole(server, plan) : [];
+    case 'learnerDropped':
+      return signsOfDrop(event, server);
     case 'truncated':
       return signsOfTruncation(event.zxid, server);
     case 'recovered':
@@ -268,6 +271,17 @@ function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedSe
     if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'lasts'];
     if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'lasts'];
   }
+}
+
+/** TxnLogProposalIterator.next gives an empty proposal for a damaged record, which ends LearnerHandler.syncFollower. */
+function* signsOfDrop({ learner, reason }: EventOf<'learnerDropped'>, leader: TracedServer): Iterable<Sign> {
+  if (
+    leader.hasDamagedLog &&
+    leader.awaitingSync.has(serverParty(learner)) &&
+    reason.includes('LearnerHandler') &&
+    leader.phase === 'serving'
+  )
+    yield ['ZABSIM-43', /\/not-serving\(up/, 'lasts'];
 }
 
 /** A leader that knows of proposed members has a quorum of the old ones. */

@@ -4,7 +4,7 @@ import type { SessionId } from '../../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../../protocol/membership.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
-import type { Party } from '../../../sim/trace/party.ts';
+import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
 
 /** What a leader has seen of a session. */
@@ -60,6 +60,7 @@ export class TracedServer {
   #received: Zxid[] = [];
   /** Those that a failed write may have left in the buffer of its log, and that it has not got again. */
   readonly buffered = new Set<Zxid>();
+  hasDamagedLog = false;
   hasFuzzySnapshot = false;
   /** The last txn that each snapshot may contain, by the zxid in its name. */
   readonly snapshotEnds = new Map<Zxid, Zxid>();
@@ -69,6 +70,8 @@ export class TracedServer {
   members: ConfigurationFiles | undefined;
   /** As a leader: the txns that it has proposed and not applied. */
   outstanding: Txn[] = [];
+  /** The learners whose ACKEPOCH it has not answered. */
+  readonly awaitingSync = new Set<Party>();
   readonly #sessions = new Map<SessionId, Session>();
   /** As a learner: the last TRUNC that was to remove outstanding proposals of its leader. */
   cut: EventOf<'syncDecision'> | undefined;
@@ -105,6 +108,8 @@ export class TracedServer {
     this.#followData(event);
     this.#followRole(event);
     if (event.type === 'delivered') this.#onPacket(event);
+    else if (event.type === 'syncDecision') this.awaitingSync.delete(serverParty(event.learner));
+    else if (event.type === 'dataDamaged') this.hasDamagedLog ||= event.what === 'flipBit log';
     else if (event.type === 'snapshotTaken') this.snapshotEnds.set(event.zxid, this.tree);
   }
 
@@ -117,6 +122,7 @@ export class TracedServer {
   }
 
   #onPacket({ from, packet }: EventOf<'delivered'>): void {
+    if (packet.type === 'ACKEPOCH') this.awaitingSync.add(from);
     if (packet.type !== 'REQUEST' && packet.type !== 'REVALIDATE') return;
     const session = this.session(packet.sessionId);
     if (packet.type === 'REQUEST') session.requests.set(packet.cxid, { from, move: session.move });
@@ -195,6 +201,7 @@ export class TracedServer {
     this.#received = [];
     this.#created = [];
     this.failed.clear();
+    this.awaitingSync.clear();
     this.outstanding = [];
   }
 

@@ -76,6 +76,7 @@ it.each([
   ['ZABSIM-40', scenarioOf('ZABSIM-40'), '2', 'committed-logs-agree'],
   ['ZABSIM-41', scenarioOf('ZABSIM-41'), '1', 'requests-answered'],
   ['ZABSIM-42', scenarioOf('ZABSIM-42'), '1', 'committed-logs-agree'],
+  ['ZABSIM-43', scenarioOf('ZABSIM-43'), '1', 'servers-equal'],
 ])('the trace of 3.9.4 has the sign of %s', async (issue, text, seed, promise) => {
   vi.stubEnv('JAVA_HOME', JAVA_25);
   await withRealServers({ zookeeper: [CLASS_PATH] }, new AbortController().signal, (servers) => {

@@ -131,6 +131,13 @@ const DELETE = [
 ] as TraceEvent[];
 const LONG_CLOSE = proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] });
 const DEPOSED: TraceEvent = { ...NEW_ROLE, from: 'LEADING', to: 'LOOKING' };
+const FLIPPED = { type: 'dataDamaged', what: 'flipBit log' } as TraceEvent;
+const JOINING = [SERVING, { type: 'delivered', from: 1, packet: { type: 'ACKEPOCH' } } as TraceEvent];
+const DROPPED: TraceEvent = {
+  type: 'learnerDropped',
+  learner: sid(1),
+  reason: 'its LearnerHandler has ended',
+};
 const OBSERVING: TraceEvent = { ...NEW_ROLE, to: 'OBSERVING' };
 const FUZZY = [applied(3), taken(1), recovered(1, 2)];
 const ROOT_QUOTA = proposed(1, createTxn('/zookeeper/quota/zookeeper_limits', 1));
@@ -226,6 +233,10 @@ const CASES: readonly Case[] = [
     [LONG_CLOSE], [proposed(1, { type: 'closeSession', paths: ['/a'] })]],
   ['ZOOKEEPER-4306', 'a deposed leader that stays away without such a txn in its log', 'p/not-serving(up)',
     [LONG_CLOSE, at('logFlushed', 1), DEPOSED], [LONG_CLOSE, DEPOSED]],
+  ['ZABSIM-43', 'a LearnerHandler that ends with a healthy log', 'p/not-serving(up)',
+    [FLIPPED, ...JOINING, DROPPED], [...JOINING, DROPPED]],
+  ['ZABSIM-43', 'a LearnerHandler that ends after it has read the log', 'p/not-serving(up)',
+    [FLIPPED, ...JOINING, DROPPED], [FLIPPED, ...JOINING, syncFrom(9), DROPPED]],
   ['ZOOKEEPER-1653', 'its message after a whole synchronization', refused('#, is older than the last zxid'),
     [SYNCHRONIZING, error()], [SYNCHRONIZING, ACKED, error()]],
   ['ZOOKEEPER-4689', 'its message without a snapshot', refused('Failed to fetch acls for #'),
