@@ -299,6 +299,8 @@ function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
   // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.
   if (server.truncatedTo !== undefined && server.truncatedTo < installed && server.logged === installed)
     yield ['ZOOKEEPER-4837', /Not able to truncate/];
+  // FileTxnLog.append has preallocated a file whose header was still in the buffer.
+  if (server.hasFailedSinceSync) yield ['ZABSIM-30', /invalid magic number/];
   const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
   if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
   else if (server.mayBeUnsynced(missing)) yield ['ZABSIM-30', HOLE];

@@ -45,6 +45,8 @@ export class TracedServer {
   readonly failed = new Set<EventOf<'writeFailed'>['write']>();
   /** Whether a write of its log has failed in an earlier role of this process. */
   hasLogFailed = false;
+  /** The same for any process, if the log has had no sync since. */
+  hasFailedSinceSync = false;
   /** The ends of the holes in its log that failed writes have left, and of the one that its last SNAP has left. */
   readonly unlogged: Zxid[] = [];
   installed = NO_TXNS;
@@ -178,7 +180,7 @@ export class TracedServer {
       this.#unsynced.push([this.logged, zxid]);
       this.#awaitsSyncAfter = undefined;
     }
-    this.#hasRolled = false;
+    this.#hasRolled = this.hasFailedSinceSync = false;
     this.logged = zxid;
   }
 
@@ -207,7 +209,7 @@ export class TracedServer {
 
   #afterFailedLog(): void {
     this.#awaitsSyncAfter = this.tree;
-    this.hasLogFailed = true;
+    this.hasLogFailed = this.hasFailedSinceSync = true;
     for (const zxid of this.#received) if (zxid > Math.max(this.tree, this.logged)) this.buffered.add(zxid);
     if (this.tree <= this.logged) return;
     this.unlogged.push(this.tree);

@@ -189,6 +189,8 @@ const CASES: readonly Case[] = [
     [...UNSYNCED, recovered(2, 4)], [...UNSYNCED, applied(3, 'replay'), recovered(2, 4)]],
   ['ZABSIM-30', 'a replay that skips a txn behind the next sync', WRONG_TREE,
     [...UNSYNCED, recovered(2, 6)], [...UNSYNCED, applied(5), recovered(3, 6)]],
+  ['ZABSIM-30', 'a log without a header after a later sync', refused('log.# has invalid magic number # != #'),
+    [...LOST_WRITE, error()], [...LOST_WRITE, at('logFlushed', 3), error()]],
   ['ZABSIM-13', 'a wrong replay of a child that came after the snapshot', WRONG_TREE,
     [applied(4), taken(1), ...refilled('/p/c')], [applied(3), taken(1), ...refilled('/p/c')]],
   ['ZABSIM-13', 'a wrong replay of the child of another parent', WRONG_TREE,
