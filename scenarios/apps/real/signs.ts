@@ -29,17 +29,18 @@ const IN_EVERY_RELEASE = [
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
-  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|wrong-(read|reply|txn))/;
+  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
 const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 const HOLE = /cached out of order/;
 
 /** A defect has struck. It explains failures with such a shape at that moment, and later ones if its damage lasts. */
 type Sign = readonly [issue: string, shape: RegExp, damage?: 'lasts'];
+type Found = Readonly<{ sign: Sign; ms: number }>;
 
 /** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
 export class Signs implements TraceSink {
   readonly #plan: RunPlan;
-  readonly #found: { readonly sign: Sign; readonly ms: number }[] = [];
+  readonly #found: Found[] = [];
   readonly #servers = new Map<Party, TracedServer>();
   /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
   readonly #appliedEarly = new Set<number>();
@@ -58,7 +59,7 @@ export class Signs implements TraceSink {
       signsIn(event, server, this.#plan))
       this.#found.push({ sign, ms: toMs(at) });
     this.#requests.follow(event, server);
-    server.follow(event);
+    server.follow(event, at);
     if (event.type === 'syncDecision' && cutsProposals(event, server))
       this.#server(serverParty(event.learner)).cut = event;
   }
@@ -106,7 +107,8 @@ export class Signs implements TraceSink {
 
   /** The defects of the plan's releases that explain this failure. */
   defectsOf({ shape = '', atMs = Infinity }: Pick<PromiseResult, 'shape' | 'atMs'>): readonly string[] {
-    const issues = this.#found.flatMap(({ sign: [issue, explained, damage], ms }) =>
+    const atEnd = [...this.#servers.values()].flatMap((server) => signsAtEnd(server, this.#plan));
+    const issues = [...this.#found, ...atEnd].flatMap(({ sign: [issue, explained, damage], ms }) =>
       explained.test(shape) && (damage === 'lasts' ? ms <= atMs : ms === atMs) ? [issue] : [],
     );
     return [...knownDefectsOf(this.#plan), ...IN_EVERY_RELEASE].filter((issue) => issues.includes(issue));
@@ -125,8 +127,6 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
       return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'lasts']] : [];
     case 'serving':
       return server.role === 'OBSERVING' && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
-    case 'state':
-      return event.from === 'LEADING' ? signsOfEndedRole(server, plan) : [];
     case 'learnerDropped':
       return signsOfDrop(event, server);
     case 'truncated':
@@ -167,9 +167,10 @@ const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
   txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * juteMaxBuffer;
 
 /** A leader that cannot read the rest of its log clears its tree, and then fails to load it again and again. */
-function* signsOfEndedRole({ outstanding, logged }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
-  if (outstanding.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble)))
-    yield ['ZOOKEEPER-4306', /\/not-serving\(up/, 'lasts'];
+function signsAtEnd({ deposedAt, closes, logged }: TracedServer, { ensemble }: RunPlan): readonly Found[] {
+  const isStuck =
+    deposedAt !== undefined && closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble));
+  return isStuck ? [{ sign: ['ZOOKEEPER-4306', UNSETTLED, 'lasts'], ms: toMs(deposedAt) }] : [];
 }
 
 function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {

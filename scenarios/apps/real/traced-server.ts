@@ -4,6 +4,7 @@ import type { SessionId } from '../../../protocol/ids.ts';
 import type { ConfigurationFiles } from '../../../protocol/membership.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import type { Micros } from '../../../sim/kernel/time.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
 
@@ -72,6 +73,10 @@ export class TracedServer {
   members: ConfigurationFiles | undefined;
   /** As a leader: the txns that it has proposed and not applied. */
   outstanding: Txn[] = [];
+  /** The closeSession txns that it has ever proposed. */
+  readonly closes: Txn[] = [];
+  /** When it stopped leading, if it has begun no election since. */
+  deposedAt: Micros | undefined;
   /** The learners whose ACKEPOCH it has not answered. */
   readonly awaitingSync = new Set<Party>();
   readonly #sessions = new Map<SessionId, Session>();
@@ -103,12 +108,18 @@ export class TracedServer {
     return zxid <= this.tree && (this.phase !== 'serving' || zxid <= this.fastForwarded);
   }
 
-  follow(event: TraceEvent): void {
+  follow(event: TraceEvent, at: Micros): void {
+    if (event.type === 'state' && event.from === 'LEADING') this.deposedAt = at;
+    else if (event.type === 'roundStarted') this.deposedAt = undefined;
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier) this.#onTxn(carrier.txn, event.type !== 'applied');
     if (event.type === 'applied' && this.isLate(event)) this.appliedLate = event.txn.zxid;
     this.#followData(event);
     this.#followRole(event);
+    this.#followOthers(event);
+  }
+
+  #followOthers(event: TraceEvent): void {
     if (event.type === 'delivered') this.#onPacket(event);
     else if (event.type === 'syncDecision') this.awaitingSync.delete(serverParty(event.learner));
     else if (event.type === 'dataDamaged') this.hasDamagedLog ||= event.what === 'flipBit log';
@@ -188,6 +199,7 @@ export class TracedServer {
     const session = this.session(txn.sessionId);
     session.lastXid = Math.max(session.lastXid, txn.cxid);
     this.outstanding.push(txn);
+    if (txn.body.type === 'closeSession') this.closes.push(txn);
   }
 
   #onStart(): void {
