@@ -57,7 +57,7 @@ jobs:
           mkdir zookeeper
           cp spark/pyspark/jars/{zookeeper,commons-io,metrics-core,slf4j-api,snappy-java,netty}-*.jar zookeeper
       - run: npm ci
-      # The limit is that share, and what chance adds to it in 1,000 runs. So the job fails if the model gets worse.
+      # The limit is a little above that share, so the job fails if the model gets worse, and now and then by chance.
       - run: >-
           npm run --silent tool -- lockstep agreement --zookeeper "$RUNNER_TEMP/zookeeper"
           --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.035
