@@ -70,10 +70,11 @@ export function clientFaults(
       slow: lag(3, () => slowServers(plan, phase)),
       lost: lag(3, () => lostAnswers(phase)),
       behind: lag(1, () => learnerBehind(plan, phase)),
+      cut: inEighths(1, powerCut(phase)),
     })
-    .map(({ seed, faults, slow, lost, behind }) => {
+    .map(({ seed, faults, slow, lost, behind, cut }) => {
       const lags = [slow ?? [], lost ?? []].flat();
-      const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults;
+      const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults.concat(cut ?? []);
       const all = behind === undefined ? [...usual, ...lags.flatMap((one) => one.faults)] : [behind];
       const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
@@ -90,13 +91,27 @@ const inEighths = <Part>(weight: number, arbitrary: fc.Arbitrary<Part>): fc.Arbi
     { weight, arbitrary },
   );
 
+const server = fc.constantFrom<Target>(
+  { kind: 'leader' },
+  { kind: 'anyServer' },
+  { kind: 'majority' },
+  { kind: 'allServers' },
+);
+
+/** Machines of servers lose their power: nobody is told, and writes that no fsync has covered are lost. */
+const POWER_CUTS = (['all', 'some', 'torn'] as const).map(
+  (lose): FaultBuilder =>
+    (target, ms) =>
+      crashOf(target, { power: 'lost', lose, restartAfterMs: ms }),
+);
+
+/** Most power cuts strike all servers, because one that keeps running gives the others what they have lost. */
+function powerCut(phase: FaultPhase): fc.Arbitrary<TimedFault> {
+  const target = fc.oneof(server, fc.constant<Target>({ kind: 'allServers' }));
+  return withTimes(fc.record({ target, kind: fc.constantFrom(...POWER_CUTS) }), phase);
+}
+
 function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
-  const server = fc.constantFrom<Target>(
-    { kind: 'leader' },
-    { kind: 'anyServer' },
-    { kind: 'majority' },
-    { kind: 'allServers' },
-  );
   const ofServer = fc.record({ target: server, kind: fc.constantFrom(...Object.values(SERVER_FAULTS)) });
   const injection =
     phase.clients.length === 0
@@ -111,6 +126,13 @@ function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
           },
           { weight: 1, arbitrary: ofServer },
         );
+  return withTimes(injection, phase);
+}
+
+function withTimes(
+  injection: fc.Arbitrary<{ readonly target: Target; readonly kind: FaultBuilder }>,
+  phase: FaultPhase,
+): fc.Arbitrary<TimedFault> {
   return fc
     .record({ injection, trigger: triggerOf(phase), ms: lengthOf(phase) })
     .map(({ injection: { target, kind }, trigger, ms }) =>

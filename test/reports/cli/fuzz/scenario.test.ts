@@ -136,6 +136,15 @@ describe('a campaign around a scenario', () => {
     expect(failures.flatMap(({ brokenBy }) => brokenBy?.defects)).toContain('ZOOKEEPER-4685');
   });
 
+  it.each([
+    [false, 1],
+    [true, 0],
+  ])('cuts the power, so that forceSync: %s gives the status %i', async (forceSync, expected) => {
+    const text = STURDY.replace('tickTime', `forceSync: ${forceSync}, tickTime`);
+    const { status, stdout } = await zabsim(`${FUZZ} --runs 60 --bail`, text);
+    expect([status, stdout.includes('data lost')]).toEqual([expected, !forceSync]);
+  });
+
   it('lets servers fail if there are no clients', async () => {
     const { outcome, coverage } = reportOf(await zabsim(`${FUZZ} --runs 10 --json`, SERVERS));
     expect([outcome, Boolean(coverage['fault: crash'])]).toEqual(['held', true]);
