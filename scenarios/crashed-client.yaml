@@ -36,4 +36,4 @@ expect:
       times: 1,
       text: the application gets the lock again,
     }
-  - { session: Expired, client: alice, times: 0, text: whoever is dead is told nothing }
+  - { session: Expired, client: alice, heard: true, times: 0, text: whoever is dead is told nothing }

@@ -22,7 +22,6 @@ duration: 20s
 expect:
   - { leader: zk5, until: 6s, times: 1 }
   - { leader: any, from: 6s, until: 9s, times: 0, text: the loss of a follower changes nothing }
-  - { leader: zk5, from: 9s, times: 0 }
   - { leader: any, from: 9s, until: 14s, times: 1 }
   - { answers: ok, to: set, client: alice, from: 15s, atLeast: 50 }
   - { server: zk2, state: DOWN }

@@ -27,5 +27,12 @@ expect:
   - { event: sessionExpired, with: { timeOut: 3000 }, from: 8s, until: 10500ms, times: 1 }
   - { answers: NODEEXISTS, to: create, client: bob, from: 6s, until: 8s, atLeast: 15 }
   - { answers: ok, to: create, client: bob, from: 8s, until: 11s, times: 1, text: bob takes the lock }
-  - { session: Expired, client: alice, until: 12s, times: 0, text: alice does not know while she is paused }
+  - {
+      session: Expired,
+      client: alice,
+      heard: true,
+      until: 12s,
+      times: 0,
+      text: alice does not know while she is paused,
+    }
   - { session: Expired, client: alice, from: 12s, until: 15s, times: 1 }

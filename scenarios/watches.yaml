@@ -53,8 +53,8 @@ expect:
       watch: NodeDataChanged,
       path: /w/data,
       client: watcher,
-      from: 10s,
-      times: 0,
+      from: 9s,
+      times: 1,
       text: a watch triggers only once,
     }
   - watch: NodeDeleted

@@ -30,6 +30,14 @@ const FIRED_BY: Readonly<Record<EventType, readonly WatchKind[]>> = {
   NodeDeleted: ONE_SHOT_KINDS,
 };
 
+/** Which watches can get an event. A data watch is on a znode that exists, and an exist watch on one that does not. */
+const AWAITED_BY: Readonly<Record<EventType, readonly WatchKind[]>> = {
+  NodeCreated: ['existWatches', 'persistentWatches', 'persistentRecursiveWatches'],
+  NodeDataChanged: ['dataWatches', 'persistentWatches', 'persistentRecursiveWatches'],
+  NodeChildrenChanged: ['childWatches', 'persistentWatches'],
+  NodeDeleted: ['dataWatches', 'childWatches', 'persistentWatches', 'persistentRecursiveWatches'],
+};
+
 /** Watcher.WatcherType, by number. */
 const KINDS_OF_TYPE: ReadonlyMap<number, readonly WatchKind[]> = new Map([
   [1, ['childWatches']],
@@ -109,6 +117,16 @@ export class WatchRegistrations {
     const recursive = this.#tables.persistentRecursiveWatches;
     if (recursive.size === 0 || eventType === 'NodeChildrenChanged') return fired;
     return [path, ...ancestorsOf(path)].reduce((sum, at) => sum + (recursive.get(at) ?? 0), fired);
+  }
+
+  /** Whether a watch waits for such an event. Undefined stands for any type, or for any path. */
+  awaits(eventType: EventType | undefined, path: string | undefined): boolean {
+    return (eventType === undefined ? KINDS : AWAITED_BY[eventType]).some((kind) => {
+      const table = this.#tables[kind];
+      if (path === undefined) return table.size > 0;
+      const paths = kind === 'persistentRecursiveWatches' ? [path, ...ancestorsOf(path)] : [path];
+      return paths.some((one) => table.has(one));
+    });
   }
 
   /**

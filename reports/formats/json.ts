@@ -46,7 +46,9 @@ export function runJson(
         'libraryDefect',
       ),
     })),
-    expectations: result.expectations.map((one) => fields(one, 'text', 'met', 'atMs', 'seen', 'notTested')),
+    expectations: result.expectations.map((one) =>
+      fields(one, 'text', 'met', 'atMs', 'seen', 'notTested', 'witness'),
+    ),
     liveness: fields(result.liveness, 'live', 'atMs', 'excuse', 'late'),
     faults: result.faults.map((one) =>
       fields(one, 'text', 'kind', 'cause', 'atMs', 'endedAtMs', 'struck', 'stopped', 'leftRunning'),

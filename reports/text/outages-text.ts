@@ -2,9 +2,9 @@ import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
 import { definitionOf } from '../../sim/plan/operations.ts';
-import type { RunPlan } from '../../sim/plan/plan.ts';
+import type { Expectation, RunPlan } from '../../sim/plan/plan.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
-import type { Outage, RunResult } from '../../sim/trace/result.ts';
+import type { Obstacle, Outage, RunResult } from '../../sim/trace/result.ts';
 import { becauseText, isDecisive, phasesText, remedyText } from './cause-text.ts';
 import { printable } from './display-width.ts';
 
@@ -56,9 +56,13 @@ export function outagesText(plan: RunPlan, result: RunResult): string[] {
       : []),
     ...shortened(byCause(ofEnsemble, ({ outage }) => outage).map(ensembleStatement)),
     ...shortened(ofClients),
+    ...(readers.size > 0 || plan.expectations.some(isAboutReads) ? noReadTexts(readOutages) : []),
     ...(ofEnsemble.length === 0 && ofClients.length > 0 ? [alwaysText(result)] : []),
   ];
 }
+
+const isAboutReads = (expectation: Expectation): boolean =>
+  'requests' in expectation && expectation.requests === 'reads';
 
 const onlyReads = ({ activities }: ClientPlan): boolean =>
   activities.length > 0 && activities.every(({ operation }) => definitionOf(operation.op).does === 'read');
@@ -101,9 +105,24 @@ function byCause<Item>(items: readonly Item[], outageOf: (item: Item) => Outage)
 
 // ------------------------------------------------------------------------------------------------ the ensemble
 
-/** Servers that are too slow for their clients may still commit writes. */
+/** Servers that are too slow for their clients, or out of their reach, may still commit writes. */
+const MAY_COMMIT: readonly Obstacle[] = ['unanswered', 'network', 'refused'];
+
 export const noWriteText = ({ causes }: Outage): string =>
-  `No write was ${causes.some(({ why }) => why === 'unanswered') ? 'answered' : 'committed'}`;
+  `No write was ${causes.some(({ why }) => MAY_COMMIT.includes(why)) ? 'answered' : 'committed'}`;
+
+/** The causes are those of the outages of writes, which the report has told before. */
+function noReadTexts(readOutages: readonly Outage[]): readonly string[] {
+  const all = readOutages.filter(({ ensemble }) => ensemble);
+  const [longest] = all.toSorted((a, b) => b.ms - a.ms);
+  if (longest === undefined) return [];
+  const times = all.length === 1 ? '' : `${repeatedText(all)}. The longest was `;
+  const who =
+    longest.clients.length === 1 && all.length === 1
+      ? `${namesText(longest.clients)} could not`
+      : 'No client could';
+  return [`${who} read ${times}${periodText(longest)}.`];
+}
 
 function ensembleStatement(group: Group<OutageWithReturns>): Statement {
   const [longest] = group;
@@ -246,7 +265,10 @@ export function operationsText(result: RunResult): readonly string[] {
     ...(failed === 0 ? [] : [`${grouped(failed)} failed`]),
     ...(unknown === 0 ? [] : [`${grouped(unknown)} had an unknown outcome`]),
   ];
-  const codes = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
+  const unanswered = failed + unknown - sum(Object.values(errors));
+  const codes = Object.entries({ ...errors, ...(unanswered > 0 && { unanswered }) }).toSorted(
+    ([, a], [, b]) => b - a,
+  );
   const codesText = cutList(
     codes.map(([name, count]) => `${grouped(count)} ${name}`),
     MAX_NAMES,

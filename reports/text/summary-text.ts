@@ -10,7 +10,7 @@ import { loadText } from './load-text.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import { operationsText, outagesText } from './outages-text.ts';
 import { observersText } from './observers-text.ts';
-import { worstOutcome } from '../../sim/trace/outcome.ts';
+import { type Outcome, type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
 import { OUTCOME_MARKS } from './outcome-text.ts';
 import { resultText } from './result-text.ts';
 import type { RunRecord } from './run-record.ts';
@@ -22,6 +22,8 @@ const LABEL_WIDTH = 14;
 const MAX_FAULTS = 3;
 /** How many missed expectations are named. Each client of a large group may miss the same one. */
 const MAX_MISSED = 10;
+/** How many expectations are shown with their witnesses. The summary should fit on one screen. */
+const MAX_HELD = 5;
 
 /** Lines with a label beside the first one. */
 export const labelled = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>
@@ -169,18 +171,20 @@ const OUTCOMES = {
   kept: 'kept',
 };
 
-function expectationsSummary({ outcomes, expectations }: RunResult, style: TextStyle): string[] {
+/** Shows each expectation with its witness or its reason. Those that have not held come first. */
+function expectationsSummary({ outcomes }: RunResult, style: TextStyle): string[] {
   const { palette, verbose = false } = style;
-  const all = outcomes
-    .filter(({ kind }) => kind === 'expectation')
-    .map((part, index) => ({ ...part, atMs: expectations[index]?.atMs }));
-  const others = ['failed', 'notTested'].flatMap((wanted) => all.filter(({ outcome }) => outcome === wanted));
-  const held = all.length - others.length;
-  const listedOnes = verbose ? all : others.slice(0, MAX_MISSED);
-  const more = others.slice(listedOnes.length);
-  const count = `${grouped(held)} of ${grouped(all.length)} met.`;
+  const all = outcomes.filter(({ kind }) => kind === 'expectation');
+  if (verbose) return all.flatMap((expectation) => expectationLines(expectation, style));
+  const having = (wanted: Outcome): PartOutcome[] => all.filter(({ outcome }) => outcome === wanted);
+  const [others, held] = [[...having('failed'), ...having('notTested')], having('held')];
+  const more = others.slice(MAX_MISSED);
+  const linesOf = (parts: readonly PartOutcome[]): string[] =>
+    parts.flatMap((part) => expectationLines(part, style));
+  const rest = held.length > MAX_HELD ? ' With --verbose, each has its witness.' : '';
+  const count = `${grouped(held.length)} of ${grouped(all.length)} met.${rest}`;
   return [
-    ...listedOnes.flatMap((expectation) => expectationLines(expectation, style)),
+    ...linesOf(others.slice(0, MAX_MISSED)),
     ...(more.length === 0
       ? []
       : [
@@ -188,6 +192,7 @@ function expectationsSummary({ outcomes, expectations }: RunResult, style: TextS
             `${OUTCOME_MARKS[worstOutcome(more)]} ${grouped(more.length)} more (--verbose lists them).`,
           ),
         ]),
-    ...(held === 0 || verbose ? [] : [others.length === 0 ? palette.good(`${KEPT} ${count}`) : count]),
+    ...(held.length === 0 ? [] : [others.length === 0 ? palette.good(`${KEPT} ${count}`) : count]),
+    ...linesOf(held.slice(0, MAX_HELD)),
   ];
 }

@@ -1,7 +1,6 @@
 import { evidenceLines } from './evidence-text.ts';
 import { isPromise } from '../../sim/checkers/promise-names.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
-import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { TextStyle } from './colours.ts';
 import { displayWidth, hanging, pad, printable } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
@@ -61,11 +60,8 @@ function needsAttention(promise: PromiseResult, result: RunResult): boolean {
 
 type Status = readonly [mark: string, colour: 'good' | 'bad' | 'warning' | 'faint', text: string];
 
-function statusOf(
-  promise: PromiseResult,
-  { liveness: { atMs, excuse }, outcomes, promises }: RunResult,
-): Status {
-  const { outcome, why = '' } = outcomes[promises.indexOf(promise)] ?? {};
+function statusOf(promise: PromiseResult, { liveness: { excuse }, outcomes, promises }: RunResult): Status {
+  const { witness, why = '' } = outcomes[promises.indexOf(promise)] ?? {};
   const { name, kept, checked, voidedBy, unknown, knownGap } = promise;
   const times = `checked ${counted(checked, 'time')}`;
   const harm = promise.harm === undefined ? '' : `${harmWords(promise.harm)}, `;
@@ -75,21 +71,19 @@ function statusOf(
     return [BROKEN, 'bad', `${promise.stepRule ? "BROKEN BY ZABSIM'S MODEL" : 'BROKEN'}, ${harm}${times}`];
   if (name === LIVENESS && excuse !== undefined)
     return [NOT_PROMISED, 'warning', `not promised, because ${excuse}`];
-  if (name === LIVENESS && atMs !== undefined)
-    return [KEPT, 'good', `a write was answered at ${clockTime(fromMs(atMs))}`];
-  if (outcome !== 'held') return [NOT_TESTED, 'faint', `not tested: ${why}`];
-  if (knownGap === undefined) return [KEPT, 'good', times];
+  if (witness === undefined) return [NOT_TESTED, 'faint', `not tested: ${why}`];
+  if (knownGap === undefined) return [KEPT, 'good', witness];
   return [KEPT, 'warning', `${times}; missed what ZooKeeper does not promise, although many expect it:`];
 }
 
 const COLOURS = { held: 'good', notTested: 'warning', failed: 'bad' } as const;
 
 export function expectationLines(
-  { name, outcome, why, atMs }: PartOutcome & { readonly atMs?: number | undefined },
+  { name, outcome, why, witness }: PartOutcome,
   { columns, palette }: TextStyle,
 ): string[] {
-  const when = outcome === 'held' && atMs !== undefined ? ` (${clockTime(fromMs(atMs))})` : '';
-  const lines = hanging(`${OUTCOME_MARKS[outcome]} `, name + when, columns).map(palette[COLOURS[outcome]]);
+  const text = witness === undefined ? name : `${name}: ${printable(witness)}`;
+  const lines = hanging(`${OUTCOME_MARKS[outcome]} `, text, columns).map(palette[COLOURS[outcome]]);
   if (why === undefined) return lines;
   return [...lines, ...hanging('    ', outcome === 'notTested' ? `not tested: ${why}` : why, columns)];
 }

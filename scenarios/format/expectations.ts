@@ -117,6 +117,7 @@ const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
       is: 'required',
     },
     client: { type: someClient, is: 'required' },
+    heard: { type: z.boolean(), description: 'An expiry counts only when the client hears of it.' },
   }),
   latency: other('How long clients waited for replies.', {
     requests: { key: 'latency', type: ['reads', 'writes'], is: 'required' },
@@ -160,7 +161,7 @@ const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
     is: required(['kept', 'broken', 'void'], 'void: broken after a fault outside of the fault model.'),
   }),
   live: other('Whether the ensemble recovered after the fault phase.', { live: required('flag') }),
-  outage: other('How long writes were impossible.', {
+  outage: other('How long writes, or reads, were impossible.', {
     maxMs: {
       key: 'outage',
       type: z.strictObject({ atMost: time }, { error: 'the longest that you accept: `{ atMost: 10s }`' }),
@@ -168,6 +169,7 @@ const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
       read: ({ atMost }: { readonly atMost: number }) => atMost,
       write: (ms) => ({ atMost: timeText(ms) }),
     },
+    requests: { key: 'of', type: ['writes', 'reads'], description: 'Writes if absent.' },
     client: { ...client, description: 'All clients together if absent.' },
   }),
 };
@@ -217,6 +219,24 @@ export const readExpectations = (
       return { ...plan, text: own ?? expectationText(plan, names.nameOf), source: at.source };
     });
   });
+
+/**
+ * Migrates the way in which files said `heard: true` before there was that key. Such a file expects that the servers
+ * expire a session in the very time in which a client must see no expiry. That session can only be this client's,
+ * because there is no other client, or because it must hear of it afterwards.
+ */
+export function withHeardExpiries(expectations: readonly Expectation[], clients: number): Expectation[] {
+  const required = expectations.filter((one) => 'min' in one).filter(({ min }) => min > 0);
+  const events = required.filter((one) => one.kind === 'event' && one.event === 'sessionExpired');
+  const news = required.filter((one) => one.kind === 'session').filter(({ state }) => state === 'Expired');
+  return expectations.map((one) => {
+    if (one.kind !== 'session' || one.state !== 'Expired') return one;
+    if (one.max > 0 || one.heard !== undefined) return one;
+    if (!events.some(({ fromMs, untilMs }) => fromMs >= one.fromMs && untilMs <= one.untilMs)) return one;
+    const isHeardLater = news.some(({ client, fromMs }) => client === one.client && fromMs >= one.untilMs);
+    return clients === 1 || isHeardLater ? { ...one, heard: true } : one;
+  });
+}
 
 function readExpectation(
   written: WrittenExpectation,

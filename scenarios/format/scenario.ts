@@ -22,7 +22,7 @@ import {
   readClients,
 } from './clients.ts';
 import { readEnsemble, ensemble, ensembleLines } from './ensemble.ts';
-import { expectation, expectationLines, readExpectations } from './expectations.ts';
+import { expectation, expectationLines, readExpectations, withHeardExpiries } from './expectations.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
@@ -240,8 +240,11 @@ export function readScenario(
     endChecks: written.endChecks,
     places: written.places,
     timeline: readTimeline(timeline, names, { ensemble, durationMs, ...environment }, file.at('timeline')),
-    idleFaults: file.isGenerated || timeline.length === 0 ? written.idleFaults : 'reported',
-    expectations: readExpectations(written.expect ?? [], names, file.at('expect')),
+    idleFaults: file.isGenerated ? written.idleFaults : 'reported',
+    expectations: withHeardExpiries(
+      readExpectations(written.expect ?? [], names, file.at('expect')),
+      names.clients.length,
+    ),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
     settlingMs: written.settling ?? written.calm ?? defaultSettlingMs(ensemble),

@@ -46,6 +46,13 @@ export class Obstacles {
   /** When the service began, or when its start was disturbed for so long that this counts as an outage. */
   startedAt: Micros = 0;
 
+  readonly #ensemble: Obstacles | undefined;
+
+  /** The obstacles of a client get those of the ensemble. */
+  constructor(ensemble?: Obstacles) {
+    this.#ensemble = ensemble;
+  }
+
   /** Sets the obstacle that applies from now on. Undefined means that there is service. */
   set(at: Micros, why: Obstacle | undefined, refusal?: Refusal): void {
     if (why === undefined && !this.#hasBeenServed) this.#onFirstService(at);
@@ -125,20 +132,33 @@ export class Obstacles {
   }
 
   #onFirstService(at: Micros): void {
+    const ofEnsemble = this.#ensemble === undefined ? [] : this.#ensemble.#outagesIfServed(at);
+    const startedAt = Math.min(this.#disturbedFrom(at), this.#firstWaitIn(ofEnsemble, at));
     this.#hasBeenServed = true;
-    const parts = this.partsUntil(at);
+    this.startedAt = startedAt;
+    this.#parts = [...outsideOf(this.#parts, [{ from: 0, to: startedAt }])];
+    this.#since = Math.max(this.#since, startedAt);
+  }
+
+  /** Returns from when a first start that ends now is an outage, or this moment if it is none. */
+  #disturbedFrom(now: Micros): Micros {
     // Loading, and names that do not resolve yet, are usual parts of the first start.
-    const disturbed = parts.find(({ suspects }) =>
+    const disturbed = [...this.#parts, ...this.#current(now)].find(({ suspects }) =>
       suspects.some(({ id }) => id !== 'unresolved' && id !== 'largeData'),
     );
-    if (disturbed !== undefined && at - disturbed.from > MAX_STARTUP) {
-      this.startedAt = disturbed.from;
-      this.#parts = this.#parts.filter(({ from }) => from >= disturbed.from);
-      return;
-    }
-    this.startedAt = at;
-    this.#parts = [];
-    this.#why = undefined;
+    return disturbed !== undefined && now - disturbed.from > MAX_STARTUP ? disturbed.from : now;
+  }
+
+  /** The first client is served at the same moment as the ensemble, and is sampled before it. */
+  #outagesIfServed(now: Micros): readonly Part[] {
+    const start = { from: 0, to: this.#hasBeenServed ? this.startedAt : this.#disturbedFrom(now) };
+    return outsideOf([...this.#parts, ...this.#current(now)], [start]);
+  }
+
+  /** A client that waits for its first service during an outage of the ensemble has that outage too. */
+  #firstWaitIn(outages: readonly Part[], now: Micros): Micros {
+    const [{ from } = { from: now }] = [...this.#parts, ...this.#current(now)];
+    return Math.max(from, outages.find(({ to }) => to > from)?.from ?? now);
   }
 }
 

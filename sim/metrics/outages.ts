@@ -1,5 +1,6 @@
 import type { PacketType } from '../../protocol/packets.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
+import type { RequestKind } from '../plan/plan.ts';
 import type { Cause } from '../trace/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -17,7 +18,7 @@ import {
 import { withCausesOfReturns } from './returns.ts';
 import { type ClientService, type ObservedCluster, ServiceState } from './service-state.ts';
 import { SplitBrains } from './split-brains.ts';
-import { UnansweredWrites, WRITE_EVENTS } from './unanswered-writes.ts';
+import { UnansweredRequests, REQUEST_EVENTS } from './unanswered-requests.ts';
 
 /** The state is sampled after each of these events, because they can begin or end an outage. */
 const CHANGES: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
@@ -42,10 +43,16 @@ const CLIENTS_PER_INTERVAL = 400;
 
 const KINDS = ['writes', 'reads'] as const;
 
+/** Selects the outages of a client, or else of the ensemble. They are those of writes, unless it says reads. */
+interface Whose {
+  readonly client: string | undefined;
+  readonly requests?: RequestKind | undefined;
+}
+
 /**
- * Records the periods in which the ensemble could not have committed a write, and those in which a client could not
- * have been served. It does not matter whether any request was sent. But writes that were sent and got no reply show an
- * outage, whatever the servers could do.
+ * Records the periods in which a client could not have been served, and those in which nobody could: the outages of the
+ * ensemble. The same rules hold for reads and for writes. It does not matter whether any request was sent. But requests
+ * that were sent and got no reply show an outage, whatever the servers could do.
  */
 export class Outages implements TraceSink {
   /** The same samples show these. They go on in settling, because a server that starts only then may begin one. */
@@ -54,7 +61,7 @@ export class Outages implements TraceSink {
   readonly #state: ServiceState;
   readonly #suspects: Suspects;
   readonly #indexes: ReadonlyMap<string | undefined, number>;
-  readonly #unanswered: UnansweredWrites;
+  readonly #unanswered: Readonly<Record<RequestKind, UnansweredRequests>>;
   readonly #ensemble = { writes: new Obstacles(), reads: new Obstacles() };
   readonly #clients: readonly { readonly writes: Obstacles; readonly reads: Obstacles }[];
   /** The last sample of each client. */
@@ -77,25 +84,29 @@ export class Outages implements TraceSink {
     this.#state = new ServiceState(cluster);
     this.#suspects = new Suspects(cluster.plan, cluster.faults.injections);
     this.#clients = cluster.processes.clients.map(() => ({
-      writes: new Obstacles(),
-      reads: new Obstacles(),
+      writes: new Obstacles(this.#ensemble.writes),
+      reads: new Obstacles(this.#ensemble.reads),
     }));
     this.#indexes = new Map(cluster.plan.clients.map(({ name }, index) => [name, index]));
-    this.#unanswered = new UnansweredWrites(this.#clients.length, {
+    this.#unanswered = { writes: this.#unansweredOf('writes'), reads: this.#unansweredOf('reads') };
+    const intervals = Math.ceil(this.#clients.length / CLIENTS_PER_INTERVAL);
+    this.#clientsInterval = Math.min((intervals - 1) * SAMPLE_INTERVAL, SUSPECTS_INTERVAL);
+  }
+
+  #unansweredOf(kind: RequestKind): UnansweredRequests {
+    return new UnansweredRequests(kind, this.#clients.length, {
       suspectsOf: (now, since) => this.#suspects.ofEnsemble(now, 'unanswered', since),
       onServed: (index, invokedAt, at) => {
         for (const one of [this.#ensemble, this.#clients[index]])
-          if (one?.writes.onServed(invokedAt, at) === true) this.#changed.add(index);
+          if (one?.[kind].onServed(invokedAt, at) === true) this.#changed.add(index);
       },
     });
-    const intervals = Math.ceil(this.#clients.length / CLIENTS_PER_INTERVAL);
-    this.#clientsInterval = Math.min((intervals - 1) * SAMPLE_INTERVAL, SUSPECTS_INTERVAL);
   }
 
   reads(type: TraceEventType, packet?: PacketType): boolean {
     return (
       CHANGES.has(type) ||
-      WRITE_EVENTS.includes(type) ||
+      REQUEST_EVENTS.includes(type) ||
       type === 'settlingBegan' ||
       this.#suspects.reads(type, packet)
     );
@@ -103,8 +114,9 @@ export class Outages implements TraceSink {
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const { type } = event;
-    if (this.#endedAt === undefined && type !== 'delivered') this.#unanswered.onEvent(at, party, event);
-    if (WRITE_EVENTS.includes(type)) return;
+    if (this.#endedAt === undefined && type !== 'delivered')
+      for (const kind of KINDS) this.#unanswered[kind].onEvent(at, party, event);
+    if (REQUEST_EVENTS.includes(type)) return;
     this.#suspects.onEvent(at, party, event);
     if (type === 'delivered') return;
     if (type === 'settlingBegan') this.#endedAt ??= at;
@@ -138,15 +150,31 @@ export class Outages implements TraceSink {
     const isStale = isForAll && (this.#hasNews || now >= this.#askedAt + SUSPECTS_INTERVAL);
     if (isStale) [this.#askedAt, this.#hasNews] = [now, false];
     for (const index of isForAll ? this.#clients.keys() : this.#changed) this.#sampleClient(now, index);
-    for (const kind of KINDS) {
-      const obstacles = this.#ensemble[kind];
-      const why =
-        this.#state[kind] ??
-        (obstacles.isInterrupted ? obstacleOfAllClients(this.#services, kind) : undefined);
-      obstacles.set(now, why);
-      if (why !== undefined && this.#needsSuspects(now, obstacles))
-        obstacles.suspect([...this.#suspects.ofEnsemble(now, why, obstacles.since), ...this.#loss(now, why)]);
-    }
+    for (const kind of KINDS) this.#sampleEnsemble(now, kind);
+  }
+
+  #sampleEnsemble(now: Micros, kind: RequestKind): void {
+    const obstacles = this.#ensemble[kind];
+    const why = this.#obstacleOfEnsemble(kind);
+    obstacles.set(now, why);
+    if (why === undefined || !this.#needsSuspects(now, obstacles)) return;
+    const isOutOfReach = why === 'network' || why === 'refused';
+    const ofClients = isOutOfReach
+      ? this.#suspects.clients.flatMap((one) => one.suspects(now, why, undefined))
+      : [];
+    const suspects = ofClients.length > 0 ? ofClients : this.#suspects.ofEnsemble(now, why, obstacles.since);
+    obstacles.suspect([...suspects, ...this.#loss(now, why)]);
+  }
+
+  #obstacleOfEnsemble(kind: RequestKind): Obstacle | undefined {
+    const hasClient = (why?: Obstacle): boolean =>
+      this.#services.some((one) => one !== undefined && one[kind] === why);
+    // A read-only server serves only the clients that accept it, so the state of the servers alone does not show it.
+    if (hasClient(undefined)) return undefined;
+    const why = this.#state[kind] ?? this.#state.whyOutOfReach(kind);
+    if (why !== undefined) return why;
+    // An outage lasts until its first client has found a server, because nobody is served before.
+    return this.#ensemble[kind].isInterrupted && hasClient('connection') ? 'connection' : undefined;
   }
 
   #sampleClient(now: Micros, index: number): void {
@@ -189,7 +217,7 @@ export class Outages implements TraceSink {
   }
 
   /** Returns the outages of the ensemble, and those of single clients while the ensemble served others. */
-  of(kind: 'writes' | 'reads'): readonly Outage[] {
+  of(kind: RequestKind): readonly Outage[] {
     const end = this.#endedAt ?? this.#cluster.queue.now;
     const ensemble = this.#ensemble[kind];
     const ofEnsemble = interruptionsOf(this.#partsOf(kind, undefined, end)).filter(isLong);
@@ -218,50 +246,45 @@ export class Outages implements TraceSink {
   }
 
   /** The obstacles of the client with this index, or else of the ensemble. */
-  #partsOf(kind: 'writes' | 'reads', index: number | undefined, end: Micros): readonly Part[] {
+  #partsOf(kind: RequestKind, index: number | undefined, end: Micros): readonly Part[] {
     const obstacles = (index === undefined ? this.#ensemble : this.#clients[index])?.[kind];
     if (obstacles === undefined) return [];
-    const silences =
-      index === undefined ? this.#unanswered.ensemble : this.#unanswered.clients[index]?.silences;
+    const unanswered = this.#unanswered[kind];
+    const silences = index === undefined ? unanswered.ensemble : unanswered.clients[index]?.silences;
     const parts = obstacles.partsUntil(end);
-    return kind === 'reads' || silences === undefined
-      ? parts
-      : silences.among(parts, obstacles.startUntil(end));
+    return silences?.among(parts, obstacles.startUntil(end)) ?? parts;
   }
 
-  /** The times in which this client, or else the ensemble, could not write, for whatever reasons. */
-  #interruptionsOf(client: string | undefined): readonly Interruption[] {
-    const parts = this.#partsOf(
-      'writes',
-      this.#indexes.get(client),
-      this.#endedAt ?? this.#cluster.queue.now,
-    );
-    return interruptionsOf(outsideOf(parts, [{ from: 0, to: this.#ensemble.writes.startedAt }]));
+  /** The times in which this client, or else the ensemble, had no service, for whatever reasons. */
+  #interruptionsOf({ client, requests: kind = 'writes' }: Whose): readonly Interruption[] {
+    const parts = this.#partsOf(kind, this.#indexes.get(client), this.#endedAt ?? this.#cluster.queue.now);
+    return interruptionsOf(outsideOf(parts, [{ from: 0, to: this.#ensemble[kind].startedAt }]));
   }
 
-  /** The length in ms of the longest of those times that has begun before this one. */
-  longestBefore(time: Micros, client: string | undefined): number {
-    const outages = this.#interruptionsOf(client).filter(
-      (one) => one.from < time && (isLong(one) || comesAgain(one)),
-    );
-    return toMs(outages.reduce((most, { from, to }) => Math.max(most, to - from), 0));
+  /** The length and the beginning of the longest of those times that has begun before this one. */
+  longestBefore(time: Micros, whose: Whose): { readonly ms: number; readonly atMs?: number } {
+    return this.#interruptionsOf(whose)
+      .filter((one) => one.from < time && (isLong(one) || comesAgain(one)))
+      .map(({ from, to }) => ({ ms: toMs(to - from), atMs: toMs(from) }))
+      .reduce((longest, one) => (one.ms > longest.ms ? one : longest), { ms: 0 });
   }
 
   /**
-   * What has begun before that time and is not over, for this client or else for the ensemble: an `outage` of writes,
-   * however short, or a `write` that may yet turn out to be a part of one.
+   * What has begun before that time and is not over: an `outage`, however short, or a `request` that may yet turn out
+   * to be a part of one.
    */
-  openBefore(time: Micros, client: string | undefined): 'outage' | 'write' | undefined {
+  openBefore(time: Micros, whose: Whose): 'outage' | 'request' | undefined {
+    const { client, requests: kind = 'writes' } = whose;
     const end = this.#endedAt ?? this.#cluster.queue.now;
-    const last = this.#interruptionsOf(client).findLast(({ from }) => from < time);
+    const last = this.#interruptionsOf(whose).findLast(({ from }) => from < time);
     if (last?.to === end) return 'outage';
     // A silence that began later may still continue an outage that had begun before.
     const until = Math.max(time, last?.to ?? 0);
-    return this.#unanswered.isOpenBefore(until, this.#indexes.get(client)) ? 'write' : undefined;
+    return this.#unanswered[kind].isOpenBefore(until, this.#indexes.get(client)) ? 'request' : undefined;
   }
 
   /** The first starts of the ensemble and of each client. They are no outages, but have their form. */
-  startsOf(kind: 'writes' | 'reads'): readonly Outage[] {
+  startsOf(kind: RequestKind): readonly Outage[] {
     const end = this.#endedAt ?? this.#cluster.queue.now;
     const startOf = (obstacles: Obstacles | undefined, clients: readonly string[]): Outage => {
       const ms = toMs(obstacles?.startUntil(end) ?? 0);
@@ -291,15 +314,6 @@ export class Outages implements TraceSink {
     });
     return cause === undefined ? outage : { ...outage, cause, otherCauses };
   }
-}
-
-/** An outage of the ensemble lasts until its first client has found a server, because nothing is written before. */
-function obstacleOfAllClients(
-  services: readonly (ClientService | undefined)[],
-  kind: 'writes' | 'reads',
-): Obstacle | undefined {
-  const has = (why?: Obstacle): boolean => services.some((one) => one !== undefined && one[kind] === why);
-  return has('connection') && !has(undefined) ? 'connection' : undefined;
 }
 
 const isLong = ({ from, to }: Interruption): boolean => to - from >= MIN_OUTAGE;

@@ -6,8 +6,9 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
-import type { RunPlan } from '../plan/plan.ts';
+import type { RequestKind, RunPlan } from '../plan/plan.ts';
 import type { ObservedPeer, Server } from '../process/server.ts';
+import type { Party } from '../trace/party.ts';
 import type { Obstacle, Refusal } from '../trace/result.ts';
 
 /** The parts of a running cluster that metrics read. They change none of them. */
@@ -54,6 +55,10 @@ const SERVED: ClientService = { writes: undefined, reads: undefined };
 export class ServiceState {
   readonly #processes: Processes;
   readonly #network: Network;
+  readonly #injections: readonly Injection[];
+  /** The faults `isolate` that may still last, among the first `#seenInjections`. */
+  #isolations: readonly Injection[] = [];
+  #seenInjections = 0;
   readonly #maxClientCnxns: number;
   /** Whether the plan has only a standalone server. */
   readonly #isAlone: boolean;
@@ -65,7 +70,8 @@ export class ServiceState {
   /** Why no server answers reads. */
   reads: Obstacle | undefined;
 
-  constructor({ plan, processes, network }: ObservedCluster) {
+  constructor({ plan, processes, network, faults }: ObservedCluster) {
+    this.#injections = faults.injections;
     this.#maxClientCnxns = plan.ensemble.maxClientCnxns;
     this.#isAlone = isStandalone(plan.ensemble);
     this.#processes = processes;
@@ -112,6 +118,30 @@ export class ServiceState {
   }
 
   // ------------------------------------------------------------------------------------- the ensemble
+
+  /**
+   * Tells why no client can get at the servers that serve, whichever of them it knows. A client that is cut off from
+   * everybody has failed itself, as if it had crashed, and so says nothing about the ensemble.
+   */
+  whyOutOfReach(kind: RequestKind): 'network' | 'refused' | undefined {
+    const isolated = this.#isolated();
+    const clients = this.#processes.clients.filter(({ party }) => !isolated.has(party));
+    const inReach = this.#processes.servers
+      .filter(isRunning)
+      .filter((server) => (kind === 'writes' ? this.#isLinkedToLeader(server) : server.peer.isServing))
+      .filter(({ party }) => !isolated.has(party))
+      .filter((server) => clients.length === 0 || clients.some((client) => this.#reaches(client, server)));
+    if (inReach.length === 0) return 'network';
+    return inReach.every(({ party }) => this.#network.isBlocked(party, 'client')) ? 'refused' : undefined;
+  }
+
+  #isolated(): ReadonlySet<Party> {
+    this.#isolations = [...this.#isolations, ...this.#injections.slice(this.#seenInjections)].filter(
+      ({ entry, endedAt }) => entry.fault.kind === 'isolate' && endedAt === Infinity,
+    );
+    this.#seenInjections = this.#injections.length;
+    return new Set(this.#isolations.flatMap(({ targets }) => targets));
+  }
 
   #sideOf(leader: Running, running: readonly Running[]): Side {
     const learners = running.filter((server) => server.peer.isServing && this.#leaderOf(server) === leader);

@@ -57,7 +57,7 @@ export interface RunPlan {
   readonly dns?: DnsPlan | undefined;
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
-  /** A person wrote the timeline, so the result names the entries that had no effect. */
+  /** A person wrote the plan, so the result names the faults and the single steps of clients that had no effect. */
   readonly idleFaults?: 'reported' | undefined;
   readonly expectations: readonly Expectation[];
   readonly captions?: readonly Caption[] | undefined;
@@ -203,7 +203,13 @@ export type Expectation = { readonly text: string; readonly source: string } & (
       readonly eventType: EventType | undefined;
       readonly path: string | undefined;
     } & WindowAndCount)
-  | ({ readonly kind: 'session'; readonly client: string; readonly state: KeeperState } & WindowAndCount)
+  | ({
+      readonly kind: 'session';
+      readonly client: string;
+      readonly state: KeeperState;
+      /** An expiry counts only when the client hears of it. */
+      readonly heard?: boolean | undefined;
+    } & WindowAndCount)
   /** This share of the replies to clients comes within `maxMs`. `client` is undefined for all clients. */
   | ({
       readonly kind: 'latency';
@@ -226,8 +232,13 @@ export type Expectation = { readonly text: string; readonly source: string } & (
   | { readonly kind: 'promise'; readonly promise: string; readonly is: 'kept' | 'broken' | 'void' }
   /** Whether a write completed after every fault had ended. */
   | { readonly kind: 'live'; readonly live: boolean }
-  /** The longest time in which no write could be committed, or in which this client could not write. */
-  | { readonly kind: 'outage'; readonly client: string | undefined; readonly maxMs: number }
+  /** The longest outage of this client, or else of the ensemble. It is one of writes, unless `requests` says reads. */
+  | {
+      readonly kind: 'outage';
+      readonly requests?: RequestKind | undefined;
+      readonly client: string | undefined;
+      readonly maxMs: number;
+    }
 );
 
 /** The faults of the scenario and those of its tape. */

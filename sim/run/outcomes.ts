@@ -1,22 +1,36 @@
 /** Decides whether each part of a run has held, has failed or was not tested. No output decides that again. */
-import { getOrAdd } from '../kernel/get-or-add.ts';
 import { isBuiltIn, isPromise } from '../checkers/promise-names.ts';
-import { counted } from '../kernel/numbers.ts';
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import { counted, cutList, duration } from '../kernel/numbers.ts';
+import { clockTime, fromMs } from '../kernel/time.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import { hasJava } from '../plan/java-clients.ts';
+import { REQUESTS_OF } from '../plan/operations.ts';
 import type { Expectation, RunPlan } from '../plan/plan.ts';
 import { HARMS, worstOf } from '../trace/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
-import { type PartOutcome, untestedIn, worstOutcome } from '../trace/outcome.ts';
-import type { ExpectationResult, PromiseResult, RunResult } from '../trace/result.ts';
+import {
+  type Decision,
+  failed,
+  held,
+  notTested,
+  type PartOutcome,
+  untestedIn,
+  worstOutcome,
+} from '../trace/outcome.ts';
+import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
 
 /** What a run knows besides its result. */
 export interface RunFacts {
+  /** In the order of the plan. */
+  readonly expectations?: readonly PartOutcome[];
+  /** The single steps of clients that a person has written. */
+  readonly steps?: readonly PartOutcome[];
   /** The texts of the faults that a person has written. */
   readonly faults?: readonly string[];
-  /** Whether any write of a client has succeeded, and how many they had asked for until then. */
-  readonly writes?: { readonly invoked: number; readonly haveSucceeded: boolean };
+  /** When the first write of a client has succeeded during the scenario, and how many they had asked for until then. */
+  readonly writes?: { readonly invoked: number; readonly succeededMs: number | undefined };
   /** The clients whose code has run. */
   readonly withCode?: readonly string[];
   /** The Java clients that have had no session. */
@@ -25,25 +39,26 @@ export interface RunFacts {
   readonly usedPromises?: readonly string[];
 }
 
-type Judged = Pick<RunResult, 'promises' | 'expectations' | 'liveness' | 'splitBrains' | 'idleFaults'>;
-type Decision = Omit<PartOutcome, 'kind' | 'name'>;
-
-const heldUnless = (why: string | undefined): Decision =>
-  why === undefined ? { outcome: 'held' } : { outcome: 'notTested', why };
+type Judged = Pick<RunResult, 'promises' | 'liveness' | 'splitBrains' | 'faults' | 'idleFaults'>;
 
 /** The promises come first and then the expectations, both in the order of the result. */
 export function outcomesOf(
   plan: RunPlan,
   result: Judged,
-  facts: RunFacts = {},
+  facts: RunFacts,
 ): Pick<RunResult, 'outcome' | 'outcomes'> {
+  const code = codeParts(plan, facts);
+  const programs = code.filter(({ outcome }) => outcome === 'held').length;
   const outcomes = [
     ...result.promises.map((promise) =>
-      isBlindToJava(plan, promise) ? NO_PROOF_OF_HANGS : promisePart(promise, result.liveness, facts),
+      isBlindToJava(plan, promise)
+        ? NO_PROOF_OF_HANGS
+        : promisePart(promise, result.liveness, facts, programs),
     ),
-    ...result.expectations.map(expectationPart),
+    ...(facts.expectations ?? []),
     ...faultParts(result, facts),
-    ...codeParts(plan, facts),
+    ...code,
+    ...(facts.steps ?? []),
     ...writeParts(plan, facts),
     ...harmParts(plan, result),
   ];
@@ -54,11 +69,13 @@ export function outcomesOf(
  * The result under `--strict`. One run of many fails only for harm, because another run may test what this one has not.
  */
 export function strictly(result: RunResult, { isOneOfMany }: { readonly isOneOfMany: boolean }): RunResult {
-  const fails = untestedIn(result.outcomes).some(({ kind }) => kind === 'harm' || !isOneOfMany);
-  return fails
-    ? { ...result, verdict: result.verdict === 'kept' ? 'failed' : result.verdict, failsStrict: true }
-    : result;
+  const untested = untestedIn(result.outcomes);
+  const reasons = isOneOfMany ? untested.filter(({ kind }) => kind === 'harm') : untested;
+  if (reasons.length === 0) return result;
+  return { ...result, verdict: result.verdict === 'kept' ? 'failed' : result.verdict, failsStrict: true };
 }
+
+// ------------------------------------------------------------------------------------------------ promises
 
 const NOTHING_CHECKED: Readonly<Record<string, string>> = {
   'mutual-exclusion': 'no client entered a section',
@@ -66,95 +83,159 @@ const NOTHING_CHECKED: Readonly<Record<string, string>> = {
   'deadlines-met': 'no client set a deadline',
 };
 
+const COULD_NOT_BREAK = 'nothing in this run could have broken it';
+
 /** Code keeps these promises by running, so they need no comparison. */
 const KEPT_BY_RUNNING: readonly string[] = ['code-progresses', 'code-survives'];
 
-/** Why a promise that nothing has contradicted was not tested. Undefined if it was. */
-export function whyUntested({ name, checked, notTested }: PromiseResult, end: Liveness): string | undefined {
-  if (notTested !== undefined) return notTested;
-  if (name === 'liveness' && end.excuse !== undefined) return end.excuse;
-  if (name === 'liveness' ? end.live : checked > 0 || KEPT_BY_RUNNING.includes(name)) return undefined;
-  if (!isBuiltIn(name)) return 'no client reported anything';
-  return NOTHING_CHECKED[name] ?? 'nothing in this run could have broken it';
+/** Decides a promise that nothing has contradicted. The code of so many clients has run. */
+export function decideKept(promise: PromiseResult, liveness: Liveness, programs = 0): Decision {
+  const { name, checked, witness = `checked ${counted(checked, 'time')}` } = promise;
+  if (promise.notTested !== undefined) return notTested(promise.notTested);
+  if (name === 'liveness') return recovered(liveness);
+  if (checked > 0) return held(witness, { count: checked });
+  if (!isBuiltIn(name)) return notTested('no client reported anything');
+  if (!KEPT_BY_RUNNING.includes(name)) return notTested(NOTHING_CHECKED[name] ?? COULD_NOT_BREAK);
+  if (programs === 0) return notTested('no code has run');
+  return held(`the code of ${counted(programs, 'client')} has run`, { count: programs });
+}
+
+/** The witness of a recovery is the write of the probe. */
+export function recovered({ atMs, excuse = COULD_NOT_BREAK }: Liveness): Decision {
+  if (atMs === undefined) return notTested(excuse);
+  return held(`a write was answered at ${clockTime(fromMs(atMs))}, after all faults had ended`, {
+    count: 1,
+    atMs,
+  });
 }
 
 /** Any thread or timer of a Java process might end a wait, so nothing but a deadline proves a hang. */
-const isBlindToJava = (plan: RunPlan, { name, kept }: PromiseResult): boolean =>
-  name === NO_PROOF_OF_HANGS.name && kept && hasJava(plan);
+function isBlindToJava(plan: RunPlan, { name, kept }: PromiseResult): boolean {
+  if (name !== NO_PROOF_OF_HANGS.name) return false;
+  return kept && hasJava(plan);
+}
 
 const NO_PROOF_OF_HANGS: PartOutcome = {
   kind: 'check',
   name: 'code-progresses',
-  outcome: 'notTested',
-  why: 'only Sim.within finds a hang of Java code',
+  ...notTested('only Sim.within finds a hang of Java code'),
   remark: true,
 };
 
-function promisePart(promise: PromiseResult, end: Liveness, { usedPromises = [] }: RunFacts): PartOutcome {
-  const { name, kept, unknown, voidedBy, notTested, evidence: [fact = 'it is broken'] = [] } = promise;
-  const part = { kind: isPromise(name) ? 'promise' : 'check', name } as const;
-  if (!kept && voidedBy === undefined)
-    return { ...part, outcome: 'failed', why: unknown === undefined ? fact : `not judged: ${unknown}` };
-  const why = voidedBy === undefined ? whyUntested(promise, end) : `not promised after ${voidedBy}`;
-  const isAsked =
-    notTested !== undefined ||
-    (!isPromise(name) && (!kept || !isBuiltIn(name) || usedPromises.includes(name)));
-  return { ...part, ...heldUnless(why), ...(why !== undefined && !isAsked && { remark: true }) };
+function promisePart(
+  promise: PromiseResult,
+  liveness: Liveness,
+  facts: RunFacts,
+  programs: number,
+): PartOutcome {
+  const { name } = promise;
+  const decision = promise.kept ? decideKept(promise, liveness, programs) : decideNotKept(promise);
+  const part = { kind: isPromise(name) ? 'promise' : 'check', name, ...decision } as const;
+  if (decision.outcome !== 'notTested') return part;
+  return isAskedFor(promise, facts) ? part : { ...part, remark: true };
 }
 
-const expectationPart = ({ text, met, seen = 'nothing', notTested }: ExpectationResult): PartOutcome => ({
-  kind: 'expectation',
-  name: text,
-  ...(met ? heldUnless(notTested) : { outcome: 'failed', why: `seen instead: ${seen}` }),
-});
+function decideNotKept({ unknown, voidedBy, evidence }: PromiseResult): Decision {
+  if (voidedBy !== undefined) return notTested(`not promised after ${voidedBy}`);
+  if (unknown !== undefined) return failed(`not judged: ${unknown}`);
+  return failed(evidence?.[0] ?? 'it is broken');
+}
+
+/** Whether the user wants this promise tested. Every run has all promises, and most runs are about a few of them. */
+function isAskedFor(promise: PromiseResult, { usedPromises }: RunFacts): boolean {
+  if (promise.notTested !== undefined) return true;
+  if (isPromise(promise.name)) return false;
+  if (!promise.kept) return true;
+  if (!isBuiltIn(promise.name)) return true;
+  return usedPromises?.includes(promise.name) === true;
+}
+
+// ------------------------------------------------------------------------------------------------ faults
+
+const MOST_TARGETS = 3;
 
 /** Entries with the same text cannot be told apart, so the last of them count as the idle ones. */
-function faultParts({ idleFaults = [] }: Judged, { faults = [] }: RunFacts): readonly PartOutcome[] {
+function faultParts(
+  { faults, idleFaults = [] }: Judged,
+  { faults: written = [] }: RunFacts,
+): readonly PartOutcome[] {
   const reasons = new Map<string, string[]>();
   for (const { text, why } of idleFaults) getOrAdd(reasons, text, () => []).push(IDLE_REASONS[why]);
-  return faults
+  const injections = new Map<string, FaultResult[]>();
+  for (const fault of faults) getOrAdd(injections, fault.text, () => []).push(fault);
+  return written
     .toReversed()
-    .map((name): PartOutcome => ({ kind: 'fault', name, ...heldUnless(reasons.get(name)?.pop()) }))
+    .map((name) => faultPart(name, reasons.get(name)?.pop(), injections.get(name)))
     .reverse();
 }
+
+function faultPart(
+  name: string,
+  whyIdle: string | undefined,
+  injections: readonly FaultResult[] = [],
+): PartOutcome {
+  const part = { kind: 'fault', name } as const;
+  if (whyIdle !== undefined) return { ...part, ...notTested(whyIdle) };
+  const [first] = injections;
+  // Only a `heal` is not idle without an injection, because it need not have an effect.
+  if (first === undefined) return { ...part, ...notTested(IDLE_REASONS.neverDue), remark: true };
+  const { atMs, struck } = first;
+  const count = injections.length;
+  const what = struck.length === 0 ? 'it came' : `it struck ${cutList(struck, MOST_TARGETS)}`;
+  const again = count === 1 ? '' : `, the first of ${counted(count, 'time')}`;
+  return { ...part, ...held(`${what} at ${duration(atMs)}${again}`, { count, atMs }) };
+}
+
+// ------------------------------------------------------------------------------------------------ clients
 
 const codeParts = ({ clients }: RunPlan, facts: RunFacts): readonly PartOutcome[] =>
   clients
     .filter(({ code }) => code !== undefined)
-    .map((client) => ({
-      kind: 'clients',
-      name: `the code of ${client.name}`,
-      ...heldUnless(whyIdle(client, facts)),
-    }));
+    .map((client) => ({ kind: 'clients', name: `the code of ${client.name}`, ...decideCode(client, facts) }));
 
 /** A plan for code has no actions for its clients yet. A recorded plan has them, and needs no code. */
-function whyIdle({ name, code = [], java }: ClientPlan, facts: RunFacts): string | undefined {
-  if (facts.neverConnected?.has(name) === true) return 'it never had a session';
-  if (code.length > 0 || facts.withCode?.includes(name) === true) return undefined;
-  return java === undefined
-    ? 'the plan is for code, but `clients` has none for it'
-    : 'Java code runs only with --class-path';
+function decideCode({ name, code = [], java }: ClientPlan, facts: RunFacts): Decision {
+  if (facts.neverConnected?.has(name) === true) return notTested('it never had a session');
+  if (code.length > 0 || facts.withCode?.includes(name) === true) return held('it has run', { count: 1 });
+  if (java !== undefined) return notTested('Java code runs only with --class-path');
+  return notTested('the plan is for code, but `clients` has none for it');
 }
 
 function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly PartOutcome[] {
   if (writes === undefined || writes.invoked === 0) return [];
-  const isVain = !writes.haveSucceeded && !expectations.some(expectsFailedWrites);
-  const why = isVain ? `they tried ${counted(writes.invoked, 'write')} without success` : undefined;
-  return [{ kind: 'clients', name: 'the writes of the clients', ...heldUnless(why) }];
+  const { invoked, succeededMs: atMs } = writes;
+  const part = { kind: 'clients', name: 'the writes of the clients' } as const;
+  if (atMs !== undefined)
+    return [{ ...part, ...held(`the first succeeded at ${duration(atMs)}`, { count: 1, atMs }) }];
+  const tried = `they tried ${counted(invoked, 'write')} without success`;
+  if (!expectations.some(expectsFailedWrites)) return [{ ...part, ...notTested(tried) }];
+  return [{ ...part, ...held(`${tried}, as expected`, { count: invoked }) }];
 }
 
-const expectsFailedWrites = (one: Expectation): boolean =>
-  one.kind === 'answers' && (one.result === 'ok' ? one.max === 0 : one.min > 0);
+const WRITES: ReadonlySet<string> = new Set(REQUESTS_OF.get('writes'));
 
-/** A scenario expects such harm by expecting a void promise. */
+function expectsFailedWrites(expectation: Expectation): boolean {
+  if (expectation.kind !== 'answers') return false;
+  if (!expectation.ops.some((op) => WRITES.has(op))) return false;
+  return expectation.result === 'ok' ? expectation.max === 0 : expectation.min > 0;
+}
+
+// ------------------------------------------------------------------------------------------------ harm
+
+/** A scenario expects harm by expecting a void promise. */
+const expectsHarm = (expectation: Expectation): boolean => 'is' in expectation && expectation.is === 'void';
+
 function harmParts({ expectations }: RunPlan, { promises, splitBrains }: Judged): readonly PartOutcome[] {
-  if (expectations.some((one) => one.kind === 'promise' && one.is === 'void')) return [];
-  const { harm = 'none', voidedBy = '' } =
-    worstOf(promises.filter((one) => isPromise(one.name) && one.voidedBy && one.harm)) ?? {};
-  const part = (name: string, why: string): PartOutcome => ({ kind: 'harm', name, ...heldUnless(why) });
+  if (expectations.some(expectsHarm)) return [];
+  const part = (name: string, why: string): PartOutcome => ({ kind: 'harm', name, ...notTested(why) });
+  const parts =
+    splitBrains === undefined ? [] : [part('a split brain', 'several leaders could commit writes')];
+  const harmful = promises
+    .filter(({ name }) => isPromise(name))
+    .filter(({ voidedBy }) => voidedBy !== undefined)
+    .filter(({ harm }) => harm !== undefined);
+  const { harm = 'none', voidedBy } = worstOf(harmful) ?? {};
+  if (harm === 'none') return parts;
   const name = harm === 'unknown' ? 'possible harm' : HARMS[harm];
-  return [
-    ...(splitBrains === undefined ? [] : [part('a split brain', 'several leaders could commit writes')]),
-    ...(harm === 'none' ? [] : [part(name, `ZooKeeper does not promise to survive ${voidedBy}`)]),
-  ];
+  return [...parts, part(name, `ZooKeeper does not promise to survive ${voidedBy}`)];
 }

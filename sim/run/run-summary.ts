@@ -26,6 +26,7 @@ const READ: ReadonlySet<TraceEventType> = new Set([
   'exited',
   'fault',
   'faultEnded',
+  'settlingBegan',
 ] as const);
 
 /** Collects the operations and the load of the clients, the leaders and the faults, for the result of the run. */
@@ -37,8 +38,9 @@ export class RunSummary implements TraceSink {
   /** The indexes in `faults` of the faults that have not ended, by their text and targets. */
   readonly #open = new Map<string, number[]>();
   readonly #running = new Set<Party>();
+  /** An operation is `unknown` until its answer says more, so one that never gets an answer is counted too. */
   readonly operations = { ok: 0, failed: 0, unknown: 0 };
-  readonly writes = { invoked: 0, haveSucceeded: false };
+  readonly writes = { invoked: 0, succeededMs: undefined as number | undefined };
   /** The writes that may be the first to succeed, by their clients and numbers. */
   readonly #firstWrites = new Set<string>();
   readonly errors: Record<string, number> = {};
@@ -62,9 +64,13 @@ export class RunSummary implements TraceSink {
       case 'invoked':
       case 'answered':
         if (!isClient(party) || clientIndex(party) >= this.#clients) return;
-        if (!this.writes.haveSucceeded) this.#lookForWrite(party, event);
+        if (this.writes.succeededMs === undefined) this.#lookForWrite(at, party, event);
         if (event.type === 'answered') this.#onAnswered(event);
+        else this.operations.unknown++;
         return;
+      case 'settlingBegan':
+        // A write that succeeds only after healing has not tested the scenario.
+        return this.#firstWrites.clear();
       case 'serving':
         this.#hasServed = true;
         return;
@@ -89,11 +95,12 @@ export class RunSummary implements TraceSink {
     }
   }
 
-  #lookForWrite(party: Party, event: EventOf<'invoked' | 'answered'>): void {
+  #lookForWrite(at: Micros, party: Party, event: EventOf<'invoked' | 'answered'>): void {
     const key = `${party} ${event.op}`;
-    if (event.type === 'answered')
-      this.writes.haveSucceeded = this.#firstWrites.delete(key) && outcomeOfAnswer(event) === 'ok';
-    else if (kindOf(event.body) === 'writes') {
+    if (event.type === 'answered') {
+      if (this.#firstWrites.delete(key) && outcomeOfAnswer(event) === 'ok')
+        this.writes.succeededMs = toMs(at);
+    } else if (kindOf(event.body) === 'writes') {
       this.#firstWrites.add(key);
       this.writes.invoked++;
     }
@@ -101,6 +108,7 @@ export class RunSummary implements TraceSink {
 
   #onAnswered(event: EventOf<'answered'>): void {
     const outcome = outcomeOfAnswer(event);
+    this.operations.unknown--;
     this.operations[outcome]++;
     if (outcome === 'ok') return;
     const name = errorName(errorOfAnswer(event));

@@ -9,8 +9,11 @@ import { SimulatedClient } from '../process/simulated-client.ts';
 import { partyNames } from '../trace/party-names.ts';
 import { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
-import { ExpectationWatcher } from './expectations/expectation-watcher.ts';
-import { serverAtEnd } from './expectations/final-expectations.ts';
+import { watchExpectations } from './expectations/expectations.ts';
+import { RunObserver, serverStateOf } from './expectations/run-observer.ts';
+import { type StepOf, watchSteps } from './expectations/single-steps.ts';
+import type { PartOutcome } from '../trace/outcome.ts';
+import { clientIndex } from '../trace/party.ts';
 import { AbsentServers } from '../metrics/absent-servers.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
 import { clientEvidenceOf, javaEvidenceOf, uncontrolledIn } from './java-evidence.ts';
@@ -75,7 +78,9 @@ export class Simulation {
   readonly #options: SimulationOptions;
   readonly cluster: Cluster;
   readonly #run: JudgedRun;
-  readonly #expectations: ExpectationWatcher;
+  readonly #watched: RunObserver;
+  readonly #expectations: ReturnType<typeof watchExpectations>;
+  readonly #steps: ReturnType<typeof watchSteps>;
   readonly #summary: RunSummary;
   readonly #outages: Outages;
   readonly #sessions: ExpiredSessions;
@@ -89,7 +94,9 @@ export class Simulation {
     this.#plan = plan;
     this.#seed = seed;
     this.#options = options;
-    this.#expectations = new ExpectationWatcher(plan);
+    this.#watched = new RunObserver(plan, () => this.cluster.processes.servers.map(serverStateOf));
+    this.#expectations = watchExpectations(plan, this.#watched);
+    this.#steps = plan.idleFaults === undefined ? () => [] : watchSteps(plan, this.#watched, this.#stepOf);
     this.#summary = new RunSummary(plan);
     this.#sessions = new ExpiredSessions(plan, (one, other) =>
       this.#outages.splitBrains.areApart(one, other),
@@ -98,7 +105,7 @@ export class Simulation {
     this.#storms = new VoteStorms(plan);
     const sinks = [
       this.#storms,
-      this.#expectations,
+      this.#watched,
       this.#summary,
       this.#sessions,
       this.#observers,
@@ -112,6 +119,11 @@ export class Simulation {
     this.#absent = new AbsentServers(this.cluster);
     this.cluster.trace.addSink(this.#absent);
   }
+
+  readonly #stepOf: StepOf = (party, body) => {
+    const client = this.cluster.processes.clients[clientIndex(party)];
+    return client instanceof SimulatedClient ? client.singleSteps?.get(body) : undefined;
+  };
 
   /** Runs up to `events` more events. Returns the result when the run is over, and undefined before. */
   advance(events: number): RunResult | undefined {
@@ -199,10 +211,12 @@ export class Simulation {
   }
 
   #finish(): RunResult {
-    const result = this.#measure();
+    const { expected, ...result } = this.#measure();
     const { java } = this.#run;
     const { code = java?.code, usedPromises = () => [...(java?.usedPromises ?? [])] } = this.#options;
     const facts = {
+      expectations: expected,
+      steps: this.#steps(),
       faults: this.#writtenFaults.map(({ text }) => text),
       writes: this.#summary.writes,
       withCode: [...(code?.keys() ?? [])],
@@ -213,7 +227,7 @@ export class Simulation {
     return { ...judged, ...clientEvidenceOf(this.#plan, java, judged) };
   }
 
-  #measure(): Omit<RunResult, 'outcome' | 'outcomes'> {
+  #measure(): Omit<RunResult, 'outcome' | 'outcomes'> & { readonly expected: readonly PartOutcome[] } {
     const { queue, trace, network, processes } = this.cluster;
     const java =
       this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
@@ -233,8 +247,10 @@ export class Simulation {
       splitBrains,
     });
     const expiredSessions = this.#sessions.result;
-    const expectations = this.#expectations.finish({
-      servers: processes.servers.map(serverAtEnd),
+    const readOutages = this.#outages.of('reads');
+    this.#watched.finish({ outages, readOutages });
+    const decided = this.#expectations({
+      outages,
       promises,
       liveness,
       expiredSessions,
@@ -245,6 +261,7 @@ export class Simulation {
         events: queue.processed,
       }),
     });
+    const expectations = decided.map(({ result }) => result);
     const isMet =
       promises.every(({ unknown }) => unknown === undefined) && expectations.every(({ met }) => met);
     const waiting = this.#run.checkers?.waiting;
@@ -272,9 +289,10 @@ export class Simulation {
       promises,
       ...harm,
       expectations,
+      expected: decided.map(({ part }) => part),
       liveness,
       outages,
-      readOutages: this.#outages.of('reads'),
+      readOutages,
       sessionsExpired: expiredSessions.length,
       expiredSessions,
       latency: this.#latency,

@@ -1,7 +1,38 @@
+import { assert } from '../../protocol/assert.ts';
+
 /** The one value that every output shows for a run and for each of its parts. `sim/run/outcomes.ts` decides it. */
 export type Outcome = 'held' | 'notTested' | 'failed';
 
-export interface PartOutcome {
+/** The figure that a witness rests on: how many events or comparisons there were, or a length of time. */
+export type Measured = ({ readonly count: number } | { readonly ms: number }) & { readonly atMs?: number };
+
+/** Nothing has held without a witness, so what nobody has thought of cannot count as tested. */
+export type Decision =
+  | {
+      readonly outcome: 'held';
+      /** What the run has shown, as a clause: `the longest was 0.4 s, at 5.0 s`. */
+      readonly witness: string;
+      readonly measured: Measured;
+      readonly why?: undefined;
+    }
+  | {
+      readonly outcome: 'notTested' | 'failed';
+      /** Why it has failed or was not tested, as a clause. */
+      readonly why: string;
+      readonly witness?: undefined;
+    };
+
+export function held(witness: string, measured: Measured): Decision {
+  if ('count' in measured) assert(measured.count > 0, `a witness rests on nothing: ${witness}`);
+  return { outcome: 'held', witness, measured };
+}
+
+export const notTested = (why: string): Decision => ({ outcome: 'notTested', why });
+export const failed = (why: string): Decision => ({ outcome: 'failed', why });
+
+export type PartOutcome = Part & Decision;
+
+interface Part {
   /**
    * - `promise`: a promise of ZooKeeper.
    * - `check`: a promise or a check of user code.
@@ -11,9 +42,6 @@ export interface PartOutcome {
    */
   readonly kind: 'promise' | 'check' | 'expectation' | 'fault' | 'clients' | 'harm';
   readonly name: string;
-  readonly outcome: Outcome;
-  /** Why it has failed or was not tested, as a clause. */
-  readonly why?: string;
   /** It was not tested, but nobody had asked for that. So it does not change the outcome of the run. */
   readonly remark?: true | undefined;
 }
@@ -44,8 +72,8 @@ export class NeverTested {
       counts.set(name, number + 1);
       const key = `${number} ${name}`;
       const known = this.#parts.get(key);
-      const isNews = known === undefined || RANKS[part.outcome] > RANKS[known.outcome];
-      if (isNews && part.remark === undefined) this.#parts.set(key, part);
+      if (part.remark !== undefined) continue;
+      if (known === undefined || RANKS[part.outcome] > RANKS[known.outcome]) this.#parts.set(key, part);
     }
   }
 

@@ -44,8 +44,9 @@ export interface RunResult {
   readonly events: number;
   /** The number of delivered packets. */
   readonly messages: number;
+  /** Each request of the scenario's clients is in one of these counts. One without any answer is `unknown`. */
   readonly operations: { readonly ok: number; readonly failed: number; readonly unknown: number };
-  /** The operations that did not succeed, by the names of their errors. */
+  /** The operations that have ended with an error, by the names of their errors. */
   readonly errors: Readonly<Record<string, number>>;
   /** How many of these had ended before any server served. */
   readonly failedBeforeService: number;
@@ -126,6 +127,8 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly kept: boolean;
   /** How many times the promise was checked. */
   readonly checked: number;
+  /** What shows that it was kept, if the checker can say more than that number. */
+  readonly witness?: string;
   /** If the promise was not kept: the first contradiction, with what was seen, when and where. */
   readonly evidence?: readonly string[];
   /** The same lines with their kinds. `--json` leaves them out. */
@@ -275,6 +278,8 @@ export interface ExpectationResult {
   readonly atMs?: number;
   /** If the expectation was not met, this says what was seen instead. */
   readonly seen?: string;
+  /** What shows that it has held. */
+  readonly witness?: string;
   /** Why an expectation that is met has tested nothing. */
   readonly notTested?: string;
 }

@@ -37,11 +37,11 @@ interface RepetitionBounds {
 }
 
 /** Performs an operation once, even if the session is over. The client then answers it with SESSIONEXPIRED. */
-export function once(host: ActivityHost, request: RequestTemplate): RunningActivity {
+export function once(host: ActivityHost, request: RequestBody): RunningActivity {
   let isDone = false;
   const begin = (): void => {
     isDone = true;
-    host.submit(request(1));
+    host.submit(request);
   };
   return {
     begin,

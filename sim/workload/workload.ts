@@ -46,6 +46,8 @@ export class Workload implements ActivityHost {
   }[] = [];
   /** The activities that wait for an answer, by the number of the operation. */
   readonly #waiting = new Map<number, RunningActivity>();
+  /** The activities that do not repeat, by the request that each of them sends. */
+  readonly singleSteps = new Map<RequestBody, Activity>();
   isStopped = false;
 
   constructor(init: WorkloadInit) {
@@ -117,8 +119,11 @@ export class Workload implements ActivityHost {
     const { repeat } = activity;
     const request = compileRequest(activity.operation, this.#init.plan.name);
     switch (repeat.kind) {
-      case 'once':
-        return activity.everySession === true ? new EverySession(this, request(1)) : once(this, request);
+      case 'once': {
+        const body = request(1);
+        this.singleSteps.set(body, activity);
+        return activity.everySession === true ? new EverySession(this, body) : once(this, body);
+      }
       case 'every':
         return every(this, request, repeat, this.#intervals(repeat.interval, streamName));
       case 'backToBack':

@@ -47,19 +47,26 @@ export function Promises({ page, run }: RunProps): JSX.Element | null {
     promises.find(({ voidedBy }) => voidedBy === promise.voidedBy) === promise
       ? `Not promised after ${promise.voidedBy}`
       : 'Not promised either.';
-  const detailOf = (promise: PromiseResult | undefined, why: string | undefined): string => {
+  const detailOf = (promise: PromiseResult | undefined, why = ''): string => {
     if (promise?.voidedBy !== undefined) return [...meaningTexts(promise), voidText(promise)].join(' ');
-    if (why !== undefined) return promise?.unknown === undefined ? `not tested: ${why}` : why;
-    return promise === undefined ? '' : `${promise.checked.toLocaleString('en')} checks`;
+    return promise?.unknown === undefined ? `not tested: ${why}` : why;
   };
   const others = outcomes
     .map((part, index) => ({ ...part, promise: promises[index] }))
     .filter(({ outcome, promise }) => (promise === undefined ? outcome !== 'failed' : !isBroken(promise)));
   const inWords = (text = ''): string => withoutYaml(run.drawn.run, text);
-  const itemOf = ({ kind, name, outcome, why, remark, promise }: (typeof others)[number]): JSX.Element => (
+  const itemOf = ({
+    kind,
+    name,
+    outcome,
+    why,
+    witness,
+    remark,
+    promise,
+  }: (typeof others)[number]): JSX.Element => (
     <li>
       {remark ? '–' : OUTCOME_MARKS[outcome]} {inWords(name)}{' '}
-      <em>{inWords(kind === 'harm' ? why : detailOf(promise, why))}</em>
+      <em>{inWords(kind === 'harm' ? why : (witness ?? detailOf(promise, why)))}</em>
     </li>
   );
   return (

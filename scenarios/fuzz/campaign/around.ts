@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { RecordedClasses } from '../../../sim/plan/plan.ts';
 import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
-import { NeverTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
+import { held, NeverTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { Attribution } from './judge.ts';
 import type { CampaignOptions } from './options.ts';
 
@@ -64,8 +64,10 @@ export function joinTested(one: Tested | undefined, other: Tested | undefined): 
   for (const { parts } of [one, other]) never.add(parts);
   const uncontrolled = distinctCalls([...one.uncontrolled, ...other.uncontrolled]);
   // The evidence of failures is elsewhere. Here it would depend on the order in which runs end.
-  const parts = never.summary.map(({ why, ...part }) =>
-    part.outcome === 'notTested' && why !== undefined ? { ...part, why } : part,
-  );
+  const parts = never.summary.map((part): PartOutcome => {
+    if (part.outcome === 'held')
+      return { kind: part.kind, name: part.name, ...held('a run has tested it', { count: 1 }) };
+    return part.outcome === 'failed' ? { ...part, why: 'a run has failed' } : part;
+  });
   return { index: one.index, parts, uncontrolled };
 }

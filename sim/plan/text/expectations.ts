@@ -51,7 +51,7 @@ export function expectationText(expectation: ExpectationPlan, nameOf: NameOf): s
     case 'live':
       return expectation.live ? 'the ensemble recovers' : 'the ensemble cannot recover';
     case 'outage':
-      return `${expectation.client ?? 'the ensemble'} is without writes for ${timeText(expectation.maxMs)} at most`;
+      return `${expectation.client ?? 'the ensemble'} is without ${expectation.requests ?? 'writes'} for ${timeText(expectation.maxMs)} at most`;
   }
 }
 

@@ -1,10 +1,11 @@
 /** Judges limits on outages. An outage that the end of the fault phase has cut short is followed in a longer run. */
+import { duration } from '../../kernel/numbers.ts';
 import { clockTime, fromMs } from '../../kernel/time.ts';
 import type { Outages } from '../../metrics/outages.ts';
 import type { Repeat } from '../../plan/client-plan.ts';
 import type { Trigger } from '../../plan/fault-plan.ts';
 import type { Expectation, RunPlan } from '../../plan/plan.ts';
-import type { ExpectationResult } from '../../trace/result.ts';
+import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
 import { ServiceRun } from '../service-run.ts';
 
 type Limit = Extract<Expectation, { kind: 'outage' }>;
@@ -32,44 +33,67 @@ export class OutageLimits {
     this.#run = run;
   }
 
-  judge(limit: Limit): ExpectationResult {
-    const { text, client, maxMs } = limit;
-    const ms = this.#run.outages.longestBefore(Infinity, client);
-    if (ms > maxMs) return { text, met: false, seen: `it was without writes for ${seconds(ms)}` };
-    const open = this.#run.outages.openBefore(Infinity, client);
-    if (open === undefined) return { text, met: true };
+  judge(limit: Limit): Decision {
+    const { outages } = this.#run;
+    const { ms } = outages.longestBefore(Infinity, limit);
+    if (ms > limit.maxMs) return failed(`it was without ${limit.requests ?? 'writes'} for ${seconds(ms)}`);
+    const open = outages.openBefore(Infinity, limit);
+    if (open === undefined) return this.#held(outages, limit);
     const longer = (this.#longer ??= this.#longerRun());
     if (longer !== undefined) return this.#follow(longer, limit);
-    return open === 'write' ? { text, met: true } : untested(limit, 'a recorded run cannot go on');
+    return open === 'request' ? this.#held(outages, limit) : untested('a recorded run cannot go on');
   }
 
-  #follow(longer: ServiceRun, limit: Limit): ExpectationResult {
-    const { text, client, maxMs } = limit;
+  #follow(longer: ServiceRun, limit: Limit): Decision {
     const { durationMs } = this.#run.plan;
     const end = fromMs(durationMs);
-    while (longer.outages.longestBefore(end, client) <= maxMs) {
-      const isOver = this.#furtherMs > 0 && longer.outages.openBefore(end, client) === undefined;
-      if (isOver || this.#furtherMs >= this.#mostFurtherMs) return { text, met: true };
+    while (longer.outages.longestBefore(end, limit).ms <= limit.maxMs) {
+      if (this.#isFarEnough(longer, limit)) return this.#held(longer.outages, limit);
       const ms = Math.min(Math.max(FIRST_LOOK_MS, 2 * this.#furtherMs), this.#mostFurtherMs);
       if (!longer.advanceTo(durationMs + ms))
-        return untested(limit, `it was still open at ${clockTime(end + fromMs(this.#furtherMs))}`);
+        return untested(`it was still open at ${clockTime(end + fromMs(this.#furtherMs))}`);
       this.#furtherMs = ms;
     }
-    if (this.#needsCode(longer, limit))
-      return untested(limit, 'the code of the client might have ended it in time');
-    const seen = `an outage was open at the end, and with the same faults it lasts longer than ${seconds(maxMs)}`;
-    return { text, met: false, seen };
+    if (this.#needsCode(longer, limit)) return untested('the code of the client might have ended it in time');
+    return failed(
+      `an outage was open at the end, and with the same faults it lasts longer than ${seconds(limit.maxMs)}`,
+    );
+  }
+
+  #isFarEnough({ outages }: ServiceRun, limit: Limit): boolean {
+    if (this.#furtherMs === 0) return false;
+    if (this.#furtherMs === this.#mostFurtherMs) return true;
+    return outages.openBefore(fromMs(this.#run.plan.durationMs), limit) === undefined;
+  }
+
+  #held(outages: EndedRun['outages'], limit: Limit): Decision {
+    const longest = outages.longestBefore(fromMs(this.#run.plan.durationMs), limit);
+    const { ms, atMs } = longest;
+    const witness =
+      atMs === undefined ? 'there was no outage' : `the longest was ${duration(ms)}, at ${duration(atMs)}`;
+    return held(witness + this.#longerOfClient(limit), longest);
+  }
+
+  /** A limit on the ensemble says nothing about single clients, so its witness names one that has waited longer. */
+  #longerOfClient(limit: Limit): string {
+    if (limit.client !== undefined) return '';
+    for (const { name } of this.#run.plan.clients) {
+      const { ms } = this.#run.outages.longestBefore(Infinity, { ...limit, client: name });
+      if (ms > limit.maxMs)
+        return `; but ${name} had one of ${duration(ms)}, which only a limit with \`client\` counts`;
+    }
+    return '';
   }
 
   /** A recording lacks the code, which might have opened a new session. So only the ensemble can tell against it. */
-  #needsCode({ outages }: ServiceRun, { client, maxMs }: Limit): boolean {
+  #needsCode({ outages }: ServiceRun, limit: Limit): boolean {
     const { clients, durationMs, java } = this.#run.plan;
-    const hasCode =
-      java === undefined && clients.some(({ name, code }) => name === client && code !== undefined);
-    return hasCode && outages.longestBefore(fromMs(durationMs), undefined) <= maxMs;
+    if (java !== undefined) return false;
+    if (clients.find(({ name }) => name === limit.client)?.code === undefined) return false;
+    return outages.longestBefore(fromMs(durationMs), { ...limit, client: undefined }).ms <= limit.maxMs;
   }
 
-  /** A client gives up a write that gets no answer within its session timeout. Only then does that wait count. */
+  /** A client gives up a request that gets no answer within its session timeout. Only then does that wait count. */
   get #mostFurtherMs(): number {
     const { expectations, ensemble } = this.#run.plan;
     const longestMs = expectations.reduce(
@@ -83,7 +107,8 @@ export class OutageLimits {
   #longerRun(): ServiceRun | undefined {
     const { real, tape, durationMs } = this.#run.plan;
     const lockstep = real?.lockstep?.longer;
-    if (tape !== undefined || (real !== undefined && lockstep === undefined)) return undefined;
+    if (tape !== undefined) return undefined;
+    if (real !== undefined && lockstep === undefined) return undefined;
     const plan = {
       ...prolonged(this.#run.plan, durationMs + this.#mostFurtherMs),
       ...(real && lockstep && { real: { ...real, lockstep } }),
@@ -94,11 +119,7 @@ export class OutageLimits {
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
 
-const untested = ({ text }: Limit, why: string): ExpectationResult => ({
-  text,
-  met: true,
-  notTested: `an outage was open at the end, and ${why}`,
-});
+const untested = (why: string): Decision => notTested(`an outage was open at the end, and ${why}`);
 
 /** The plan of the same file with a longer `duration`: whatever repeats until the end goes on. */
 function prolonged(plan: RunPlan, durationMs: number): RunPlan {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { strictly } from '../../../sim/run/outcomes.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { held, NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
@@ -84,7 +84,7 @@ describe('a session that the servers have expired', () => {
       KEPT.replace('}', ', until: 20s }'),
       'failed',
     ],
-    ['may be expected, and not be heard of', 'pause: app', `{ event: sessionExpired }, ${KEPT}`, 'held'],
+    ['need not be heard of', 'pause: app', KEPT.replace('}', ', heard: true }'), 'held'],
     [
       'is not excused by that of another client',
       'pause: [app, other]',
@@ -106,18 +106,18 @@ describe('an expectation that is met', () => {
     ['answers: failed, to: delete, times: 0', 'no such operation was under way'],
     ['answers: failed, to: create, from: 5s, times: 0', 'no such operation was under way'],
     ['answers: failed, to: set, times: 0', undefined],
-    ['watch: any, path: /b, times: 0', 'no such watch was set'],
-    ['watch: any, path: /none, times: 0', 'no such watch was set'],
+    ['watch: any, path: /b, times: 0', 'no watch that gives such an event was set in that time'],
+    ['watch: any, path: /none, times: 0', 'no watch that gives such an event was set in that time'],
     ['watch: any, path: /w, times: 0', undefined],
     ['znode: /typo, exists: false', 'no client tried to create it'],
     ['znode: /x/y, exists: false', undefined],
     ['promise: synced-reads, is: kept', 'nothing in this run could have broken it'],
     ['promise: atomicity, is: kept', undefined],
-    ['session: Expired, client: late, times: 0', 'the client had no session'],
+    ['session: Expired, client: late, times: 0', 'there was no session in that time'],
     ['session: Expired, client: app, times: 0', undefined],
   ])('%s is not tested because: %s', (one, why) => {
     const { verdict, outcomes } = run({ does, expected: `{ ${one} }`, more: 'late: { start: 14999ms }' });
-    expect([verdict, untestedIn(outcomes)[0]?.why]).toEqual(['kept', why]);
+    expect([verdict, outcomes.find(({ kind }) => kind === 'expectation')?.why]).toEqual(['kept', why]);
   });
 });
 
@@ -178,7 +178,7 @@ it('many runs have not tested what none of them has, also beside a part with the
   const fault = (name: string, outcome: PartOutcome['outcome']): PartOutcome => ({
     kind: 'fault',
     name,
-    outcome,
+    ...(outcome === 'held' ? held('it struck', { count: 1 }) : { outcome, why: 'it was idle' }),
   });
   const never = new NeverTested();
   never.add([fault('a', 'notTested'), fault('b', 'held'), fault('b', 'notTested')]);

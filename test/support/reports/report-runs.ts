@@ -1,3 +1,5 @@
+import { judged } from '../../../sim/run/expectations/expectations.ts';
+import { type Decision, failed, held, notTested } from '../../../sim/trace/outcome.ts';
 import { outcomesOf } from '../../../sim/run/outcomes.ts';
 import { DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts';
 import type { ServerEvent } from '../../../protocol/events.ts';
@@ -8,7 +10,7 @@ import type { RunRecord } from '../../../reports/text/run-record.ts';
 import { ENVIRONMENT, clientParty, type Party } from '../../../sim/trace/party.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Latency } from '../../../sim/trace/load.ts';
-import type { RunResult } from '../../../sim/trace/result.ts';
+import type { ExpectationResult, RunResult } from '../../../sim/trace/result.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { at, crash, LEADER, partition, REST } from '../sim/faults.ts';
@@ -273,7 +275,14 @@ export function feed(sink: TraceSink, trace: readonly TracedEvent[]): void {
 export function resultOf(changes: Partial<RunResult> = {}): RunResult {
   const result = withoutOutcomes(changes);
   const faults = result.idleFaults?.map(({ text }) => text) ?? [];
-  return { ...result, ...outcomesOf(planOf(), result, { faults }) };
+  const expectations = result.expectations.map((one) => judged(one.text, decisionOf(one)).part);
+  return { ...result, ...outcomesOf(planOf(), result, { faults, expectations }) };
+}
+
+function decisionOf(expectation: ExpectationResult): Decision {
+  const { met, seen = 'nothing', witness = 'once' } = expectation;
+  if (!met) return failed(seen);
+  return expectation.notTested === undefined ? held(witness, { count: 1 }) : notTested(expectation.notTested);
 }
 
 function withoutOutcomes(changes: Partial<RunResult>): Omit<RunResult, 'outcome' | 'outcomes'> {

@@ -193,7 +193,15 @@ describe('a campaign around a scenario', () => {
       fc.property(runs, (drawn) => {
         const all = drawn.map(([index, outcome]): Tested => ({
           index,
-          parts: [{ kind: 'fault', name: 'f', outcome, why: `${index}` }],
+          parts: [
+            {
+              kind: 'fault',
+              name: 'f',
+              ...(outcome === 'held'
+                ? { outcome, witness: `${index}`, measured: { count: 1 } }
+                : { outcome, why: `${index}` }),
+            },
+          ],
           uncontrolled: [],
         }));
         const joined = all.reduce(joinTested, undefined);

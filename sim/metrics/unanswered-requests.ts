@@ -1,6 +1,7 @@
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
+import type { RequestKind } from '../plan/plan.ts';
 import { hasReply } from '../trace/answers.ts';
 import type { Cause } from '../trace/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
@@ -8,12 +9,12 @@ import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { kindOf } from './load/reply-times.ts';
 import { MIN_ADJOINING, MIN_OUTAGE, outsideOf, type Part } from './obstacles.ts';
 
-/** The periods in which the writes of one client, or those of all clients, have ended without a reply. */
+/** The periods in which the requests of one client, or those of all clients, have ended without a reply. */
 class Silences {
   readonly #parts: Part[] = [];
-  /** No silence begins before this time, because a write had its reply then, or the client needed no service. */
+  /** No silence begins before this time, because a request had its reply then, or the client needed no service. */
   #servedAt: Micros = 0;
-  /** Whether the next lost write may prolong the last silence. */
+  /** Whether the next lost request may prolong the last silence. */
   #isOpen = false;
 
   end(at: Micros): void {
@@ -22,7 +23,7 @@ class Silences {
   }
 
   /**
-   * Two lost writes in a row belong to one silence. Only a fault between them can be a new reason, and only if the
+   * Two lost requests in a row belong to one silence. Only a fault between them can be a new reason, and only if the
    * client has not tried for longer than the silence had lasted.
    */
   add(invokedAt: Micros, to: Micros, lastFaultAt: Micros, suspectsOf = (): readonly Cause[] => []): void {
@@ -42,7 +43,7 @@ class Silences {
   }
 
   /**
-   * Adds the silences after `start` to these obstacles, where they leave gaps. A write that was on its way when an
+   * Adds the silences after `start` to these obstacles, where they leave gaps. A request that was on its way when an
    * obstacle came has only had its usual latency, so a short piece at the edge of a silence is left out.
    */
   among(obstacles: readonly Part[], start: Micros): readonly Part[] {
@@ -88,27 +89,30 @@ const REFUSALS: readonly number[] = [ErrorCode.NOTREADONLY, ErrorCode.SESSIONMOV
 
 interface Owner {
   readonly suspectsOf: (now: Micros, since: Micros) => readonly Cause[];
-  /** A write of the client with this index has gone through the leader. */
+  /** A server has carried out a request of the client with this index. */
   readonly onServed: (client: number, invokedAt: Micros, at: Micros) => void;
 }
 
-export const WRITE_EVENTS: readonly TraceEventType[] = ['invoked', 'answered', 'proposed', 'committed'];
+export const REQUEST_EVENTS: readonly TraceEventType[] = ['invoked', 'answered', 'proposed', 'committed'];
 
 /**
- * Finds the times in which writes got no reply, whatever the state of the servers promised. A slow write that gets its
- * reply is latency. The ensemble has such a silence if no client gets a reply, and the leader's proposals wait too.
+ * Finds the times in which the requests of one kind got no reply, whatever the state of the servers promised. A slow
+ * request that gets its reply is latency. The ensemble has such a silence if no client gets a reply, and the leader's
+ * proposals wait too.
  */
-export class UnansweredWrites {
+export class UnansweredRequests {
   readonly ensemble = new Silences();
-  /** `waiting` has the times at which the client has asked for its unanswered writes, by their numbers. */
+  /** `waiting` has the times at which the client has asked for its unanswered requests, by their numbers. */
   readonly clients: readonly { readonly silences: Silences; readonly waiting: Map<number, Micros> }[];
+  readonly #kind: RequestKind;
   readonly #owner: Owner;
   readonly #commits = new SlowCommits();
   #lastFaultAt: Micros = 0;
-  /** That of the client that has last lost a write, unless any client has had a reply since. */
+  /** That of the client that has last lost a request, unless any client has had a reply since. */
   #lastSilence: Part | undefined;
 
-  constructor(clients: number, owner: Owner) {
+  constructor(kind: RequestKind, clients: number, owner: Owner) {
+    this.#kind = kind;
     this.clients = Array.from({ length: clients }, () => ({ silences: new Silences(), waiting: new Map() }));
     this.#owner = owner;
   }
@@ -135,7 +139,7 @@ export class UnansweredWrites {
     const client = this.clients[index];
     if (client === undefined) return;
     const { silences, waiting } = client;
-    if (event.type === 'invoked' && kindOf(event.body) === 'writes') waiting.set(event.op, at);
+    if (event.type === 'invoked' && kindOf(event.body) === this.#kind) waiting.set(event.op, at);
     else if (event.type === 'crashed' || event.type === 'paused') {
       waiting.clear();
       silences.end(at);
@@ -155,7 +159,7 @@ export class UnansweredWrites {
     this.#lastSilence = silences.open;
   }
 
-  /** The writes that still wait when the fault phase ends prolong a silence, but begin none. */
+  /** The requests that still wait when the fault phase ends prolong a silence, but begin none. */
   #finish(at: Micros): void {
     for (const { silences, waiting } of this.clients) {
       const [oldest] = waiting.values();
@@ -163,7 +167,7 @@ export class UnansweredWrites {
     }
   }
 
-  /** Whether a write of this client, or else of any, that began before that time may yet be a part of a silence. */
+  /** Whether a request of this client, or else of any, that began before that time may yet be a part of a silence. */
   isOpenBefore(time: Micros, index: number | undefined): boolean {
     const clients = index === undefined ? this.clients : this.clients.slice(index, index + 1);
     return clients.some(

@@ -4,41 +4,16 @@ import type { RequestBody } from '../../../../protocol/client-packets.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId, sid } from '../../../../protocol/ids.ts';
 import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
-import { ExpectationWatcher } from '../../../../sim/run/expectations/expectation-watcher.ts';
-import type { EndOfRun } from '../../../../sim/run/expectations/final-expectations.ts';
-import { clientParty, type Party, ENVIRONMENT } from '../../../../sim/trace/party.ts';
-import { fromMs } from '../../../../sim/kernel/time.ts';
+import { type Party, ENVIRONMENT } from '../../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
-import { OutageLimits } from '../../../../sim/run/expectations/outage-limits.ts';
-import { HEAD, planOf } from '../../../support/scenarios/scenario-text.ts';
-
-type Recorded = readonly [atMs: number, party: Party, event: TraceEvent];
-
-const ALICE = clientParty(0);
-const BOB = clientParty(1);
-/** The limits of a run whose longest outages have ended, and were so long. */
-const limitsFor = (longestMs: Readonly<Record<string, number>>): OutageLimits =>
-  new OutageLimits({
-    plan: planOf(HEAD),
-    seed: '1',
-    outages: { longestBefore: (_, who = 'ensemble') => longestMs[who] ?? 0, openBefore: () => undefined },
-    events: 0,
-  });
-const NOBODY: EndOfRun = {
-  servers: [],
-  promises: [],
-  liveness: { live: false },
-  expiredSessions: [],
-  outageLimits: limitsFor({}),
-};
-
-/** Judges `expect: [{ … }]` for a run with these events. */
-function judge(entry: string, records: readonly Recorded[], final: EndOfRun = NOBODY) {
-  const plan = planOf(`${HEAD}clients: { alice: {}, bob: {} }\nexpect: [{ ${entry}, text: it }]`);
-  const watcher = new ExpectationWatcher(plan);
-  for (const [atMs, party, event] of records) watcher.onEvent(fromMs(atMs), party, event);
-  return watcher.finish(final)[0];
-}
+import {
+  ALICE,
+  BOB,
+  judge,
+  judgeAll,
+  type MadeUpEnd,
+  type Recorded,
+} from '../../../support/sim/expectations.ts';
 
 const established = (epoch: number): TraceEvent => ({
   type: 'established',
@@ -63,7 +38,7 @@ describe('an expectation about leaders', () => {
     ['leader: any, atLeast: 3', { met: false, seen: '2 times, the last at 5.000 s' }],
     ['leader: zk1', { met: false, seen: 'never' }],
     ['leader: zk1, times: 0', { met: true }],
-    ['leader: zk2, times: 0', { met: false, seen: 'once, the last at 5.000 s' }],
+    ['leader: zk2, times: 0', { met: false, seen: 'once, at 5.000 s' }],
     ['leader: any, atMost: 1', { met: false }],
   ])('%s', (entry, result) => {
     expect(judge(entry, leaders)).toMatchObject({ text: 'it', ...result });
@@ -97,7 +72,7 @@ describe('an expectation about events', () => {
     ['event: settlingBegan', true],
     ['event: calmBegan', true],
   ])('%s: %s', (entry, met) => {
-    expect(judge(entry, events)?.met).toBe(met);
+    expect(judge(entry, events).met).toBe(met);
   });
 });
 
@@ -203,7 +178,7 @@ describe('an expectation about latency', () => {
     ['latency: reads, atMost: 1ms, client: alice', 'no reply came'],
   ])('%s: %s', (entry, seen) => {
     const expected = seen === undefined ? { text: 'it', met: true } : { text: 'it', met: false, seen };
-    expect(judge(entry, history)).toEqual(expected);
+    expect({ ...judge(entry, history), witness: undefined }).toEqual(expected);
   });
 });
 
@@ -237,14 +212,13 @@ describe('an expectation about watches and sessions', () => {
     ['session: Expired, client: bob', false],
     ['session: Closed, client: alice', false],
   ])('%s: %s', (entry, met) => {
-    expect(judge(entry, events)?.met).toBe(met);
+    expect(judge(entry, events).met).toBe(met);
   });
 });
 
 describe('an expectation about the end of the run', () => {
-  const final: EndOfRun = {
-    expiredSessions: [],
-    outageLimits: limitsFor({ ensemble: 3000, alice: 3000, bob: 7000 }),
+  const final: MadeUpEnd = {
+    longestMs: { ensemble: 3000, alice: 3000, bob: 7000 },
     servers: [
       {
         sid: sid(1),
@@ -292,7 +266,7 @@ describe('an expectation about the end of the run', () => {
     ['outage: { atMost: 3s }, client: bob', 'it was without writes for 7.000 s'],
   ])('%s: %s', (entry, seen) => {
     const expected = seen === undefined ? { text: 'it', met: true } : { text: 'it', met: false, seen };
-    expect({ ...judge(entry, [], final), notTested: undefined }).toEqual(expected);
+    expect({ ...judge(entry, [], final), notTested: undefined, witness: undefined }).toEqual(expected);
   });
 
   it('about a znode is not met if no server is running', () => {
@@ -306,8 +280,7 @@ describe('an expectation about the end of the run', () => {
 
 describe('several expectations', () => {
   it('are judged in the order of the file', () => {
-    const plan = planOf(`${HEAD}expect: [{ leader: any }, { znode: /a }, { event: crashed, times: 0 }]`);
-    const results = new ExpectationWatcher(plan).finish(NOBODY);
-    expect(results.map((result) => result.met)).toEqual([false, false, true]);
+    const results = judgeAll('{ leader: any }, { znode: /a }, { event: crashed, times: 0 }', []);
+    expect(results.map(({ result }) => result.met)).toEqual([false, false, true]);
   });
 });

@@ -1,0 +1,123 @@
+import { duration } from '../../kernel/numbers.ts';
+import { clockTime, fromMs } from '../../kernel/time.ts';
+import { FOR_EVER } from '../../plan/plan-defaults.ts';
+import { timesText, type Window, type WindowAndCount } from '../../plan/text/expectations.ts';
+import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
+import type { RunObserver } from './run-observer.ts';
+
+export function isInWindow({ fromMs, untilMs }: Window, atMs: number): boolean {
+  if (atMs < fromMs) return false;
+  return atMs < untilMs;
+}
+
+/** How much of the time between two moments is in the window. */
+export const msInWindow = (window: Window, sinceMs: number, toMs: number): number =>
+  Math.max(0, Math.min(toMs, window.untilMs) - Math.max(sinceMs, window.fromMs));
+
+/** A limit on a time that the scenario does not reach has no witness. Undefined if the scenario covers the window. */
+export function beyondScenario({ fromMs, untilMs }: Window, endMs: number): Decision | undefined {
+  if (fromMs >= endMs) return notTested('its time begins after the scenario');
+  if (untilMs === FOR_EVER) return undefined;
+  return untilMs > endMs
+    ? notTested(`the scenario ends before its time does, at ${duration(endMs)}`)
+    : undefined;
+}
+
+/**
+ * Counts the events of one expectation. Those after the end of the scenario are counted apart, because Zabsim has
+ * healed all faults then. They count only for a window that begins there.
+ */
+export class EventCounter {
+  count = 0;
+  readonly #wanted: WindowAndCount;
+  readonly #run: RunObserver;
+  #afterEnd = 0;
+  #outside = 0;
+  #lastMs = 0;
+  /** When the minimum was reached. */
+  #metMs = 0;
+
+  constructor(wanted: WindowAndCount, run: RunObserver) {
+    this.#wanted = wanted;
+    this.#run = run;
+  }
+
+  add(atMs: number, isAfterEnd = this.#run.hasEnded): void {
+    if (!isInWindow(this.#wanted, atMs)) this.#outside++;
+    else if (isAfterEnd && this.#wanted.fromMs < this.#run.endMs) this.#afterEnd++;
+    else {
+      this.count++;
+      this.#lastMs = atMs;
+      if (this.count === this.#wanted.min) this.#metMs = atMs;
+    }
+  }
+
+  /**
+   * Events that were asked for are their own witness. That there were few or none says something only if there could
+   * have been more: `chance` has held if the run shows that, and its witness follows the count.
+   */
+  decide(chance: Decision): Decision {
+    const { min, max } = this.#wanted;
+    if (this.count > max) return failed(this.#seen());
+    if (this.count < min) return this.#tooFew();
+    if (min > 0) return held(this.#counted(), { count: this.count, atMs: this.#metMs });
+    const beyond = beyondScenario(this.#wanted, this.#run.endMs);
+    if (beyond !== undefined) return beyond;
+    if (chance.outcome !== 'held') return chance;
+    return held(`${this.#counted()}, ${chance.witness}${this.#later()}`, chance.measured);
+  }
+
+  /** If there was nothing to heal, then the missing events may only have needed more time. */
+  #tooFew(): Decision {
+    if (this.#run.hasHealed) return failed(this.#seen());
+    if (this.count + this.#afterEnd < this.#wanted.min) return failed(this.#seen());
+    return notTested('it was met only after the end of the scenario, which needs a longer duration');
+  }
+
+  #counted(): string {
+    if (this.count === 0) return 'never';
+    return `${timesText(this.count)}, ${this.count === 1 ? '' : 'the last '}at ${clockTime(fromMs(this.#lastMs))}`;
+  }
+
+  #later(): string {
+    if (this.#afterEnd === 0) return '';
+    return `; ${timesText(this.#afterEnd)} after the scenario, when Zabsim had healed all faults`;
+  }
+
+  #seen(): string {
+    const outside = this.#outside === 0 ? '' : `; ${timesText(this.#outside)} outside that time`;
+    return this.#counted() + outside + this.#later();
+  }
+}
+
+/** Measures for how much of a window, during the scenario, at least one party is in some state. */
+export class TimeInState {
+  readonly #window: Window;
+  readonly #run: RunObserver;
+  readonly #members = new Set<unknown>();
+  #sinceMs = 0;
+  #ms = 0;
+
+  constructor(window: Window, run: RunObserver) {
+    this.#window = window;
+    this.#run = run;
+  }
+
+  set(member: unknown, isInState: boolean, atMs: number): void {
+    this.#ms = this.#msUntil(atMs);
+    this.#sinceMs = atMs;
+    if (isInState) this.#members.add(member);
+    else this.#members.delete(member);
+  }
+
+  /** `state` follows "in 5 s", and `lack` says that there was no such time. */
+  chance(state: string, lack: string): Decision {
+    const ms = this.#msUntil(Infinity);
+    return ms === 0 ? notTested(lack) : held(`in ${duration(ms)} ${state}`, { ms });
+  }
+
+  #msUntil(atMs: number): number {
+    if (this.#members.size === 0) return this.#ms;
+    return this.#ms + msInWindow(this.#window, this.#sinceMs, Math.min(atMs, this.#run.endMs));
+  }
+}

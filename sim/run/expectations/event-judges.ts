@@ -1,0 +1,186 @@
+/** Judges the expectations that count events: of leaders, of any type, of watches and of sessions. */
+import { isSessionOver, type KeeperState } from '../../../protocol/client-events.ts';
+import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { duration } from '../../kernel/numbers.ts';
+import type { Window } from '../../plan/text/expectations.ts';
+import { matchesFields } from '../../trace/event-fields.ts';
+import { definitionOf } from '../../trace/event-kinds.ts';
+import { type Decision, held } from '../../trace/outcome.ts';
+import { isServer, type Party } from '../../trace/party.ts';
+import type { TraceEventType } from '../../trace/trace-events.ts';
+import { EventCounter, isInWindow, msInWindow, TimeInState } from './event-counter.ts';
+import type { EndOfRun, ExpectationOf, Judge } from './judge.ts';
+import type { RunObserver } from './run-observer.ts';
+
+/** Says at the end whether, and for how long, an event could have happened. */
+type Chance = (end: EndOfRun) => Decision;
+
+export const judgeLeader: Judge<'leader'> = (expectation, run) => {
+  const counter = new EventCounter(expectation, run);
+  const chance = whileRunning(expectation, run);
+  run.on('established', expectation.server, (_, atMs) => counter.add(atMs));
+  return (end) => counter.decide(chance(end));
+};
+
+/**
+ * These events also count after the scenario. Those of settling happen at no other time, and a server that exits then
+ * shows what the scenario has done to it.
+ */
+const NO_HEALING: readonly TraceEventType[] = ['settlingBegan', 'settlingReached', 'endChecked', 'exited'];
+
+export const judgeEvent: Judge<'event'> = (expectation, run) => {
+  const { event: type, fields, server } = expectation;
+  const counter = new EventCounter(expectation, run);
+  const chance = chanceOfEvent(expectation, run);
+  run.on(type, server, (event, atMs) => {
+    if (matchesFields(event, fields)) counter.add(atMs, NO_HEALING.includes(type) ? false : run.hasEnded);
+  });
+  return (end) => counter.decide(chance(end));
+};
+
+function chanceOfEvent(expectation: ExpectationOf<'event'>, run: RunObserver): Chance {
+  if (expectation.event === 'sessionExpired') return whileInSession(expectation, undefined, run);
+  if (expectation.event === 'watchEvent') return whileWatching(expectation, run);
+  // Faults and starts also happen to a server that is down.
+  if (definitionOf(expectation.event).kind === 'faults') return atAnyTime(expectation, run);
+  return whileRunning(expectation, run);
+}
+
+export const judgeWatch: Judge<'watch'> = (expectation, run) => {
+  const counter = new EventCounter(expectation, run);
+  const chance = whileWatching(expectation, run);
+  run.onClient('watchEvent', expectation.client, ({ eventType, path }, atMs) => {
+    if (eventType !== (expectation.eventType ?? eventType)) return;
+    if (path === (expectation.path ?? path)) counter.add(atMs);
+  });
+  return (end) => counter.decide(chance(end));
+};
+
+export const judgeSession: Judge<'session'> = (expectation, run) => {
+  if (expectation.state === 'Expired' && !expectation.heard) return judgeExpiries(expectation, run);
+  const counter = new EventCounter(expectation, run);
+  const chance = chanceOfState(expectation, run);
+  run.onClient('keeperState', expectation.client, ({ state }, atMs) => {
+    if (state === expectation.state) counter.add(atMs);
+  });
+  return (end) => counter.decide(chance(end));
+};
+
+function chanceOfState(expectation: ExpectationOf<'session'>, run: RunObserver): Chance {
+  if (isConnected(expectation.state)) return atAnyTime(expectation, run);
+  if (expectation.state === 'Disconnected') return whileConnected(expectation, run);
+  // A client can still hear of a session that has expired before the window.
+  const fromMs = expectation.heard ? 0 : expectation.fromMs;
+  return whileInSession({ ...expectation, fromMs }, expectation.client, run);
+}
+
+/**
+ * A session that the servers have expired was not kept, whether or not its client hears of that. It counts once, if the
+ * expiry or the news of it is in the window. One that is lost only after the scenario counts against a limit too,
+ * because healing ends no session.
+ */
+const judgeExpiries: Judge<'session'> = (expectation, run) => {
+  const chance = whileInSession(expectation, expectation.client, run);
+  const heard: { readonly sessionId: SessionId; readonly atMs: number }[] = [];
+  run.onClient('keeperState', expectation.client, ({ state, sessionId }, atMs) => {
+    if (state === 'Expired') heard.push({ sessionId, atMs });
+  });
+  return (end) => {
+    const own = end.expiredSessions.filter(({ client }) => client === expectation.client);
+    const unheard = new Map(own.map(({ sessionId, atMs }) => [sessionId, atMs]));
+    const times = heard.map(({ sessionId, atMs }) => {
+      const expiredMs = unheard.get(sessionId) ?? atMs;
+      unheard.delete(sessionId);
+      return isInWindow(expectation, expiredMs) ? expiredMs : atMs;
+    });
+    const counter = new EventCounter(expectation, run);
+    for (const atMs of [...times, ...unheard.values()].sort((a, b) => a - b))
+      counter.add(atMs, counter.count < expectation.min && atMs >= run.endMs);
+    return counter.decide(chance(end));
+  };
+};
+
+// ------------------------------------------------------------------------------------------------ chances
+
+const isConnected = (state: KeeperState): boolean => ['SyncConnected', 'ConnectedReadOnly'].includes(state);
+
+const atAnyTime =
+  (window: Window, run: RunObserver): Chance =>
+  () => {
+    const ms = msInWindow(window, 0, run.endMs);
+    return held(`in ${duration(ms)} of the scenario`, { ms });
+  };
+
+/** A server that refuses to start has had its chance, so only a crash ends that time. */
+function whileRunning(expectation: ExpectationOf<'leader' | 'event'>, run: RunObserver): Chance {
+  const time = new TimeInState(expectation, run);
+  for (const type of ['started', 'crashed', 'exited'] as const)
+    run.on(type, expectation.server, (_, atMs, party) => {
+      if (isServer(party)) time.set(party, type !== 'crashed', atMs);
+    });
+  const who = expectation.server === undefined ? 'every server' : 'the server';
+  return () => time.chance('of the scenario', `${who} was down in that time`);
+}
+
+function whileConnected(expectation: ExpectationOf<'session'>, run: RunObserver): Chance {
+  const time = new TimeInState(expectation, run);
+  const sessions = new Set<SessionId>();
+  run.onClient('keeperState', expectation.client, ({ state, sessionId }, atMs) => {
+    sessions.add(sessionId);
+    time.set(sessionId, isConnected(state), atMs);
+  });
+  run.onClient('crashed', expectation.client, (_, atMs) => {
+    for (const sessionId of sessions) time.set(sessionId, false, atMs);
+    sessions.clear();
+  });
+  return () => time.chance('with a connection', 'the client had no connection in that time');
+}
+
+/** A session outlasts a crash of its client, until the servers expire it. */
+export function whileInSession(window: Window, client: string | undefined, run: RunObserver): Chance {
+  const changes: { readonly sessionId: string; readonly atMs: number; readonly isOpen?: boolean }[] = [];
+  run.onClient('keeperState', client, ({ state, sessionId }, atMs) => {
+    if (state !== 'Disconnected') changes.push({ sessionId, atMs, isOpen: isConnected(state) });
+  });
+  return ({ expiredSessions }) => {
+    const time = new TimeInState(window, run);
+    const own = expiredSessions.filter((session) => session.client === (client ?? session.client));
+    for (const { sessionId, atMs, isOpen = false } of changes.concat(own).sort((a, b) => a.atMs - b.atMs))
+      time.set(sessionId, isOpen, atMs);
+    return time.chance('with a session', 'there was no session in that time');
+  };
+}
+
+/** Follows the watches of clients as their libraries do. */
+function whileWatching(
+  wanted: Window & Partial<Pick<ExpectationOf<'watch'>, 'client' | 'eventType' | 'path'>>,
+  run: RunObserver,
+): Chance {
+  const { client, eventType, path } = wanted;
+  const time = new TimeInState(wanted, run);
+  const watches = new Map<Party, WatchRegistrations>();
+  const watchesOf = (party: Party): WatchRegistrations =>
+    getOrAdd(watches, party, () => new WatchRegistrations());
+  const update = (party: Party, atMs: number): void =>
+    time.set(party, watchesOf(party).awaits(eventType, path), atMs);
+  const forget = (party: Party, atMs: number): void => {
+    watches.delete(party);
+    update(party, atMs);
+  };
+  run.onRequest(client, ({ party, body, answer, atMs }) => {
+    if (answer === undefined) return;
+    watchesOf(party).onAnswer(body, answer.err);
+    update(party, atMs);
+  });
+  run.onClient('watchEvent', client, (event, atMs, party) => {
+    watchesOf(party).materialize(event.eventType, event.path);
+    update(party, atMs);
+  });
+  run.onClient('crashed', client, (_, atMs, party) => forget(party, atMs));
+  run.onClient('keeperState', client, ({ state }, atMs, party) => {
+    if (isSessionOver(state)) forget(party, atMs);
+  });
+  return () => time.chance('with such a watch', 'no watch that gives such an event was set in that time');
+}

@@ -1,0 +1,179 @@
+import type { RequestBody } from '../../../protocol/client-packets.ts';
+import type { Sid } from '../../../protocol/ids.ts';
+import { shownState, type ShownState } from '../../../protocol/quorum-peer-view.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { type Micros, toMs } from '../../kernel/time.ts';
+import { kindOf } from '../../metrics/load/reply-times.ts';
+import type { RunPlan } from '../../plan/plan.ts';
+import type { Server } from '../../process/server.ts';
+import { clientParty, type Party } from '../../trace/party.ts';
+import type { Outage, RunResult } from '../../trace/result.ts';
+import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../trace/trace-events.ts';
+
+/** A request of a client of the scenario, once it is known what became of it. */
+export interface EndedRequest {
+  readonly party: Party;
+  readonly body: RequestBody;
+  readonly invokedMs: number;
+  /** When its answer came. Without an answer, this is when its client crashed, or else the end of the scenario. */
+  readonly atMs: number;
+  readonly answer?: EventOf<'answered'>;
+  /**
+   * Only if it had no answer when the scenario ended. It was `stuck` if its client had no service then, so that only
+   * healing can have brought a reply. Otherwise it was `onItsWay`.
+   */
+  readonly atEnd?: 'stuck' | 'onItsWay';
+}
+
+type OpenRequest = Pick<EndedRequest, 'party' | 'body' | 'invokedMs'>;
+type Listener<Event = TraceEvent> = (event: Event, atMs: number, party: Party) => void;
+type RequestListener = (request: EndedRequest) => void;
+
+/** Listeners by the party that they want. The key is undefined for those that want all. */
+type ByParty<Item> = Map<Party | undefined, Item[]>;
+
+/** After the end of the scenario, these events show that there was something to heal. */
+const HEALING = ['faultEnded', 'started', 'resumed'] as const;
+
+/** Shows a run to the judges of expectations. Each event is only offered to those that want its type and its party. */
+export class RunObserver implements TraceSink {
+  /** Returns the servers as they are at the moment of the call. */
+  readonly servers: () => readonly ServerState[];
+  /** When the scenario ends. What follows is Zabsim's doing: it heals all faults, and lets the ensemble settle. */
+  endMs: number;
+  hasEnded = false;
+  hasHealed = false;
+  readonly #parties: ReadonlyMap<string | undefined, Party>;
+  readonly #clients: ReadonlySet<Party>;
+  readonly #listeners = new Map<TraceEventType, ByParty<Listener>>();
+  readonly #requestListeners: ByParty<RequestListener> = new Map();
+  /** The requests without an answer, by their numbers. */
+  readonly #open = new Map<Party, Map<number, OpenRequest>>();
+  /** The requests that were answered after the end of the scenario. */
+  readonly #late: EndedRequest[] = [];
+  /** The clients that are paused, or were so when the scenario ended. */
+  readonly #paused = new Set<Party>();
+
+  constructor(plan: Pick<RunPlan, 'clients' | 'durationMs'>, servers: () => readonly ServerState[]) {
+    this.servers = servers;
+    this.endMs = plan.durationMs;
+    this.#parties = new Map(plan.clients.map(({ name }, index) => [name, clientParty(index)]));
+    this.#clients = new Set(this.#parties.values());
+    this.on('settlingBegan', undefined, (_, atMs) => {
+      this.endMs = atMs;
+      this.hasEnded = true;
+    });
+    for (const type of HEALING) this.on(type, undefined, () => (this.hasHealed = this.hasEnded));
+  }
+
+  reads(type: TraceEventType): boolean {
+    return this.#listeners.has(type);
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    const listeners = this.#listeners.get(event.type);
+    listeners?.get(party)?.forEach((listener) => listener(event, toMs(at), party));
+    listeners?.get(undefined)?.forEach((listener) => listener(event, toMs(at), party));
+  }
+
+  /** Listens to the events of this party, or else of all parties. */
+  on<Type extends TraceEventType>(
+    type: Type,
+    party: Party | undefined,
+    listener: Listener<EventOf<Type>>,
+  ): void {
+    const listeners = getOrAdd(this.#listeners, type, (): ByParty<Listener> => new Map());
+    getOrAdd(listeners, party, () => []).push(listener as Listener);
+  }
+
+  /** Listens to the events of this client, or else of all clients of the scenario. Zabsim's probe is none of them. */
+  onClient<Type extends TraceEventType>(
+    type: Type,
+    client: string | undefined,
+    listener: Listener<EventOf<Type>>,
+  ): void {
+    this.on(type, this.#parties.get(client), (event, atMs, party) => {
+      if (this.#clients.has(party)) listener(event, atMs, party);
+    });
+  }
+
+  /** The listener gets each request of this client, or else of all clients, exactly once. */
+  onRequest(client: string | undefined, listener: RequestListener): void {
+    if (this.#requestListeners.size === 0) this.#trackRequests();
+    getOrAdd(this.#requestListeners, this.#parties.get(client), () => []).push(listener);
+  }
+
+  /** Passes on the requests that were open when the scenario ended. To be called once, when the run is over. */
+  finish({ outages, readOutages }: Pick<RunResult, 'outages' | 'readOutages'>): void {
+    const unserved = { writes: this.#unservedIn(outages), reads: this.#unservedIn(readOutages) };
+    const unanswered = [...this.#open.keys()].flatMap((party) => this.#takeOpen(party, this.endMs));
+    for (const request of [...this.#late, ...unanswered]) {
+      const isStuck = unserved[kindOf(request.body) ?? 'writes'].has(request.party);
+      this.#tell({ ...request, atEnd: isStuck ? 'stuck' : 'onItsWay' });
+    }
+  }
+
+  #unservedIn(outages: readonly Outage[]): ReadonlySet<Party | undefined> {
+    const names = outages.filter((outage) => outage.toMs === undefined).flatMap(({ clients }) => clients);
+    return new Set([...this.#paused, ...names.map((name) => this.#parties.get(name))]);
+  }
+
+  #trackRequests(): void {
+    this.onClient('invoked', undefined, ({ op, body }, invokedMs, party) => {
+      this.#openOf(party).set(op, { party, body, invokedMs });
+    });
+    this.onClient('answered', undefined, (answer, atMs, party) => {
+      const request = this.#openOf(party).get(answer.op);
+      if (request === undefined) return;
+      this.#openOf(party).delete(answer.op);
+      if (this.hasEnded) this.#late.push({ ...request, atMs, answer });
+      else this.#tell({ ...request, atMs, answer });
+    });
+    this.onClient('crashed', undefined, (_, atMs, party) => {
+      this.#paused.delete(party);
+      for (const request of this.#takeOpen(party, atMs)) this.#tell(request);
+    });
+    this.onClient('paused', undefined, (_, _atMs, party) => this.#paused.add(party));
+    this.onClient('resumed', undefined, (_, _atMs, party) => {
+      if (!this.hasEnded) this.#paused.delete(party);
+    });
+  }
+
+  #openOf(party: Party): Map<number, OpenRequest> {
+    return getOrAdd(this.#open, party, () => new Map<number, OpenRequest>());
+  }
+
+  /** Ends the open requests of a client without an answer. */
+  #takeOpen(party: Party, atMs: number): readonly EndedRequest[] {
+    const requests = [...this.#openOf(party).values()];
+    this.#open.delete(party);
+    return requests.map((request) => ({ ...request, atMs }));
+  }
+
+  #tell(request: EndedRequest): void {
+    this.#requestListeners.get(request.party)?.forEach((listener) => listener(request));
+    this.#requestListeners.get(undefined)?.forEach((listener) => listener(request));
+  }
+}
+
+export interface ServerState {
+  readonly sid: Sid;
+  readonly state: ShownState | 'DOWN';
+  readonly znode: (path: string) => Znode | undefined;
+}
+
+export interface Znode {
+  /** The data is read as UTF-8. */
+  readonly data: string;
+  readonly children: number;
+}
+
+export const serverStateOf = ({ sid, peer }: Server): ServerState => ({
+  sid,
+  state: peer === undefined ? 'DOWN' : shownState(peer.view),
+  znode: (path) => {
+    const znode = peer?.znode(path);
+    if (znode === undefined) return undefined;
+    return { data: new TextDecoder().decode(znode.data ?? new Uint8Array()), children: znode.children };
+  },
+});

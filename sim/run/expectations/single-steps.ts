@@ -1,0 +1,116 @@
+/** A step that a client takes only once is a part of the story, like a fault. If it never happens, the run is another. */
+import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { ErrorCode, errorName } from '../../../protocol/errors.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import { counted, cutList, duration } from '../../kernel/numbers.ts';
+import type { Activity } from '../../plan/client-plan.ts';
+import type { Expectation, RunPlan } from '../../plan/plan.ts';
+import { timeText } from '../../plan/text/quantities.ts';
+import { errorOfAnswer, outcomeOfAnswer } from '../../trace/answers.ts';
+import { type Decision, held, notTested, type PartOutcome } from '../../trace/outcome.ts';
+import { clientIndex, type Party } from '../../trace/party.ts';
+import { isInWindow } from './event-counter.ts';
+import { mayCreate } from './final-judges.ts';
+import { hasResult } from './request-judges.ts';
+import type { EndedRequest, RunObserver } from './run-observer.ts';
+
+/** Tells which activity of a client has made a request, if that activity does not repeat. */
+export type StepOf = (party: Party, body: RequestBody) => Activity | undefined;
+
+interface Step {
+  readonly client: string;
+  /** A step of each session has several. */
+  readonly requests: EndedRequest[];
+}
+
+const MOST_NAMED = 2;
+
+/** Returns a function that gives the outcomes of the steps when the run is over. Equal steps of clients share one. */
+export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () => readonly PartOutcome[] {
+  const groups = new Map<string, Step[]>();
+  const ofClients = plan.clients.map(({ name, activities, code }) => {
+    const single = code === undefined ? activities.filter(({ repeat }) => repeat.kind === 'once') : [];
+    const steps = new Map(
+      single.map((activity): [Activity, Step] => [activity, { client: name, requests: [] }]),
+    );
+    for (const [activity, step] of steps) getOrAdd(groups, stepText(activity), () => []).push(step);
+    return steps;
+  });
+  if (groups.size > 0)
+    run.onRequest(undefined, (request) => {
+      const activity = stepOf(request.party, request.body);
+      if (activity !== undefined)
+        ofClients[clientIndex(request.party)]?.get(activity)?.requests.push(request);
+    });
+  return () => {
+    const wanted = byClient(plan.expectations);
+    return [...groups].map(([text, steps]) => partOf(text, steps, wanted));
+  };
+}
+
+type ExpectationsOf = (client: string) => readonly Expectation[];
+
+function byClient(expectations: readonly Expectation[]): ExpectationsOf {
+  const lists = new Map<string | undefined, Expectation[]>();
+  const listOf = (client: string | undefined): Expectation[] => getOrAdd(lists, client, () => []);
+  for (const one of expectations) listOf('client' in one ? one.client : undefined).push(one);
+  return (client) => [...listOf(undefined), ...listOf(client)];
+}
+
+const stepText = ({ operation, startMs }: Activity): string =>
+  `the step \`${operation.op}${'path' in operation ? ` ${operation.path}` : ''}\` at ${timeText(startMs)}`;
+
+function partOf(text: string, steps: readonly Step[], expectationsOf: ExpectationsOf): PartOutcome {
+  const clients = cutList([...new Set(steps.map(({ client }) => client))], MOST_NAMED);
+  const part = { kind: 'clients', name: `${text} of ${clients}` } as const;
+  const fates = steps.map(({ client, requests }) => fateOf(requests, expectationsOf(client)));
+  const missing = fates.find((fate) => fate?.outcome === 'notTested');
+  if (missing !== undefined) return { ...part, ...missing };
+  const [first, ...others] = fates.filter((fate) => fate !== undefined);
+  if (first === undefined) return { ...part, ...notTested('its outcome is unknown'), remark: true };
+  if (others.length === 0) return { ...part, ...first };
+  const count = others.length + 1;
+  return { ...part, ...held(`it was answered ${counted(count, 'time')}`, { count }) };
+}
+
+/** Undefined if the step may have taken effect, although its client does not know. Many stories are about that. */
+function fateOf(
+  requests: readonly EndedRequest[],
+  expectations: readonly Expectation[],
+): Decision | undefined {
+  const last = requests.at(-1);
+  if (last === undefined) return notTested('its client never came to it');
+  const done = requests.find((one) => isDone(one) || expectations.some((wanted) => expects(wanted, one)));
+  if (done !== undefined)
+    return held(`${endingOf(done)} at ${duration(done.atMs)}`, { count: 1, atMs: done.atMs });
+  if (last.atEnd === 'stuck') return notTested('it had no answer when the scenario ended');
+  if (requests.some(mayHaveHappened)) return undefined;
+  return notTested(`${endingOf(last)}; if that is meant, expect \`answers: ${resultOf(last)}\``);
+}
+
+const resultOf = ({ answer }: EndedRequest): string =>
+  answer === undefined ? 'unknown' : errorName(errorOfAnswer(answer));
+const endingOf = (request: EndedRequest): string => `it ended with ${resultOf(request)}`;
+
+/** NONODE is a usual answer to `exists`. After NODEEXISTS the znode is there, as when several clients create a parent. */
+function isDone({ body, answer, atEnd }: EndedRequest): boolean {
+  if (answer === undefined || atEnd === 'stuck') return false;
+  if (answer.err === ErrorCode.NONODE) return body.op === 'exists';
+  if (answer.err === ErrorCode.NODEEXISTS) return true;
+  return outcomeOfAnswer(answer) === 'ok';
+}
+
+function mayHaveHappened({ answer }: EndedRequest): boolean {
+  if (answer === undefined) return true;
+  return answer.sent && outcomeOfAnswer(answer) === 'unknown';
+}
+
+/** Whether the file reckons with the way in which this request has ended. */
+function expects(wanted: Expectation, request: EndedRequest): boolean {
+  if (wanted.kind === 'znode') return !wanted.exists && mayCreate(request.body, wanted.path);
+  if (wanted.kind !== 'answers') return false;
+  if (!wanted.ops.includes(request.body.op)) return false;
+  if (wanted.result === 'ok') return wanted.max === 0 && isInWindow(wanted, request.invokedMs);
+  if (!isInWindow(wanted, request.atMs)) return false;
+  return hasResult(wanted.result, request);
+}
