@@ -7,7 +7,8 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { runCode } from '../../sim/user-code/code-run.ts';
+import { testsExclusion } from '../../sim/run/controls.ts';
+import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
@@ -62,11 +63,13 @@ export interface SimulateCodeOptions extends Omit<SimulateOptions, 'clients' | '
    * because the code may be in an endless loop. `Infinity` means no limit.
    */
   readonly busyLimit?: Time;
+  /** False: a property makes no control runs, for a test that counts what its code does across all runs. */
+  readonly controls?: boolean;
 }
 
 const OPTIONS: readonly (keyof SimulateOptions | keyof SimulateCodeOptions)[] = [
   ...(['seed', 'release', 'config', 'signal', 'explain', 'strict'] as const),
-  ...(['clients', 'checks', 'endChecks', 'busyLimit'] as const),
+  ...(['clients', 'checks', 'endChecks', 'busyLimit', 'controls'] as const),
 ];
 
 const NEEDS_CLIENTS = 'expected `clients` too; write `clients: {}` for a run without code';
@@ -113,7 +116,7 @@ export function simulate(
     );
   }
   const { clients, checks = {}, endChecks = {}, busyLimit = DEFAULT_BUSY_LIMIT, signal } = options;
-  const running = runCode({
+  const run: CodeRunOptions = {
     plan: withCode(plan, { clients, checks, endChecks, onWarning: warnOnce }),
     seed,
     clients,
@@ -124,7 +127,8 @@ export function simulate(
     onWarning: warnOnce,
     // The message is printed at once, because the test may reach its time limit before it can report the error.
     onBusy: ({ message }) => process.stderr.write(`${message} (seed ${seed})\n`),
-  }).then(({ result, recordedPlan }) =>
+  };
+  const running = runInProperty(run, options).then(({ result, recordedPlan }) =>
     finished(result, startedMs, { ...origin, plan: recordedPlan, hasCode: true }),
   );
   // Reading a field of the result from the `Promise` throws. Otherwise `verdict` would be undefined after a forgotten
@@ -136,6 +140,25 @@ export function simulate(
       },
     });
   return running;
+}
+
+/** Runs the code. If a property has drawn the plan, that property gets what it needs for its controls. */
+async function runInProperty(
+  run: CodeRunOptions,
+  { controls = true, strict = false }: SimulateCodeOptions,
+): ReturnType<typeof runCode> {
+  const draw = drawOf(run.plan);
+  const property = draw?.attempt.property;
+  if (draw === undefined || property === undefined) return runCode(run);
+  property.isStrict ||= strict;
+  property.running++;
+  const ended = await runCode(run).finally(() => property.running--);
+  if (!controls || property.tested !== undefined) return ended;
+  const drawn = draw.plan.timeline.slice(draw.ownFaults);
+  const timeline = run.plan.timeline.filter((entry) => !drawn.includes(entry));
+  property.plain = { ...run, plan: { ...run.plan, timeline } };
+  if (testsExclusion(ended.result.outcomes)) property.tested = run;
+  return ended;
 }
 
 export const FORGOTTEN_AWAIT =

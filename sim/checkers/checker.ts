@@ -3,6 +3,7 @@ import type { Zxid } from '../../protocol/zxid.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { LibraryDefect } from '../trace/java-evidence.ts';
+import type { Lack } from '../trace/outcome.ts';
 import type { Party } from '../trace/party.ts';
 import type { CheckerContext } from './state/context.ts';
 import type { FinalState } from './state/final-state.ts';
@@ -26,6 +27,9 @@ export interface Checker {
   readonly undecided?: string | undefined;
   /** Why something that the scenario or code has asked for was never compared. */
   readonly notTested?: string | undefined;
+  readonly lacks?: Lack | undefined;
+  /** What a kept promise rests on, if that says more than `checked`. */
+  readonly witness?: string | undefined;
   /**
    * A violation of something that ZooKeeper is known not to promise. It is reported, but the promise counts as kept.
    */

@@ -10,13 +10,7 @@ import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-event
 import { eventOfProcess } from '../trace/trace.ts';
 import { Atomicity } from './promises/atomicity.ts';
 import type { PromiseChecker } from './checker.ts';
-import {
-  CodeSurvives,
-  MutualExclusion,
-  OwnCheck,
-  OwnEndCheck,
-  RisingTokens,
-} from './user-code/code-promises.ts';
+import { CodeSurvives, OwnCheck, OwnEndCheck, RisingTokens } from './user-code/code-promises.ts';
 import { CommittedLogsAgree } from './promises/committed-logs-agree.ts';
 import { CheckerContext } from './state/context.ts';
 import { CrashRecovery } from './promises/crash-recovery.ts';
@@ -34,6 +28,7 @@ import { Stalls } from './recovery/stalls/stalls.ts';
 import { NothingGivenUp } from './limits/nothing-given-up.ts';
 import { OneLeaderPerEpoch } from './promises/one-leader-per-epoch.ts';
 import { CodeProgresses } from './user-code/code-progresses.ts';
+import { MutualExclusion } from './user-code/mutual-exclusion.ts';
 import { DeadlinesMet } from './user-code/deadlines.ts';
 import {
   CODE_PROMISES,

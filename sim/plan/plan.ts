@@ -92,9 +92,17 @@ export interface RunPlan {
   readonly real?: RealRecording | undefined;
   /** The classes that the Java clients run. Without them, those clients repeat their `code`. */
   readonly java?: JavaClients | undefined;
+  /** Only in a control run. No file has this part of a plan. */
+  readonly control?: Control | undefined;
   /** `zabsim replay` compares its run with this one. */
   readonly recorded?: RecordedPlan | undefined;
 }
+
+/** What each client with code has for itself in a control run: a whole tree, or the ephemerals that it creates. */
+export type Control = 'trees' | 'ephemerals';
+
+/** In a control run, the name of a znode that only one client sees begins with this text. */
+export const PRIVATE_MARK = '~zabsim';
 
 /** The name of a scenario that has none. Reports then call it by its file alone. */
 export const UNNAMED = 'unnamed';

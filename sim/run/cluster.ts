@@ -220,6 +220,6 @@ function createClients(
     const code = client.code && (codeOf?.get(client.name) ?? recordedCode(client.code));
     const release = observed(releaseOfClient(plan, client), context.asked);
     const shared = { context, random, addressOf, juteMaxBuffer, setWatchesLength, release, onCodeAwaited };
-    return new SimulatedClient({ index, plan: client, servers, code, ...shared });
+    return new SimulatedClient({ index, plan: client, servers, code, control: plan.control, ...shared });
   });
 }

@@ -206,9 +206,11 @@ export class JudgedRun {
   }
 
   #promiseResult(
-    { name, checked, contradictions: [first], undecided, knownGap, notTested, libraryDefect }: Checker,
+    checker: Checker,
     excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
   ): PromiseResult {
+    const { name, checked, undecided, knownGap, notTested, lacks, witness, libraryDefect } = checker;
+    const [first] = checker.contradictions;
     const voidedBy = this.model.voiderOf(name);
     if (first === undefined && undecided !== undefined) {
       const why = voidedBy === undefined ? { unknown: undecided } : { evidence: [undecided], voidedBy };
@@ -219,7 +221,8 @@ export class JudgedRun {
         name,
         kept: true,
         checked,
-        ...(notTested !== undefined && { notTested }),
+        ...(notTested === undefined ? witness !== undefined && { witness } : { notTested }),
+        ...(lacks !== undefined && { lacks }),
         ...(knownGap !== undefined && { knownGap: wordedEvidence(knownGap).evidence }),
       };
     const { violation, scope } = first;

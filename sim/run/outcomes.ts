@@ -132,6 +132,7 @@ function promisePart(
   const decision = promise.kept ? decideKept(promise, liveness, programs) : decideNotKept(promise);
   const part = { kind: isPromise(name) ? 'promise' : 'check', name, ...decision } as const;
   if (decision.outcome !== 'notTested') return part;
+  if (promise.lacks !== undefined) return { ...part, lacks: promise.lacks };
   return isAskedFor(promise, facts) ? part : { ...part, remark: true };
 }
 

@@ -200,7 +200,7 @@ export class Simulation {
 
   #excerptOf(promise: string, scope: TraceScope): Excerpt {
     const { slices = true, places = () => this.recordedPlan.places } = this.#options;
-    if (!slices) return {};
+    if (!slices || this.#plan.control !== undefined) return {};
     return sliceOf({ ...this.recordedPlan, places: places() }, this.#seed, promise, scope);
   }
 

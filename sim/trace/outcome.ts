@@ -44,7 +44,15 @@ interface Part {
   readonly name: string;
   /** It was not tested, but nobody had asked for that. So it does not change the outcome of the run. */
   readonly remark?: true | undefined;
+  readonly lacks?: Lack | undefined;
 }
+
+/**
+ * What a run lacks to be a test of `mutual-exclusion`, as far as control runs need to know.
+ * - `rival`: only one client entered. Another was kept out, and a control can show that it wanted the same section.
+ * - `meeting`: two clients entered, and neither had to wait for the other.
+ */
+export type Lack = 'rival' | 'meeting';
 
 /** The parts that the user has asked for, and that were not tested. */
 export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
@@ -57,7 +65,10 @@ export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
 }
 
 /** Of many runs, the outcome with the highest rank counts. */
-const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 1, failed: 2 };
+const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 2, failed: 3 };
+
+/** A run that a control can complete ranks above the others that were no test. */
+const rankOf = ({ outcome, lacks }: PartOutcome): number => (lacks === 'rival' ? 1 : RANKS[outcome]);
 
 /** Finds the parts that none of many runs has tested. */
 export class NeverTested {
@@ -73,7 +84,7 @@ export class NeverTested {
       const key = `${number} ${name}`;
       const known = this.#parts.get(key);
       if (part.remark !== undefined) continue;
-      if (known === undefined || RANKS[part.outcome] > RANKS[known.outcome]) this.#parts.set(key, part);
+      if (known === undefined || rankOf(part) > rankOf(known)) this.#parts.set(key, part);
     }
   }
 

@@ -1,4 +1,4 @@
-import type { Outcome, PartOutcome } from './outcome.ts';
+import type { Lack, Outcome, PartOutcome } from './outcome.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { ZabState } from '../../protocol/packets.ts';
 import type { ShownState } from '../../protocol/quorum-peer-view.ts';
@@ -148,6 +148,7 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly unknown?: string;
   /** Why a promise that was kept is not tested, although the scenario or code has asked for it. */
   readonly notTested?: string;
+  readonly lacks?: Lack;
   /** The promise was kept, but something happened that many users wrongly believe to be ruled out. */
   readonly knownGap?: readonly string[];
   /** The related trace events up to the contradiction, oldest first: `9.532000s zk2 established …`. */

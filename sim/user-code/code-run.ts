@@ -25,6 +25,7 @@ import {
   userLocation,
   userOrLibraryLocation,
 } from './runtime/source-locations.ts';
+import { watchAssertions } from './runtime/failed-assertions.ts';
 import { installTrackingHooks } from './runtime/tracking-hooks.ts';
 import { VirtualNode } from './runtime/virtual-node.ts';
 import { reportRejections } from './runtime/virtual-process.ts';
@@ -193,7 +194,11 @@ class CodeRun {
 
   #begin({ resolve, reject }: Settlers): void {
     this.#node.install();
-    this.#undo = [installTrackingHooks(() => this.#current?.process.waits), deepenStacks()];
+    this.#undo = [
+      installTrackingHooks(() => this.#current?.process.waits),
+      watchAssertions((error) => this.#current?.onAssertion(error)),
+      deepenStacks(),
+    ];
     startWatchdog(this.#options.busyLimitMs, (mayStep) => this.#onBusy(mayStep, reject));
     this.#continue({
       resolve: (result) => {

@@ -2,13 +2,17 @@
  * Measures the recipes: `npm run tool -- recipes [RUNS] [PATTERN OF NAMES] [--seed N] [--right] [--store]`.
  *
  * Each wrong recipe has to be found, and each right recipe and service has to keep every promise in RUNS runs.
+ * Each 20 of these runs, with their controls, have to test all that the code asks for, as in a strict property.
  * `--right` leaves the wrong recipes out. `--store` saves the run that finds each one, for the tests.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { ScenarioRun } from '../../reports/api/fast-check.ts';
 import { explain, type RunResult, simulate } from '../../reports/api/index.ts';
+import { nextControl, testsExclusion, withControls } from '../../sim/run/controls.ts';
+import { NeverTested, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
 import {
+  BASE_PLAN,
   brokenIn,
   FINDING_RUNS,
   play,
@@ -22,6 +26,10 @@ import { SERVICES } from '../reports/api/recipes/services.ts';
 import { rowPrinter } from './print.ts';
 
 const WRONG_RUNS = 500;
+/** As in the README and in the test that `init` writes. */
+const PROPERTY_RUNS = 20;
+
+type Play = (run: ScenarioRun) => Promise<RunResult>;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -58,15 +66,30 @@ async function findWrong(recipe: Recipe): Promise<void> {
   print(name, `wrong: NOT FOUND in ${WRONG_RUNS} runs`, true);
 }
 
-async function tryRight(
-  name: string,
+/** Returns the runs that have failed, and what a property of these runs would call not tested. */
+async function tryProperty(
   runs: readonly ScenarioRun[],
-  play: (run: ScenarioRun) => Promise<RunResult>,
-): Promise<void> {
+  play: Play,
+): Promise<{ failed: RunResult[]; untested: readonly PartOutcome[] }> {
+  const results: RunResult[] = [];
+  for (const run of runs) results.push(await play(run));
+  const all = new NeverTested();
+  for (const { outcomes } of results) all.add(outcomes);
+  const tested = runs[results.findIndex(({ outcomes }) => testsExclusion(outcomes))];
+  const basis = { parts: all.summary, plain: { plan: BASE_PLAN, seed: tested?.seed ?? '1' }, tested };
+  const controls: (readonly PartOutcome[])[] = [];
+  for (let run = nextControl(basis, controls); run !== undefined; run = nextControl(basis, controls))
+    controls.push((await play(run)).outcomes);
+  const failed = results.filter(({ verdict }) => verdict !== 'kept');
+  return { failed, untested: untestedIn(withControls(all.summary, controls)) };
+}
+
+async function tryRight(name: string, runs: readonly ScenarioRun[], play: Play): Promise<void> {
   const failures: RunResult[] = [];
-  for (const run of runs) {
-    const result = await play(run);
-    if (result.verdict !== 'kept') failures.push(result);
+  for (let from = 0; from < runs.length; from += PROPERTY_RUNS) {
+    const { failed, untested } = await tryProperty(runs.slice(from, from + PROPERTY_RUNS), play);
+    failures.push(...failed);
+    for (const part of untested) print(name, `right: ${part.name} IS NOT TESTED: ${part.why}`, true);
   }
   rightRuns += runs.length;
   accused += failures.length;

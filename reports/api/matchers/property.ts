@@ -5,6 +5,7 @@
 import type { NeverTested } from '../../../sim/trace/outcome.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
 
 /** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again in a repetition. */
 export interface Draw {
@@ -23,6 +24,11 @@ export interface PropertyTotals {
   readonly neverTested: NeverTested;
   /** Whether one of its runs was strict. */
   isStrict: boolean;
+  /** How many runs with code have begun, and not ended. */
+  running: number;
+  /** For the controls: a run with code but without its drawn faults, and a run that has tested `mutual-exclusion`. */
+  plain?: CodeRunOptions;
+  tested?: CodeRunOptions;
 }
 
 export interface Attempt {

@@ -1,13 +1,13 @@
 /**
  * A plugin of fast-check for properties that have a drawn run among their arguments. It changes no other property. It
- * repeats the other arguments with the run, puts the evidence at the top of the error of `fc.assert`, and says at the
- * end what none of the runs has tested.
+ * repeats the other arguments with the run, puts the evidence at the top of the error of `fc.assert`, and at the end
+ * makes the control runs and says what none of the runs has tested.
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { NeverTested } from '../../../sim/trace/outcome.ts';
+import { NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
-import { warnOnce } from '../warnings.ts';
+import { warnOnce, warnOrThrow } from '../warnings.ts';
 import { explain } from '../matchers/explain.ts';
 import {
   type Attempt,
@@ -20,6 +20,8 @@ import {
 } from '../matchers/property.ts';
 import { REPEAT, tokenOf } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { FORGOTTEN_AWAIT } from '../simulate.ts';
+import { controlledParts } from './property-controls.ts';
 import { DRAWS } from './property-runs.ts';
 
 let isInstalled = false;
@@ -38,7 +40,7 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, Attempt>();
   const signal = signalOfTest();
-  const property: PropertyTotals = { neverTested: new NeverTested(), isStrict: false };
+  const property: PropertyTotals = { neverTested: new NeverTested(), isStrict: false, running: 0 };
   let hasDrawn = false;
   let runsLeft = Infinity;
   return {
@@ -65,20 +67,32 @@ function plugin(): fc.PluginInstance<unknown> {
     },
     onAllRunsComplete(details) {
       const { counterexample, runConfiguration: configuration } = details;
-      if (hasDrawn && !details.failed) judgePassed(details, property);
+      if (hasDrawn && !details.failed) return judgePassed(details, property);
       const draw = drawIn(counterexample);
-      if (draw === undefined) return;
+      if (draw === undefined) return undefined;
       draw.attempt = attempts.get(counterexample as object) ?? draw.attempt;
       // An error from here would also end `fc.check`. Only `fc.assert` calls the reporter, see `reportRunDetails`.
       if (configuration.asyncReporter === undefined) configuration.reporter ??= () => report(details, draw);
+      return undefined;
     },
   };
 }
 
 /** A property has passed with runs that it has drawn. One that only repeats a run need not test everything. */
-function judgePassed({ numRuns }: fc.RunDetails<unknown>, { neverTested, isStrict }: PropertyTotals): void {
+function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
+  const { neverTested, isStrict, running, plain } = property;
   checkRepeat(isStrict);
-  const lines = untestedLines(neverTested.parts, numRuns);
+  if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
+  // A synchronous property must get no Promise. It has no run with code that has ended.
+  if (plain === undefined) return judgeParts(neverTested.summary, numRuns, isStrict);
+  return controlledParts(property, plain).then((parts) => judgeParts(parts, numRuns, isStrict));
+}
+
+function judgeParts(parts: readonly PartOutcome[], runs: number, isStrict: boolean): void {
+  const failed = parts.find(({ outcome }) => outcome === 'failed');
+  if (isStrict && failed !== undefined)
+    warnOnce(`the property has passed although ${failed.name} failed; is \`toKeepEveryPromise\` missing?`);
+  const lines = untestedLines(untestedIn(parts), runs);
   if (isStrict && lines.length > 0) throw new Error(lines.join('\n'));
   for (const line of lines) warnOnce(line);
 }

@@ -43,7 +43,7 @@ function brokenSpan({ drawn: { run, visits }, evidence: [broken] }: OpenRun): Sp
   if (broken === undefined) return undefined;
   const { name, atMs } = broken.promise;
   const at = atMs === undefined ? run.end : fromMs(atMs);
-  const [overlap] = name === 'mutual-exclusion' ? overlapsOf(visits) : [];
+  const [overlap] = name === 'mutual-exclusion' ? overlapsOf(visits, at) : [];
   return overlap === undefined ? [at, at] : [overlap[1].from, Math.min(overlap[0].to, overlap[1].to)];
 }
 

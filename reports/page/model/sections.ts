@@ -33,8 +33,14 @@ export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): 
   return visits;
 }
 
-/** Pairs each visit with the earlier one that stays longest, if both are in the section for longer than allowed. */
-export function overlapsOf(visits: readonly Visit[]): readonly (readonly [first: Visit, second: Visit])[] {
+/**
+ * Pairs each visit with the earlier one that stays longest, if both are in the section for longer than allowed, or at
+ * `brokenAt`: the checker also refuses a short overlap that has no cause.
+ */
+export function overlapsOf(
+  visits: readonly Visit[],
+  brokenAt = -1,
+): readonly (readonly [first: Visit, second: Visit])[] {
   const longest = new Map<string, Visit>();
   return visits.flatMap((second) => {
     const first = longest.get(second.section);
@@ -42,6 +48,7 @@ export function overlapsOf(visits: readonly Visit[]): readonly (readonly [first:
     if (first === undefined || first.to <= second.from) return [];
     const together = Math.min(first.to, second.to) - second.from;
     const allowed = Math.max(first.allowed, second.allowed);
+    if (second.from <= brokenAt && brokenAt <= second.from + together) return [[first, second] as const];
     return allowed > 0 && together <= allowed ? [] : [[first, second] as const];
   });
 }

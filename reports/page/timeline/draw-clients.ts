@@ -1,4 +1,5 @@
 import { duration } from '../../../sim/kernel/numbers.ts';
+import { fromMs } from '../../../sim/kernel/time.ts';
 import { OUTCOMES } from '../../../sim/trace/answers.ts';
 import { type CurvePoint, latencyCurves } from '../model/latency-curve.ts';
 import { ALL_CLIENTS } from '../model/logged-run.ts';
@@ -61,8 +62,9 @@ export function drawSections({ pen, theme, view, run, laneOf }: Scene, visits: r
   };
   for (const { section, from, to, party } of visits)
     mark(theme.messages.proposals, `in ${section}`, from, to, [party]);
-  if (run.result?.promises.some(({ name, kept }) => name === 'mutual-exclusion' && !kept) !== true) return;
-  for (const [first, { from, to, party }] of overlapsOf(visits))
+  const broken = run.result?.promises.find(({ name, kept }) => name === 'mutual-exclusion' && !kept);
+  if (broken === undefined) return;
+  for (const [first, { from, to, party }] of overlapsOf(visits, fromMs(broken.atMs ?? -1)))
     mark(theme.bad, 'overlap', from, Math.min(first.to, to), [first.party, party]);
 }
 

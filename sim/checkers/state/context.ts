@@ -126,6 +126,11 @@ export class CheckerContext {
     return isClient(party) && this.plan.clients[clientIndex(processOf(party))]?.external === true;
   }
 
+  /** Whether a client runs code inside the simulation. A program that reports over HTTP does not. */
+  hasCode(party: Party): boolean {
+    return this.plan.clients[clientIndex(party)]?.code !== undefined;
+  }
+
   /** Returns a test of whether a server has the whole history up to this zxid on disk. */
   hasOnDisk(zxid: Zxid): (sid: Sid) => boolean {
     return (sid) => this.log.isPrefix(zxid, this.disks.of(serverParty(sid)));

@@ -1,128 +1,10 @@
-import { sum } from '../../kernel/numbers.ts';
-import { fromMs, type Micros } from '../../kernel/time.ts';
-import { type Party, processOf } from '../../trace/party.ts';
+import { counted } from '../../kernel/numbers.ts';
+import { toMs } from '../../kernel/time.ts';
 import { type EventHandlers, PromiseChecker } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { pathsNamedIn } from './named-paths.ts';
-import {
-  codeFailed,
-  endCheckFailed,
-  ownCheckFailed,
-  sectionOverlap,
-  tokenDoesNotRise,
-  type TokenUse,
-} from './rules.ts';
+import { codeFailed, endCheckFailed, ownCheckFailed, tokenDoesNotRise, type TokenUse } from './rules.ts';
 import { CodeChecker } from './waits.ts';
-
-/** The stay of one client in a section. */
-interface Visit {
-  readonly party: Party;
-  readonly since: Micros;
-  /** How long this client allows another client to be in the section with it. */
-  readonly overlap: Micros;
-}
-
-/** The trace in the evidence starts this long before the first entry, because the fault often comes before it. */
-const EVIDENCE_LEAD: Micros = fromMs(1000);
-
-interface Pause {
-  readonly from: Micros;
-  readonly to: Micros;
-}
-
-/**
- * Promise: the code of at most one client is in a section at a time.
- * Source: the purpose of a lock or an election.
- * Reads: when clients enter and leave sections; their crashes and pauses, and the expiry of their sessions.
- * Cost: a few map operations per entry.
- * Allowed: two clients are both in a section for the `overlap` that one of them has named. The time in which either
- * client is paused does not count. A crash ends a visit.
- * Planted defects: the wrong recipes in test/reports/api/recipes.
- */
-export class MutualExclusion extends CodeChecker {
-  readonly name = 'mutual-exclusion';
-  readonly handlers: EventHandlers = {
-    entered: (party, { section, overlapMs }) => {
-      const visits = this.#visits.get(section) ?? [];
-      const visit = { party, since: this.now, overlap: fromMs(overlapMs) };
-      this.#visits.set(section, [...visits, visit]);
-      if (visits.length === 0) this.pass();
-      for (const other of visits)
-        if (allowedOverlap(other, visit) === 0) this.#overlap(section, other, visit);
-    },
-    left: (party, { section }) => {
-      const first = this.#visits.get(section)?.find((visit) => visit.party === party);
-      this.#end(section, (visit) => visit === first);
-    },
-    crashed: (party) => {
-      for (const section of this.#visits.keys()) this.#end(section, (visit) => visit.party === party);
-    },
-    settlingBegan: () => {
-      for (const section of this.#visits.keys()) this.#end(section, () => true);
-    },
-    paused: (party) => {
-      this.#pauses.set(party, [...this.#pausesOf(party), { from: this.now, to: Infinity }]);
-    },
-    resumed: (party) => {
-      const pauses = this.#pausesOf(party);
-      const last = pauses.at(-1);
-      if (last !== undefined) this.#pauses.set(party, [...pauses.slice(0, -1), { ...last, to: this.now }]);
-    },
-    sessionExpired: (_party, { sessionId }) => {
-      const owner = this.context.clients.ownerOf(sessionId);
-      if (owner !== undefined) this.#expired.set(processOf(owner), this.now);
-    },
-  };
-  readonly #visits = new Map<string, readonly Visit[]>();
-  readonly #pauses = new Map<Party, readonly Pause[]>();
-  /** For each client, when the servers last expired one of its sessions. */
-  readonly #expired = new Map<Party, Micros>();
-
-  #pausesOf(party: Party): readonly Pause[] {
-    return this.#pauses.get(party) ?? [];
-  }
-
-  /** Ends the selected visits. An overlap with an allowance is judged here, because only now is its length known. */
-  #end(section: string, ends: (visit: Visit) => boolean): void {
-    const visits = this.#visits.get(section) ?? [];
-    for (const [index, first] of visits.entries())
-      for (const second of visits.slice(index + 1)) {
-        const limit = allowedOverlap(first, second);
-        const isOver = limit > 0 && (ends(first) || ends(second));
-        if (isOver && this.#activeTime(first, second, this.now) > limit)
-          this.#overlap(section, first, second);
-      }
-    this.#visits.set(
-      section,
-      visits.filter((visit) => !ends(visit)),
-    );
-  }
-
-  /** How long both clients were in the section while neither was paused. */
-  #activeTime(first: Visit, second: Visit, until: Micros): Micros {
-    const pauses = [first.party, second.party].flatMap((party) => this.#pausesOf(party));
-    const paused = pauses.map(({ from, to }) => Math.min(to, until) - Math.max(from, second.since));
-    return until - second.since - sum(paused, (time) => Math.max(0, time));
-  }
-
-  #overlap(section: string, first: Visit, second: Visit): void {
-    const expiredAt = this.#expired.get(first.party);
-    this.fail(
-      { from: first.since - EVIDENCE_LEAD, parties: [...new Set([first.party, second.party])] },
-      sectionOverlap.with({
-        section,
-        first,
-        second,
-        allowed: allowedOverlap(first, second),
-        until: this.now,
-        pause: this.#pausesOf(first.party).findLast(({ from }) => from >= first.since),
-        expiredAt: expiredAt !== undefined && expiredAt >= first.since ? expiredAt : undefined,
-      }),
-    );
-  }
-}
-
-const allowedOverlap = (first: Visit, second: Visit): Micros => Math.max(first.overlap, second.overlap);
 
 /**
  * Promise: the fencing tokens that a resource accepts only rise, and no two clients use the same one.
@@ -138,18 +20,47 @@ export class RisingTokens extends CodeChecker {
     tokenUsed: (party, { resource, token }) => {
       const use = { party, token, at: this.now };
       const last = this.#last.get(resource);
-      if (last === undefined || token > last.token || (token === last.token && party === last.party)) {
-        this.#last.set(resource, use);
-        return this.pass();
-      }
-      this.fail(
-        { from: last.at, parties: [party, last.party] },
-        tokenDoesNotRise.with({ resource, use, last }),
-      );
+      if (last !== undefined && !mayFollow(use, last))
+        return this.fail(
+          { from: last.at, parties: [party, last.party] },
+          tokenDoesNotRise.with({ resource, use, last }),
+        );
+      this.#last.set(resource, use);
+      this.pass();
+      if (last === undefined || last.party === party) return;
+      this.#handovers++;
+      if (this.#mayComeFromZooKeeper(use, last))
+        this.#lastHandover = `\`${resource}\` went from ${last.token} to ${token}`;
     },
   };
   readonly #last = new Map<string, TokenUse>();
+  /** How often a token has followed that of another client. */
+  #handovers = 0;
+  #lastHandover: string | undefined;
+
+  get notTested(): string | undefined {
+    if (this.checked === 0 || this.#lastHandover !== undefined) return undefined;
+    return this.#handovers === 0
+      ? 'no resource got tokens of two clients; let another client use a resource of the same name'
+      : "the tokens do not come from ZooKeeper; use a number such as the czxid of the lock's znode";
+  }
+
+  get witness(): string | undefined {
+    if (this.#lastHandover === undefined) return undefined;
+    return `the token rose at ${counted(this.#handovers, 'change')} of the client; at last ${this.#lastHandover}`;
+  }
+
+  /** A token that is the time of its use always rises, and so does a counter that clients without any request share. */
+  #mayComeFromZooKeeper(use: TokenUse, last: TokenUse): boolean {
+    if (Math.abs(use.token - last.token - toMs(use.at - last.at)) < 1) return false;
+    const client = this.context.applications.of(use.party);
+    if (client === undefined) return true;
+    return client.lastAnswer !== undefined || client.acknowledged.size > 0;
+  }
 }
+
+const mayFollow = (use: TokenUse, last: TokenUse): boolean =>
+  use.party === last.party ? use.token >= last.token : use.token > last.token;
 
 /**
  * Promise: the code of clients neither throws an error that nothing catches, nor waits forever after its session has
@@ -167,7 +78,31 @@ export class CodeSurvives extends CodeChecker {
       if (error === undefined) this.pass();
       else this.fail({ parties: [party] }, codeFailed.with({ party, error }));
     },
+    invoked: (party, { body }) => {
+      if (this.context.hasCode(party) && body.op !== 'closeSession') this.#requests++;
+    },
+    reported: () => this.#onStatement(),
+    entered: () => this.#onStatement(),
+    expected: () => this.#onStatement(),
+    tokenUsed: () => this.#onStatement(),
   };
+  #requests = 0;
+  #hasStated = false;
+
+  get notTested(): string | undefined {
+    if (this.#requests > 0 || this.#hasStated) return undefined;
+    // Code that has had no session is named for that.
+    if (this.context.applications.all.length === 0) return undefined;
+    return 'the code sent no request and reported nothing';
+  }
+
+  get witness(): string {
+    return `the code sent ${counted(this.#requests, 'request')} without an uncaught error or a failed assertion`;
+  }
+
+  #onStatement(): void {
+    this.#hasStated = true;
+  }
 }
 
 /**

@@ -1,4 +1,5 @@
-import { fromMs, type Micros } from '../../kernel/time.ts';
+import { counted } from '../../kernel/numbers.ts';
+import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventHandlers } from '../checker.ts';
 import { note, type Violation, violationLines } from '../rule.ts';
@@ -14,8 +15,8 @@ const suspicionNote = note<Violation>('clue', violationLines);
  * Source: the code itself.
  * Reads: the deadlines, reports and sections of clients; faults, and which servers serve.
  * Cost: one comparison per packet, and a pass over the open deadlines when one of them may be due.
- * Allowed: only a fault-free period counts, so the time starts again after each fault. A crash of the client and the
- * end of the fault phase cancel a deadline.
+ * Allowed: only a fault-free period counts, so the time starts again after each fault that can hinder the client. A
+ * crash of the client and the end of the fault phase cancel a deadline, which is then not met.
  * Planted defects: test/sim/checkers/user-code/deadlines.test.ts.
  */
 export class DeadlinesMet extends CodeChecker {
@@ -25,7 +26,7 @@ export class DeadlinesMet extends CodeChecker {
     ...this.#faultFree.handlers,
     expected: (party, { name, withinMs }) => {
       const deadline = { party, name, since: this.now, limit: fromMs(withinMs) };
-      if (!this.#wasMet.has(name)) this.#wasMet.set(name, false);
+      this.#names.add(name);
       const open = this.#open.get(deadlineKey(party, name));
       // A repeated `within` replaces the open deadline only if its limit is shorter and it is not due later. Otherwise
       // a retry loop could postpone its deadline forever.
@@ -41,29 +42,86 @@ export class DeadlinesMet extends CodeChecker {
     crashed: (party, event, at) => {
       this.#judge();
       this.#faultFree.handlers.crashed?.(party, event, at);
-      for (const [key, open] of this.#open) if (open.party === party) this.#open.delete(key);
+      for (const deadline of this.#open.values())
+        if (deadline.party === party)
+          this.#cancel(deadline, { isByFault: event.isExit !== true || this.#wasHindered(deadline) });
     },
     settlingBegan: () => {
       this.#judge();
-      this.#open.clear();
+      for (const deadline of this.#open.values()) this.#cancel(deadline, { isByFault: false });
     },
   };
   readonly #open = new Map<string, Deadline>();
   /** No open deadline is due before this time. */
   #nextDueAt: Micros = Infinity;
-  /** By name of a deadline: whether any client has met it. */
-  readonly #wasMet = new Map<string, boolean>();
+  readonly #names = new Set<string>();
+  /** The last deadline of each client and name that was met, and that could have come due in the run. */
+  readonly #met = new Map<string, Deadline>();
+  /** By name, describes the deadlines that could not have come due. */
+  readonly #tooLong = new Map<string, string>();
+  #slowest: { readonly deadline: Deadline; readonly took: Micros } | undefined;
+  /** Describes the first deadline that the run has left undecided. */
+  #undecided: string | undefined;
 
   get notTested(): string | undefined {
-    const [name] = [...this.#wasMet].find(([, wasMet]) => !wasMet) ?? [];
-    return name === undefined ? undefined : `the deadline \`${name}\` was neither met nor due in the run`;
+    const met = new Set([...this.#met.values()].map(({ name }) => name));
+    const unmet = [...this.#names].find((name) => !met.has(name));
+    if (unmet !== undefined)
+      return this.#tooLong.get(unmet) ?? `the deadline \`${unmet}\` was neither met nor due in the run`;
+    if (this.#slowest?.took === 0)
+      return 'every deadline was met as soon as it was set; call `within` before the work';
+    return this.#undecided;
+  }
+
+  get witness(): string | undefined {
+    if (this.#slowest === undefined) return undefined;
+    const { deadline, took } = this.#slowest;
+    const faults = took > deadline.limit ? ', with faults' : '';
+    return `clients met ${counted(this.checked, 'deadline')}; the slowest was ${this.#textOf(deadline)}, after ${clockTime(took)}${faults}`;
+  }
+
+  #textOf({ party, name }: Deadline): string {
+    return `\`${name}\` of ${this.context.plainNameOf(party)}`;
   }
 
   #meet(party: Party, name: string): void {
     this.#judge();
-    if (!this.#open.delete(deadlineKey(party, name))) return;
-    this.#wasMet.set(name, true);
+    const key = deadlineKey(party, name);
+    const deadline = this.#open.get(key);
+    if (deadline === undefined) return;
+    this.#open.delete(key);
     this.pass();
+    if (this.#outlastsRun(deadline))
+      this.#tooLong.set(
+        name,
+        `the deadline \`${name}\` lasts for the whole run; shorten it, or make the run longer`,
+      );
+    else this.#met.set(key, deadline);
+    const took = this.now - deadline.since;
+    if (took > (this.#slowest?.took ?? -1)) this.#slowest = { deadline, took };
+    if (took > deadline.limit && this.#dueAt(deadline) === Infinity)
+      this.#undecided ??= `the deadline ${this.#textOf(deadline)} was met late, while a fault stopped its clock; end the fault earlier`;
+  }
+
+  /** The plan of a program that reports over HTTP gets its duration only afterwards. */
+  #outlastsRun({ party, limit }: Deadline): boolean {
+    return this.context.hasCode(party) && limit >= fromMs(this.context.plan.durationMs);
+  }
+
+  #wasHindered({ party, since }: Deadline): boolean {
+    return this.#faultFree.since(party) >= since;
+  }
+
+  #cancel(deadline: Deadline, { isByFault }: { readonly isByFault: boolean }): void {
+    this.#open.delete(deadlineKey(deadline.party, deadline.name));
+    if (isByFault || this.#isNextRound(deadline)) return;
+    this.#undecided ??= `the deadline ${this.#textOf(deadline)} was still open after ${clockTime(this.now - deadline.since)}; let the client run for longer without faults`;
+  }
+
+  /** Code that loops always has a deadline open at the end. It has met the same one before, and is not late yet. */
+  #isNextRound({ party, name, since, limit }: Deadline): boolean {
+    if (this.now - since > limit) return false;
+    return limit <= (this.#met.get(deadlineKey(party, name))?.limit ?? -1);
   }
 
   #dueAt({ party, since, limit }: Deadline): Micros {

@@ -1,39 +1,56 @@
+import { isSessionOver } from '../../../protocol/client-events.ts';
+import { clientAddress } from '../../../protocol/config.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { definitionOf } from '../../plan/fault-kinds.ts';
-import { clientIndex, type Party, serverParty } from '../../trace/party.ts';
+import { clientIndex, isServer, type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
+type Fault = EventOf<'fault' | 'faultEnded'>;
+
+interface Session {
+  readonly client: Party;
+  /** Undefined while the client has no connection to a server that takes writes. */
+  readonly server: Party | undefined;
+}
+
 /**
- * Knows since when nothing has hindered a client. The fault-free period of a client lasts while no fault is in effect
- * and one of its servers serves. The period starts again whenever a fault is injected or ends, and whenever any server
- * starts or stops serving.
+ * Knows since when nothing has hindered a client. A client may wait for any other one, so whatever strikes a client or
+ * its server hinders all. So does whatever strikes the leader or its quorum. The other servers are spare, and their
+ * faults hinder only a client that still has to find a server.
  */
 export class FaultFreePeriod extends TraceReader {
   readonly handlers: EventHandlers = {
-    fault: (_party, fault, at) => {
-      if (fault.struck.length === 0) return;
-      this.#restart(at);
-      if (definitionOf(fault.kind).lasts === 'always') this.#activeFaults.push(faultKey(fault));
+    fault: (_party, fault) => this.#onFault(fault),
+    faultEnded: (_party, fault) => this.#onFaultEnded(fault),
+    established: (party) => void (this.#leader = party),
+    serving: (party) => this.#onStruck([party]),
+    stoppedServing: (party) => this.#onGone(party),
+    exited: (party) => this.#onGone(party),
+    crashed: (party) => {
+      if (isServer(party)) return this.#onGone(party);
+      this.#onSearch();
+      for (const [id, { client }] of this.#sessions) if (client === party) this.#sessions.delete(id);
     },
-    faultEnded: (_party, fault, at) => {
-      this.#restart(at);
-      const index = this.#activeFaults.indexOf(faultKey(fault));
-      if (index >= 0) this.#activeFaults.splice(index, 1);
+    keeperState: (party, event) => this.#onState(party, event),
+    connectFailed: (party) => {
+      if (!isServer(party)) this.#onSearch();
     },
-    serving: (_party, _event, at) => this.#restart(at),
-    stoppedServing: (party, _event, at) => this.#onGone(party, at),
-    crashed: (party, _event, at) => this.#onGone(party, at),
-    exited: (party, _event, at) => this.#onGone(party, at),
   };
   readonly #context: CheckerContext;
-  readonly #beforeChange: (() => void) | undefined;
-  readonly #activeFaults: string[] = [];
+  readonly #beforeChange: () => void;
+  /** The lasting faults, and whether each has hindered from its start. */
+  readonly #faults = new Map<Fault, boolean>();
+  readonly #sessions = new Map<SessionId, Session>();
+  #leader: Party | undefined;
   #restartedAt: Micros = 0;
+  /** When anything last happened, also to a spare server. */
+  #struckAt: Micros = 0;
 
   /** `beforeChange` is called before the period restarts, so that its owner can still judge the old period. */
-  constructor(context: CheckerContext, beforeChange?: () => void) {
+  constructor(context: CheckerContext, beforeChange: () => void) {
     super();
     this.#context = context;
     this.#beforeChange = beforeChange;
@@ -43,18 +60,77 @@ export class FaultFreePeriod extends TraceReader {
   since(client: Party): Micros {
     const { plan, servers } = this.#context;
     const known = plan.clients[clientIndex(client)]?.servers.map(serverParty) ?? [...servers.serving.keys()];
-    const isServed = known.some((server) => servers.isServing(server));
-    return isServed && this.#activeFaults.length === 0 ? this.#restartedAt : Infinity;
+    if (!known.some((server) => servers.isServing(server))) return Infinity;
+    const hasSession = [...this.#sessions.values()].some((session) => session.client === client);
+    if (this.#faults.size === 0) return hasSession ? this.#restartedAt : this.#struckAt;
+    if (!hasSession) return Infinity;
+    return this.#hinders([]) ? Infinity : this.#restartedAt;
   }
 
-  #onGone(party: Party, at: Micros): void {
-    if (this.#context.servers.isServing(party)) this.#restart(at);
+  /** Whether the clients need any of these parties, or of those that a lasting fault impairs. */
+  #hinders(struck: readonly Party[]): boolean {
+    const { servers, quorums } = this.#context;
+    const impaired = [...struck, ...[...this.#faults.keys()].flatMap((fault) => this.#impairedBy(fault))];
+    if (!impaired.every(isServer)) return true;
+    const sound = new Set<Party | undefined>(servers.serving.keys());
+    for (const server of impaired) sound.delete(server);
+    if (!sound.has(this.#leader)) return true;
+    if (!quorums.isQuorum((sid) => sound.has(serverParty(sid)))) return true;
+    return [...this.#sessions.values()].some(({ server }) => !sound.has(server));
   }
 
-  #restart(at: Micros): void {
-    this.#beforeChange?.();
-    this.#restartedAt = at;
+  /** A fault of some links leaves the leader its other links. */
+  #impairedBy({ kind, struck }: Fault): readonly Party[] {
+    return definitionOf(kind).targetKind === 'links'
+      ? struck.filter((party) => party !== this.#leader)
+      : struck;
+  }
+
+  #onFault(fault: Fault): void {
+    if (fault.struck.length === 0) return;
+    const impaired = this.#impairedBy(fault);
+    this.#onStruck(impaired);
+    if (definitionOf(fault.kind).lasts === 'always') this.#faults.set(fault, this.#hinders(impaired));
+  }
+
+  /** A server that had clients may still hold their requests, and pass them on when its fault ends. */
+  #onFaultEnded(ended: Fault): void {
+    this.#onStruck(this.#impairedBy(ended));
+    const fault = [...this.#faults.keys()].find((active) => faultKey(active) === faultKey(ended));
+    if (fault === undefined) return;
+    if (this.#faults.get(fault) === true) this.#restartedAt = this.#context.now;
+    this.#faults.delete(fault);
+  }
+
+  #onState(client: Party, { state, sessionId, server: address }: EventOf<'keeperState'>): void {
+    this.#onSearch();
+    // The time that a client without a session was given stays given.
+    if (!this.#sessions.has(sessionId)) this.#restartedAt = this.#struckAt;
+    // A library may give a session up without a word, and open another one.
+    for (const [id, old] of this.#sessions)
+      if (old.client === client && old.server === undefined) this.#sessions.delete(id);
+    const spec = this.#context.plan.ensemble.servers.find((server) => clientAddress(server) === address);
+    if (isSessionOver(state)) this.#sessions.delete(sessionId);
+    else this.#sessions.set(sessionId, { client, server: state === 'SyncConnected' ? spec?.sid : undefined });
+  }
+
+  /** A client that looks for a server may have tried one that a fault impairs. */
+  #onSearch(): void {
+    if (this.#faults.size === 0) return;
+    this.#beforeChange();
+    this.#struckAt = this.#context.now;
+    this.#restartedAt = this.#context.now;
+  }
+
+  #onGone(server: Party): void {
+    if (this.#context.servers.isServing(server)) this.#onStruck([server]);
+  }
+
+  #onStruck(parties: readonly Party[]): void {
+    this.#beforeChange();
+    this.#struckAt = this.#context.now;
+    if (this.#hinders(parties)) this.#restartedAt = this.#context.now;
   }
 }
 
-const faultKey = ({ text, struck }: EventOf<'fault' | 'faultEnded'>): string => `${text} ${struck.join()}`;
+const faultKey = ({ text, struck }: Fault): string => `${text} ${struck.join()}`;

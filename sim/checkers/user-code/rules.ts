@@ -13,6 +13,8 @@ interface SectionOverlap {
   readonly second: { readonly party: Party; readonly since: Micros };
   /** How long both clients were allowed to be in the section. */
   readonly allowed: Micros;
+  /** Whether that time applied, because something had happened that one of them could learn late. */
+  readonly wasExcused: boolean;
   readonly until: Micros;
   /** The last pause of the first client inside the section. `to` is Infinity if the pause has not ended. */
   readonly pause: { readonly from: Micros; readonly to: Micros } | undefined;
@@ -20,17 +22,20 @@ interface SectionOverlap {
   readonly expiredAt: Micros | undefined;
 }
 
+const NO_CAUSE =
+  '`overlap` does not apply: neither had just lost its session, its connection or a znode, or been paused';
+
 export const sectionOverlap = rule<SectionOverlap>(
   'section-overlap',
-  ({ section, first, second, allowed, until, pause, expiredAt }, { who, when }) => {
-    const stay =
-      allowed === 0
-        ? 'was still in it'
-        : `stayed in it for more than ${clockTime(allowed)}, until ${clockTime(until)}`;
+  ({ section, first, second, allowed, wasExcused, until, pause, expiredAt }, { who, when }) => {
+    const stay = wasExcused
+      ? `stayed in it for more than ${clockTime(allowed)}, until ${clockTime(until)}`
+      : 'was still in it';
     const pauseEnd = pause === undefined || pause.to > until ? '' : `, until ${clockTime(pause.to)}`;
     return [
       `${who(second.party)} entered \`${section}\` ${when(second.since)}`,
       `but ${who(first.party)}, which had entered it ${when(first.since)}, ${stay}`,
+      ...(allowed > 0 && !wasExcused ? [NO_CAUSE] : []),
       ...(pause === undefined ? [] : [`${who(first.party)} was paused ${when(pause.from)}${pauseEnd}`]),
       ...(expiredAt === undefined
         ? []

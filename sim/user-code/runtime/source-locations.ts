@@ -37,6 +37,9 @@ export const userLocation = (call: Error): string | undefined =>
 export const userOrLibraryLocation = (call: Error): string | undefined =>
   userLocation(call) ?? locationsIn(call)[0];
 
+/** Whether the innermost frame outside of Node is in a library. */
+export const isInLibrary = (call: Error): boolean => locationsIn(call)[0] !== userLocation(call);
+
 /** Captures the current stack. */
 export function captureCall(): Error {
   const depth = Error.stackTraceLimit;

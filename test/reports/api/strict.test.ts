@@ -58,16 +58,16 @@ it.each<[string, ClientFunction, string[]]>([
   [
     'takes `enter` in vain',
     (_, { sleep, enter }) => sleep('1h').then(() => enter('x')),
-    ['mutual-exclusion'],
+    ['mutual-exclusion', 'code-survives'],
   ],
   [
     'never gets to its call',
     (_, given) => given.sleep('1h').then(() => given.useToken('x', 1)),
-    ['rising-tokens'],
+    ['rising-tokens', 'code-survives'],
   ],
   ['sets a deadline after the end', (_, { within }) => within('1h', 'done'), ['deadlines-met']],
-  ['only copies its context', (_, given) => ({ ...given }).sleep('1h'), []],
-  ['enters its section', withoutLock, []],
+  ['only copies its context', (_, given) => ({ ...given }).report('x'), []],
+  ['enters its section alone', withoutLock, ['mutual-exclusion']],
 ])('code that %s leaves the right checks not tested', async (_, one, names) => {
   const { outcomes, verdict } = await simulate(planWith(), { clients: { one }, strict: true });
   expect(untestedIn(outcomes).map(({ name }) => name)).toEqual(names);
@@ -105,6 +105,7 @@ it('an unknown option gets a warning with the right word, and is an error if str
   expect(await warningsOf(() => simulate(planWith(), options))).toEqual([
     'simulate has no option `endCheck`; did you mean `endChecks`?',
     'enter has no option `overlaps`; did you mean `overlap`?',
+    expect.stringContaining('only one client entered'),
   ]);
   expect(() => simulate(planWith(), { ...options, strict: true })).toThrow('did you mean `endChecks`?');
 });
@@ -125,18 +126,22 @@ describe('a property', () => {
 
   it('warns of a plan for code that ran without it, and fails if strict', async () => {
     const text = 'not tested in any of 4 runs: the code of one';
-    expect(await warningsOf(() => property(() => ({}), false))).toEqual([expect.stringContaining(text)]);
+    expect(await warningsOf(() => property(() => ({}), false))).toContainEqual(expect.stringContaining(text));
     await expect(property(() => ({}), true)).rejects.toThrow(text);
   });
 
-  it('has tested a section that only some of its runs enter', async () => {
+  it('has tested a deadline that only some of its runs set', async () => {
     const from =
       (first: number) =>
       (run: number): Record<string, ClientFunction> => ({
-        one: (_, { enter }) => (run >= first ? enter('x') : undefined),
+        one: async (_, { within, sleep, report }) => {
+          if (run >= first) within('1s', 'x');
+          await sleep('1ms');
+          report('x');
+        },
       });
     await expect(property(from(2), true)).resolves.toBeUndefined();
-    await expect(property(from(4), true)).rejects.toThrow('no client entered a section');
+    await expect(property(from(4), true)).rejects.toThrow('no client set a deadline');
   });
 
   it.each([
@@ -144,7 +149,7 @@ describe('a property', () => {
     [true, 1],
   ])('that does not use ZABSIM_REPEAT says so (strict: %s)', (strict, status) => {
     const script = `import { planAt, simulate } from 'zabsim'; import { faultsAround, fc } from 'zabsim/fast-check';
-      const clients = { one() {} }, plan = { ...planAt('first'), expectations: [], timeline: [] };
+      const clients = { one: (_, { report }) => report('x') }, plan = { ...planAt('first'), expectations: [], timeline: [] };
       const run = async ({ plan, seed }) => void (await simulate(plan, { seed, clients, strict: ${strict} }));
       await fc.assert(fc.asyncProperty(faultsAround(plan, clients), run), { numRuns: 1, seed: 1 });`;
     const token = tokenOf({ arbitrary: 'else', plan: planAt('first'), seed: '1', ownFaults: 0, attempt: {} });

@@ -120,14 +120,13 @@ const endlessReset: Recipe = {
 };
 
 /** Leads for a while, and then lets the next one lead. */
-const takingTurns: ClientFunction = (first, { sleep, enter, leave, within }) =>
+const takingTurns: ClientFunction = (first, { sleep, report, within }) =>
   withSessions(first, async (zk) => {
     within(DEADLINE, 'leader');
     await ensure(zk, '/leader');
     const { path } = await acquire(zk, '/leader');
-    enter('leader', UNNOTICED);
+    report('leader');
     await sleep('2s');
-    leave('leader');
     await remove(zk, path);
   });
 

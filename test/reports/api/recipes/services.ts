@@ -8,7 +8,7 @@ import {
   type ZooKeeper,
 } from '../../../../reports/api/index.ts';
 import { acquire, createPlace, placesIn, predecessor, takePlaceAgain } from './lock.ts';
-import type { Clients } from './recipe.ts';
+import { type Clients, UNNOTICED } from './recipe.ts';
 import {
   changeOf,
   disconnected,
@@ -113,10 +113,8 @@ const registration: ClientFunction = (first, { name }) =>
     await changeOf(zk, `/${name}`);
   });
 
-const renewal = service(async (zk, { name, sleep, enter, leave }) => {
+const renewal = service(async (zk, { name, sleep }) => {
   await ensure(zk, `/${name}`, ZOO_EPHEMERAL);
-  enter(`start of ${name}`);
-  leave(`start of ${name}`);
   for (;;) {
     await sleep('200ms');
     await ensure(zk, `/${name}`, ZOO_EPHEMERAL);
@@ -164,12 +162,13 @@ const controller: ClientFunction = (first) =>
   });
 
 /** The leader does a job now and then, and looks every second whether it still leads. */
-const cron = service(async (zk, { name, sleep, enter, leave }) => {
+const cron = service(async (zk, { sleep, enter, leave }) => {
   for (let second = 0; ; second++) {
     await ensure(zk, '/cron', ZOO_EPHEMERAL);
     if ((await isOwn(zk, '/cron')) && second % 9 === 0) {
-      enter(`job of ${name}`);
-      leave(`job of ${name}`);
+      enter('job', UNNOTICED);
+      await sleep('2s');
+      leave('job');
     }
     await sleep('1s');
   }

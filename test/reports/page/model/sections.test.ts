@@ -59,6 +59,11 @@ describe('an overlap', () => {
   const pairsOf = (...visits: readonly Visit[]): readonly (readonly number[])[] =>
     overlapsOf(visits).map((pair) => pair.map(({ party }) => party));
 
+  it('that is short enough is found only if the promise was broken during it', () => {
+    const visits = [stay(ann, 0, 50), stay(ben, 10, 20, { allowed: 30 })];
+    expect([9, 10, 20, 21].map((at) => overlapsOf(visits, at).length)).toEqual([0, 1, 1, 0]);
+  });
+
   it('is found for each client that enters while another one stays, however briefly', () => {
     expect(pairsOf(stay(ann, 0, 50), stay(ben, 10, 10), stay(cat, 30, 90), stay(ben, 60, 70))).toEqual([
       [ann, ben],

@@ -1,66 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { clientParty } from '../../../../sim/trace/party.ts';
-import { TraceBuilder } from '../../../support/sim/trace-builder.ts';
-
-const ALICE = clientParty(0);
-const BOB = clientParty(1);
-const SECTION = 'critical section';
+import {
+  ALICE,
+  BOB,
+  createRequest,
+  getDataRequest,
+  TraceBuilder,
+} from '../../../support/sim/trace-builder.ts';
+import { APP, CodeTrace, type Steps } from './code-trace.ts';
 
 const setUp = (plan = {}): TraceBuilder => new TraceBuilder({ clients: [{ code: [] }, { code: [] }], plan });
-
-const enter = (trace: TraceBuilder, client: number, overlapMs = 0): TraceBuilder =>
-  trace.emit(client, { type: 'entered', section: SECTION, overlapMs });
-const leave = (trace: TraceBuilder, client: number): TraceBuilder =>
-  trace.emit(client, { type: 'left', section: SECTION });
-
-describe('mutual-exclusion', () => {
-  const NAME = 'mutual-exclusion';
-
-  it('is kept while clients enter one after the other', () => {
-    const trace = setUp();
-    for (const client of [ALICE, BOB, ALICE]) leave(enter(trace, client), client);
-    expect(trace.broken).toEqual([]);
-    expect(trace.checker(NAME).checked).toBe(3);
-  });
-
-  it('is broken if a client enters while another one is in the section, which may have been paused', () => {
-    const trace = enter(setUp(), ALICE).emit(ALICE, { type: 'paused' });
-    enter(trace, BOB);
-    expect(trace.broken).toEqual([NAME]);
-    expect(trace.evidence(NAME).split('\n')).toEqual([
-      'client bob entered `critical section` at 0.003 s',
-      'but client alice, which had entered it at 0.001 s, was still in it',
-      'client alice was paused at 0.002 s',
-    ]);
-  });
-
-  it('is broken if the code of one client is in the section twice', () => {
-    expect(enter(enter(setUp(), ALICE), ALICE).broken).toEqual([NAME]);
-  });
-
-  it('is kept if the client has crashed in the section', () => {
-    const trace = enter(setUp(), ALICE).crash(ALICE);
-    expect(enter(trace, BOB).broken).toEqual([]);
-  });
-
-  it('allows two clients for as long as the section says, not counting pauses', () => {
-    const trace = enter(setUp(), ALICE, 100);
-    enter(trace, BOB, 100)
-      .wait(50)
-      .emit(ALICE, { type: 'paused' })
-      .wait(1000)
-      .emit(ALICE, { type: 'resumed' });
-    expect(leave(trace.wait(40), ALICE).broken).toEqual([]);
-    enter(trace, ALICE, 100).wait(101);
-    expect(leave(trace, BOB).broken).toEqual([NAME]);
-  });
-
-  it('is judged at the end of the fault phase for clients that never leave', () => {
-    const trace = enter(enter(setUp(), ALICE, 100), BOB, 100).wait(200);
-    expect(trace.broken).toEqual([]);
-    expect(trace.emit(0, { type: 'settlingBegan' }).broken).toEqual([NAME]);
-  });
-});
 
 describe('rising-tokens', () => {
   const use = (trace: TraceBuilder, client: number, token: number): TraceBuilder =>
@@ -84,6 +32,44 @@ describe('rising-tokens', () => {
   ])('is broken by %i after 5, which is %s', (token) => {
     expect(use(use(setUp(), BOB, 5), ALICE, token).broken).toEqual(['rising-tokens']);
   });
+
+  const HELD = 'held: the token rose at 1 change of the client; at last `store` went from 5 to 90';
+  const reads: Steps = (t) => t.asks(BOB, getDataRequest('/'));
+
+  it.each<[string, string, Steps]>([
+    ['a client that has read', HELD, (t) => use(t.with(reads), BOB, 90)],
+    [
+      'a client that has sent a multi',
+      HELD,
+      (t) => use(t.asks(BOB, { op: 'multi', ops: [createRequest('/a')] }), BOB, 90),
+    ],
+    ['a program that reports over HTTP', HELD, (t) => use(t, APP, 90)],
+    ['a client without a request', 'do not come from ZooKeeper', (t) => use(t, BOB, 90)],
+    ['the clock', 'do not come from ZooKeeper', (t) => use(t.with(reads), BOB, 8)],
+    ['the same client', 'no resource got tokens of two clients', (t) => use(t, ALICE, 90)],
+    ['the past of the same client', 'broken', (t) => use(t, ALICE, 4)],
+    [
+      'another resource',
+      'no resource got',
+      (t) => t.emit(BOB, { type: 'tokenUsed', resource: 'own', token: 1 }),
+    ],
+  ])('with a second token from %s gives: %s', (_, verdict, steps) => {
+    expect(
+      new CodeTrace()
+        .with((t) => use(t, ALICE, 5))
+        .with(steps)
+        .verdictOf('rising-tokens'),
+    ).toContain(verdict);
+  });
+});
+
+it.each<[string, string, Steps]>([
+  ['a request', 'held: the code sent 1 request', (t) => t.invoke(ALICE, getDataRequest('/'))],
+  ['a report', 'held', (t) => t.emit(ALICE, { type: 'reported', name: 'x', value: '1' })],
+  ['only a close', 'sent no request', (t) => t.invoke(ALICE, { op: 'closeSession' })],
+  ['only a request of the scenario', 'sent no request', (t) => t.invoke(APP, getDataRequest('/'))],
+])('code-survives after %s gives: %s', (_, verdict, steps) => {
+  expect(new CodeTrace().with(steps).verdictOf('code-survives')).toContain(verdict);
 });
 
 it('code-survives is broken by an error, and not by code that has nothing more to do', () => {

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientFunction } from '../../../../reports/api/index.ts';
+import { sessionId } from '../../../../protocol/ids.ts';
+import { NO_TXNS } from '../../../../protocol/zxid.ts';
+import { ALICE, BOB } from '../../../support/sim/trace-builder.ts';
+import { APP, CodeTrace, RUN_MS, type Steps } from './code-trace.ts';
 import { brokenIn, type Clients, run } from './waiting-code.ts';
 
 describe('within', () => {
@@ -43,5 +47,148 @@ describe('within', () => {
     ],
   ])('is kept (%s) with %s', async (isKept, _what, clients, faults) => {
     expect(brokenIn(await run(clients, faults))).toEqual(isKept ? [] : ['deadlines-met']);
+  });
+});
+
+const NAME = 'deadlines-met';
+const within =
+  (withinMs = 100, client = ALICE, name = 'done'): Steps =>
+  (t) =>
+    t.emit(client, { type: 'expected', name, withinMs });
+const done: Steps = (t) => t.emit(ALICE, { type: 'reported', name: 'done', value: 'null' });
+
+describe('the clock of a deadline', () => {
+  const moves: Steps = (t) => t.is(BOB, 'SyncConnected', { server: 3 });
+  const NEW = { session: sessionId('0x99') };
+
+  it.each<[string, boolean, Steps]>([
+    ['a pause of a spare server', false, (t) => t.strike('pause', 3)],
+    ['a pause of the server of a client', true, (t) => t.with(moves).strike('pause', 3)],
+    ['a pause of the server of a crashed client', false, (t) => t.with(moves).crash(BOB).strike('pause', 3)],
+    [
+      'a pause of the server of a closed client',
+      false,
+      (t) => t.with(moves).is(BOB, 'Closed').strike('pause', 3),
+    ],
+    ['a pause of a leader without clients', true, (t) => t.lead(3, 2).strike('pause', 3)],
+    ['pauses of a majority', true, (t) => t.strike('pause', 2).strike('pause', 3)],
+    ['a pause after the crash of another server', true, (t) => t.crash(2).strike('pause', 3)],
+    ['a pause of another client', true, (t) => t.strike('pause', BOB)],
+    ['a pause that has ended', false, (t) => t.strike('pause', 3).strike('pause', BOB).heal('pause', BOB)],
+    ['a fault that does not last', false, (t) => t.strike('expire', BOB)],
+    ['a fault without a target', false, (t) => t.is(ALICE, 'Closed').strike('pause')],
+    ['a slow link to a spare server', false, (t) => t.strike('link', 1, 3)],
+    ['slow links to all followers', true, (t) => t.strike('link', 1, 2, 3)],
+    ['a slow link of the client', true, (t) => t.strike('link', 1, ALICE)],
+    [
+      'any fault while a client looks for a server',
+      true,
+      (t) => t.is(BOB, 'Disconnected').is(APP, 'Closed').strike('pause', 3),
+    ],
+    [
+      'any fault after it has found one',
+      false,
+      (t) => t.is(BOB, 'Disconnected').is(BOB, 'SyncConnected', NEW).strike('pause', 3),
+    ],
+    ['any fault while the client has no session', true, (t) => t.is(ALICE, 'Closed').strike('pause', 3)],
+    ['a lost connection without a fault', false, (t) => t.is(ALICE, 'Disconnected')],
+    ['a time in which no server serves', true, (t) => t.crash(1).crash(2).crash(3)],
+  ])('stops during %s: %s', (_, stops, steps) => {
+    expect(new CodeTrace().with(steps).with(within()).wait(500).settle().breaks(NAME)).toBe(!stops);
+  });
+
+  const refused = { type: 'connectFailed', address: '', reason: 'refused' } as const;
+
+  it.each<[string, boolean, Steps, Steps?]>([
+    ['the crash of the leader', true, (t) => t.crash(1)],
+    ['the exit of the leader', true, (t) => t.emit(1, { type: 'exited', code: 1, reason: '' })],
+    ['the crash of a spare server', false, (t) => t.strike('crash', 3).crash(3)],
+    ['that crash, for a client without a session', true, (t) => t.is(ALICE, 'Closed').crash(3)],
+    ['that crash, before a new session', true, (t) => t.crash(3).is(ALICE, 'SyncConnected', NEW)],
+    ['that crash, before a reconnect', false, (t) => t.crash(3).is(ALICE, 'SyncConnected')],
+    ['the crash of a server that did not serve', false, (t) => t.crash(1), (t) => t.crash(1)],
+    ['the return of a quorum', true, (t) => t.serve(2), (t) => t.crash(2).crash(3)],
+    ['an expiry', true, (t) => t.strike('expire', BOB)],
+    ['the end of a spare pause', false, (t) => t.heal('pause', 3), (t) => t.strike('pause', 3)],
+    [
+      'the end of a pause that a client has fled',
+      true,
+      (t) => t.heal('pause', 3),
+      (t) => t.with(moves).strike('pause', 3).is(BOB, 'SyncConnected'),
+    ],
+    ['a refusal of a client during a fault', true, (t) => t.strike('refuse', 3).emit(BOB, refused)],
+    ['a refusal of a server during a fault', false, (t) => t.strike('refuse', 3).emit(2, refused)],
+    ['a reconnect during a fault', true, (t) => t.strike('refuse', 3).is(BOB, 'SyncConnected')],
+  ])('starts again at %s: %s', (_, restarts, steps, before = () => undefined) => {
+    const isMissed = (firstMs: number, thenMs: number): boolean =>
+      new CodeTrace()
+        .with(before)
+        .with(within())
+        .wait(firstMs)
+        .with(steps)
+        .wait(thenMs)
+        .with(done)
+        .breaks(NAME);
+    expect([isMissed(60, 60), isMissed(60, 100), isMissed(100, 0)]).toEqual([!restarts, true, true]);
+  });
+});
+
+describe('a deadline of 100 ms', () => {
+  const OPEN = 'the deadline `done` of alice was still open';
+  const again: Steps = (t) => t.with(done).with(within());
+  const exits: Steps = (t) => t.emit(ALICE, { type: 'crashed', lost: 0, durableZxid: NO_TXNS, isExit: true });
+
+  it.each<[string, string, Steps]>([
+    [
+      'is met just in time',
+      'held: clients met 1 deadline; the slowest was `done` of alice, after 0.100 s',
+      (t) => t.wait(99).with(done).with(done),
+    ],
+    ['is met 1 ms late', 'broken', (t) => t.wait(100).with(done)],
+    ['is met twice', 'after 0.050 s', (t) => t.wait(49).with(again).with(done)],
+    ['is met at once', 'as soon as it was set', (t) => t.atOnce().with(done)],
+    [
+      'is met after a fault',
+      'with faults',
+      (t) => t.strike('pause', 1).wait(500).heal('pause', 1).with(done),
+    ],
+    ['is met in time during a fault', 'held', (t) => t.strike('pause', 1).wait(98).with(done)],
+    ['is met late during a fault', 'was met late', (t) => t.strike('pause', 1).wait(99).with(done)],
+    ['is never met', 'neither met nor due', (t) => t.crash(ALICE).wait(500)],
+    ['passes before a crash', 'broken', (t) => t.wait(100).crash(ALICE)],
+    ['passes after the crash of another', 'broken', (t) => t.crash(BOB).wait(100)],
+    ['is shortened', 'broken', (t) => t.with(within(10)).wait(20).with(done)],
+    ['is postponed by a shorter one', 'broken', (t) => t.wait(80).with(within(90)).wait(30).with(done)],
+    ['is open for the next round', 'held', (t) => t.with(again).wait(99)],
+    ['is overdue during a fault', OPEN, (t) => t.with(again).strike('pause', 1).wait(99)],
+    ['is followed by a longer one', OPEN, (t) => t.with(done).with(within(101))],
+    ['is met by only one client', 'of bob was still open', (t) => t.with(done).with(within(100, BOB))],
+    ['is followed by one that a crash ends', 'held', (t) => t.with(done).with(within(200)).crash(ALICE)],
+    ['is followed by one that an exit ends', OPEN, (t) => t.with(done).with(within(200)).with(exits)],
+    [
+      'is followed by an exit after a fault',
+      'held',
+      (t) => t.with(done).with(within(200)).strike('expire', ALICE).with(exits),
+    ],
+    [
+      'stands beside one as long as the run',
+      'the whole run',
+      (t) =>
+        t
+          .with(done)
+          .with(within(RUN_MS, BOB, 'work'))
+          .enter(BOB),
+    ],
+    [
+      'stands beside a slightly shorter one',
+      'held',
+      (t) =>
+        t
+          .with(done)
+          .with(within(RUN_MS - 1, BOB, 'work'))
+          .enter(BOB),
+    ],
+  ])('that %s gives: %s', (_, verdict, steps) => {
+    expect(new CodeTrace().with(within()).with(steps).settle().verdictOf(NAME)).toContain(verdict);
   });
 });

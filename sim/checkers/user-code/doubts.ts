@@ -1,0 +1,184 @@
+import { isSessionOver } from '../../../protocol/client-events.ts';
+import { isSequential } from '../../../protocol/database/path.ts';
+import type { Txn } from '../../../protocol/database/txn.ts';
+import type { SessionId } from '../../../protocol/ids.ts';
+import type { Zxid } from '../../../protocol/zxid.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import type { Micros } from '../../kernel/time.ts';
+import { isClient, type Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { parentOf } from '../state/model/argument-rules.ts';
+import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+import { changesOf, type PathRequest, pathRequestsIn, type ZnodeChange } from './znode-changes.ts';
+
+/** Something that has happened to a process, and that it may learn late. */
+export interface Doubt {
+  /**
+   * - `loss`: its session has ended, or another process has deleted its znode.
+   * - `change`: another process has changed a znode that it uses.
+   * - `absence`: it was paused, had no connection or had a wrong clock. That alone takes no lock away.
+   */
+  readonly kind: 'loss' | 'change' | 'absence';
+  /** As a noun phrase: `the end of its session`. */
+  readonly what: string;
+  /** When the process learned of it, or was back. */
+  until: Micros;
+  /** An answer about the znode shows the change from this txn on. */
+  readonly zxid?: Zxid;
+}
+
+/** The most telling kind comes first. */
+export const DOUBT_KINDS: readonly Doubt['kind'][] = ['loss', 'change', 'absence'];
+
+class Process {
+  /** The last doubt about each subject: a session, a connection, a path, `pause` or `clock`. */
+  readonly doubts = new Map<string, Doubt>();
+  /** For each session, whether the process takes it for open. */
+  readonly sessions = new Map<SessionId, boolean>();
+  readonly created = new Set<string>();
+  readonly used = new Set<string>();
+  /** For each znode whose children the process has listed, whether it has set a watch. */
+  readonly listed = new Map<string, boolean>();
+  /** The paths of its persistent watches. */
+  readonly watched = new Set<string>();
+  isClosing = false;
+
+  begin(subject: string, doubt: Omit<Doubt, 'until'>): void {
+    this.doubts.set(subject, { ...doubt, until: Infinity });
+  }
+
+  end(subject: string, at: Micros): void {
+    const doubt = this.doubts.get(subject);
+    if (doubt?.until === Infinity) doubt.until = at;
+  }
+
+  onSessionOver(session: SessionId, at: Micros): void {
+    this.sessions.set(session, false);
+    this.end(session, at);
+    this.end(`connection ${session}`, at);
+  }
+
+  onAnswered(request: PathRequest, zxid: Zxid, at: Micros): void {
+    const { op, path } = request;
+    if (op === 'addWatch') this.watched.add(path);
+    else if (op === 'getChildren' || op === 'getChildren2') this.listed.set(path, request.watch);
+    else if (!isSequential(path)) this.used.add(path);
+    if (zxid >= (this.doubts.get(path)?.zxid ?? Infinity)) this.end(path, at);
+  }
+
+  /** Others come and go in the queue of a lock all the time, so that concerns only a process that watches the queue. */
+  onChange({ path, how }: ZnodeChange, zxid: Zxid, at: Micros): void {
+    const parent = parentOf(path);
+    const change = { kind: 'change', what: `a change of ${path}`, zxid } as const;
+    if (how === 'deleted' && this.created.delete(path))
+      return this.begin(isSequential(path) ? parent : path, {
+        kind: 'loss',
+        what: `the loss of ${path}`,
+        zxid,
+      });
+    if (this.used.has(path) || this.created.has(path)) this.#beginChange(path, change);
+    if (this.#watches(path)) this.doubts.set('watch', { ...change, until: at });
+    if (how === 'changed' || !this.listed.has(parent)) return;
+    if (this.listed.get(parent) === true || !isSequential(path)) this.#beginChange(parent, change);
+  }
+
+  #beginChange(path: string, change: Omit<Doubt, 'until'>): void {
+    const known = this.doubts.get(path);
+    if (known?.kind !== 'loss' || known.until < Infinity) this.begin(path, change);
+  }
+
+  #watches(path: string): boolean {
+    return this.watched.has(path) || (path !== '/' && this.#watches(parentOf(path)));
+  }
+}
+
+/** Knows the causes for which `overlap` excuses a holder. What a process does itself is no such cause. */
+export class Doubts extends TraceReader {
+  readonly handlers: EventHandlers = {
+    paused: (party) => this.#onAbsent([party], 'pause', 'a pause'),
+    resumed: (party, _event, at) => this.#processes.get(party)?.end('pause', at),
+    fault: (_party, { kind, struck }) => {
+      if (kind === 'clock') this.#onAbsent(struck, 'clock', 'a fault of its clock');
+    },
+    faultEnded: (_party, { kind, struck }, at) => {
+      if (kind === 'clock') for (const party of struck) this.#processes.get(party)?.end('clock', at);
+    },
+    crashed: (party) => void this.#processes.delete(party),
+    keeperState: (party, event, at) => this.#onState(this.#of(party), event, at),
+    invoked: (party, { body }) => {
+      if (body.op === 'closeSession') this.#of(party).isClosing = true;
+    },
+    answered: (party, { zxid }, at) => {
+      const body = this.#context.clients.answered?.body;
+      if (body?.op === 'closeSession') this.#of(party).isClosing = false;
+      for (const request of pathRequestsIn(body)) this.#of(party).onAnswered(request, zxid, at);
+    },
+    committed: () => this.#onCommitted(),
+    established: () => this.#onCommitted(),
+  };
+  readonly #context: CheckerContext;
+  readonly #processes = new Map<Party, Process>();
+
+  constructor(context: CheckerContext) {
+    super();
+    this.#context = context;
+  }
+
+  /**
+   * Returns the doubts that excuse a holder now. `allowed` is the time that it has to react. A program that reports
+   * over HTTP does not say which session it has, so the doubts of all clients count for it.
+   */
+  excusing(
+    { party, since }: { readonly party: Party; readonly since: Micros },
+    allowed: Micros,
+  ): readonly Doubt[] {
+    const processes = this.#context.hasCode(party) ? [this.#of(party)] : [...this.#processes.values()];
+    const oldest = { loss: since - allowed, change: since, absence: this.#context.now - allowed };
+    return processes.flatMap(({ doubts }) =>
+      [...doubts.values()].filter(({ kind, until }) => until > oldest[kind]),
+    );
+  }
+
+  #of(party: Party): Process {
+    return getOrAdd(this.#processes, party, () => new Process());
+  }
+
+  #onAbsent(parties: readonly Party[], subject: string, what: string): void {
+    for (const party of parties.filter(isClient)) this.#of(party).begin(subject, { kind: 'absence', what });
+  }
+
+  #onState(process: Process, { state, sessionId }: EventOf<'keeperState'>, at: Micros): void {
+    if (isSessionOver(state)) return process.onSessionOver(sessionId, at);
+    if (state !== 'SyncConnected') {
+      if (process.sessions.has(sessionId))
+        process.begin(`connection ${sessionId}`, { kind: 'absence', what: 'the loss of its connection' });
+      return;
+    }
+    // A library may give a session up without a word, and open another one.
+    if (!process.sessions.has(sessionId))
+      for (const old of process.sessions.keys())
+        if (process.doubts.get(`connection ${old}`)?.until === Infinity) process.onSessionOver(old, at);
+    process.sessions.set(sessionId, true);
+    process.end(`connection ${sessionId}`, at);
+  }
+
+  #onCommitted(): void {
+    for (const txn of this.#context.log.added) {
+      const changes = changesOf(txn.body);
+      for (const process of this.#processes.values())
+        if (process.sessions.has(txn.sessionId)) this.#onOwn(process, txn, changes);
+        else for (const change of changes) process.onChange(change, txn.zxid, this.#context.now);
+    }
+  }
+
+  #onOwn(process: Process, { body, sessionId }: Txn, changes: readonly ZnodeChange[]): void {
+    for (const { path, how } of changes) {
+      if (how === 'created') process.created.add(path);
+      if (how === 'deleted') process.created.delete(path);
+    }
+    if (body.type !== 'closeSession' || process.isClosing) return;
+    process.begin(sessionId, { kind: 'loss', what: 'the end of its session' });
+    if (process.sessions.get(sessionId) === false) process.end(sessionId, this.#context.now);
+  }
+}

@@ -1,0 +1,47 @@
+import { AssertionError } from 'node:assert';
+import { isInLibrary } from './source-locations.ts';
+
+type Listener = (error: Error) => void;
+
+/**
+ * Calls `onFailed` for each AssertionError while it is made, because a `catch` that is meant for errors of ZooKeeper
+ * would swallow it later. Returns a function that removes the hooks.
+ */
+export function watchAssertions(onFailed: Listener): () => void {
+  const undo = [watchNode(onFailed), watchChai(onFailed)];
+  return () => {
+    for (const remove of undo) remove();
+  };
+}
+
+/** A library may check its arguments with `node:assert`, and its caller may handle that like any other error. */
+export function isOfUser(error: Error): boolean {
+  if (!(error instanceof AssertionError)) return true;
+  return !isInLibrary(error);
+}
+
+/** The constructor of Node's AssertionError assigns this property. */
+const ASSIGNED = 'generatedMessage';
+
+function watchNode(onFailed: Listener): () => void {
+  Object.defineProperty(AssertionError.prototype, ASSIGNED, {
+    configurable: true,
+    set(this: Error, value: unknown) {
+      Object.defineProperty(this, ASSIGNED, { value, configurable: true, enumerable: true, writable: true });
+      onFailed(this);
+    },
+  });
+  return () => Reflect.deleteProperty(AssertionError.prototype, ASSIGNED);
+}
+
+/** The constructor of Chai's AssertionError, which Vitest's `expect` throws, calls `Error.captureStackTrace`. */
+function watchChai(onFailed: Listener): () => void {
+  const real = Reflect.get(Error, 'captureStackTrace');
+  Error.captureStackTrace = function capture(target, above) {
+    real(target, above ?? capture);
+    if (target instanceof Error && target.name === 'AssertionError') onFailed(target);
+  };
+  return () => {
+    Error.captureStackTrace = real;
+  };
+}

@@ -1,0 +1,101 @@
+import type { ReplyBody, ServerPacket } from '../../protocol/client-packets.ts';
+import { requestPacket } from '../../protocol/wire/client-codec.ts';
+import { JuteReader } from '../../protocol/wire/jute-reader.ts';
+import { JuteWriter } from '../../protocol/wire/jute-writer.ts';
+import { WireError } from '../../protocol/wire/wire-error.ts';
+import type { News } from '../plan/client-code.ts';
+import type { CodeAction } from '../plan/client-plan.ts';
+import { type Control, PRIVATE_MARK } from '../plan/plan.ts';
+
+const SYSTEM_PATH = /^\/zookeeper(?:\/|$)/;
+const SEQUENCE_NUMBER = /\d{10}$/;
+const EPHEMERAL_FLAGS: readonly unknown[] = [1, 3];
+
+/**
+ * Hides the znodes of one client from the others in a control run. Like a chroot, it changes the paths between the code
+ * and its connection: a private znode has the client's mark before its name. So the servers are the usual ones, and the
+ * code sees its usual paths.
+ */
+export class PrivateZnodes {
+  readonly #control: Control;
+  readonly #mark: string;
+  /** The paths that the code has passed to a create of an ephemeral. */
+  readonly #ephemerals = new Set<string>();
+  /** The connections whose next frame is their connect request. */
+  readonly #newConnections = new Set<number>();
+
+  constructor(control: Control, client: number) {
+    this.#control = control;
+    this.#mark = `${PRIVATE_MARK}${client}~`;
+  }
+
+  outgoing(action: CodeAction): CodeAction {
+    if (action.do === 'connect') this.#newConnections.add(action.connection);
+    if (action.do === 'submit') return { ...action, body: this.#request(action.body) };
+    return action.do === 'send' ? { ...action, frame: this.#frame(action) } : action;
+  }
+
+  incoming(news: News): News {
+    if (news.type === 'answered') return { ...news, body: news.body && this.#reply(news.body) };
+    if (news.type === 'watchEvent') return { ...news, path: this.#plain(news.path) };
+    return news.type === 'received' ? { ...news, packet: this.#packet(news.packet) } : news;
+  }
+
+  /** A connect request has no path, and a frame that is no request is left for the server to refuse. */
+  #frame({ connection, frame }: Extract<CodeAction, { do: 'send' }>): Uint8Array {
+    if (this.#newConnections.delete(connection)) return frame;
+    try {
+      const packet = requestPacket.read(new JuteReader(frame));
+      const writer = new JuteWriter();
+      requestPacket.write(writer, { ...packet, body: this.#request(packet.body) });
+      return writer.take();
+    } catch (error) {
+      if (error instanceof WireError) return frame;
+      throw error;
+    }
+  }
+
+  #request<Body extends object>(body: Body): Body {
+    const { path, flags } = body as { readonly path?: string; readonly flags?: number };
+    if (path !== undefined && EPHEMERAL_FLAGS.includes(flags)) this.#ephemerals.add(path);
+    const fields = Object.entries(body).map(([name, value]) => [name, this.#field(name, value)]);
+    return Object.fromEntries(fields) as Body;
+  }
+
+  #field(name: string, value: unknown): unknown {
+    if (name === 'path' || name === 'prefixPath') return this.#marked(value as string);
+    if (name === 'ops') return (value as object[]).map((op) => this.#request(op));
+    return name.endsWith('Watches') ? (value as string[]).map((path) => this.#marked(path)) : value;
+  }
+
+  #marked(path: string): string {
+    if (path === '/' || SYSTEM_PATH.test(path)) return path;
+    if (this.#control === 'trees') return path.replace('/', `/${this.#mark}`);
+    const isOwn = this.#ephemerals.has(path) || this.#ephemerals.has(path.replace(SEQUENCE_NUMBER, ''));
+    return isOwn ? path.replace(/\/(?=[^/]*$)/, `/${this.#mark}`) : path;
+  }
+
+  #packet(packet: ServerPacket): ServerPacket {
+    if (packet.type === 'watcherEvent') return { ...packet, path: this.#plain(packet.path) };
+    return packet.type === 'reply' && packet.body ? { ...packet, body: this.#reply(packet.body) } : packet;
+  }
+
+  #reply<Body extends object>(body: Body): Body {
+    const { path, children, ephemerals, results }: ReplyBody = body;
+    return {
+      ...body,
+      ...(path !== undefined && { path: this.#plain(path) }),
+      ...(children && { children: this.#visible(children) }),
+      ...(ephemerals && { ephemerals: this.#visible(ephemerals) }),
+      ...(results && { results: results.map((result) => this.#reply(result)) }),
+    };
+  }
+
+  #visible(names: readonly string[]): readonly string[] {
+    return names.map((name) => this.#plain(name)).filter((name) => !name.includes(PRIVATE_MARK));
+  }
+
+  #plain(path: string): string {
+    return path.replace(this.#mark, '');
+  }
+}
