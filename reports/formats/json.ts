@@ -58,7 +58,7 @@ export function runJson(
     ...fields(result, 'release', 'config'),
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
-    ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'javaClients'),
+    ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'javaClients', 'swallowed'),
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real && {

@@ -167,6 +167,7 @@ function troubleTexts(result: RunResult, clients: number): string[] {
     ...longOutageTexts(result),
     ...(limited === 0 || unserved > 0 ? [] : [`${share(limited)} ran into a limit of ZooKeeper.`]),
     ...ending(),
+    ...(result.swallowed === undefined ? [] : ['The Java code left an error unhandled.']),
     ...(away.length === 0 ? [] : [`${serverNames(away)} did not come back before the scenario ended.`]),
     ...(result.promises.some(({ knownGap }) => knownGap !== undefined)
       ? ['A client saw something that ZooKeeper allows, but that many do not expect.']

@@ -7,6 +7,7 @@ import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
+import { swallowedText } from './real/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -69,6 +70,7 @@ export class SeedsSummary {
   readonly #splitBrains = new Finding();
   readonly #absences = new Finding();
   readonly #neverBack = new Finding();
+  readonly #swallowed = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
   readonly #noTarget = new Map<string, number>();
@@ -139,6 +141,7 @@ export class SeedsSummary {
     if (this.#repeatedStops.length === 0) this.#repeatedStops = repeatedStopsText(result);
     this.#addHarm(result);
     this.#addServers(result);
+    this.#swallowed.add(result.seed, swallowedText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     if (result.verdict === 'kept') return;
     const isUnknown =
@@ -190,6 +193,7 @@ export class SeedsSummary {
       ...part('Sessions', figures.sessionsText()),
       ...part('Outages', figures.outagesText()),
       ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
+      ...part('Unhandled', this.#swallowed.text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),
       ...part('Faults', [...faults, ...this.#repeatedStops]),
@@ -205,6 +209,7 @@ export class SeedsSummary {
     const troubles = [
       ...this.#figures.troubles(),
       ...this.#neverBack.clauses('a server did not come back'),
+      ...this.#swallowed.clauses('an unhandled error of Java code'),
       ...this.#idleClauses(),
       ...untestedList(this.untested).map((list) => `not tested: ${list}`),
     ];

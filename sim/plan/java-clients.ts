@@ -2,7 +2,7 @@
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { ClientEvidence, UncontrolledCall } from '../trace/java-evidence.ts';
+import type { ClientEvidence, SwallowedError, UncontrolledCall } from '../trace/java-evidence.ts';
 import { clientIndex, type Party } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { ClientCode, CodeView } from './client-code.ts';
@@ -43,7 +43,11 @@ export interface JavaRun extends TraceSink, Pick<ClientEvidence, 'threads' | 'lo
   readonly places: OperationLocations;
   /** The promises whose methods of Sim the code uses. */
   readonly usedPromises: ReadonlySet<string>;
-  readonly neverConnected: ReadonlySet<string>;
+  /** The clients whose code has tested nothing, each with the reason. */
+  readonly idleClients: ReadonlyMap<string, string>;
+  /** How often each assertion that the code waits for has held, by the place of the wait. */
+  readonly awaitedAssertions: ReadonlyMap<string, number>;
+  readonly swallowed: readonly SwallowedError[];
   readonly uncontrolled: readonly UncontrolledCall[];
   /** Adds to `threads` where the running processes wait now. That changes nothing in the run. */
   dumpThreads(): void;

@@ -34,9 +34,13 @@ export function clientEvidenceOf(
   { java }: RunPlan,
   clients: JavaRun | undefined,
   { outcome, verdict }: RunResult,
-): Pick<RunResult, 'classPath' | 'javaClients'> {
+): Pick<RunResult, 'classPath' | 'javaClients' | 'swallowed'> {
   if (java === undefined || clients === undefined) return {};
   if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
-  const { threads, log, droppedEntries } = clients;
-  return { classPath: java.classPath, javaClients: { threads, log, droppedEntries } };
+  const { threads, log, droppedEntries, swallowed } = clients;
+  return {
+    classPath: java.classPath,
+    javaClients: { threads, log, droppedEntries },
+    ...(swallowed.length > 0 && { swallowed }),
+  };
 }

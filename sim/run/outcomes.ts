@@ -33,8 +33,10 @@ export interface RunFacts {
   readonly writes?: { readonly invoked: number; readonly succeededMs: number | undefined };
   /** The clients whose code has run. */
   readonly withCode?: readonly string[];
-  /** The Java clients that have had no session. */
-  readonly neverConnected?: ReadonlySet<string> | undefined;
+  /** The Java clients whose code has tested nothing, each with the reason. */
+  readonly idleClients?: ReadonlyMap<string, string> | undefined;
+  /** How often each assertion that Java code waits for has held, by the place of the wait. */
+  readonly awaitedAssertions?: ReadonlyMap<string, number> | undefined;
   /** The promises whose functions that code uses, whether or not it came to call them. */
   readonly usedPromises?: readonly string[];
 }
@@ -58,6 +60,7 @@ export function outcomesOf(
     ...(facts.expectations ?? []),
     ...faultParts(result, facts),
     ...code,
+    ...[...(facts.awaitedAssertions ?? [])].map(waitPart),
     ...(facts.steps ?? []),
     ...writeParts(plan, facts),
     ...harmParts(plan, result),
@@ -196,10 +199,18 @@ const codeParts = ({ clients }: RunPlan, facts: RunFacts): readonly PartOutcome[
 
 /** A plan for code has no actions for its clients yet. A recorded plan has them, and needs no code. */
 function decideCode({ name, code = [], java }: ClientPlan, facts: RunFacts): Decision {
-  if (facts.neverConnected?.has(name) === true) return notTested('it never had a session');
+  const whyIdle = facts.idleClients?.get(name);
+  if (whyIdle !== undefined) return notTested(whyIdle);
   if (code.length > 0 || facts.withCode?.includes(name) === true) return held('it has run', { count: 1 });
   if (java !== undefined) return notTested('Java code runs only with --class-path');
   return notTested('the plan is for code, but `clients` has none for it');
+}
+
+/** An assertion may fail while code waits for it, so only a wait that has succeeded shows anything. */
+function waitPart([place, count]: readonly [string, number]): PartOutcome {
+  const part = { kind: 'clients', name: `the wait at ${place}` } as const;
+  if (count === 0) return { ...part, ...notTested('its assertion never held') };
+  return { ...part, ...held(`it succeeded ${counted(count, 'time')}`, { count }) };
 }
 
 function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly PartOutcome[] {

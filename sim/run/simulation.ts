@@ -220,7 +220,8 @@ export class Simulation {
       faults: this.#writtenFaults.map(({ text }) => text),
       writes: this.#summary.writes,
       withCode: [...(code?.keys() ?? [])],
-      neverConnected: java?.neverConnected,
+      idleClients: java?.idleClients,
+      awaitedAssertions: java?.awaitedAssertions,
       usedPromises: usedPromises(),
     };
     const judged = { ...result, ...outcomesOf(this.#plan, result, facts) };

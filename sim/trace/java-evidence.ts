@@ -15,6 +15,8 @@ export interface JavaEvidence {
 /** The same for a Java client. The stack of an exception goes on with a line "Caused by: …" for each cause. */
 export interface ClientThreads extends Omit<JavaEvidence, 'server'> {
   readonly client: string;
+  /** The error is an AssertionError, which fails the run also if something would have caught it. */
+  readonly isAssertion?: boolean;
 }
 
 /** A line of standard output or standard error has neither `level` nor `logger`. */
@@ -46,7 +48,23 @@ export interface LibraryDefect {
 
 /** Matches the classes, frames and loggers that are not the user's. Java reads this pattern too. */
 export const LIBRARY_CLASS =
-  /^(java|jdk|sun|zabsim)\.|(org\.apache\.(zookeeper|curator)|com\.google\.common)\./;
+  /^(javax?|jdk|sun|zabsim|kotlin|scala)\.|(org\.(apache\.(zookeeper|jute|curator|logging)|slf4j|junit|opentest4j|testng|hamcrest|assertj|awaitility|mockito)|com\.(google\.common|fasterxml)|io\.netty|net\.bytebuddy)\./;
+
+/** An error of the user's code that has failed no check, and that the code has not seen again. */
+export interface SwallowedError {
+  /** The first line of an exception, or an exit status. */
+  readonly error: string;
+  /** A frame of a stack trace, or a class. */
+  readonly place: string;
+}
+
+/** Keeps one error of each place, because messages may differ in each run. The order of the runs does not matter. */
+export function distinctErrors(errors: readonly SwallowedError[]): readonly SwallowedError[] {
+  const keyOf = ({ place, error }: SwallowedError): string => `${place} ${error}`;
+  return errors
+    .toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+    .filter(({ place }, index, sorted) => place !== sorted[index - 1]?.place);
+}
 
 /** A call of Java code whose result does not follow from the seed. `place` is a frame of a stack trace. */
 export interface UncontrolledCall {

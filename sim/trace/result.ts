@@ -11,7 +11,13 @@ import type { Liveness } from './liveness.ts';
 import type { AbsentServer, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
-import type { ClientEvidence, JavaEvidence, LibraryDefect, UncontrolledCall } from './java-evidence.ts';
+import type {
+  ClientEvidence,
+  JavaEvidence,
+  LibraryDefect,
+  SwallowedError,
+  UncontrolledCall,
+} from './java-evidence.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -85,6 +91,8 @@ export interface RunResult {
   readonly java?: readonly JavaEvidence[];
   /** Only if Java clients have run. */
   readonly javaClients?: ClientEvidence;
+  /** Only with Java clients. Missing if there is none. */
+  readonly swallowed?: readonly SwallowedError[];
   /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** All faults that were injected, in order. */

@@ -13,30 +13,50 @@ const CAUSE = 'Caused by: ';
 export const UNREPEATABLE =
   'The run took another course in a new JVM, so its seed may not repeat it. The Java code depends on something that the seed does not control.';
 
-/** A run in which everything has held shows this only with `--verbose`. Each part ends with an empty line. */
+const asPart = (lines: readonly string[]): string[] => (lines.length === 0 ? [] : [...lines, '']);
+
+/** A run in which everything has held shows threads and log only with `--verbose`. */
 export function clientLines(result: RunResult, style: TextStyle, forMore = '--verbose'): string[] {
   const { javaClients, outcome } = result;
   const { palette, verbose = false } = style;
-  if (javaClients === undefined || (outcome === 'held' && !verbose)) return [];
+  const swallowed = swallowedLines(result, style);
+  if (javaClients === undefined || (outcome === 'held' && !verbose)) return asPart(swallowed);
   const dumps = verbose ? javaClients.threads : javaClients.threads.slice(0, MOST.dumps);
   return [
     ...dumps.map((dump) => dumpLines(dump, style)),
+    swallowed,
     logLines(result, style, forMore),
     javaClients.repeatable === false ? [palette.warning(UNREPEATABLE)] : [],
-  ].flatMap((part) => (part.length === 0 ? [] : [...part, '']));
+  ].flatMap(asPart);
 }
+
+/** A run in which everything has held shows these too, because the code may have stopped working without a sign. */
+export function swallowedLines(
+  { swallowed = [] }: Pick<RunResult, 'swallowed'>,
+  { palette }: TextStyle,
+): string[] {
+  if (swallowed.length === 0) return [];
+  return [
+    palette.warning(`The Java code left ${counted(swallowed.length, 'error')} unhandled`),
+    ...swallowed.flatMap(({ error, place }) => [`  ${error}`, frameLine(place)]).map(printable),
+    '  That fails no run. If it should, throw an AssertionError there.',
+  ];
+}
+
+export const swallowedText = ({ swallowed }: RunResult): string | undefined =>
+  swallowed?.map(({ error, place }) => printable(`${error} at ${place}`)).join('; ');
 
 const isOfUser = (frame: string): boolean => !LIBRARY_CLASS.test(frame);
 const isAtWork = (frame: string): boolean => isOfUser(frame) || frame.includes('.framework.recipes.');
 
 /** The idle threads of ZooKeeper, of Curator and of pools are left out. */
-function dumpLines({ kind, client, atMs, threads }: ClientThreads, style: TextStyle): string[] {
+function dumpLines({ kind, client, atMs, threads, isAssertion }: ClientThreads, style: TextStyle): string[] {
   const { palette, verbose = false } = style;
   const shown = threads.filter(({ stack }) => verbose || kind !== 'stuck' || stack.some(isAtWork));
   const title = {
     stuck: `Where the threads of ${client} wait`,
     deadlock: `A deadlock in ${client}`,
-    uncaught: `An uncaught exception in ${client}`,
+    uncaught: `${isAssertion === true ? 'A failed assertion' : 'An uncaught exception'} in ${client}`,
   }[kind];
   const lines = shown.flatMap(({ name, state, holds, stack }) => [
     `  "${name}" ${state}${holds.length > 0 ? `, and holds ${holds.join(', ')}` : ''}`,

@@ -79,10 +79,9 @@ public final class ClientLog implements InvocationHandler {
     if (cause != null) onException(cause);
   }
 
-  /** ZooKeeper and Curator only log what a watcher or a listener throws. A failed assertion must not pass that way. */
   private static void onException(Throwable cause) {
     Machine.current().onException();
-    if (cause instanceof AssertionError) Machine.current().listener.onUncaught(Thread.currentThread().getName(), cause);
+    Thrown.onLogged(cause);
   }
 
   private static String formatted(Object pattern, Object[] values) throws ReflectiveOperationException {
@@ -112,11 +111,17 @@ public final class ClientLog implements InvocationHandler {
   /** The frames without those of Zabsim. Each cause follows with a line of its own. */
   static List<String> stackOf(Throwable error) {
     List<String> lines = new ArrayList<>();
-    Throwable one = error;
-    for (int count = 0; one != null && count < MOST_CAUSES; one = one.getCause(), count++) {
-      if (count > 0) lines.add("Caused by: " + one);
+    for (Throwable one : causesOf(error)) {
+      if (one != error) lines.add("Caused by: " + one);
       lines.addAll(ThreadState.framesOf(one.getStackTrace()));
     }
     return lines;
+  }
+
+  /** The error itself comes first. The list is empty for null. */
+  static List<Throwable> causesOf(Throwable error) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable one = error; one != null && causes.size() < MOST_CAUSES; one = one.getCause()) causes.add(one);
+    return causes;
   }
 }

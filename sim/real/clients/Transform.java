@@ -13,13 +13,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
-/** Loader asks this class for the changes that give evidence about a client: its log, its requests and its checks. */
+/** Loader asks this class for the changes that give evidence about a client: its log, requests, errors and checks. */
 public final class Transform implements Function<ClassModel, List<ClassTransform>> {
 
   private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
   private static final String LOGGERS = "org/slf4j/LoggerFactory";
   private static final String ORIGIN = "zabsim$origin";
+  private static final Pattern WAITS = Pattern.compile("(sleep|await)(Uninterruptibly)?|wait|park(Nanos|Until)?");
+
+  private final Pattern libraries = Pattern.compile(System.getProperty("zabsim.libraries"));
 
   @Override
   public List<ClassTransform> apply(ClassModel type) {
@@ -28,6 +32,10 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     // A program may have its copy of ZooKeeper below another package.
     if (name.endsWith("zookeeper/proto/RequestHeader")) return places(type.thisClass().asSymbol());
     List<ClassTransform> changes = new ArrayList<>();
+    if (!libraries.matcher(name.replace('/', '.')).find()) {
+      changes.add(ClassTransform.transformingMethods(Transform::followErrors));
+      changes.add(ClassTransform.transformingMethodBodies(Transform::countWait));
+    }
     // Code that sets a level casts its logger to Logback's class, so it needs the real one.
     if (mentions(type, LOGGERS) && !mentions(type, "ch/qos/logback/classic/Logger")) {
       changes.add(ClassTransform.transformingMethodBodies(Transform::redirectLogger));
@@ -39,6 +47,18 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
       }
     }
     return changes;
+  }
+
+  private static void followErrors(MethodBuilder to, MethodElement part) {
+    if (part instanceof CodeModel old) to.withCode(new ThrowHooks(old)::write);
+    else to.with(part);
+  }
+
+  private static void countWait(CodeBuilder code, CodeElement element) {
+    if (element instanceof InvokeInstruction call && WAITS.matcher(call.name()).matches()) {
+      code.invokestatic(PROCESS, "onWait", MTD_void);
+    }
+    code.with(element);
   }
 
   private static boolean mentions(ClassModel type, String name) {
@@ -76,18 +96,18 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
 
   /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */
   private static List<ClassTransform> places(ClassDesc header) {
-    ClassDesc texts = CD_String.arrayType();
-    MethodTypeDesc ofOrigin = MethodTypeDesc.of(texts);
-    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, texts, CD_int);
+    ClassDesc fields = CD_Object.arrayType();
+    MethodTypeDesc ofOrigin = MethodTypeDesc.of(fields);
+    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, fields, CD_int);
     return List.of(
-      ClassTransform.endHandler(to -> to.withField(ORIGIN, texts, ClassFile.ACC_SYNTHETIC)),
+      ClassTransform.endHandler(to -> to.withField(ORIGIN, fields, ClassFile.ACC_SYNTHETIC)),
       atStart(
         method -> method.methodName().equalsString("setType"),
-        code -> code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, texts)
+        code -> code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, fields)
       ),
       atStart(
         method -> method.methodName().equalsString("setXid"),
-        code -> code.aload(0).getfield(header, ORIGIN, texts).iload(1).invokestatic(PROCESS, "onXid", ofXid)
+        code -> code.aload(0).getfield(header, ORIGIN, fields).iload(1).invokestatic(PROCESS, "onXid", ofXid)
       )
     );
   }

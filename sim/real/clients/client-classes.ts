@@ -4,6 +4,7 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { Cache } from '../../jvm/cache.ts';
 import { JavaFailed } from '../../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program } from '../../jvm/prepare.ts';
+import { LIBRARY_CLASS } from '../../trace/java-evidence.ts';
 import { JavaClientsError } from '../errors.ts';
 import { javaSources } from '../installation.ts';
 
@@ -31,9 +32,11 @@ export async function clientClasses(
   const { hash, folder: ofUser } = await prepareProgram(jdk, entries, signal).catch((error: unknown) => {
     throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;
   });
-  const folder = await jdk.cache.folder([own, ofUser, hash], () => Promise.resolve());
+  const folder = await jdk.cache.folder([own, ofUser, hash, LIBRARY_CLASS.source], () => Promise.resolve());
   const program = { hash, folder, classPath: [own, ...entries] };
-  return { classPath, jdk: jdk.version, options: jdk.options, program };
+  // Transform.java may need the pattern before any process has started.
+  const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...jdk.options];
+  return { classPath, jdk: jdk.version, options, program };
 }
 
 /**

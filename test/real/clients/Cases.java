@@ -47,6 +47,7 @@ class Ticker {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> System.err.println("hook")));
     for (ZooKeeper zk = Cases.connect(); ; Thread.sleep(2000)) {
       if (List.of(args).contains("" + count)) System.exit(3);
+      Sim.report("tick");
       long second = (System.currentTimeMillis() / 1000) % 3600;
       System.out.println(count++ + "@" + second + (zk.getState().isConnected() ? "" : " alone"));
     }
@@ -122,7 +123,7 @@ class Logging {
 class Surroundings {
 
   public static void main(String[] args) throws Exception {
-    Cases.connect();
+    Cases.connect().exists("/", false);
     switch (args[0]) {
       case "database" -> new Socket("localhost", 5432);
       case "ruok" -> new Socket("zk1", 2181).getOutputStream().write("ruok".getBytes());

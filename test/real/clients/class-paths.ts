@@ -21,4 +21,8 @@ export const CURATOR = {
   ),
 };
 
+export const JUNIT = ['junit-jupiter-api', 'junit-platform-commons', 'opentest4j']
+  .map((name) => `/usr/share/java/${name}.jar`)
+  .join(':');
+
 export const SIM_SOURCE = 'sim/real/clients/Sim.java';

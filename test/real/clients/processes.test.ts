@@ -14,7 +14,7 @@ import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from '../rounds/command.ts';
 import { JAVA_25, runJdk } from '../rounds/java-25.ts';
 import { billingRuns, compileBilling } from './billing.ts';
-import { CURATOR, SIM_SOURCE } from './class-paths.ts';
+import { CURATOR, JUNIT, SIM_SOURCE } from './class-paths.ts';
 
 const CASES = 'test/real/clients/Cases.java';
 const lineOf = (comment: string): string =>
@@ -28,9 +28,13 @@ let host: ClientHost;
 beforeAll(async () => {
   vi.stubEnv('JAVA_HOME', JAVA_25);
   const folder = newFolder();
-  runJdk('javac', '-nowarn', '-cp', CURATOR['5.9.0'], '-d', folder, CASES, SIM_SOURCE);
+  const [libraries, jar] = [`${CURATOR['5.9.0']}:${JUNIT}`, join(newFolder(), 'library.jar')];
+  const sources = ['Throwing', 'Library'].map((name) => `test/real/clients/${name}.java`);
+  runJdk('javac', '-nowarn', '-cp', libraries, '-d', folder, CASES, ...sources, SIM_SOURCE);
+  runJdk('jar', 'cf', jar, '-C', folder, 'elsewhere');
+  rmSync(join(folder, 'elsewhere'), { recursive: true });
   rmSync(join(folder, 'Deleted.class'));
-  host = new ClientHost(await clientClasses(`${folder}:${CURATOR['5.9.0']}`, folder), newFolder());
+  host = new ClientHost(await clientClasses(`${folder}:${jar}:${libraries}`, folder), newFolder());
 });
 afterAll(() => {
   host.close();
@@ -160,6 +164,98 @@ describe('Sim', () => {
   });
 });
 
+describe('what the code throws', () => {
+  const throwing = (error: string, where: string): RunResult => run([`Throwing, args: [${error}, ${where}]`]);
+  const BY_LIBRARY = [
+    'selector',
+    'watcher',
+    'executor',
+    'schedule',
+    'future',
+    'completedFuture',
+    'constructor',
+    'library',
+  ];
+  const BY_CODE = ['catch', 'finally', 'get', 'exceptionally', 'forEach', 'workLoop'];
+
+  it.each([
+    ...[
+      ...BY_LIBRARY,
+      ...BY_CODE,
+      'catchByName',
+      'endlessRetry',
+      'vainRetry',
+      'afterRetry',
+      'afterAssertThrows',
+    ].map((where) => ['assert', where]),
+    ['junit', 'executor'],
+    ['wrapped', 'executor'],
+    ['assert', 'taskOfJar'],
+  ])('fails the run if it is an assertion: %s in %s', (error, where) => {
+    const result = throwing(error, where);
+    expect(partOf(result, 'code-survives')).toMatchObject({ outcome: 'failed' });
+    expect(result.javaClients?.threads[0]?.threads[0]?.state).toContain('planted');
+    expect(result.swallowed).toBeUndefined();
+  });
+
+  it.each(BY_LIBRARY)('is named if it is an exception that gets lost in: %s', (where) => {
+    const { outcome, swallowed } = throwing('exception', where);
+    const place = expect.stringMatching(/^Throwing\.fail\(Throwing\.java:\d+\)$/) as string;
+    expect([outcome, swallowed]).toEqual([
+      'held',
+      [{ error: 'java.lang.IllegalStateException: planted', place }],
+    ]);
+  });
+
+  it.each([
+    ...[...BY_CODE, 'assertThrows'].map((where) => ['exception', where]),
+    ...['assertThrows', 'retry', 'retryOfAnything', 'retryOfLibrary'].map((where) => ['assert', where]),
+    ['unthrown', 'executor'],
+    ['insideLibrary', 'executor'],
+    ['interrupt', 'selector'],
+    ['cancel', 'selector'],
+    ['overflow', 'catch'],
+  ])('neither fails nor is named in right code: %s in %s', (error, where) => {
+    const result = throwing(error, where);
+    expect(outputOf(result)).toContain('reached');
+    expect([result.outcome, result.swallowed]).toEqual(['held', undefined]);
+  });
+
+  it.each([
+    ['retry', 'held'],
+    ['openRetry', 'notTested'],
+  ])('has tested an assertion that it waits for only once that has held: %s is %s', (where, outcome) => {
+    const result = throwing('assert', where);
+    const waits = result.outcomes.filter(({ name }) => name.startsWith('the wait at Throwing.main('));
+    expect([result.outcome, waits]).toMatchObject([outcome, [{ outcome }]]);
+  });
+
+  it('is not named a second time if it has ended the process', () => {
+    const { outcome, swallowed } = throwing('exception', 'main');
+    expect([outcome, swallowed]).toEqual(['failed', undefined]);
+  });
+});
+
+describe('a program that tests nothing', () => {
+  it.each([
+    ['sleep', 'it made no request, and came to no check of Sim'],
+    ['close', 'it made no request, and came to no check of Sim'],
+    ['exit', 'it ended with the exit status 1 without a lost connection'],
+    ['read, exit', 'it ended with the exit status 1 without a lost connection'],
+  ])('gets no ✔ if all that it does after connecting is: %s', (calls, why) => {
+    expect(partOf(run([`Idle, args: [${calls}]`]), 'the code of a')).toMatchObject({
+      outcome: 'notTested',
+      why,
+    });
+  });
+
+  it('differs from one that exits because it has lost its connection', () => {
+    const result = run(['Idle, args: [exitIfCutOff, read, sleep]'], 'timeline: [{ at: 4s, isolate: a }]');
+    expect(outputOf(result)).toContain('the status 1');
+    expect([result.outcome, result.swallowed]).toEqual(['held', undefined]);
+  });
+});
+
 describe('the evidence', () => {
   it.each([
     ['main', 'main'],
@@ -237,6 +333,17 @@ describe('with --class-path', () => {
     for (const { stdout } of [ran, doctor])
       expect(stdout).toMatch(/another course[^]*the file \/proc\/self\/stat/);
   });
+
+  it.each(['--seed 1', '--seeds 1..2'])(
+    'run %s names a swallowed exception, and passes without a ✔',
+    async (seeds) => {
+      const folder = newFolder({ 's.yaml': scenario(['Throwing, args: [exception, watcher]']) });
+      const words = `run s.yaml --strict --class-path ${host.classPath} ${seeds}`;
+      const { status, stdout } = await zabsimIn({ folder, javaHome: JAVA_25 }, words);
+      expect(stdout).toMatch(/IllegalStateException:\s+planted\s+at\s+Throwing.fail/);
+      expect([status, stdout.includes('✔')]).toEqual([0, false]);
+    },
+  );
 
   it('doctor repeats a run in a new JVM', async () => {
     const { status, stdout } = await zabsim('doctor', ['Ticker']);

@@ -14,6 +14,15 @@ export interface Origin {
   readonly thread: string;
   /** The methods of Curator on the stack, such as `LockInternals.attemptLock`, with a blank after each. */
   readonly methods: string;
+  /** How often the user's code has slept or waited in this thread so far. */
+  readonly waits: number;
+}
+
+/** The error that has ended a process. */
+export interface Uncaught extends Pick<Origin, 'thread' | 'waits'> {
+  readonly error: string;
+  readonly stack: readonly string[];
+  readonly isAssertion: boolean;
 }
 
 export interface Request extends Origin {
@@ -36,7 +45,7 @@ export interface Statement {
 export interface Process {
   readonly requests: Map<number, Request>;
   readonly statements: Statement[];
-  uncaught?: { readonly thread: string; readonly error: string; readonly stack: readonly string[] };
+  uncaught?: Uncaught;
 }
 
 /** The moment of a contradiction. */

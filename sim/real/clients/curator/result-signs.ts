@@ -1,4 +1,5 @@
 /** The signs that a defect has given a thread a wrong result. */
+import { OPERATIONS } from '../../../../protocol/client-packets.ts';
 import { parentPath } from '../../../../protocol/database/path.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isBy, isListing, isLost, isOk, isProtectedCreate, listed } from './history.ts';
@@ -55,11 +56,19 @@ export function countedTwice(ofThread: readonly Request[], { history, isCommitte
   });
 }
 
-/** `leave` has returned on seeing a single member, which is another one and is still there. */
+/** A thread learns of another member only by a read. With a write, it has gone on to other work. */
+function hasOnlyLooked(requests: readonly Request[]): boolean {
+  const kinds = requests.map(({ op }) => OPERATIONS[op].kind);
+  return kinds.includes('read') && !kinds.includes('txn');
+}
+
+/** `leave` has just returned on seeing a single member, which is another one and is still there. */
 export function leftEarly(ofThread: readonly Request[], scene: Scene): boolean {
   const ofBarrier = ofThread.filter((one) => isBy(one, 'DistributedDoubleBarrier'));
   const listing = ofBarrier.findLast(isListing);
   if (listing === undefined || !isBy(listing, 'internalLeave')) return false;
+  const later = ofThread.slice(ofThread.indexOf(listing)).filter((request) => !ofBarrier.includes(request));
+  if (!hasOnlyLooked(later)) return false;
   const [member, ...others] = listed(listing).filter((znode) => !znode.endsWith('/ready'));
   return member !== undefined && others.length === 0 && scene.childrenOf(listing.path).includes(member);
 }

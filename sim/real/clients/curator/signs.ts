@@ -15,8 +15,6 @@ import { countedTwice, leftEarly, whyWrongChildren } from './result-signs.ts';
 
 type Threads = ClientThreads['threads'];
 
-/** The errors of `assert`, JUnit and AssertJ. A wrong result explains a failed assertion, but no other exception. */
-const ASSERTION = /^[\w.]*\.Assertion(Failed)?Error\b/;
 const ACQUIRES = /\.recipes\.locks\.(LockInternals\.attemptLock|InterProcessSemaphoreV2\.acquire)/;
 
 const violates = <Facts>(
@@ -40,15 +38,20 @@ export function curatorDefect(
   return id && { id, ...DEFECTS[id] };
 }
 
+/**
+ * A wrong result explains a failed assertion, but no other exception. It explains none after the thread has slept or
+ * waited, because the thread has then gone on to other work.
+ */
 function whyThrown(process: Process, scene: Scene): DefectId | undefined {
   if (process.uncaught === undefined) return undefined;
-  const { thread, error, stack } = process.uncaught;
+  const { thread, error, stack, isAssertion, waits } = process.uncaught;
   const requests = requestsOf(process, thread);
   if (threwForNullPath(requests, [error, ...stack].join('\n'))) return 'curator/null-path';
-  if (!ASSERTION.test(error)) return undefined;
-  if (countedTwice(requests, scene)) return 'curator/counted-twice';
-  if (leftEarly(requests, scene)) return 'curator/early-leave';
-  const last = requests.findLast((one) => !isBy(one, 'participantForPath'));
+  if (!isAssertion) return undefined;
+  const recent = requests.filter((request) => request.waits === waits);
+  if (countedTwice(recent, scene)) return 'curator/counted-twice';
+  if (leftEarly(recent, scene)) return 'curator/early-leave';
+  const last = recent.findLast((one) => !isBy(one, 'participantForPath'));
   return last && whyWrongChildren(last, scene);
 }
 
