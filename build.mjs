@@ -79,6 +79,7 @@ const withoutFiles = {
     if (id === LIBRARY_MODULE) return id;
     if (id.endsWith('/io/build-id.ts')) return resolve(BUILD_ID_MODULE);
     if (id.endsWith('/deployment-files.ts')) return resolve(PAGE, 'engine/no-deployments.ts');
+    if (id.endsWith('/hints/all-mistakes.ts')) return resolve(PAGE, 'engine/no-hints.ts');
     return id.endsWith('/io/files.ts') ? resolve(PAGE, 'engine/library-files.ts') : null;
   },
   load: (id) => (id === LIBRARY_MODULE ? `export default ${JSON.stringify(libraryTexts())}` : null),

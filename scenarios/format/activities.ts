@@ -6,7 +6,7 @@ import { distributionWords } from '../../sim/plan/text/distributions.ts';
 import type { FlowMap } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
-import { interval, neverPasses } from './distribution.ts';
+import { checkInterval, interval } from './distribution.ts';
 import { operationKeys, operationWords, readOperation } from './operations.ts';
 import { flag } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
@@ -39,10 +39,6 @@ const timing = {
 
 /** Parts of a multi have no time of their own. */
 const operations = OPERATION_KINDS.map((kind) => (definitionOf(kind).isPart ? [] : [kind])).flat();
-const words = [
-  ...operations.filter((kind) => definitionOf(kind).isRare === undefined),
-  ...operations.filter((kind) => definitionOf(kind).isRare),
-].map((kind) => definitionOf(kind).word);
 
 export const activity = z
   .union(
@@ -51,7 +47,7 @@ export const activity = z
       const { description } = definitionOf(kind);
       return description === undefined ? schema : schema.describe(description);
     }),
-    { error: `an operation: one of ${words.slice(0, -1).join(', ')} or ${words.at(-1)}` },
+    { error: 'an operation, such as { at: 2s, create: /a } or { every: 1s, get: /a }' },
   )
   .meta({ id: 'activity' });
 
@@ -83,6 +79,8 @@ export function readActivity(written: WrittenActivity, limits: Limits, location:
   }
   if (!isOnce && repeat.untilMs <= startMs)
     location.at('until').problem('it ends before it begins', `a time after ${timeText(startMs)}`);
+  if (repeat.kind === 'every')
+    checkInterval(repeat.interval, repeat.untilMs - startMs, repeat.times, location.at('every'));
   const { everySession = false } = written;
   if (everySession && !isOnce)
     location.at('everySession').keyProblem('`everySession` does not go with repetition', '`at`, or nothing');
@@ -104,8 +102,6 @@ function readRepeat(written: WrittenActivity, durationMs: number, location: Sour
   };
   if (every !== undefined) {
     refuse(['at', 'backToBack'], '`every`');
-    if (neverPasses(every))
-      location.at('every').problem('no time passes in between', 'an interval above zero');
     return { kind: 'every', interval: every, untilMs, times };
   }
   if (backToBack !== undefined) {

@@ -108,8 +108,9 @@ const OPTIONS: Fields<Options> = {
 export const client = z
   .strictObject({
     servers: z
-      .array(serverRef, { error: 'a list of servers' })
-      .min(1)
+      .union([z.array(serverRef).min(1), z.string().transform((one) => [one])], {
+        error: 'a server, or a list of servers',
+      })
       .optional()
       .describe('The connect string; every server if absent.'),
     ...keysOf(OPTIONS),

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import type { Distribution } from '../../sim/kernel/distributions.ts';
+import { timeText } from '../../sim/plan/text/quantities.ts';
+import type { SourceLocation } from './source-location.ts';
 import { delay, share, time, timeAboveZero } from './yaml/quantities.ts';
 
 /** Lengths of time that are drawn anew each time: a fixed `1ms`, or one of several shapes. */
@@ -109,9 +111,32 @@ export function withTimes(interval: Distribution, change: (ms: number) => number
   }
 }
 
-/** Whether it is always zero. */
-export function neverPasses(interval: Distribution): boolean {
+function longestIn(interval: Distribution): number {
   let longestMs = 0;
   withTimes(interval, (ms) => (longestMs = Math.max(longestMs, ms)));
-  return longestMs === 0;
+  return longestMs;
+}
+
+/**
+ * An interval below `BURST_MS` is a burst, which may have `LONGEST_BURST` repetitions. Longer intervals have no limit,
+ * because a long run at a usual rate is work that somebody wants.
+ */
+const BURST_MS = 0.01;
+const LONGEST_BURST = 5_000_000;
+
+/** Refuses an `every` that would keep the run from ending. It goes on for `periodMs`, and at most `times` times. */
+export function checkInterval(
+  interval: Distribution,
+  periodMs: number,
+  times: number,
+  location: SourceLocation,
+): void {
+  const ms = longestIn(interval);
+  if (ms === 0) return location.problem('no time passes in between', 'an interval above zero');
+  const count = Math.min(times, Math.round(periodMs / ms));
+  if (ms < BURST_MS && count > LONGEST_BURST)
+    location.pointless(
+      `this asks for ${count} repetitions, and an interval below ${timeText(BURST_MS)} may have ${LONGEST_BURST}`,
+      'a longer interval, such as `every: 1ms`, or a short burst, such as `times: 10000`',
+    );
 }

@@ -150,6 +150,8 @@ const constants = z
     'Numbers that real servers and clients do not let you lower. Small ones let a short run reach rare behaviour.',
   );
 
+const ownRelease = release.optional().describe('The same as `release` at the top level.');
+
 const fromFile = z.strictObject({
   config: z
     .union([file, z.array(file).min(1)], { error: 'the path of a file, relative to this one' })
@@ -162,6 +164,7 @@ const fromFile = z.strictObject({
     .string({ error: 'options of the JVM, such as -Djute.maxbuffer=4194304' })
     .optional()
     .describe('Options of the JVM, as JVMFLAGS has them: `-Djute.maxbuffer=4194304`.'),
+  release: ownRelease,
   ...settings,
   constants,
 });
@@ -181,6 +184,13 @@ const inline = z.strictObject({
     ],
     { error: 'a number of servers, or a list such as [zk1, zk2, zk3]' },
   ),
+  observers: z
+    .union([z.int().min(0).max(MOST_SERVERS, TOO_MANY), z.array(serverName).max(MOST_SERVERS, TOO_MANY)], {
+      error: 'a number of further servers, or a list such as [zk4, zk5]',
+    })
+    .optional()
+    .describe('Servers without a vote: a number of further servers, or their names.'),
+  release: ownRelease,
   ...settings,
   constants,
 });
@@ -208,6 +218,13 @@ export function readEnsemble(
           settings: settingsIn(written),
         })
       : readInline(written, location);
+  if (config?.readOnlyModeEnabled === true && !config.localSessionsEnabled)
+    location
+      .at('readOnlyModeEnabled')
+      .needlessKey(
+        'read-only mode needs a further setting: without local sessions, a read-only server opens no session',
+        '`localSessionsEnabled: true` in the ensemble; ephemeral znodes then need `localSessionsUpgradingEnabled: true`',
+      );
   const constants: Constants | undefined = written.constants;
   return config && { ...config, ...(constants && { constants }) };
 }
@@ -219,8 +236,30 @@ function settingsIn(written: object): Partial<ServerSettings> {
   return Object.fromEntries(set.filter(([, value]) => value !== undefined));
 }
 
+/** The servers with the `observers`. One that `servers` has already keeps its place, and the others follow. */
+function withObservers({ servers, observers = 0 }: InlineEnsemble): readonly WrittenServer[] {
+  const observer = (server: WrittenServer): WrittenServer => ({ ...optionsOf(server), role: 'observer' });
+  if (typeof observers === 'number')
+    return [
+      ...servers,
+      ...numberedServers(servers.length + observers)
+        .slice(servers.length)
+        .map(observer),
+    ];
+  const listed = servers.map(optionsOf);
+  return [
+    ...listed.map((server) => (observers.includes(server.name) ? observer(server) : server)),
+    ...observers.filter((name) => !listed.some((server) => server.name === name)).map(observer),
+  ];
+}
+
 function readInline(written: InlineEnsemble, location: SourceLocation): EnsembleConfig | undefined {
-  const servers = readServers(written.servers, location.at('servers'));
+  const all = withObservers(written);
+  if (all.length > MOST_SERVERS) {
+    location.at('observers').problem(`there are ${all.length} servers with these`, TOO_MANY.error);
+    return undefined;
+  }
+  const servers = readServers(all, location.at('servers'));
   if (!servers.some((server) => server.learnerType === 'PARTICIPANT')) {
     location
       .at('servers')
@@ -229,7 +268,7 @@ function readInline(written: InlineEnsemble, location: SourceLocation): Ensemble
   }
   const config: EnsembleConfig = {
     ...withDefaults(settingsIn(written)),
-    ...readGroups(written.servers, servers, location.at('servers')),
+    ...readGroups(all, servers, location.at('servers')),
     servers,
   };
   if (config.minSessionTimeout > config.maxSessionTimeout) {

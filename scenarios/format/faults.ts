@@ -96,6 +96,8 @@ function readTargets(
 ): readonly Target[] {
   if (Array.isArray(written))
     return written.flatMap((word, index) => readTargets(word, scope, names, location.at(index)));
+  const clients = scope.clients ? names.groupOf(written) : undefined;
+  if (clients !== undefined) return clients.map((name) => ({ kind: 'client', name }));
   const target = names.readTarget(written, scope, location);
   return target === undefined ? [] : [target];
 }

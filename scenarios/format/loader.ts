@@ -11,18 +11,19 @@ import { replaceEnsemble } from './other-ensemble/replace-ensemble.ts';
 import { type Problem, sortProblems, toProblem } from '../io/problem.ts';
 import { whyJavaCannotRead } from './zoo-cfg/java-text.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
-import { scenarioSchema } from './scenario.ts';
+import { allMistakes } from './hints/all-mistakes.ts';
+import { scenarioSchema, type WrittenScenario } from './scenario.ts';
 import { loadTape } from './tape/tape-file.ts';
 import { isTape } from './tape/tape-lines.ts';
-import { validate } from './yaml/validate.ts';
+import { FEW_KEYS, validate } from './yaml/validate.ts';
 import { YamlSource } from './yaml/yaml-source.ts';
 
 export type { Problem } from '../io/problem.ts';
 
 /**
  * Turns a scenario file into a plan in four steps: read the file, parse the YAML, validate it against the schema,
- * compile it (names, times, combinations, zoo.cfg and myid files). A step that finds problems reports all of them and
- * is the last.
+ * compile it (names, times, combinations, zoo.cfg and myid files). If one of the last two steps finds a problem,
+ * `allMistakes` looks for the others.
  */
 export type LoadResult =
   | { readonly ok: true; readonly plan: RunPlan; readonly warnings: readonly Problem[] }
@@ -156,11 +157,14 @@ export function loadText(path: string, text: string, files: FileReader = DISK): 
   if (isTape(text)) return loadTape(path, text, (scenario) => loadText(path, scenario, files));
   const source = YamlSource.parse(path, text);
   if (!(source instanceof YamlSource)) return refuse(source);
-  const written = validate(source, scenarioSchema);
-  if (Array.isArray(written)) return refuse(written);
+  const written = validate(source, scenarioSchema, FEW_KEYS);
+  const compile = (scenario: WrittenScenario, location: SourceLocation): RunPlan | undefined =>
+    readScenario(scenario, location, opener(path, files));
+  if (Array.isArray(written)) return refuse(allMistakes(source, written, scenarioSchema, compile));
   const whole = new SourceLocation(source, written.generated === true);
-  const plan = readScenario(written, whole, opener(path, files));
-  if (plan === undefined || whole.problems.length > 0) return refuse(whole.problems, whole.warnings);
+  const plan = compile(written, whole);
+  if (plan === undefined || whole.problems.length > 0)
+    return refuse(allMistakes(source, whole.problems, scenarioSchema, compile), whole.warnings);
   return { ok: true, plan, warnings: sortProblems(whole.warnings) };
 }
 

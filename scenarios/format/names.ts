@@ -123,6 +123,11 @@ export class Names {
     return this.readClient(word, location) === undefined ? [] : [word];
   }
 
+  /** The clients that a name with a `count` stands for, unless a single client has this name too. */
+  groupOf(word: Word): readonly string[] | undefined {
+    return this.#clientSet.has(String(word)) ? undefined : this.#clientGroups.get(String(word));
+  }
+
   isClient(word: string): boolean {
     return this.#clientSet.has(word) || this.#clientGroups.has(word);
   }
@@ -150,7 +155,8 @@ export class Names {
     if (ROLES.has(name)) return ROLES.get(name);
     if (sid !== undefined) return { kind: 'server', sid };
     if (this.sites.includes(name)) return { kind: 'site', name };
-    return this.#clientSet.has(name) ? { kind: 'client', name } : undefined;
+    // `follower` is `any follower`. Such words are not reserved, so the names of the file come first.
+    return this.#clientSet.has(name) ? { kind: 'client', name } : ROLES.get(`any ${name}`);
   }
 
   #wordsIn(scope: Scope): readonly string[] {

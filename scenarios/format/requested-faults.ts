@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { TimelineEntry } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
+import { allMistakes } from './hints/all-mistakes.ts';
 import { Names } from './names.ts';
 import { SourceLocation } from './source-location.ts';
 import { readTimeline, timelineEntry } from './timeline.ts';
@@ -20,12 +21,21 @@ const requests = z.strictObject({ timeline: z.array(timelineEntry) });
  * Compiles faults that somebody asks for while a run goes on. They are written as in a timeline, but without
  * a time: `crash: leader, restartAfter: 3s`. `file`: what problems call the source of the text.
  */
-export const compileRequestedFaults = (file: string, plan: RunPlan, faults: readonly string[]): Compiled =>
-  compileEntries(
+export function compileRequestedFaults(file: string, plan: RunPlan, faults: readonly string[]): Compiled {
+  const compiled = compileEntries(
     file,
     plan,
-    faults.map((fault) => `{ at: 0s, ${fault} }`),
+    faults.map((fault) => `{ ${NOW}${fault} }`),
   );
+  return compiled.ok ? compiled : { ok: false, problems: compiled.problems.map(withoutTime) };
+}
+
+const NOW = 'at: 0s, ';
+
+const withoutTime = (problem: Problem): Problem =>
+  problem.suggestion === undefined
+    ? problem
+    : { ...problem, suggestion: problem.suggestion.replace(NOW, '') };
 
 /** Compiles entries such as `{ at: 8s, crash: leader }` for the timeline of a plan. */
 export const compileEntries = (file: string, plan: RunPlan, texts: readonly string[]): Compiled =>
@@ -36,7 +46,7 @@ export function compileTimeline(file: string, plan: RunPlan, timeline: string): 
   const source = YamlSource.parse(file, `timeline: ${timeline}\n`);
   if (!(source instanceof YamlSource)) return { ok: false, problems: source };
   const written = validate(source, requests);
-  if (Array.isArray(written)) return { ok: false, problems: written };
+  if (Array.isArray(written)) return { ok: false, problems: allMistakes(source, written, requests) };
   const location = new SourceLocation(source, true);
   const names = new Names(
     plan.ensemble.servers,

@@ -218,7 +218,10 @@ export function readScenario(
     file.at('duration').problem('the fault phase takes no time', 'a time above zero, such as 20s');
   if (written.calm !== undefined && written.settling !== undefined)
     file.at('calm').keyProblem('`calm` is the old name of `settling`', 'one of them');
-  const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(written.release));
+  const release = written.release ?? written.ensemble.release;
+  if (release !== (written.ensemble.release ?? release))
+    file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
+  const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(release));
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const { ensemble, timeline } = readRestartFiles(written.timeline ?? [], first, file.at('timeline'), open);
   const names = new Names(ensemble.servers, clientGroups(clients), Object.keys(written.sites ?? {}));
@@ -248,7 +251,7 @@ export function readScenario(
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),
     durationMs,
     settlingMs: written.settling ?? written.calm ?? defaultSettlingMs(ensemble),
-    release: written.release,
+    release,
     serverReleases: readServerReleases(written, ensemble),
     gaps: written.gaps,
     steps: written.steps,

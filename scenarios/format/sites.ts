@@ -13,20 +13,25 @@ import type { SourceLocation } from './source-location.ts';
 /** The `sites:` of a scenario. */
 const MOST_SITES = 100;
 
-const site = z.strictObject(
+const site = z.strictObject({
+  servers: serverList.optional(),
+  clients: z.array(z.string(), { error: 'a list of clients' }).optional(),
+  latency: z
+    .record(z.string(), delay, { error: 'a mapping from other sites to times, such as { west: 35ms }' })
+    .optional()
+    .describe('Another site → what is added to the latency between the two: half of what ping shows.'),
+});
+
+const siteOrServers = z.union(
+  [site, serverList.transform((servers): z.output<typeof site> => ({ servers }))],
   {
-    servers: serverList.optional(),
-    clients: z.array(z.string(), { error: 'a list of clients' }).optional(),
-    latency: z
-      .record(z.string(), delay, { error: 'a mapping from other sites to times, such as { west: 35ms }' })
-      .optional()
-      .describe('Another site → what is added to the latency between the two: half of what ping shows.'),
+    error:
+      'a list of servers, or a mapping such as { servers: [zk1, zk2], clients: [app], latency: { west: 35ms } }',
   },
-  { error: 'a mapping such as { servers: [zk1, zk2], clients: [app], latency: { west: 35ms } }' },
 );
 
 export const sites = z
-  .record(z.string().regex(CLIENT_NAME, { error: 'a name: letters, digits, `_` and `-`' }), site, {
+  .record(z.string().regex(CLIENT_NAME, { error: 'a name: letters, digits, `_` and `-`' }), siteOrServers, {
     error: 'a mapping from names to sites',
   })
   .refine((all) => Object.keys(all).length <= MOST_SITES, { error: `at most ${MOST_SITES} sites` })

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { assert } from '../../protocol/assert.ts';
+import { MOST_SERVERS } from '../../protocol/ids.ts';
 import { definitionOf, FAULT_KINDS, type FaultDefinition } from '../../sim/plan/fault-kinds.ts';
 import type { Ending, Fault, FaultKind, TimelineEntry, Trigger, When } from '../../sim/plan/fault-plan.ts';
 import { optional, withDefault } from '../../sim/plan/parameters.ts';
@@ -9,10 +10,11 @@ import { distributionWords } from '../../sim/plan/text/distributions.ts';
 import { whenWords } from '../../sim/plan/text/events.ts';
 import { faultText, generatedText } from '../../sim/plan/text/faults.ts';
 import { type FlowMap, flowPairs } from '../../sim/plan/text/flow.ts';
-import type { NameOf } from '../../sim/plan/text/names.ts';
+import { type NameOf, ROLE_WORDS } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
+import { roundToMicros } from '../../sim/plan/text/read-quantity.ts';
 import { afterTheEnd } from './clients.ts';
-import { interval, neverPasses } from './distribution.ts';
+import { checkInterval, interval } from './distribution.ts';
 import { eventPattern } from './events.ts';
 import { readFault } from './faults.ts';
 import { type Fields, keysOf, readFields } from './fields.ts';
@@ -93,18 +95,24 @@ type WrittenUntil = z.output<typeof until>;
 
 // -------------------------------------------------------------------------------------------- faults
 
+const GROUPS = { error: 'groups, such as [[zk1, zk2], rest]' };
+
 const TARGET_SCHEMAS: Readonly<Record<FaultDefinition['targetKind'], z.ZodType>> = {
   servers: targets,
   runningServers: targets,
   clients: targets,
   processes: targets,
   runningProcesses: targets,
-  links: sides,
-  groups: z.array(targets, { error: 'a list of groups' }).min(2, { error: 'two groups or more' }),
-  everything: z.literal('all'),
+  links: z.union([sides, target.transform((one) => [one, 'all'])], {
+    error: 'a target, or the two ends: [leader, zk2]',
+  }),
+  groups: z
+    .union([z.array(targets).min(1, GROUPS), target.transform((one) => [one])], GROUPS)
+    .transform((groups) => (groups.length === 1 ? [...groups, 'rest'] : groups)),
+  everything: z.literal(['all', true]),
 };
 
-/** Typed with `for` for every kind, though only faults that last may have it. */
+/** Typed with `for` for every kind, though only faults that can end may have it. */
 type Timing = typeof trigger & typeof lasting;
 
 /** `readRestartFiles` turns it into `members`. */
@@ -116,13 +124,18 @@ const RESTART_WITH_FILE = {
     .describe('Path of the zoo.cfg that the servers have from now on. Only its members count.'),
 };
 
+/** Whether a fault of this kind stops its targets, so that it ends when they start again. */
+const stops = (kind: FaultKind): boolean =>
+  kind === 'restart' || definitionOf(kind).parameters?.restartAfterMs !== undefined;
+
 /** An entry with a fault of this kind, whose key names the targets: `crash: leader`. */
 function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
   const { description, targetKind, lasts, parameters = {} } = definitionOf(kind);
   const shape = {
     ...trigger,
-    ...(lasts !== 'never' && lasting),
-    [kind]: TARGET_SCHEMAS[targetKind],
+    ...((lasts !== 'never' || stops(kind)) && lasting),
+    // `disconnect: zk1` is refused, because people also mean `isolate` by it.
+    [kind]: kind === 'disconnect' ? sides : TARGET_SCHEMAS[targetKind],
     ...parameterKeys(parameters),
     ...(kind === 'restart' && RESTART_WITH_FILE),
   };
@@ -130,7 +143,7 @@ function faultSchema(kind: FaultKind): z.ZodObject<Timing, z.core.$strict> {
 }
 
 export const timelineEntry = z
-  .union(FAULT_KINDS.map(faultSchema), { error: `a fault: one of ${FAULT_KINDS.join(', ')}` })
+  .union(FAULT_KINDS.map(faultSchema), { error: 'a fault, such as { at: 5s, crash: leader, for: 10s }' })
   .meta({ id: 'fault' });
 
 export type WrittenEntry = z.output<typeof timelineEntry>;
@@ -142,8 +155,9 @@ export function readTimeline(
   { ensemble, durationMs, startLater }: Pick<RunPlan, 'ensemble' | 'durationMs' | 'startLater'>,
   location: SourceLocation,
 ): TimelineEntry[] {
-  const timeline = written.map((entry, index) => {
+  const timeline = written.map((given, index) => {
     const at = location.at(index);
+    const entry = withStepBack(withRestart(given, at));
     const trigger = readTrigger(entry, index === 0, durationMs, names, at);
     const fault = readFault(entry, names, at);
     const ending = readEnding(entry, fault, trigger, names, at);
@@ -151,6 +165,40 @@ export function readTimeline(
   });
   checkPointlessFaults({ timeline, ensemble, durationMs, startLater }, names, location);
   return timeline;
+}
+
+/** Turns the ending of a fault that stops its targets into `restartAfter`. A `restart` that takes time is a crash. */
+function withRestart(entry: WrittenEntry, location: SourceLocation): WrittenEntry {
+  if (!FAULT_KINDS.some((kind) => kind in entry && stops(kind))) return entry;
+  const { at, until } = entry;
+  const key = entry.for === undefined ? 'until' : 'for';
+  const downMs =
+    entry.for ?? (typeof until === 'number' && at !== undefined ? roundToMicros(until - at) : undefined);
+  if (downMs === undefined) return entry;
+  if (downMs < 0) reportEarlyEnd(at ?? 0, location.at(key));
+  const { [key]: _, restart, ...others }: Readonly<Record<string, unknown>> = entry;
+  const rival = ['restartAfter', 'release', 'members', 'onlyIfDown'].find((other) => other in entry);
+  if (rival !== undefined)
+    location
+      .at(key)
+      .keyProblem(
+        `\`${key}\` does not go with \`${rival}\``,
+        restart === undefined
+          ? 'one or the other'
+          : `no \`${key}\`; an earlier \`crash\` keeps a server down until its \`restart\``,
+      );
+  return {
+    ...others,
+    ...(restart !== undefined && { crash: restart }),
+    restartAfter: downMs,
+  } as WrittenEntry;
+}
+
+/** If a step is all that a fault does to a clock, its ending can only mean that the clock is set right again. */
+function withStepBack(entry: WrittenEntry): WrittenEntry {
+  const isLoneStep = 'step' in entry && !('drift' in entry) && !('freeze' in entry);
+  const ends = 'for' in entry || ('until' in entry && !('every' in entry));
+  return isLoneStep && ends ? ({ atEnd: 'stepBack', ...entry } as WrittenEntry) : entry;
 }
 
 type Key = 'at' | 'every' | 'from' | 'times' | 'when' | 'then' | 'after';
@@ -205,14 +253,14 @@ function readWhen(written: object, names: Names, location: SourceLocation): When
 }
 
 function readEvery(
-  { from: fromMs = 0, until, times = FOR_EVER }: WrittenEntry,
+  { from: fromMs = 0, until, times = FOR_EVER, ...fault }: WrittenEntry,
   interval: NonNullable<WrittenEntry['every']>,
   durationMs: number,
   location: SourceLocation,
 ): Trigger {
   const untilMs = typeof until === 'number' ? until : durationMs;
-  if (neverPasses(interval))
-    location.at('every').problem('no time passes in between', 'an interval above zero');
+  const most = Object.values<unknown>(fault).flat().includes(ROLE_WORDS.nextServer) ? MOST_SERVERS : times;
+  checkInterval(interval, Math.min(untilMs, durationMs) - fromMs, most, location.at('every'));
   if (fromMs >= durationMs) location.at('from').problem(...afterTheEnd(fromMs, durationMs));
   else if (untilMs <= fromMs) reportEarlyEnd(fromMs, location.at('until'));
   return { kind: 'every', interval, fromMs, untilMs, times };
@@ -254,10 +302,10 @@ function checkLasts(entry: WrittenEntry, fault: Fault, location: SourceLocation)
   if (definitionOf(fault.kind).lasts === 'never')
     refuse(
       `the ${fault.kind} is over as soon as it is injected`,
-      '`until` next to `every`, or with a fault that lasts',
+      stops(fault.kind)
+        ? '`for`, or a `restart` in another entry'
+        : '`until` next to `every`, or with a fault that lasts',
     );
-  if (fault.kind === 'clock' && fault.driftPpm === undefined && fault.freeze === undefined)
-    refuse('a step of the clock cannot be taken back', 'a second fault that steps back');
   if (fault.kind === 'disconnect' && fault.told !== 'nobody')
     refuse(
       'a reset cannot be taken back: `disconnect` is over at once, and new connections can be opened',

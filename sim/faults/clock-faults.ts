@@ -18,11 +18,14 @@ export function clockFaults({ processes }: FaultContext): FaultHandlers<'clock'>
   const freezes = new Overlay<'wall' | 'both'>((party, which) => {
     processes.withClock(party)?.adjustClock((clock, now) => clock.freeze(now, which));
   });
-  /** A step cannot be undone: it lasts for ever. */
-  const change = (party: Party, { stepMs, driftPpm, freeze }: FaultOf<'clock'>): readonly Undo[] => {
-    if (stepMs !== undefined)
-      processes.withClock(party)?.adjustClock((clock, now) => clock.step(now, fromMs(stepMs)));
+  const step = (party: Party, micros: number): void => {
+    processes.withClock(party)?.adjustClock((clock, now) => clock.step(now, micros));
+  };
+  /** Without `atEnd`, a step outlasts its fault. */
+  const change = (party: Party, { stepMs, atEnd, driftPpm, freeze }: FaultOf<'clock'>): readonly Undo[] => {
+    if (stepMs !== undefined) step(party, fromMs(stepMs));
     return [
+      ...(stepMs !== undefined && atEnd === 'stepBack' ? [() => step(party, -fromMs(stepMs))] : []),
       ...(driftPpm === undefined ? [] : [drifts.add(party, driftPpm)]),
       ...(freeze === undefined ? [] : [freezes.add(party, freeze)]),
     ];

@@ -377,7 +377,11 @@ const CATALOGUE = {
     targetKind: 'runningProcesses',
     lasts: 'sometimes',
     parameters: {
-      stepMs: change('signedTime', 'The wall clock jumps and stays wrong.'),
+      stepMs: change('signedTime', 'The wall clock jumps.'),
+      atEnd: optional(
+        ['stepBack'],
+        'The step ends with the fault. A lone `step` with an ending implies this.',
+      ),
       driftPpm: change('drift', 'How much too fast both clocks run.'),
       freeze: change(['wall', 'both'], 'The wall clock is frozen, or both clocks are.'),
     },

@@ -8,16 +8,20 @@ import type { Path, YamlSource } from './yaml-source.ts';
 /**
  * Validates the data of a file and turns the issues of zod into problems that a person can act on: with location,
  * message, expectation and nearest word. Of a union it reports only the variant that was probably meant, so that a
- * typing error in one key is not reported once for every kind of fault.
+ * typing error in one key is not reported once for every kind of fault. A problem lists `mostKeys` keys at most.
  */
-export function validate<Written>(source: YamlSource, schema: z.ZodType<Written>): Written | Problem[] {
+export function validate<Written>(
+  source: YamlSource,
+  schema: z.ZodType<Written>,
+  mostKeys = Infinity,
+): Written | Problem[] {
   const unsuitable = contentProblem(source, schema);
   if (unsuitable !== undefined) return [unsuitable];
   const mistakes = { left: MOST_MISTAKES };
   const data = upToLastMistake(source.data, [schema], mistakes);
   const result = schema.safeParse(data, { reportInput: true, error: expectedOf });
   if (result.success && mistakes.left > 0) return result.data;
-  const problems = new IssueReader(source).read(result.error?.issues ?? [], schema, []);
+  const problems = new IssueReader(source, mostKeys).read(result.error?.issues ?? [], schema, []);
   if (mistakes.left > 0) return problems;
   const message = `the file has ${MOST_MISTAKES} mistakes or more, and was not examined to its end`;
   return [source.problem([], message, ''), ...problems];
@@ -108,6 +112,21 @@ const NOUNS = new Map<string, string>([
 const oneOf = (words: readonly string[]): string =>
   words.length === 1 ? listOf(words, 'or') : `one of ${listOf(words, 'or')}`;
 
+/** Scenarios have too many keys for a list that somebody reads, so their messages show this many. */
+export const FEW_KEYS = 8;
+
+function someOf(keys: readonly string[], most: number): string {
+  if (keys.length <= most) return oneOf(keys);
+  return `one of \`${keys.slice(0, most).join('`, `')}\`, or another key from the manual`;
+}
+
+/** Puts the keys that all variants share last, so that the parameters of a fault come before its triggers. */
+function ownFirst(keys: readonly string[], schemas: readonly Schema[]): readonly string[] {
+  const variants = schemas.flatMap(variantsOf);
+  const rank = (key: string): number => Number(variants.every((variant) => variant.includes(key)));
+  return keys.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /** `a`, `b` or `c`. */
 function listOf(words: readonly string[], conjunction: 'and' | 'or'): string {
   const quoted = words.map((word) => `\`${word}\``);
@@ -117,8 +136,10 @@ function listOf(words: readonly string[], conjunction: 'and' | 'or'): string {
 
 class IssueReader {
   readonly #source: YamlSource;
+  readonly #mostKeys: number;
 
-  constructor(source: YamlSource) {
+  constructor(source: YamlSource, mostKeys: number) {
+    this.#mostKeys = mostKeys;
     this.#source = source;
   }
 
@@ -179,12 +200,12 @@ class IssueReader {
     const known = names.length > 0 ? names : keys;
     return unknown.map((key) => {
       const message = `unknown key \`${key}\``;
-      const expected = known.length === 0 ? 'no key here' : oneOf(known);
+      const expected = known.length === 0 ? 'no key here' : someOf(ownFirst(known, schemas), this.#mostKeys);
       return this.#source.keyProblem(
         [...path, key],
         message,
         expected,
-        synonymOf(key, keys) ?? nestedKey(key, schemas) ?? nearestWord(key, known) ?? nearestWord(key, keys),
+        nestedKey(key, schemas) ?? nearestWord(key, known) ?? nearestWord(key, keys),
       );
     });
   }
@@ -256,22 +277,6 @@ function suggestValue(issue: Issue, written: unknown): string | undefined {
 }
 
 // ------------------------------------------------------------------------------------------ what was meant
-
-/** Our keys, with the words that ZooKeeper's clients and other tools have for them. These need not be spelled alike. */
-const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
-  session: ['sessionTimeout', 'sessionTimeoutMs', 'session_timeout', 'timeout'],
-  servers: ['nodes', 'hosts', 'connectString', 'replicas'],
-  timeline: ['faults'],
-  expect: ['expectations'],
-  does: ['operations', 'ops'],
-  set: ['setData'],
-  get: ['getData'],
-  children: ['getChildren'],
-  crash: ['kill'],
-};
-
-const synonymOf = (key: string, keys: readonly string[]): string | undefined =>
-  keys.find((known) => SYNONYMS[known]?.includes(key));
 
 /** `ensemble: { servers: … }` for a key that belongs one level deeper, in a mapping that must be there. */
 function nestedKey(key: string, schemas: readonly Schema[]): string | undefined {
@@ -349,7 +354,7 @@ function schemasAt(schema: Schema, path: Path): Schema[] {
     case 'record':
       return schemasAt(def.valueType, rest);
     case 'object': {
-      const inner = def.shape[String(step)];
+      const inner = Object.hasOwn(def.shape, step) ? def.shape[String(step)] : undefined;
       return inner === undefined ? [] : schemasAt(inner, rest);
     }
     default:

@@ -18,6 +18,12 @@ import { codeOf, INVISIBLE, type Mistake, whyNoText } from '../../io/text-file.t
 /** Leads to a value in the data of a file: keys of mappings and indices of lists. */
 export type Path = readonly PropertyKey[];
 
+/** The key or the value that a problem is about. */
+export interface Subject {
+  readonly path: Path;
+  readonly isKey: boolean;
+}
+
 /** The data of a YAML file, with the line and column of every value and key. */
 export class YamlSource {
   readonly file: string;
@@ -25,6 +31,7 @@ export class YamlSource {
   readonly #document: Document;
   readonly #lines: LineCounter;
   readonly #pairs = new Map<YAMLMap, ReadonlyMap<string | undefined, Pair>>();
+  readonly #subjects = new WeakMap<Problem, Subject>();
 
   private constructor(file: string, data: unknown, document: Document, lines: LineCounter) {
     this.file = file;
@@ -65,12 +72,21 @@ export class YamlSource {
 
   /** A problem with the value at `path`. If there is none, it is reported where the value should be. */
   problem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    return toProblem(this.location(this.#valueOffset(path)), message, expected, suggestion);
+    const problem = toProblem(this.location(this.#valueOffset(path)), message, expected, suggestion);
+    this.#subjects.set(problem, { path, isKey: false });
+    return problem;
   }
 
   /** A problem with the key that `path` ends in. */
   keyProblem(path: Path, message: string, expected: string, suggestion?: string): Problem {
-    return toProblem(this.location(this.#keyOffset(path)), message, expected, suggestion);
+    const problem = toProblem(this.location(this.#keyOffset(path)), message, expected, suggestion);
+    this.#subjects.set(problem, { path, isKey: true });
+    return problem;
+  }
+
+  /** A problem of another file is about this file as a whole. */
+  subjectOf(problem: Problem): Subject {
+    return this.#subjects.get(problem) ?? { path: [], isKey: false };
   }
 
   /** The data at `path`, as written. */
@@ -139,11 +155,16 @@ const isNode = (value: unknown): value is Node =>
 const textOf = (key: unknown): string | undefined =>
   typeof key === 'object' && key !== null && 'value' in key ? String(key.value) : undefined;
 
-/** The data of a znode are text, also if they look like a number: `0755` and `1.10` stay as they are. */
+/** Releases and the data of a znode are text, also if they look like a number: `0755` and `1.10` stay as they are. */
 function keepSpelling(document: Document): void {
   visit(document, {
     Pair(_, { key, value }) {
-      if (textOf(key) !== 'data' || !isScalar(value) || typeof value.value !== 'number') return;
+      if (
+        !['data', 'release'].includes(textOf(key) ?? '') ||
+        !isScalar(value) ||
+        typeof value.value !== 'number'
+      )
+        return;
       value.value = value.source ?? value.value;
     },
   });

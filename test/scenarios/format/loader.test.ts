@@ -71,6 +71,7 @@ describe('a scenario that cannot be read', () => {
 
 describe('a scenario of the wrong shape', () => {
   it.each([
+    ['constructor: {}', 'constructor', 'unknown key `constructor`'],
     ['clinets: {}', 'clinets', 'unknown key `clinets`', 'clients'],
     ['network: { latncy: 1ms }', 'latncy', 'unknown key `latncy`', 'latency'],
     ['network: { latency: 5xs }', '5xs', 'latency: `5xs` is not valid here', '5us'],
@@ -107,7 +108,7 @@ describe('a scenario of the wrong shape', () => {
     ['timeline: [{ at: 3s, pause: leader, oneWay: true }]', 'oneWay', 'unknown key `oneWay`'],
     ['timeline: [{ at: 3s }]', '{ at', 'a mapping is not valid here'],
     ['timeline: [{ at: 3s, crash: leader, power: of }]', 'of }', 'power: `of`'],
-    ['timeline: [{ at: 3s, partition: [leader] }]', '[leader]', 'partition'],
+    ['timeline: [{ at: 3s, partition: [] }]', '[]', 'partition'],
     ['timeline: [{ at: 3s, when: { evnt: x }, crash: zk1 }]', '{ evnt', '`event` is missing'],
     ['timeline: crash', 'crash', '`crash`'],
     ['timeline: [{ at: 3s, crash: zk1, restartAftr: 1s }]', 'restartAftr', 'unknown key', 'restartAfter'],
@@ -129,7 +130,7 @@ describe('a scenario of the wrong shape', () => {
     ['timeline: [{ at: 3s, flood: zk1, connections: 0 }]', '0 }', 'connections: `0`'],
     ['timeline: [{ at: 3s, crash: zk1, afterWrites: 0 }]', '0 }', 'afterWrites: `0`'],
     ['timeline: [{ every: 3s, times: 0, crash: zk1 }]', '0, crash', 'times: `0`'],
-    ['timeline: [{ at: 3s, crash: zk1, for: 3s }]', 'for', 'unknown key `for`'],
+    ['timeline: [{ at: 3s, backup: zk1, for: 3s }]', 'for', 'unknown key `for`'],
     ['timeline: [{ at: 3s, disconnect: [zk1, zk2], told: frist }]', 'frist', 'told: `frist`', 'first'],
     ['network: { bursts: { every: 1s, for: 2s } }', '2s', 'for: `2s`'],
     ['network: { bursts: { every: 0ms, for: 0ms } }', '0ms', 'every: `0ms`'],
@@ -200,8 +201,8 @@ describe('a scenario with an unknown name', () => {
       'bob',
     ],
     [
-      'clients: { bob: { count: 20 } }\ntimeline: [{ at: 3s, pause: bob }]',
-      'bob }]',
+      'clients: { bob: { count: 20 } }\ntimeline: [{ when: { event: crashed, on: bob }, pause: zk1 }]',
+      'bob },',
       '`bob` stands for 20 clients',
       'bob-1',
     ],
@@ -349,9 +350,14 @@ describe('a scenario that contradicts itself', () => {
     ['timeline: [{ at: 1s, partition: [all, zk1] }]', 'zk1] }', 'zk1 is in group 1 already'],
     ['timeline: [{ at: 3s, pause: zk1, until: 2s }]', '2s }', 'it ends before it begins'],
     ['timeline: [{ at: 3s, pause: zk1, for: 1s, until: 5s }]', 'until', '`until` does not go with `for`'],
-    ['timeline: [{ at: 3s, crash: zk1, until: 5s }]', 'until', 'over as soon as it is injected'],
+    ['timeline: [{ at: 3s, backup: zk1, until: 5s }]', 'until', 'over as soon as it is injected'],
     ['timeline: [{ every: 0ms, pause: zk1 }]', '0ms', 'no time passes'],
-    ['timeline: [{ every: 1s, at: 3s, pause: zk1 }]', 'at: 3s', '`at` does not go with `every`'],
+    [
+      'timeline: [{ every: 1s, at: 3s, pause: zk1 }]',
+      'at: 3s',
+      '`at` does not go with `every`',
+      '{ every: 1s, from: 2s, pause: zk1 }',
+    ],
     ['timeline: [{ every: 1s, from: 5s, until: 4s, pause: zk1 }]', '4s, pause', 'ends before it begins'],
     ['timeline: [{ every: 1s, from: 21s, pause: zk1 }]', '21s', 'after the end of the fault phase'],
     ['timeline: [{ every: 1s, pause: zk1, until: { event: committed } }]', '{ event', 'until a time'],
@@ -364,11 +370,10 @@ describe('a scenario that contradicts itself', () => {
     ['timeline: [{ at: 1s, clock: zk1 }]', 'clock', '`clock` changes nothing'],
     ['timeline: [{ at: 1s, clock: zk1, step: 0s }]', 'clock', '`clock` changes nothing'],
     ['timeline: [{ at: 1s, copyData: zk1, source: zk1 }]', 'source', 'it is the same server'],
-    ['timeline: [{ at: 1s, disconnect: [zk1, zk2], for: 1s }]', 'for', 'a reset cannot be taken back'],
     [
-      'timeline: [{ at: 1s, clock: zk1, step: 1s, for: 1s }]',
+      'timeline: [{ at: 1s, disconnect: [zk1, zk2], told: both, for: 1s }]',
       'for',
-      'a step of the clock cannot be taken back',
+      'a reset cannot be taken back',
     ],
     [
       'timeline: [{ at: 1s, crash: zk1, afterEffects: 1, afterWrites: 1 }]',
@@ -422,7 +427,12 @@ describe('a scenario that contradicts itself', () => {
     ['clients: { a: { does: [{ at: 21s, get: / }] } }', '21s', 'after the end of the fault phase'],
     ['clients: { a: { start: 2s, does: [{ at: 1s, get: / }] } }', '1s, get', 'before the client starts'],
     ['clients: { a: { does: [{ every: 0s, get: / }] } }', '0s, get', 'no time passes'],
-    ['clients: { a: { does: [{ every: 1s, at: 1s, get: / }] } }', 'at: 1s', '`at` does not go with `every`'],
+    [
+      'clients: { a: { does: [{ every: 1s, at: 1s, get: / }] } }',
+      'at: 1s',
+      '`at` does not go with `every`',
+      '{ every: 1s, from: 1s, get: / }',
+    ],
     [
       'clients: { a: { does: [{ every: 1s, backToBack: 1, get: / }] } }',
       'backToBack',

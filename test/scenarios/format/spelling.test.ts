@@ -22,11 +22,11 @@ describe('a scenario', () => {
   });
 
   it.each([
-    ['clients: { a: { sessionTimeout: 6s } }', 'session'],
-    ['clients: { a: { hosts: [zk1] } }', 'servers'],
-    ['clients: { a: { does: [{ at: 1s, getData: /a }] } }', 'get'],
-    ['timeline: [{ at: 1s, kill: leader }]', 'crash'],
-    ['faults: []', 'timeline'],
+    ['clients: { a: { sessionTimeout: 6s } }', 'session: 6s'],
+    ['clients: { a: { hosts: [zk1] } }', 'servers: [zk1]'],
+    ['clients: { a: { does: [{ at: 1s, getData: /a }] } }', '{ at: 1s, get: /a }'],
+    ['timeline: [{ at: 1s, kill: leader }]', '{ at: 1s, crash: leader }'],
+    ['faults: []', 'timeline: []'],
     ['servers: 3', 'ensemble: { servers: … }'],
     ['tickTime: 1s', 'ensemble: { tickTime: … }'],
   ])('with `%s` gets the suggestion `%s`', (line, suggestion) => {

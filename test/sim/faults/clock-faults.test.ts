@@ -82,6 +82,19 @@ describe('a step of the wall clock', () => {
     ensemble.expectKept();
   });
 
+  it('is taken back when a fault with `atEnd` ends', () => {
+    const ensemble = new EnsembleWithClients();
+    const leaderTime = (path: string): number => {
+      ensemble.request(1, createNode(path));
+      return ensemble.request(1, readNode(path)).body?.stat?.ctime ?? 0;
+    };
+    const before = leaderTime('/before');
+    ensemble.inject(clock([LEADER], { stepMs: DAY_MS, atEnd: 'stepBack' }, 1000));
+    expect(leaderTime('/during') - before).toBeGreaterThanOrEqual(DAY_MS);
+    ensemble.forMs(2000);
+    expect(Math.abs(leaderTime('/after') - before)).toBeLessThan(3000);
+  });
+
   it('is permanent, so the fault is over at once', () => {
     const ensemble = new EnsembleWithClients();
     ensemble.inject(clock([LEADER], { stepMs: 5000 }, 1000));

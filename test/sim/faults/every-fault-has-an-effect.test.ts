@@ -27,7 +27,7 @@ function behaviour(timeline: readonly string[]): string {
     onEvent(at, party, event) {
       if (['fault', 'faultEnded', 'dataDamaged'].includes(event.type)) return;
       lines.push(
-        `${at} ${party} ${['crashed', 'exited'].includes(event.type) ? JSON.stringify(event) : event.type}`,
+        `${at} ${party} ${['crashed', 'exited', 'clockChanged'].includes(event.type) ? JSON.stringify(event) : event.type}`,
       );
     },
   };
@@ -109,7 +109,10 @@ const EXAMPLES: Readonly<Record<FaultKind, Example>> = {
   },
   backup: { fault: 'zk1', with: 'at: 1s, backup: zk1 }, { at: 4s, restore: zk1' },
   restore: { fault: 'zk1', with: 'at: 2s, backup: zk1', parameters: AGAIN },
-  clock: { fault: 'zk4, drift: 1000ppm', parameters: { step: '1s', drift: '5000ppm', freeze: 'both' } },
+  clock: {
+    fault: 'zk4, drift: 1000ppm, step: 5s, for: 2s',
+    parameters: { step: '1s', atEnd: 'stepBack', drift: '5000ppm', freeze: 'both' },
+  },
   flood: {
     fault: 'zk1, connections: 2',
     parameters: { connections: '70', port: 'election', sessions: 'true' },

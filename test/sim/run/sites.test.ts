@@ -64,7 +64,7 @@ describe('sites', () => {
     ['zk3] }', 'zk3], latency: { west: 9ms } }', '40ms', 'the site east has 9ms for the way back', undefined],
     ['[zk1], c', '[zk1, 3], c', '3], c', 'zk3 is in the site east already', undefined],
     ['[zk2, zk3]', '[zk2]', 'sites:', 'zk3 is in no site', undefined],
-    [' clients: [app],', '', 'sites:', 'app-1 is in no site', undefined],
+    [' clients: [app],', '', 'sites:', 'the sites do not name every server and client', undefined],
     ['west:', 'leader:', 'leader', "a site can't be called `leader`", undefined],
     ['west:', 'app :', 'app :', '`app` is a server or a client already', undefined],
   ])('are refused with `%s` changed to `%s`', (...[from, to, at, message, suggestion]) => {

@@ -74,7 +74,12 @@ export const slowDisk = (target: readonly Target[], ms: number, forMs?: number):
 /** Only the given properties change. */
 export const clock = (
   target: readonly Target[],
-  change: { readonly stepMs?: number; readonly driftPpm?: number; readonly freeze?: 'wall' | 'both' },
+  change: {
+    readonly stepMs?: number;
+    readonly atEnd?: 'stepBack';
+    readonly driftPpm?: number;
+    readonly freeze?: 'wall' | 'both';
+  },
   forMs?: number,
 ): TimedFault => ({
   fault: { kind: 'clock', target, ...change },

@@ -1,0 +1,162 @@
+import type { z } from 'zod';
+import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
+import { SourceLocation } from '../source-location.ts';
+import { FEW_KEYS, validate } from '../yaml/validate.ts';
+import type { Path, YamlSource } from '../yaml/yaml-source.ts';
+import { mappingOf, take } from './guess.ts';
+import { type Hint, lineAt, reword } from './rewording.ts';
+import { ADVICE, ourWord, TARGET } from './usual-words.ts';
+
+/** Nobody guesses a file with more characters of data, and each further look at it takes time. */
+const LARGEST_GUESS = 50_000;
+
+/**
+ * Names all mistakes of a file in which one step of the loader has `found` some. A mistake hides those of later steps,
+ * so this corrects the data of `source` as its hints say, leaves out what it cannot correct, and compiles the rest.
+ */
+export function allMistakes<Written>(
+  source: YamlSource,
+  found: readonly Problem[],
+  schema: z.ZodType<Written>,
+  compile?: (written: Written, location: SourceLocation) => unknown,
+): readonly Problem[] {
+  if (found.length >= MOST_MISTAKES || JSON.stringify(source.data).length > LARGEST_GUESS) return found;
+  const hints = [...reword(source, (item) => isMisspelled(source, item, found))];
+  const ofShape = correctShape(source, schema);
+  const lines = hints.map((hint) => withLine(source, hint));
+  const { written, gaps } = validPart(source, schema);
+  // Whether a fault has an effect may depend on a part that is left out, so a file with gaps counts as generated.
+  const location = new SourceLocation(source, gaps.length > 0 || source.at(['generated']) === true);
+  if (written !== undefined) compile?.(written, location);
+  const ofMeaning = location.problems
+    .filter((problem) => isNew(problem, ofShape))
+    .filter((problem) => !gaps.some((gap) => mayFollowFrom(source, problem, gap)))
+    .map((problem) => correctName(source, problem));
+  const reworded = hints.flatMap((hint, index) => {
+    const { shown = [] } = hint;
+    if (hints.some((other) => other !== hint && other.shown !== undefined && isInside(shown, other.shown)))
+      return [];
+    return gaps.some((gap) => isInside(gap, shown)) ? (lines[index] ?? []) : withLine(source, hint);
+  });
+  const all = [...reworded, ...ofShape, ...ofMeaning];
+  return all.length > 0 ? all : found;
+}
+
+const isInside = (path: Path, outer: Path): boolean => outer.every((step, index) => path[index] === step);
+
+const isNew = ({ line, column }: Problem, known: readonly Problem[]): boolean =>
+  !known.some((old) => old.line === line && old.column === column);
+
+const withLine = (source: YamlSource, { problem, shown }: Hint): Problem =>
+  shown === undefined ? problem : { ...problem, suggestion: lineAt(source, shown) };
+
+/** Whether each mistake of an item has a nearest word. That of a lone key does not count: `leaders` is no `leader`. */
+function isMisspelled(source: YamlSource, item: Path, found: readonly Problem[]): boolean {
+  const own = found.filter((problem) => isInside(source.subjectOf(problem).path, item));
+  if (Object.keys(mappingOf(source.at(item))).length === 1) return false;
+  return own.length > 0 && own.every(({ suggestion }) => suggestion !== undefined);
+}
+
+function put(source: YamlSource, path: Path, value: unknown): void {
+  const parent = source.at(path.slice(0, -1));
+  if (typeof parent === 'object' && parent !== null) Reflect.set(parent, path.at(-1) ?? '', value);
+}
+
+function problemsOf(source: YamlSource, schema: z.ZodType): readonly Problem[] {
+  const result = validate(source, schema, FEW_KEYS);
+  return Array.isArray(result) ? (result as Problem[]) : [];
+}
+
+/** Follows the suggestions of the schema. It looks twice, because a misspelled key hides the values beside it. */
+function correctShape(source: YamlSource, schema: z.ZodType): readonly Problem[] {
+  const first = problemsOf(source, schema).map((problem) => withAdvice(source, problem));
+  for (const problem of first) follow(source, problem);
+  const hidden = problemsOf(source, schema).filter(
+    (problem) => problem.suggestion !== undefined && isNew(problem, first),
+  );
+  for (const problem of hidden) follow(source, problem);
+  return [...first, ...hidden];
+}
+
+function withAdvice(source: YamlSource, problem: Problem): Problem {
+  const { path, isKey } = source.subjectOf(problem);
+  const isOfEntry = isKey && HARMLESS.has(path.at(-3));
+  const advice = isOfEntry ? ourWord(String(path.at(-1)), ADVICE) : undefined;
+  return advice === undefined ? problem : source.keyProblem(path, problem.message, advice);
+}
+
+function follow(source: YamlSource, problem: Problem): void {
+  const { suggestion } = problem;
+  const { path, isKey } = source.subjectOf(problem);
+  if (suggestion === undefined) return;
+  if (!isKey) return put(source, path, suggestion);
+  const parent = mappingOf(source.at(path.slice(0, -1)));
+  if (/^\w+$/.test(suggestion) && !(suggestion in parent))
+    parent[suggestion] = take(parent, String(path.at(-1)));
+}
+
+/** Leads a usual word for a target to ours: `others` to `rest`, and `server2` to `2`. */
+function correctName(source: YamlSource, problem: Problem): Problem {
+  const { path, isKey } = source.subjectOf(problem);
+  const word = source.at(path);
+  if (isKey || typeof word !== 'string' || path[0] !== 'timeline') return problem;
+  // The nearest word to `2 followers` would mean all of them.
+  if (/^\d+ /.test(word)) return source.problem(path, problem.message, ourWord('count', ADVICE) ?? '');
+  const meant = ourWord(word, TARGET) ?? /^(?:s|server|node)[-.]?(\d+)$/.exec(word)?.[1];
+  const suggestion = meant === undefined || meant === word ? problem.suggestion : meant;
+  if (suggestion === undefined) return problem;
+  put(source, path, suggestion);
+  return { ...problem, suggestion };
+}
+
+/** These take the place of a wrong item of a list, so that the others keep their positions. */
+const HARMLESS = new Map<unknown, object>([
+  ['timeline', { at: '0s', heal: 'all' }],
+  ['does', { get: '/' }],
+  ['expect', { live: true }],
+]);
+/** No time of a file is after the end of this duration. */
+const LONG_ENOUGH = '10000h';
+/** Without one of these parts, right names would be called unknown. */
+const NAMING = /^(ensemble(,(servers|observers|config).*)?|clients(,[^,]*(,count|,java)?)?|sites(,[^,]*)?|)$/;
+/** A wrong value goes first, then the mapping that needs it, and so on up to the item of a list. */
+const MOST_ROUNDS = 5;
+
+/** Leaves out what the schema refuses. Nothing is `written` if the rest cannot be judged without these `gaps`. */
+function validPart<Written>(
+  source: YamlSource,
+  schema: z.ZodType<Written>,
+): { written?: Written; gaps: readonly Path[] } {
+  const gaps: Path[] = [];
+  for (let round = 0; round < MOST_ROUNDS; round++) {
+    const written = validate(source, schema);
+    if (!Array.isArray(written)) return { written, gaps };
+    const wrong = written.map((problem) => removablePart(source, source.subjectOf(problem).path));
+    if (wrong.some((path) => NAMING.test(path.join()))) break;
+    for (const path of wrong) leaveOut(source, path);
+    gaps.push(...wrong);
+  }
+  return { gaps };
+}
+
+function removablePart(source: YamlSource, path: Path): Path {
+  if (path.length <= 1) return path;
+  const isRemovable =
+    typeof path.at(-1) === 'number' ? HARMLESS.has(path.at(-2)) : source.at(path) !== undefined;
+  return isRemovable ? path : removablePart(source, path.slice(0, -1));
+}
+
+function leaveOut(source: YamlSource, path: Path): void {
+  const last = path.at(-1);
+  if (path.join() === 'duration') put(source, path, LONG_ENOUGH);
+  else if (typeof last === 'number') put(source, path, { ...HARMLESS.get(path.at(-2)) });
+  else take(mappingOf(source.at(path.slice(0, -1))), String(last));
+}
+
+/** A gap can make the mapping around it incomplete, or a key beside it wrong. The values beside it stay wrong. */
+function mayFollowFrom(source: YamlSource, problem: Problem, gap: Path): boolean {
+  const { path, isKey } = source.subjectOf(problem);
+  if (path.length === 0) return false;
+  if (isInside(path, gap) || isInside(gap, path)) return true;
+  return isKey && isInside(gap, path.slice(0, -1));
+}

@@ -1,0 +1,36 @@
+import { time } from '../yaml/quantities.ts';
+
+/** A part of a file as it was written. No schema has checked it, so each value may be anything. */
+export type Guess = Record<string, unknown>;
+
+export const isMapping = (value: unknown): value is Guess =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export const mappingOf = (value: unknown): Guess => (isMapping(value) ? value : {});
+
+export const itemsOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+
+export const msOf = (value: unknown): number | undefined => time.safeParse(value).data;
+
+/** Renames keys, and keeps their order. A key stays if its new name is taken, so that no value is lost. */
+export function renamed(guess: Guess, nameOf: (key: string) => string | undefined): Guess {
+  const taken = new Set(Object.keys(guess));
+  const pairs = Object.entries(guess).map(([key, value]) => {
+    const name = nameOf(key) ?? key;
+    if (taken.has(name)) return [key, value] as const;
+    taken.add(name);
+    return [name, value] as const;
+  });
+  return Object.fromEntries(pairs);
+}
+
+export const withKey = (guess: Guess, old: string, name: string): Guess =>
+  renamed(guess, (key) => (key === old ? name : key));
+
+/** Removes a key, and returns its value. */
+export function take(guess: Guess, key: string | undefined): unknown {
+  if (key === undefined) return undefined;
+  const value = guess[key];
+  Reflect.deleteProperty(guess, key);
+  return value;
+}

@@ -1,0 +1,164 @@
+import { z } from 'zod';
+import { PROMISES } from '../../../sim/checkers/promise-names.ts';
+import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
+import { type Flow, flowText } from '../../../sim/plan/text/flow.ts';
+import type { Problem } from '../../io/problem.ts';
+import { activity } from '../activities.ts';
+import { expectation } from '../expectations.ts';
+import { sites } from '../sites.ts';
+import { timelineEntry } from '../timeline.ts';
+import type { Path, YamlSource } from '../yaml/yaml-source.ts';
+import { meantFault, meantOperation } from './entries.ts';
+import { meantExpectation } from './expectations.ts';
+import { type Guess, isMapping, itemsOf, mappingOf, take } from './guess.ts';
+import { meantSites, siteKeyOf } from './sites.ts';
+import { CLIENT, ENSEMBLE, ourWord, TOP_LEVEL, type UsualWords } from './usual-words.ts';
+
+/** A problem whose suggestion is the data at `shown`, once all of their mistakes are corrected. */
+export interface Hint {
+  readonly problem: Problem;
+  readonly shown?: Path;
+}
+
+/** The line to paste: an item of a list, or a key with its value. */
+export function lineAt(source: YamlSource, path: Path): string {
+  const key = path.at(-1);
+  // A key without a value gets an empty text, because `flowText` takes no null.
+  const value = JSON.parse(
+    JSON.stringify(source.at(path) ?? '', (_, inner: unknown) => (inner === null ? '' : inner)),
+  ) as Flow;
+  return typeof key === 'string' ? `${key}: ${flowText(value)}` : flowText(value);
+}
+
+/**
+ * Replaces the usual words in the data of `source` by ours, with a hint for each change. `isMisspelled` says whether
+ * the nearest words correct an item already.
+ */
+export function* reword(source: YamlSource, isMisspelled: (item: Path) => boolean): Generator<Hint> {
+  const file = mappingOf(source.data);
+  const { sites: _, ...topLevel } = TOP_LEVEL;
+  yield* rewordKeys(source, [], topLevel);
+  yield* rewordKeys(source, ['ensemble'], ENSEMBLE);
+  yield* rewordSites(source);
+  for (const name of Object.keys(mappingOf(file.clients))) {
+    yield* rewordKeys(source, ['clients', name], CLIENT);
+    yield* rewordList(source, ['clients', name, 'does'], (item) =>
+      isMapping(item) && isWrong(item, activity) ? meantOperation(item) : undefined,
+    );
+  }
+  yield* rewordList(source, ['timeline'], (item) =>
+    isMapping(item) && isWrong(item, timelineEntry) ? meantFault(item) : undefined,
+  );
+  yield* rewordList(source, ['expect'], (item, path) =>
+    isMisspelled(path) ? undefined : rewordExpectation(item, file),
+  );
+}
+
+function rewordExpectation(item: unknown, file: Guess): Guess | undefined {
+  const { promise, leader } = mappingOf(item);
+  const isOtherPromise = typeof promise === 'string' && nearestWord(promise, PROMISES) === undefined;
+  if (isOtherPromise || leader === 'none') return meantExpectation(item, file);
+  if (typeof promise === 'string') return { ...mappingOf(item), is: mappingOf(item).is ?? 'kept' };
+  if (z.validate(expectation, item)) return undefined;
+  // Whoever writes one of these keys knows the format, and a paraphrase would lose the details.
+  if (['event', 'answers', 'znode', 'state'].some((key) => typeof mappingOf(item)[key] === 'string'))
+    return undefined;
+  return meantExpectation(item, file);
+}
+
+/** The schema allows these pairs of keys, and only the compilation refuses them. */
+const CLASHES = [
+  ['at', 'every'],
+  ['for', 'disconnect'],
+] as const;
+
+const clashIn = (item: Guess): readonly [string, string] | undefined =>
+  CLASHES.find((keys) => keys.every((key) => key in item));
+
+const isWrong = (item: Guess, schema: z.ZodType): boolean =>
+  clashIn(item) !== undefined || !z.validate(schema, item);
+
+function* rewordKeys(source: YamlSource, path: Path, usual: UsualWords): Generator<Hint> {
+  const mapping = mappingOf(source.at(path));
+  for (const key of Object.keys(mapping)) {
+    const ours = ourWord(key, usual);
+    if (ours === undefined || ours in mapping) continue;
+    const value = take(mapping, key);
+    mapping[ours] = ours === 'release' && typeof value === 'number' ? String(value) : value;
+    const problem = source.keyProblem([...path, key], `unknown key \`${key}\``, `\`${ours}\``);
+    yield { problem, shown: [...path, ours] };
+  }
+}
+
+function* rewordList(
+  source: YamlSource,
+  path: Path,
+  meantBy: (item: unknown, path: Path) => Guess | undefined,
+): Generator<Hint> {
+  const [written, name] = [source.at(path), String(path.at(-1))];
+  if (isMapping(written)) {
+    const isOne = name !== 'expect' || z.validate(expectation, written);
+    const items = isOne
+      ? [written]
+      : Object.entries(mappingOf(written)).map(([key, value]) => ({ [key]: value }));
+    mappingOf(source.at(path.slice(0, -1)))[name] = items;
+    yield { problem: source.keyProblem(path, `${name}: a mapping is not valid here`, 'a list'), shown: path };
+  }
+  const items = itemsOf(source.at(path));
+  for (const [index, item] of items.entries()) {
+    const shown = [...path, index];
+    const meant = meantBy(item, shown);
+    if (meant === undefined || JSON.stringify(meant) === JSON.stringify(item)) continue;
+    items[index] = meant;
+    yield { problem: problemOfItem(source, shown, mappingOf(item), meant), shown };
+  }
+}
+
+function problemOfItem(source: YamlSource, path: Path, item: Guess, meant: Guess): Problem {
+  const expected = 'this line instead of the entry, if it says what you mean';
+  const [first, second] = clashIn(item) ?? [];
+  if (first !== undefined)
+    return source.keyProblem([...path, first], `\`${first}\` does not go with \`${second}\``, expected);
+  const key = Object.keys(item).find((key) => key !== 'at' && !(key in meant));
+  if (key === undefined || path[0] === 'expect')
+    return source.problem(path, 'this entry has another form in Zabsim', expected);
+  return source.keyProblem([...path, key], `\`${key}\` is not valid here`, expected);
+}
+
+/** Zones are guessed at the top level, in the ensemble, and as a key of each server or client. */
+function* rewordSites(source: YamlSource): Generator<Hint> {
+  const file = mappingOf(source.data);
+  const keysAt = (...path: Path): Path[] =>
+    Object.keys(source.at(path) ?? {}).map((key) => [
+      ...path,
+      Array.isArray(source.at(path)) ? Number(key) : key,
+    ]);
+  const zones = [...keysAt(), ...keysAt('ensemble')].find(
+    (path) => ourWord(String(path.at(-1)), TOP_LEVEL) === 'sites',
+  );
+  const own = [...keysAt('ensemble', 'servers'), ...keysAt('clients')].flatMap((path) => {
+    const key = siteKeyOf(source.at(path));
+    return key === undefined ? [] : [[...path, key]];
+  });
+  const [first, ...others]: readonly Path[] = zones === undefined ? own : [zones, ...own];
+  if (first === undefined) return;
+  const written = zones && source.at(zones);
+  const meant = meantSites(written, file);
+  const isOurs = first.join() === 'sites';
+  if (isOurs && own.length === 0 && isMapping(written) && !needsNewSites(written, meant, file)) return;
+  for (const path of [first, ...others]) take(mappingOf(source.at(path.slice(0, -1))), String(path.at(-1)));
+  file.sites = meant;
+  const unknown = (path: Path): string => `unknown key \`${String(path.at(-1))}\``;
+  const message = isOurs ? 'the sites do not name every server and client' : unknown(first);
+  const expected = '`sites` at the top level, with each server and client in the site where it runs';
+  yield { problem: source.keyProblem(first, message, expected), shown: ['sites'] };
+  for (const path of others)
+    yield { problem: source.keyProblem(path, unknown(path), 'no such key, because `sites` says this') };
+}
+
+/** Whether the sites count their servers, or name no client at all. Other mistakes have messages of their own. */
+function needsNewSites(written: Guess, meant: Guess, file: Guess): boolean {
+  if (!z.validate(sites, meant) || file.generated === true) return false;
+  const hasClients = (all: Guess): boolean => Object.values(all).some((site) => 'clients' in mappingOf(site));
+  return hasClients(meant) !== hasClients(written) || !z.validate(sites, written);
+}
