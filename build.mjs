@@ -98,12 +98,25 @@ const withoutJsonSchema = {
   },
 };
 
+/**
+ * The page leaves out the descriptions of keys, faults and settings, because only editors and the manual show them.
+ * @type {import('rolldown').Plugin}
+ */
+const withoutDescriptions = {
+  name: 'without-descriptions',
+  transform: {
+    filter: { id: /(scenarios.format.[\w-]+|plan.fault-kinds|protocol.settings)\.ts$/ },
+    handler: (code) =>
+      code.replace(/(\.describe\(|\b(?:description|real):)\s*('[^'\\\n]*'|"[^"\\\n]*")/g, "$1''"),
+  },
+};
+
 /** @param {string} entry */
 async function pageScript(entry) {
   const { output } = await build({
     input: join(PAGE, entry),
     platform: 'browser',
-    plugins: [withoutFiles, withoutJsonSchema],
+    plugins: [withoutFiles, withoutJsonSchema, withoutDescriptions],
     output: { format: 'iife', minify: true },
     write: false,
     logLevel: 'warn',
