@@ -12,6 +12,7 @@ import {
 import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { printable } from '../text/display-width.ts';
+import { scenarioSeedNote } from '../text/fuzz-messages.ts';
 import { replayText } from '../text/replay-text.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
@@ -64,6 +65,8 @@ async function replayFile(deps: CommandLineDeps, scenario: string, options: RunO
   if (isCut) deps.stderr.write(`warning: ${printable(scenario)} is not whole: ${CUT_SHORT}\n`);
   // If the file cannot be read, runScenarios says why.
   if (loaded.ok) checkReplayable(scenario, loaded.plan, givenSeed(options, deps));
+  const ofCampaign = recorded === undefined ? campaignRunIn(givenSeed(options, deps) ?? '') : undefined;
+  if (ofCampaign !== undefined) deps.stderr.write(scenarioSeedNote(scenario, ofCampaign));
   const runs: RunRecord[] = [];
   const runStatus = await runScenarios(deps, [scenario], options, (run) => runs.push(run));
   const [run] = runs;

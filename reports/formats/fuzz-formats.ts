@@ -15,10 +15,18 @@ import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
 import { coverageOf, realOf, type RealReport, releasesOf } from '../../scenarios/apps/real/judge.ts';
 import { type Standing, standingOf } from '../../scenarios/apps/real/standing.ts';
-import { campaignOutcome, neverTestedIn } from '../text/campaign-verdict.ts';
+import { campaignOutcome } from '../text/campaign-verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real/comparison.ts';
-import { aroundNotes } from '../text/around-text.ts';
-import { untestedLines } from '../text/outcome-text.ts';
+import {
+  addedKindsTexts,
+  aroundNotes,
+  type UntestedRun,
+  untestedRuns,
+  untestedText,
+  witnessesOf,
+} from '../text/around-text.ts';
+import { fuzzCommand } from '../text/reproduce.ts';
+import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 
 interface WithCommand {
   /** The shell command that repeats the run. */
@@ -29,7 +37,10 @@ interface WithCommand {
 export interface FuzzJson extends CampaignReport {
   readonly real?: RealReport;
   readonly outcome: Outcome;
-  readonly failures: readonly (ReportedFailure & WithCommand & { readonly standing?: Standing })[];
+  readonly failures: readonly (ReportedFailure &
+    WithCommand & { readonly standing?: Standing; readonly expectation?: string | undefined })[];
+  readonly notJudged?: NonNullable<CampaignReport['notJudged']> & Partial<WithCommand>;
+  readonly untested?: readonly UntestedRun[];
   readonly troubles: readonly (ReportedError & WithCommand)[];
 }
 
@@ -39,12 +50,20 @@ export const fuzzJson = (report: CampaignReport): FuzzJson => ({
   failures: report.failures.map((failure) => ({
     ...(failure.defects && { brokenBy: { defects: failure.defects } }),
     ...failure,
+    expectation: expectationIn(failure),
     ...(report.real?.servers && { standing: standingOf(failure) }),
     reproduce: failureCommand(report, failure),
   })),
   troubles: report.troubles.map((error) => ({ ...error, reproduce: errorCommand(report, error) })),
+  ...(report.notJudged && {
+    notJudged: { ...report.notJudged, reproduce: strictCommand(report, report.notJudged) },
+  }),
+  ...(untestedRuns(report).length > 0 && { untested: untestedRuns(report) }),
   outcome: campaignOutcome(report),
 });
+
+const strictCommand = (report: CampaignReport, { index }: { readonly index: number }): string =>
+  fuzzCommand({ ...report, index }, true);
 
 function realJson(report: CampaignReport) {
   const real = realOf(report);
@@ -71,7 +90,7 @@ export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
   const cases = subjects.map((name): TestCase => {
     const own = findings.filter(({ subject }) => subject === name);
     const { kind = 'failure', summary = '', evidence = [] } = own[0] ?? {};
-    const text = own.flatMap(findingLines).join('\n');
+    const text = own.flatMap((finding) => [finding.summary, ...findingLines(finding)]).join('\n');
     return { className: 'zabsim.fuzz', name, problem: { kind, message: evidence[0] ?? summary, text } };
   });
   return {
@@ -80,6 +99,7 @@ export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
     ...(report.builds !== undefined && { properties: { builds: report.builds.join(' ') } }),
     cases: [
       ...(cases.length > 0 ? cases : [caseWithoutFindings(report, isStrict)]),
+      ...witnessesOf(report).map(({ name, text }) => ({ className: 'zabsim.fuzz', name, output: text })),
       ...untestedCases(report, isStrict),
       ...unfinishedCases(report),
     ],
@@ -93,7 +113,8 @@ function caseWithoutFindings(report: CampaignReport, isStrict: boolean): TestCas
   };
   if (report.runs > 0 && report.notJudged === undefined) return passed;
   const message = `${amountText(report)}. ${report.notJudged ? `Not judged: ${report.notJudged.why}.` : campaignVerdictText(report)}`;
-  if (isStrict) return { ...passed, problem: { kind: 'failure', message, text: message } };
+  const text = report.notJudged ? `${message}\n${strictCommand(report, report.notJudged)}` : message;
+  if (isStrict) return { ...passed, problem: { kind: 'failure', message, text } };
   // A campaign with fewer runs than shards leaves some of them without work, which is no error.
   return {
     ...passed,
@@ -105,12 +126,13 @@ function caseWithoutFindings(report: CampaignReport, isStrict: boolean): TestCas
 }
 
 const untestedCases = (report: CampaignReport, isStrict: boolean): readonly TestCase[] =>
-  neverTestedIn(report).map((part) => {
-    const message = untestedLines([part], report.runs).join();
+  untestedRuns(report).map((part) => {
+    const message = untestedText(part, report);
+    const text = `${message}\n${part.reproduce}`;
     return {
       className: 'zabsim.fuzz',
       name: part.name,
-      problem: isStrict ? { kind: 'failure', message, text: message } : { kind: 'skipped', message },
+      problem: isStrict ? { kind: 'failure', message, text } : { kind: 'skipped', message },
     };
   });
 
@@ -131,7 +153,8 @@ export const fuzzJob = (report: CampaignReport): JobReport => ({
   text: [
     `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
     ...regressionNotes(report).map(({ text }) => `${text}.`),
-    ...aroundNotes(report).map(({ text }) => text),
+    ...aroundNotes(report).flatMap(({ text, command = [] }) => [text, command].flat()),
+    ...addedKindsTexts(report),
     ...[buildsText(report) ?? []].flat(),
   ],
   findings: campaignFindings(report),

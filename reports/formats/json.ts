@@ -1,4 +1,5 @@
 import type { RunResult } from '../../sim/trace/result.ts';
+import { reproduceCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 
 /** The fields of an object, in this order. */
@@ -59,6 +60,7 @@ export function runJson(
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
     ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'javaClients', 'swallowed'),
+    reproduce: result.outcome === 'held' ? undefined : (real?.command ?? reproduceCommand(result)),
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real && {

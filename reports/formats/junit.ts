@@ -6,7 +6,7 @@ import { causeLines } from '../text/history/broken-by-text.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/real/words.ts';
-import { nextCommands } from '../text/reproduce.ts';
+import { nextCommands, reproduceCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
@@ -77,13 +77,24 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
   return { ...base, problem: { kind: 'skipped', message: [why, ...meaning].join('. ') } };
 }
 
+interface StrictRuns {
+  readonly scenario: string;
+  readonly planned: number;
+  readonly neverTested: NeverTested;
+  /** It repeats the first run, which shows all that no run has tested. */
+  command?: string;
+}
+
 /** With --strict, what none of many runs has tested fails in a suite of its own. Harm has failed in its run. */
-function neverTestedSuites(scenario: string, parts: readonly PartOutcome[], runs: number): readonly Suite[] {
-  const cases = parts
+function neverTestedSuites({ scenario, planned, neverTested, command }: StrictRuns): readonly Suite[] {
+  const cases = neverTested.parts
     .filter(({ kind }) => kind !== 'harm')
     .map((part): TestCase => {
-      const [message = ''] = untestedLines([part], runs);
-      return { ...namesOf(part, scenario), problem: { kind: 'failure', message, text: message } };
+      const [message = ''] = untestedLines([part], planned);
+      return {
+        ...namesOf(part, scenario),
+        problem: { kind: 'failure', message, text: `${message}\n${command}` },
+      };
     });
   return cases.length === 0 ? [] : [{ name: `${scenario} (all runs)`, seconds: 0, cases }];
 }
@@ -149,19 +160,19 @@ const WITHOUT_RUNS: Suite = {
 /** Writes each run as it ends, so that the memory does not grow with the number of seeds. */
 export function junitReporter(write: Write): Reporter {
   let runs = 0;
-  let strict: { scenario: string; planned: number; neverTested: NeverTested } | undefined;
+  let strict: StrictRuns | undefined;
   return {
     beginScenario(scenario, _seeds, planned, isStrict = false) {
       strict = isStrict && planned > 1 ? { scenario, planned, neverTested: new NeverTested() } : undefined;
     },
     onRun({ result, real }) {
       strict?.neverTested.add(result.outcomes);
+      if (strict) strict.command ??= real?.command ?? reproduceCommand({ ...result, failsStrict: true });
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(result, real)));
     },
     endScenario() {
       if (strict === undefined) return;
-      for (const suite of neverTestedSuites(strict.scenario, strict.neverTested.parts, strict.planned))
-        write(suiteXml(suite));
+      for (const suite of neverTestedSuites(strict)) write(suiteXml(suite));
     },
     end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),
   };

@@ -1,7 +1,11 @@
 /** The parts of a campaign's report that only a campaign around a scenario has. */
+import { ADDED_KINDS } from '../../scenarios/apps/around/added-kinds.ts';
+import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
-import { counted } from '../../sim/kernel/numbers.ts';
+import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
+import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
+import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { neverTestedIn } from './campaign-verdict.ts';
 import { printable } from './display-width.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
@@ -15,7 +19,7 @@ export function addedFaultsTexts({ faults }: DefectExplanation): readonly string
 
 /** What was not tested, and the failures that `--allow-known` lets pass, each with the command that shows it. */
 export function aroundNotes(report: CampaignReport): readonly { text: string; command?: string }[] {
-  const { around, failures, remembered, runs } = report;
+  const { around, failures, remembered } = report;
   const allowed = [...failures, ...remembered.filter((one) => one.state === 'failing')]
     .filter((failure) => isAllowed(failure, around))
     .map((failure) => {
@@ -29,5 +33,63 @@ export function aroundNotes(report: CampaignReport): readonly { text: string; co
       ];
       return { text: printable(sentences.join(' ')), command };
     });
-  return [...allowed, ...untestedLines(neverTestedIn(report), runs).map((text) => ({ text }))];
+  const untested = untestedRuns(report).map((part) => ({
+    text: untestedText(part, report),
+    command: part.reproduce,
+  }));
+  return [...allowed, ...untested];
+}
+
+export type UntestedRun = TestedPart & { readonly seed: string; readonly reproduce: string };
+
+/** Each part that fails with `--strict`, with the first run that shows it. */
+export const untestedRuns = (report: CampaignReport): readonly UntestedRun[] =>
+  neverTestedIn(report).map((part) => {
+    // A part without a run of its own shows in any run. On a patch, the last run also makes those before it.
+    const { index = report.only ?? report.tested?.index ?? Math.max(0, report.runs - 1) } = part;
+    const reproduce = fuzzCommand({ ...report, index }, true);
+    return { ...part, index, seed: seedOfRun(report.seed, index), reproduce };
+  });
+
+export function untestedText(part: UntestedRun, { runs }: CampaignReport): string {
+  const where =
+    part.kind === 'harm'
+      ? ` in ${counted(part.runs ?? 1, 'run')} of ${grouped(runs)}, first`
+      : ', for example';
+  return `${untestedLines([part], runs).join()}${where} with the seed ${printable(part.seed)}`;
+}
+
+/** The expectations and checks that have held. A campaign that was stopped early vouches for none. */
+export function witnessesOf(report: CampaignReport): readonly { name: string; text: string }[] {
+  const { tested, interrupted, bailed, remembered, seed } = report;
+  if (tested === undefined || interrupted || bailed) return [];
+  const failing = remembered.flatMap((file) =>
+    file.state === 'failing' ? [expectationIn(file) ?? file.promise] : [],
+  );
+  return tested.parts
+    .filter(({ kind }) => kind === 'expectation' || kind === 'check')
+    .flatMap(({ name, witness, runs = 1, index = tested.index }) => {
+      if (witness === undefined || failing.includes(name)) return [];
+      const share = `${grouped(runs)} of ${counted(report.runs, 'run')}`;
+      return {
+        name,
+        text: printable(`${name}: tested in ${share}; with the seed ${seedOfRun(seed, index)}: ${witness}`),
+      };
+    });
+}
+
+/** The kinds of added fault that have struck, and those that have not. */
+export function addedKindsTexts({ tested, around }: CampaignReport): readonly string[] {
+  const faults = tested?.faults;
+  if (faults === undefined) return [];
+  const kinds = Object.entries(ADDED_KINDS).map(([kind, words]) => ({ words, runs: faults[kind] ?? 0 }));
+  const struck = kinds
+    .filter(({ runs }) => runs > 0)
+    .map(({ words, runs }) => `${grouped(runs)} with ${words}`);
+  const absent = kinds.filter(({ runs }) => runs === 0).map(({ words }) => words);
+  const how = around?.draws.gaps === undefined ? '' : ', one at a time';
+  return [
+    `Runs with added faults${how}: ${struck.length === 0 ? 'none' : listed(struck)}.`,
+    `Not added: ${listed([...absent, 'partitions', 'full disks', 'damaged data', 'wrong clocks'])}.`,
+  ];
 }

@@ -3,6 +3,7 @@ import { failsCampaign, standingOf } from '../../scenarios/apps/real/standing.ts
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
 import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
+import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
 import type { Judged } from '../../scenarios/fuzz/campaign/judge.ts';
 
 /** The verdict of a campaign. An error counts before a failure, because a defect of Zabsim may hide failures. */
@@ -22,7 +23,7 @@ export function campaignOutcome(report: CampaignReport): Outcome {
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
+export const neverTestedIn = (report: CampaignReport): readonly TestedPart[] =>
   untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report)]);
 
 function openOfPatch(report: CampaignReport): readonly PartOutcome[] {

@@ -23,7 +23,7 @@ import {
   serversText,
   viewFileCommand,
 } from './reproduce.ts';
-import { zabsimCommand } from './shell-words.ts';
+import { option, zabsimCommand } from './shell-words.ts';
 import { addedFaultsTexts } from './around-text.ts';
 
 /** `120 of 1,000 runs, 45 runs/s, 1 failure` */
@@ -93,6 +93,12 @@ export function runSeedNote(
   if (run === undefined) return undefined;
   const command = replayRunCommand({ ...run, profile, strategy, release, around });
   return `note: ${printable(seed)} looks like the seed of a run in a campaign, but here it draws other plans. To repeat that run, with the options of its campaign: ${command}\n`;
+}
+
+/** A seed such as `17/25` does not tell whether its campaign had a scenario. */
+export function scenarioSeedNote(scenario: string, { seed, index }: { seed: string; index: number }): string {
+  const command = zabsimCommand(['fuzz', scenario, ...option('--seed', seed), '--only', String(index)]);
+  return `note: if ${printable(seed)}/${index} is from \`fuzz SCENARIO\`, this is another run. That one needs the scenario and the options of its campaign: ${command}\n`;
 }
 
 export function obsoleteJournalText({ path, settings }: ObsoleteJournal): string {

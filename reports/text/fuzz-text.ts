@@ -36,7 +36,8 @@ import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
-import { addedFaultsTexts, aroundNotes } from './around-text.ts';
+import { addedFaultsTexts, addedKindsTexts, aroundNotes, witnessesOf } from './around-text.ts';
+import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
@@ -49,7 +50,8 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     campaignOutcome(report) !== 'held'
       ? ([UNKNOWN, palette.warning] as const)
       : ([KEPT, palette.good] as const);
-  const [mark, colour] = campaignFindings(report).length === 0 ? withoutFindings : [BROKEN, palette.bad];
+  const isRed = campaignFindings(report).length > 0 || report.failsStrict === true;
+  const [mark, colour] = isRed ? [BROKEN, palette.bad] : withoutFindings;
   const [builds, real] = [buildsText(report), realOf(report)];
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
@@ -69,6 +71,8 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
       : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
     uncontrolledLines(report.tested ?? real ?? {}, style).slice(1),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
+    witnessesOf(report).flatMap(({ text }) => wrap(`${KEPT} ${text}`, width).map(palette.good)),
+    addedKindsTexts(report).flatMap((text) => wrap(text, width)),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
   return `${parts
@@ -90,7 +94,7 @@ function notJudgedLines({ notJudged, ...report }: CampaignReport, { columns, pal
   if (notJudged === undefined) return [];
   const { runs, seed, why, index } = notJudged;
   const text = `${UNKNOWN} A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}: ${why}.`;
-  return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index })];
+  return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index }, report.failsStrict)];
 }
 
 function unrepeatableLines({ failures, remembered, around }: CampaignReport, style: TextStyle): string[] {
@@ -203,8 +207,8 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
   const findings = [
     ...failures.toSorted(bySeverity).map((failure): FuzzFinding => ({
       kind: 'failure',
-      subject: failure.promise,
-      summary: `broken in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
+      subject: subjectOf(failure),
+      summary: `${expectationIn(failure) === undefined ? 'broken' : 'missed'} in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
       evidence: evidenceTexts(failure),
       cause: [
         ...detailLines(failure),
@@ -272,9 +276,12 @@ function regressionFinding(
     return { kind: 'error', subject: file, summary: errorText(regression), evidence: [], reproduce };
   // A regression that the campaign has found again is already among its failures.
   if (report.failures.some((failure) => failure.file === file)) return undefined;
-  const { promise: subject } = regression;
+  const subject = subjectOf(regression);
   const evidence = evidenceTexts(regression);
-  const cause = [...detailLines(regression), ...explanationLines(subject, regression, report.release, width)];
+  const cause = [
+    ...detailLines(regression),
+    ...explanationLines(regression.promise, regression, report.release, width),
+  ];
   const view = run === undefined ? viewFileCommand(file, report) : viewCommand(run);
   const otherSeed =
     seed === undefined ? '' : `: kept with the recorded seed, but broken with the seed ${seed}`;
@@ -312,6 +319,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   if (counts.length > 0)
     return `${counts.join(', ')}${names.size === 0 ? '' : `: ${[...names].join(', ')}`}.`;
   if (runs === 0) return 'Nothing is proven.';
+  if (report.failsStrict) return `With --strict, the campaign fails: ${strictReasons(report).join('; ')}.`;
   if (realOf(report)?.baseline !== undefined) return `No new failure in ${counted(runs, 'run')}.`;
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;
@@ -321,10 +329,24 @@ export function campaignVerdictText(report: CampaignReport): string {
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 
+const strictReasons = (report: CampaignReport): readonly string[] => [
+  ...neverTestedIn(report).map(({ kind, name }) =>
+    printable(kind === 'harm' ? name : `\`${name}\` was not tested`),
+  ),
+  ...(report.notJudged === undefined ? [] : ['a promise was not judged']),
+];
+
+type Named = Pick<ReportedFailure, 'promise' | 'shape'>;
+
+function subjectOf(failure: Named): string {
+  const text = expectationIn(failure);
+  return text === undefined ? failure.promise : `${failure.promise} \`${printable(text)}\``;
+}
+
 /** `quorum-commits (data lost; ZOOKEEPER-3911)` */
-function nameText(failure: DefectExplanation & { readonly promise: string }): string {
+function nameText(failure: DefectExplanation & Named): string {
   const notes = notesText(failure);
-  return notes === '' ? failure.promise : `${failure.promise} (${notes})`;
+  return notes === '' ? subjectOf(failure) : `${subjectOf(failure)} (${notes})`;
 }
 
 function notesText({ harm, brokenBy, libraryDefect }: DefectExplanation & Attribution): string {

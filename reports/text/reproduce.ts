@@ -171,13 +171,13 @@ export interface CampaignWords {
 }
 
 /** The shell command that repeats one run of a campaign. A run on a patch depends on the earlier ones of its shard. */
-export function fuzzCommand(run: Draws & Sharded & { readonly index: number }): string {
+export function fuzzCommand(run: Draws & Sharded & { readonly index: number }, isStrict = false): string {
   const { index, real, shard, shards = shard?.of } = run;
   const which =
     real?.baseline === undefined || shards === undefined
       ? ['--only', String(index)]
       : ['--runs', String(index + 1), '--shard', `${(index % shards) + 1}/${shards}`];
-  return zabsimCommand(fuzzWords(run, which));
+  return zabsimCommand([...fuzzWords(run, which), ...(isStrict ? ['--strict'] : [])]);
 }
 
 type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undefined };
@@ -214,11 +214,12 @@ const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] =>
   ...option('--baseline', draws.real?.baseline?.paths[0]),
 ];
 
-const aroundWords = ({ scenario, config, classPath, calmMs }: Around): readonly string[] => [
+const aroundWords = ({ scenario, config, classPath, calmMs, draws }: Around): readonly string[] => [
   scenario,
   ...option('--config', config),
   ...option('--class-path', classPath),
   ...option('--calm', calmMs === undefined ? undefined : `${calmMs}ms`),
+  ...(draws.gaps === undefined ? [] : ['--one-at-a-time']),
 ];
 
 const drawWords = ({ profile, strategy, ...servers }: Draws): readonly string[] => [

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning } from '../../sim/trace/harm.ts';
 import { isBroken, type RunResult, type PromiseResult } from '../../sim/trace/result.ts';
@@ -67,6 +68,8 @@ export class SeedsSummary {
   readonly #harms = new Map<Meaning['harm'], Meaning & { runs: number; readonly seed: string }>();
   /** In how many runs each promise was broken, and how often each known defect was responsible. */
   readonly #broken = new Map<string, { runs: number; readonly defects: Map<string, number> }>();
+  /** In how many runs each expectation was missed, and the seed of the first. */
+  readonly #missed = new Map<string, { runs: number; readonly seed: string }>();
   readonly #splitBrains = new Finding();
   readonly #absences = new Finding();
   readonly #neverBack = new Finding();
@@ -143,6 +146,8 @@ export class SeedsSummary {
     this.#addServers(result);
     this.#swallowed.add(result.seed, swallowedText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
+    for (const { text, met } of result.expectations)
+      if (!met) getOrAdd(this.#missed, text, () => ({ runs: 0, seed: result.seed })).runs += 1;
     if (result.verdict === 'kept') return;
     const isUnknown =
       result.verdict === 'failed' && result.promises.some(({ unknown }) => unknown !== undefined);
@@ -287,6 +292,9 @@ export class SeedsSummary {
       ...failuresText(broken, 'broke a promise').map((text) => `${text}: ${this.#brokenText()}`),
       ...failuresText(unknown, 'left a promise not judged'),
       ...failuresText(failed, 'missed an expectation'),
+      ...[...this.#missed].map(([text, { runs, seed }]) =>
+        printable(`\`${text}\` was missed in ${counted(runs, 'run')}, first with the seed ${seed}`),
+      ),
       ...failuresText(strict, 'failed only with --strict'),
     ].map((text) => `${text}.`);
   }

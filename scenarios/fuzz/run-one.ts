@@ -12,7 +12,7 @@ import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
 import { Coverage } from './coverage.ts';
 import type { Judged } from './campaign/judge.ts';
 import type { SavedFailure } from './campaign/journal.ts';
-import type { Tested } from './campaign/around.ts';
+import type { Tested } from './campaign/tested.ts';
 
 /** A promise that a run has broken, with its first contradiction. */
 export interface BrokenPromise extends Judged {

@@ -241,7 +241,7 @@ const causeOf = ({ event, count }: When): string => `when ${event}, number ${Str
  * Gives each entry the key of its draws: its text, and how many entries above have the same text. So adding or
  * removing an entry does not change the draws of others.
  */
-function withAddresses(entries: readonly TimelineEntry[]): readonly Addressed[] {
+export function withAddresses(entries: readonly TimelineEntry[]): readonly Addressed[] {
   const seen = new Map<string, number>();
   return entries.map((entry, index) => {
     const nth = seen.get(entry.text) ?? 0;

@@ -20,10 +20,10 @@ export const aroundWorker = (limits: WorkerLimits, setup: AroundSetup): ProcessW
 export async function aroundOptions(
   deps: CommandLineDeps,
   { scenario, plan }: RunRequest,
-  { config, calm, allowKnown, java }: FuzzFlags,
+  { config, calm, allowKnown, oneAtATime, java }: FuzzFlags,
   servers?: LockstepHost,
 ): Promise<Partial<CampaignOptions>> {
-  const given = { scenario, config, calmMs: calm, allowsKnown: allowKnown };
+  const given = { scenario, config, calmMs: calm, allowsKnown: allowKnown, oneAtATime };
   const around = await withProgress(deps, 'running the scenario without added faults', () =>
     prepareAround(plan, given, deps.interruptSignal()),
   );

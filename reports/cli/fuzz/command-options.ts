@@ -93,6 +93,10 @@ const campaignOptions = (command: Command): Command =>
       'add no faults in this time at the end of the scenario; by default a little more than the longest `Sim.within`, or else 0s',
       calmMs,
     )
+    .option(
+      '--one-at-a-time',
+      'one failure at a time: each added fault strikes one server or client, while nothing else has failed',
+    )
     .option(...BAIL)
     .option(...STRICT)
     .option(...JOBS, jobs)

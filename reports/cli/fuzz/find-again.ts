@@ -1,6 +1,6 @@
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import { worstOf } from '../../../sim/trace/harm.ts';
-import { savedRunHeader } from '../../text/fuzz-messages.ts';
+import { savedRunHeader, scenarioSeedNote } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
@@ -17,8 +17,8 @@ export interface DrawOptions {
   readonly junit?: string;
 }
 
-const OTHER_DRAWS =
-  'note: the run is that of the log only with the same --release, --profile and --strategy, and the same build of Zabsim.\n';
+const otherDrawsNote = (seed: string, index: number): string =>
+  `note: the run is that of the log only with the same --release, --profile and --strategy, and the same build of Zabsim.\n${scenarioSeedNote('SCENARIO', { seed, index })}`;
 
 /**
  * Draws one run of a campaign and shrinks it, as the campaign did. Returns the failure file with the worst harm. If
@@ -40,7 +40,7 @@ export async function findAgain(
   );
   const file = worstOf(report.failures)?.file;
   if (file !== undefined && !report.interrupted) return file;
-  if (report.failures.length + report.troubles.length === 0) deps.stderr.write(OTHER_DRAWS);
+  if (report.failures.length + report.troubles.length === 0) deps.stderr.write(otherDrawsNote(seed, index));
   const reports = openReports(files, junit === undefined ? {} : { junit });
   return publish(deps, report, { json }, reports, () => Promise.resolve(''));
 }

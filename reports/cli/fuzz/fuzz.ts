@@ -41,6 +41,7 @@ export interface FuzzFlags extends PublishOptions {
   readonly release?: string;
   readonly config?: string;
   readonly calm?: number;
+  readonly oneAtATime?: boolean;
   readonly allowKnown?: boolean;
   readonly failures: string;
   readonly resume?: boolean;
@@ -69,7 +70,7 @@ export async function fuzz(
   return fuzzOn(await aroundOptions(deps, run, flags), deps, flags);
 }
 
-const ONLY_WITH_SCENARIO = ['classPath', 'config', 'calm'];
+const ONLY_WITH_SCENARIO = ['classPath', 'config', 'calm', 'oneAtATime'];
 const ONLY_WITHOUT_SCENARIO = ['profile', 'strategy', 'baseline', 'rounds', 'realTime'];
 
 export function checkFlags(scenario: string | undefined, flags: FuzzFlags): void {

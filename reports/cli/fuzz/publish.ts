@@ -65,11 +65,15 @@ export function openReports(files: Files, options: PublishOptions): ReportFiles 
  */
 export async function publish(
   deps: CommandLineDeps,
-  report: CampaignReport,
+  found: CampaignReport,
   { json = false, verbose = false, strict = false }: PublishOptions,
   { junit, page }: ReportFiles,
   pageText: () => Promise<string>,
 ): Promise<ExitStatus> {
+  const real = realOf(found);
+  const status = real === undefined ? STATUS[campaignVerdict(found)] : statusOnRealServers(found, real);
+  const failsStrict = strict && status === ExitStatus.PASSED && campaignOutcome(found) !== 'held';
+  const report = failsStrict ? { ...found, failsStrict } : found;
   const html = page && (await pageText());
   const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report, strict)]);
   const text = json
@@ -85,11 +89,7 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  const real = realOf(report);
-  const status = real === undefined ? STATUS[campaignVerdict(report)] : statusOnRealServers(report, real);
-  return strict && status === ExitStatus.PASSED && campaignOutcome(report) !== 'held'
-    ? ExitStatus.FAILED
-    : status;
+  return failsStrict ? ExitStatus.FAILED : status;
 }
 
 /** A promise that only the simulator breaks fails the campaign too. An error may come from the user's jars. */

@@ -5,6 +5,7 @@ import type { AroundDraws } from '../../fuzz/campaign/around.ts';
 import type { Draws, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { clientFaults } from '../../fuzz/generator/client-faults.ts';
 import { drawValue } from '../../fuzz/generator/draft.ts';
+import { singleFaults } from '../../fuzz/generator/single-faults.ts';
 import { seedOfRun } from '../../fuzz/search/strategies.ts';
 import type { FileReader } from '../../io/files.ts';
 
@@ -16,7 +17,7 @@ const NO_FILES: FileReader = {
 
 /** PERF: loading a scenario costs as much as a short run. */
 let last:
-  | { readonly key: string; readonly plan: RunPlan; readonly runs: ReturnType<typeof clientFaults> }
+  | { readonly key: string; readonly plan: RunPlan; readonly timelines: ReturnType<typeof singleFaults> }
   | undefined;
 
 function loaded(around: AroundDraws): NonNullable<typeof last> {
@@ -30,15 +31,19 @@ function loaded(around: AroundDraws): NonNullable<typeof last> {
     sessionTimeoutMs: defined(around.sessionsMs[index], 'a session timeout'),
   }));
   const targets = clients.filter(({ java }) => around.java === undefined || java).map(({ name }) => name);
-  return (last = { key, plan, runs: clientFaults({ ...plan, clients }, targets, around.calmMs) });
+  const timelines =
+    around.gaps === undefined
+      ? clientFaults({ ...plan, clients }, targets, around.calmMs).map((run) => run.plan.timeline)
+      : singleFaults(plan, targets, around.gaps);
+  return (last = { key, plan, timelines });
 }
 
 /** The timeline of each run begins with so many entries of the scenario. */
 export const ownFaultsOf = (around: AroundDraws): number => loaded(around).plan.timeline.length;
 
-/** The faults are those of `faultsAround`. They aim at the Java clients, or at all clients if there are none. */
+/** The faults aim at the Java clients, or at all clients if there are none. */
 export function drawAround(draws: Pick<Draws, 'around' | 'seed'>, index: number): PlannedRun {
-  const { plan, runs } = loaded(defined(draws.around, 'a scenario'));
+  const { plan, timelines } = loaded(defined(draws.around, 'a scenario'));
   const seed = seedOfRun(draws.seed, index);
-  return { plan: { ...plan, timeline: drawValue(runs, seed).plan.timeline }, seed };
+  return { plan: { ...plan, timeline: drawValue(timelines, seed) }, seed };
 }

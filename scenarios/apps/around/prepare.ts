@@ -5,14 +5,17 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { clientIndex, isClient } from '../../../sim/trace/party.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
 import type { Around } from '../../fuzz/campaign/around.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
+import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
 import { UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
+import { Gaps } from './gaps.ts';
 
 /** The time of a deadline starts again when the servers are back, so the calm time is a little longer. */
 const CALM_PER_DEADLINE = 1.2;
@@ -21,7 +24,9 @@ const MOST_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
 const SESSIONS_BEFORE_CALM = 2;
 
-type Given = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'>;
+type Given = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
+  readonly oneAtATime?: boolean | undefined;
+};
 
 /** The times that Java programs choose themselves. */
 interface Chosen {
@@ -32,7 +37,11 @@ interface Chosen {
 }
 
 /** Throws UsageError if no faults can be added to the plan. */
-export async function prepareAround(plan: RunPlan, given: Given, signal: AbortSignal): Promise<Around> {
+export async function prepareAround(
+  plan: RunPlan,
+  { oneAtATime = false, ...given }: Given,
+  signal: AbortSignal,
+): Promise<Around> {
   const { durationMs, java } = plan;
   if (plan.tape !== undefined || repeatsCode(plan) || needsProgram(plan))
     throw new UsageError(`${given.scenario} is a recording, whose clients cannot react to other faults`);
@@ -48,11 +57,12 @@ export async function prepareAround(plan: RunPlan, given: Given, signal: AbortSi
   const sessionsMs = clients.map((client, index) => chosen.sessionsMs.get(index) ?? client.sessionTimeoutMs);
   const sessionMs = Math.max(0, ...chosen.sessionsMs.values());
   const hasRoom = calmMs === wantedMs && calmMs + SESSIONS_BEFORE_CALM * sessionMs <= durationMs;
+  const gaps = oneAtATime ? await gapsIn(given.scenario, plan, calmMs, signal) : undefined;
   return {
     ...given,
     classPath: java?.classPath,
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
-    draws: { text, calmMs, sessionsMs, java: java?.recorded },
+    draws: { text, calmMs, sessionsMs, java: java?.recorded, gaps },
     outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],
   };
 }
@@ -64,7 +74,35 @@ function tooShortFor(sessionMs: number, calmMs: number): PartOutcome {
   return { kind: 'clients', name, outcome: 'notTested', why };
 }
 
-/** Watches a run without added faults. It also shows a missing class before any worker starts. */
+async function gapsIn(
+  scenario: string,
+  plan: RunPlan,
+  calmMs: number,
+  signal: AbortSignal,
+): Promise<readonly Period[]> {
+  const watcher = new Gaps();
+  const gaps = watcher.before(plan.durationMs - calmMs, plan, await watch(scenario, plan, watcher, signal));
+  if (gaps.length > 0) return gaps;
+  throw new UsageError(
+    `--one-at-a-time: the failures of ${scenario} leave no time for another one, which must end ${timeText(recoveryMs(plan))} (initLimit) before the next; remove or end a fault of its timeline, or give it a longer duration`,
+  );
+}
+
+/** Makes a run without added faults. */
+async function watch(
+  scenario: string,
+  plan: RunPlan,
+  sink: TraceSink,
+  signal: AbortSignal,
+): Promise<RunResult> {
+  const options = { sinks: [sink], slices: false };
+  const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
+  if (result === undefined) throw signal.reason;
+  plan.java?.close();
+  return result;
+}
+
+/** Its run also shows a missing class before any worker starts. */
 async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
   const [granted, sessionsMs] = [new Map<unknown, number>(), new Map<number, number>()];
   let deadlineMs = 0;
@@ -78,10 +116,7 @@ async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal)
       if (plan.clients[index]?.java && ms > (sessionsMs.get(index) ?? 0)) sessionsMs.set(index, ms);
     },
   };
-  const options = { sinks: [watcher], slices: false };
-  const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
-  if (result === undefined) throw signal.reason;
-  plan.java.close();
+  const result = await watch(scenario, plan, watcher, signal);
   // Code that sets its deadlines only after a fault gets a third of the scenario for them.
   const usesDeadlines = result.outcomes.some(({ name, remark }) => name === JUDGED_BY.within && !remark);
   return { sessionsMs, deadlineMs: deadlineMs === 0 && usesDeadlines ? plan.durationMs / 3 : deadlineMs };

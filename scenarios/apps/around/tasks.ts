@@ -8,7 +8,6 @@ import { explained, JavaClientsError } from '../../../sim/real/errors.ts';
 import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
-import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
 import type { AroundDraws } from '../../fuzz/campaign/around.ts';
 import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
@@ -22,7 +21,10 @@ import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
 import { simulatedCause } from '../real/attribution.ts';
 import { uncaughtIn } from '../real/judge.ts';
+import { addedKindsIn } from './added-kinds.ts';
 import { drawAround, ownFaultsOf } from './draw.ts';
+import { withFairLimits } from './fair-limits.ts';
+import { strikesIn } from './strikes.ts';
 
 /** The process that starts a worker gives it the code. No job does. */
 export interface AroundSetup {
@@ -40,6 +42,7 @@ export type Describe = (run: {
   readonly failure: PromiseResult;
 }) => Pick<DefectExplanation, 'faults' | 'details'>;
 
+type Options = Parameters<typeof runSimulation>[2];
 type Host = ClientHost | LockstepHost;
 
 export const attached = (plan: RunPlan, hosts: readonly (Host | undefined)[]): RunPlan =>
@@ -66,14 +69,17 @@ export class AroundTasks {
     const index = 'index' in job ? job.index : 0;
     const { plan, seed } = 'plan' in job ? job : drawAround(job.draws, index);
     try {
-      const result = this.#run(plan, seed, [coverage]);
+      const ownFaults =
+        'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
+      const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
+      const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
       const { outcomes, uncontrolled = [] } = result;
       const broken = failuresIn(result).map(brokenPromiseOf);
       return {
         ...outcomeOf(index, seed, result, coverage),
         kind: broken.length > 0 ? 'broken' : 'kept',
         broken,
-        tested: { index, parts: outcomes.filter(({ remark }) => remark === undefined), uncontrolled },
+        tested: { index, parts: outcomes.filter(({ remark }) => remark === undefined), uncontrolled, faults },
         ...(this.#setup.servers && {
           real: { rounds: 1, differences: [], uncaught: uncaughtIn(result, index) },
         }),
@@ -89,7 +95,7 @@ export class AroundTasks {
   /** A drawn run is explained when it has been shrunk. */
   explainRun({ run, promise }: jobs.ExplainJob): DefectExplanation {
     if (!('plan' in run)) return {};
-    return this.#explain(run.plan, runSimulation(attached(run.plan, this.#hosts), run.seed), promise);
+    return this.#explain(run.plan, this.#run(run.plan, run.seed), promise);
   }
 
   shrinkRun({ draws, index, promise, timeMs }: jobs.ShrinkJob): jobs.ExplainedFailure | DefectExplanation {
@@ -105,7 +111,7 @@ export class AroundTasks {
       hasTime: () => performance.now() < endMs,
     });
     const plan = whole(shrunk.plan);
-    const result = runSimulation(attached(plan, this.#hosts), seed);
+    const result = this.#run(plan, seed);
     const failure = unshrunk(drawn, { ...result, promises: failuresIn(result) }, promise);
     return { ...failure, ...shrunk, plan, ...this.#explain(plan, result, promise) };
   }
@@ -114,14 +120,14 @@ export class AroundTasks {
     return ownFaultsOf(defined(this.#setup.around, 'a scenario'));
   }
 
-  #run(plan: RunPlan, seed: string, sinks: readonly TraceSink[] = []): RunResult {
-    return runSimulation(attached(plan, this.#hosts), seed, { slices: false, sinks });
+  #run(plan: RunPlan, seed: string, options: Options = {}, ownFaults = this.#ownFaults): RunResult {
+    return withFairLimits(plan, ownFaults, runSimulation(attached(plan, this.#hosts), seed, options));
   }
 
   /** Each attempt runs to its end, because a known defect is a part of the shape only if it explains the whole run. */
   #shapeOf(plan: RunPlan, seed: string, promise: string): string | undefined {
     try {
-      return failureNamed(this.#run(plan, seed), promise)?.shape;
+      return failureNamed(this.#run(plan, seed, { slices: false }), promise)?.shape;
     } catch {
       return undefined;
     }

@@ -22,30 +22,37 @@ export const otherSide = (side: Side): Side => (side === 'patch' ? 'baseline' : 
 
 export function standingOf({ origin, trial, brokenBy }: Judged): Standing {
   if (origin === undefined) return brokenBy?.defects[0] === undefined ? 'unexplained' : 'known';
-  if (origin === 'known' || origin === 'both') return origin;
+  if (origin === 'known') return 'known';
+  if (origin === 'both') return 'both';
   if (trial === undefined) return 'undecided';
   const other = trial[otherSide(origin)];
   if (other.failed > 0) return 'both';
-  if (!failsOften(trial[origin]) || other.seeds < FEWEST_TRIES) return 'undecided';
+  if (!failsOften(trial[origin])) return 'undecided';
+  if (other.seeds < FEWEST_TRIES) return 'undecided';
   return origin === 'patch' ? 'new' : 'repaired';
 }
 
 type Options = Pick<RealSettings, 'allowsKnown'> | undefined;
 
 /** Such a failure cannot fail the campaign, so it is neither shrunk nor saved. */
-export const isExcused = ({ origin }: Attribution, options: Options): boolean =>
-  origin === 'both' || (origin === 'known' && options?.allowsKnown === true);
+export function isExcused({ origin }: Attribution, options: Options): boolean {
+  if (origin === 'known') return options?.allowsKnown === true;
+  return origin === 'both';
+}
 
 /** True for every failure of the simulator. */
 export function failsCampaign(failure: Judged, options: Options): boolean {
   const standing = standingOf(failure);
-  return standing === 'known'
-    ? options?.allowsKnown !== true
-    : standing === 'new' || standing === 'unexplained';
+  if (standing === 'known') return options?.allowsKnown !== true;
+  if (standing === 'new') return true;
+  return standing === 'unexplained';
 }
 
 /** The settings of the build that has this failure. */
-export const buildWith = <Real extends Pick<RealSettings, 'baseline'>>(
+export function buildWith<Real extends Pick<RealSettings, 'baseline'>>(
   { origin }: Attribution,
   real: Real | undefined,
-): Real | undefined => (origin === 'baseline' && real !== undefined ? { ...real, ...real.baseline } : real);
+): Real | undefined {
+  if (real === undefined) return undefined;
+  return origin === 'baseline' ? { ...real, ...real.baseline } : real;
+}

@@ -16,5 +16,9 @@ export function failuresIn({ promises, expectations }: RunResult): readonly Prom
   return [...promises.filter(isBroken), ...missed.slice(0, 1)];
 }
 
+/** The text of the expectation that such a failure has missed. */
+export const expectationIn = ({ shape }: { readonly shape: string }): string | undefined =>
+  shape.startsWith(`${EXPECTATION}/`) ? shape.slice(EXPECTATION.length + 1) : undefined;
+
 export const failureNamed = (result: RunResult, promise: string): PromiseResult | undefined =>
   failuresIn(result).find(({ name }) => name === promise);

@@ -1,7 +1,7 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
 import type { Attribution } from './judge.ts';
-import { joinTested, type Tested } from './around.ts';
+import { joinTested, type Tested } from './tested.ts';
 
 /** Runs that probably show the same defect: they break the same promise, and their failures have one shape. */
 export interface FailureGroup extends Attribution {

@@ -40,7 +40,18 @@ export const isShard: JsonCheck = (value) =>
     (number) => isCount(number) && Number(number) >= 1 && Number(number) <= MAX_SHARDS,
   );
 
-const areParts = listOf(objectWith({ kind: isText, name: isText, outcome: isText, why: optional(isText) }));
+const areParts = listOf(
+  objectWith({
+    kind: isText,
+    name: isText,
+    outcome: isText,
+    why: optional(isText),
+    witness: optional(isText),
+    measured: optional(objectWith({ ms: optional(isNumber) })),
+    index: optional(isCount),
+    runs: optional(isCount),
+  }),
+);
 
 export const isAround = objectWith({
   draws: objectWith({ text: isText, calmMs: isCount, sessionsMs: listOf(isNumber) }),
@@ -55,6 +66,7 @@ export const isAround = objectWith({
 export const isTested = objectWith({
   index: isCount,
   parts: areParts,
+  faults: optional(isCoverage),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),
 });
 

@@ -9,7 +9,8 @@ import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { roundOf, WHOLE } from './shard.ts';
 import { EVERY_FAILURE_COUNTS, type Judge } from './judge.ts';
-import { differenceOf, joinTested } from './around.ts';
+import { differenceOf } from './around.ts';
+import { joinTested } from './tested.ts';
 
 interface ShardFile {
   readonly path: string;

@@ -11,6 +11,8 @@ import { CUT_SHORT, isCutShort } from './failure-files.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
 import { isAllowed } from './around.ts';
+import { joinTested, type Tested } from './tested.ts';
+import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { UsageError } from '../../io/errors.ts';
 
@@ -84,10 +86,12 @@ async function runRegression(
   const lacksCode = around === undefined && repeatsCode(plan);
   const others = isSameBuild || lacksCode ? [] : OTHER_SEEDS;
   let allowed: Regression | undefined;
+  let tested: Tested | undefined;
   for (const seed of [recorded.seed, ...others]) {
     const outcome = await run(plan, seed);
     if (outcome === undefined) return undefined;
     if (outcome.isRefused) throw new UsageError(`in the run of ${file}, ${outcome.error}`);
+    tested = joinTested(tested, outcome.tested);
     const failed = failureIn(outcome, file, promise);
     // An allowed failure must not hide that a later seed still has the recorded one.
     if (!isSameBuild && failed?.state === 'failing' && isAllowed(failed, around))
@@ -101,6 +105,13 @@ async function runRegression(
   if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
   if (lacksCode)
     return { file, state: 'unusable', why: `it needs the code of its test: ${recorded.test ?? promise}` };
+  const untested = untestedIn(tested?.parts ?? []).find((part) => [part.name, part.kind].includes(promise));
+  if (untested !== undefined)
+    return {
+      file,
+      state: 'unusable',
+      why: `none of its runs has tested \`${untested.name}\`: ${untested.why}`,
+    };
   const movedTo = join(folder, FIXED_FOLDER, name);
   files.move(file, movedTo);
   return { file, state: 'fixed', promise, movedTo, otherSeeds: others.length };

@@ -5,7 +5,8 @@ import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../search/strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
-import type { Around, Tested } from './around.ts';
+import type { Around } from './around.ts';
+import type { Tested } from './tested.ts';
 import type { Shard } from './shard.ts';
 import type { Attribution, Target, Trial } from './judge.ts';
 
@@ -35,6 +36,8 @@ export interface CampaignReport {
   readonly shard?: Shard;
   /** Present in the report of a shard, unless an earlier build started the shard. */
   readonly shardsTakeTurns?: true;
+  /** Present if the campaign fails only because of `--strict`. */
+  readonly failsStrict?: true;
   readonly interrupted: boolean;
   /** Present if `--bail` has ended the campaign at a failure. */
   readonly bailed?: true;

@@ -11,7 +11,7 @@ import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts
 import { WithoutNeedlessFaults } from './needless-faults.ts';
 
 /** More faults in one run hide each other more often than they add something. */
-const MAX_FAULTS = 5;
+export const MAX_FAULTS = 5;
 /** Too short for a session to expire. */
 export const SHORT_MS = 300;
 
@@ -99,7 +99,7 @@ const server = fc.constantFrom<Target>(
 );
 
 /** Machines of servers lose their power: nobody is told, and writes that no fsync has covered are lost. */
-const POWER_CUTS = (['all', 'some', 'torn'] as const).map(
+export const POWER_CUTS = (['all', 'some', 'torn'] as const).map(
   (lose): FaultBuilder =>
     (target, ms) =>
       crashOf(target, { power: 'lost', lose, restartAfterMs: ms }),
@@ -165,5 +165,5 @@ function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
 }
 
 /** Half of them last for long, because a session has to expire before most recipes go wrong. */
-const lengthOf = ({ longestMs }: FaultPhase): fc.Arbitrary<number> =>
+export const lengthOf = ({ longestMs }: Pick<FaultPhase, 'longestMs'>): fc.Arbitrary<number> =>
   fc.oneof(fc.integer({ min: 1, max: longestMs }), fc.integer({ min: 1, max: SHORT_MS }));

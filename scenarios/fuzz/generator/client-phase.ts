@@ -15,7 +15,7 @@ export interface FaultPhase {
 export const timeOf = ({ latestMs }: FaultPhase): fc.Arbitrary<number> =>
   fc.noBias(fc.nat({ max: latestMs - 1 }));
 
-export const clientOf = ({ clients }: FaultPhase): fc.Arbitrary<Target> =>
+export const clientOf = ({ clients }: Pick<FaultPhase, 'clients'>): fc.Arbitrary<Target> =>
   fc.constantFrom(...clients).map((name): Target => ({ kind: 'client', name }));
 
 /** Makes a trigger stop waiting for its event in time, so that a fault of this length ends before the calm period. */

@@ -7,7 +7,7 @@ import { STRATEGIES } from '../search/strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
-import type { Tested } from '../campaign/around.ts';
+import type { Tested } from '../campaign/tested.ts';
 import { isTested } from '../campaign/json-checks.ts';
 import { seedIn } from '../campaign/guide.ts';
 import type { Target } from '../campaign/judge.ts';
@@ -18,7 +18,7 @@ import type { Target } from '../campaign/judge.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 5;
+const FORMAT = 6;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -88,6 +88,7 @@ const batchSchema = z.object({
         calmMs: count,
         sessionsMs: z.array(ms),
         java: z.object({ classes: z.string(), jdk: z.string() }).exactOptional(),
+        gaps: z.array(z.object({ fromMs: count, toMs: count })).exactOptional(),
       })
       .exactOptional(),
   }),

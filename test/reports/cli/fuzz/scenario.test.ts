@@ -7,10 +7,12 @@ import { assert, defined } from '../../../../protocol/assert.ts';
 import type { FuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
 import { drawAround } from '../../../../scenarios/apps/around/draw.ts';
 import { prepareAround } from '../../../../scenarios/apps/around/prepare.ts';
+import { strikesIn } from '../../../../scenarios/apps/around/strikes.ts';
 import { libraryNames } from '../../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { joinTested, type Tested } from '../../../../scenarios/fuzz/campaign/around.ts';
+import { joinTested, type Tested } from '../../../../scenarios/fuzz/campaign/tested.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { untestedIn } from '../../../../sim/trace/outcome.ts';
 import {
   commandInFolder,
@@ -26,7 +28,8 @@ const STURDY = `${SERVERS}clients:
 timeline:
   - { at: 11s, pause: ben, for: 321ms }
 `;
-const FRAGILE = `${STURDY}expect: [{ outage: { atMost: 2s } }]\n`;
+const FRAGILE = `${STURDY}expect: [{ outage: { atMost: 200ms } }]\n`;
+const SLOW = FRAGILE.replace('200ms', '2s');
 const FUZZ = 'fuzz mine.yaml --seed 1 --jobs 1';
 const CAMPAIGN = `${FUZZ} --runs 30 --json`;
 
@@ -37,6 +40,9 @@ const zabsim = (words: string, text = FRAGILE, more: InFolder = {}): Promise<End
   });
 
 const reportOf = ({ stdout }: EndedInFolder): FuzzJson => timeless(JSON.parse(stdout) as FuzzJson);
+
+const textOf = async ({ stdout }: EndedInFolder): Promise<string> =>
+  (await zabsim('merge a', '', { disk: { a: stdout } })).stdout.replaceAll('\n', ' ');
 
 describe('a campaign around a scenario that misses an expectation', () => {
   let found: EndedInFolder;
@@ -55,6 +61,12 @@ describe('a campaign around a scenario that misses an expectation', () => {
   it('has the failure in its JUnit report and in its page', () => {
     expect(found.files.get('j.xml')).toMatch(/<failure [^]*Added faults: [^]*seen instead/);
     expect(found.files.get('p.html')).toContain(`"seed":"${failure().seed}"`);
+  });
+
+  it('names the expectation in JSON and JUnit', () => {
+    expect(failure().expectation).toMatch(/200ms/);
+    expect(found.files.get('j.xml')).toContain(`name="expectation \`${failure().expectation}\`"`);
+    expect(found.files.get('j.xml')).toContain(`first with the seed ${failure().seed}`);
   });
 
   it('writes a file that replay reproduces', async () => {
@@ -106,6 +118,54 @@ describe('a campaign around a scenario that misses an expectation', () => {
   });
 });
 
+describe('one failure at a time', () => {
+  it('strikes single processes, and keeps initLimit between an added fault and the next failure', async () => {
+    const loaded = loadText(
+      'mine',
+      `${STURDY.replace('12s', '60s')}  - { at: 30s, crash: zk1, restartAfter: 4s }`,
+    );
+    assert(loaded.ok, 'the scenario has a mistake');
+    const given = { scenario: 'mine', oneAtATime: true };
+    const { draws } = await prepareAround(loaded.plan, given, new AbortController().signal);
+    expect(draws.gaps?.map(({ toMs }) => toMs)).toEqual([6000, 25_000, 60_000]);
+    for (let index = 0; index < 10; index++) {
+      const { plan, seed } = drawAround({ around: draws, seed: '1' }, index);
+      const { faults, outages } = runSimulation(plan, seed);
+      const strikes = strikesIn(plan, faults, 2).filter(({ fault }) => fault.kind !== 'disconnect');
+      for (const [at, { toMs, isAdded }] of strikes.entries())
+        expect(strikes[at + 1]?.fromMs ?? Infinity).toBeGreaterThanOrEqual(toMs + (isAdded ? 5000 : 0));
+      expect(outages.flatMap(({ causes }) => causes.map(({ why }) => why))).not.toContain('noQuorum');
+    }
+  });
+
+  it('finds a failover that is too slow, and keeps the option in its command and on resuming', async () => {
+    const { status, stdout, folder } = await zabsim(`${FUZZ} --runs 40 --bail --one-at-a-time`, SLOW);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(/Without the file: .* --one-at-a-time/)]);
+    expect((await zabsim(`${FUZZ} --resume`, SLOW, { folder })).stderr).toContain('another --one-at-a-time');
+  });
+
+  it('is refused if a server of the scenario is down nearly all the time', async () => {
+    const { status, stderr } = await zabsim(`${FUZZ} --one-at-a-time`, `${STURDY}  - { at: 2s, crash: zk1 }`);
+    expect([status, stderr]).toEqual([2, expect.stringContaining('leave no time for another one')]);
+  });
+});
+
+describe('a red run of many seeds', () => {
+  it.each([
+    ['missed', `${STURDY}expect: [{ znode: /none, data: x }]`, /`.*\/none.*` was missed in 2 runs/],
+    ['never tested', `${STURDY}  - { at: 3s, resume: zk1 }`, /not tested: the fault `resume/],
+  ])('names what was %s, and has a command in JSON and JUnit', async (_, text, words) => {
+    const run = 'run mine.yaml --seeds 4..5 --strict';
+    expect((await zabsim(run, text)).stdout).toMatch(words);
+    const { status, stdout, files } = await zabsim(`${run} --json --junit j.xml`, text);
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringContaining('"reproduce":"npx zabsim run mine.yaml --seed 4'),
+    ]);
+    expect(files.get('j.xml')).toMatch(/npx zabsim run mine.yaml --seed 4[^<]*<\/failure>/);
+  });
+});
+
 describe('a campaign around a scenario', () => {
   const waitingFor = (count: number): string =>
     `${STURDY}  - { when: { event: sessionExpired, count: ${count} }, pause: zk1, for: 1ms }\n`;
@@ -145,6 +205,42 @@ describe('a campaign around a scenario', () => {
     expect([status, stdout.includes('data lost')]).toEqual([expected, !forceSync]);
   });
 
+  it('says in text and JSON which kinds of fault have struck, and which were not added', async () => {
+    const found = await zabsim(`${FUZZ} --runs 40 --json`, SERVERS);
+    const { tested } = reportOf(found);
+    expect(Object.keys(tested?.faults ?? {})).toEqual(['crash', 'isolate', 'pause', 'powerCut']);
+    const text = await textOf(found);
+    expect(text).toContain(` ${tested?.faults?.powerCut} with power cuts`);
+    expect(text).toMatch(/Not added: slow disks, .*crashed clients/);
+  });
+
+  it('passes with the file of init, although some runs leave no chance to meet its limit', async () => {
+    const text = (await zabsim('init')).files.get('scenarios/leader-crash.yaml') ?? '';
+    const found = await zabsim(`${CAMPAIGN} --strict`, text);
+    const { outcome, tested } = reportOf(found);
+    expect(outcome).toBe('held');
+    expect(tested?.parts.find(({ kind }) => kind === 'expectation')?.runs).toBeLessThan(30);
+    expect(await textOf(found)).toMatch(/✔ .*: tested in 2\d of 30 runs; .*the longest was [2-4]\./);
+  });
+
+  it('names the run that lost data under --strict, with a command that repeats it', async () => {
+    const text = `${STURDY}  - { at: 8s, wipe: all, restartAfter: 1s }\n`;
+    const found = await zabsim(`${FUZZ} --runs 3 --strict --json --junit j.xml`, text);
+    const { seed, reproduce = '' } = reportOf(found).untested?.find(({ kind }) => kind === 'harm') ?? {};
+    expect([found.status, reportOf(found).failsStrict]).toEqual([1, true]);
+    const again = await zabsim(reproduce, text);
+    expect([again.status, again.stdout]).toEqual([1, expect.stringMatching(/✘ With --strict.*data lost/)]);
+    for (const output of [again.stdout, found.files.get('j.xml')])
+      expect(output).toContain(`${seed}\n${reproduce}`);
+  });
+
+  it.each([
+    ['replay 1/1', 'SCENARIO'],
+    ['replay mine.yaml --seed 1/1', 'mine.yaml'],
+  ])('is not repeated by `%s`, which says so', async (words, scenario) => {
+    expect((await zabsim(words)).stderr).toContain(`npx zabsim fuzz ${scenario} --seed 1 --only 1`);
+  });
+
   it('lets servers fail if there are no clients', async () => {
     const { outcome, coverage } = reportOf(await zabsim(`${FUZZ} --runs 10 --json`, SERVERS));
     expect([outcome, Boolean(coverage['fault: crash'])]).toEqual(['held', true]);
@@ -156,6 +252,7 @@ describe('a campaign around a scenario', () => {
     [`${FUZZ} --real-time`, '--real-time cannot be used with a scenario'],
     [`${FUZZ} --allow-known`, 'only be used with --real or --class-path'],
     [`${FUZZ} --calm 12s`, 'leaves no time for faults'],
+    ['fuzz --one-at-a-time', '--one-at-a-time can only be used with a scenario'],
     ['fuzz code.yaml', 'code.yaml is a recording'],
   ])('refuses %s', async (words, message) => {
     const disk = { 'code.yaml': readFileSync('test/testdata/version-1/failure-of-code.yaml', 'utf8') };

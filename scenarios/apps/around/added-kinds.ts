@@ -1,0 +1,28 @@
+import type { Strike } from './strikes.ts';
+
+/** The kinds of fault that a campaign adds, by their keys in its JSON, with their words in its text. */
+export const ADDED_KINDS: Readonly<Record<string, string>> = {
+  crash: 'crashed servers',
+  powerCut: 'power cuts',
+  pause: 'paused servers',
+  isolate: 'isolated servers',
+  slowDisk: 'slow disks',
+  stallDisk: 'stalled disks',
+  link: 'slow links',
+  hold: 'held packets',
+  crashClient: 'crashed clients',
+  pauseClient: 'paused clients',
+  isolateClient: 'isolated clients',
+  disconnect: 'broken connections',
+  expire: 'expired sessions',
+};
+
+/** Counts one run for each kind of added fault that has struck in it. */
+export const addedKindsIn = (strikes: readonly Strike[]): Readonly<Record<string, number>> =>
+  Object.fromEntries(strikes.filter(({ isAdded }) => isAdded).map((strike) => [kindOf(strike), 1]));
+
+function kindOf({ fault, isOfServer }: Strike): string {
+  if (fault.kind === 'crash' && fault.power === 'lost') return 'powerCut';
+  const ofClient = `${fault.kind}Client`;
+  return !isOfServer && ofClient in ADDED_KINDS ? ofClient : fault.kind;
+}

@@ -1,0 +1,77 @@
+/** Adds up what the runs around a scenario have tested. The sum does not depend on the order in which they end. */
+import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
+import type { Outcome, PartOutcome } from '../../../sim/trace/outcome.ts';
+
+/**
+ * A part as it was in the run `index`. Of the `runs` with this outcome, that is the first, or for a limit the one that
+ * came closest to it. Older builds stored neither number, and no witness.
+ */
+export type TestedPart = PartOutcome & { readonly index?: number; readonly runs?: number };
+
+/** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */
+export interface Tested {
+  readonly index: number;
+  /** A part is `notTested` if none of the runs has tested it. */
+  readonly parts: readonly TestedPart[];
+  readonly uncontrolled: readonly UncontrolledCall[];
+  /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
+  readonly faults?: Readonly<Record<string, number>>;
+}
+
+export function joinTested(sum: Tested | undefined, more: Tested | undefined): Tested | undefined {
+  const both = [sum ?? [], more ?? []].flat().sort((a, b) => a.index - b.index);
+  if (both[0] === undefined) return undefined;
+  return {
+    index: both[0].index,
+    parts: joinParts(both),
+    uncontrolled: distinctCalls(both.flatMap(({ uncontrolled }) => uncontrolled)),
+    ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),
+  };
+}
+
+const byKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
+  [...map].sort(([a], [b]) => (a < b ? -1 : 1));
+
+function joinFaults(all: readonly Tested[]): Readonly<Record<string, number>> {
+  const counts = new Map<string, number>();
+  for (const { faults = {} } of all)
+    for (const [kind, runs] of Object.entries(faults)) counts.set(kind, (counts.get(kind) ?? 0) + runs);
+  return Object.fromEntries(byKey(counts));
+}
+
+type Counted = PartOutcome & { readonly index: number; readonly runs: number };
+
+/** Parts of one run may have the same name, so each is also known by its number among those. */
+function joinParts(all: readonly Tested[]): readonly Counted[] {
+  const joined = new Map<string, Counted>();
+  for (const { index, parts } of all) {
+    const numbers = new Map<string, number>();
+    for (const part of parts) {
+      const name = `${part.kind} ${part.name}`;
+      const number = numbers.get(name) ?? 0;
+      numbers.set(name, number + 1);
+      const key = `${name}\n${String(number).padStart(9)}`;
+      joined.set(
+        key,
+        joinPart(joined.get(key), { ...part, index: part.index ?? index, runs: part.runs ?? 1 }),
+      );
+    }
+  }
+  return byKey(joined).map(([, part]) => part);
+}
+
+/** Of many runs, the outcome that is last in this list counts. */
+const RANKED: readonly Outcome[] = ['notTested', 'held', 'failed'];
+
+function joinPart(known: Counted | undefined, part: Counted): Counted {
+  if (known === undefined) return part;
+  if (known.outcome !== part.outcome)
+    return RANKED.indexOf(known.outcome) > RANKED.indexOf(part.outcome) ? known : part;
+  const lead = measuredMs(known) - measuredMs(part) || part.index - known.index;
+  return { ...(lead > 0 ? known : part), runs: known.runs + part.runs };
+}
+
+function measuredMs(part: Counted): number {
+  if (part.kind !== 'expectation' || !('measured' in part)) return 0;
+  return 'ms' in part.measured ? part.measured.ms : 0;
+}

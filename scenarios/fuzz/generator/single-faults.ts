@@ -1,0 +1,65 @@
+/** The faults of `--one-at-a-time`. */
+import fc from 'fast-check';
+import { asTimeline } from '../../../sim/plan/chain.ts';
+import type { Target, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
+import type { TimedFault } from './builders.ts';
+import { built, CLIENT_FAULTS, lengthOf, MAX_FAULTS, POWER_CUTS, SERVER_FAULTS } from './client-faults.ts';
+import { clientOf } from './client-phase.ts';
+
+export interface Period {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** No fault follows the end of an added one within the time that ZooKeeper gives a server to join its leader. */
+export const recoveryMs = ({ ensemble }: RunPlan): number => ensemble.initLimit * ensemble.tickTime;
+
+/** Timelines with added faults that each strike one process, and lie in one of the `gaps`, which are in whole ms. */
+export function singleFaults(
+  plan: RunPlan,
+  clients: readonly string[],
+  gaps: readonly Period[],
+): fc.Arbitrary<readonly TimelineEntry[]> {
+  const fault = fc
+    .record({ injection: injectionOf(clients), period: fc.oneof(...gaps.map((gap) => periodIn(gap, plan))) })
+    .map(({ injection: { kind, target }, period: { fromMs, toMs } }) => ({
+      ...built(kind, target, { kind: 'at', atMs: fromMs }, toMs - fromMs),
+      fromMs,
+      toMs: toMs + recoveryMs(plan),
+    }));
+  return fc.array(fault, { minLength: 1, maxLength: MAX_FAULTS, size: 'max' }).map((faults) => {
+    const added = withoutOverlaps(faults).map((timed) => ({ ...timed, source: 'fuzz' }));
+    return [...plan.timeline, ...asTimeline(added, partyNamesOf(plan))];
+  });
+}
+
+function injectionOf(clients: readonly string[]) {
+  const ofServer = fc.record({
+    target: fc.constantFrom<Target>({ kind: 'leader' }, { kind: 'anyServer' }),
+    kind: fc.oneof(fc.constantFrom(...POWER_CUTS), {
+      weight: 3,
+      arbitrary: fc.constantFrom(...Object.values(SERVER_FAULTS)),
+    }),
+  });
+  if (clients.length === 0) return ofServer;
+  const kind = fc.constantFrom(...Object.values(CLIENT_FAULTS));
+  return fc.oneof(ofServer, fc.record({ target: clientOf({ clients }), kind }));
+}
+
+/** A fault may outlast the scenario, because an outage that is open at the end is followed further. */
+function periodIn(gap: Period, { durationMs }: RunPlan): fc.Arbitrary<Period> {
+  const lastMs = gap.toMs === durationMs ? Infinity : gap.toMs;
+  const start = fc.noBias(fc.integer({ min: gap.fromMs, max: gap.toMs - 1 }));
+  return fc
+    .tuple(start, lengthOf({ longestMs: Math.ceil(durationMs) }))
+    .map(([fromMs, ms]) => ({ fromMs, toMs: Math.min(fromMs + ms, lastMs) }));
+}
+
+function withoutOverlaps(faults: readonly (TimedFault & Period)[]): readonly TimedFault[] {
+  const kept: (TimedFault & Period)[] = [];
+  for (const fault of faults)
+    if (kept.every(({ fromMs, toMs }) => toMs <= fault.fromMs || fault.toMs <= fromMs)) kept.push(fault);
+  return kept.sort((a, b) => a.fromMs - b.fromMs);
+}
