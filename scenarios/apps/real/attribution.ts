@@ -39,28 +39,33 @@ const SEEDS = { most: 100, events: 600_000 };
 const SHRINKING = { most: 80, events: 800_000 };
 
 /** The known defects with which one of the seeds gives such a failure in the simulator. */
-function causeIn(
+export function causeIn(
   plan: RunPlan,
   seeds: readonly string[],
   promise: string,
   isSame: (broken: PromiseResult) => boolean,
+  budget = SEEDS,
 ): BrokenBy | undefined {
   let events = 0;
   const fails = (of: RunPlan, seed: string): boolean => {
     const run = new JudgedRun(of, seed);
     const broken = run.runUntilBroken(promise);
     events += run.cluster.queue.processed;
-    return broken !== undefined && isSame(broken);
+    return broken === undefined ? false : isSame(broken);
   };
-  const seed = seeds.slice(0, SEEDS.most).find((one) => events < SEEDS.events && fails(plan, one));
-  if (seed === undefined) return undefined;
-  // `responsibleFor` takes many runs, so the likely defects are first tried alone.
-  const alone = knownDefectsOf(plan).find(
-    (issue) =>
-      scenarioThatBreaks(issue, promise) !== undefined && fails(withOnlyDefects(plan, [issue]), seed),
-  );
-  const isCause = alone !== undefined && !fails(withOnlyDefects(plan, []), seed);
-  return isCause ? { defects: [alone] } : responsibleFor(promise, plan, seed);
+  for (const seed of seeds.slice(0, budget.most)) {
+    if (events >= budget.events) return undefined;
+    if (!fails(plan, seed)) continue;
+    // `responsibleFor` takes many runs, so the likely defects are first tried alone.
+    const alone = knownDefectsOf(plan)
+      .filter((issue) => scenarioThatBreaks(issue, promise) !== undefined)
+      .find((issue) => fails(withOnlyDefects(plan, [issue]), seed));
+    if (alone === undefined) return responsibleFor(promise, plan, seed);
+    return fails(withOnlyDefects(plan, []), seed)
+      ? responsibleFor(promise, plan, seed)
+      : { defects: [alone] };
+  }
+  return undefined;
 }
 
 export const simulatedCause = (
@@ -74,11 +79,14 @@ interface RealRun {
   /** It is attached to the servers, so that smaller plans can run on them. */
   readonly plan: RunPlan;
   readonly result: RunResult;
-  readonly signs: Signs;
+  readonly signs: Pick<Signs, 'defectsOf'>;
 }
 
 /** A smaller plan that fails with the same shape. It leaves less to chance, so more simulated seeds meet its race. */
-function smallerPlan({ plan, result }: RealRun, { name, shape }: PromiseResult): RunPlan | undefined {
+export function smallerPlan(
+  { plan, result }: Omit<RealRun, 'signs'>,
+  { name, shape }: PromiseResult,
+): RunPlan | undefined {
   let left = Math.min(SHRINKING.most, Math.floor(SHRINKING.events / result.events));
   const failureOf = shortRuns(result.seed, name);
   const fails = (smaller: RunPlan): boolean => failureOf(smaller)?.shape === shape;
@@ -97,10 +105,11 @@ function simulatedDefects(run: RealRun, broken: PromiseResult): readonly string[
 const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27', 'ZABSIM-40', 'ZABSIM-41'];
 
 /** A server that gives a reason names its own defect. Trees differ only if their data are damaged. */
-const canFollow = (defect: string, { name, rule, shape = '' }: PromiseResult): boolean =>
-  !WITHOUT_CONSEQUENCES.includes(defect) &&
-  !shape.includes('reason=') &&
-  canBreak(defect, rule === 'trees-differ' ? 'committed-logs-agree' : name);
+function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): boolean {
+  if (WITHOUT_CONSEQUENCES.includes(defect)) return false;
+  if (shape.includes('reason=')) return false;
+  return canBreak(defect, rule === 'trees-differ' ? 'committed-logs-agree' : name);
+}
 
 /**
  * A failure is known if the trace has the sign of a defect, if it can follow from a known failure that has done harm,
@@ -112,13 +121,18 @@ export function besideSimulator(run: RealRun): readonly BrokenPromise[] {
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
     const shown = run.signs.defectsOf(broken);
-    const defects = shown.length > 0 ? shown : [...harmful].filter((defect) => canFollow(defect, broken));
-    return defects.length === 0 && areAllKnown ? simulatedDefects(run, broken) : defects;
+    if (shown.length > 0) return shown;
+    const earlier = [...harmful].filter((defect) => canFollow(defect, broken));
+    if (earlier.length > 0) return earlier;
+    return areAllKnown ? simulatedDefects(run, broken) : [];
   };
   return brokenInOrder(run.result).map((broken) => {
     const defects = defectsOf(broken);
-    areAllKnown &&= defects.length > 0;
+    if (defects.length === 0) {
+      areAllKnown = false;
+      return brokenPromiseOf(broken);
+    }
     if (broken.harm !== 'none') for (const defect of defects) harmful.add(defect);
-    return { ...brokenPromiseOf(broken), ...(defects.length > 0 && { origin: 'known', defects }) };
+    return { ...brokenPromiseOf(broken), origin: 'known', defects };
   });
 }

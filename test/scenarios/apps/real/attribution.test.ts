@@ -1,9 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { assert, defined } from '../../../../protocol/assert.ts';
 import { observeAtOnce } from '../../../../scenarios/apps/real/observation.ts';
-import { besideSimulator, failsAlike } from '../../../../scenarios/apps/real/attribution.ts';
+import {
+  besideSimulator,
+  causeIn,
+  failsAlike,
+  simulatedCause,
+  smallerPlan,
+} from '../../../../scenarios/apps/real/attribution.ts';
 import { Signs } from '../../../../scenarios/apps/real/signs.ts';
+import { loadText } from '../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
+import { isBroken, type PromiseResult, type RunResult } from '../../../../sim/trace/result.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { BROKEN } from '../../../support/scenarios/observations.ts';
 
@@ -55,6 +63,108 @@ describe('a failure of real servers', () => {
   });
 });
 
+const ISSUE = 'ZOOKEEPER-4643';
+const {
+  plan: PLAN,
+  observed: { result: RESULT },
+} = runOf(ISSUE, ISSUE);
+const LOST = defined(
+  RESULT.promises.find(({ name }) => name === 'nothing-committed-lost'),
+  'the promise',
+);
+
+describe('the failures of one run', () => {
+  const other = (atMs: number, more: Partial<PromiseResult> = {}): PromiseResult => ({
+    ...BROKEN,
+    name: 'crash-recovery',
+    shape: 'crash-recovery/rule',
+    harm: 'dataLost',
+    atMs,
+    ...more,
+  });
+  /** The trace has the signs of these defects at these times. */
+  const defectsOf = (
+    promises: PromiseResult[],
+    shown: Record<number, string[]>,
+    plan: RunPlan = { ...PLAN, durationMs: 1, clients: [], timeline: [] },
+  ) =>
+    besideSimulator({
+      plan,
+      result: { ...RESULT, promises },
+      signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [] },
+    }).map(({ defects }) => defects);
+
+  it.each([
+    [ISSUE, 'dataLost', [ISSUE]],
+    [ISSUE, 'none', undefined],
+    ['ZABSIM-17', 'dataLost', undefined],
+    ['ZABSIM-27', 'dataLost', undefined],
+    ['ZABSIM-40', 'dataLost', undefined],
+    ['ZABSIM-41', 'dataLost', undefined],
+  ] as const)('after %s with the harm %s have the defects %j', (issue, harm, expected) => {
+    expect(defectsOf([other(2), other(1, { harm })], { 1: [issue] })).toEqual([[issue], expected]);
+  });
+
+  it('include different trees after a defect that damages data', () => {
+    const trees = other(2, { name: 'servers-equal', rule: 'trees-differ' });
+    expect(defectsOf([other(1), trees], { 1: [ISSUE] })).toEqual([[ISSUE], [ISSUE]]);
+  });
+
+  it('have the defect of their own sign, and not that of an earlier failure', () => {
+    expect(defectsOf([other(1), other(2)], { 1: [ISSUE], 2: ['ZABSIM-1'] })).toEqual([[ISSUE], ['ZABSIM-1']]);
+  });
+
+  it('are looked for in the simulator after a known one, but not after an unexplained one', () => {
+    const failures = [{ ...LOST, shape: 'another shape', atMs: 1 }, LOST];
+    expect(defectsOf(failures, { 1: ['ZABSIM-17'] }, PLAN)).toEqual([['ZABSIM-17'], [ISSUE]]);
+    expect(defectsOf(failures, {}, PLAN)).toEqual([undefined, undefined]);
+  });
+});
+
+describe('the search in the simulator', () => {
+  it.each([
+    [{ most: 2, events: 1e9 }, 2],
+    [{ most: 9, events: 1e9 }, 3],
+    [{ most: 9, events: 1 }, 1],
+    [{ most: 9, events: 0 }, 0],
+  ])('with the budget %j tries %i of three seeds', (budget, expected) => {
+    let tried = 0;
+    expect(causeIn(PLAN, ['1', '1', '1'], LOST.name, () => ++tried < 0, budget)).toBeUndefined();
+    expect(tried).toBe(expected);
+  });
+
+  it('names a defect only for the rule that it violates', () => {
+    expect(simulatedCause(PLAN, LOST.name, LOST.rule)).toEqual({ defects: [ISSUE] });
+    expect(simulatedCause(PLAN, LOST.name, 'another-rule')).toBeUndefined();
+  });
+
+  it('names no defect for a run that keeps the promise', () => {
+    expect(causeIn({ ...PLAN, release: undefined }, ['1'], LOST.name, () => true)).toBeUndefined();
+  });
+
+  it.each([ISSUE, 'ZABSIM-11'])('does not blame %s for a loss that also happens without it', (release) => {
+    const loaded = loadText(
+      'lossy',
+      `ensemble: { servers: 3, forceSync: false }
+clients: { app: { does: [{ at: 2s, create: /a }] } }
+timeline: [{ at: 3s, crash: all, power: lost, lose: all, restartAfter: 1s }]
+duration: 6s`,
+    );
+    assert(loaded.ok, 'the scenario has a mistake');
+    expect(causeIn({ ...loaded.plan, release }, ['1'], LOST.name, () => true)?.defects).toEqual([]);
+  });
+
+  it('shrinks a plan to one that fails alike, unless its runs are too long or it fails otherwise', () => {
+    const smaller = (events: number, broken = LOST) =>
+      smallerPlan({ plan: PLAN, result: { ...RESULT, events } }, broken);
+    const shrunk = defined(smaller(40_000), 'a plan');
+    expect(shrunk).not.toEqual(smaller(1e6));
+    expect(observeAtOnce(shrunk, '1').result.promises.map(({ shape }) => shape)).toContain(LOST.shape);
+    expect(smaller(1e6)).toMatchObject({ timeline: PLAN.timeline, durationMs: PLAN.durationMs });
+    expect(smaller(40_000, { ...LOST, shape: 'another shape' })).toBeUndefined();
+  });
+});
+
 describe('the simulator shows a failure of real servers', () => {
   it.each([
     ['with the same shape', 'p/rule(learner)', 'p/rule(learner)', true],
@@ -76,6 +186,20 @@ describe('the simulator shows a failure of real servers', () => {
       'p/rule(reason=currentEpoch # is older than zxid #)',
       false,
     ],
+    [
+      'with a bare NullPointerException',
+      'p(reason=NullPointerException)',
+      'p(reason=COMMIT of # without a proposal)',
+      true,
+    ],
+    [
+      'not with one that has more to say',
+      'p(reason=(NullPointerException) in a)',
+      'p(reason=COMMIT of # without a proposal)',
+      false,
+    ],
+    ['if only one says how the process ended', 'p/rule(after=crash, reason=a)', 'p/rule(reason=a)', true],
+    ['not with two unknown reasons', 'p/rule(reason=a)', 'p/rule(reason=b)', false],
     ['not with another difference', 'p/rule(difference=a)', 'p/rule(difference=b)', false],
     ['not with a value that only one has', 'p/rule(reason=a)', 'p/rule', false],
     ['not if another role fails', 'p/rule(learner, reason=a)', 'p/rule(leader, reason=a)', false],
