@@ -28,6 +28,7 @@ import {
 } from './reproduce.ts';
 import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
+import { swallowedLines } from './real/clients-text.ts';
 import { differencesLines, uncaughtLines } from './real/differences-text.ts';
 import { uncontrolledLines } from './real/java-text.ts';
 import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
@@ -46,12 +47,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const { columns: width, palette, verbose = false } = style;
   const findings = campaignFindings(withoutKnown(report), width - INDENT.length);
   const brief = verbose ? [] : findings.filter(({ row }) => row !== undefined).slice(1);
-  const withoutFindings =
-    campaignOutcome(report) !== 'held'
-      ? ([UNKNOWN, palette.warning] as const)
-      : ([KEPT, palette.good] as const);
-  const isRed = campaignFindings(report).length > 0 || report.failsStrict === true;
-  const [mark, colour] = isRed ? [BROKEN, palette.bad] : withoutFindings;
+  const [mark, colour] = markOf(report, style);
   const [builds, real] = [buildsText(report), realOf(report)];
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
@@ -70,6 +66,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
       ? []
       : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
     uncontrolledLines(report.tested ?? real ?? {}, style).slice(1),
+    swallowedLines(report.tested ?? {}, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     witnessesOf(report).flatMap(({ text }) => wrap(`${KEPT} ${text}`, width).map(palette.good)),
     addedKindsTexts(report).flatMap((text) => wrap(text, width)),
@@ -79,6 +76,12 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
+}
+
+function markOf(report: CampaignReport, { palette }: TextStyle): readonly [string, (text: string) => string] {
+  if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
+  if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
+  return report.tested?.swallowed === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
 }
 
 function coverageLines({ coverage }: CampaignReport, { palette }: TextStyle): string[] {

@@ -68,7 +68,7 @@ export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
 const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 2, failed: 3 };
 
 /** A run that a control can complete ranks above the others that were no test. */
-const rankOf = ({ outcome, lacks }: PartOutcome): number => (lacks === 'rival' ? 1 : RANKS[outcome]);
+export const rankOf = ({ outcome, lacks }: PartOutcome): number => (lacks === 'rival' ? 1 : RANKS[outcome]);
 
 /** Finds the parts that none of many runs has tested. */
 export class NeverTested {

@@ -6,6 +6,7 @@ import {
   type CampaignOptions,
   isOneOff,
 } from '../../../scenarios/fuzz/campaign/options.ts';
+import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Shard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
@@ -91,7 +92,11 @@ export async function fuzzOn(
   const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);
   let reports: ReportFiles = {};
-  const { report, settings, error } = await runCampaign(options, interrupt.signal, {
+  const {
+    report: found,
+    settings,
+    error,
+  } = await runCampaign(options, interrupt.signal, {
     ...printingCallbacks(deps, options, progress),
     onStart(started) {
       const note = flags.resume === true ? undefined : runSeedNote(started.seed, started);
@@ -109,12 +114,25 @@ export async function fuzzOn(
       throw thrown instanceof ObsoleteJournal ? new UsageError(obsoleteJournalText(thrown)) : thrown;
     })
     .finally(() => progress.clear());
+  const report = await afterControls(found, flags, options, interrupt.signal);
   const status = await publish(deps, report, flags, reports, async () =>
     (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent, flags),
   );
   // The error comes after the report, and decides the exit status. Its notice may have scrolled by hours ago.
   if (error !== undefined) throw error;
   return status;
+}
+
+/** Only Java clients have code that a control run can test. */
+async function afterControls(
+  report: CampaignReport,
+  { java }: FuzzFlags,
+  { limits }: CampaignOptions,
+  signal: AbortSignal,
+): Promise<CampaignReport> {
+  if (java === undefined) return report;
+  const { controlled } = await import('../../../scenarios/apps/around/controls.ts');
+  return controlled(report, { java, timeoutMs: limits.timeoutMs }, signal);
 }
 
 function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {

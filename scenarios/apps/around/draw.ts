@@ -38,6 +38,8 @@ function loaded(around: AroundDraws): NonNullable<typeof last> {
   return (last = { key, plan, timelines });
 }
 
+export const plainPlanOf = (around: AroundDraws): RunPlan => loaded(around).plan;
+
 /** The timeline of each run begins with so many entries of the scenario. */
 export const ownFaultsOf = (around: AroundDraws): number => loaded(around).plan.timeline.length;
 

@@ -73,13 +73,19 @@ export class AroundTasks {
         'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
       const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
       const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
-      const { outcomes, uncontrolled = [] } = result;
+      const { outcomes, uncontrolled = [], swallowed } = result;
       const broken = failuresIn(result).map(brokenPromiseOf);
       return {
         ...outcomeOf(index, seed, result, coverage),
         kind: broken.length > 0 ? 'broken' : 'kept',
         broken,
-        tested: { index, parts: outcomes.filter(({ remark }) => remark === undefined), uncontrolled, faults },
+        tested: {
+          index,
+          parts: outcomes.filter(({ remark }) => remark === undefined),
+          uncontrolled,
+          faults,
+          ...(swallowed && { swallowed }),
+        },
         ...(this.#setup.servers && {
           real: { rounds: 1, differences: [], uncaught: uncaughtIn(result, index) },
         }),

@@ -47,6 +47,7 @@ const areParts = listOf(
     outcome: isText,
     why: optional(isText),
     witness: optional(isText),
+    controls: optional(objectWith({ rankBefore: isCount })),
     measured: optional(objectWith({ ms: optional(isNumber) })),
     index: optional(isCount),
     runs: optional(isCount),
@@ -67,6 +68,7 @@ export const isTested = objectWith({
   index: isCount,
   parts: areParts,
   faults: optional(isCoverage),
+  swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),
 });
 

@@ -105,7 +105,10 @@ async function runRegression(
   if (isSameBuild) return { file, state: 'unusable', why: whyChanged(promise) };
   if (lacksCode)
     return { file, state: 'unusable', why: `it needs the code of its test: ${recorded.test ?? promise}` };
-  const untested = untestedIn(tested?.parts ?? []).find((part) => [part.name, part.kind].includes(promise));
+  // A client that had entered in the failure, and is now kept out, shows the repair.
+  const untested = untestedIn(tested?.parts ?? [])
+    .filter(({ lacks }) => lacks !== 'rival')
+    .find((part) => [part.name, part.kind].includes(promise));
   if (untested !== undefined)
     return {
       file,

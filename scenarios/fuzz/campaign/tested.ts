@@ -1,12 +1,22 @@
 /** Adds up what the runs around a scenario have tested. The sum does not depend on the order in which they end. */
-import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
-import type { Outcome, PartOutcome } from '../../../sim/trace/outcome.ts';
+import {
+  distinctCalls,
+  distinctErrors,
+  type SwallowedError,
+  type UncontrolledCall,
+} from '../../../sim/trace/java-evidence.ts';
+import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
 
 /**
  * A part as it was in the run `index`. Of the `runs` with this outcome, that is the first, or for a limit the one that
  * came closest to it. Older builds stored neither number, and no witness.
  */
-export type TestedPart = PartOutcome & { readonly index?: number; readonly runs?: number };
+export type TestedPart = PartOutcome & {
+  readonly index?: number;
+  readonly runs?: number;
+  /** Present if control runs have judged the part: their number, and its rank without them. */
+  readonly controls?: { readonly runs: number; readonly rankBefore: number };
+};
 
 /** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */
 export interface Tested {
@@ -14,6 +24,7 @@ export interface Tested {
   /** A part is `notTested` if none of the runs has tested it. */
   readonly parts: readonly TestedPart[];
   readonly uncontrolled: readonly UncontrolledCall[];
+  readonly swallowed?: readonly SwallowedError[];
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
   readonly faults?: Readonly<Record<string, number>>;
 }
@@ -21,10 +32,12 @@ export interface Tested {
 export function joinTested(sum: Tested | undefined, more: Tested | undefined): Tested | undefined {
   const both = [sum ?? [], more ?? []].flat().sort((a, b) => a.index - b.index);
   if (both[0] === undefined) return undefined;
+  const swallowed = distinctErrors(both.flatMap((tested) => tested.swallowed ?? []));
   return {
     index: both[0].index,
     parts: joinParts(both),
     uncontrolled: distinctCalls(both.flatMap(({ uncontrolled }) => uncontrolled)),
+    ...(swallowed.length > 0 && { swallowed }),
     ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),
   };
 }
@@ -39,7 +52,7 @@ function joinFaults(all: readonly Tested[]): Readonly<Record<string, number>> {
   return Object.fromEntries(byKey(counts));
 }
 
-type Counted = PartOutcome & { readonly index: number; readonly runs: number };
+type Counted = TestedPart & { readonly index: number; readonly runs: number };
 
 /** Parts of one run may have the same name, so each is also known by its number among those. */
 function joinParts(all: readonly Tested[]): readonly Counted[] {
@@ -60,13 +73,13 @@ function joinParts(all: readonly Tested[]): readonly Counted[] {
   return byKey(joined).map(([, part]) => part);
 }
 
-/** Of many runs, the outcome that is last in this list counts. */
-const RANKED: readonly Outcome[] = ['notTested', 'held', 'failed'];
+/** Shards are joined by their ordinary runs, so the controls that count are those of the whole campaign. */
+const ordinaryRank = (part: Counted): number => part.controls?.rankBefore ?? rankOf(part);
 
 function joinPart(known: Counted | undefined, part: Counted): Counted {
   if (known === undefined) return part;
-  if (known.outcome !== part.outcome)
-    return RANKED.indexOf(known.outcome) > RANKED.indexOf(part.outcome) ? known : part;
+  if (ordinaryRank(known) > ordinaryRank(part)) return known;
+  if (ordinaryRank(known) < ordinaryRank(part)) return part;
   const lead = measuredMs(known) - measuredMs(part) || part.index - known.index;
   return { ...(lead > 0 ? known : part), runs: known.runs + part.runs };
 }

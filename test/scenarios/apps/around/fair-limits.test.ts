@@ -6,6 +6,7 @@ import { runSimulation } from '../../../../sim/run/simulation.ts';
 
 const USUAL = { ensemble: 'servers: 3, tickTime: 500ms', limit: 'outage: { atMost: 4s }', ownFaults: 0 };
 const SLOW = { ensemble: 'servers: 3, tickTime: 500ms, syncLimit: 14' };
+const OF_READS = { limit: 'outage: { atMost: 4s }, of: reads' };
 const OF_ANN = { limit: 'outage: { atMost: 4s }, client: ann' };
 
 /** The outcome of the limit in a plain run, and in a campaign. */
@@ -46,6 +47,7 @@ describe('a missed limit on outages', () => {
     ['the quorum is gone at the end', ['at: 29s, pause: all, for: 9s'], {}],
     ['the quorum is gone in the last moment', ['at: 29995ms, pause: all, for: 9s'], {}],
     ['its client is cut off', ['at: 3s, isolate: ann, for: 6s'], OF_ANN],
+    ['no server can answer reads', [MAJORITY], OF_READS],
     ['its client has no quorum', [MAJORITY], OF_ANN],
   ])('is not tested if %s', (_, timeline, changes) => {
     expect(outcomes(timeline, changes)).toEqual(['failed', 'notTested']);
