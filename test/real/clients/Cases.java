@@ -63,6 +63,9 @@ class Script {
       switch (call) {
         case "enter" -> Sim.enter("s");
         case "enterWithOverlap" -> Sim.enter("s", Duration.ofSeconds(2));
+        case "lock" -> lock(zk);
+        case "unlock" -> zk.delete("/lock", -1);
+        case "fence" -> Sim.useToken("r", zk.exists("/lock", false).getCzxid());
         case "leave" -> Sim.leave("s");
         case "sleep" -> Thread.sleep(1000);
         case "within" -> Sim.within(Duration.ofSeconds(2), "s");
@@ -72,6 +75,15 @@ class Script {
         case "hang" -> new CountDownLatch(1).await(); // hangs
         default -> Sim.useToken(Sim.name(), Long.parseLong(call));
       }
+    }
+  }
+
+  static void lock(ZooKeeper zk) throws Exception {
+    try {
+      zk.create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    } catch (KeeperException.NodeExistsException e) {
+      Thread.sleep(300);
+      lock(zk);
     }
   }
 }

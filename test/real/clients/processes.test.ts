@@ -138,9 +138,11 @@ describe('a Java process', () => {
 describe('Sim', () => {
   it.each([
     ['enter, sleep, leave', 'mutual-exclusion', 'failed'],
-    ['enterWithOverlap, sleep, leave', 'mutual-exclusion', 'held'],
-    ['enterWithOverlap, sleep, sleep, sleep, leave', 'mutual-exclusion', 'failed'],
-    ['1, 1, 2', 'rising-tokens', 'held'],
+    ['lock, enter, sleep, leave, unlock', 'mutual-exclusion', 'held'],
+    ['enter, leave', 'mutual-exclusion', 'notTested'],
+    ['enterWithOverlap, sleep, leave', 'mutual-exclusion', 'failed'],
+    ['lock, fence, fence, unlock', 'rising-tokens', 'held'],
+    ['1, 1, 2', 'rising-tokens', 'notTested'],
     ['2, 1', 'rising-tokens', 'failed'],
     ["'9007199254740992'", 'code-survives', 'failed'],
     ['leave', 'code-survives', 'failed'],
@@ -152,8 +154,18 @@ describe('Sim', () => {
     expect(partOf(run([client, client]), check)).toMatchObject({ outcome });
   });
 
+  it.each([
+    ['sleep, sleep', 'held'],
+    ['sleep, sleep, sleep, sleep', 'failed'],
+  ])('limits the overlap of a holder whose session has ended: with %s it has %s', (work, outcome) => {
+    const client = `Script, args: [lock, enterWithOverlap, ${work}, leave]`;
+    const more = 'timeline: [{ when: { event: entered }, after: 500ms, expire: that process }]';
+    expect(partOf(run([client, client], more), 'mutual-exclusion')).toMatchObject({ outcome });
+  });
+
   it('gives no ✔ to a section that nobody reaches', () => {
-    const result = run(['Script, args: [1, within, report, hang, enter]']);
+    const client = 'Script, args: [within, lock, fence, unlock, report, hang, enter]';
+    const result = run([client, client]);
     const untested = result.outcomes.filter(({ outcome, remark }) => outcome !== 'held' && remark !== true);
     expect(untested.map(({ name }) => name)).toEqual(['mutual-exclusion']);
   });

@@ -31,7 +31,12 @@ const BUGS: readonly Bug[] = [
   {
     issue: 'CURATOR-696',
     program: 'OneLeader',
-    faults: ['{ at: 3s, crash: majority, restartAfter: 12s }'],
+    // The expiries make both clients lead in turn, because a single leader tests no exclusion.
+    faults: [
+      '{ at: 3s, crash: majority, restartAfter: 12s }',
+      '{ at: 24s, expire: app-1 }',
+      '{ at: 27s, expire: app-2 }',
+    ],
     breaks: 'mutual-exclusion',
     signs: [
       /but client (app-\d), which had entered it at 1\d\..*\nthe servers ended the session of client \1/,
