@@ -156,7 +156,7 @@ class CodeRun {
       checkEnd: (tree) => end.judge(this.#reports.all, tree),
       places: () => this.#calls.locations(partyNames(plan)),
       usedPromises: () => [...this.#codes.values()].flatMap(({ contextUse }) => contextUse.promises),
-      codeView: viewOf(this.#codes),
+      codeView: { ...viewOf(this.#codes), readsOnlyReports: (check) => endChecks[check]?.length === 1 },
     });
     this.#node = new VirtualNode(() => {
       const elapsedMs = this.#nowMs;

@@ -132,16 +132,25 @@ export class OwnCheck extends CodeChecker {
 export class OwnEndCheck extends PromiseChecker {
   readonly name: string;
   readonly handlers: EventHandlers = {
+    reported: () => void (this.#hasReports = true),
     endChecked: (_party, { check, because }) => {
       if (check !== this.name) return;
       if (because === undefined) this.pass();
       else this.fail({ paths: pathsNamedIn(because) }, endCheckFailed.with({ because }));
     },
   };
+  #hasReports = false;
 
   constructor(name: string, context: CheckerContext) {
     super(context);
     this.name = name;
+  }
+
+  get notTested(): string | undefined {
+    if (this.#hasReports) return undefined;
+    return this.context.codeView?.readsOnlyReports?.(this.name) === true
+      ? 'no client reported anything'
+      : undefined;
   }
 
   override finish(): void {

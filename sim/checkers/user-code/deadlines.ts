@@ -94,7 +94,7 @@ export class DeadlinesMet extends CodeChecker {
     if (this.#outlastsRun(deadline))
       this.#tooLong.set(
         name,
-        `the deadline \`${name}\` lasts for the whole run; shorten it, or make the run longer`,
+        `the deadline \`${name}\` ends after the run; shorten it, or make the run longer`,
       );
     else this.#met.set(key, deadline);
     const took = this.now - deadline.since;
@@ -104,8 +104,8 @@ export class DeadlinesMet extends CodeChecker {
   }
 
   /** The plan of a program that reports over HTTP gets its duration only afterwards. */
-  #outlastsRun({ party, limit }: Deadline): boolean {
-    return this.context.hasCode(party) && limit >= fromMs(this.context.plan.durationMs);
+  #outlastsRun({ party, since, limit }: Deadline): boolean {
+    return this.context.hasCode(party) && since + limit >= fromMs(this.context.plan.durationMs);
   }
 
   #wasHindered({ party, since }: Deadline): boolean {

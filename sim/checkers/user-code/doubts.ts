@@ -26,10 +26,18 @@ export interface Doubt {
   until: Micros;
   /** An answer about the znode shows the change from this txn on. */
   readonly zxid?: Zxid;
+  /** The znode, and the process that has changed it. */
+  readonly path?: string;
+  readonly by?: Party | undefined;
 }
 
 /** The most telling kind comes first. */
 export const DOUBT_KINDS: readonly Doubt['kind'][] = ['loss', 'change', 'absence'];
+
+interface Holder {
+  readonly party: Party;
+  readonly since: Micros;
+}
 
 class Process {
   /** The last doubt about each subject: a session, a connection, a path, `pause` or `clock`. */
@@ -42,6 +50,8 @@ class Process {
   readonly listed = new Map<string, boolean>();
   /** The paths of its persistent watches. */
   readonly watched = new Set<string>();
+  /** When it last asked about each path. Infinity once it has set a watch there. */
+  readonly #lookedAt = new Map<string, Micros>();
   isClosing = false;
 
   begin(subject: string, doubt: Omit<Doubt, 'until'>): void {
@@ -61,6 +71,8 @@ class Process {
 
   onAnswered(request: PathRequest, zxid: Zxid, at: Micros): void {
     const { op, path } = request;
+    const lookedAt = 'watch' in request && request.watch ? Infinity : at;
+    this.#lookedAt.set(path, Math.max(lookedAt, this.#lookedAt.get(path) ?? 0));
     if (op === 'addWatch') this.watched.add(path);
     else if (op === 'getChildren' || op === 'getChildren2') this.listed.set(path, request.watch);
     else if (!isSequential(path)) this.used.add(path);
@@ -68,19 +80,24 @@ class Process {
   }
 
   /** Others come and go in the queue of a lock all the time, so that concerns only a process that watches the queue. */
-  onChange({ path, how }: ZnodeChange, zxid: Zxid, at: Micros): void {
+  onChange({ path, how }: ZnodeChange, origin: Pick<Doubt, 'zxid' | 'by'>, at: Micros): void {
     const parent = parentOf(path);
-    const change = { kind: 'change', what: `a change of ${path}`, zxid } as const;
+    const change = { kind: 'change', what: `a change of ${path}`, path, ...origin } as const;
     if (how === 'deleted' && this.created.delete(path))
       return this.begin(isSequential(path) ? parent : path, {
+        ...change,
         kind: 'loss',
         what: `the loss of ${path}`,
-        zxid,
       });
     if (this.used.has(path) || this.created.has(path)) this.#beginChange(path, change);
     if (this.#watches(path)) this.doubts.set('watch', { ...change, until: at });
     if (how === 'changed' || !this.listed.has(parent)) return;
     if (this.listed.get(parent) === true || !isSequential(path)) this.#beginChange(parent, change);
+  }
+
+  looksAt(path: string, since: Micros): boolean {
+    if (this.#watches(path)) return true;
+    return [path, parentOf(path)].some((asked) => (this.#lookedAt.get(asked) ?? 0) > since);
   }
 
   #beginChange(path: string, change: Omit<Doubt, 'until'>): void {
@@ -99,6 +116,7 @@ export class Doubts extends TraceReader {
     paused: (party) => this.#onAbsent([party], 'pause', 'a pause'),
     resumed: (party, _event, at) => this.#processes.get(party)?.end('pause', at),
     fault: (_party, { kind, struck }) => {
+      this.#hasFault = true;
       if (kind === 'clock') this.#onAbsent(struck, 'clock', 'a fault of its clock');
     },
     faultEnded: (_party, { kind, struck }, at) => {
@@ -119,6 +137,7 @@ export class Doubts extends TraceReader {
   };
   readonly #context: CheckerContext;
   readonly #processes = new Map<Party, Process>();
+  #hasFault = false;
 
   constructor(context: CheckerContext) {
     super();
@@ -129,15 +148,22 @@ export class Doubts extends TraceReader {
    * Returns the doubts that excuse a holder now. `allowed` is the time that it has to react. A program that reports
    * over HTTP does not say which session it has, so the doubts of all clients count for it.
    */
-  excusing(
-    { party, since }: { readonly party: Party; readonly since: Micros },
-    allowed: Micros,
-  ): readonly Doubt[] {
+  excusing({ party, since }: Holder, allowed: Micros): readonly Doubt[] {
     const processes = this.#context.hasCode(party) ? [this.#of(party)] : [...this.#processes.values()];
     const oldest = { loss: since - allowed, change: since, absence: this.#context.now - allowed };
     return processes.flatMap(({ doubts }) =>
       [...doubts.values()].filter(({ kind, until }) => until > oldest[kind]),
     );
+  }
+
+  /**
+   * Whether a rival has taken no lock: it has changed the znode itself, and the holder neither watches nor polls that
+   * znode. After a fault, the rival may instead have taken over a lease that the holder could not renew.
+   */
+  isIgnored({ by, path }: Doubt, holder: Holder, rival: Party): boolean {
+    if (path === undefined || by !== rival) return false;
+    if (this.#hasFault) return false;
+    return !this.#of(holder.party).looksAt(path, holder.since);
   }
 
   #of(party: Party): Process {
@@ -166,9 +192,11 @@ export class Doubts extends TraceReader {
   #onCommitted(): void {
     for (const txn of this.#context.log.added) {
       const changes = changesOf(txn.body);
+      const [by] = [...this.#processes].find(([, { sessions }]) => sessions.has(txn.sessionId)) ?? [];
       for (const process of this.#processes.values())
         if (process.sessions.has(txn.sessionId)) this.#onOwn(process, txn, changes);
-        else for (const change of changes) process.onChange(change, txn.zxid, this.#context.now);
+        else
+          for (const change of changes) process.onChange(change, { zxid: txn.zxid, by }, this.#context.now);
     }
   }
 

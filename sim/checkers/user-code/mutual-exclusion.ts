@@ -17,12 +17,17 @@ interface Visit extends Stay {
   excused: Micros;
 }
 
-/** Two visits at the same time, and the doubt that excuses the `late` one of them. */
-interface Overlap {
-  readonly first: Visit;
-  readonly second: Visit;
+/** A doubt of the `late` one of two visits. */
+interface Excuse {
   readonly late: Visit;
   readonly doubt: Doubt;
+}
+
+/** Two visits at the same time, with the most telling of their excuses. */
+interface Overlap extends Excuse {
+  readonly first: Visit;
+  readonly second: Visit;
+  readonly excuses: readonly Excuse[];
 }
 
 class Section {
@@ -122,20 +127,22 @@ export class MutualExclusion extends CodeChecker {
   }
 
   /** The requests of a program that reports over HTTP are not known, so two clients have to be enough for it. */
-  #isTested({ clients, handovers, hasLasted }: Section): boolean {
+  #isTested({ clients, handovers }: Section): boolean {
     if (handovers > 0) return true;
-    if (clients.size < 2 || !hasLasted) return false;
+    if (clients.size < 2) return false;
     return [...clients].some((party) => !this.context.hasCode(party));
   }
 
   get #gap(): Gap | undefined {
     if (this.#withoutEnd !== undefined) return { why: this.#withoutEnd };
-    if (this.witness !== undefined) return undefined;
     const sections = [...this.#sections];
+    const [empty] = sections.find(([, { hasLasted }]) => !hasLasted) ?? [];
+    if (empty !== undefined)
+      return { why: `no stay in \`${empty}\` took any time; sleep between enter and leave` };
+    if (this.witness !== undefined) return undefined;
     const best = sections.find(([, { clients }]) => clients.size > 1) ?? sections[0];
     if (best === undefined) return undefined;
-    const [name, { clients, hasLasted }] = best;
-    if (!hasLasted) return { why: `no stay in \`${name}\` took any time; sleep between enter and leave` };
+    const [name, { clients }] = best;
     if (clients.size > 1)
       return {
         why: `no client had to wait in ZooKeeper for another one to leave \`${name}\`; let them want it at the same time`,
@@ -177,11 +184,11 @@ export class MutualExclusion extends CodeChecker {
     const allowed = allowedOverlap(first, second);
     if (allowed === 0) return this.#accuse(first, second);
     const excuses = [first, second].flatMap((late) =>
-      this.#doubts.excusing(late, allowed).map((doubt) => ({ first, second, late, doubt })),
+      this.#doubts.excusing(late, allowed).map((doubt) => ({ late, doubt })),
     );
     const [best] = DOUBT_KINDS.flatMap((kind) => excuses.filter(({ doubt }) => doubt.kind === kind));
     if (best === undefined) this.#accuse(first, second);
-    else this.#overlaps = [...this.#overlaps, best];
+    else this.#overlaps = [...this.#overlaps, { ...best, first, second, excuses }];
   }
 
   #isCounted({ first, second }: Overlap): boolean {
@@ -209,7 +216,14 @@ export class MutualExclusion extends CodeChecker {
   #judge(overlap: Overlap): void {
     const { first, second, late } = overlap;
     if (late.excused > allowedOverlap(first, second)) this.#accuse(first, second, { wasExcused: true });
+    else if (this.#isIgnored(overlap)) this.#accuse(first, second);
     else if (late.excused > (this.#longest?.late.excused ?? 0)) this.#longest = overlap;
+  }
+
+  #isIgnored({ first, second, excuses }: Overlap): boolean {
+    return excuses.every(({ late, doubt }) =>
+      this.#doubts.isIgnored(doubt, late, (late === first ? second : first).party),
+    );
   }
 
   #accuse(first: Visit, second: Visit, { wasExcused = false } = {}): void {

@@ -23,7 +23,7 @@ interface SectionOverlap {
 }
 
 const NO_CAUSE =
-  '`overlap` does not apply: neither had just lost its session, its connection or a znode, or been paused';
+  '`overlap` does not apply: neither had anything to learn, such as the loss of its session or its connection';
 
 export const sectionOverlap = rule<SectionOverlap>(
   'section-overlap',

@@ -19,7 +19,7 @@ import { tidyWorker } from './tidy-lock.ts';
 const planWith = (more = '') =>
   planOf(`${HEAD}  tickTime: 500ms\nclients: { alice: { session: 4s }, bob: { session: 4s } }\n${more}`);
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'zabsim-'));
-const idle: ClientFunction = () => Promise.resolve();
+const idle: ClientFunction = (_zk, { report }) => report('up');
 const node = (cwd: string, ...words: string[]) =>
   spawnSync(process.execPath, words, { encoding: 'utf8', cwd });
 
@@ -200,7 +200,11 @@ describe('the first clue names', () => {
 
 it('the explanation of a kept run saves nothing', async () => {
   const folder = newFolder();
-  expect(explain(await simulate(planWith(), { clients: { alice: idle } }), { folder })).toMatch(/^kept/);
+  expect(
+    explain(await simulate(planWith(), { clients: { alice: idle } }), {
+      folder,
+    }),
+  ).toMatch(/^kept/);
   expect(readdirSync(folder)).toEqual([]);
 });
 

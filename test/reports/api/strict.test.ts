@@ -99,6 +99,20 @@ it.each<[CheckResult, string]>([
   ]);
 });
 
+it.each<[string, ClientFunction, string[]]>([
+  ['without a report', (zk) => void zk.sync('/'), ['ofReports']],
+  ['with a report', (_, { report }) => report('n', 1), []],
+])('a run %s tests the end checks that have something to read', async (_, one, names) => {
+  const { outcomes } = await simulate(planWith(), {
+    clients: { one },
+    endChecks: {
+      ofReports: (reports) => reports.every(({ value }) => value === 1),
+      ofTree: (_reports, znodes) => znodes.has('/'),
+    },
+  });
+  expect(untestedIn(outcomes).map(({ name }) => name)).toEqual(names);
+});
+
 it('an unknown option gets a warning with the right word, and is an error if strict', async () => {
   const one: ClientFunction = (_, { enter }) => enter('x', { overlaps: '1s' } as object);
   const options = { clients: { one }, endCheck: {} };

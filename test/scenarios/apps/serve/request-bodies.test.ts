@@ -19,19 +19,21 @@ describe('an assertion of a real client', () => {
     alice.within('1m', 'lock');
     alice.enter('lock', { overlap: '1m' });
     alice.useToken('db', 1);
-    bob.enter('lock');
     alice.leave('lock');
+    bob.enter('lock');
     bob.useToken('db', 2);
     bob.report('size', 1);
     expect(await broken()).toEqual({});
 
-    alice.enter('lock');
+    alice.enter('lock', { overlap: '1m' });
     alice.useToken('db', 1);
     alice.report('size', 9);
     bob.within(500, 'done');
     await zk.advance(1000);
     expect(await broken()).toEqual({
-      'mutual-exclusion': expect.stringMatching(/alice entered `lock`.*but client bob/) as unknown,
+      'mutual-exclusion': expect.stringMatching(
+        /alice entered `lock`.*but client bob.*`overlap` does not apply/,
+      ) as unknown,
       'rising-tokens': expect.stringContaining('token 1 of client alice') as unknown,
       'deadlines-met': expect.stringMatching(/bob .*`done`/) as unknown,
       small: expect.stringContaining('too large') as unknown,

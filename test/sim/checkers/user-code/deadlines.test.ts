@@ -171,12 +171,12 @@ describe('a deadline of 100 ms', () => {
       (t) => t.with(done).with(within(200)).strike('expire', ALICE).with(exits),
     ],
     [
-      'stands beside one as long as the run',
-      'the whole run',
+      'stands beside one that ends after the run',
+      'ends after the run',
       (t) =>
         t
           .with(done)
-          .with(within(RUN_MS, BOB, 'work'))
+          .with(within(RUN_MS - 10, BOB, 'work'))
           .enter(BOB),
     ],
     [
@@ -185,7 +185,7 @@ describe('a deadline of 100 ms', () => {
       (t) =>
         t
           .with(done)
-          .with(within(RUN_MS - 1, BOB, 'work'))
+          .with(within(RUN_MS - 100, BOB, 'work'))
           .enter(BOB),
     ],
   ])('that %s gives: %s', (_, verdict, steps) => {

@@ -239,6 +239,23 @@ describe('an overlap of 100 ms', () => {
     );
   });
 
+  it.each<[string, boolean, Steps, Steps]>([
+    ['never looks at it', false, nothing, nothing],
+    ['looks at another one', false, nothing, (t) => t.asks(ALICE, read('/other'))],
+    ['polls it', true, nothing, reads],
+    ['polls its parent', true, nothing, (t) => t.asks(ALICE, read('/'))],
+    ['watches it', true, (t) => t.asks(ALICE, { ...read('/q'), watch: true }), nothing],
+    ['watches it for good', true, watches, nothing],
+    ['has no connection', true, disconnects, nothing],
+    ['may be slowed by a fault', true, (t) => t.strike('slowDisk', 1), nothing],
+  ])(
+    'after the second has set a znode itself, if the first %s, is excused: %s',
+    (_, expected, before, during) => {
+      const trace = setUp().with(before).with(reads).atOnce().enter(ALICE, 100).does(BOB, SET).enter(BOB);
+      expect(trace.with(during).leave(ALICE).breaks(NAME)).toBe(!expected);
+    },
+  );
+
   it('of programs that report over HTTP needs a cause in any client', () => {
     const after = (steps: Steps): boolean => setUp().enter(ONE, 100).with(steps).enter(TWO).breaks(NAME);
     expect([after(expires), after((t) => t.pause(1))]).toEqual([false, true]);
@@ -268,6 +285,11 @@ describe('a run is a test', () => {
     ['it has waited with a multi', (t) => t.asks(BOB, { op: 'multi', ops: [takes] }).with(follows), HELD],
     ['it has waited for a persistent znode', (t) => t.asks(BOB, createRequest('/l')).with(follows), HELD],
     ['a watch has let it in', (t) => t.with(tries).with(frees).emit(BOB, event).enter(BOB), HELD],
+    [
+      'another section is empty',
+      (t) => t.with(tries).with(follows).enter(BOB, 0, 'x').atOnce().leave(BOB, 'x'),
+      'no stay in `x`',
+    ],
     ['the second comes late', follows, NO_WAIT, 'meeting'],
     ['it has asked for another znode', (t) => t.asks(BOB, read('/q')).with(follows), NO_WAIT, 'meeting'],
     [
