@@ -94,10 +94,11 @@ export function smallerPlan(
   return shrinkPlan({ plan, fails, courseOf: failureOf, hasTime: () => left-- > 0 }).plan;
 }
 
-function simulatedDefects(run: RealRun, broken: PromiseResult): readonly string[] {
+function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SEEDS): readonly string[] {
   const seeds = [run.result.seed, ...OTHER_SEEDS];
   const causeWith = (plan: RunPlan | undefined): BrokenBy | undefined =>
-    plan && causeIn({ ...plan, real: undefined }, seeds, broken.name, (one) => failsAlike(one, broken));
+    plan &&
+    causeIn({ ...plan, real: undefined }, seeds, broken.name, (one) => failsAlike(one, broken), budget);
   return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
 }
 
@@ -116,7 +117,7 @@ function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): b
  * or if known defects make the simulator fail in the same way. That search is not made after an unexplained failure,
  * which may have caused the later ones.
  */
-export function besideSimulator(run: RealRun): readonly BrokenPromise[] {
+export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPromise[] {
   const harmful = new Set<string>();
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
@@ -124,7 +125,7 @@ export function besideSimulator(run: RealRun): readonly BrokenPromise[] {
     if (shown.length > 0) return shown;
     const earlier = [...harmful].filter((defect) => canFollow(defect, broken));
     if (earlier.length > 0) return earlier;
-    return areAllKnown ? simulatedDefects(run, broken) : [];
+    return areAllKnown ? simulatedDefects(run, broken, budget) : [];
   };
   return brokenInOrder(run.result).map((broken) => {
     const defects = defectsOf(broken);

@@ -15,8 +15,10 @@ import { isBroken, type PromiseResult, type RunResult } from '../../../../sim/tr
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { BROKEN } from '../../../support/scenarios/observations.ts';
 
+const FEW_SEEDS = { most: 3, events: 1e6 };
+
 const withoutSigns = (plan: RunPlan, result: RunResult) =>
-  besideSimulator({ plan, result, signs: new Signs(plan) });
+  besideSimulator({ plan, result, signs: new Signs(plan) }, FEW_SEEDS);
 
 /** A simulated run stands for that of real servers. */
 const runOf = (issue: string, release: string | undefined) => {
@@ -88,11 +90,14 @@ describe('the failures of one run', () => {
     shown: Record<number, string[]>,
     plan: RunPlan = { ...PLAN, durationMs: 1, clients: [], timeline: [] },
   ) =>
-    besideSimulator({
-      plan,
-      result: { ...RESULT, promises },
-      signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [] },
-    }).map(({ defects }) => defects);
+    besideSimulator(
+      {
+        plan,
+        result: { ...RESULT, promises },
+        signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [] },
+      },
+      FEW_SEEDS,
+    ).map(({ defects }) => defects);
 
   it.each([
     [ISSUE, 'dataLost', [ISSUE]],
