@@ -17,7 +17,8 @@ timeline:
   - { at: 5s, crash: leader, restartAfter: 3s }
 duration: 15s
 expect:
-  - { outage: { atMost: 5s } }
+  # Under \`zabsim fuzz\`, a leader may also fall silent. Servers and clients then wait for their timeouts.
+  - { outage: { atMost: 10s } }
 `;
 
 const TEST = `// Run it with: npx vitest run

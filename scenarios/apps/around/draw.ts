@@ -1,4 +1,5 @@
 import { assert, defined } from '../../../protocol/assert.ts';
+import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
 import type { AroundDraws } from '../../fuzz/campaign/around.ts';
@@ -47,5 +48,15 @@ export const ownFaultsOf = (around: AroundDraws): number => loaded(around).plan.
 export function drawAround(draws: Pick<Draws, 'around' | 'seed'>, index: number): PlannedRun {
   const { plan, timelines } = loaded(defined(draws.around, 'a scenario'));
   const seed = seedOfRun(draws.seed, index);
-  return { plan: { ...plan, timeline: drawValue(timelines, seed) }, seed };
+  const added = drawValue(timelines, seed).slice(plan.timeline.length);
+  const timeline = [...plan.timeline, ...added.map((entry) => notAfter(plan.durationMs, entry))];
+  return { plan: { ...plan, timeline }, seed };
+}
+
+/** An open outage is followed beyond the end. No added fault may begin there, because the run would not show it. */
+function notAfter(endMs: number, entry: TimelineEntry): TimelineEntry {
+  const { trigger } = entry;
+  return trigger.kind === 'when'
+    ? { ...entry, trigger: { ...trigger, beforeMs: trigger.beforeMs ?? endMs } }
+    : entry;
 }

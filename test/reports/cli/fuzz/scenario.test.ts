@@ -214,8 +214,25 @@ describe('a campaign around a scenario', () => {
     expect(text).toMatch(/Not added: slow disks, .*crashed clients/);
   });
 
-  it('passes with the file of init, although some runs leave no chance to meet its limit', async () => {
-    const text = (await zabsim('init')).files.get('scenarios/leader-crash.yaml') ?? '';
+  const tighterInit = async (): Promise<string> =>
+    (await zabsim('init')).files.get('scenarios/leader-crash.yaml')?.replace('atMost: 10s', 'atMost: 5s') ??
+    '';
+
+  it('adds no fault after the end, where it would prolong an open outage unseen', async () => {
+    expect(
+      (await zabsim('fuzz mine.yaml --seed 7001 --only 1102 --strict', await tighterInit())).status,
+    ).toBe(0);
+  });
+
+  it('gives no tick to a run that leaves no chance to meet a limit', async () => {
+    const [text, words] = [await tighterInit(), `${FUZZ} --only 412`];
+    const { status, stdout } = await zabsim(words, text);
+    expect([status, stdout.includes('✔')]).toEqual([0, false]);
+    expect(stdout).toMatch(/not tested: the expectation[^]*--one-at-a-time/);
+  });
+
+  it('passes with the file of init, although some runs leave no chance to meet half of its limit', async () => {
+    const text = await tighterInit();
     const found = await zabsim(`${CAMPAIGN} --strict`, text);
     const { outcome, tested } = reportOf(found);
     expect(outcome).toBe('held');
