@@ -47,6 +47,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[A..B]',
     command: (words) => [...supportedFlags(), ...script('tools/passes/main')(words)],
   },
+  'verdict-mutants': {
+    does: "plants Stryker's mutants in the code that decides verdicts, and lists those that no test notices",
+    usage: '[SUBJECT…] [--quick]',
+    command: script('tools/verdict-mutants/main'),
+  },
   causes: {
     does: 'holds the causes, remedies and sentences of random runs against further runs, by default 1..100',
     usage: '[A..B [--verbose]]',

@@ -1,11 +1,12 @@
 /** Judges expectations on made-up traces. The scenario lasts 10 s, and has the clients alice and bob. */
-import { defined } from '../../../protocol/assert.ts';
+import { assert, defined } from '../../../protocol/assert.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import { type JudgedExpectation, watchExpectations } from '../../../sim/run/expectations/expectations.ts';
 import type { EndOfRun } from '../../../sim/run/expectations/judge.ts';
 import { OutageLimits } from '../../../sim/run/expectations/outage-limits.ts';
 import { RunObserver, type ServerState } from '../../../sim/run/expectations/run-observer.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { clientParty, type Party } from '../../../sim/trace/party.ts';
 import type { ExpectationResult, Outage } from '../../../sim/trace/result.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
@@ -36,12 +37,12 @@ export function judgeAll(
   const plan = change(
     planOf(`ensemble: { servers: 3 }\nduration: 10s\nclients: { alice: {}, bob: {} }\nexpect: [${entries}]`),
   );
-  let shown = end.serversBefore ?? servers;
-  const run = new RunObserver(plan, () => shown);
+  let current = end.serversBefore ?? servers;
+  const run = new RunObserver(plan, () => current);
   const decide = watchExpectations(plan, run);
   for (const [atMs, party, event] of records)
     if (run.reads(event.type)) run.onEvent(fromMs(atMs), party, event);
-  shown = servers;
+  current = servers;
   run.finish({ outages, readOutages });
   const outageLimits = new OutageLimits({
     plan,
@@ -68,3 +69,11 @@ export function judgeAll(
 /** Judges `expect: [{ … }]`. */
 export const judge = (entry: string, records: readonly Recorded[], end?: MadeUpEnd): ExpectationResult =>
   defined(judgeAll(`{ ${entry}, text: it }`, records, end)[0], 'an expectation').result;
+
+const MARKS = { held: '✔', notTested: '!', failed: '✘' };
+
+/** A part in one line: its mark, or `-` for a remark, and then its witness or its reason. A witness needs its figure. */
+export function shown(part: PartOutcome): string {
+  if (part.outcome === 'held') assert('count' in part.measured || 'ms' in part.measured, 'the witness has no figure');
+  return `${part.remark ? '-' : MARKS[part.outcome]} ${part.witness ?? part.why.replace('seen instead: ', '')}`;
+}

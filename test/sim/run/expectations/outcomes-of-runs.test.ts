@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { strictly } from '../../../sim/run/outcomes.ts';
-import { runSimulation } from '../../../sim/run/simulation.ts';
-import { held, NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
-import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
-import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { strictly } from '../../../../sim/run/outcomes.ts';
+import { runSimulation } from '../../../../sim/run/simulation.ts';
+import { held, NeverTested, type PartOutcome, untestedIn } from '../../../../sim/trace/outcome.ts';
+import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
+import { planOf } from '../../../support/scenarios/scenario-text.ts';
 
 const WRITES = "{ at: 2s, create: /a }, { every: 200ms, from: 3s, set: /a, data: '{n}' }";
 
