@@ -1,4 +1,4 @@
-/** A step that a client takes only once is a part of the story, like a fault. If it never happens, the run is another. */
+/** A step that a client takes only once is a part of the story, like a fault. So one that never happens is named. */
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
@@ -92,11 +92,17 @@ const resultOf = ({ answer }: EndedRequest): string =>
   answer === undefined ? 'unknown' : errorName(errorOfAnswer(answer));
 const endingOf = (request: EndedRequest): string => `it ended with ${resultOf(request)}`;
 
-/** NONODE is a usual answer to `exists`. After NODEEXISTS the znode is there, as when several clients create a parent. */
+/** Several clients often create the same parent. Whoever comes second has what it wanted. */
+function createsParent(body: RequestBody): boolean {
+  if (!('flags' in body)) return false;
+  return body.flags === 0 && body.data === null;
+}
+
+/** NONODE is a usual answer to `exists`. */
 function isDone({ body, answer, atEnd }: EndedRequest): boolean {
   if (answer === undefined || atEnd === 'stuck') return false;
   if (answer.err === ErrorCode.NONODE) return body.op === 'exists';
-  if (answer.err === ErrorCode.NODEEXISTS) return true;
+  if (answer.err === ErrorCode.NODEEXISTS) return createsParent(body);
   return outcomeOfAnswer(answer) === 'ok';
 }
 

@@ -74,6 +74,7 @@ const MARKS = { held: '✔', notTested: '!', failed: '✘' };
 
 /** A part in one line: its mark, or `-` for a remark, and then its witness or its reason. A witness needs its figure. */
 export function shown(part: PartOutcome): string {
-  if (part.outcome === 'held') assert('count' in part.measured || 'ms' in part.measured, 'the witness has no figure');
+  if (part.outcome === 'held')
+    assert('count' in part.measured || 'ms' in part.measured, 'the witness has no figure');
   return `${part.remark ? '-' : MARKS[part.outcome]} ${part.witness ?? part.why.replace('seen instead: ', '')}`;
 }

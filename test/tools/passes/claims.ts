@@ -8,7 +8,7 @@ import { type Mapping, ms } from './draw.ts';
 import type { Facts, Operation } from './facts.ts';
 import { outageBounds, SHORTEST_OUTAGE_MS } from './outage-bounds.ts';
 
-/** `absent` is true because something never happened, so Zabsim may call it held or not tested. */
+/** `absent` is true because something never happened, or only after healing. It may have held, or be not tested. */
 export type Truth = 'true' | 'absent' | 'false' | 'nothing';
 type Claim = readonly [truth: Truth, written: Mapping];
 
@@ -36,15 +36,34 @@ const between = (what: Mapping, least: number, most = least): readonly Claim[] =
   ...when(least > 0, ['false', { ...what, atMost: least - 1 }]),
 ];
 
-/** Claims about how many of these moments are in the whole run, or in a drawn window. */
-function counted({ random, facts }: Context, what: Mapping, moments: readonly number[]): readonly Claim[] {
+/** What happens after the scenario meets no expectation, except for the answers that were on their way. */
+function inScenario(what: Mapping, own: number, all: number): readonly Claim[] {
+  if ('answers' in what) return between(what, own, all);
+  return [
+    [own > 0 ? 'true' : 'absent', { ...what, times: own }],
+    [all > own ? 'nothing' : 'false', { ...what, atLeast: own + 1 }],
+    ...when(own > 0, ['false', { ...what, atMost: own - 1 }]),
+  ];
+}
+
+/** Claims about how many of these moments are in the scenario, or in a drawn window. `open` more may be at its end. */
+function counted(
+  { random, facts }: Context,
+  what: Mapping,
+  moments: readonly number[],
+  open = 0,
+): readonly Claim[] {
   const fromMs = random.int(0, facts.plan.durationMs - 1);
   const untilMs = random.int(fromMs + 1, facts.plan.durationMs);
   const inside = moments.filter((atMs) => atMs >= fromMs && atMs < untilMs);
   return [
     ...(random.chance(0.5)
-      ? between(what, moments.length)
-      : between({ ...what, from: ms(fromMs), until: ms(untilMs) }, inside.length)),
+      ? inScenario(what, moments.filter((atMs) => atMs < facts.plan.durationMs).length, moments.length + open)
+      : between(
+          { ...what, from: ms(fromMs), until: ms(untilMs) },
+          inside.length,
+          inside.length + (untilMs === facts.plan.durationMs ? open : 0),
+        )),
     ...when(random.chance(0.3), ['nothing', { ...what, ...AFTER_THE_END }]),
   ];
 }
@@ -53,7 +72,9 @@ function counted({ random, facts }: Context, what: Mapping, moments: readonly nu
 function drawOperations({ random, facts, client, party }: Context): [string, Mapping, Operation[]] {
   const [isWrite, isOfAll] = [random.chance(0.7), random.chance(0.5)];
   const parties = isOfAll ? facts.clients.map((one) => one.party) : [party];
-  const operations = facts.operations.filter((one) => one.isWrite === isWrite && parties.includes(one.party));
+  const operations = [...facts.operations, ...facts.unanswered].filter(
+    (one) => one.isWrite === isWrite && parties.includes(one.party),
+  );
   return [isWrite ? 'writes' : 'reads', isOfAll ? {} : { client }, operations];
 }
 
@@ -70,13 +91,19 @@ function expiries({ facts, party }: Context): [least: number, most: number] {
   const expired = new Set(facts.of(['sessionExpired']).map(({ event }) => event.sessionId));
   const closes = facts.of(['applied']).filter(({ event }) => event.txn.body.type === 'closeSession');
   const inTime = closes.filter(({ atMs, event }) => event.cause === 'commit' && atMs < facts.plan.durationMs);
+  const heardInTime = facts
+    .of(['keeperState'], party)
+    .filter(({ atMs, event }) => event.state === 'Expired' && atMs < facts.plan.durationMs);
   const certain = unheard.filter(
     (id) => expired.has(id) && inTime.some(({ event }) => event.txn.sessionId === id),
   );
   const possible = unheard.filter(
     (id) => expired.has(id) || closes.some(({ event }) => event.txn.sessionId === id),
   );
-  return [new Set(heard).size + certain.length, heard.length + possible.length];
+  return [
+    new Set(heardInTime.map(({ event }) => event.sessionId)).size + certain.length,
+    heard.length + possible.length,
+  ];
 }
 
 /** The data that `/a` has had in the history of the last leader. Each leader continues that of an earlier one. */
@@ -135,7 +162,12 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
     const [to, who, operations] = drawOperations(context);
     const moments = operations.filter(({ outcome }) => outcome === answers).map(({ toMs }) => toMs);
     return [
-      ...counted(context, { answers, to, ...who }, moments),
+      ...counted(
+        context,
+        { answers, to, ...who },
+        moments.filter(Number.isFinite),
+        moments.filter((atMs) => atMs === Infinity).length,
+      ),
       ['nothing', { answers, to: 'delete', times: 0 }],
     ];
   },
@@ -152,7 +184,7 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
     const changes = facts.of(['keeperState'], party).filter(({ event }) => event.state === session);
     return [
       ...counted(context, { session, client }, timesOf(changes)),
-      ...between({ session: 'Expired', client }, ...expiries(context)),
+      ...between({ session: 'Expired', client, heard: false }, ...expiries(context)),
     ];
   },
   latency(context) {
@@ -165,7 +197,10 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
     const what = { latency, ...who, share: `${percent}%` };
     return when(
       operations.some(({ outcome }) => outcome === 'ok'),
-      ['true', { ...what, atMost: `${limit}us` }],
+      [
+        operations.every(({ toMs }) => toMs < context.facts.plan.durationMs) ? 'true' : 'absent',
+        { ...what, atMost: `${limit}us` },
+      ],
       ['false', { ...what, atMost: `${limit - 1}us` }],
       ['nothing', { ...what, atMost: '1h', from: AFTER_THE_END.from }],
     );
@@ -173,24 +208,30 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
   znode({ random, facts }) {
     const values = valuesOfZnode(facts);
     const data = values.at(-1);
+    const isWrittenLate = facts
+      .of(['applied', 'established'])
+      .some(
+        ({ atMs, event }) =>
+          atMs >= facts.plan.durationMs &&
+          (event.type === 'established' || event.txn.body.type === 'setData'),
+      );
     const older = values.findLast((value) => value !== data) ?? 'new';
     return when(
       isIntact(facts) && data !== undefined,
-      ['true', { znode: '/a', data, children: 0 }],
+      [isWrittenLate ? 'absent' : 'true', { znode: '/a', data, children: 0 }],
       ['false', { znode: '/a', ...random.oneOf([{ data: older }, { children: 1 }, { exists: false }]) }],
     );
   },
   state({ random, facts }) {
     const server = random.int(1, 3);
-    const states = facts
-      .of(['state', 'started', 'crashed', 'exited'], server)
-      .map(({ event }) =>
-        event.type === 'state' ? event.to : event.type === 'started' ? 'LOOKING' : 'DOWN',
-      );
+    const changes = facts.of(['state', 'started', 'crashed', 'exited'], server);
+    const states = changes.map(({ event }) =>
+      event.type === 'state' ? event.to : event.type === 'started' ? 'LOOKING' : 'DOWN',
+    );
     const state = states.at(-1);
     const earlier = random.anyOf(states.filter((one) => one !== state)) ?? 'LEADING';
     return [
-      ['true', { server, state }],
+      [changes.every(({ atMs }) => atMs < facts.plan.durationMs) ? 'true' : 'absent', { server, state }],
       ['false', { server, state: earlier }],
     ];
   },

@@ -29,6 +29,8 @@ export class Facts {
   readonly clients: readonly { readonly client: string; readonly party: Party }[];
   /** These are in the order of their answers, and include those of the probe. */
   readonly operations: Operation[] = [];
+  /** Each of these ends with the crash of its client, or never. */
+  readonly unanswered: readonly Operation[];
   readonly #all: Fact[] = [];
 
   constructor(plan: RunPlan, seed: string, untilMs = Infinity) {
@@ -45,8 +47,18 @@ export class Facts {
       const key = `${party} ${event.op}`;
       const request = open.get(key);
       if (event.type === 'invoked') open.set(key, { atMs, party, event });
-      else if (request !== undefined) this.operations.push(operationOf(request, atMs, event));
+      else if (request !== undefined && open.delete(key))
+        this.operations.push(operationOf(request, atMs, event));
     }
+    const crashes = this.of(['crashed']);
+    this.unanswered = [...open.values()].map(({ atMs, party, event }) => ({
+      fromMs: atMs,
+      toMs: crashes.find((crash) => crash.party === party && crash.atMs >= atMs)?.atMs ?? Infinity,
+      party,
+      isWrite: isWrite(event),
+      hasReply: false,
+      outcome: 'unknown',
+    }));
   }
 
   of<Type extends TraceEventType>(types: readonly Type[], party?: Party): Fact<Type>[] {
@@ -56,6 +68,8 @@ export class Facts {
   }
 }
 
+const isWrite = ({ body }: EventOf<'invoked'>): boolean => /^(create|setData)/.test(body.op);
+
 function operationOf(
   { atMs, party, event }: Fact<'invoked'>,
   toMs: number,
@@ -64,5 +78,5 @@ function operationOf(
   const hasReply = zxid !== 0 || (err !== ErrorCode.CONNECTIONLOSS && err !== ErrorCode.SESSIONEXPIRED);
   const isUnknown = err === ErrorCode.CONNECTIONLOSS || (sent && !hasReply);
   const outcome = err === ErrorCode.OK ? 'ok' : isUnknown ? 'unknown' : 'failed';
-  return { fromMs: atMs, toMs, party, isWrite: /^(create|setData)/.test(event.body.op), hasReply, outcome };
+  return { fromMs: atMs, toMs, party, isWrite: isWrite(event), hasReply, outcome };
 }

@@ -43,10 +43,7 @@ export function tryExpectations(seed: number): readonly Trial[] {
   const claims = Object.entries(CLAIMS).flatMap(([kind, write]) =>
     write(context).map(([truth, written]) => ({ kind, truth, written })),
   );
-  // A file that expects this event gives `session: Expired, times: 0` another meaning, so each gets its own file.
-  const isApart = ({ written }: WrittenClaim): boolean => written.event === 'sessionExpired';
-  const groups = [claims.filter((claim) => !isApart(claim)), claims.filter(isApart)];
-  return groups.flatMap((group) => (group.length === 0 ? [] : tryClaims(scenario, seed, group)));
+  return tryClaims(scenario, seed, claims);
 }
 
 interface WrittenClaim {

@@ -40,7 +40,11 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
 const LEAST_KILLED = 0.9;
 
 /** Only this tool needs Stryker, so `npm ci` does not install it. */
-const [STRYKER, STRYKER_VERSION, STRYKER_FOLDER] = ['@stryker-mutator/instrumenter', '9.6.1', resolve('.zabsim/stryker')];
+const [STRYKER, STRYKER_VERSION, STRYKER_FOLDER] = [
+  '@stryker-mutator/instrumenter',
+  '9.6.1',
+  resolve('.zabsim/stryker'),
+];
 
 interface Source {
   readonly name: string;
@@ -63,9 +67,13 @@ interface Instrumented {
 
 function instrument(sources: readonly string[]): Promise<Instrumented> {
   if (!existsSync(join(STRYKER_FOLDER, 'node_modules', STRYKER)))
-    execFileSync('npm', ['install', '--prefix', STRYKER_FOLDER, `${STRYKER}@${STRYKER_VERSION}`], { stdio: 'inherit' });
+    execFileSync('npm', ['install', '--prefix', STRYKER_FOLDER, `${STRYKER}@${STRYKER_VERSION}`], {
+      stdio: 'inherit',
+    });
   const { Instrumenter } = createRequire(join(STRYKER_FOLDER, 'package.json'))(STRYKER) as {
-    Instrumenter: new (log: object) => { instrument(files: readonly Source[], options: object): Promise<Instrumented> };
+    Instrumenter: new (log: object) => {
+      instrument(files: readonly Source[], options: object): Promise<Instrumented>;
+    };
   };
   const files = sources.map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }));
   const silent = { debug: () => undefined, info: () => undefined, isDebugEnabled: () => false };
@@ -97,15 +105,23 @@ function startVitest({ tests }: Subject, { files }: Instrumented): Promise<Vites
 }
 
 /** Runs the tests with this mutant from the start, or else with each mutant that they reach. */
-async function runTests(vitest: Vitest, { tests }: Subject, mutant = ''): Promise<{ errors: string[]; findings: Findings[] }> {
+async function runTests(
+  vitest: Vitest,
+  { tests }: Subject,
+  mutant = '',
+): Promise<{ errors: string[]; findings: Findings[] }> {
   const project = vitest.getRootProject();
   project.config.env = { __STRYKER_ACTIVE_MUTANT__: mutant };
   vitest.state.filesMap.clear();
-  const { testModules } = await vitest.runTestSpecifications(tests.map((path) => project.createSpecification(resolve(path))));
+  const { testModules } = await vitest.runTestSpecifications(
+    tests.map((path) => project.createSpecification(resolve(path))),
+  );
   const cases = testModules.flatMap((module) => [...module.children.allTests()]);
   const errors = [
     ...testModules.flatMap((module) => module.errors()).map(({ message }) => message),
-    ...cases.flatMap((test) => (test.result().errors ?? []).map(({ message }) => `${test.fullName}: ${message}`)),
+    ...cases.flatMap((test) =>
+      (test.result().errors ?? []).map(({ message }) => `${test.fullName}: ${message}`),
+    ),
   ];
   return { errors, findings: cases.map((test) => test.meta() as Findings) };
 }
@@ -125,7 +141,8 @@ async function trySubject(name: string, isQuick: boolean): Promise<{ tried: numb
   if (errors.length > 0) throw new Error(`A test fails without a mutant: ${errors.join('\n')}`);
   const killed = new Set(findings.flatMap((found) => found.killed ?? []));
   const atLoad = new Set(findings.flatMap((found) => found.atLoad ?? []).filter((id) => !killed.has(id)));
-  for (const id of isQuick ? [] : atLoad) if ((await runTests(vitest, subject, id)).errors.length > 0) killed.add(id);
+  for (const id of isQuick ? [] : atLoad)
+    if ((await runTests(vitest, subject, id)).errors.length > 0) killed.add(id);
   await vitest.close();
   const tried = instrumented.mutants.filter(({ id }) => !(isQuick && atLoad.has(id)));
   for (const mutant of tried) if (!killed.has(mutant.id)) print(`  ${mutantText(mutant)}`);
@@ -133,9 +150,13 @@ async function trySubject(name: string, isQuick: boolean): Promise<{ tried: numb
   return { tried: tried.length, killed: killed.size };
 }
 
-const { values, positionals } = parseArgs({ options: { quick: { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { quick: { type: 'boolean' } },
+  allowPositionals: true,
+});
 const scores = [];
-for (const name of positionals.length > 0 ? positionals : Object.keys(SUBJECTS)) scores.push(await trySubject(name, values.quick === true));
+for (const name of positionals.length > 0 ? positionals : Object.keys(SUBJECTS))
+  scores.push(await trySubject(name, values.quick === true));
 const share = sum(scores, ({ killed }) => killed) / sum(scores, ({ tried }) => tried);
 print(`${(100 * share).toFixed(1)} % of the mutants were killed.`);
 process.exitCode = share >= LEAST_KILLED ? 0 : 1;

@@ -50,6 +50,9 @@ export default class MutantRunner extends TestRunner {
     // If a mutant has left the test failing, then the later ones were not killed on their own account.
     await body();
     mutants.currentTestId = undefined;
-    Object.assign(test.meta, { killed, atLoad: Object.keys(mutants.mutantCoverage.static) } satisfies Findings);
+    Object.assign(test.meta, {
+      killed,
+      atLoad: Object.keys(mutants.mutantCoverage.static),
+    } satisfies Findings);
   }
 }

@@ -13,13 +13,16 @@ timeline: [${faults}]
 duration: 25s
 expect: [${expected}]`;
 
-const run = (file: Parameters<typeof fileOf>[0]): RunResult => runSimulation(planOf(fileOf(file)), '1', { slices: false });
+const run = (file: Parameters<typeof fileOf>[0]): RunResult =>
+  runSimulation(planOf(fileOf(file)), '1', { slices: false });
 
 const marksOf = ({ expectations }: RunResult): string =>
   expectations.map(({ met, witness }) => (witness !== undefined ? '✔' : met ? '!' : '✘')).join('');
 
 describe('one definition of an outage', () => {
-  const expected = ['', ', client: app', ', of: reads', ', of: reads, client: app'].map((whose) => `{ outage: { atMost: 4s }${whose} }`).join();
+  const expected = ['', ', client: app', ', of: reads', ', of: reads, client: app']
+    .map((whose) => `{ outage: { atMost: 4s }${whose} }`)
+    .join();
   const QUORUM_LOST = '{ at: 5s, crash: followers, restartAfter: 12s }';
   const CUT = '{ at: 5s, partition: [app, all], for: 6s }';
   // The marks are for the writes of the ensemble and of the client, and then for their reads.
@@ -28,12 +31,24 @@ describe('one definition of an outage', () => {
     ['a start that a fault delays', { faults: '{ at: 0s, refuse: all, port: election, for: 8s }' }, '✘✘✘✘'],
     ['a client that starts during an outage', { app: 'start: 10s', faults: QUORUM_LOST }, '✘✘✘✘'],
     ['a client that starts near its end', { app: 'start: 17s', faults: QUORUM_LOST }, '✘✔✘✔'],
-    ['the only server without a network', { ensemble: 'servers: 1', faults: '{ at: 5s, isolate: zk1, for: 6s }' }, '✘✘✘✘'],
+    [
+      'the only server without a network',
+      { ensemble: 'servers: 1', faults: '{ at: 5s, isolate: zk1, for: 6s }' },
+      '✘✘✘✘',
+    ],
     ['servers that no client reaches', { faults: CUT }, '✘✘✘✘'],
     ['servers that another client reaches', { faults: CUT, others: 'other: {}' }, '✔✘✔✘'],
     ['a client without a network', { faults: '{ at: 5s, isolate: app, for: 6s }' }, '✔✘✔✘'],
-    ['closed ports beside an open connection', { faults: '{ at: 5s, refuse: all, port: client, for: 9s }' }, '✔✔✔✔'],
-    ['closed ports', { faults: '{ at: 5s, refuse: all, port: client, for: 9s }, { at: 6s, disconnect: [app, all] }' }, '✘✘✘✘'],
+    [
+      'closed ports beside an open connection',
+      { faults: '{ at: 5s, refuse: all, port: client, for: 9s }' },
+      '✔✔✔✔',
+    ],
+    [
+      'closed ports',
+      { faults: '{ at: 5s, refuse: all, port: client, for: 9s }, { at: 6s, disconnect: [app, all] }' },
+      '✘✘✘✘',
+    ],
     ['requests that get no reply', { faults: '{ at: 5s, slowDisk: all, fsync: 8s }' }, '✘✘✘✘'],
     [
       'a read-only server',
@@ -50,7 +65,9 @@ describe('one definition of an outage', () => {
 
   it('tells a reader for how long no server has answered', () => {
     const file = { app: 'does: [{ every: 1s, from: 2s, get: / }]', faults: QUORUM_LOST };
-    expect(outagesText(planOf(fileOf(file)), run(file)).at(-1)).toMatch(/^app could not read from 6\.\d s to 1[78]\.\d s/);
+    expect(outagesText(planOf(fileOf(file)), run(file)).at(-1)).toMatch(
+      /^app could not read from 6\.\d s to 1[78]\.\d s/,
+    );
   });
 });
 
@@ -65,8 +82,11 @@ it('requests that a library keeps for ever are counted, and are no success', () 
 });
 
 it('two survivors of four elect no leader', () => {
-  const expected = "{ leader: any, from: 5s }, { leader: any, from: 5s, times: 0 }, { server: zk4, state: DOWN }, { znode: /1, data: '' }, { znode: /none }";
-  expect(marksOf(run({ ensemble: 'servers: 4', faults: '{ at: 5s, crash: [zk3, zk4] }', expected }))).toBe('✘✔✘✔✘');
+  const expected =
+    "{ leader: any, from: 5s }, { leader: any, from: 5s, times: 0 }, { server: zk4, state: DOWN }, { znode: /1, data: '' }, { znode: /none }";
+  expect(marksOf(run({ ensemble: 'servers: 4', faults: '{ at: 5s, crash: [zk3, zk4] }', expected }))).toBe(
+    '✘✔✘✔✘',
+  );
 });
 
 describe('an expected expiry', () => {
@@ -83,8 +103,15 @@ describe('an expected expiry', () => {
     ['', `{ ${KEPT} }, { event: sessionExpired, times: 0 }`, undefined],
     ['', `{ ${KEPT}, until: 9s }, { event: sessionExpired }`, undefined],
     ['other: {}', `{ ${KEPT} }, { event: sessionExpired }`, undefined],
-    ['other: {}', `{ ${KEPT}, until: 9s }, { event: sessionExpired, until: 8s }, { session: Expired, client: app, from: 9s }`, true],
-  ])('in an older file with the further clients %j and %s is read as `heard: %s`', (others, expected, heard) => {
-    expect(planOf(fileOf({ others, expected })).expectations[0]).toHaveProperty('heard', heard);
-  });
+    [
+      'other: {}',
+      `{ ${KEPT}, until: 9s }, { event: sessionExpired, until: 8s }, { session: Expired, client: app, from: 9s }`,
+      true,
+    ],
+  ])(
+    'in an older file with the further clients %j and %s is read as `heard: %s`',
+    (others, expected, heard) => {
+      expect(planOf(fileOf({ others, expected })).expectations[0]).toHaveProperty('heard', heard);
+    },
+  );
 });

@@ -9,7 +9,15 @@ import type { ServerState } from '../../../../sim/run/expectations/run-observer.
 import { clientParty, ENVIRONMENT, type Party } from '../../../../sim/trace/party.ts';
 import type { ExpiredSession, Outage } from '../../../../sim/trace/result.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
-import { ALICE, BOB, judge, judgeAll, type MadeUpEnd, type Recorded, shown } from '../../../support/sim/expectations.ts';
+import {
+  ALICE,
+  BOB,
+  judge,
+  judgeAll,
+  type MadeUpEnd,
+  type Recorded,
+  shown,
+} from '../../../support/sim/expectations.ts';
 
 /** The expectation, the trace, the decision, and what else the end of the run knows. */
 type Case = readonly [entry: string, trace: readonly Recorded[], decision: string, end?: MadeUpEnd];
@@ -23,7 +31,11 @@ function table(cases: readonly Case[]): void {
 }
 
 /** No judge reads the other fields of these events. */
-const event = (atMs: number, party: Party, type: TraceEvent['type']): Recorded => [atMs, party, { type } as TraceEvent];
+const event = (atMs: number, party: Party, type: TraceEvent['type']): Recorded => [
+  atMs,
+  party,
+  { type } as TraceEvent,
+];
 const UP = event(0, 1, 'started');
 const END = event(10_000, ENVIRONMENT, 'settlingBegan');
 const HEALED = [END, event(10_000, ENVIRONMENT, 'faultEnded')];
@@ -34,11 +46,25 @@ const SET: RequestBody = { op: 'setData', path: '/a', data: null, version: -1 };
 const GET: RequestBody = { op: 'getData', path: '/a', watch: false };
 
 /** Its time is also its number. Without `toMs`, it gets no answer. */
-function request(op: number, toMs?: number, error: keyof typeof ErrorCode = 'OK', body: RequestBody = SET, party = ALICE): Recorded[] {
+function request(
+  op: number,
+  toMs?: number,
+  error: keyof typeof ErrorCode = 'OK',
+  body: RequestBody = SET,
+  party = ALICE,
+): Recorded[] {
   const invoked: Recorded = [op, party, { type: 'invoked', op, body }];
   if (toMs === undefined) return [invoked];
   const zxid = error === 'CONNECTIONLOSS' ? NO_TXNS : makeZxid(1, 1);
-  const answer = { op, xid: op, err: ErrorCode[error], sent: true, zxid, sessionId: sessionId('0x1'), body: undefined };
+  const answer = {
+    op,
+    xid: op,
+    err: ErrorCode[error],
+    sent: true,
+    zxid,
+    sessionId: sessionId('0x1'),
+    body: undefined,
+  };
   return [invoked, [toMs, party, { type: 'answered', ...answer }]];
 }
 
@@ -59,12 +85,20 @@ describe('healing meets no expectation about the time of the scenario', () => {
     ['leader: any, until: 1m', [END, event(10_400, 1, 'started'), late], `✘ never; ${LATER}`],
     ['leader: zk1', [END, event(10_000, 1, 'resumed'), late], `✘ never; ${LATER}`],
     ['leader: any, times: 0', [UP, ...HEALED, late], `✔ never, in 10.0 s of the scenario; ${LATER}`],
-    ['leader: any', [UP, END, late], '! it was met only after the end of the scenario, which needs a longer duration'],
+    [
+      'leader: any',
+      [UP, END, late],
+      '! it was met only after the end of the scenario, which needs a longer duration',
+    ],
     ['leader: any, times: 2', [UP, END, late], `✘ never; ${LATER}`],
     ['leader: any, from: 10s', [...HEALED, late], '✔ once, at 10.900 s'],
     ['event: established', [...HEALED, late], `✘ never; ${LATER}`],
     ['event: exited, times: 0', [UP, ...HEALED, event(10_500, 1, 'exited')], '✘ once, at 10.500 s'],
-    ['event: settlingReached', [...HEALED, event(10_500, ENVIRONMENT, 'settlingReached')], '✔ once, at 10.500 s'],
+    [
+      'event: settlingReached',
+      [...HEALED, event(10_500, ENVIRONMENT, 'settlingReached')],
+      '✔ once, at 10.500 s',
+    ],
     ['event: endChecked', [...HEALED, event(10_500, ENVIRONMENT, 'endChecked')], '✔ once, at 10.500 s'],
   ]);
 });
@@ -79,7 +113,11 @@ describe('that an event is absent holds only if it could have happened', () => {
     ['leader: any, from: 10s, times: 0', down, '! its time begins after the scenario'],
     ['leader: any, times: 0', [event(0, ALICE, 'started')], '! every server was down in that time'],
     ['event: serving, on: zk1, from: 5s, times: 0', down, '! the server was down in that time'],
-    ['event: serving, on: zk1, from: 5s, times: 0', [...down, event(6000, 1, 'exited')], '✔ never, in 4.0 s of the scenario'],
+    [
+      'event: serving, on: zk1, from: 5s, times: 0',
+      [...down, event(6000, 1, 'exited')],
+      '✔ never, in 4.0 s of the scenario',
+    ],
     ['event: started, on: zk1, from: 5s, times: 0', down, '✔ never, in 5.0 s of the scenario'],
     ['event: sessionExpired, times: 0', down, '! there was no session in that time'],
     ['event: watchEvent, times: 0', down, '! no watch that gives such an event was set in that time'],
@@ -88,8 +126,12 @@ describe('that an event is absent holds only if it could have happened', () => {
 
 describe('a session', () => {
   const connected = state(1000, 'SyncConnected');
-  const expired = (...all: readonly (readonly [atMs: number, id?: string, client?: string])[]): MadeUpEnd => ({
-    expiredSessions: all.map(([atMs, id = '0x1', client = 'alice']) => ({ client, sessionId: id, atMs }) as ExpiredSession),
+  const expired = (
+    ...all: readonly (readonly [atMs: number, id?: string, client?: string])[]
+  ): MadeUpEnd => ({
+    expiredSessions: all.map(
+      ([atMs, id = '0x1', client = 'alice']) => ({ client, sessionId: id, atMs }) as ExpiredSession,
+    ),
   });
   const KEPT = 'session: Expired, client: alice, times: 0';
   const STAYS = 'session: Disconnected, client: alice, from: 5s, times: 0';
@@ -97,22 +139,40 @@ describe('a session', () => {
   const NO_CONNECTION = '! the client had no connection in that time';
   table([
     [KEPT, [connected, state(3000, 'Disconnected')], '✔ never, in 9.0 s with a session'],
-    [KEPT, [state(2000, 'ConnectedReadOnly')], '✔ never, in 8.0 s with a session', expired([4000, '0x2', 'bob'])],
+    [
+      KEPT,
+      [state(2000, 'ConnectedReadOnly')],
+      '✔ never, in 8.0 s with a session',
+      expired([4000, '0x2', 'bob']),
+    ],
     [KEPT, [state(1000, 'SyncConnected', '0x2', BOB)], NONE],
     [`${KEPT}, from: 5s`, [connected, state(3000, 'Closed')], NONE],
     [`${KEPT}, from: 5s`, [connected], NONE, expired([4000])],
     ['event: sessionExpired, from: 5s, times: 0', [connected], NONE, expired([4000])],
-    [`${KEPT}, from: 5s`, [connected, state(8000, 'SyncConnected', '0x2')], '✔ never, in 2.0 s with a session', expired([4000])],
+    [
+      `${KEPT}, from: 5s`,
+      [connected, state(8000, 'SyncConnected', '0x2')],
+      '✔ never, in 2.0 s with a session',
+      expired([4000]),
+    ],
     [KEPT, [connected], '✘ once, at 4.000 s', expired([4000])],
     [KEPT, [connected, state(7000, 'Expired')], '✘ once, at 4.000 s', expired([4000])],
     [`${KEPT}, from: 5s`, [connected, state(7000, 'Expired')], '✘ once, at 7.000 s', expired([4000])],
     [KEPT, [state(7000, 'Expired', '0x2')], '✘ 2 times, the last at 7.000 s', expired([4000])],
     [KEPT, [connected, ...HEALED, state(10_500, 'Expired')], '✘ once, at 10.500 s'],
-    ['session: Expired, client: alice', [connected, ...HEALED, state(10_000, 'Expired')], `✘ never; ${LATER}`],
+    [
+      'session: Expired, client: alice',
+      [connected, ...HEALED, state(10_000, 'Expired')],
+      `✘ never; ${LATER}`,
+    ],
     ['session: Expired, client: alice', [connected, ...HEALED], '✔ once, at 4.000 s', expired([4000])],
     [`${KEPT}, heard: true, from: 5s`, [connected], '✔ never, in 3.0 s with a session', expired([4000])],
     [`${KEPT}, heard: true`, [connected, state(7000, 'Expired')], '✘ once, at 7.000 s', expired([4000])],
-    ['session: Closed, client: alice, from: 5s, times: 0', [connected, state(3000, 'Disconnected')], '✔ never, in 5.0 s with a session'],
+    [
+      'session: Closed, client: alice, from: 5s, times: 0',
+      [connected, state(3000, 'Disconnected')],
+      '✔ never, in 5.0 s with a session',
+    ],
     ['session: SyncConnected, client: alice, times: 0', [], '✔ never, in 10.0 s of the scenario'],
     [STAYS, [connected], '✔ never, in 5.0 s with a connection'],
     [STAYS, [connected, state(3000, 'Disconnected')], NO_CONNECTION],
@@ -125,8 +185,15 @@ describe('that no watch event comes holds only while a watch waits for it', () =
   const data = set({ ...GET, watch: true });
   const missing = set({ op: 'exists', path: '/a', watch: true }, 'NONODE');
   const recursive = set({ op: 'addWatch', path: '/a', mode: 1 });
-  const fired = (eventType: EventType): Recorded => [3000, ALICE, { type: 'watchEvent', eventType, path: '/a', zxid: NO_TXNS, watches: 1 }];
-  const [WAITED, NONE] = ['✔ never, in 5.0 s with such a watch', '! no watch that gives such an event was set in that time'];
+  const fired = (eventType: EventType): Recorded => [
+    3000,
+    ALICE,
+    { type: 'watchEvent', eventType, path: '/a', zxid: NO_TXNS, watches: 1 },
+  ];
+  const [WAITED, NONE] = [
+    '✔ never, in 5.0 s with such a watch',
+    '! no watch that gives such an event was set in that time',
+  ];
   const never = (what: string): string => `watch: ${what}, from: 5s, times: 0`;
   table([
     [never('NodeDataChanged, path: /a'), data, WAITED],
@@ -200,7 +267,11 @@ describe('each request has one result', () => {
     [FAST, [...ok, ...request(9900), END], UNDECIDED, CUT_OFF],
     [FAST, [...ok, ...request(9900, 10_010), ...HEALED], UNDECIDED, CUT_OFF],
     [FAST, [...ok, ...late], '✘ 1 of 2 took longer, the slowest 4.020 s', CUT_OFF],
-    [`${FAST}, share: 50%`, [...ok, ...late, ...lost], '✔ 1 of 2 took longer, the slowest 4.020 s; 1 request got no reply'],
+    [
+      `${FAST}, share: 50%`,
+      [...ok, ...late, ...lost],
+      '✔ 1 of 2 took longer, the slowest 4.020 s; 1 request got no reply',
+    ],
     [`${FAST}, until: 1m`, ok, '! the scenario ends before its time does, at 10.0 s'],
     [FAST, request(1000, 1005, 'NONODE'), '! no such write succeeded'],
     ['latency: reads, atMost: 1s', request(1000, 1005, 'NONODE', GET), SLOWEST],
@@ -220,13 +291,23 @@ describe('the end of the run', () => {
   const empty = { servers: [server('STANDALONE')] };
   const create = { op: 'create', path: '/a', data: null, acl: [], flags: 0 } as const;
   const tried = (body: RequestBody): Recorded[] => request(1, 2, 'NOAUTH', body);
-  const [TRIED, UNTRIED] = ['✔ so it is on 1 server, after 1 attempt to create it', '! no client tried to create it'];
-  const promise = (more: object): MadeUpEnd => ({ promises: [{ name: 'watches', kept: true, checked: 3, ...more }] });
+  const [TRIED, UNTRIED] = [
+    '✔ so it is on 1 server, after 1 attempt to create it',
+    '! no client tried to create it',
+  ];
+  const promise = (more: object): MadeUpEnd => ({
+    promises: [{ name: 'watches', kept: true, checked: 3, ...more }],
+  });
   const live = { liveness: { live: true, atMs: 10_020 } };
   table([
     ['server: zk1, state: FOLLOWING', HEALED, ONLY_HEALED, restarted],
     ['server: zk1, state: FOLLOWING', [END], '✔ it is FOLLOWING', restarted],
-    ['server: zk1, state: DOWN', HEALED, '✘ it is FOLLOWING, since Zabsim has healed all faults after the scenario', restarted],
+    [
+      'server: zk1, state: DOWN',
+      HEALED,
+      '✘ it is FOLLOWING, since Zabsim has healed all faults after the scenario',
+      restarted,
+    ],
     ['server: zk1, state: LEADING', HEALED, '✔ it is STANDALONE', empty],
     ['server: zk1, state: FOLLOWING', HEALED, '✘ it is STANDALONE', empty],
     ['server: zk2, state: DOWN', HEALED, '✔ it is DOWN', empty],
@@ -242,7 +323,12 @@ describe('the end of the run', () => {
     ['znode: /a, exists: false', tried(SET), UNTRIED, empty],
     ['promise: watches, is: kept', [], '✔ checked 3 times', promise({})],
     ['promise: watches, is: kept', [], '! nothing in this run could have broken it', promise({ checked: 0 })],
-    ['promise: watches, is: broken', [], '✔ no event came', promise({ kept: false, evidence: ['no event came'] })],
+    [
+      'promise: watches, is: broken',
+      [],
+      '✔ no event came',
+      promise({ kept: false, evidence: ['no event came'] }),
+    ],
     ['live: true', [], '✔ a write was answered at 10.020 s, after all faults had ended', live],
     ['live: false', [], '✘ a write was answered', live],
     ['live: false', [], '✔ no write was answered'],
@@ -257,8 +343,18 @@ describe('a limit on outages', () => {
   const longestMs = { ensemble: 400, alice: 5000, bob: 6000 };
   table([
     [LIMIT, [], '✔ there was no outage'],
-    [LIMIT, [], '✔ the longest was 0.4 s, at 1.0 s; but bob had one of 6.0 s, which only a limit with `client` counts', { longestMs }],
-    [`${LIMIT}, client: alice`, [state(1, 'SyncConnected')], '✔ the longest was 5.0 s, at 1.0 s', { longestMs }],
+    [
+      LIMIT,
+      [],
+      '✔ the longest was 0.4 s, at 1.0 s; but bob had one of 6.0 s, which only a limit with `client` counts',
+      { longestMs },
+    ],
+    [
+      `${LIMIT}, client: alice`,
+      [state(1, 'SyncConnected')],
+      '✔ the longest was 5.0 s, at 1.0 s',
+      { longestMs },
+    ],
     [`${LIMIT}, client: alice`, [], '! there was no session in that time'],
     [`${LIMIT}, client: bob, of: reads`, [], '✘ it was without reads for 6.000 s', { longestMs }],
     [LIMIT, [], CANNOT_GO_ON, { open: 'outage', change: tape }],
@@ -270,7 +366,10 @@ describe('a limit on outages', () => {
 describe('a missed expectation about clients says that code has replaced their activities', () => {
   const withCode = (...names: string[]): MadeUpEnd => ({
     longestMs: { alice: 2000 },
-    change: (plan) => ({ ...plan, clients: plan.clients.map((client) => (names.includes(client.name) ? { ...client, code: [] } : client)) }),
+    change: (plan) => ({
+      ...plan,
+      clients: plan.clients.map((client) => (names.includes(client.name) ? { ...client, code: [] } : client)),
+    }),
   });
   const replaced = (who: string): string => `✘ never; code has replaced whatever the scenario lets ${who} do`;
   table([
@@ -285,14 +384,26 @@ describe('a missed expectation about clients says that code has replaced their a
 
 it('a witness has its figure as data, and the result keeps the fields that programs know', () => {
   const trace = [UP, ...request(1000, 1005)];
-  const all = judgeAll('{ answers: ok }, { answers: failed, times: 0 }, { latency: writes, atMost: 1s }, { leader: any, times: 0 }', trace);
+  const all = judgeAll(
+    '{ answers: ok }, { answers: failed, times: 0 }, { latency: writes, atMost: 1s }, { leader: any, times: 0 }',
+    trace,
+  );
   expect(all.map(({ part }) => part)).toMatchObject([
     { kind: 'expectation', measured: { count: 1, atMs: 1005 } },
     { measured: { count: 1 } },
     { measured: { ms: 5, atMs: 1005 } },
     { measured: { ms: 10_000 } },
   ]);
-  expect(judge('answers: ok', trace)).toStrictEqual({ text: 'it', met: true, atMs: 1005, witness: 'once, at 1.005 s' });
+  expect(judge('answers: ok', trace)).toStrictEqual({
+    text: 'it',
+    met: true,
+    atMs: 1005,
+    witness: 'once, at 1.005 s',
+  });
   expect(judge('latency: writes, atMost: 1s', trace)).not.toHaveProperty('atMs');
-  expect(judge('answers: ok, times: 0', [])).toStrictEqual({ text: 'it', met: true, notTested: 'no such operation was under way' });
+  expect(judge('answers: ok, times: 0', [])).toStrictEqual({
+    text: 'it',
+    met: true,
+    notTested: 'no such operation was under way',
+  });
 });
