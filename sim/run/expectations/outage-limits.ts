@@ -103,17 +103,9 @@ export class OutageLimits {
     return longestMs + ensemble.maxSessionTimeout;
   }
 
-  /** Undefined if the run has depended on something from outside, which ends with its recording. */
   #longerRun(): ServiceRun | undefined {
-    const { real, tape, durationMs } = this.#run.plan;
-    const lockstep = real?.lockstep?.longer;
-    if (tape !== undefined) return undefined;
-    if (real !== undefined && lockstep === undefined) return undefined;
-    const plan = {
-      ...prolonged(this.#run.plan, durationMs + this.#mostFurtherMs),
-      ...(real && lockstep && { real: { ...real, lockstep } }),
-    };
-    return new ServiceRun({ plan, maxEvents: this.#run.events + MAX_FURTHER_EVENTS }, this.#run.seed);
+    const plan = prolonged(this.#run.plan, this.#run.plan.durationMs + this.#mostFurtherMs);
+    return plan && new ServiceRun({ plan, maxEvents: this.#run.events + MAX_FURTHER_EVENTS }, this.#run.seed);
   }
 }
 
@@ -121,12 +113,20 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
 
 const untested = (why: string): Decision => notTested(`an outage was open at the end, and ${why}`);
 
-/** The plan of the same file with a longer `duration`: whatever repeats until the end goes on. */
-function prolonged(plan: RunPlan, durationMs: number): RunPlan {
+/**
+ * The plan of the same file with a longer `duration`: whatever repeats until the end goes on. Undefined if the run has
+ * depended on something from outside, which ends with its recording.
+ */
+export function prolonged(plan: RunPlan, durationMs: number): RunPlan | undefined {
+  const { real, tape } = plan;
+  const lockstep = real?.lockstep?.longer;
+  if (tape !== undefined) return undefined;
+  if (real !== undefined && lockstep === undefined) return undefined;
   const goingOn = <Moment extends Repeat | Trigger>(moment: Moment): Moment =>
     'untilMs' in moment && moment.untilMs === plan.durationMs ? { ...moment, untilMs: durationMs } : moment;
   return {
     ...plan,
+    ...(real && lockstep && { real: { ...real, lockstep } }),
     durationMs,
     clients: plan.clients.map((client) => ({
       ...client,

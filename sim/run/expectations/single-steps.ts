@@ -94,8 +94,7 @@ const endingOf = (request: EndedRequest): string => `it ended with ${resultOf(re
 
 /** Several clients often create the same parent. Whoever comes second has what it wanted. */
 function createsParent(body: RequestBody): boolean {
-  if (!('flags' in body)) return false;
-  return body.flags === 0 && body.data === null;
+  return 'flags' in body && body.flags === 0 && body.data === null;
 }
 
 /** NONODE is a usual answer to `exists`. */

@@ -36,6 +36,7 @@ describe('a minimal scenario', () => {
       processes: QUIET_PROCESSES,
       clients: [],
       timeline: [],
+      idleFaults: 'reported',
       expectations: [],
       durationMs: 20_000,
       settlingMs: 210_600,

@@ -72,7 +72,7 @@ export const judge = (entry: string, records: readonly Recorded[], end?: MadeUpE
 
 const MARKS = { held: '✔', notTested: '!', failed: '✘' };
 
-/** A part in one line: its mark, or `-` for a remark, and then its witness or its reason. A witness needs its figure. */
+/** A part in one line: its mark, or `-` for a remark, and then its witness or its reason. */
 export function shown(part: PartOutcome): string {
   if (part.outcome === 'held')
     assert('count' in part.measured || 'ms' in part.measured, 'the witness has no figure');

@@ -1,8 +1,8 @@
 /**
  * Plants each of Stryker's mutants in the code that decides verdicts, and prints those that no test notices.
  *
- * Arguments: the names of subjects, by default all. `--quick` leaves out the mutants of constants, which are slow to try.
- * The status is 1 if less than 90 % are killed.
+ * Arguments: the names of subjects, by default all. `--quick` leaves out the mutants of constants, which are slow to
+ * try. The status is 1 if less than 90 % are killed.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -24,6 +24,9 @@ interface Subject {
 const sourcesIn = (folder: string): string[] =>
   readdirSync(folder).flatMap((name) => (name.endsWith('.ts') ? [`${folder}/${name}`] : []));
 
+/** These files word the evidence, and decide no verdict. */
+const ONLY_WORDS = /\/(rules|suspicions|named-paths)\.ts$/;
+
 const SUBJECTS: Readonly<Record<string, Subject>> = {
   outcomes: {
     sources: ['sim/run/outcomes.ts', 'sim/trace/outcome.ts'],
@@ -31,8 +34,18 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
   expectations: {
     sources: sourcesIn('sim/run/expectations'),
-    tests: ['witnesses', 'expectations', 'single-steps', 'whole-runs', 'outcomes-of-runs'].map(
+    tests: ['witnesses', 'expectations', 'single-steps', 'outage-limits', 'whole-runs'].map(
       (name) => `test/sim/run/expectations/${name}.test.ts`,
+    ),
+  },
+  attribution: {
+    sources: ['scenarios/apps/real/attribution.ts', 'scenarios/apps/real/standing.ts'],
+    tests: ['test/scenarios/apps/real/standing.test.ts', 'test/scenarios/apps/real/attribution.test.ts'],
+  },
+  'user-code': {
+    sources: sourcesIn('sim/checkers/user-code').filter((path) => !ONLY_WORDS.test(path)),
+    tests: ['mutual-exclusion', 'deadlines', 'code-promises', 'waits', 'code-progresses'].map(
+      (name) => `test/sim/checkers/user-code/${name}.test.ts`,
     ),
   },
 };

@@ -2,6 +2,7 @@
  * A runner for Vitest that repeats each test with each mutant that the test reaches. Stryker's own runner starts a
  * worker for each mutant, and to load the simulator takes far longer than these tests do.
  */
+import { setMaxListeners } from 'node:events';
 import { type RunnerTestCase, TestRunner } from 'vitest';
 
 /** The global variable through which instrumented code reports its mutants, and is told which one to use. */
@@ -33,6 +34,8 @@ export default class MutantRunner extends TestRunner {
   async runTask(test: RunnerTestCase): Promise<void> {
     const body = TestRunner.getTestFn(test);
     if (mutants.activeMutant !== undefined) return body();
+    // Each call of the body listens to this signal.
+    setMaxListeners(Infinity, test.context.signal);
     mutants.currentTestId = test.id;
     await body();
     const killed: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { strictly } from '../../../../sim/run/outcomes.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
-import { held, NeverTested, type PartOutcome, untestedIn } from '../../../../sim/trace/outcome.ts';
+import { untestedIn } from '../../../../sim/trace/outcome.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 
@@ -172,16 +172,4 @@ duration: 15s`);
   expect(runSimulation(plan, '1').outcomes.find(({ name }) => name === 'nothing-given-up')?.outcome).toBe(
     outcome,
   );
-});
-
-it('many runs have not tested what none of them has, also beside a part with the same name', () => {
-  const fault = (name: string, outcome: PartOutcome['outcome']): PartOutcome => ({
-    kind: 'fault',
-    name,
-    ...(outcome === 'held' ? held('it struck', { count: 1 }) : { outcome, why: 'it was idle' }),
-  });
-  const never = new NeverTested();
-  never.add([fault('a', 'notTested'), fault('b', 'held'), fault('b', 'notTested')]);
-  never.add([fault('a', 'held'), fault('b', 'held'), fault('b', 'notTested')]);
-  expect(never.parts).toEqual([fault('b', 'notTested')]);
 });

@@ -22,6 +22,7 @@ describe('a single step', () => {
     ['at: 3s, create: /zookeeper', '', '✔ it ended with NODEEXISTS at 3.0 s'],
     ['at: 3s, create: /zookeeper, data: x', '', refused('NODEEXISTS')],
     ['at: 3s, create: /zookeeper, ephemeral: true', '', refused('NODEEXISTS')],
+    ['at: 3s, multi: [{ create: /zookeeper }]', '', refused('NODEEXISTS')],
     ['at: 3s, exists: /a', '', EXPECTED],
     ['at: 3s, get: /a', '', REFUSED],
     ['at: 3s, set: /, data: x, version: 7', '', refused('BADVERSION')],

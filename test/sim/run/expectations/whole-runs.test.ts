@@ -89,6 +89,11 @@ it('two survivors of four elect no leader', () => {
   );
 });
 
+it('a server that is lost for good is down at the end, and has no tree', () => {
+  const faults = '{ at: 5s, crash: zk1, forGood: true }';
+  expect(marksOf(run({ faults, expected: '{ server: zk1, state: DOWN }, { znode: /1 }' }))).toBe('✔✔');
+});
+
 describe('an expected expiry', () => {
   const KEPT = 'session: Expired, client: app, times: 0';
 

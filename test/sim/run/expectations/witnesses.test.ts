@@ -356,6 +356,11 @@ describe('a limit on outages', () => {
       { longestMs },
     ],
     [`${LIMIT}, client: alice`, [], '! there was no session in that time'],
+    [
+      `${LIMIT}, client: alice`,
+      [...HEALED, state(10_010, 'SyncConnected')],
+      '! there was no session in that time',
+    ],
     [`${LIMIT}, client: bob, of: reads`, [], '✘ it was without reads for 6.000 s', { longestMs }],
     [LIMIT, [], CANNOT_GO_ON, { open: 'outage', change: tape }],
     [LIMIT, [], CANNOT_GO_ON, { open: 'outage', change: realTime }],
