@@ -1,6 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { Cache } from '../jvm/cache.ts';
 import { compile, runJava } from '../jvm/jdk.ts';
 import { findJars, type Jars, javaSources, weave } from './installation.ts';
 
@@ -50,6 +51,15 @@ class HookedRelease {
   }
 }
 
+/** Returns the folder of the classes. Each JDK has its own, because an older one cannot load those of a newer one. */
+async function compiledHooks(cache: Cache, signal?: AbortSignal): Promise<string> {
+  const sources = javaSources('hooks');
+  const texts = await Promise.all(sources.map((file) => readFile(file, 'utf8')));
+  return cache.folder([await runJava(['--version'], signal), ...texts], async (to) => {
+    await compile(['-d', to, ...sources], signal);
+  });
+}
+
 /** The releases for rounds in real time, in which each server is a JVM of its own. */
 export class Launcher {
   readonly hooked: readonly [HookedRelease, ...HookedRelease[]];
@@ -71,13 +81,12 @@ export class Launcher {
   ): Promise<Launcher> {
     const [first, ...others] = findJars(paths);
     const folder = await mkdtemp(join(tmpdir(), 'zabsim-hooks-'));
-    const hooks = join(folder, 'hooks');
-    const withHooks = async (jars: Jars, index: number): Promise<HookedRelease> => {
-      const woven = join(folder, `woven-${index}.jar`);
-      return new HookedRelease(await weave(jars, { hooks, woven }, signal), woven, jars.entries);
-    };
     try {
-      await compile(['-d', hooks, ...javaSources('hooks')], signal);
+      const hooks = await compiledHooks(new Cache(folder), signal);
+      const withHooks = async (jars: Jars, index: number): Promise<HookedRelease> => {
+        const woven = join(folder, `woven-${index}.jar`);
+        return new HookedRelease(await weave(jars, { hooks, woven }, signal), woven, jars.entries);
+      };
       const hooked: [HookedRelease, ...HookedRelease[]] = [await withHooks(first, 0)];
       for (const other of others) hooked.push(await withHooks(other, hooked.length));
       return new Launcher(hooked, folder, properties);
