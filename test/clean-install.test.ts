@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -19,7 +19,9 @@ const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as 
 const TYPESCRIPT = `typescript@${devDependencies.typescript}`;
 const NODE_TYPES = `@types/node@${devDependencies['@types/node']}`;
 const TOOLS = `vitest@${devDependencies.vitest} ${TYPESCRIPT} ${NODE_TYPES}`;
-const PNPM = 'npx --yes pnpm@10.34.10';
+/** npx would look pnpm up in the registry for each command, so it is installed here. */
+const PNPM_FOLDER = newFolder({ 'package.json': '{}' });
+const PNPM = join(PNPM_FOLDER, 'node_modules/.bin/pnpm');
 const TARBALL = `zabsim-${VERSION}.tgz`;
 const COMMIT = 'git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm all';
 
@@ -51,6 +53,9 @@ const REPEAT_LINES = /\(fingerprint (\w+)\).*\n +(ZABSIM_REPEAT=.*)/;
 /** What GitHub fills in. */
 const withWorkflowValues = (command: string): string =>
   command.replaceAll('${{ github.run_number }}', '7').replaceAll('${{ matrix.shard }}', '2');
+
+/** npx takes half a second to find this file. The tests of the workflows show that it does. */
+const withoutNpx = (command: string): string => command.replaceAll('npx zabsim', 'node_modules/.bin/zabsim');
 
 interface Ended {
   readonly status: number | null;
@@ -85,6 +90,10 @@ async function succeed(folder: string, command: string): Promise<string> {
   const { status, output } = await shell(folder, command);
   expect(status, `${command}\n${output}`).toBe(0);
   return output;
+}
+
+async function installQuietly(folder: string, command: string): Promise<void> {
+  expect(await succeed(folder, command)).not.toMatch(/warn|error/i);
 }
 
 /** A stored scenario as a failure file of this build, which needs today's fingerprint. */
@@ -125,27 +134,26 @@ describe('the packed package', () => {
     firstRun = await succeed(clone, 'npm ci && npm start');
     mkdirSync(app);
     await succeed(app, 'npm init -y && npm pack ../zabsim');
+    await installQuietly(app, `npm install --save-dev ./${TARBALL} ${TOOLS}`);
+    await succeed(PNPM_FOLDER, 'npm install pnpm@10.34.10');
   });
 
-  /** A project with the files of the examples, and the package. */
-  async function project(type: 'module' | 'commonjs', install: string): Promise<string> {
-    const folder = exampleFolder();
-    writeFileSync(join(folder, 'package.json'), JSON.stringify({ name: 'example', private: true, type }));
-    const output = await succeed(folder, `${install} ${tarball}`);
-    expect(output).not.toMatch(/warn|error/i);
+  /** Gives a folder what npm has installed in `app`, because a copy is much faster than another install. */
+  async function withPackages(folder: string): Promise<string> {
+    await succeed(app, `cp -RP node_modules package.json package-lock.json ${TARBALL} ${folder}`);
     return folder;
   }
 
   describe('installed with npm', () => {
     let folder = '';
     beforeAll(async () => {
-      folder = await project('commonjs', `npm install --save-dev ${TOOLS}`);
+      folder = await withPackages(exampleFolder());
       writeFileSync(join(folder, 'found.yaml'), failureFile());
     });
 
     it.each(commandsToRun())('does what the documentation says of %s', async (command, expected) => {
       if (expected.before !== undefined) await succeed(folder, expected.before);
-      const { status, output } = await shell(folder, withWorkflowValues(command));
+      const { status, output } = await shell(folder, withoutNpx(withWorkflowValues(command)));
       expect(output).toMatch(expected.prints);
       expect(status, output).toBe(expected.status ?? 0);
     });
@@ -174,7 +182,7 @@ describe('the packed package', () => {
     );
   });
 
-  /** The tests for each way to install. `folder` is a project in which `init` has run. */
+  /** The tests for each package manager. `folder` is a project in which `init` has run. */
   function itDoesEveryJob(exec: string, folder: string): void {
     it('has a test that compiles with the settings of `tsc --init`', async () => {
       const listed = await succeed(folder, `${exec} tsc --init && ${exec} tsc --noEmit --listFiles`);
@@ -206,7 +214,7 @@ describe('the packed package', () => {
 
   describe('committed in a CommonJS project with npm', () => {
     beforeAll(async () => {
-      await succeed(app, `npm install --save-dev ./${TARBALL} ${TOOLS} && npx zabsim init`);
+      await succeed(app, 'npx zabsim init');
     });
 
     it('passes the workflow of `init` in a fresh checkout, and repeats a failure from the log alone', async () => {
@@ -228,7 +236,7 @@ describe('the packed package', () => {
       const [, fingerprint, command = ''] = REPEAT_LINES.exec(failed.output) ?? [];
       expect([failed.status, fingerprint], failed.output).toEqual([1, expect.any(String)]);
 
-      await succeed(checkout, 'npm ci');
+      await withPackages(checkout);
       const again = await shell(checkout, command);
       expect(again.output).toContain('mutual-exclusion');
       expect([again.status, REPEAT_LINES.exec(again.output)?.[1]], again.output).toEqual([1, fingerprint]);
@@ -266,31 +274,38 @@ describe('the packed package', () => {
   describe('built by npm from a git URL', () => {
     const folder = newFolder({ 'package.json': '{}' });
     beforeAll(async () => {
-      await succeed(folder, `npm install --save-dev git+file://${clone} ${TOOLS} && npx zabsim init`);
+      await succeed(folder, `npm install --save-dev git+file://${clone}`);
     });
 
-    it('passes the scenario and the property of `init`', async () => {
-      await succeed(folder, 'npx zabsim run scenarios --strict && npx vitest run');
+    it('has the same files as the tarball, byte for byte', async () => {
+      await succeed(folder, `diff -rq -x node_modules node_modules/zabsim ${app}/node_modules/zabsim`);
     });
 
-    itDoesEveryJob('npx', folder);
+    it('passes the scenario of `init` and a campaign, without any other package', async () => {
+      await succeed(
+        folder,
+        'npx zabsim init && npx zabsim run scenarios --strict && npx zabsim fuzz --runs 1',
+      );
+    });
   });
 
   it("has types that fit the declarations of npm's zookeeper", async () => {
+    const folder = await withPackages(newFolder());
     // Without its install script, the package has its declarations but not its addon.
-    const folder = await project(
-      'module',
-      `npm install --ignore-scripts zookeeper@7.3.0 ${TYPESCRIPT} ${NODE_TYPES}`,
-    );
+    await installQuietly(folder, 'npm pkg set type=module && npm install --ignore-scripts zookeeper@7.3.0');
+    // The declarations must not need Vitest, which is optional.
+    rmSync(join(folder, 'node_modules/vitest'), { recursive: true });
     writeFileSync(join(folder, 'typed.ts'), CODE_FOR_PACKAGE);
     for (const module of ['nodenext', 'esnext --moduleResolution bundler'])
       await succeed(folder, `npx tsc --noEmit --strict --types node --module ${module} typed.ts`);
   });
 
   it('works with pnpm and Vitest 5', async () => {
-    const folder = await project(
-      'module',
-      `${PNPM} add --save-dev vitest@5.1.2 ${TYPESCRIPT} @types/node@22`,
+    const folder = exampleFolder();
+    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+    await installQuietly(
+      folder,
+      `${PNPM} add --save-dev vitest@5.1.2 ${TYPESCRIPT} @types/node@22 ${tarball}`,
     );
     expect(await succeed(folder, `${PNPM} ${PATIENT_VITEST}`)).toContain(ALL_TESTS_PASSED);
     await succeed(folder, `${PNPM} tsc --noEmit --strict --target es2022 --module nodenext my-lock.test.ts`);
@@ -301,7 +316,7 @@ describe('the packed package', () => {
     ['redis', 'ioredis'],
     ['postgres', 'pg'],
   ] as const)('says what a queue in %s needs, and uses it when that is installed', async (kind, driver) => {
-    const folder = await project('module', 'npm install --save-dev');
+    const folder = await withPackages(newFolder());
     const server = await startServer(kind);
     onTestFinished(() => server.remove());
     const fuzz = `npx zabsim fuzz --runs 5 --queue ${server.url}`;
