@@ -18,7 +18,7 @@ function expectSound(workflow: string): void {
   const { error, status, stdout } = spawnSync(program, ['-'], { input: workflow, encoding: 'utf8' });
   expect(error, 'install actionlint, or give its path in ACTIONLINT').toBeUndefined();
   expect([status, stdout]).toEqual([0, '']);
-  expect(workflow.match(/(?<=uses: )\S+/g)?.filter((action) => !CURRENT.has(action))).toEqual([]);
+  expect(workflow.match(/(?<=uses: )(?!\.\/)\S+/g)?.filter((action) => !CURRENT.has(action))).toEqual([]);
 }
 
 describe('a workflow passes actionlint and uses current actions', () => {

@@ -4,6 +4,11 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      all-seeds:
+        description: Gives the tests their further seeds.
+        type: boolean
 
 permissions:
   contents: read
@@ -16,7 +21,7 @@ jobs:
       image: node:20-bookworm
       # Some tests kill processes, and wait until they are gone. That needs a process 1 that reaps orphans.
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all-seeds && 180 || 90 }}
     steps:
       - uses: actions/checkout@v7
       # The runner's user owns the clone, and the container runs as root.
@@ -26,6 +31,8 @@ jobs:
       # .ci/run installs Java 25, the jars of ZooKeeper 3.9.4, Docker Compose and actionlint with micromamba.
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run
+        env:
+          ALL_SEEDS: ${{ inputs.all-seeds && '1' || '0' }}
 
   fingerprints:
     runs-on: ubuntu-latest

@@ -1,4 +1,5 @@
 # Looks for false alarms, false passes and differences from real servers, with seeds that no earlier night has used.
+# It also runs all tests with their further seeds.
 name: Nightly
 
 on:
@@ -10,6 +11,11 @@ permissions:
   contents: read
 
 jobs:
+  all-seeds:
+    uses: ./.github/workflows/ci.yml
+    with:
+      all-seeds: true
+
   false-alarms:
     runs-on: ubuntu-latest
     timeout-minutes: 180

@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
+import { seedCount } from '../../support/further-seeds.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { entryIn } from '../../../scenarios/fuzz/campaign/journal.ts';
 import { start } from '../../scenarios/fuzz/queue/commands.ts';
@@ -64,12 +65,13 @@ describe('in lockstep', () => {
   });
 
   // This seed was chosen because its runs agree, so the test only notices a change. Other seeds have differences.
-  it('five fixed runs have no stable difference from the simulator', async () => {
+  it('some fixed runs have no stable difference from the simulator', async () => {
+    const count = seedCount({ always: 1, nightly: 5 });
     const { stdout } = await inNewFolder().zabsim(
-      'fuzz --real --seed 2 --runs 5 --jobs 1 --shrink-time 1ms --json',
+      `fuzz --real --seed 2 --runs ${count} --jobs 1 --shrink-time 1ms --json`,
     );
     const { runs, real, failures, troubles } = JSON.parse(stdout) as FuzzJson;
-    expect([runs, troubles, real?.differences.filter(({ stable }) => stable)]).toEqual([5, [], []]);
+    expect([runs, troubles, real?.differences.filter(({ stable }) => stable)]).toEqual([count, [], []]);
     expect(failures.filter(({ standing }) => standing !== 'known')).toEqual([]);
   });
 

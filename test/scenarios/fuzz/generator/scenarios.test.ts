@@ -9,6 +9,7 @@ import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
+import { seedCount } from '../../../support/further-seeds.ts';
 
 const plansOf = (profile: (typeof PROFILES)[number], count: number): readonly RunPlan[] =>
   fc.sample(scenarios(profile), { seed: 7, numRuns: count }).map(({ plan }) => plan);
@@ -173,7 +174,7 @@ describe('Drawn runs', () => {
   });
 
   it.each(PROFILES)('keep every promise with the profile %s', (profile) => {
-    const runs = fc.sample(scenarios(profile), { seed: 11, numRuns: 12 });
+    const runs = fc.sample(scenarios(profile), { seed: 11, numRuns: seedCount({ always: 3, nightly: 12 }) });
     const red = runs.filter(({ plan, seed }) => runSimulation(plan, seed).verdict !== 'kept');
     expect(red.map(({ seed }) => seed)).toEqual([]);
   });

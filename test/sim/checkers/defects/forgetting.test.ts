@@ -6,6 +6,7 @@ import { CheckerSuite } from '../../../../sim/checkers/index.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../../sim/run/judged-run.ts';
 import { serverParty } from '../../../../sim/trace/party.ts';
+import { seedCount } from '../../../support/further-seeds.ts';
 import { all, promisesOf, replaceMethod } from '../../../support/sim/planted/planted.ts';
 import { linesOf } from '../../../support/sim/trace-builder.ts';
 import { expectSameVerdicts } from './same-verdicts.ts';
@@ -90,7 +91,9 @@ function judgeTwice(plan: RunPlan, seed: string) {
 
 /** table.test.ts does the same with the runs of all planted and known defects. */
 describe('checkers that forget as early as they can have the same verdicts', () => {
-  it.each(Array.from({ length: 300 }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
+  const length = seedCount({ always: 30, nightly: 300 });
+
+  it.each(Array.from({ length }, (_, n) => String(n + 1)))('in the random run %s', (seed) => {
     const plan = { ...drawSwarm(seed).plan, steps: 'judged' as const };
     expect(plan.inspections).toBeGreaterThan(0);
     const { promises, remembering, forgetting, moves, forgottenTrees } = judgeTwice(plan, seed);
