@@ -17,7 +17,8 @@ interface Options {
 /** Also checks that the command leaves no temporary file. */
 export async function zabsimIn({ folder, javaHome, onStderr }: Options, words: string): Promise<Ended> {
   const temporary = newFolder();
-  const env = { PATH: process.env.PATH, TMPDIR: temporary, JAVA_HOME: javaHome };
+  const { PATH, XDG_CACHE_HOME } = process.env;
+  const env = { PATH, XDG_CACHE_HOME, TMPDIR: temporary, JAVA_HOME: javaHome };
   const child = spawn(process.execPath, [MAIN, ...words.split(' ')], { cwd: folder, env });
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));

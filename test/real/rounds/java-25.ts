@@ -1,19 +1,41 @@
 /** The JDK for the tests of lockstep. `.ci/run` installs it. */
 import { execFileSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
-import { newFolder } from '../../support/reports/real-command-line.ts';
+import { JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
+import { builtOnce } from '../../support/built-once.ts';
 
 export const JAVA_25 = defined(process.env.JAVA_25_HOME, 'JAVA_25_HOME, the folder of a JDK of version 25');
 export const DEBIANS_JAR = '/usr/share/java/zookeeper.jar';
 
-export const runJdk = (program: string, ...words: readonly string[]): string =>
-  execFileSync(join(JAVA_25, 'bin', program), words, { encoding: 'utf8', stdio: 'pipe' });
+export function runJdk(program: string, ...words: readonly string[]): string {
+  const options = JVM_OPTIONS.map((option) => (program === 'java' ? option : `-J${option}`));
+  return execFileSync(join(JAVA_25, 'bin', program), [...options, ...words], {
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
+}
 
-/** Returns the class path of Debian's ZooKeeper with these changes of Plant.java. */
+/** Returns the folder with the classes that javac writes for these arguments. */
+const compiled = (...words: readonly string[]): string =>
+  builtOnce(['javac', ...words], (folder) => runJdk('javac', '-d', folder, ...words));
+
+/**
+ * Returns the class path of Debian's ZooKeeper with these changes of Plant.java. The same changes have the same path, so
+ * Zabsim weaves, checks and rewrites each build only once.
+ */
 export function planted(...changes: readonly string[]): string {
-  const folder = newFolder();
-  runJdk('javac', '--release', '11', '-d', folder, 'test/real/rounds/Planted.java');
-  runJdk('java', '-cp', DEBIANS_JAR, 'test/real/rounds/Plant.java', folder, ...changes);
-  return `${folder}:${DEBIANS_JAR}`;
+  const classes = builtOnce(['planted', ...changes], (folder) => {
+    cpSync(compiled('--release', '11', 'test/real/rounds/Planted.java'), folder, { recursive: true });
+    runJdk(
+      'java',
+      '-cp',
+      `${compiled('test/real/rounds/Plant.java')}:${DEBIANS_JAR}`,
+      'Plant',
+      folder,
+      ...changes,
+    );
+  });
+  return `${classes}:${DEBIANS_JAR}`;
 }

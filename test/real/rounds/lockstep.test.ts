@@ -1,8 +1,7 @@
 /** Debian's ZooKeeper 3.8.0 in virtual time. */
 import { readFileSync } from 'node:fs';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
 import { brokenInOrder } from '../../../scenarios/apps/real/suspects.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -13,7 +12,8 @@ import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { readResults } from '../../tools/real-defects/table.ts';
-import { JAVA_25, planted } from './java-25.ts';
+import { planted } from './java-25.ts';
+import { shareHost, withHost } from './shared-host.ts';
 
 const THREE = 'servers: [zk1, zk2, zk3], tickTime: 500ms';
 const WRITER = 'clients: { app: { does: [{ every: 100ms, from: 1s, create: /n-, sequential: true }] } }';
@@ -34,30 +34,9 @@ const brokenIn = ({ promises }: RunResult): readonly string[] =>
 const runOn = (host: LockstepHost, plan: RunPlan, seed = '1', options = {}): RunResult =>
   runSimulation(host.attach({ ...plan, release: '3.8.0' }, options), seed, { slices: false });
 
-function withHost(zookeeper: readonly string[], work: (host: LockstepHost) => unknown): Promise<unknown> {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
-  return withRealServers({ zookeeper }, new AbortController().signal, async (servers) => {
-    if (!isInLockstep(servers)) throw new Error(servers.noLockstep);
-    return await work(servers.runner);
-  });
-}
-
 describe('servers in lockstep', () => {
   let host: LockstepHost;
-  beforeAll(async () => {
-    let release = (): void => undefined;
-    let ended: Promise<unknown> | undefined;
-    host = await new Promise((resolve, reject) => {
-      ended = withHost([], (opened) => {
-        resolve(opened);
-        return new Promise<void>((done) => (release = done));
-      }).catch(reject);
-    });
-    return () => {
-      release();
-      return ended;
-    };
-  });
+  shareHost([], (opened) => (host = opened));
 
   function traceOf(plan: RunPlan, options = {}) {
     const records: { readonly at: number; readonly party: number; readonly event: TraceEvent }[] = [];

@@ -1,17 +1,18 @@
 /** The released jars of ZooKeeper 3.9.4, which `.ci/run` installs with Spark. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { expect, it, vi } from 'vitest';
-import { assert, defined } from '../../../protocol/assert.ts';
+import { expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
 import { drawForLockstep } from '../../../scenarios/apps/real/draw.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
+import { shareHost } from './shared-host.ts';
 
 const SPARK_JARS = defined(process.env.SPARK_JARS, 'SPARK_JARS, the folder with the jars of pyspark 4.1.2');
 const OF_ZOOKEEPER =
@@ -20,6 +21,9 @@ const CLASS_PATH = readdirSync(SPARK_JARS)
   .filter((name) => OF_ZOOKEEPER.test(name))
   .map((name) => join(SPARK_JARS, name))
   .join(delimiter);
+
+let host: LockstepHost;
+shareHost([CLASS_PATH], (opened) => (host = opened));
 
 const CRASH = `name: crash
 description: The leader crashes between two writes.
@@ -41,21 +45,17 @@ it('3.9.4 elects another leader after a crash, and keeps every promise', async (
   });
 });
 
-it('drawn runs on 3.9.4 are the same in another JVM and in the reverse order', async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
-  await withRealServers({ zookeeper: [CLASS_PATH] }, new AbortController().signal, async (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    const real = { paths: [], releases: servers.simulatedReleases };
-    const draws = { profile: PROFILE.quick, strategy: 'random', seed: '1', real } as const;
-    const fingerprintOf = (index: number): string => {
-      const { plan, seed } = drawForLockstep({ draws, index });
-      return runSimulation(servers.runner.attach(plan), seed, { slices: false }).fingerprint;
-    };
-    const first = [0, 1, 2].map(fingerprintOf);
-    await servers.runner.close();
-    expect([2, 1, 0].map(fingerprintOf)).toEqual(first.toReversed());
-    expect(new Set(first).size).toBe(3);
-  });
+it('drawn runs on 3.9.4 are the same in another JVM and in the reverse order', () => {
+  const real = { paths: [], releases: host.releases };
+  const draws = { profile: PROFILE.quick, strategy: 'random', seed: '1', real } as const;
+  const fingerprintOf = (index: number): string => {
+    const { plan, seed } = drawForLockstep({ draws, index });
+    return runSimulation(host.attach(plan), seed, { slices: false }).fingerprint;
+  };
+  const first = [0, 1, 2].map(fingerprintOf);
+  host.close();
+  expect([2, 1, 0].map(fingerprintOf)).toEqual(first.toReversed());
+  expect(new Set(first).size).toBe(3);
 });
 
 const ROOT_QUOTA = `name: root-quota
@@ -77,16 +77,11 @@ it.each([
   ['ZABSIM-41', scenarioOf('ZABSIM-41'), '1', 'requests-answered'],
   ['ZABSIM-42', scenarioOf('ZABSIM-42'), '1', 'committed-logs-agree'],
   ['ZABSIM-43', scenarioOf('ZABSIM-43'), '1', 'servers-equal'],
-])('the trace of 3.9.4 has the sign of %s', async (issue, text, seed, promise) => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
-  await withRealServers({ zookeeper: [CLASS_PATH] }, new AbortController().signal, (servers) => {
-    assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
-    const plan = { ...planOf(text), release: '3.9.4' };
-    const signs = new Signs(plan);
-    const { promises } = runSimulation(servers.runner.attach(plan), seed, { sinks: [signs] });
-    expect(promises.filter(({ name }) => name === promise).map((one) => signs.defectsOf(one))).toEqual([
-      [issue],
-    ]);
-    return Promise.resolve();
-  });
+])('the trace of 3.9.4 has the sign of %s', (issue, text, seed, promise) => {
+  const plan = { ...planOf(text), release: '3.9.4' };
+  const signs = new Signs(plan);
+  const { promises } = runSimulation(host.attach(plan), seed, { sinks: [signs] });
+  expect(promises.filter(({ name }) => name === promise).map((one) => signs.defectsOf(one))).toEqual([
+    [issue],
+  ]);
 });

@@ -2,15 +2,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25, runJdk } from './java-25.ts';
+import { withHost } from './shared-host.ts';
 
 const POWER = `name: power
 description: All servers lose power.
@@ -47,20 +46,12 @@ beforeAll(() => {
 /** Returns a class path. */
 function rewritten(...changes: readonly string[]): string {
   const folder = newFolder();
-  runJdk('java', '-XX:TieredStopAtLevel=1', '-cp', `${tools}:${DEBIANS_JAR}`, 'Rewrite', folder, ...changes);
+  runJdk('java', '-cp', `${tools}:${DEBIANS_JAR}`, 'Rewrite', folder, ...changes);
   return `${folder}:${DEBIANS_JAR}:${join(tools, 'vendor.jar')}`;
 }
 
-function onHost<Result>(build: string, work: (host: LockstepHost) => Result): Promise<Result | undefined> {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
-  return withRealServers({ zookeeper: [build] }, new AbortController().signal, (servers) => {
-    if (!isInLockstep(servers)) throw new Error(servers.noLockstep);
-    return Promise.resolve(work(servers.runner));
-  });
-}
-
 const brokenBy = (changes: readonly string[], scenario = POWER): Promise<readonly string[] | undefined> =>
-  onHost(rewritten(...changes), (host) =>
+  withHost([rewritten(...changes)], (host) =>
     runSimulation(host.attach({ ...planOf(scenario), release: '3.8.0' }), '1', { slices: false })
       .promises.filter(isBroken)
       .map(({ name }) => name),
@@ -171,6 +162,7 @@ describe('Zabsim does not fit a build', () => {
 
 it('only the first command on new jars makes a run to check the hooks', async () => {
   const build = rewritten(FORCE);
-  const hasRun = (): Promise<boolean | undefined> => onHost(build, (host) => host.serverFolders.length > 0);
+  const hasRun = (): Promise<boolean | undefined> =>
+    withHost([build], (host) => host.serverFolders.length > 0);
   expect([await hasRun(), await hasRun()]).toEqual([true, false]);
 });

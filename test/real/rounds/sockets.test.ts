@@ -1,14 +1,14 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { explained } from '../../../sim/real/errors.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { DEBIANS_JAR, JAVA_25, runJdk } from './java-25.ts';
+import { DEBIANS_JAR, runJdk } from './java-25.ts';
+import { withHost } from './shared-host.ts';
 
 const SOURCES = [
   ...readdirSync('sim/real/hooks').map((name) => join('sim/real/hooks', name)),
@@ -84,17 +84,9 @@ duration: 4s
     throw error;
   }
 
-  function withHost(classPath: string, work: (host: LockstepHost) => boolean): Promise<unknown> {
-    vi.stubEnv('JAVA_HOME', JAVA_25);
-    return withRealServers({ zookeeper: [classPath] }, new AbortController().signal, (servers) => {
-      if (!isInLockstep(servers)) throw new Error(servers.noLockstep);
-      return Promise.resolve(work(servers.runner));
-    });
-  }
-
   it('do no harm to the release', async () => {
     const passes = (host: LockstepHost): boolean => SEEDS.every((seed) => verdictOf(host, seed) === 'kept');
-    expect(await withHost(DEBIANS_JAR, passes)).toBe(true);
+    expect(await withHost([DEBIANS_JAR], passes)).toBe(true);
   });
 
   it.each([
@@ -106,6 +98,6 @@ duration: 4s
     const fails = (host: LockstepHost): boolean => SEEDS.some((seed) => found.test(verdictOf(host, seed)));
     // The mistake may already show in the run that checks the hooks.
     const failsEarlier = (error: unknown): boolean => found.test(unreadable(error));
-    expect(await withHost(`${folder}:${DEBIANS_JAR}`, fails).catch(failsEarlier)).toBe(true);
+    expect(await withHost([`${folder}:${DEBIANS_JAR}`], fails).catch(failsEarlier)).toBe(true);
   });
 });

@@ -1,6 +1,6 @@
 /** A server whose class path has a vendor's code, which the start of a leader calls. */
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25, planted, runJdk } from './java-25.ts';
@@ -21,8 +21,10 @@ function withVendor(statement: string): (words: string) => Promise<Ended> {
 
 const place = 'com.acme.Vendor.run(Vendor.java:1)';
 
+let zabsim: (words: string) => Promise<Ended>;
+beforeAll(() => void (zabsim = withVendor('System.getenv("REGION");')));
+
 it("the report of a run that passes names a vendor's uncontrolled call, and none of the release", async () => {
-  const zabsim = withVendor('System.getenv("REGION");');
   const call = 'java.lang.System.getenv';
   const { status, stdout } = await zabsim('run short.yaml');
   expect([status, stdout]).toEqual([0, expect.stringContaining(`${call} at ${place}`)]);
@@ -32,7 +34,6 @@ it("the report of a run that passes names a vendor's uncontrolled call, and none
 });
 
 it('a campaign names an uncontrolled call of its runs once', async () => {
-  const zabsim = withVendor('System.getenv("REGION");');
   const { stdout } = await zabsim('fuzz --profile profile.yaml --runs 2 --seed 1 --jobs 1 --allow-known');
   expect(stdout.split(`java.lang.System.getenv at ${place}`)).toHaveLength(2);
 });

@@ -37,7 +37,11 @@ export function start(words: readonly string[], options: StartOptions = {}): Sta
   symlinkSync(resolve(main), join(bin, 'zabsim'));
   const child = spawn(defined(words[0], 'a command'), words.slice(1), {
     cwd: folder,
-    env: { PATH: `${bin}${delimiter}${process.env.PATH}`, ...env },
+    env: {
+      PATH: `${bin}${delimiter}${process.env.PATH}`,
+      XDG_CACHE_HOME: process.env.XDG_CACHE_HOME,
+      ...env,
+    },
     detached: true,
   });
   const pid = defined(child.pid, 'a process');
