@@ -26,7 +26,7 @@ const builtSimulator: Plugin = {
 };
 
 /** The longest files of `npm run test:others` and of `npm test`. If one began late, the other workers would be idle. */
-const LONGEST = /\/(clean-install|rounds\/\w+|queue\/servers|many-seeds|fuzz\/swarm)\.test\.ts$/;
+const LONGEST = /\/(clean-install|rounds\/[\w-]+|queue\/servers|fuzz\/swarm)\.test\.ts$/;
 
 /** In a fresh clone, Vitest knows no durations. */
 class LongestFirst extends BaseSequencer {
