@@ -90,7 +90,12 @@ export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
   const cases = subjects.map((name): TestCase => {
     const own = findings.filter(({ subject }) => subject === name);
     const { kind = 'failure', summary = '', evidence = [] } = own[0] ?? {};
-    const text = own.flatMap((finding) => [finding.summary, ...findingLines(finding)]).join('\n');
+    const text = own
+      .flatMap((finding) => [
+        ...(finding.evidence.length > 0 ? [finding.summary] : []),
+        ...findingLines(finding),
+      ])
+      .join('\n');
     return { className: 'zabsim.fuzz', name, problem: { kind, message: evidence[0] ?? summary, text } };
   });
   return {

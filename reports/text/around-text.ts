@@ -5,6 +5,7 @@ import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
+import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { neverTestedIn } from './campaign-verdict.ts';
 import { printable } from './display-width.ts';
@@ -76,6 +77,13 @@ export function witnessesOf(report: CampaignReport): readonly { name: string; te
         text: printable(`${name}: tested in ${share}; with the seed ${seedOfRun(seed, index)}: ${witness}`),
       };
     });
+}
+
+/** The scenario does not ask for these promises, so they fail nothing. But the last line does not vouch for them. */
+export function idlePromisesTexts({ tested }: CampaignReport): readonly string[] {
+  if (tested === undefined) return [];
+  const idle = PROMISES.filter((promise) => !tested.parts.some(({ name }) => name === promise));
+  return idle.length === 0 ? [] : [`Promises that no run has tested: ${listed(idle)}.`];
 }
 
 /** The kinds of added fault that have struck, and those that have not. */

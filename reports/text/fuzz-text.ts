@@ -37,7 +37,13 @@ import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
-import { addedFaultsTexts, addedKindsTexts, aroundNotes, witnessesOf } from './around-text.ts';
+import {
+  addedFaultsTexts,
+  addedKindsTexts,
+  aroundNotes,
+  idlePromisesTexts,
+  witnessesOf,
+} from './around-text.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
 
@@ -69,7 +75,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     swallowedLines(report.tested ?? {}, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     witnessesOf(report).flatMap(({ text }) => wrap(`${KEPT} ${text}`, width).map(palette.good)),
-    addedKindsTexts(report).flatMap((text) => wrap(text, width)),
+    [...addedKindsTexts(report), ...idlePromisesTexts(report)].flatMap((text) => wrap(text, width)),
     [...wrap(cost, width), ...wrap(`${mark} ${campaignVerdictText(report)}`, width).map(colour)],
   ];
   return `${parts

@@ -46,11 +46,12 @@ describe('a run as JSON', () => {
       'failedBeforeService',
       'outcome',
       'outcomes',
+      'reproduce',
     ]);
   });
 
   it('contains the whole result', () => {
-    expect(parsed).toEqual(result);
+    expect(parsed).toEqual({ ...result, reproduce: 'npx zabsim run first --seed 1' });
   });
 
   it('has the documented fields of a server first, and later additions after them', () => {
@@ -67,7 +68,10 @@ describe('a run as JSON', () => {
         { name: 'watches', kept: false, checked: 3, evidence: ['gone'], slice: ['1.0s zk1 crashed'] },
       ],
     });
-    expect(JSON.parse(runJson(result))).toEqual(result);
+    expect(JSON.parse(runJson(result))).toEqual({
+      ...result,
+      reproduce: 'npx zabsim run first --seed 1 --release 3.4.13',
+    });
   });
 
   it('leaves out missing evidence and times', () => {

@@ -212,6 +212,7 @@ describe('a campaign around a scenario', () => {
     const text = await textOf(found);
     expect(text).toContain(` ${tested?.faults?.powerCut} with power cuts`);
     expect(text).toMatch(/Not added: slow disks, .*crashed clients/);
+    expect(text).toMatch(/Promises that no run has tested: (?!one-leader)[^.]*watches\./);
   });
 
   const tighterInit = async (): Promise<string> =>
