@@ -7,7 +7,7 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { testsExclusion } from '../../sim/run/controls.ts';
+import { needsControls, resultWithControls, testsExclusion } from '../../sim/run/controls.ts';
 import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
@@ -17,6 +17,7 @@ import type { OwnChecks } from '../../sim/user-code/reports.ts';
 import { strictly } from '../../sim/run/outcomes.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
+import { runControls } from './code-controls.ts';
 import { checkOptions, warnOnce, warnOrThrow } from './warnings.ts';
 import { drawOf } from './matchers/property.ts';
 
@@ -63,7 +64,7 @@ export interface SimulateCodeOptions extends Omit<SimulateOptions, 'clients' | '
    * because the code may be in an endless loop. `Infinity` means no limit.
    */
   readonly busyLimit?: Time;
-  /** False: a property makes no control runs, for a test that counts what its code does across all runs. */
+  /** False: Zabsim makes no control runs, for a test that counts what its code does across all runs. */
   readonly controls?: boolean;
 }
 
@@ -149,7 +150,8 @@ async function runInProperty(
 ): ReturnType<typeof runCode> {
   const draw = drawOf(run.plan);
   const property = draw?.attempt.property;
-  if (draw === undefined || property === undefined) return runCode(run);
+  if (draw === undefined || property === undefined)
+    return strict && controls ? runControlled(run) : runCode(run);
   property.isStrict ||= strict;
   property.running++;
   const ended = await runCode(run).finally(() => property.running--);
@@ -159,6 +161,13 @@ async function runInProperty(
   property.plain = { ...run, plan: { ...run.plan, timeline } };
   if (testsExclusion(ended.result.outcomes)) property.tested = run;
   return ended;
+}
+
+async function runControlled(run: CodeRunOptions): ReturnType<typeof runCode> {
+  const ended = await runCode(run);
+  if (!needsControls(ended.result)) return ended;
+  const controls = await runControls({ parts: ended.result.outcomes, plain: run });
+  return { ...ended, result: resultWithControls(ended.result, controls) };
 }
 
 export const FORGOTTEN_AWAIT =

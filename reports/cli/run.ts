@@ -2,6 +2,7 @@ import { toMs, type Micros } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/evidence/znode-history.ts';
 import { historyOfPath } from '../../sim/evidence/history-steps.ts';
+import { needsControls, nextControl, resultWithControls, testsExclusion } from '../../sim/run/controls.ts';
 import { strictly } from '../../sim/run/outcomes.ts';
 import { NeverTested } from '../../sim/trace/outcome.ts';
 import { printable } from '../text/display-width.ts';
@@ -188,7 +189,9 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
       const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
       // A new JVM takes seconds, so only the first failure gets one.
       const repeated = status === ExitStatus.PASSED ? inNewJvm(run) : {};
-      const result = { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
+      const alone = { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
+      const isControlled = strict && !testsExclusion(neverTested.summary);
+      const result = isControlled ? await withJavaControls(context, plan, alone) : alone;
       if (strict) neverTested.add(result.outcomes);
       const record = {
         ...run,
@@ -206,6 +209,18 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
     outputs.endScenario();
   }
   return neverTested.parts.length > 0 ? ExitStatus.FAILED : status;
+}
+
+/** A control that throws shows nothing, because no code has to work in it. */
+async function withJavaControls({ deps }: RunContext, plan: RunPlan, result: RunResult): Promise<RunResult> {
+  if (plan.java === undefined || !needsControls(result)) return result;
+  const basis = { parts: result.outcomes, plain: { scenario: result.scenario, plan, seed: result.seed } };
+  const controls: RunResult['outcomes'][] = [];
+  for (let run = nextControl(basis, controls); run !== undefined; run = nextControl(basis, controls)) {
+    const control = await runToEnd(run, deps.interruptSignal()).catch(() => plan.java?.close());
+    controls.push(control?.outcomes ?? []);
+  }
+  return resultWithControls(result, controls);
 }
 
 function inNewJvm({ plan, result }: RunRecord): Pick<RunResult, 'javaClients'> {

@@ -4,7 +4,8 @@
  */
 import { JUDGED_BY } from '../checkers/promise-names.ts';
 import type { Control, RunPlan } from '../plan/plan.ts';
-import { held, notTested, type PartOutcome } from '../trace/outcome.ts';
+import { held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
+import type { RunResult } from '../trace/result.ts';
 
 type Parts = readonly PartOutcome[];
 
@@ -13,7 +14,7 @@ interface Run {
   readonly seed: string;
 }
 
-interface ControlBasis<OneRun> {
+export interface ControlBasis<OneRun> {
   /** The summary of the ordinary runs. */
   readonly parts: Parts;
   /** The scenario without drawn faults. */
@@ -72,4 +73,21 @@ function controlled(part: PartOutcome, controls: readonly Parts[]): PartOutcome 
     return { kind, name, ...held(`${seen}; ${FAILED_AS_IT_SHOULD}`, { count: 1 }) };
   }
   return controls.some(isBlind) ? { kind, name, ...notTested(CANNOT_FAIL) } : part;
+}
+
+/** A single strict run gets controls only if it would fail without them, as with a leader that is never replaced. */
+export function needsControls({ verdict, outcomes }: RunResult): boolean {
+  if (verdict === 'broken') return false;
+  return outcomes.find(isExclusion)?.lacks === 'rival';
+}
+
+export function resultWithControls(result: RunResult, controls: readonly Parts[]): RunResult {
+  const outcomes = withControls(result.outcomes, controls);
+  const witness = outcomes.find(isExclusion)?.witness;
+  if (witness === undefined) return result;
+  const promises = result.promises.map((promise) => {
+    const { name, kept, checked } = promise;
+    return name === JUDGED_BY.enter ? { name, kept, checked, witness } : promise;
+  });
+  return { ...result, promises, outcomes, outcome: worstOutcome(outcomes) };
 }

@@ -5,6 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
+import { withControls } from '../../../sim/run/controls.ts';
 import { NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
 import { warnOnce, warnOrThrow } from '../warnings.ts';
@@ -21,7 +22,7 @@ import {
 import { REPEAT, tokenOf } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { FORGOTTEN_AWAIT } from '../simulate.ts';
-import { controlledParts } from './property-controls.ts';
+import { runControls } from '../code-controls.ts';
 import { DRAWS } from './property-runs.ts';
 
 let isInstalled = false;
@@ -80,16 +81,20 @@ function plugin(): fc.PluginInstance<unknown> {
 
 /** A property has passed with runs that it has drawn. One that only repeats a run need not test everything. */
 function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
-  const { neverTested, isStrict, running, plain } = property;
+  const { neverTested, isStrict, running, plain, tested } = property;
+  const parts = neverTested.summary;
   checkRepeat(isStrict);
   if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
   // A synchronous property must get no Promise. It has no run with code that has ended.
-  if (plain === undefined) return judgeParts(neverTested.summary, numRuns, isStrict);
-  return controlledParts(property, plain).then((parts) => judgeParts(parts, numRuns, isStrict));
+  if (plain === undefined) return judgeParts(parts, numRuns, isStrict);
+  return runControls({ parts, plain, tested }).then((controls) =>
+    judgeParts(withControls(parts, controls), numRuns, isStrict),
+  );
 }
 
 function judgeParts(parts: readonly PartOutcome[], runs: number, isStrict: boolean): void {
-  const failed = parts.find(({ outcome }) => outcome === 'failed');
+  // Drawn faults may well miss an expectation of the scenario, so only the checks of the code count.
+  const failed = parts.find(({ kind, outcome }) => kind === 'check' && outcome === 'failed');
   if (isStrict && failed !== undefined)
     warnOnce(`the property has passed although ${failed.name} failed; is \`toKeepEveryPromise\` missing?`);
   const lines = untestedLines(untestedIn(parts), runs);

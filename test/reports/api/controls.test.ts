@@ -137,3 +137,16 @@ it('a strict property that does not wait for its runs fails', async () => {
   expect(() => fc.assert(holds, { numRuns: 1 })).toThrow('an `await` is missing');
   await Promise.all(runs);
 });
+
+it.each([
+  ['one section', 'leader', true, 'held'],
+  ['a section each', undefined, true, 'notTested'],
+  ['one section, but without strict,', 'leader', false, 'notTested'],
+])(
+  'a single run of a leader and its standby with %s has its outcome',
+  async (_, section, strict, outcome) => {
+    const result = await simulate(PLAN, { strict, clients: { alice: leads(section), bob: leads(section) } });
+    expect(result.outcome).toBe(outcome);
+    expect(result.promises.some(({ notTested }) => notTested !== undefined)).toBe(outcome === 'notTested');
+  },
+);

@@ -144,6 +144,25 @@ describe('a property', () => {
     await expect(property(() => ({}), true)).rejects.toThrow(text);
   });
 
+  it('warns if it ignores a failed check, but not a missed expectation', async () => {
+    const missed = planOf(
+      '{ ensemble: { servers: 3 }, duration: 9s, timeline: [{ at: 4s, crash: all }], expect: [{ outage: { atMost: 1s } }] }',
+    );
+    const clients: Record<string, ClientFunction> = { one: (_, { report }) => report('x') };
+    const ignoring = (holds: boolean) => (): Promise<void> =>
+      fc.assert(
+        fc.asyncProperty(faultsAround(missed, clients), async ({ plan }) => {
+          await simulate(
+            { ...plan, timeline: missed.timeline },
+            { clients, strict: true, checks: { own: () => holds } },
+          );
+        }),
+        { numRuns: 1, seed: 1 },
+      );
+    expect(await warningsOf(ignoring(true))).toEqual([]);
+    expect(await warningsOf(ignoring(false))).toEqual([expect.stringContaining('although own failed')]);
+  });
+
   it('has tested a deadline that only some of its runs set', async () => {
     const from =
       (first: number) =>
