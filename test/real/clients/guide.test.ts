@@ -96,6 +96,17 @@ describe('Zabsim.java', () => {
     expect(output).toMatch(/AssertionError[^]*not tested in any of 2 runs[^]*-Dzabsim\.seed=5/);
   });
 
+  it('fails a test that passes even in a control run, and says what to change', () => {
+    const source = resolve('test/real/clients/TimeSlots.java');
+    shell(`javac -cp 'target/test-classes:lib/*' -d target/test-classes '${source}'`);
+    const output = check(
+      'clients(2, TimeSlots.class).runs(2).seed(5).duration(java.time.Duration.ofSeconds(30))',
+    );
+    expect(output.replaceAll(/\s+/g, ' ')).toMatch(
+      /AssertionError.*did not fail even in a control run.*let the clients.*-Dzabsim\.seed=5/,
+    );
+  });
+
   it('passes a scenario file and the options on', () => {
     const call = 'scenario("locks.yaml").allowKnown().calm(java.time.Duration.ofMinutes(3))';
     expect(check(call)).toContain('IllegalStateException: locks.yaml lasts');
