@@ -357,6 +357,15 @@ describe('with --class-path', () => {
     },
   );
 
+  it('run --strict shows with a control run that a standby was kept out', async () => {
+    const client = 'Script, args: [lock, enter, hang]';
+    const { stdout } = await zabsim('run --strict --json', [client, client]);
+    expect(partOf(JSON.parse(stdout) as RunResult, 'mutual-exclusion')).toMatchObject({
+      outcome: 'held',
+      witness: expect.stringContaining('control run') as string,
+    });
+  });
+
   it('doctor repeats a run in a new JVM', async () => {
     const { status, stdout } = await zabsim('doctor', ['Ticker']);
     expect([status, stdout.includes('The same in a new JVM')]).toEqual([0, true]);

@@ -19,13 +19,19 @@ final class App {
   /** A client notices a silent server after two thirds of its session. */
   static final Duration OVERLAP = Duration.ofSeconds(3);
   /** Longer than the overlap, because otherwise two holders could not break a check. */
-  static int workMs = 4000;
+  static final int USUAL_WORK_MS = 4000;
+  static int workMs = USUAL_WORK_MS;
   /** Enough for the longest sleep before a retry (7 s), an expiry (6 s), and the work of both others. */
   static final Duration PATIENCE = Duration.ofSeconds(25);
   static final Random RANDOM = new Random();
 
   interface Step {
     void run() throws Exception;
+  }
+
+  /** A turn comes after the work of the others, so longer work needs more patience. */
+  static Duration timeForTurn() {
+    return PATIENCE.multipliedBy(workMs).dividedBy(USUAL_WORK_MS);
   }
 
   static CuratorFramework connect() {

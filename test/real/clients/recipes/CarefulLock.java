@@ -26,7 +26,7 @@ public class CarefulLock {
   }
 
   static boolean takeTurn(CuratorFramework client, InterProcessLock lock, Holder holder) throws Exception {
-    Sim.within(App.PATIENCE, "turn");
+    Sim.within(App.timeForTurn(), "turn");
     client.blockUntilConnected();
     long session = sessionOf(client);
     if (!lock.acquire((App.workMs * 5) / 2, TimeUnit.MILLISECONDS)) return false;

@@ -27,7 +27,7 @@ final class Holder {
   }
 
   void takeTurn(InterProcessLock lock, List<String> sections) throws Exception {
-    Sim.within(App.PATIENCE, "turn");
+    Sim.within(App.timeForTurn(), "turn");
     App.attempt(() -> {
       lock.acquire();
       try {

@@ -6,4 +6,4 @@ clients:
   bob: { java: LongWork, session: 4s, start: 4s }
 timeline:
   - { when: { event: watchEvent, on: bob }, crash: all, restartAfter: 4s }
-duration: 45s
+duration: 70s
