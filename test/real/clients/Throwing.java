@@ -110,6 +110,7 @@ class Throwing {
     } catch (Throwable ignored) {}
   }
 
+  @SuppressWarnings("finally")
   static void returnInFinally() {
     try {
       fail();
