@@ -132,7 +132,10 @@ function promisePart(
   programs: number,
 ): PartOutcome {
   const { name } = promise;
-  const decision = promise.kept ? decideKept(promise, liveness, programs) : decideNotKept(promise);
+  // The end of a Java program that has done nothing is no witness of its survival.
+  const isIdle = name === 'code-survives' && Boolean(facts.idleClients?.size);
+  const shown = isIdle ? { ...promise, checked: 0 } : promise;
+  const decision = promise.kept ? decideKept(shown, liveness, programs) : decideNotKept(promise);
   const part = { kind: isPromise(name) ? 'promise' : 'check', name, ...decision } as const;
   if (decision.outcome !== 'notTested') return part;
   if (promise.lacks !== undefined) return { ...part, lacks: promise.lacks };

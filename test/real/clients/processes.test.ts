@@ -255,7 +255,9 @@ describe('a program that tests nothing', () => {
     ['exit', 'it ended with the exit status 1 without a lost connection'],
     ['read, exit', 'it ended with the exit status 1 without a lost connection'],
   ])('gets no ✔ if all that it does after connecting is: %s', (calls, why) => {
-    expect(partOf(run([`Idle, args: [${calls}]`]), 'the code of a')).toMatchObject({
+    const result = run([`Idle, args: [${calls}]`]);
+    expect(partOf(result, 'code-survives')).toMatchObject({ outcome: 'notTested' });
+    expect(partOf(result, 'the code of a')).toMatchObject({
       outcome: 'notTested',
       why,
     });
