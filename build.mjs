@@ -86,15 +86,15 @@ const withoutFiles = {
 };
 
 /**
- * Every schema of zod can write itself as a JSON Schema, which the page never asks for. Without the lines that refer to
- * that code, the bundler leaves it out.
+ * Every schema of zod can write itself as a JSON Schema, and every string has methods for formats such as `email()`.
+ * The page asks for neither. Without the lines that refer to that code, the bundler leaves it out.
  * @type {import('rolldown').Plugin}
  */
-const withoutJsonSchema = {
-  name: 'without-json-schema',
+const withoutUnusedZod = {
+  name: 'without-unused-zod',
   transform: {
     filter: { id: /zod.v4.classic.schemas\.js$/ },
-    handler: (code) => code.replace(/^.*(\.processJSONSchema = |JSONSchemaMethod\().*$/gm, ''),
+    handler: (code) => code.replace(/^.*(\.processJSONSchema = |JSONSchemaMethod\(|this\.check\(core\._\w+\(Zod).*$/gm, ''),
   },
 };
 
@@ -116,7 +116,7 @@ async function pageScript(entry) {
   const { output } = await build({
     input: join(PAGE, entry),
     platform: 'browser',
-    plugins: [withoutFiles, withoutJsonSchema, withoutDescriptions],
+    plugins: [withoutFiles, withoutUnusedZod, withoutDescriptions],
     output: { format: 'iife', minify: true },
     write: false,
     logLevel: 'warn',

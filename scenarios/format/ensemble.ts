@@ -101,7 +101,10 @@ export function settingSchema(name: SettingName): z.ZodType {
 function valueSchema(value: SettingDefinition['value']): z.ZodType {
   switch (value.type) {
     case 'flag':
-      return z.boolean({ error: '`true` or `false`' });
+      // A zoo.cfg has `forceSync=no`, and YAML 1.2 reads that word as text.
+      return z.union([z.boolean(), z.enum(['yes', 'no']).transform((word) => word === 'yes')], {
+        error: '`true` or `false`',
+      });
     case 'text':
       return z.string().regex(value.pattern, { error: value.expected });
     case 'ms':

@@ -7,6 +7,7 @@ import { type Guess, isMapping, itemsOf, mappingOf, msOf, renamed, take, withKey
 import {
   AMOUNT_KEYS,
   FAULTS,
+  FILES,
   isAmong,
   KIND_KEYS,
   OPERATION,
@@ -41,6 +42,7 @@ export function meantFault(guess: Guess): Guess {
   const parameters = parametersOf(kind);
   const entry = renamed(withKey(flat, word, kind), (key) => (key in parameters ? key : ourWord(key, TIMING)));
   if (msOf(entry.restart) !== undefined && kind !== 'restart') entry.for ??= take(entry, 'restart');
+  if (kind === 'flipBit') takeFile(entry);
   const amount = isQuantity(value) ? value : undefined;
   entry[kind] = takeTargets(entry, kind, amount === undefined ? entry[kind] : true);
   if (amount !== undefined) entry[parameterFor(amount, kind) ?? 'for'] ??= amount;
@@ -48,6 +50,11 @@ export function meantFault(guess: Guess): Guess {
   const isRolling = kind === 'restart' && (isAmong(word, ROLLING) || take(meant, 'rolling') === true);
   if (!isRolling) return withTrigger(meant);
   return withTrigger({ every: '10s', ...meant, restart: ROLE_WORDS.nextServer });
+}
+
+function takeFile(entry: Guess): void {
+  const key = Object.keys(entry).find((key) => key !== 'flipBit' && ourWord(String(entry[key]), FILES) !== undefined);
+  if (key !== undefined) entry.in = ourWord(String(take(entry, key)), FILES);
 }
 
 /** Moves what is no target out of the value of a fault's key, and leaves `true` there. */

@@ -91,6 +91,9 @@ export const TIMING: UsualWords = {
   oneWay: 'oneway asymmetric',
 };
 
+/** The files of a server, whichever key names them. */
+export const FILES: UsualWords = { log: 'txnlog txlog txnLog transactionLog wal', snapshot: 'snap' };
+
 /** The keys for the kind of a fault, as in `{ action: crash, target: zk1 }`, for its targets, and for its strength. */
 export const KIND_KEYS = 'action fault type kind do';
 export const TARGET_KEYS = `target targets on of server servers node nodes client between groups ${SITE}`;
@@ -151,13 +154,15 @@ export const FAULTS: readonly UsualFault[] = [
 
 /** No single line says what these keys of an entry ask for, so each gets the way to it. */
 export const ADVICE: UsualWords = {
-  "a client that does `{ at: 5s, reconfig: { remove: '3' } }` or `add`, with `reconfigEnabled: true` and `skipACL: true` in the ensemble":
+  "a client that does `{ at: 5s, reconfig: { add: 'server.4=zk4:2888:3888;2181', remove: '3' } }`, with `servers: [zk1, zk2, zk3, { name: zk4, joins: true }], reconfigEnabled: true, skipACL: true` in the ensemble":
     'addServer removeServer add remove join leave reconfig scale',
   '`create` with `ephemeral: true`; a whole recipe needs code as the client': 'lock acquire elect',
   'no such expectation, because reads may be stale; every run checks the promise `session-reads`':
     'staleReads noStaleReads staleness',
   'a list of targets such as `[zk1, zk2]`, or `minority`, or `majority`': 'count',
   '`oneWay: true`, for the direction from the first side to the second': 'direction',
+  'a fault of its own for one port: `{ at: 5s, refuse: zk1, port: election, for: 10s }`': 'port ports',
+  'no `at`: what is counted has `from` and `until`, and states are judged at the end': 'at',
   'no `for`, because this is over at once': 'for',
 };
 

@@ -55,10 +55,14 @@ const DATA_SIZE: Quantity = {
   power: 0,
   withUsualUnit: (amount) => (amount < 100_000 ? `${amount}MB` : `${amount}B`),
 };
+/** Networks are rated in bits. Files may have these units, but Zabsim writes rates in bytes. */
+const BIT_RATES = Object.entries({ k: 125, M: 125_000, G: 125_000_000 }).flatMap(([prefix, bytes]) =>
+  ['bps', 'bit/s'].map((unit) => [prefix + unit, bytes] as const),
+);
 const RATE: Quantity = {
   id: 'rate',
   expected: 'bytes a second above zero: 500B/s, 64KiB/s or 10MiB/s',
-  units: RATE_UNITS,
+  units: new Map([...RATE_UNITS, ...BIT_RATES]),
   power: 0,
   withUsualUnit: (amount) => (amount < 1000 ? `${amount}MiB/s` : `${amount}B/s`),
 };
@@ -128,7 +132,7 @@ export const dataSize = reader(DATA_SIZE)
 
 export const rate = reader(RATE)
   .refine((bytes) => Number.isInteger(bytes) && bytes > 0, { error: RATE.expected })
-  .meta({ id: RATE.id, description: 'Bytes a second: B/s, KiB/s or MiB/s.' });
+  .meta({ id: RATE.id, description: 'Bytes a second: B/s, KiB/s or MiB/s; or bits: kbps, Mbps or Gbps.' });
 
 export const drift = reader(DRIFT)
   .refine((ppm) => Math.abs(ppm) <= MAX_DRIFT_PPM, { error: DRIFT.expected })

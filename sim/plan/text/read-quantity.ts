@@ -83,8 +83,8 @@ const SPELLINGS = [
   ...spelled('gi', 'GiB'),
   ...spelled('t tb', 'GB', 1000),
   ...spelled('ti tib', 'GiB', 1024),
-  ...spelled('k/s kb/s kbps', 'KiB/s'),
-  ...spelled('m/s mb/s mbps', 'MiB/s'),
+  ...spelled('k/s kb/s', 'KiB/s'),
+  ...spelled('m/s mb/s', 'MiB/s'),
   ...spelled('g/s gb/s gib/s', 'MiB/s', 1024),
 ];
 

@@ -17,8 +17,9 @@ function atEndOfScenario<Seen>(run: RunObserver, look: () => Seen): () => Seen |
 const ONLY_HEALED = 'that came about only when Zabsim healed all faults; let them end in the timeline';
 
 export const judgeState: Judge<'state'> = ({ server, state }, run) => {
-  const look = (): ServerState['state'] => run.servers().find(({ sid }) => sid === server)?.state ?? 'DOWN';
-  const before = atEndOfScenario(run, look);
+  const find = (): ServerState | undefined => run.servers().find(({ sid }) => sid === server);
+  const look = (): ServerState['state'] => find()?.state ?? 'DOWN';
+  const before = atEndOfScenario(run, () => (find()?.isUnready === true ? undefined : look()));
   // A standalone server counts as the leader, as it does in targets.
   const accepted: readonly unknown[] = state === 'LEADING' ? [state, 'STANDALONE'] : [state];
   return () => {
@@ -48,7 +49,7 @@ export const judgeZnode: Judge<'znode'> = (expectation, run) => {
     if (count === 0) return failed('no server is running');
     if (differences().length > 0) return failed(differences().join('; '));
     if (wasNowhere() === true && hadOpenOutage(end)) return notTested(ONLY_HEALED);
-    const where = `so it is on ${counted(count, 'server')}`;
+    const where = `checked on ${counted(count, 'server')}`;
     if (exists) return held(where, { count });
     if (attempts === 0) return notTested('no client tried to create it');
     return held(`${where}, after ${counted(attempts, 'attempt')} to create it`, { count });

@@ -159,6 +159,8 @@ export class RunObserver implements TraceSink {
 export interface ServerState {
   readonly sid: Sid;
   readonly state: ShownState | 'DOWN';
+  /** It has a role, but does not serve in it: it is paused, or has not finished its synchronization. */
+  readonly isUnready?: boolean;
   readonly znode: (path: string) => Znode | undefined;
 }
 
@@ -168,9 +170,10 @@ export interface Znode {
   readonly children: number;
 }
 
-export const serverStateOf = ({ sid, peer }: Server): ServerState => ({
+export const serverStateOf = ({ sid, peer, isPaused }: Server): ServerState => ({
   sid,
   state: peer === undefined ? 'DOWN' : shownState(peer.view),
+  isUnready: isPaused || (peer?.isServing === false && peer.serverState !== 'LOOKING'),
   znode: (path) => {
     const znode = peer?.znode(path);
     if (znode === undefined) return undefined;

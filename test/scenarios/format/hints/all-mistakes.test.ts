@@ -27,6 +27,7 @@ describe('a guess gets a line that can be pasted', () => {
     ['stop: zk1, duration: 3s', 'crash: zk1, for: 3s'],
     ['disk_full: leader, for: 3s', 'fullDisk: leader, for: 3s'],
     ['disk: zk1, full: true', 'fullDisk: zk1'],
+    ['corrupt: zk1, file: txnlog', 'flipBit: zk1, in: log'],
     ['powerLoss: all', 'crash: all, power: lost'],
     ['action: kill, target: zk2', 'crash: zk2'],
     ['latency: 300ms, between: [zk1, zk2]', 'link: [zk1, zk2], latency: 300ms'],
@@ -167,4 +168,16 @@ describe('one message', () => {
       }),
     );
   });
+});
+
+it.each([
+  ['timeline: [{ at: 5s, link: zk1, loss: 100%, port: 3888 }]', 'refuse: zk1, port: election'],
+  ['expect: [{ server: zk1, state: FOLLOWING, at: 5s }]', 'states are judged at the end'],
+])('%s is told the way', (guess, advice) => {
+  expect(problemsOf(APP + guess)).toMatchObject([{ expected: expect.stringContaining(advice) as string }]);
+});
+
+it('the spellings of a zoo.cfg and of networks need no hint', () => {
+  const plan = planOf('ensemble: { servers: 3, forceSync: no }\nnetwork: { bandwidth: 8Mbps }\nduration: 5s');
+  expect([plan.ensemble.forceSync, plan.network.bandwidth]).toEqual([false, 1_000_000]);
 });

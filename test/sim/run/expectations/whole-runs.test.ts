@@ -94,6 +94,14 @@ it('a server that is lost for good is down at the end, and has no tree', () => {
   expect(marksOf(run({ faults, expected: '{ server: zk1, state: DOWN }, { znode: /1 }' }))).toBe('✔✔');
 });
 
+it.each([
+  ['serves', '{ at: 5s, crash: zk2 }', '✔'],
+  ['is paused', '{ at: 5s, pause: zk1 }', '!'],
+  ['cannot finish its synchronization', '{ at: 20s, restart: zk1 }, { at: 20s, link: [zk1, zk3], latency: 900ms }', '!'],
+])('a follower that %s when the scenario ends after %s gets %s', (_, faults, mark) => {
+  expect(marksOf(run({ faults, expected: '{ server: zk1, state: FOLLOWING }' }))).toBe(mark);
+});
+
 describe('an expected expiry', () => {
   const KEPT = 'session: Expired, client: app, times: 0';
 

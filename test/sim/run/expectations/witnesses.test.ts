@@ -292,7 +292,7 @@ describe('the end of the run', () => {
   const create = { op: 'create', path: '/a', data: null, acl: [], flags: 0 } as const;
   const tried = (body: RequestBody): Recorded[] => request(1, 2, 'NOAUTH', body);
   const [TRIED, UNTRIED] = [
-    '✔ so it is on 1 server, after 1 attempt to create it',
+    '✔ checked on 1 server, after 1 attempt to create it',
     '! no client tried to create it',
   ];
   const promise = (more: object): MadeUpEnd => ({
@@ -312,9 +312,9 @@ describe('the end of the run', () => {
     ['server: zk1, state: FOLLOWING', HEALED, '✘ it is STANDALONE', empty],
     ['server: zk2, state: DOWN', HEALED, '✔ it is DOWN', empty],
     ['znode: /a', HEALED, ONLY_HEALED, { ...written, ...CUT_OFF }],
-    ['znode: /a', HEALED, '✔ so it is on 1 server', { ...written, ...BACK }],
-    ['znode: /a', HEALED, '✔ so it is on 1 server', { ...spread, ...CUT_OFF }],
-    ['znode: /a', HEALED, '✔ so it is on 1 server', { ...restarted, ...CUT_OFF }],
+    ['znode: /a', HEALED, '✔ checked on 1 server', { ...written, ...BACK }],
+    ['znode: /a', HEALED, '✔ checked on 1 server', { ...spread, ...CUT_OFF }],
+    ['znode: /a', HEALED, '✔ checked on 1 server', { ...restarted, ...CUT_OFF }],
     ['znode: /a, children: 0', [], '✘ server 1: it has 1 child', written],
     ['znode: /a, exists: false', tried(create), TRIED, empty],
     ['znode: /a, exists: false', tried({ op: 'multi', ops: [SET, create] }), TRIED, empty],
