@@ -94,7 +94,8 @@ const withoutUnusedZod = {
   name: 'without-unused-zod',
   transform: {
     filter: { id: /zod.v4.classic.schemas\.js$/ },
-    handler: (code) => code.replace(/^.*(\.processJSONSchema = |JSONSchemaMethod\(|this\.check\(core\._\w+\(Zod).*$/gm, ''),
+    handler: (code) =>
+      code.replace(/^.*(\.processJSONSchema = |JSONSchemaMethod\(|this\.check\(core\._\w+\(Zod).*$/gm, ''),
   },
 };
 

@@ -118,17 +118,6 @@ export const untriggeredFaults = ({ faults }: RunResult, { timeline }: RunPlan):
     .filter(({ trigger, text }) => trigger.kind === 'when' && !faults.some((fault) => fault.text === text))
     .map(({ text }) => text);
 
-/** A rolling fault that ends early may have left out the leader, and then says little about a whole round. */
-function unreachedText({ faults, servers }: RunResult, { timeline }: RunPlan): string[] {
-  return timeline
-    .filter(({ fault }) => 'target' in fault && fault.target.some(({ kind }) => kind === 'nextServer'))
-    .flatMap(({ text }) => {
-      const left = servers.slice(faults.filter((fault) => fault.text === text).length).map(({ name }) => printable(name));
-      if (left.length === 0) return [];
-      return [`\`${printable(text)}\` never came to ${cutList(left, MAX_FAULTS)}. It begins one interval after \`from\`.`];
-    });
-}
-
 /** Names only the faults that found no target or a running one, were never triggered, or were outside the model. */
 function faultsText(result: RunResult, plan: RunPlan): string[] {
   const { outsideModel, promises } = result;
@@ -140,7 +129,6 @@ function faultsText(result: RunResult, plan: RunPlan): string[] {
   return [
     ...(noTarget.length === 0 ? [] : [`No target for ${faultList(noTarget)}.`]),
     ...restartsText(result, plan),
-    ...unreachedText(result, plan),
     ...(untriggered.length === 0
       ? []
       : [`The event of \`when\` never came for ${cutList(untriggered, MAX_FAULTS)}.`]),

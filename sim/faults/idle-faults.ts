@@ -2,6 +2,7 @@ import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { TimelineEntry } from '../plan/fault-plan.ts';
 import type { IdleFault, IdleReason } from '../trace/idle-fault.ts';
 import type { Injection } from './fault-runner.ts';
+import { isRolling } from './targets.ts';
 
 /**
  * The entries of a timeline that had no effect in a run. One that repeats has had an effect if one of its injections
@@ -10,13 +11,20 @@ import type { Injection } from './fault-runner.ts';
 export function idleFaults(
   timeline: readonly TimelineEntry[],
   injections: readonly Injection[],
+  servers: number,
 ): readonly IdleFault[] {
   const reasons = new Map<TimelineEntry, (IdleReason | undefined)[]>();
   for (const { entry, targets, whyIdle } of injections)
     getOrAdd(reasons, entry, () => []).push(targets.length === 0 ? 'noTarget' : whyIdle?.());
-  return timeline.flatMap((entry) => {
+  return timeline.flatMap((entry): IdleFault[] => {
     const all = reasons.get(entry) ?? ['neverDue'];
     const why = all.includes(undefined) || entry.fault.kind === 'heal' ? undefined : all[0];
-    return why === undefined ? [] : [{ text: entry.text, why }];
+    if (why !== undefined) return [{ text: entry.text, why }];
+    return all.length < turnsOf(entry, servers) ? [{ text: entry.text, why: 'unfinished' }] : [];
   });
+}
+
+/** A rolling fault that ends early may have left out the leader, and then says little about a whole round. */
+function turnsOf({ fault, trigger }: TimelineEntry, servers: number): number {
+  return trigger.kind === 'every' && isRolling(fault) ? Math.min(trigger.times, servers) : 0;
 }

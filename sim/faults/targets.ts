@@ -1,7 +1,7 @@
 import { isSequential, sequenceOf } from '../../protocol/database/path.ts';
 import { NO_SESSION } from '../../protocol/ids.ts';
 import type { Role } from '../plan/text/names.ts';
-import type { Target } from '../plan/fault-plan.ts';
+import type { Fault, Target } from '../plan/fault-plan.ts';
 import type { Server } from '../process/server.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { type Client, type Processes, sessionSlotsOf } from '../process/processes.ts';
@@ -138,3 +138,6 @@ function oneOf<T>(items: readonly T[], draw: Draw): readonly T[] {
   const index = Math.floor(draw() * items.length);
   return items.slice(index, index + 1);
 }
+
+export const isRolling = (fault: Fault): boolean =>
+  'target' in fault && fault.target.some(({ kind }) => kind === 'nextServer');

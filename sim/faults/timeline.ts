@@ -9,7 +9,7 @@ import type { Trace } from '../trace/trace.ts';
 import type { Processes } from '../process/processes.ts';
 import { isChained } from '../plan/chain.ts';
 import type { ActiveFault, FaultRunner } from './fault-runner.ts';
-import { resolveTarget } from './targets.ts';
+import { isRolling, resolveTarget } from './targets.ts';
 import { textKey, type KeyedDraws } from '../kernel/keyed-draws.ts';
 import { matchesFields } from '../trace/event-fields.ts';
 
@@ -161,8 +161,7 @@ export class Timeline implements TraceSink {
 
   /** Returns false if a rolling fault has been injected into every server. */
   #hasNextServer({ fault }: TimelineEntry, repetition: number): boolean {
-    const isRolling = 'target' in fault && fault.target.some(({ kind }) => kind === 'nextServer');
-    return !isRolling || repetition < this.#init.processes.servers.length;
+    return !isRolling(fault) || repetition < this.#init.processes.servers.length;
   }
 
   #await(when: When, since: Micros, happen: Waiting['happen'], emitter?: Party): void {

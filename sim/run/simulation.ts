@@ -269,7 +269,7 @@ export class Simulation {
     const observerLag = this.#observers.finish(queue.now);
     const absentServers = this.#absent.result;
     const { release, config } = this.#plan;
-    const idle = idleFaults(this.#writtenFaults, this.cluster.faults.injections);
+    const idle = idleFaults(this.#writtenFaults, this.cluster.faults.injections, processes.servers.length);
     return {
       scenario: this.#plan.name,
       seed: this.#seed,

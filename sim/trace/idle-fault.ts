@@ -13,6 +13,8 @@ export const IDLE_REASONS = {
   diskUnused: 'its targets did not use their disks while it lasted',
   noMember: 'none of its targets is among the members',
   overruled: 'the other servers have spread their members again',
+  unfinished:
+    'it did not come to every server; it begins one interval after `from`, and stops early with `times`',
 };
 
 export type IdleReason = keyof typeof IDLE_REASONS;

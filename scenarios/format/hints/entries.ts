@@ -53,7 +53,9 @@ export function meantFault(guess: Guess): Guess {
 }
 
 function takeFile(entry: Guess): void {
-  const key = Object.keys(entry).find((key) => key !== 'flipBit' && ourWord(String(entry[key]), FILES) !== undefined);
+  const key = Object.keys(entry).find(
+    (key) => key !== 'flipBit' && ourWord(String(entry[key]), FILES) !== undefined,
+  );
   if (key !== undefined) entry.in = ourWord(String(take(entry, key)), FILES);
 }
 

@@ -4,10 +4,11 @@ import { WatchRegistrations } from '../../../protocol/client/watch-registrations
 import type { SessionId } from '../../../protocol/ids.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { duration } from '../../kernel/numbers.ts';
+import { FOR_EVER } from '../../plan/plan-defaults.ts';
 import type { Window } from '../../plan/text/expectations.ts';
 import { matchesFields } from '../../trace/event-fields.ts';
 import { definitionOf } from '../../trace/event-kinds.ts';
-import { type Decision, held } from '../../trace/outcome.ts';
+import { type Decision, held, notTested } from '../../trace/outcome.ts';
 import { isServer, type Party } from '../../trace/party.ts';
 import type { TraceEventType } from '../../trace/trace-events.ts';
 import { EventCounter, isInWindow, msInWindow, TimeInState } from './event-counter.ts';
@@ -41,7 +42,7 @@ export const judgeEvent: Judge<'event'> = (expectation, run) => {
 };
 
 function chanceOfEvent(expectation: ExpectationOf<'event'>, run: RunObserver): Chance {
-  if (expectation.event === 'sessionExpired') return whileInSession(expectation, undefined, run);
+  if (expectation.event === 'sessionExpired') return chanceOfExpiry(expectation, undefined, run);
   if (expectation.event === 'watchEvent') return whileWatching(expectation, run);
   // Faults and starts also happen to a server that is down.
   if (definitionOf(expectation.event).kind === 'faults') return atAnyTime(expectation, run);
@@ -82,7 +83,7 @@ function chanceOfState(expectation: ExpectationOf<'session'>, run: RunObserver):
  * because healing ends no session.
  */
 const judgeExpiries: Judge<'session'> = (expectation, run) => {
-  const chance = whileInSession(expectation, expectation.client, run);
+  const chance = chanceOfExpiry(expectation, expectation.client, run);
   const heard: { readonly sessionId: SessionId; readonly atMs: number }[] = [];
   run.onClient('keeperState', expectation.client, ({ state, sessionId }, atMs) => {
     if (state === 'Expired') heard.push({ sessionId, atMs });
@@ -150,6 +151,32 @@ export function whileInSession(window: Window, client: string | undefined, run: 
     for (const { sessionId, atMs, isOpen = false } of changes.concat(own).sort((a, b) => a.atMs - b.atMs))
       time.set(sessionId, isOpen, atMs);
     return time.chance('with a session', 'there was no session in that time');
+  };
+}
+
+/**
+ * A session is not known to last if its client is silent when the scenario ends, because only healing may save it. That
+ * matters only to a window without an end.
+ */
+function chanceOfExpiry(window: Window, client: string | undefined, run: RunObserver): Chance {
+  const chance = whileInSession(window, client, run);
+  if (window.untilMs !== FOR_EVER) return chance;
+  const open = new Map<string, Party>();
+  const orphans = new Set<string>();
+  run.onClient('keeperState', client, ({ state, sessionId }, _atMs, party) => {
+    if (isConnected(state)) open.set(sessionId, party);
+    if (isSessionOver(state)) open.delete(sessionId);
+  });
+  run.onClient('crashed', client, (_, _atMs, party) => {
+    for (const [sessionId, owner] of open) if (owner === party) orphans.add(sessionId);
+  });
+  return (end) => {
+    for (const { sessionId } of end.expiredSessions) open.delete(sessionId);
+    const isAtRisk = [...open].some(([sessionId, owner]) => orphans.has(sessionId) || run.silent.has(owner));
+    if (!isAtRisk) return chance(end);
+    return notTested(
+      'the scenario ended before the session of a silent client could expire; give it a longer duration',
+    );
   };
 }
 

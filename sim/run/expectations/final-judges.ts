@@ -1,5 +1,6 @@
 /** Judges the expectations about the end of the run. */
 import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { parentOf } from '../../checkers/state/model/argument-rules.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { failed, held, notTested } from '../../trace/outcome.ts';
 import { stateOfPromise } from '../../trace/result.ts';
@@ -33,7 +34,7 @@ export const judgeState: Judge<'state'> = ({ server, state }, run) => {
 };
 
 export const judgeZnode: Judge<'znode'> = (expectation, run) => {
-  const { path, exists } = expectation;
+  const { path } = expectation;
   const running = (): readonly ServerState[] => run.servers().filter(({ state }) => state !== 'DOWN');
   const differences = (): readonly string[] =>
     running().flatMap(({ sid, znode }) => {
@@ -43,18 +44,36 @@ export const judgeZnode: Judge<'znode'> = (expectation, run) => {
   // Healing may spread what one server had, and may start servers that had it on their disks.
   const wasNowhere = atEndOfScenario(run, () => differences().length >= Math.max(1, running().length));
   let attempts = 0;
-  if (!exists) run.onClient('invoked', undefined, ({ body }) => (attempts += Number(mayCreate(body, path))));
+  const absent = absentIn(expectation);
+  if (absent !== undefined)
+    run.onClient('invoked', undefined, ({ body }) => (attempts += Number(absent.isMadeBy(body))));
   return (end) => {
     const count = running().length;
     if (count === 0) return failed('no server is running');
     if (differences().length > 0) return failed(differences().join('; '));
     if (wasNowhere() === true && hadOpenOutage(end)) return notTested(ONLY_HEALED);
     const where = `checked on ${counted(count, 'server')}`;
-    if (exists) return held(where, { count });
-    if (attempts === 0) return notTested('no client tried to create it');
-    return held(`${where}, after ${counted(attempts, 'attempt')} to create it`, { count });
+    if (absent === undefined) return held(where, { count });
+    if (attempts === 0) return notTested(`no client tried to create ${absent.what}`);
+    return held(`${where}, after ${counted(attempts, 'attempt')} to create ${absent.what}`, { count });
   };
 };
+
+/** What the expectation says is not there. That is no news unless somebody has tried to create it. */
+function absentIn({
+  path,
+  exists,
+  data,
+  children,
+}: ExpectationOf<'znode'>):
+  { readonly what: string; readonly isMadeBy: (body: RequestBody) => boolean } | undefined {
+  if (!exists) return { what: 'it', isMadeBy: (body) => mayCreate(body, path) };
+  if (children !== 0 || data !== undefined) return undefined;
+  return { what: 'a child', isMadeBy: (body) => createdBy(body).some((child) => parentOf(child) === path) };
+}
+
+const createdBy = (body: RequestBody): readonly string[] =>
+  (body.op === 'multi' ? body.ops : [body]).filter((one) => 'flags' in one).map(({ path }) => path);
 
 /** Without an outage, a write that was on its way at the end of the scenario needs no healing. */
 const hadOpenOutage = ({ outages }: EndOfRun): boolean => outages.some(({ toMs }) => toMs === undefined);
@@ -74,7 +93,7 @@ function differenceOf(
 /** A sequential znode has ten digits after the path of its request. */
 export function mayCreate(body: RequestBody, path: string): boolean {
   const paths = [path, path.replace(/\d{10}$/, '')];
-  return (body.op === 'multi' ? body.ops : [body]).some((one) => 'flags' in one && paths.includes(one.path));
+  return createdBy(body).some((created) => paths.includes(created));
 }
 
 export const judgePromise: Judge<'promise'> =

@@ -43,6 +43,9 @@ export class RunObserver implements TraceSink {
   endMs: number;
   hasEnded = false;
   hasHealed = false;
+  firstFaultMs = Infinity;
+  /** The clients that no server could hear when the scenario ended. `finish` finds them. */
+  silent: ReadonlySet<Party | undefined> = new Set();
   readonly #parties: ReadonlyMap<string | undefined, Party>;
   readonly #clients: ReadonlySet<Party>;
   readonly #listeners = new Map<TraceEventType, ByParty<Listener>>();
@@ -63,6 +66,8 @@ export class RunObserver implements TraceSink {
       this.endMs = atMs;
       this.hasEnded = true;
     });
+    this.on('fault', undefined, (_, atMs) => (this.firstFaultMs = Math.min(this.firstFaultMs, atMs)));
+    this.#trackPauses();
     for (const type of HEALING) this.on(type, undefined, () => (this.hasHealed = this.hasEnded));
   }
 
@@ -105,7 +110,8 @@ export class RunObserver implements TraceSink {
 
   /** Passes on the requests that were open when the scenario ended. To be called once, when the run is over. */
   finish({ outages, readOutages }: Pick<RunResult, 'outages' | 'readOutages'>): void {
-    const unserved = { writes: this.#unservedIn(outages), reads: this.#unservedIn(readOutages) };
+    this.silent = this.#unservedIn(readOutages);
+    const unserved = { writes: this.#unservedIn(outages), reads: this.silent };
     const unanswered = [...this.#open.keys()].flatMap((party) => this.#takeOpen(party, this.endMs));
     for (const request of [...this.#late, ...unanswered]) {
       const isStuck = unserved[kindOf(request.body) ?? 'writes'].has(request.party);
@@ -130,9 +136,12 @@ export class RunObserver implements TraceSink {
       else this.#tell({ ...request, atMs, answer });
     });
     this.onClient('crashed', undefined, (_, atMs, party) => {
-      this.#paused.delete(party);
       for (const request of this.#takeOpen(party, atMs)) this.#tell(request);
     });
+  }
+
+  #trackPauses(): void {
+    this.onClient('crashed', undefined, (_, _atMs, party) => this.#paused.delete(party));
     this.onClient('paused', undefined, (_, _atMs, party) => this.#paused.add(party));
     this.onClient('resumed', undefined, (_, _atMs, party) => {
       if (!this.hasEnded) this.#paused.delete(party);

@@ -97,9 +97,21 @@ it('a server that is lost for good is down at the end, and has no tree', () => {
 it.each([
   ['serves', '{ at: 5s, crash: zk2 }', '✔'],
   ['is paused', '{ at: 5s, pause: zk1 }', '!'],
-  ['cannot finish its synchronization', '{ at: 20s, restart: zk1 }, { at: 20s, link: [zk1, zk3], latency: 900ms }', '!'],
+  [
+    'cannot finish its synchronization',
+    '{ at: 20s, restart: zk1 }, { at: 20s, link: [zk1, zk3], latency: 900ms }',
+    '!',
+  ],
 ])('a follower that %s when the scenario ends after %s gets %s', (_, faults, mark) => {
   expect(marksOf(run({ faults, expected: '{ server: zk1, state: FOLLOWING }' }))).toBe(mark);
+});
+
+it.each([
+  ['from: 5s', undefined],
+  ['from: 12s', 'unfinished'],
+  ['from: 12s, times: 2', undefined],
+])('a rolling restart with %s is idle as %s', (when, why) => {
+  expect(run({ faults: `{ every: 5s, ${when}, restart: next server }` }).idleFaults?.[0]?.why).toBe(why);
 });
 
 describe('an expected expiry', () => {

@@ -137,7 +137,21 @@ describe('a session', () => {
   const STAYS = 'session: Disconnected, client: alice, from: 5s, times: 0';
   const NONE = '! there was no session in that time';
   const NO_CONNECTION = '! the client had no connection in that time';
+  const AT_RISK =
+    '! the scenario ended before the session of a silent client could expire; give it a longer duration';
+  const crashed = event(8000, ALICE, 'crashed');
+  const ofBob = state(1000, 'SyncConnected', '0x2', BOB);
   table([
+    [KEPT, [connected, state(6000, 'Disconnected')], AT_RISK, { readOutages: [OPEN] }],
+    [KEPT, [connected, event(8000, ALICE, 'paused'), ...HEALED], AT_RISK],
+    ['event: sessionExpired, times: 0', [ofBob, connected, crashed], AT_RISK],
+    [
+      'event: sessionExpired, times: 0',
+      [ofBob, connected, state(7000, 'Closed'), crashed],
+      '✔ never, in 9.0 s with a session',
+    ],
+    [`${KEPT}, until: 9s`, [connected, crashed], '✔ never, in 8.0 s with a session'],
+    [`${KEPT}, from: 9s`, [connected, crashed], NONE, expired([8500])],
     [KEPT, [connected, state(3000, 'Disconnected')], '✔ never, in 9.0 s with a session'],
     [
       KEPT,
@@ -250,6 +264,18 @@ describe('each request has one result', () => {
     ['answers: failed, from: 1006ms, times: 0', ok, NONE],
   ]);
 
+  const faults = (...times: number[]): Recorded[] => times.map((atMs) => event(atMs, ENVIRONMENT, 'fault'));
+  table([
+    [KNOWN, [...ok, ...faults(2000)], '! all such operations had ended before the first fault'],
+    [`${KNOWN}, until: 2s`, [...ok, ...faults(2000)], ONE],
+    [KNOWN, [...ok, ...faults(1005, 2000)], ONE],
+    [
+      'latency: writes, atMost: 1s',
+      [...ok, ...lost, ...faults(2000)],
+      '! no reply came after the first fault',
+    ],
+  ]);
+
   it('also if several expectations count it', () => {
     const both = judgeAll('{ answers: ok, times: 1 }, { answers: ok, client: alice, times: 1 }', ok);
     expect(both.map(({ part }) => part.outcome)).toEqual(['held', 'held']);
@@ -288,6 +314,7 @@ describe('the end of the run', () => {
   const restarted = { serversBefore: [server('DOWN')], servers: [server('FOLLOWING', 'x')] };
   const written = { serversBefore: [server('LEADING')], servers: [server('LEADING', 'x')] };
   const spread = { ...written, serversBefore: [server('LEADING'), server('LOOKING', 'x', 2)] };
+  const childless = { servers: [{ ...server('LEADING'), znode: () => ({ data: 'x', children: 0 }) }] };
   const empty = { servers: [server('STANDALONE')] };
   const create = { op: 'create', path: '/a', data: null, acl: [], flags: 0 } as const;
   const tried = (body: RequestBody): Recorded[] => request(1, 2, 'NOAUTH', body);
@@ -315,9 +342,22 @@ describe('the end of the run', () => {
     ['znode: /a', HEALED, '✔ checked on 1 server', { ...written, ...BACK }],
     ['znode: /a', HEALED, '✔ checked on 1 server', { ...spread, ...CUT_OFF }],
     ['znode: /a', HEALED, '✔ checked on 1 server', { ...restarted, ...CUT_OFF }],
+    ['znode: /a, children: 0', tried(create), '! no client tried to create a child', childless],
+    [
+      'znode: /a, children: 0',
+      tried({ op: 'multi', ops: [create, { ...create, path: '/a/b' }] }),
+      TRIED.replace(/it$/, 'a child'),
+      childless,
+    ],
+    ['znode: /a, children: 0, data: x', [], '✔ checked on 1 server', childless],
     ['znode: /a, children: 0', [], '✘ server 1: it has 1 child', written],
     ['znode: /a, exists: false', tried(create), TRIED, empty],
-    ['znode: /a, exists: false', tried({ op: 'multi', ops: [SET, create] }), TRIED, empty],
+    [
+      'znode: /a, exists: false',
+      tried({ op: 'multi', ops: [{ ...create, path: '/b' }, create] }),
+      TRIED,
+      empty,
+    ],
     ['znode: /a0000000001, exists: false', tried(create), TRIED, empty],
     ['znode: /0000000001a, exists: false', tried(create), UNTRIED, empty],
     ['znode: /a, exists: false', tried(SET), UNTRIED, empty],
