@@ -100,6 +100,18 @@ const withoutUnusedZod = {
 };
 
 /**
+ * The entry of seedrandom loads its seven generators, and sim/kernel/random.ts uses one.
+ * @type {import('rolldown').Plugin}
+ */
+const withOneGenerator = {
+  name: 'with-one-generator',
+  transform: {
+    filter: { id: /seedrandom.index\.js$/ },
+    handler: () => "exports.tychei = require('./lib/tychei');",
+  },
+};
+
+/**
  * The page leaves out the descriptions of keys, faults and settings, because only editors and the manual show them.
  * @type {import('rolldown').Plugin}
  */
@@ -117,7 +129,7 @@ async function pageScript(entry) {
   const { output } = await build({
     input: join(PAGE, entry),
     platform: 'browser',
-    plugins: [withoutFiles, withoutUnusedZod, withoutDescriptions],
+    plugins: [withoutFiles, withoutUnusedZod, withOneGenerator, withoutDescriptions],
     output: { format: 'iife', minify: true },
     write: false,
     logLevel: 'warn',

@@ -22,8 +22,8 @@ const compiled = (...words: readonly string[]): string =>
   builtOnce(['javac', ...words], (folder) => runJdk('javac', '-d', folder, ...words));
 
 /**
- * Returns the class path of Debian's ZooKeeper with these changes of Plant.java. The same changes have the same path, so
- * Zabsim weaves, checks and rewrites each build only once.
+ * Returns the class path of Debian's ZooKeeper with these changes of Plant.java. The same changes have the same path,
+ * so Zabsim weaves, checks and rewrites each build only once.
  */
 export function planted(...changes: readonly string[]): string {
   const classes = builtOnce(['planted', ...changes], (folder) => {

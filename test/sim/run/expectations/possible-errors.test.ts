@@ -21,7 +21,7 @@ const RECONFIG = "reconfig: { remove: '3' }";
 it.each([
   ['BADVERSION', 'delete: /a, version: 1', 'delete: /a'],
   ['BADVERSION', 'multi: [{ create: /b }, { delete: /a, version: 0 }]', 'multi: [{ create: /b }]'],
-  ['BADVERSION', "reconfig: { remove: '3', version: 1 }", RECONFIG],
+  ['BADVERSION', "reconfig: { remove: '3', version: '100000000' }", RECONFIG],
   ['NODEEXISTS', 'create: /a', 'create: /a, sequential: true'],
   ['NODEEXISTS', 'create: /a, ephemeral: true', 'get: /a'],
   ['NONODE', 'get: /a', 'close: session'],
