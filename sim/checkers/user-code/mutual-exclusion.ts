@@ -15,6 +15,8 @@ interface Visit extends Stay {
   readonly overlap: Micros;
   /** How long it has been excused so far. Many short visits of others add up. */
   excused: Micros;
+  /** How long it took, once it has ended. */
+  length?: Micros;
 }
 
 /** A doubt of the `late` one of two visits. */
@@ -35,8 +37,7 @@ class Section {
   entries = 0;
   /** The entries for which a client had to wait for another one. */
   handovers = 0;
-  /** Whether any visit has taken time. */
-  hasLasted = false;
+  longestStay: Micros = 0;
 }
 
 /** Why the run is no test. */
@@ -135,8 +136,12 @@ export class MutualExclusion extends CodeChecker {
 
   get #gap(): Gap | undefined {
     if (this.#withoutEnd !== undefined) return { why: this.#withoutEnd };
+    if (this.#longest !== undefined && this.#coversAllWork(this.#longest))
+      return {
+        why: `two clients were in \`${this.#longest.late.section}\`, but its overlap is longer than every stay; shorten the overlap`,
+      };
     const sections = [...this.#sections];
-    const [empty] = sections.find(([, { hasLasted }]) => !hasLasted) ?? [];
+    const [empty] = sections.find(([, { longestStay }]) => longestStay === 0) ?? [];
     if (empty !== undefined)
       return { why: `no stay in \`${empty}\` took any time; sleep between enter and leave` };
     if (this.witness !== undefined) return undefined;
@@ -152,6 +157,13 @@ export class MutualExclusion extends CodeChecker {
       why: `only one client entered \`${name}\`; let another one enter a section of the same name, if need be after a fault`,
       lacks: this.#rivals.hasAnyWaited ? 'rival' : undefined,
     };
+  }
+
+  /** The late holder has not cut its stay short, and no stay could have used the overlap up. */
+  #coversAllWork({ first, second, late }: Overlap): boolean {
+    const { longestStay } = this.#section(late.section);
+    if (late.length !== longestStay) return false;
+    return longestStay <= allowedOverlap(first, second);
   }
 
   get #allVisits(): readonly Visit[] {
@@ -209,7 +221,9 @@ export class MutualExclusion extends CodeChecker {
     for (const overlap of ended) this.#judge(overlap);
     this.#overlaps = this.#overlaps.filter((overlap) => !ended.includes(overlap));
     this.#visits.set(visit.section, this.#visits.get(visit.section)?.filter((open) => open !== visit) ?? []);
-    if (this.now > visit.since) this.#section(visit.section).hasLasted = true;
+    const section = this.#section(visit.section);
+    visit.length = this.now - visit.since;
+    section.longestStay = Math.max(section.longestStay, visit.length);
     this.#rivals.onLeft(visit);
   }
 

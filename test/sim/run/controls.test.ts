@@ -1,5 +1,12 @@
 import { expect, it } from 'vitest';
-import { nextControl, testsExclusion, withControls } from '../../../sim/run/controls.ts';
+import {
+  needsControls,
+  nextControl,
+  resultWithControls,
+  testsExclusion,
+  withControls,
+} from '../../../sim/run/controls.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import { failed, held, NeverTested, notTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
@@ -15,7 +22,8 @@ const PARTS = {
 } satisfies Record<string, PartOutcome>;
 
 type Name = keyof typeof PARTS;
-const outcomes = (names: readonly Name[]): PartOutcome[][] => names.map((name) => [PARTS[name]]);
+const outcomes = (names: readonly Name[]): PartOutcome[][] =>
+  names.map((name) => [{ ...PARTS.failed, kind: 'expectation' }, PARTS[name]]);
 const plan = planOf('{ ensemble: { servers: 1 }, duration: 1s }');
 
 it.each<[Name, Name[], string | undefined]>([
@@ -69,6 +77,32 @@ it.each<[Name[], Name]>([
   [['alone', 'held', 'alone'], 'held'],
 ])('of the runs %j, the summary keeps %s for the controls', (names, kept) => {
   const runs = new NeverTested();
-  for (const parts of outcomes(names)) runs.add(parts);
+  for (const name of names) runs.add([PARTS[name]]);
   expect(runs.summary).toMatchObject([PARTS[kept]]);
+});
+
+const promise = { name: part.name, kept: true, checked: 1 };
+const other = { ...promise, name: 'rising-tokens', notTested: 'one token' };
+const single = {
+  ...runSimulation(plan, '1'),
+  outcome: 'notTested',
+  outcomes: [PARTS.alone],
+  promises: [other, { ...promise, notTested: 'one entered' }],
+} as const;
+
+it('a single run needs controls only if a rival was kept out, and nothing is broken', () => {
+  const changes = [{}, { verdict: 'broken' }, { outcomes: [PARTS.apart] }, { outcomes: [] }] as const;
+  expect(changes.map((change) => needsControls({ ...single, ...change }))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
+
+it('a single run gets a witness only from a control that has failed', () => {
+  expect(resultWithControls(single, outcomes(['alone']))).toEqual(single);
+  const { outcome, promises } = resultWithControls(single, outcomes(['failed']));
+  expect(outcome).toBe('held');
+  expect(promises).toEqual([other, { ...promise, witness: expect.stringContaining('kept out') as unknown }]);
 });

@@ -27,6 +27,7 @@ import { type Violation, violationLines } from '../../../sim/checkers/rule.ts';
 import { wordsFor } from '../../../sim/checkers/words.ts';
 import { wordedEvidence } from '../../../sim/evidence/evidence-lines.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
+import type { CodeView } from '../../../sim/plan/client-code.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { DetailEvent } from '../../../sim/trace/detail-events.ts';
@@ -61,6 +62,7 @@ export class TraceBuilder {
       /** The first is Alice, the second Bob. */
       clients?: readonly Partial<ClientPlan>[];
       plan?: Partial<RunPlan>;
+      codeView?: CodeView | undefined;
     } = {},
   ) {
     const servers = serverSpecs(options.servers ?? 3);
@@ -69,7 +71,7 @@ export class TraceBuilder {
       clientPlan(names[i] ?? `client${i}`, servers, plan),
     );
     this.plan = runPlan(ensembleOf(servers, options.config), { clients, ...options.plan });
-    this.suite = new CheckerSuite(this.plan);
+    this.suite = new CheckerSuite(this.plan, options.codeView);
   }
 
   emit(party: Party, event: TraceEvent): this {

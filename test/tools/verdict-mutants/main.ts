@@ -47,9 +47,10 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
     sources: ['scenarios/apps/real/attribution.ts', 'scenarios/apps/real/standing.ts'],
     tests: ['test/scenarios/apps/real/standing.test.ts', 'test/scenarios/apps/real/attribution.test.ts'],
   },
+  controls: { sources: ['sim/run/controls.ts'], tests: ['test/sim/run/controls.test.ts'] },
   'user-code': {
     sources: sourcesIn('sim/checkers/user-code').filter((path) => !ONLY_WORDS.test(path)),
-    tests: ['mutual-exclusion', 'deadlines', 'code-promises', 'waits', 'code-progresses'].map(
+    tests: ['mutual-exclusion', 'deadlines', 'code-promises', 'evidence', 'waits', 'code-progresses'].map(
       (name) => `test/sim/checkers/user-code/${name}.test.ts`,
     ),
   },

@@ -46,6 +46,7 @@ describe('rising-tokens', () => {
     ['a program that reports over HTTP', HELD, (t) => use(t, APP, 90)],
     ['a client without a request', 'do not come from ZooKeeper', (t) => use(t, BOB, 90)],
     ['the clock', 'do not come from ZooKeeper', (t) => use(t.with(reads), BOB, 8)],
+    ['almost the clock', 'held', (t) => use(t.with(reads), BOB, 9)],
     ['the same client', 'no resource got tokens of two clients', (t) => use(t, ALICE, 90)],
     ['the past of the same client', 'broken', (t) => use(t, ALICE, 4)],
     [
@@ -66,6 +67,9 @@ describe('rising-tokens', () => {
 it.each<[string, string, Steps]>([
   ['a request', 'held: the code sent 1 request', (t) => t.invoke(ALICE, getDataRequest('/'))],
   ['a report', 'held', (t) => t.emit(ALICE, { type: 'reported', name: 'x', value: '1' })],
+  ['an entry', 'held', (t) => t.enter(ALICE)],
+  ['a deadline', 'held', (t) => t.emit(ALICE, { type: 'expected', name: 'x', withinMs: 1 })],
+  ['a token', 'held', (t) => t.emit(ALICE, { type: 'tokenUsed', resource: 'x', token: 1 })],
   ['only a close', 'sent no request', (t) => t.invoke(ALICE, { op: 'closeSession' })],
   ['only a request of the scenario', 'sent no request', (t) => t.invoke(APP, getDataRequest('/'))],
 ])('code-survives after %s gives: %s', (_, verdict, steps) => {
@@ -84,5 +88,31 @@ it('only runs with code have these promises, and the checks of a test have their
   const trace = setUp({ ownChecks: ['one', 'two'] });
   expect(names(trace).slice(-3)).toEqual(['code-survives', 'one', 'two']);
   trace.emit(ALICE, { type: 'reported', name: 'x', value: '1' });
+  expect(trace.checker('one').checked).toBe(1);
   expect(trace.emit(ALICE, { type: 'contradicted', check: 'two', because: 'so' }).broken).toEqual(['two']);
+});
+
+describe('a check of the end', () => {
+  const plan = { endChecks: [{ check: 'last' }] };
+
+  it.each([
+    ['last', undefined, false, undefined],
+    ['last', 'it is wrong', true, undefined],
+    ['other', 'it is wrong', false, 'the ensemble completed no write at the end, so the check did not run'],
+  ])('after the verdict of `%s`, %s, is broken: %s', (check, because, isBroken, undecided) => {
+    const trace = setUp(plan).emit(0, { type: 'endChecked', check, because }).end();
+    expect(trace.evidence('last').includes('it is wrong')).toBe(isBroken);
+    expect(trace.broken.includes('last')).toBe(isBroken);
+    expect(trace.checker('last').undecided).toBe(undecided);
+  });
+
+  it('needs a report only if it reads nothing else', () => {
+    for (const view of [undefined, {}, { readsOnlyReports: () => false }])
+      expect(new CodeTrace(plan, view).checker('last').notTested).toBeUndefined();
+    const trace = new CodeTrace(plan, { readsOnlyReports: () => true });
+    expect(trace.checker('last').notTested).toBe('no client reported anything');
+    expect(
+      trace.emit(ALICE, { type: 'reported', name: 'x', value: '1' }).checker('last').notTested,
+    ).toBeUndefined();
+  });
 });

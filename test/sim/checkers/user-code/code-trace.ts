@@ -4,6 +4,8 @@ import { clientAddress } from '../../../../protocol/config.ts';
 import type { TxnBody } from '../../../../protocol/database/txn.ts';
 import { sessionId, type SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
+import type { CodeView } from '../../../../sim/plan/client-code.ts';
+import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { FaultKind } from '../../../../sim/plan/fault-plan.ts';
 import { clientIndex, clientParty, ENVIRONMENT, type Party } from '../../../../sim/trace/party.ts';
 import { ALICE, BOB, TraceBuilder } from '../../../support/sim/trace-builder.ts';
@@ -20,8 +22,14 @@ const sessionOf = (client: Party): SessionId => sessionId(`0x${clientIndex(clien
 export class CodeTrace extends TraceBuilder {
   #zxid: Zxid = NO_TXNS;
 
-  constructor() {
-    super({ clients: [{ code: [] }, { code: [] }, {}], plan: { durationMs: RUN_MS } });
+  constructor(plan: Partial<RunPlan> = {}, view?: Partial<CodeView>) {
+    const codeView = view && {
+      awaitedBy: () => undefined,
+      placeOf: () => undefined,
+      hints: () => [],
+      ...view,
+    };
+    super({ clients: [{ code: [] }, { code: [] }, {}], plan: { durationMs: RUN_MS, ...plan }, codeView });
     this.lead(1, 1);
     for (const client of [ALICE, BOB, APP])
       this.does(client, { type: 'createSession', timeOut: RUN_MS }).is(client, 'SyncConnected');

@@ -79,6 +79,12 @@ describe('the clock of a deadline', () => {
     ['a fault without a target', false, (t) => t.is(ALICE, 'Closed').strike('pause')],
     ['a slow link to a spare server', false, (t) => t.strike('link', 1, 3)],
     ['slow links to all followers', true, (t) => t.strike('link', 1, 2, 3)],
+    ['a slow link of a client to a spare server', true, (t) => t.strike('link', 3, ALICE)],
+    [
+      'a pause of the server of one of two sessions',
+      true,
+      (t) => t.with(moves).is(BOB, 'SyncConnected', NEW).strike('pause', 3),
+    ],
     ['a slow link of the client', true, (t) => t.strike('link', 1, ALICE)],
     [
       'any fault while a client looks for a server',
@@ -108,6 +114,8 @@ describe('the clock of a deadline', () => {
     ['that crash, before a reconnect', false, (t) => t.crash(3).is(ALICE, 'SyncConnected')],
     ['the crash of a server that did not serve', false, (t) => t.crash(1), (t) => t.crash(1)],
     ['the return of a quorum', true, (t) => t.serve(2), (t) => t.crash(2).crash(3)],
+    ['the end of its service', true, (t) => t.emit(1, { type: 'stoppedServing', reason: '' })],
+    ['the end of a fault that did not last', false, (t) => t.heal('clock', 3)],
     ['an expiry', true, (t) => t.strike('expire', BOB)],
     ['the end of a spare pause', false, (t) => t.heal('pause', 3), (t) => t.strike('pause', 3)],
     [
@@ -157,6 +165,35 @@ describe('a deadline of 100 ms', () => {
     ['is never met', 'neither met nor due', (t) => t.crash(ALICE).wait(500)],
     ['passes before a crash', 'broken', (t) => t.wait(100).crash(ALICE)],
     ['passes after the crash of another', 'broken', (t) => t.crash(BOB).wait(100)],
+    [
+      'is lengthened during a fault',
+      'broken',
+      (t) => t.strike('pause', 1).with(within(900)).heal('pause', 1).wait(200).with(done),
+    ],
+    [
+      'is repeated during a fault',
+      'met late',
+      (t) => t.strike('pause', 1).wait(200).with(within()).with(done),
+    ],
+    [
+      'is followed by a short one of another client',
+      'still open after 0.000 s',
+      (t) => t.with(done).with(within(0, BOB)).atOnce(),
+    ],
+    [
+      'stands beside one that ends with the run',
+      'ends after the run',
+      (t) =>
+        t
+          .with(done)
+          .with(within(RUN_MS - t.records.length - 1, BOB, 'work'))
+          .enter(BOB),
+    ],
+    [
+      'is shortened during a fault',
+      'broken',
+      (t) => t.strike('pause', 1).with(within(10)).heal('pause', 1).wait(20).with(done),
+    ],
     ['is shortened', 'broken', (t) => t.with(within(10)).wait(20).with(done)],
     ['is postponed by a shorter one', 'broken', (t) => t.wait(80).with(within(90)).wait(30).with(done)],
     ['is open for the next round', 'held', (t) => t.with(again).wait(99)],
@@ -191,4 +228,15 @@ describe('a deadline of 100 ms', () => {
   ])('that %s gives: %s', (_, verdict, steps) => {
     expect(new CodeTrace().with(within()).with(steps).settle().verdictOf(NAME)).toContain(verdict);
   });
+});
+
+it('a deadline of a program that reports over HTTP is missed at the next packet', () => {
+  const trace = new CodeTrace().with(within(100, APP - 2)).wait(100);
+  expect(
+    trace.emit(1, { type: 'delivered', from: APP, connection: 1, packet: { type: 'isro' } }).breaks(NAME),
+  ).toBe(true);
+});
+
+it('the witness of a deadline that was met in time speaks of no faults', () => {
+  expect(new CodeTrace().with(within()).wait(99).with(done).verdictOf(NAME)).toMatch(/0.100 s$/);
 });

@@ -138,6 +138,21 @@ describe('an overlap of 100 ms', () => {
     ],
     ['an expiry of its last process', false, (t) => t.with(expires).crash(ALICE).start(ALICE)],
     ['an unnoticed change', true, (t) => t.with(reads).with(sets).wait(500)],
+    [
+      'a change of its own znode that it has read',
+      false,
+      (t) => t.with(owns('/l')).does(APP, setDataTxn('/l', 1)).asks(ALICE, read('/l')),
+    ],
+    [
+      'a replaced znode that it has just missed',
+      true,
+      (t) => t.asks(ALICE, read('/l')).with(loses('/l')).with(creates('/l')).asks(ALICE, read('/l')),
+    ],
+    [
+      'a change long after a loss',
+      true,
+      (t) => t.with(loses('/l')).asks(ALICE, read('/l')).wait(200).with(creates('/l')),
+    ],
     ['a change that it has read', false, (t) => t.with(reads).with(sets).with(reads)],
     [
       'a change that a stale read has missed',
@@ -185,6 +200,30 @@ describe('an overlap of 100 ms', () => {
     ['its predecessor goes', false, (t) => t.with(creates(PLACE)).asks(ALICE, read(PLACE)), deletes(PLACE)],
     ['another joins its queue', false, lists(false), creates(PLACE)],
     ['another joins a queue that it watches', true, lists(true), creates(PLACE)],
+    [
+      'a member joins its list of getChildren2',
+      true,
+      (t) => t.asks(ALICE, { ...list(false), op: 'getChildren2' }),
+      creates('/q/bob'),
+    ],
+    ['a private znode joins its list', false, lists(true), creates('/q/~zabsim1~a')],
+    ['its container is removed', true, reads, (t) => t.does(APP, { type: 'deleteContainer', path: '/q' })],
+    ['a new leader commits a change', true, reads, (t) => t.flush(t.propose(SET).zxid).lead(2, 2)],
+    [
+      'another deletes a place that it has only set',
+      false,
+      (t) => t.with(creates(PLACE)).does(ALICE, setDataTxn(PLACE, 1)),
+      deletes(PLACE),
+    ],
+    [
+      'another takes the znode of its closed session',
+      false,
+      (t) => [
+        t.with(owns('/l')).invoke(ALICE, { op: 'closeSession' }),
+        t.does(ALICE, { ...CLOSE, paths: ['/l'] }),
+      ],
+      creates('/l'),
+    ],
     ['a member joins its list', true, lists(false), creates('/q/bob')],
     [
       'a member of its list expires',
@@ -256,6 +295,11 @@ describe('an overlap of 100 ms', () => {
     },
   );
 
+  it('is not excused by a change of the first that the second never looks at', () => {
+    const trace = setUp().asks(BOB, read('/q')).does(ALICE, SET).enter(ALICE, 100).enter(BOB);
+    expect(trace.leave(ALICE).breaks(NAME)).toBe(true);
+  });
+
   it('of programs that report over HTTP needs a cause in any client', () => {
     const after = (steps: Steps): boolean => setUp().enter(ONE, 100).with(steps).enter(TWO).breaks(NAME);
     expect([after(expires), after((t) => t.pause(1))]).toEqual([false, true]);
@@ -308,6 +352,7 @@ describe('a run is a test', () => {
     ],
     ['one is alone', (t) => t.asks(ALICE, takes).with(frees).asks(ALICE, takes).enter(ALICE), ALONE],
     ['only a client without code has asked', (t) => t.asks(APP, takes), ALONE],
+    ['the second wants another znode', (t) => t.asks(BOB, read('/q')), ALONE],
     ['the second is kept out', tries, ALONE, 'rival'],
     [
       'each has its own section',
@@ -331,6 +376,80 @@ describe('a run is a test', () => {
     expect(trace.verdictOf(NAME)).toContain(verdict);
   });
 
+  it.each<[string, string | undefined, () => CodeTrace]>([
+    ['a lock', 'rival', () => setUp().asks(ALICE, takes).with(tries).enter(ALICE)],
+    [
+      'trees of their own',
+      undefined,
+      () => new CodeTrace({ control: 'trees' }).asks(ALICE, takes).with(tries).enter(ALICE),
+    ],
+    [
+      'the configuration',
+      undefined,
+      () => setUp().asks(ALICE, read('/zookeeper/config')).asks(BOB, read('/zookeeper/config')).enter(ALICE),
+    ],
+    [
+      'a lock during an empty stay',
+      undefined,
+      () => setUp().enter(ALICE).leave(ALICE).asks(ALICE, takes).with(tries).enter(ALICE).atOnce(),
+    ],
+    ['its own persistent znode', undefined, () => holding().asks(ALICE, createRequest('/l'))],
+    [
+      'a parent, just before the entry',
+      undefined,
+      () => setUp().with(reads).asks(BOB, createRequest('/q')).atOnce().enter(ALICE),
+    ],
+    [
+      'a znode that changed just before the entry',
+      'meeting',
+      () => {
+        const trace = setUp().with(reads).asks(BOB, read('/q'));
+        trace
+          .commit(trace.propose(setDataTxn('/q', 1)).zxid)
+          .atOnce()
+          .enter(ALICE);
+        return trace.leave(ALICE).asks(BOB, read('/q')).enter(BOB);
+      },
+    ],
+    [
+      'nothing, beside a section of one',
+      'meeting',
+      () => setUp().enter(BOB, 0, 'own').enter(ALICE).leave(ALICE).enter(BOB),
+    ],
+  ])('not if clients only ask for %s; it then lacks: %s', (_, lacks, trace) => {
+    expect(trace().settle().checker(NAME).lacks).toBe(lacks);
+  });
+
+  it.each<[string, Steps]>([
+    ['a pause', (t) => t.pause(ALICE).resume(ALICE)],
+    ['a fault of its clock', (t) => t.strike('clock', ALICE)],
+    ['the loss of its connection', disconnects],
+    ['the end of its session', expires],
+  ])('whose witness names %s, and counts the entries into the empty section', (cause, steps) => {
+    const trace = setUp()
+      .enter(ALICE, 100)
+      .wait(200)
+      .with(steps)
+      .enter(ONE)
+      .wait(9)
+      .leave(ALICE)
+      .enter(ALICE, 100)
+      .leave(ALICE);
+    expect(trace.checker(NAME)).toMatchObject({
+      checked: 1,
+      witness: `2 clients entered \`work\` 3 times; the longest overlap was 0.010 s, of alice after ${cause}`,
+    });
+  });
+
+  it.each([
+    [99, HELD],
+    [100, NO_WAIT],
+  ])('or not, if the second has used %i other znodes since it asked', (count, verdict) => {
+    const trace = holding().with(tries);
+    for (let number = 0; number < count; number++) trace.asks(BOB, read(`/other-${number}`));
+    expect(trace.with(follows).verdictOf(NAME)).toContain(verdict);
+  });
+
   it('only if a stay takes time', () => {
     const trace = setUp().with(owns('/l')).asks(ALICE, takes).with(tries).enter(ALICE).atOnce().with(follows);
     expect(trace.atOnce().leave(BOB).verdictOf(NAME)).toContain('no stay in `work` took any time');
@@ -341,6 +460,18 @@ describe('a run is a test', () => {
     expect([verdict(RUN_MS - 1), verdict(RUN_MS)]).toEqual([HELD, expect.stringContaining('the whole run')]);
   });
 
+  it.each([
+    [100, 0, 'longer than every stay'],
+    [101, 0, HELD],
+    [50, 30, HELD],
+  ])('or not, if a late holder stays for %i ms, and the second for %i ms more', (ms, moreMs, verdict) => {
+    const trace = holding(100);
+    const { length: before } = trace.records;
+    trace.with(deletes('/l')).with(tries).enter(BOB);
+    trace.wait(ms - 1 - (trace.records.length - before)).leave(ALICE);
+    expect(trace.wait(moreMs).leave(BOB).verdictOf(NAME)).toContain(verdict);
+  });
+
   it('with the longest overlap and its most telling cause as the witness', () => {
     const trace = holding(100)
       .with(disconnects)
@@ -349,7 +480,7 @@ describe('a run is a test', () => {
       .enter(BOB)
       .wait(39)
       .pause(ALICE);
-    expect(trace.settle().verdictOf(NAME)).toBe(
+    expect(trace.wait(100).settle().verdictOf(NAME)).toBe(
       `${HELD}; the longest overlap was 0.040 s, of alice after the loss of /l`,
     );
   });
