@@ -5,7 +5,7 @@ import { FEW_KEYS, validate } from '../yaml/validate.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { mappingOf, take } from './guess.ts';
 import { type Hint, lineAt, reword } from './rewording.ts';
-import { ADVICE, ourWord, TARGET } from './usual-words.ts';
+import { ADVICE, ADVICE_ON_SETTINGS, ourWord, TARGET } from './usual-words.ts';
 
 /** Nobody guesses a file with more characters of data, and each further look at it takes time. */
 const LARGEST_GUESS = 50_000;
@@ -80,8 +80,8 @@ function correctShape(source: YamlSource, schema: z.ZodType): readonly Problem[]
 
 function withAdvice(source: YamlSource, problem: Problem): Problem {
   const { path, isKey } = source.subjectOf(problem);
-  const isOfEntry = isKey && HARMLESS.has(path.at(-3));
-  const advice = isOfEntry ? ourWord(String(path.at(-1)), ADVICE) : undefined;
+  const isOfEntry = HARMLESS.has(path.at(-3));
+  const advice = isKey ? ourWord(String(path.at(-1)), isOfEntry ? ADVICE : ADVICE_ON_SETTINGS) : undefined;
   return advice === undefined ? problem : source.keyProblem(path, problem.message, advice);
 }
 

@@ -1,3 +1,4 @@
+import { ErrorCode } from '../../../protocol/errors.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
 import { type Guess, isMapping, itemsOf, mappingOf, msOf } from './guess.ts';
 import { partsOf, PROMISED, SUBJECTS } from './usual-words.ts';
@@ -116,12 +117,17 @@ const answers =
     ...window,
   });
 
+const errorIn = ({ words }: Phrase): string | undefined =>
+  Object.keys(ErrorCode).find(
+    (name) => name !== 'OK' && words.replaceAll(' ', '').includes(name.toLowerCase()),
+  );
+
 const WRITERS: Readonly<Record<keyof typeof SUBJECTS, (phrase: Phrase) => Guess | undefined>> = {
   expiry,
   leader,
   latency,
   outage,
-  errors: answers('failed'),
+  errors: (phrase) => answers(errorIn(phrase) ?? 'failed')(phrase),
   // ZooKeeper allows stale reads, and no count of answers says anything about them or about latency.
   successes: (phrase) => (/stale|latenc|outage/.test(phrase.words) ? undefined : answers('ok')(phrase)),
   watch: ({ path, client, count, window }) => ({ watch: 'any', path, client, ...count, ...window }),

@@ -163,7 +163,16 @@ export const ADVICE: UsualWords = {
   '`oneWay: true`, for the direction from the first side to the second': 'direction',
   'a fault of its own for one port: `{ at: 5s, refuse: zk1, port: election, for: 10s }`': 'port ports',
   'no `at`: what is counted has `from` and `until`, and states are judged at the end': 'at',
+  'the fault `deletePod`, and `dns` at the top level': 'newAddress newIp address ip',
   'no `for`, because this is over at once': 'for',
+};
+
+/** The same for keys outside of the lists. */
+export const ADVICE_ON_SETTINGS: UsualWords = {
+  '`snapRetainCount: 3` and `purgeInterval: 1h` in the ensemble':
+    'autopurge autopurge.purgeInterval autopurge.snapRetainCount',
+  '`data: { size: 500MB }` at the top level': 'dataSize snapshotSize treeSize',
+  'no such key, because only the fault `fullDisk` fills a disk': 'diskSize',
 };
 
 /** Expectations are guessed as whole phrases, so patterns find their subjects among the words. */

@@ -66,6 +66,7 @@ describe('a guess gets a line that can be pasted', () => {
     ['{ leader: none, from: 5s }', 'leader: any, times: 0, from: 5s'],
     ['{ readOutage: { atMost: 5s } }', 'outage: { atMost: 5s }, of: reads'],
     ['{ outage: { atMost: 5s, of: reads } }', 'outage: { atMost: 5s }, of: reads'],
+    ['{ error: ConnectionLoss }', 'answers: CONNECTIONLOSS'],
     ['recovers', 'live: true'],
   ])('for the expectation %s', (guess, line) => {
     expect(linesFor(`${APP}timeline: [{ at: 4s, crash: leader }]\nexpect: [${guess}]`)).toEqual([
@@ -172,6 +173,7 @@ describe('one message', () => {
 
 it.each([
   ['timeline: [{ at: 5s, link: zk1, loss: 100%, port: 3888 }]', 'refuse: zk1, port: election'],
+  ['dataSize: 500MB', 'data: { size: 500MB }'],
   ['expect: [{ server: zk1, state: FOLLOWING, at: 5s }]', 'states are judged at the end'],
 ])('%s is told the way', (guess, advice) => {
   expect(problemsOf(APP + guess)).toMatchObject([{ expected: expect.stringContaining(advice) as string }]);
