@@ -116,7 +116,7 @@ const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
       type: ['SyncConnected', 'ConnectedReadOnly', 'Disconnected', 'Expired', 'Closed', 'AuthFailed'],
       is: 'required',
     },
-    client: { type: someClient, is: 'required' },
+    client,
     heard: { type: z.boolean(), description: 'An expiry counts only when the client hears of it.' },
   }),
   latency: other('How long clients waited for replies.', {
@@ -231,7 +231,7 @@ export function withHeardExpiries(expectations: readonly Expectation[], clients:
   const news = required.filter((one) => one.kind === 'session').filter(({ state }) => state === 'Expired');
   return expectations.map((one) => {
     if (one.kind !== 'session' || one.state !== 'Expired') return one;
-    if (one.max > 0 || one.heard !== undefined) return one;
+    if (one.max > 0 || one.heard !== undefined || one.client === undefined) return one;
     if (!events.some(({ fromMs, untilMs }) => fromMs >= one.fromMs && untilMs <= one.untilMs)) return one;
     const isHeardLater = news.some(({ client, fromMs }) => client === one.client && fromMs >= one.untilMs);
     return clients === 1 || isHeardLater ? { ...one, heard: true } : one;

@@ -43,6 +43,7 @@ export class Obstacles {
   #refusal: Refusal | undefined;
   #suspects: readonly Cause[] = [];
   #hasBeenServed = false;
+  #hungUpAt: Micros | undefined;
   /** When the service began, or when its start was disturbed for so long that this counts as an outage. */
   startedAt: Micros = 0;
 
@@ -55,11 +56,14 @@ export class Obstacles {
 
   /** Sets the obstacle that applies from now on. Undefined means that there is service. */
   set(at: Micros, why: Obstacle | undefined, refusal?: Refusal): void {
+    const isStillHindered = why !== undefined && why !== 'connection';
+    const since = isStillHindered ? (this.#hungUpAt ?? at) : at;
+    this.#hungUpAt = undefined;
     if (why === undefined && !this.#hasBeenServed) this.#onFirstService(at);
     if (why === this.#why) return;
     if (this.#why === undefined) this.#interruptedAt = at;
     this.#close(at, why === undefined);
-    this.#since = at;
+    this.#since = since;
     this.#why = why;
     this.#refusal = refusal;
   }
@@ -85,8 +89,13 @@ export class Obstacles {
     return this.#since;
   }
 
-  /** The client needs no service from now on. That ends an obstacle, but does not count as the first service. */
-  pause(at: Micros): void {
+  /**
+   * The client needs no service from now on. That ends an obstacle, but does not count as the first service. A real
+   * library also hangs up between two attempts, and only the next attempt shows that it has waited all the time.
+   */
+  pause(at: Micros, mayTryAgain = false): void {
+    if (!mayTryAgain) this.#hungUpAt = undefined;
+    else if (this.isInterrupted) this.#hungUpAt = at;
     this.#close(at);
     this.#why = undefined;
   }

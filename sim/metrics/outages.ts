@@ -1,6 +1,7 @@
 import type { PacketType } from '../../protocol/packets.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { RequestKind } from '../plan/plan.ts';
+import type { Client } from '../process/processes.ts';
 import type { Cause } from '../trace/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
@@ -187,7 +188,7 @@ export class Outages implements TraceSink {
     for (const kind of KINDS) {
       const obstacles = record[kind];
       const why = service?.[kind];
-      if (service === undefined) obstacles.pause(now);
+      if (service === undefined) obstacles.pause(now, mayTryAgain(client));
       else obstacles.set(now, why, service.refusal);
       // While the ensemble has no service, the client's obstacle is no outage of its own.
       if (why === undefined || this.#state[kind] !== undefined) continue;
@@ -315,6 +316,9 @@ export class Outages implements TraceSink {
     return cause === undefined ? outage : { ...outage, cause, otherCauses };
   }
 }
+
+const mayTryAgain = (client: Client): boolean =>
+  'hasOwnLibrary' in client && client.hasOwnLibrary && client.isUp && !client.isPaused;
 
 const isLong = ({ from, to }: Interruption): boolean => to - from >= MIN_OUTAGE;
 

@@ -57,7 +57,7 @@ export interface RunPlan {
   readonly dns?: DnsPlan | undefined;
   readonly clients: readonly ClientPlan[];
   readonly timeline: readonly TimelineEntry[];
-  /** A person wrote the plan, so the result names the faults and the single steps of clients that had no effect. */
+  /** A person wrote the plan, so the result names the faults and the steps of clients that had no effect. */
   readonly idleFaults?: 'reported' | undefined;
   readonly expectations: readonly Expectation[];
   readonly captions?: readonly Caption[] | undefined;
@@ -213,7 +213,7 @@ export type Expectation = { readonly text: string; readonly source: string } & (
     } & WindowAndCount)
   | ({
       readonly kind: 'session';
-      readonly client: string;
+      readonly client: string | undefined;
       readonly state: KeeperState;
       /** An expiry counts only when the client hears of it. */
       readonly heard?: boolean | undefined;

@@ -25,7 +25,7 @@ import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
 export interface RunFacts {
   /** In the order of the plan. */
   readonly expectations?: readonly PartOutcome[];
-  /** The single steps of clients that a person has written. */
+  /** The steps of clients that a person has written. */
   readonly steps?: readonly PartOutcome[];
   /** The texts of the faults that a person has written. */
   readonly faults?: readonly string[];

@@ -11,7 +11,7 @@ import { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
 import { watchExpectations } from './expectations/expectations.ts';
 import { RunObserver, serverStateOf } from './expectations/run-observer.ts';
-import { type StepOf, watchSteps } from './expectations/single-steps.ts';
+import { type StepOf, watchSteps } from './expectations/steps.ts';
 import type { PartOutcome } from '../trace/outcome.ts';
 import { clientIndex } from '../trace/party.ts';
 import { AbsentServers } from '../metrics/absent-servers.ts';

@@ -38,8 +38,12 @@ export function expectationText(expectation: ExpectationPlan, nameOf: NameOf): s
         ? sentenceOfAny('client', sees, expectation)
         : sentenceOf(expectation.client, sees, expectation);
     }
-    case 'session':
-      return sentenceOf(expectation.client, `sees the session state ${expectation.state}`, expectation);
+    case 'session': {
+      const sees = `sees the session state ${expectation.state}`;
+      return expectation.client === undefined
+        ? sentenceOfAny('client', sees, expectation)
+        : sentenceOf(expectation.client, sees, expectation);
+    }
     case 'latency':
       return latencyText(expectation);
     case 'znode':

@@ -1,15 +1,17 @@
 /** Judges the expectations that count events: of leaders, of any type, of watches and of sessions. */
 import { isSessionOver, type KeeperState } from '../../../protocol/client-events.ts';
+import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { WatchRegistrations } from '../../../protocol/client/watch-registrations.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { duration } from '../../kernel/numbers.ts';
 import { FOR_EVER } from '../../plan/plan-defaults.ts';
-import type { Window } from '../../plan/text/expectations.ts';
+import type { Window, WindowAndCount } from '../../plan/text/expectations.ts';
 import { matchesFields } from '../../trace/event-fields.ts';
 import { definitionOf } from '../../trace/event-kinds.ts';
 import { type Decision, held, notTested } from '../../trace/outcome.ts';
 import { isServer, type Party } from '../../trace/party.ts';
+import type { Outage } from '../../trace/result.ts';
 import type { TraceEventType } from '../../trace/trace-events.ts';
 import { EventCounter, isInWindow, msInWindow, TimeInState } from './event-counter.ts';
 import type { EndOfRun, ExpectationOf, Judge } from './judge.ts';
@@ -22,8 +24,20 @@ export const judgeLeader: Judge<'leader'> = (expectation, run) => {
   const counter = new EventCounter(expectation, run);
   const chance = whileRunning(expectation, run);
   run.on('established', expectation.server, (_, atMs) => counter.add(atMs));
-  return (end) => counter.decide(chance(end));
+  return (end) => {
+    const isOpen = expectation.untilMs === FOR_EVER && end.outages.some(isUnnoticed);
+    return counter.decide(isOpen ? UNNOTICED : chance(end));
+  };
 };
+
+const UNNOTICED = notTested(
+  'the scenario ended before the servers had noticed a failure; give it a longer duration',
+);
+
+function isUnnoticed({ ensemble, toMs, causes }: Outage): boolean {
+  if (!ensemble || toMs !== undefined) return false;
+  return causes.every(({ why }) => why === 'detection');
+}
 
 /**
  * These events also count after the scenario. Those of settling happen at no other time, and a server that exits then
@@ -89,7 +103,7 @@ const judgeExpiries: Judge<'session'> = (expectation, run) => {
     if (state === 'Expired') heard.push({ sessionId, atMs });
   });
   return (end) => {
-    const own = end.expiredSessions.filter(({ client }) => client === expectation.client);
+    const own = end.expiredSessions.filter(({ client }) => client === (expectation.client ?? client));
     const unheard = new Map(own.map(({ sessionId, atMs }) => [sessionId, atMs]));
     const times = heard.map(({ sessionId, atMs }) => {
       const expiredMs = unheard.get(sessionId) ?? atMs;
@@ -127,14 +141,13 @@ function whileRunning(expectation: ExpectationOf<'leader' | 'event'>, run: RunOb
 
 function whileConnected(expectation: ExpectationOf<'session'>, run: RunObserver): Chance {
   const time = new TimeInState(expectation, run);
-  const sessions = new Set<SessionId>();
-  run.onClient('keeperState', expectation.client, ({ state, sessionId }, atMs) => {
-    sessions.add(sessionId);
+  const owners = new Map<SessionId, Party>();
+  run.onClient('keeperState', expectation.client, ({ state, sessionId }, atMs, party) => {
+    owners.set(sessionId, party);
     time.set(sessionId, isConnected(state), atMs);
   });
-  run.onClient('crashed', expectation.client, (_, atMs) => {
-    for (const sessionId of sessions) time.set(sessionId, false, atMs);
-    sessions.clear();
+  run.onClient('crashed', expectation.client, (_, atMs, party) => {
+    for (const [sessionId, owner] of owners) if (owner === party) time.set(sessionId, false, atMs);
   });
   return () => time.chance('with a connection', 'the client had no connection in that time');
 }
@@ -182,7 +195,7 @@ function chanceOfExpiry(window: Window, client: string | undefined, run: RunObse
 
 /** Follows the watches of clients as their libraries do. */
 function whileWatching(
-  wanted: Window & Partial<Pick<ExpectationOf<'watch'>, 'client' | 'eventType' | 'path'>>,
+  wanted: WindowAndCount & Partial<Pick<ExpectationOf<'watch'>, 'client' | 'eventType' | 'path'>>,
   run: RunObserver,
 ): Chance {
   const { client, eventType, path } = wanted;
@@ -196,8 +209,10 @@ function whileWatching(
     watches.delete(party);
     update(party, atMs);
   };
+  let mostEvents = 0;
   run.onRequest(client, ({ party, body, answer, atMs }) => {
     if (answer === undefined) return;
+    mostEvents += eventsOf(body);
     watchesOf(party).onAnswer(body, answer.err);
     update(party, atMs);
   });
@@ -209,5 +224,15 @@ function whileWatching(
   run.onClient('keeperState', client, ({ state }, atMs, party) => {
     if (isSessionOver(state)) forget(party, atMs);
   });
-  return () => time.chance('with such a watch', 'no watch that gives such an event was set in that time');
+  return () => {
+    const chance = time.chance('with such a watch', 'no watch that gives such an event was set in that time');
+    if (chance.outcome !== 'held' || mostEvents > wanted.max) return chance;
+    return notTested('a watch fires only once, and too few were set to pass that limit');
+  };
+}
+
+/** How many events the watch of a request can give. */
+function eventsOf(body: RequestBody): number {
+  if (body.op === 'addWatch') return Infinity;
+  return Number('watch' in body && body.watch);
 }

@@ -1,14 +1,15 @@
-/** A step that a client takes only once is a part of the story, like a fault. So one that never happens is named. */
+/** Each step of a client is a part of the story, like a fault. So one that never happens is named. */
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { ErrorCode, errorName } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { counted, cutList, duration } from '../../kernel/numbers.ts';
 import type { Activity } from '../../plan/client-plan.ts';
+import { definitionOf, OPERATION_KINDS } from '../../plan/operations.ts';
 import type { Expectation, RunPlan } from '../../plan/plan.ts';
 import { timeText } from '../../plan/text/quantities.ts';
-import { errorOfAnswer, outcomeOfAnswer } from '../../trace/answers.ts';
+import { errorOfAnswer, hasReply, outcomeOfAnswer } from '../../trace/answers.ts';
 import { type Decision, held, notTested, type PartOutcome } from '../../trace/outcome.ts';
-import { clientIndex, type Party } from '../../trace/party.ts';
+import type { Party } from '../../trace/party.ts';
 import { isInWindow } from './event-counter.ts';
 import { mayCreate } from './final-judges.ts';
 import { hasResult } from './request-judges.ts';
@@ -27,6 +28,8 @@ const MOST_NAMED = 2;
 
 /** Returns a function that gives the outcomes of the steps when the run is over. Equal steps of clients share one. */
 export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () => readonly PartOutcome[] {
+  const expectationsOf = byClient(plan.expectations);
+  const repeated = new RepeatedSteps();
   const groups = new Map<string, Step[]>();
   const ofClients = plan.clients.map(({ name, activities, code }) => {
     const single = code === undefined ? activities.filter(({ repeat }) => repeat.kind === 'once') : [];
@@ -36,16 +39,51 @@ export function watchSteps(plan: RunPlan, run: RunObserver, stepOf: StepOf): () 
     for (const [activity, step] of steps) getOrAdd(groups, stepText(activity), () => []).push(step);
     return steps;
   });
-  if (groups.size > 0)
-    run.onRequest(undefined, (request) => {
+  plan.clients.forEach(({ name, activities, code }, index) => {
+    if (activities.length === 0 || code !== undefined) return;
+    const expectations = expectationsOf(name);
+    run.onRequest(name, (request) => {
       const activity = stepOf(request.party, request.body);
-      if (activity !== undefined)
-        ofClients[clientIndex(request.party)]?.get(activity)?.requests.push(request);
+      if (activity === undefined) repeated.add(request, expectations);
+      else ofClients[index]?.get(activity)?.requests.push(request);
     });
-  return () => {
-    const wanted = byClient(plan.expectations);
-    return [...groups].map(([text, steps]) => partOf(text, steps, wanted));
-  };
+  });
+  return () => [
+    ...[...groups].map(([text, steps]) => partOf(text, steps, expectationsOf)),
+    ...repeated.parts,
+  ];
+}
+
+const WORDS = new Map(
+  OPERATION_KINDS.map(definitionOf).flatMap(({ word, requests }) => requests.map((op) => [op, word])),
+);
+
+/** The word that a scenario has for the request. */
+const wordOf = ({ op }: RequestBody): string => WORDS.get(op) ?? op;
+
+/** A step that repeats may often be refused. It is named only if the servers have refused it every time. */
+class RepeatedSteps {
+  readonly #decisions = new Map<string, Decision>();
+
+  add(request: EndedRequest, expectations: readonly Expectation[]): void {
+    const { body, answer, atEnd } = request;
+    if (answer === undefined || atEnd === 'stuck') return;
+    if (!hasReply(answer)) return;
+    // Repetitions, and the clients of a group, differ in the numbers in their paths.
+    const text = 'path' in body ? `${wordOf(body)} ${body.path.replace(/\d+/g, '{n}')}` : wordOf(body);
+    if (this.#decisions.get(text)?.outcome === 'held') return;
+    // A client that waits for a lock gets NODEEXISTS again and again.
+    const isUseful = answer.err === ErrorCode.NODEEXISTS || isAccepted(request, expectations);
+    this.#decisions.set(text, isUseful ? accepted(request) : refused(request));
+  }
+
+  get parts(): readonly PartOutcome[] {
+    return [...this.#decisions].map(([text, decision]) => ({
+      kind: 'clients',
+      name: `the repeated \`${text}\``,
+      ...decision,
+    }));
+  }
 }
 
 type ExpectationsOf = (client: string) => readonly Expectation[];
@@ -58,7 +96,7 @@ function byClient(expectations: readonly Expectation[]): ExpectationsOf {
 }
 
 const stepText = ({ operation, startMs }: Activity): string =>
-  `the step \`${operation.op}${'path' in operation ? ` ${operation.path}` : ''}\` at ${timeText(startMs)}`;
+  `the step \`${definitionOf(operation.op).word}${'path' in operation ? ` ${operation.path}` : ''}\` at ${timeText(startMs)}`;
 
 function partOf(text: string, steps: readonly Step[], expectationsOf: ExpectationsOf): PartOutcome {
   const clients = cutList([...new Set(steps.map(({ client }) => client))], MOST_NAMED);
@@ -80,13 +118,21 @@ function fateOf(
 ): Decision | undefined {
   const last = requests.at(-1);
   if (last === undefined) return notTested('its client never came to it');
-  const done = requests.find((one) => isDone(one) || expectations.some((wanted) => expects(wanted, one)));
-  if (done !== undefined)
-    return held(`${endingOf(done)} at ${duration(done.atMs)}`, { count: 1, atMs: done.atMs });
+  const done = requests.find((request) => isAccepted(request, expectations));
+  if (done !== undefined) return accepted(done);
   if (last.atEnd === 'stuck') return notTested('it had no answer when the scenario ended');
   if (requests.some(mayHaveHappened)) return undefined;
-  return notTested(`${endingOf(last)}; if that is meant, expect \`answers: ${resultOf(last)}\``);
+  return refused(last);
 }
+
+const isAccepted = (request: EndedRequest, expectations: readonly Expectation[]): boolean =>
+  isDone(request) || expectations.some((wanted) => expects(wanted, request));
+
+const accepted = (request: EndedRequest): Decision =>
+  held(`${endingOf(request)} at ${duration(request.atMs)}`, { count: 1, atMs: request.atMs });
+
+const refused = (request: EndedRequest): Decision =>
+  notTested(`${endingOf(request)}; if that is meant, expect \`answers: ${resultOf(request)}\``);
 
 const resultOf = ({ answer }: EndedRequest): string =>
   answer === undefined ? 'unknown' : errorName(errorOfAnswer(answer));

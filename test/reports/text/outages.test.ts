@@ -125,7 +125,7 @@ describe('the cause of an outage', () => {
 
   it('is the length of a reply, for a client that only reads', () => {
     expect(runOf('reply-too-long').text).toMatch(
-      /^lister could not read 10 times .* the reply to getChildren \/q has 8,020 bytes, more than the jute.maxbuffer of lister \(4,096\)\. Raise jute.maxbuffer on the client from 4,096 to 16,384 bytes: then this outage does not happen\./,
+      /^lister could not read from 10.0 s to 19.6 s \(9.6 s\): the reply to getChildren \/q has 8,020 bytes, more than the jute.maxbuffer of lister \(4,096\)\. Raise jute.maxbuffer on the client from 4,096 to 16,384 bytes: then this outage does not happen\./,
     );
   });
 

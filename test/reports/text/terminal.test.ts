@@ -215,11 +215,16 @@ describe('the report of a run on the terminal', () => {
   });
 
   it('lists every promise, expectation and server with --verbose', () => {
-    const expectations = [{ text: 'a leader', met: true, atMs: 355 }];
+    const expectations = [1, 2, 3, 4, 5, 6].map((n) => ({
+      text: `leader ${n}`,
+      met: true,
+      witness: `once, at ${n} s`,
+    }));
     const record = recordOf(crashOfTheLeader(), planOf(), resultOf({ expectations }));
     const short = runText(record, { columns: 80, palette: PLAIN });
     const long = runText(record, { columns: 80, palette: PLAIN, verbose: true });
-    for (const detail of ['checked 1,950 times', 'a leader (0.355 s)', 'deadbeef']) {
+    expect(short).toContain('✔ leader 5: once, at 5 s');
+    for (const detail of ['checked 1,950 times', '✔ leader 6: once, at 6 s', 'deadbeef']) {
       expect(long).toContain(detail);
       expect(short).not.toContain(detail);
     }

@@ -323,7 +323,9 @@ function withoutOutcomes(changes: Partial<RunResult>): Omit<RunResult, 'outcome'
       { name: 'total-order', kept: true, checked: 1950 },
       { name: 'watches', kept: true, checked: 0 },
     ],
-    expectations: [{ text: 'two leaders in all', met: true, atMs: 5262 }],
+    expectations: [
+      { text: 'two leaders in all', met: true, atMs: 5262, witness: '2 times, the last at 5.262 s' },
+    ],
     liveness: { live: true, atMs: 10_020 },
     faults: [{ text: 'crash: leader', kind: 'crash', cause: 'at 5000 ms', atMs: 5000, struck: ['slave02'] }],
     outsideModel: [],

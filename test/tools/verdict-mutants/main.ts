@@ -34,14 +34,9 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
   expectations: {
     sources: sourcesIn('sim/run/expectations'),
-    tests: [
-      'witnesses',
-      'expectations',
-      'possible-errors',
-      'single-steps',
-      'outage-limits',
-      'whole-runs',
-    ].map((name) => `test/sim/run/expectations/${name}.test.ts`),
+    tests: ['witnesses', 'expectations', 'possible-errors', 'steps', 'outage-limits', 'whole-runs'].map(
+      (name) => `test/sim/run/expectations/${name}.test.ts`,
+    ),
   },
   attribution: {
     sources: ['scenarios/apps/real/attribution.ts', 'scenarios/apps/real/standing.ts'],

@@ -158,6 +158,7 @@ function caseTests(driver: PageDriver, { run, at, hidden, heading, topLane, faul
       expect(await held.isVisible()).toBe(false);
       await page.getByText('What has held').tap();
       await held.waitFor();
+      expect(await held.textContent()).toMatch(/checked \d+ time/);
     });
 }
 

@@ -124,7 +124,7 @@ describe('an expectation that is met', () => {
 it('a run in which every write fails is not tested, unless it expects that', () => {
   const does = '{ every: 1s, from: 3s, set: /a, data: x }';
   const { outcomes } = run({ does, expected: '{ latency: writes, atMost: 2s }' });
-  expect(untestedIn(outcomes).map(({ kind }) => kind)).toEqual(['expectation', 'clients']);
+  expect(untestedIn(outcomes).map(({ kind }) => kind)).toEqual(['expectation', 'clients', 'clients']);
   expect(run({ does, expected: '{ answers: NONODE }' }).outcome).toBe('held');
 });
 

@@ -4,11 +4,9 @@ import type { PartOutcome } from '../../../../sim/trace/outcome.ts';
 import { planOf } from '../../../support/scenarios/scenario-text.ts';
 import { shown } from '../../../support/sim/expectations.ts';
 
-function stepsOf(clients: string, more = ''): readonly PartOutcome[] {
+function stepsOf(clients: string, more = '', kind = 'the step'): readonly PartOutcome[] {
   const plan = planOf(`ensemble: { servers: 1 }\nduration: 5s\nclients: { ${clients} }\n${more}`);
-  return runSimulation(plan, '1', { slices: false }).outcomes.filter(({ name }) =>
-    name.startsWith('the step'),
-  );
+  return runSimulation(plan, '1', { slices: false }).outcomes.filter(({ name }) => name.startsWith(kind));
 }
 
 const refused = (error: string): string =>
@@ -67,4 +65,18 @@ describe('a single step', () => {
     expect(stepsOf(`ann: { does: [{ every: 1s, get: /a }, { ${CREATE} }] }`)).toHaveLength(1);
     expect(stepsOf(`ann: { does: [{ ${ORPHAN} }] }`, 'generated: true')).toEqual([]);
   });
+});
+
+it.each([
+  ["set: '/a-1{n}', data: x", '', 'set /a-{n}', refused('NONODE')],
+  ['get: /a', 'expect: [{ answers: NONODE }]', 'get /a', '✔ it ended with NONODE at 3.0 s'],
+  ['set: /, data: x, version: 0', '', 'set /', '✔ it ended with OK at 3.0 s'],
+  ['create: /zookeeper, data: x', '', 'create /zookeeper', '✔ it ended with NODEEXISTS at 3.0 s'],
+  ['multi: [{ delete: /a }]', 'timeline: [{ at: 3200ms, crash: zk1 }]', 'multi', refused('NONODE')],
+  ['get: /', 'timeline: [{ at: 2500ms, pause: zk1 }]', undefined, undefined],
+])('the repeated step { %s } with %j is called %s, and gives %s', (step, more, name, decision) => {
+  const parts = stepsOf(`ann: { does: [{ every: 500ms, from: 3s, ${step} }] }`, more, 'the repeated');
+  expect(parts.map((part) => [part.kind, part.name, shown(part)])).toEqual(
+    name === undefined ? [] : [['clients', `the repeated \`${name}\``, decision]],
+  );
 });

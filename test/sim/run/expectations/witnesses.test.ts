@@ -105,7 +105,21 @@ describe('healing meets no expectation about the time of the scenario', () => {
 
 describe('that an event is absent holds only if it could have happened', () => {
   const down = [UP, event(0, 2, 'started'), event(4000, 1, 'crashed')];
+  const unnoticed: Outage = { ...OPEN, ensemble: true, causes: [{ why: 'detection', ms: 1 }] };
+  const others: Outage[] = [
+    { ...unnoticed, toMs: 6000 },
+    { ...unnoticed, ensemble: false },
+    { ...unnoticed, causes: [...unnoticed.causes, { why: 'noQuorum', ms: 1 }] },
+  ];
   table([
+    [
+      'leader: any, times: 0',
+      down,
+      '! the scenario ended before the servers had noticed a failure; give it a longer duration',
+      { outages: [...others, unnoticed] },
+    ],
+    ['leader: any, times: 0', down, '✔ never, in 10.0 s of the scenario', { outages: others }],
+    ['leader: any, until: 9s, times: 0', down, '✔ never, in 9.0 s of the scenario', { outages: [unnoticed] }],
     ['leader: zk1, from: 1s, times: 0', down, '✔ never, in 3.0 s of the scenario'],
     ['leader: zk1, from: 4s, times: 0', down, '! the server was down in that time'],
     ['leader: any, from: 4s, until: 10s, times: 0', down, '✔ never, in 6.0 s of the scenario'],
@@ -188,6 +202,8 @@ describe('a session', () => {
       '✔ never, in 5.0 s with a session',
     ],
     ['session: SyncConnected, client: alice, times: 0', [], '✔ never, in 10.0 s of the scenario'],
+    ['session: Expired, times: 0', [connected, ofBob], '✘ once, at 4.000 s', expired([4000, '0x2', 'bob'])],
+    ['session: Disconnected, times: 0', [connected, ofBob, crashed], '✔ never, in 9.0 s with a connection'],
     [STAYS, [connected], '✔ never, in 5.0 s with a connection'],
     [STAYS, [connected, state(3000, 'Disconnected')], NO_CONNECTION],
     [STAYS, [connected, event(3000, ALICE, 'crashed')], NO_CONNECTION],
@@ -212,6 +228,12 @@ describe('that no watch event comes holds only while a watch waits for it', () =
   table([
     [never('NodeDataChanged, path: /a'), data, WAITED],
     [never('any'), [...data, state(2000, 'Disconnected')], WAITED],
+    [
+      'watch: any, atMost: 1',
+      [...data, ...request(1, 2, 'OK', GET)],
+      '! a watch fires only once, and too few were set to pass that limit',
+    ],
+    ['watch: any, from: 5s, atMost: 9', recursive, WAITED],
     [never('any'), set(GET), NONE],
     [never('any'), request(900, undefined, 'OK', { ...GET, watch: true }), NONE],
     [never('any, client: bob'), data, NONE],

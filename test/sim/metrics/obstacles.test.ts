@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { interruptionsOf, Obstacles } from '../../../sim/metrics/obstacles.ts';
+
+it.each([
+  ['has one outage if it is still hindered at its next attempt', true, 'network', [[10, 40]]],
+  [
+    'is not known to have waited if nothing hinders its next attempt',
+    true,
+    'connection',
+    [
+      [10, 20],
+      [30, 40],
+    ],
+  ],
+  [
+    'has no outage while its process is down',
+    false,
+    'network',
+    [
+      [10, 20],
+      [30, 40],
+    ],
+  ],
+] as const)('a client that hangs up %s', (_, mayTryAgain, next, periods) => {
+  const obstacles = new Obstacles();
+  obstacles.set(0, undefined);
+  obstacles.set(10, 'network');
+  obstacles.pause(20, true);
+  obstacles.pause(25, mayTryAgain);
+  obstacles.set(30, next);
+  expect(interruptionsOf(obstacles.partsUntil(40)).map(({ from, to }) => [from, to])).toEqual(periods);
+});
