@@ -43,6 +43,9 @@ describe('a campaign that meets a known defect of Curator', () => {
   it('still fails with --allow-known for another failure of the same run', async () => {
     const { status, report } = await fuzz(`${SCENARIO}expect: [{ znode: /missing }]`, '--allow-known');
     expect(report).toContain(NAMED);
-    expect([status, report]).toEqual([1, expect.stringContaining('✘ 1 failure: expectation.')]);
+    expect([status, report]).toEqual([
+      1,
+      expect.stringContaining('✘ 1 failure: expectation `/missing exists'),
+    ]);
   });
 });

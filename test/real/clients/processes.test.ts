@@ -155,11 +155,12 @@ describe('Sim', () => {
   });
 
   it.each([
-    ['sleep, sleep', 'held'],
-    ['sleep, sleep, sleep, sleep', 'failed'],
-  ])('limits the overlap of a holder whose session has ended: with %s it has %s', (work, outcome) => {
+    ['sleep, sleep', '500ms', 'notTested'],
+    ['sleep, sleep, sleep, sleep', '3s', 'held'],
+    ['sleep, sleep, sleep, sleep', '500ms', 'failed'],
+  ])('limits the overlap of a holder: with %s and an expiry after %s it is %s', (work, after, outcome) => {
     const client = `Script, args: [lock, enterWithOverlap, ${work}, leave]`;
-    const more = 'timeline: [{ when: { event: entered }, after: 500ms, expire: that process }]';
+    const more = `timeline: [{ when: { event: entered }, after: ${after}, expire: that process }]`;
     expect(partOf(run([client, client], more), 'mutual-exclusion')).toMatchObject({ outcome });
   });
 
