@@ -143,6 +143,11 @@ describe('the search in the simulator', () => {
     expect(simulatedCause(PLAN, LOST.name, 'another-rule')).toBeUndefined();
   });
 
+  it('searches among all defects if no likely one fails alike on its own', () => {
+    let failures = 0;
+    expect(causeIn(PLAN, ['1'], LOST.name, () => ++failures === 1)).toEqual({ defects: [ISSUE] });
+  });
+
   it('names no defect for a run that keeps the promise', () => {
     expect(causeIn({ ...PLAN, release: undefined }, ['1'], LOST.name, () => true)).toBeUndefined();
   });

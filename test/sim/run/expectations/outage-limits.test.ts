@@ -37,6 +37,11 @@ describe('an outage that is open at the end', () => {
     expect(follow(planWith(`{ at: 4s, pause: zk1, for: ${length} }`, LIMIT))).toEqual([decision]);
   });
 
+  it('is followed for as long as the limit asks, however long that is', () => {
+    const plan = planWith('{ at: 4s, pause: zk1 }', '{ outage: { atMost: 2m } }');
+    expect(follow(plan)).toEqual([TOO_LONG.replace('2.000', '120.000')]);
+  });
+
   it('is not tested if the events are used up', () => {
     expect(follow(planWith('{ at: 4s, pause: zk1 }', LIMIT), -Infinity)).toEqual([
       'notTested: an outage was open at the end, and it was still open at 5.000 s',

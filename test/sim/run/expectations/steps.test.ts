@@ -73,6 +73,7 @@ it.each([
   ['set: /, data: x, version: 0', '', 'set /', '✔ it ended with OK at 3.0 s'],
   ['create: /zookeeper, data: x', '', 'create /zookeeper', '✔ it ended with NODEEXISTS at 3.0 s'],
   ['multi: [{ delete: /a }]', 'timeline: [{ at: 3200ms, crash: zk1 }]', 'multi', refused('NONODE')],
+  ['get: /', 'timeline: [{ at: 3000050us, crash: ann }]', undefined, undefined],
   ['get: /', 'timeline: [{ at: 2500ms, pause: zk1 }]', undefined, undefined],
 ])('the repeated step { %s } with %j is called %s, and gives %s', (step, more, name, decision) => {
   const parts = stepsOf(`ann: { does: [{ every: 500ms, from: 3s, ${step} }] }`, more, 'the repeated');
