@@ -39,6 +39,10 @@ const promise = (name: string, more: Partial<PromiseResult> = {}): PromiseResult
 const VOID = { kept: false, voidedBy: 'a wipe' };
 const CODE: Run = { ann: { code: [] }, facts: { withCode: ['ann'] } };
 const JAVA: Run = { ...CODE, ann: { code: [], java: { main: 'Main', args: [] } } };
+const IDLE: Run = {
+  ...JAVA,
+  facts: { withCode: ['ann'], idleClients: new Map([['ann', 'it only connected']]) },
+};
 
 describe('a promise or a check', () => {
   it.each<[string, Partial<PromiseResult>, string, Run?]>([
@@ -70,6 +74,8 @@ describe('a promise or a check', () => {
     ['check mine', {}, '! no client reported anything'],
     ['check code-survives', {}, '✔ the code of 1 client has run', CODE],
     ['check code-survives', {}, '- no code has run', { ann: { code: [] } }],
+    ['check code-survives', { checked: 1 }, '- no code has run', IDLE],
+    ['promise watches', { checked: 1 }, '✔ checked 1 time', IDLE],
     ['check code-progresses', {}, '✔ the code of 1 client has run', CODE],
     ['check code-progresses', {}, '- only Sim.within finds a hang of Java code', JAVA],
     ['check code-progresses', { kept: false }, '✘ it is broken', JAVA],
@@ -103,10 +109,7 @@ describe('the clients', () => {
     ['✔ it has run', { ann: { code: [{ turn: 1, actions: [] }] } }],
     ['! the plan is for code, but `clients` has none for it', { ...CODE, facts: { withCode: ['ben'] } }],
     ['! Java code runs only with --class-path', { ...JAVA, facts: {} }],
-    [
-      '! it only connected',
-      { ...JAVA, facts: { withCode: ['ann'], idleClients: new Map([['ann', 'it only connected']]) } },
-    ],
+    ['! it only connected', IDLE],
   ])('have code that gives %s', (decision, run) => {
     expect(partsOf(run)).toEqual([`clients the code of ann: ${decision}`]);
   });

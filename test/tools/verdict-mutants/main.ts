@@ -109,6 +109,7 @@ function startVitest({ tests }: Subject, { files }: Instrumented): Promise<Vites
       runner: 'test/tools/verdict-mutants/runner.ts',
       sequence: { sequencer: AsListed },
       reporters: [{}],
+      execArgv: ['--no-warnings'],
       isolate: false,
       maxWorkers: 1,
       bail: 1,

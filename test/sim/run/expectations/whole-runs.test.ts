@@ -99,7 +99,7 @@ it.each([
   ['is paused', '{ at: 5s, pause: zk1 }', '!'],
   [
     'cannot finish its synchronization',
-    '{ at: 15s, restart: zk1 }, { at: 15s, link: [zk1, zk3], latency: 1500ms }',
+    '{ at: 20s, restart: zk1 }, { when: { event: state, with: { to: FOLLOWING }, on: zk1, count: 2 }, hold: [zk1, zk3] }',
     '!',
   ],
 ])('a follower that %s when the scenario ends after %s gets %s', (_, faults, mark) => {
