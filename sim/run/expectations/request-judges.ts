@@ -115,6 +115,8 @@ class Latencies {
   #lost = 0;
   /** The requests that were waiting when the scenario ended, and whose replies would be or might have been late. */
   #waiting = 0;
+  /** Those of them that got their replies in time, though only after healing. They count neither for nor against. */
+  #healed = 0;
 
   constructor(limit: ExpectationOf<'latency'>) {
     this.#limit = limit;
@@ -127,8 +129,10 @@ class Latencies {
     if (answer === undefined && atEnd !== undefined) {
       if (!isInTime || atEnd === 'stuck') this.#waiting++;
     } else if (answer === undefined || !hasReply(answer)) this.#lost++;
-    else if (isInTime && atEnd === 'stuck') this.#waiting++;
-    else {
+    else if (isInTime && atEnd === 'stuck') {
+      this.#waiting++;
+      this.#healed++;
+    } else {
       this.#replies++;
       this.#lastMs = atMs;
       if (isInTime) this.#inTime++;
@@ -139,8 +143,9 @@ class Latencies {
 
   decide(run: RunObserver): Decision {
     const { share, requests } = this.#limit;
-    if (this.#replies === 0) return failed('no reply came');
-    if (this.#inTime / this.#replies < share) return failed(this.#late());
+    const replies = this.#replies + this.#healed;
+    if (replies === 0) return failed('no reply came');
+    if ((this.#inTime + this.#healed) / replies < share) return failed(this.#late());
     if (this.#inTime / (this.#replies + this.#waiting) < share)
       return notTested(`the scenario ended with ${counted(this.#waiting, 'request')} waiting for a reply`);
     if (requests === 'writes' && !this.#hasSucceeded) return notTested('no such write succeeded');

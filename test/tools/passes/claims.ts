@@ -194,13 +194,13 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
       .filter(({ hasReply }) => hasReply)
       .map(({ fromMs, toMs }) => Math.round((toMs - fromMs) * 1000));
     const limit = micros.toSorted((a, b) => a - b)[Math.ceil((micros.length * percent) / 100) - 1] ?? 0;
+    const hasEnded = operations.every(({ toMs }) => toMs < context.facts.plan.durationMs);
+    const [faultMs = 0] = timesOf(context.facts.of(['fault']));
+    const hasMetFault = operations.some(({ hasReply, toMs }) => hasReply && toMs >= faultMs);
     const what = { latency, ...who, share: `${percent}%` };
     return when(
       operations.some(({ outcome }) => outcome === 'ok'),
-      [
-        operations.every(({ toMs }) => toMs < context.facts.plan.durationMs) ? 'true' : 'absent',
-        { ...what, atMost: `${limit}us` },
-      ],
+      [hasEnded && hasMetFault ? 'true' : 'absent', { ...what, atMost: `${limit}us` }],
       ['false', { ...what, atMost: `${limit - 1}us` }],
       ['nothing', { ...what, atMost: '1h', from: AFTER_THE_END.from }],
     );
@@ -228,10 +228,13 @@ export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => 
     const states = changes.map(({ event }) =>
       event.type === 'state' ? event.to : event.type === 'started' ? 'LOOKING' : 'DOWN',
     );
+    const wasReady = [...changes, ...facts.of(['serving', 'resumed'], server)].every(
+      ({ atMs }) => atMs < facts.plan.durationMs,
+    );
     const state = states.at(-1);
     const earlier = random.anyOf(states.filter((one) => one !== state)) ?? 'LEADING';
     return [
-      [changes.every(({ atMs }) => atMs < facts.plan.durationMs) ? 'true' : 'absent', { server, state }],
+      [wasReady ? 'true' : 'absent', { server, state }],
       ['false', { server, state: earlier }],
     ];
   },

@@ -320,6 +320,7 @@ describe('each request has one result', () => {
       [...ok, ...late, ...lost],
       '✔ 1 of 2 took longer, the slowest 4.020 s; 1 request got no reply',
     ],
+    [`${FAST}, share: 50%`, [...late, ...request(9900, 10_010)], UNDECIDED, CUT_OFF],
     [`${FAST}, until: 1m`, ok, '! the scenario ends before its time does, at 10.0 s'],
     [FAST, request(1000, 1005, 'NONODE'), '! no such write succeeded'],
     ['latency: reads, atMost: 1s', request(1000, 1005, 'NONODE', GET), SLOWEST],
