@@ -77,6 +77,11 @@ describe('a run as JSON', () => {
   it('leaves out missing evidence and times', () => {
     const kept = JSON.parse(runJson(resultOf())) as RunResult;
     expect(kept.promises[0]).toEqual({ name: 'one-leader-an-epoch', kept: true, checked: 2 });
-    expect(kept.expectations[0]).toEqual({ text: 'two leaders in all', met: true, atMs: 5262 });
+    expect(kept.expectations[0]).toEqual({
+      text: 'two leaders in all',
+      met: true,
+      atMs: 5262,
+      witness: '2 times, the last at 5.262 s',
+    });
   });
 });
