@@ -1,4 +1,4 @@
-/** What a run needs of the JVM that holds its Java clients. sim/real/clients has that JVM. */
+/** What a run needs of the JVM that holds its Java clients. sim/java-clients has that JVM. */
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';

@@ -9,7 +9,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { lateInterrupt } from './late-interrupt.ts';
 import { queueAddress } from './queue-option.ts';
-import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { aroundWorker } from './around.ts';

@@ -1,5 +1,5 @@
-import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
-import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { whilePreparing } from '../progress.ts';

@@ -3,7 +3,7 @@ import { defined } from '../../../protocol/assert.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { explained, JavaClientsError } from '../../../sim/real/errors.ts';
 import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CONFIG_NODE } from '../../../../protocol/database/path.ts';
-import { ClientWork } from '../../../../sim/real/clients/client-work.ts';
+import { CONFIG_NODE } from '../../../protocol/database/path.ts';
+import { ClientWork } from '../../../sim/java-clients/client-work.ts';
 
 const read = (path: string, methods: string) => (work: ClientWork) =>
   work.onRequest({ op: 'getData', path, watch: false }, methods);

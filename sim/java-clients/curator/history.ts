@@ -1,12 +1,12 @@
 /** What the threads of Java clients have asked for and said. The signs of Curator's defects read it. */
-import type { RequestBody } from '../../../../protocol/client-packets.ts';
-import { hasFailed, type Txn } from '../../../../protocol/database/txn.ts';
-import { ErrorCode } from '../../../../protocol/errors.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
-import type { Micros } from '../../../kernel/time.ts';
-import type { CommittedState } from '../../../plan/client-code.ts';
-import { type Party, processOf } from '../../../trace/party.ts';
-import type { EventOf, TraceEvent } from '../../../trace/trace-events.ts';
+import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { hasFailed, type Txn } from '../../../protocol/database/txn.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { CommittedState } from '../../plan/client-code.ts';
+import { type Party, processOf } from '../../trace/party.ts';
+import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 
 /** Where a request comes from. */
 export interface Origin {

@@ -1,6 +1,6 @@
 /** The signs that a defect has given a thread a wrong result. */
-import { OPERATIONS } from '../../../../protocol/client-packets.ts';
-import { parentPath } from '../../../../protocol/database/path.ts';
+import { OPERATIONS } from '../../../protocol/client-packets.ts';
+import { parentPath } from '../../../protocol/database/path.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isBy, isListing, isLost, isOk, isProtectedCreate, listed } from './history.ts';
 import { PROTECTED_ID, type Request, requestsOf, type Scene } from './history.ts';

@@ -1,4 +1,4 @@
-import type { LibraryDefect } from '../../../trace/java-evidence.ts';
+import type { LibraryDefect } from '../../trace/java-evidence.ts';
 
 /** The defects of Curator 5.9.0 that Zabsim names. test/real/clients/recipes/README.md shows and confirms each. */
 export const DEFECTS = {

@@ -6,7 +6,7 @@ import { loadPlanSources } from '../../../scenarios/apps/load/sources.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { findJdk } from '../../../sim/jvm/find-jdk.ts';
-import { entriesOf } from '../../../sim/real/clients/client-classes.ts';
+import { entriesOf } from '../../../sim/java-clients/client-classes.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';

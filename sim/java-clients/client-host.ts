@@ -1,10 +1,10 @@
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { SealedJvm } from '../../jvm/sealed-jvm.ts';
-import { hasJava, type JavaClients, type JavaRun, type JavaRunInit } from '../../plan/java-clients.ts';
-import type { RecordedClasses, RunPlan } from '../../plan/plan.ts';
-import { Simulation } from '../../run/simulation.ts';
-import { hostsFile } from '../server-files.ts';
+import { SealedJvm } from '../jvm/sealed-jvm.ts';
+import { hasJava, type JavaClients, type JavaRun, type JavaRunInit } from '../plan/java-clients.ts';
+import type { RecordedClasses, RunPlan } from '../plan/plan.ts';
+import { Simulation } from '../run/simulation.ts';
+import { hostsFile } from '../real/server-files.ts';
 import type { ClientClasses } from './client-classes.ts';
 import { RunningClients } from './java-run.ts';
 

@@ -1,12 +1,12 @@
 /** Reads a user's class path, and prepares it for the sealed JVM. The results are cached. */
 import * as fs from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
-import { Cache } from '../../jvm/cache.ts';
-import { JavaFailed } from '../../jvm/jdk.ts';
-import { compileFor, prepareJdk, prepareProgram, type Program } from '../../jvm/prepare.ts';
-import { LIBRARY_CLASS } from '../../trace/java-evidence.ts';
-import { JavaClientsError } from '../errors.ts';
-import { javaSources } from '../installation.ts';
+import { Cache } from '../jvm/cache.ts';
+import { JavaFailed } from '../jvm/jdk.ts';
+import { compileFor, prepareJdk, prepareProgram, type Program } from '../jvm/prepare.ts';
+import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
+import { JavaClientsError } from '../real/errors.ts';
+import { javaSources } from '../real/installation.ts';
 
 /** All that a process needs to start a JVM for Java clients. It is plain data, so that workers can get it. */
 export interface ClientClasses {
@@ -28,7 +28,7 @@ export async function clientClasses(
   const entries = entriesOf(classPath);
   const jdk = await prepareJdk(new Cache(temporary), signal);
   if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
-  const own = await compileFor(jdk, javaSources('hooks', 'lockstep', 'clients'), signal);
+  const own = await compileFor(jdk, javaSources('hooks', 'lockstep', '../java-clients'), signal);
   const { hash, folder: ofUser } = await prepareProgram(jdk, entries, signal).catch((error: unknown) => {
     throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;
   });

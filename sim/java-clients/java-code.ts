@@ -1,22 +1,22 @@
-import { type ConnectionId, connectionId, type Sid } from '../../../protocol/ids.ts';
-import { JuteReader } from '../../../protocol/wire/jute-reader.ts';
-import { JvmFailure, type SealedJvm } from '../../jvm/sealed-jvm.ts';
-import type { RandomStream } from '../../kernel/random.ts';
-import { type Micros, toMs } from '../../kernel/time.ts';
-import type { ClientCode, ClockReading, News } from '../../plan/client-code.ts';
-import type { CodeAction, JavaMain } from '../../plan/client-plan.ts';
-import type { Command } from '../../plan/real-recording.ts';
-import { ExternalConnection } from '../../process/external/external-connection.ts';
-import { ServerStats } from '../../process/external/server-stats.ts';
+import { type ConnectionId, connectionId, type Sid } from '../../protocol/ids.ts';
+import { JuteReader } from '../../protocol/wire/jute-reader.ts';
+import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
+import type { RandomStream } from '../kernel/random.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
+import type { ClientCode, ClockReading, News } from '../plan/client-code.ts';
+import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
+import type { Command } from '../plan/real-recording.ts';
+import { ExternalConnection } from '../process/external/external-connection.ts';
+import { ServerStats } from '../process/external/server-stats.ts';
 import {
   type JavaLogEntry,
   LIBRARY_CLASS,
   type SwallowedError,
   type UncontrolledCall,
-} from '../../trace/java-evidence.ts';
-import type { CodeEvent } from '../../trace/trace-events.ts';
-import { JavaClientsError, stackText } from '../errors.ts';
-import { commandLine } from '../server-files.ts';
+} from '../trace/java-evidence.ts';
+import type { CodeEvent } from '../trace/trace-events.ts';
+import { JavaClientsError, stackText } from '../real/errors.ts';
+import { commandLine } from '../real/server-files.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
 
 /** What a preempted thread loses. A race with an answer needs more than a round trip. */

@@ -1,9 +1,9 @@
 /** Decides whether the code of a Java client has done anything that a run could test. */
-import type { KeeperState } from '../../../protocol/client-events.ts';
-import type { RequestBody } from '../../../protocol/client-packets.ts';
-import { CONFIG_NODE } from '../../../protocol/database/path.ts';
-import type { JavaMain } from '../../plan/client-plan.ts';
-import type { SwallowedError } from '../../trace/java-evidence.ts';
+import type { KeeperState } from '../../protocol/client-events.ts';
+import type { RequestBody } from '../../protocol/client-packets.ts';
+import { CONFIG_NODE } from '../../protocol/database/path.ts';
+import type { JavaMain } from '../plan/client-plan.ts';
+import type { SwallowedError } from '../trace/java-evidence.ts';
 
 /** A client library sends these also for a program that only connects. */
 const OF_LIBRARY: readonly RequestBody['op'][] = [

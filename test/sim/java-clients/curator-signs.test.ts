@@ -1,12 +1,12 @@
 /** The signs of Curator's defects on made-up histories. Each case has near misses, which must get no name. */
 import { describe, expect, it } from 'vitest';
-import { ErrorCode } from '../../../../protocol/errors.ts';
-import { codeFailed, deadlineMissed, sectionOverlap } from '../../../../sim/checkers/user-code/rules.ts';
-import { History, type Request, type Uncaught } from '../../../../sim/real/clients/curator/history.ts';
-import { curatorDefect } from '../../../../sim/real/clients/curator/signs.ts';
-import type { ClientThreads } from '../../../../sim/trace/java-evidence.ts';
-import { clientParty } from '../../../../sim/trace/party.ts';
-import type { EventOf } from '../../../../sim/trace/trace-events.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { codeFailed, deadlineMissed, sectionOverlap } from '../../../sim/checkers/user-code/rules.ts';
+import { History, type Request, type Uncaught } from '../../../sim/java-clients/curator/history.ts';
+import { curatorDefect } from '../../../sim/java-clients/curator/signs.ts';
+import type { ClientThreads } from '../../../sim/trace/java-evidence.ts';
+import { clientParty } from '../../../sim/trace/party.ts';
+import type { EventOf } from '../../../sim/trace/trace-events.ts';
 
 interface Step extends Pick<Request, 'op' | 'path'>, Partial<Pick<Request, 'methods' | 'thread' | 'waits'>> {
   readonly err?: number;

@@ -1,22 +1,22 @@
-import { assert } from '../../../protocol/assert.ts';
-import type { RequestBody } from '../../../protocol/client-packets.ts';
-import { clientAddress } from '../../../protocol/config.ts';
-import { JUDGED_BY } from '../../checkers/promise-names.ts';
-import type { SealedJvm } from '../../jvm/sealed-jvm.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
-import { type Micros, toMs } from '../../kernel/time.ts';
-import type { CodeView } from '../../plan/client-code.ts';
-import type { JavaRun, JavaRunInit } from '../../plan/java-clients.ts';
-import type { OperationLocations, RunPlan } from '../../plan/plan.ts';
+import { assert } from '../../protocol/assert.ts';
+import type { RequestBody } from '../../protocol/client-packets.ts';
+import { clientAddress } from '../../protocol/config.ts';
+import { JUDGED_BY } from '../checkers/promise-names.ts';
+import type { SealedJvm } from '../jvm/sealed-jvm.ts';
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
+import type { CodeView } from '../plan/client-code.ts';
+import type { JavaRun, JavaRunInit } from '../plan/java-clients.ts';
+import type { OperationLocations, RunPlan } from '../plan/plan.ts';
 import {
   type ClientThreads,
   distinctErrors,
   type JavaLogEntry,
   type SwallowedError,
   type UncontrolledCall,
-} from '../../trace/java-evidence.ts';
-import { clientIndex, clientParty, isClient, type Party } from '../../trace/party.ts';
-import type { TraceEvent, TraceEventType } from '../../trace/trace-events.ts';
+} from '../trace/java-evidence.ts';
+import { clientIndex, clientParty, isClient, type Party } from '../trace/party.ts';
+import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';

@@ -1,7 +1,7 @@
 /** The signs of defects in locks and semaphores. LeaderSelector uses a lock. */
-import { parentPath } from '../../../../protocol/database/path.ts';
-import type { Micros } from '../../../kernel/time.ts';
-import type { Party } from '../../../trace/party.ts';
+import { parentPath } from '../../../protocol/database/path.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isBy, isListing, isLost, isProtectedCreate, listed } from './history.ts';
 import { type Request, requestsOf, type Scene } from './history.ts';

@@ -1,13 +1,8 @@
 /** Decides whether a known defect of Curator has caused a contradiction. In doubt, it has not. */
-import type { Rule } from '../../../checkers/rule.ts';
-import {
-  codeFailed,
-  type Deadline,
-  deadlineMissed,
-  sectionOverlap,
-} from '../../../checkers/user-code/rules.ts';
-import type { ClientThreads, LibraryDefect } from '../../../trace/java-evidence.ts';
-import type { Party } from '../../../trace/party.ts';
+import type { Rule } from '../../checkers/rule.ts';
+import { codeFailed, type Deadline, deadlineMissed, sectionOverlap } from '../../checkers/user-code/rules.ts';
+import type { ClientThreads, LibraryDefect } from '../../trace/java-evidence.ts';
+import type { Party } from '../../trace/party.ts';
 import { type DefectId, DEFECTS } from './defects.ts';
 import { isBy, isListing, type Process, requestsOf, type Scene } from './history.ts';
 import { keepsTrying, threwForNullPath, whyBlocked, whyShared } from './lock-signs.ts';
