@@ -1,12 +1,13 @@
 package zabsim;
 
+import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.SocketImpl;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.spi.SelectorProvider;
 import java.security.CodeSource;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import zabsim.scheduler.Folder;
 import zabsim.scheduler.Machine;
+import zabsim.scheduler.Tcp;
 import zabsim.scheduler.ThreadState;
 
 /** Runs the main method of a user's class in a Machine. java-code.ts reads its reports. */
@@ -37,16 +40,17 @@ public final class ClientProcess implements Machine.Listener {
     Machine machine = Machine.current();
     machine.listener = new ClientProcess();
     machine.output = new ClientLog.Output();
-    machine.substitutes.put(SocketImpl.class, VirtualSocket::new);
-    machine.substitutes.put(Selector.class, VirtualSelector::new);
-    machine.substitutes.put(SocketChannel.class, ClientChannel::new);
-    machine.substitutes.put(ServerSocketChannel.class, VirtualChannel.Port::new);
+    machine.substitutes.put(Selector.class, SelectorProvider.provider()::openSelector);
+    machine.substitutes.put(SocketChannel.class, SelectorProvider.provider()::openSocketChannel);
+    machine.substitutes.put(ServerSocketChannel.class, SelectorProvider.provider()::openServerSocketChannel);
     Link.reports = machine.reports::append;
     Sim.events = ClientProcess::onStatement;
-    VirtualSocket.knowHosts(System.getProperty("zabsim.servers").split(","));
-    Link.daemon("commands", () -> {
-      while (true) Link.obey(machine.nextCommand());
-    });
+    machine.tcp = new Tcp(Sim.name(), System.getProperty("zabsim.hosts").split(","));
+    new File("of-" + Sim.name(), "tmp").mkdirs();
+    machine.folder = "of-" + Sim.name();
+    System.setProperty("user.dir", Folder.SEEN);
+    System.setProperty("user.home", Folder.SEEN);
+    System.setProperty("io.netty.transport.noNative", "true");
     Thrown.prepare();
     Method main = mainOf(words[0]);
     try {

@@ -38,7 +38,10 @@ export class ClientHost implements JavaClients {
   open(init: JavaRunInit): JavaRun {
     this.#run?.end();
     this.#jvm.removeFiles();
-    this.#jvm.beginRun(hostsFile(init.plan.ensemble.servers.map(({ host }) => host)));
+    const { ensemble, clients } = init.plan;
+    this.#jvm.beginRun(
+      hostsFile([...ensemble.servers.map(({ host }) => host), ...clients.map(({ name }) => name)]),
+    );
     return (this.#run = new RunningClients(init, this.#jvm));
   }
 

@@ -23,6 +23,8 @@ import type { Origin, Statement, Uncaught } from './curator/history.ts';
 const DELAYS: readonly Micros[] = [50, 200, 1000, 5000, 20_000];
 const NO_ALARM = -1;
 
+const hostIn = (address: string): string => address.slice(0, address.lastIndexOf(':'));
+
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
@@ -47,7 +49,7 @@ function errorOf(ending: Ending): string | undefined {
 type SocketReport = { readonly id: ConnectionId } & (
   | { readonly type: 'connect'; readonly address: string }
   | { readonly type: 'send'; readonly bytes: string }
-  | { readonly type: 'flush' | 'close' }
+  | { readonly type: 'flush' | 'close' | 'listen' | 'unlisten' }
 );
 
 type Report =
@@ -58,7 +60,6 @@ type Report =
   | ({ readonly type: 'origin'; readonly xid: number } & Origin)
   | ({ readonly type: 'escaped'; readonly number: number } & SwallowedError)
   | { readonly type: 'received'; readonly number: number }
-  | { readonly type: 'listen' | 'unlisten' }
   | { readonly type: 'missing'; readonly name: string }
   | { readonly type: 'failed'; readonly reason: string };
 
@@ -70,6 +71,8 @@ interface JavaCodeInit extends JavaMain {
   readonly connectString: string;
   /** All servers by their client addresses. */
   readonly servers: ReadonlyMap<string, Sid>;
+  /** The names of all Java clients, which are their host names. */
+  readonly peers: readonly string[];
   readonly random: RandomStream;
   readonly onFinding: (finding: Finding) => void;
 }
@@ -128,15 +131,19 @@ export class JavaCode implements ClientCode {
     const properties = {
       name,
       connectString,
-      servers: [...servers.keys()].join(),
+      hosts: [...[...servers.keys()].map(hostIn), ...this.#init.peers].join(),
       libraries: LIBRARY_CLASS.source,
       lockstep: true,
     };
+    const words = args.map((word) =>
+      word.replaceAll('{connectString}', connectString).replaceAll('{name}', name),
+    );
     jvm().start(id, 0, [
       ...Object.entries(properties).map(([key, value]) => `-Dzabsim.${key}=${value}`),
+      ...words.filter((word) => word.startsWith('-D')),
       'zabsim.ClientProcess',
       main,
-      ...args.map((word) => word.replaceAll('{connectString}', connectString).replaceAll('{name}', name)),
+      ...words.filter((word) => !word.startsWith('-D')),
     ]);
     this.#starts++;
     this.#sockets.clear();
@@ -146,6 +153,7 @@ export class JavaCode implements ClientCode {
   }
 
   #deliver(news: News): void {
+    if (news.type === 'peer') this.#init.jvm().send(this.#init.id, news.command);
     if (news.type === 'alarm') this.#alarm = NO_ALARM;
     if (news.type === 'connected') this.#send('connected', connectionId(news.connection));
     if (news.type === 'received') this.#sockets.get(news.connection)?.onPacket(news.packet);
@@ -218,10 +226,6 @@ export class JavaCode implements ClientCode {
       case 'reported':
         this.#emit({ ...report, value: JSON.stringify(report.value ?? null) });
         break;
-      // A process may open a port, for example for its health, but nobody connects to it.
-      case 'listen':
-      case 'unlisten':
-        break;
       case 'missing':
         throw this.#error(`the class ${report.name} is missing; add its jar or folder to the class path`);
       case 'failed':
@@ -245,7 +249,13 @@ export class JavaCode implements ClientCode {
 
   #onSocket(report: SocketReport): void {
     const { id: connection } = report;
-    if (report.type === 'connect') this.#connect(connection, report.address);
+    const text = 'address' in report ? report.address : 'bytes' in report ? report.bytes : '';
+    const isToPeer =
+      report.type === 'connect'
+        ? !this.#init.servers.has(text) && this.#init.peers.includes(hostIn(text))
+        : report.type.endsWith('listen') || !this.#sockets.has(connection);
+    if (isToPeer) this.#actions.push({ do: 'peer', call: report.type, id: connection, text });
+    else if (report.type === 'connect') this.#connect(connection, report.address);
     else if (report.type === 'send')
       this.#sockets.get(connection)?.onBytes(Buffer.from(report.bytes, 'base64'));
     else if (report.type === 'flush') this.#send('writable', connection);

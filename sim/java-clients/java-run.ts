@@ -70,11 +70,12 @@ export class RunningClients implements JavaRun {
     };
     const addresses = new Map(plan.ensemble.servers.map((server) => [server.sid, clientAddress(server)]));
     const servers = new Map([...addresses].map(([sid, address]) => [address, sid]));
+    const peers = plan.clients.filter(({ java }) => java !== undefined).map(({ name }) => name);
     for (const [id, { name, java, servers: own }] of plan.clients.entries()) {
       if (java === undefined) continue;
       const connectString = own.map((sid) => addresses.get(sid)).join();
       const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
-      const init = { ...java, jvm, id, name, connectString, servers, onFinding };
+      const init = { ...java, jvm, id, name, connectString, servers, peers, onFinding };
       this.#work.set(name, new ClientWork(java));
       this.code.set(name, new JavaCode({ ...init, random: random.stream(`code/${name}`) }));
     }
