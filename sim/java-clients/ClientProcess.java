@@ -51,6 +51,7 @@ public final class ClientProcess implements Machine.Listener {
     System.setProperty("user.dir", Folder.SEEN);
     System.setProperty("user.home", Folder.SEEN);
     System.setProperty("io.netty.transport.noNative", "true");
+    Folder.writeFiles();
     Thrown.prepare();
     Method main = mainOf(words[0]);
     try {

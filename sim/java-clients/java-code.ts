@@ -18,6 +18,7 @@ import type { CodeEvent } from '../trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../real/errors.ts';
 import { commandLine } from '../real/server-files.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
+import { startWords } from './process-start.ts';
 
 /** What a preempted thread loses. A race with an answer needs more than a round trip. */
 const DELAYS: readonly Micros[] = [50, 200, 1000, 5000, 20_000];
@@ -127,7 +128,7 @@ export class JavaCode implements ClientCode {
   }
 
   #start(readClock: () => ClockReading): void {
-    const { jvm, id, name, main, args, connectString, servers } = this.#init;
+    const { jvm, id, name, connectString, servers } = this.#init;
     const properties = {
       name,
       connectString,
@@ -135,16 +136,7 @@ export class JavaCode implements ClientCode {
       libraries: LIBRARY_CLASS.source,
       lockstep: true,
     };
-    const words = args.map((word) =>
-      word.replaceAll('{connectString}', connectString).replaceAll('{name}', name),
-    );
-    jvm().start(id, 0, [
-      ...Object.entries(properties).map(([key, value]) => `-Dzabsim.${key}=${value}`),
-      ...words.filter((word) => word.startsWith('-D')),
-      'zabsim.ClientProcess',
-      main,
-      ...words.filter((word) => !word.startsWith('-D')),
-    ]);
+    jvm().start(id, 0, startWords(this.#init, properties));
     this.#starts++;
     this.#sockets.clear();
     this.#originOfXid.clear();
