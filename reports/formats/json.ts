@@ -59,7 +59,7 @@ export function runJson(
     ...fields(result, 'release', 'config'),
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
-    ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'javaClients', 'swallowed'),
+    ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'maven', 'javaClients', 'swallowed'),
     reproduce: result.outcome === 'held' ? undefined : (real?.command ?? reproduceCommand(result)),
     drawn: drawn && Object.fromEntries(drawn),
     znode,

@@ -1,3 +1,4 @@
+import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning } from '../../sim/trace/harm.ts';
@@ -82,7 +83,7 @@ export class SeedsSummary {
   /** In how many runs each fault of a hand-written file had no effect at all. */
   readonly #idle = new Map<string, number>();
   #expectations = 0;
-  #options: Partial<Record<'config' | 'release' | 'classPath', string | undefined>> = {};
+  #options: Partial<Record<'config' | 'release', string | undefined>> & ClassOptions = {};
   #runs = 0;
   #events = 0;
   #virtualMs = 0;
@@ -136,7 +137,7 @@ export class SeedsSummary {
     );
     countEach(this.#untriggered, untriggeredFaults(result, plan));
     countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
-    this.#options = { config: result.config, release: result.release, classPath: result.classPath };
+    this.#options = { config: result.config, release: result.release, ...classOptionsOf(result) };
     this.#figures.add(result, plan.clients.length);
     this.#neverTested.add(result.outcomes);
     if (result.outcome === 'held' && resultText(result, plan.clients.length).colour !== 'good')

@@ -1,3 +1,4 @@
+import { classOptionsOf } from '../../sim/plan/java-clients.ts';
 import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
 import { type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { releaseName } from './history/versions-text.ts';
@@ -72,7 +73,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
     ...titleLines(run.scenario, run.plan, usable(style)),
     ...setupAndTimeline(run, usable(style)),
     warning(`Interrupted after ${at} of virtual time: nothing is proven.`),
-    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, classPath: run.plan.java?.classPath })),
+    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, ...classOptionsOf(run.plan.java) })),
   ]);
 }
 

@@ -10,7 +10,8 @@ import { RunningClients } from './java-run.ts';
 
 /** One JVM that runs the Java clients of one run after the other. */
 export class ClientHost implements JavaClients {
-  readonly classPath: string;
+  readonly classPath: string | undefined;
+  readonly maven: readonly string[] | undefined;
   readonly recorded: RecordedClasses;
   readonly #classes: ClientClasses;
   readonly #folder: string;
@@ -20,6 +21,7 @@ export class ClientHost implements JavaClients {
   /** The JVM works in a new folder below `parent`. It starts with the first run. */
   constructor(classes: ClientClasses, parent: string) {
     this.classPath = classes.classPath;
+    this.maven = classes.maven;
     this.recorded = { classes: classes.program.hash, jdk: classes.jdk };
     this.#classes = classes;
     this.#folder = fs.mkdtempSync(join(parent, 'clients-'));

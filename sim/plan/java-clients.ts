@@ -14,10 +14,20 @@ export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }
 export const isOfTracker = ({ clients }: RunPlan, party: Party, path: string | undefined): boolean =>
   path === CONFIG_NODE && clients[clientIndex(party)]?.java !== undefined;
 
-/** The classes of `--class-path`. No file has this part of a plan, so no file can execute code. */
-export interface JavaClients {
-  /** As the user has written it. */
-  readonly classPath: string;
+/** The values of `--class-path` and `--maven`, as the user has written them. Printed commands repeat them. */
+export interface ClassOptions {
+  readonly classPath?: string | undefined;
+  readonly maven?: readonly string[] | undefined;
+}
+
+/** Picks those of these options that are given. */
+export const classOptionsOf = ({ classPath, maven }: ClassOptions = {}) => ({
+  ...(classPath !== undefined && { classPath }),
+  ...(maven !== undefined && { maven }),
+});
+
+/** The classes of these options. No file has this part of a plan, so no file can execute code. */
+export interface JavaClients extends ClassOptions {
   readonly recorded: RecordedClasses;
   /** The plan with these classes. It runs like any other, but each run that begins ends the one before. */
   attach(plan: RunPlan): RunPlan;

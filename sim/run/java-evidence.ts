@@ -1,4 +1,4 @@
-import type { JavaRun } from '../plan/java-clients.ts';
+import { classOptionsOf, type JavaRun } from '../plan/java-clients.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server } from '../process/server.ts';
@@ -34,12 +34,12 @@ export function clientEvidenceOf(
   { java }: RunPlan,
   clients: JavaRun | undefined,
   { outcome, verdict }: RunResult,
-): Pick<RunResult, 'classPath' | 'javaClients' | 'swallowed'> {
+): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed'> {
   if (java === undefined || clients === undefined) return {};
   if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
   const { threads, log, droppedEntries, swallowed } = clients;
   return {
-    classPath: java.classPath,
+    ...classOptionsOf(java),
     javaClients: { threads, log, droppedEntries },
     ...(swallowed.length > 0 && { swallowed }),
   };

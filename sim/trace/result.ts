@@ -33,8 +33,9 @@ export interface RunResult {
   readonly release?: string;
   /** The path of the zoo.cfg whose ensemble has replaced that of the scenario. */
   readonly config?: string;
-  /** The value of `--class-path`, if Java clients have run. */
+  /** The values of `--class-path` and `--maven`, if Java clients have run. */
   readonly classPath?: string;
+  readonly maven?: readonly string[];
   readonly verdict: 'kept' | 'broken' | 'failed';
   /** The worst of `outcomes`. A run that was not tested has the verdict `kept`, unless it is strict. */
   readonly outcome: Outcome;

@@ -63,7 +63,7 @@ export async function fuzz(
 ): Promise<ExitStatus> {
   checkFlags(scenario, flags);
   if (flags.allowKnown === true && flags.java === undefined)
-    throw new UsageError('--allow-known can only be used with --real or --class-path');
+    throw new UsageError('--allow-known can only be used with --real, --class-path or --maven');
   if (scenario === undefined) return fuzzOn({}, deps, flags);
   const [{ loadRun }, { aroundOptions }] = [await import('../load.ts'), await import('./around.ts')];
   // A scenario has the same plan for every seed.
@@ -71,7 +71,7 @@ export async function fuzz(
   return fuzzOn(await aroundOptions(deps, run, flags), deps, flags);
 }
 
-const ONLY_WITH_SCENARIO = ['classPath', 'config', 'calm', 'oneAtATime'];
+const ONLY_WITH_SCENARIO = ['classPath', 'maven', 'config', 'calm', 'oneAtATime'];
 const ONLY_WITHOUT_SCENARIO = ['profile', 'strategy', 'baseline', 'rounds', 'realTime'];
 
 export function checkFlags(scenario: string | undefined, flags: FuzzFlags): void {

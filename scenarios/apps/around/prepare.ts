@@ -1,5 +1,6 @@
 /** Decides once for a whole campaign how faults are drawn around a scenario. */
 import { createHash } from 'node:crypto';
+import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
@@ -60,7 +61,7 @@ export async function prepareAround(
   const gaps = oneAtATime ? await gapsIn(given.scenario, plan, calmMs, signal) : undefined;
   return {
     ...given,
-    classPath: java?.classPath,
+    ...classOptionsOf(java),
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
     draws: { text, calmMs, sessionsMs, java: java?.recorded, gaps },
     outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],

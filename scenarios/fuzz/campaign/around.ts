@@ -23,10 +23,11 @@ export interface Around {
   readonly draws: AroundDraws;
   /** The hash of the scenario's text. */
   readonly hash: string;
-  /** This field and the next four are as the user has given them. */
+  /** This field and the next five are as the user has given them. */
   readonly scenario: string;
   readonly config?: string | undefined;
   readonly classPath?: string | undefined;
+  readonly maven?: readonly string[] | undefined;
   readonly calmMs?: number | undefined;
   readonly allowsKnown?: boolean | undefined;
   /** What no run can test, because the scenario is too short. */

@@ -60,6 +60,7 @@ export const isAround = objectWith({
   scenario: isText,
   config: optional(isText),
   classPath: optional(isText),
+  maven: optional(listOf(isText)),
   calmMs: optional(isCount),
   outOfReach: areParts,
 });
