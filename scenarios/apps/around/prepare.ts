@@ -11,7 +11,7 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
-import type { Around } from '../../fuzz/campaign/around.ts';
+import type { Around, AroundFlags } from '../../fuzz/campaign/around.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
 import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -25,10 +25,6 @@ const MOST_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
 const SESSIONS_BEFORE_CALM = 2;
 
-type Given = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
-  readonly oneAtATime?: boolean | undefined;
-};
-
 /** The times that Java programs choose themselves. */
 interface Chosen {
   /** By the index of the client. */
@@ -40,7 +36,7 @@ interface Chosen {
 /** Throws UsageError if no faults can be added to the plan. */
 export async function prepareAround(
   plan: RunPlan,
-  { oneAtATime = false, ...given }: Given,
+  { oneAtATime = false, ...given }: AroundFlags,
   signal: AbortSignal,
 ): Promise<Around> {
   const { durationMs, java } = plan;
@@ -99,11 +95,10 @@ async function watch(
   const options = { sinks: [sink], slices: false };
   const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
   if (result === undefined) throw signal.reason;
-  plan.java?.close();
   return result;
 }
 
-/** Its run also shows a missing class before any worker starts. */
+/** Its run also shows a missing class before the campaign starts. */
 async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
   const [granted, sessionsMs] = [new Map<unknown, number>(), new Map<number, number>()];
   let deadlineMs = 0;

@@ -34,6 +34,10 @@ export interface Around {
   readonly outOfReach: readonly PartOutcome[];
 }
 
+export type AroundFlags = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
+  readonly oneAtATime?: boolean | undefined;
+};
+
 /** Names what two campaigns do not have in common. Paths may differ, because shards run on several machines. */
 export function differenceOf(one: Around | undefined, other: Around | undefined): string | undefined {
   const differs = (part: (around: Around) => unknown): boolean =>
