@@ -2,6 +2,7 @@ package zabsim;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -68,6 +69,22 @@ public final class Sim {
     emit("expected: name, withinMs", name, millisOf(time));
   }
 
+  /**
+   * Any process must report the name within this time, or be in a section of that name (the check deadlines-met). The
+   * deadline outlives this process. Call it in a loop to say that there is always a leader again.
+   */
+  public static void somebodyWithin(Duration time, String name) {
+    emit("expected: name, withinMs, isShared", name, millisOf(time), true);
+  }
+
+  /**
+   * Makes a report that no process may make again with this method (the check only-once), as in once("invoice sent",
+   * 27). Values are compared by their text.
+   */
+  public static void once(String name, Object value) {
+    if (events != null) emit("reported: name, value, isOnce", name, textOf(value), true);
+  }
+
   /** Meets the deadline of this name. */
   public static void report(String name) {
     report(name, null);
@@ -76,6 +93,16 @@ public final class Sim {
   /** The trace shows the value. All but whole numbers, booleans and collections become text. */
   public static void report(String name, Object value) {
     emit("reported: name, value", name, value);
+  }
+
+  /** The text of Object.toString differs for equal values, so a check of it could not fail. */
+  private static String textOf(Object value) {
+    if (value == null) throw new AssertionError("Sim.once needs a value, but got null");
+    if (value instanceof Collection) ((Collection<?>) value).stream().filter(Objects::nonNull).forEach(Sim::textOf);
+    String text = value.toString();
+    if (!text.equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()))) return text;
+    String type = value.getClass().getTypeName();
+    throw new AssertionError("Sim.once compares texts, but " + type + " has no toString; pass an id instead");
   }
 
   private static long millisOf(Duration time) {

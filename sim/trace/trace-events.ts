@@ -139,10 +139,20 @@ export type CodeEvent =
   | { readonly type: 'left'; readonly section: string }
   /** A resource has accepted a request with this fencing token. */
   | { readonly type: 'tokenUsed'; readonly resource: string; readonly token: number }
-  /** Anything else. `value` is JSON. */
-  | { readonly type: 'reported'; readonly name: string; readonly value: string }
-  /** `within`: the client will report `name`, or enter a section of that name, in this time. */
-  | { readonly type: 'expected'; readonly name: string; readonly withinMs: number }
+  /** Anything else. `value` is JSON. With `isOnce`, no client may report this name and value in that way again. */
+  | {
+      readonly type: 'reported';
+      readonly name: string;
+      readonly value: string;
+      readonly isOnce?: true | undefined;
+    }
+  /** `within`: the client will report or enter `name` in this time. With `isShared`, any client may do so. */
+  | {
+      readonly type: 'expected';
+      readonly name: string;
+      readonly withinMs: number;
+      readonly isShared?: true | undefined;
+    }
   /** `mayWait`: the client may wait for ever at this path, and below it. */
   | { readonly type: 'waitAllowed'; readonly path: string }
   /** A turn has changed the wait state of the code. */

@@ -52,6 +52,8 @@ function whyThrown(process: Process, scene: Scene): DefectId | undefined {
 
 /** The thread that has to meet the deadline is stuck in a barrier or lock, or polls children that are wrong. */
 function whyLate(deadline: Deadline, threads: Threads, scene: Scene): DefectId | undefined {
+  // One stuck thread does not explain why no other process has met a deadline for somebody.
+  if (deadline.isShared) return undefined;
   const process = scene.history.of(deadline.party);
   return dueThreads(deadline, process, threads).flatMap(({ name, state, stack }) => {
     if (ignoresTimeout(state, stack)) return 'curator/endless-enter' as const;
