@@ -201,7 +201,7 @@ export const control = (command: Command): Command =>
         'a fault as in the timeline of a scenario, such as `crash leader`.',
         'Queries: `state`, `sessions`, `promises`.',
         'Actions: `heal`, `advance TIME`, `wait leader|settled|SESSION`, `expire SESSION`, `disconnect SESSION`.',
-        'Assertions of your program: `enter|leave CLIENT SECTION`, `useToken CLIENT RESOURCE TOKEN`, `report CLIENT NAME`, `within CLIENT TIME NAME`',
+        'Assertions of your program: `enter|leave CLIENT SECTION`, `useToken CLIENT RESOURCE TOKEN`, `report CLIENT NAME`, `once CLIENT NAME VALUE`, `within|somebodyWithin CLIENT TIME NAME`',
       ].join(' '),
     )
     .option(

@@ -30,8 +30,8 @@ const assertion = z.discriminatedUnion('type', [
   z.object({ type: z.literal('entered'), section: text, overlapMs: ms }),
   z.object({ type: z.literal('left'), section: text }),
   z.object({ type: z.literal('tokenUsed'), resource: text, token: number }),
-  z.object({ type: z.literal('reported'), name: text, value: text }),
-  z.object({ type: z.literal('expected'), name: text, withinMs: ms }),
+  z.object({ type: z.literal('reported'), name: text, value: text, isOnce: z.literal(true).optional() }),
+  z.object({ type: z.literal('expected'), name: text, withinMs: ms, isShared: z.literal(true).optional() }),
   z.object({ type: z.literal('contradicted'), check: text, because: text }),
 ]);
 export const tapeLine = z.union([
