@@ -1,13 +1,9 @@
-import { type ConnectionId, connectionId, type Sid } from '../../protocol/ids.ts';
-import { JuteReader } from '../../protocol/wire/jute-reader.ts';
+import type { Sid } from '../../protocol/ids.ts';
 import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
 import type { RandomStream } from '../kernel/random.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { ClientCode, ClockReading, News } from '../plan/client-code.ts';
 import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
-import type { Command } from '../plan/real-recording.ts';
-import { ExternalConnection } from '../process/external/external-connection.ts';
-import { ServerStats } from '../process/external/server-stats.ts';
 import {
   type JavaLogEntry,
   LIBRARY_CLASS,
@@ -16,8 +12,8 @@ import {
 } from '../trace/java-evidence.ts';
 import type { CodeEvent } from '../trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../real/errors.ts';
-import { commandLine } from '../real/server-files.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
+import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
 import { startWords } from './process-start.ts';
 
 /** What a preempted thread loses. A race with an answer needs more than a round trip. */
@@ -46,12 +42,6 @@ function errorOf(ending: Ending): string | undefined {
   if (ending.type === 'deadlock') return `a deadlock of the threads ${ending.names.toSorted().join(', ')}`;
   return ending.type === 'uncaught' ? firstLine(ending.error) : undefined;
 }
-
-type SocketReport = { readonly id: ConnectionId } & (
-  | { readonly type: 'connect'; readonly address: string }
-  | { readonly type: 'send'; readonly bytes: string }
-  | { readonly type: 'flush' | 'close' | 'listen' | 'unlisten' }
-);
 
 type Report =
   | Finding
@@ -84,10 +74,8 @@ export class JavaCode implements ClientCode {
   readonly origins = new Map<number, Origin>();
   /** The exceptions that have escaped into a library, by the numbers of their process and their escape. */
   readonly escaped = new Map<string, SwallowedError>();
+  readonly sockets: JavaSockets;
   readonly #init: JavaCodeInit;
-  readonly #sockets = new Map<number, ExternalConnection>();
-  readonly #originOfXid = new Map<number, Origin>();
-  readonly #originOfFrame = new WeakMap<Uint8Array, Origin | undefined>();
   /** Undefined while no process runs. */
   #readClock: (() => ClockReading) | undefined = undefined;
   #actions: CodeAction[] = [];
@@ -97,6 +85,12 @@ export class JavaCode implements ClientCode {
 
   constructor(init: JavaCodeInit) {
     this.#init = init;
+    this.sockets = new JavaSockets({
+      ...init,
+      tell: (command) => this.#tell(command),
+      act: (action) => this.#actions.push(action),
+      error: (reason) => this.#error(reason),
+    });
   }
 
   get isRunning(): boolean {
@@ -112,16 +106,17 @@ export class JavaCode implements ClientCode {
   }
 
   onOperation(op: number, frame: Uint8Array): void {
-    const origin = this.#originOfFrame.get(frame);
+    const origin = this.sockets.originOf(frame);
     if (origin !== undefined) this.origins.set(op, origin);
   }
 
   wake(news: News): readonly CodeAction[] {
     if (news.type === 'started') this.#start(news.readClock);
     const clock = this.#readClock?.();
-    if (clock === undefined || ('connection' in news && !this.#sockets.has(news.connection))) return [];
+    if (clock === undefined || this.sockets.isStale(news)) return [];
     this.#actions = [];
-    this.#deliver(news);
+    if (news.type === 'alarm') this.#alarm = NO_ALARM;
+    this.sockets.deliver(news);
     do this.#turn(clock);
     while (this.#hasCommands && this.isRunning);
     return this.#actions;
@@ -138,26 +133,13 @@ export class JavaCode implements ClientCode {
     };
     jvm().start(id, 0, startWords(this.#init, properties));
     this.#starts++;
-    this.#sockets.clear();
-    this.#originOfXid.clear();
+    this.sockets.onStarted();
     this.#alarm = NO_ALARM;
     this.#readClock = readClock;
   }
 
-  #deliver(news: News): void {
-    if (news.type === 'peer') this.#init.jvm().send(this.#init.id, news.command);
-    if (news.type === 'alarm') this.#alarm = NO_ALARM;
-    if (news.type === 'connected') this.#send('connected', connectionId(news.connection));
-    if (news.type === 'received') this.#sockets.get(news.connection)?.onPacket(news.packet);
-    if (news.type !== 'disconnected') return;
-    // A connection that ends before its first request was refused or reset.
-    const isNew = this.#sockets.get(news.connection)?.isNew === true;
-    this.#send(isNew ? 'reset' : 'closed', connectionId(news.connection));
-    this.#sockets.delete(news.connection);
-  }
-
-  #send(...command: Command): void {
-    this.#init.jvm().send(this.#init.id, commandLine(command));
+  #tell(command: string): void {
+    this.#init.jvm().send(this.#init.id, command);
     this.#hasCommands = true;
   }
 
@@ -168,7 +150,7 @@ export class JavaCode implements ClientCode {
     for (const line of lines) {
       if (!this.isRunning) break;
       const report = JSON.parse(line) as Report;
-      if ('id' in report) this.#onSocket(report);
+      if (isSocketReport(report)) this.sockets.onReport(report);
       else this.#onReport(report);
     }
     if (alarm === this.#alarm) return;
@@ -213,7 +195,7 @@ export class JavaCode implements ClientCode {
         this.escaped.delete(`${this.#starts} ${report.number}`);
         break;
       case 'origin':
-        this.#originOfXid.set(report.xid, report);
+        this.sockets.onOrigin(report.xid, report);
         break;
       case 'reported':
         this.#emit({ ...report, value: JSON.stringify(report.value ?? null) });
@@ -237,54 +219,6 @@ export class JavaCode implements ClientCode {
     this.#emit({ type: 'codeEnded', error: errorOf(ending) });
     this.#actions.push({ do: 'exit' });
     this.#readClock = undefined;
-  }
-
-  #onSocket(report: SocketReport): void {
-    const { id: connection } = report;
-    const text = 'address' in report ? report.address : 'bytes' in report ? report.bytes : '';
-    const isToPeer =
-      report.type === 'connect'
-        ? !this.#init.servers.has(text) && this.#init.peers.includes(hostIn(text))
-        : report.type.endsWith('listen') || !this.#sockets.has(connection);
-    if (isToPeer) this.#actions.push({ do: 'peer', call: report.type, id: connection, text });
-    else if (report.type === 'connect') this.#connect(connection, report.address);
-    else if (report.type === 'send')
-      this.#sockets.get(connection)?.onBytes(Buffer.from(report.bytes, 'base64'));
-    else if (report.type === 'flush') this.#send('writable', connection);
-    else if (this.#sockets.delete(connection)) this.#actions.push({ do: 'disconnect', connection });
-  }
-
-  #connect(connection: ConnectionId, address: string): void {
-    const sid = this.#init.servers.get(address);
-    if (sid === undefined)
-      throw this.#error(
-        `it connects to ${address}, but a run has only its servers; take those from Sim.connectString(), or from {connectString} in \`args\``,
-      );
-    this.#actions.push({ do: 'connect', connection, sid, isFurther: this.#sockets.size > 0 });
-    const socket = {
-      host: this.#init.name,
-      write: (bytes: Uint8Array) => this.#send('data', connection, bytes),
-      end: () => this.#actions.push({ do: 'disconnect', connection }),
-    };
-    const packets = new ExternalConnection(connection, socket, {
-      sid,
-      stats: new ServerStats(),
-      clock: () => 0,
-      perform: (input) => {
-        if ('frame' in input) this.#sendFrame(connection, Uint8Array.from(input.frame));
-      },
-      answerFourLetterWord: (word) => {
-        throw this.#error(`it sends the command ${word}, which only \`zabsim serve\` and \`hunt\` answer`);
-      },
-    });
-    this.#sockets.set(connection, packets);
-  }
-
-  #sendFrame(connection: number, frame: Uint8Array): void {
-    const xid = new JuteReader(frame).int();
-    this.#originOfFrame.set(frame, this.#originOfXid.get(xid));
-    this.#originOfXid.delete(xid);
-    this.#actions.push({ do: 'send', connection, frame });
   }
 
   #error(reason: string): JavaClientsError {
