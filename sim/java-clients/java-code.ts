@@ -1,8 +1,7 @@
 import type { Sid } from '../../protocol/ids.ts';
 import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
-import type { RandomStream } from '../kernel/random.ts';
-import { type Micros, toMs } from '../kernel/time.ts';
-import type { ClientCode, ClockReading, News } from '../plan/client-code.ts';
+import { toMs } from '../kernel/time.ts';
+import type { ClientCode, ClockReading, News, ProcessClock } from '../plan/client-code.ts';
 import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
 import {
   type JavaLogEntry,
@@ -15,10 +14,7 @@ import { JavaClientsError, stackText } from '../real/errors.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
 import { startWords } from './process-start.ts';
-
-/** What a preempted thread loses. A race with an answer needs more than a round trip. */
-const DELAYS: readonly Micros[] = [50, 200, 1000, 5000, 20_000];
-const NO_ALARM = -1;
+import { NO_ALARM, Turns, type TurnsInit } from './turns.ts';
 
 const hostIn = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 
@@ -54,17 +50,12 @@ type Report =
   | { readonly type: 'missing'; readonly name: string }
   | { readonly type: 'failed'; readonly reason: string };
 
-interface JavaCodeInit extends JavaMain {
-  /** Throws if a later run has taken the JVM. */
-  readonly jvm: () => SealedJvm;
-  readonly id: number;
-  readonly name: string;
+interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly connectString: string;
   /** All servers by their client addresses. */
   readonly servers: ReadonlyMap<string, Sid>;
   /** The names of all Java clients, which are their host names. */
   readonly peers: readonly string[];
-  readonly random: RandomStream;
   readonly onFinding: (finding: Finding) => void;
 }
 
@@ -77,10 +68,11 @@ export class JavaCode implements ClientCode {
   readonly sockets: JavaSockets;
   readonly #init: JavaCodeInit;
   /** Undefined while no process runs. */
-  #readClock: (() => ClockReading) | undefined = undefined;
+  #turns: Turns | undefined = undefined;
   #actions: CodeAction[] = [];
   #starts = 0;
   #hasCommands = false;
+  /** The alarm that the simulation knows of. */
   #alarm = NO_ALARM;
 
   constructor(init: JavaCodeInit) {
@@ -94,7 +86,7 @@ export class JavaCode implements ClientCode {
   }
 
   get isRunning(): boolean {
-    return this.#readClock !== undefined;
+    return this.#turns !== undefined;
   }
 
   get threads(): ReturnType<SealedJvm['threads']> {
@@ -102,7 +94,7 @@ export class JavaCode implements ClientCode {
   }
 
   onCrashed(): void {
-    this.#readClock = undefined;
+    this.#turns = undefined;
   }
 
   onOperation(op: number, frame: Uint8Array): void {
@@ -111,18 +103,20 @@ export class JavaCode implements ClientCode {
   }
 
   wake(news: News): readonly CodeAction[] {
-    if (news.type === 'started') this.#start(news.readClock);
-    const clock = this.#readClock?.();
-    if (clock === undefined || this.sockets.isStale(news)) return [];
+    if (news.type === 'started') this.#start(news);
+    const turns = this.#turns;
+    if (turns === undefined || this.sockets.isStale(news)) return [];
+    const now = turns.clock.readClock();
     this.#actions = [];
     if (news.type === 'alarm') this.#alarm = NO_ALARM;
     this.sockets.deliver(news);
-    do this.#turn(clock);
-    while (this.#hasCommands && this.isRunning);
+    this.#turn(() => (news.type === 'alarm' ? turns.onAlarm(now) : turns.onNews(now)));
+    while (this.#hasCommands && this.isRunning) this.#turn(() => turns.onNews(now));
+    this.#setAlarm(turns.alarm, now);
     return this.#actions;
   }
 
-  #start(readClock: () => ClockReading): void {
+  #start(clock: ProcessClock): void {
     const { jvm, id, name, connectString, servers } = this.#init;
     const properties = {
       name,
@@ -135,7 +129,7 @@ export class JavaCode implements ClientCode {
     this.#starts++;
     this.sockets.onStarted();
     this.#alarm = NO_ALARM;
-    this.#readClock = readClock;
+    this.#turns = new Turns(this.#init, clock);
   }
 
   #tell(command: string): void {
@@ -143,32 +137,31 @@ export class JavaCode implements ClientCode {
     this.#hasCommands = true;
   }
 
-  #turn(clock: ClockReading): void {
-    const lines = this.#answerAt(clock).split('\n');
-    const alarm = Number.parseInt(lines.pop() ?? '');
+  #turn(reports: () => readonly string[]): void {
     this.#hasCommands = false;
-    for (const line of lines) {
-      if (!this.isRunning) break;
-      const report = JSON.parse(line) as Report;
-      if (isSocketReport(report)) this.sockets.onReport(report);
-      else this.#onReport(report);
+    try {
+      for (const line of reports()) {
+        if (!this.isRunning) break;
+        const report = JSON.parse(line) as Report;
+        if (isSocketReport(report)) this.sockets.onReport(report);
+        else this.#onReport(report);
+      }
+    } catch (error) {
+      throw error instanceof JvmFailure ? this.#explained(error) : error;
     }
-    if (alarm === this.#alarm) return;
-    this.#alarm = alarm;
-    this.#actions.push({ do: 'setAlarm', ms: alarm === NO_ALARM ? undefined : toMs(alarm - clock.elapsed) });
   }
 
-  #answerAt({ elapsed, wall, isFrozen }: ClockReading): string {
-    const { jvm, id, random } = this.#init;
-    const delay = isFrozen ? -1 : (DELAYS[random.int(DELAYS.length)] ?? 0);
-    try {
-      return jvm().turn(id, [elapsed, wall, Math.floor(random.unit() * 2 ** 53), delay]);
-    } catch (error) {
-      if (!(error instanceof JvmFailure)) throw error;
-      const { kind, message, frames } = error;
-      if (kind === 'stuck') throw this.#error(`its thread ${message} never waits${stackText(frames)}`);
-      throw this.#error(kind === 'refused' ? message : `its JVM has failed (${message})`);
-    }
+  #setAlarm(alarm: number, { elapsed }: ClockReading): void {
+    if (alarm === this.#alarm) return;
+    this.#alarm = alarm;
+    this.#actions.push({ do: 'setAlarm', ms: alarm === NO_ALARM ? undefined : toMs(alarm - elapsed) });
+  }
+
+  /** The failure may be that of another client, whose timers have run in this turn. */
+  #explained({ kind, message, frames, process = this.#init.id }: JvmFailure): JavaClientsError {
+    const name = this.#init.allTurns.get(process)?.name;
+    if (kind === 'stuck') return this.#error(`its thread ${message} never waits${stackText(frames)}`, name);
+    return this.#error(kind === 'refused' ? message : `its JVM has failed (${message})`, name);
   }
 
   #onReport(report: Exclude<Report, SocketReport>): void {
@@ -218,10 +211,10 @@ export class JavaCode implements ClientCode {
     this.#init.onFinding(ending);
     this.#emit({ type: 'codeEnded', error: errorOf(ending) });
     this.#actions.push({ do: 'exit' });
-    this.#readClock = undefined;
+    this.#turns = undefined;
   }
 
-  #error(reason: string): JavaClientsError {
-    return new JavaClientsError(`the Java client ${this.#init.name} cannot run: ${reason}`);
+  #error(reason: string, name = this.#init.name): JavaClientsError {
+    return new JavaClientsError(`the Java client ${name} cannot run: ${reason}`);
   }
 }

@@ -21,6 +21,7 @@ import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
 import { type Finding, JavaCode } from './java-code.ts';
+import type { Turns } from './turns.ts';
 
 /** A run keeps between one and two times so many entries of the log, and always those just before its first failure. */
 const KEPT_ENTRIES = 10_000;
@@ -61,13 +62,14 @@ export class RunningClients implements JavaRun {
   #hasFailed = false;
   #isOver = false;
 
-  constructor({ plan, random, now }: JavaRunInit, sealed: SealedJvm) {
+  constructor({ plan, random, now, quietTime }: JavaRunInit, sealed: SealedJvm) {
     this.#plan = plan;
     this.#now = now;
     const jvm = (): SealedJvm => {
       assert(!this.#isOver, 'a later run has taken the Java clients');
       return sealed;
     };
+    const allTurns = new Map<number, Turns>();
     const addresses = new Map(plan.ensemble.servers.map((server) => [server.sid, clientAddress(server)]));
     const servers = new Map([...addresses].map(([sid, address]) => [address, sid]));
     const peers = plan.clients.filter(({ java }) => java !== undefined).map(({ name }) => name);
@@ -77,7 +79,10 @@ export class RunningClients implements JavaRun {
       const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
       const init = { ...java, jvm, id, name, connectString, servers, peers, onFinding };
       this.#work.set(name, new ClientWork(java));
-      this.code.set(name, new JavaCode({ ...init, random: random.stream(`code/${name}`) }));
+      this.code.set(
+        name,
+        new JavaCode({ ...init, allTurns, quietTime, random: random.stream(`code/${name}`) }),
+      );
     }
   }
 

@@ -30,11 +30,14 @@ const OPTIONS = [
 export class JvmFailure extends Error {
   readonly kind: 'ended' | 'stuck' | 'refused';
   readonly frames: readonly string[];
+  /** The id of the process, if it is known. */
+  readonly process: number | undefined;
 
-  constructor(kind: JvmFailure['kind'], message: string, frames: readonly string[] = []) {
+  constructor(kind: JvmFailure['kind'], message: string, frames: readonly string[] = [], process?: number) {
     super(message);
     this.kind = kind;
     this.frames = frames;
+    this.process = process;
   }
 }
 
@@ -90,6 +93,11 @@ export class SealedJvm {
     return this.#ask(`turn ${id} ${numbers.join(' ')}`);
   }
 
+  /** Calls Host.ring. Each process has the numbers of a Timers.java, and the answer has an alarm for each. */
+  ring(quietMicros: number, processes: readonly (readonly number[])[]): string {
+    return this.#ask(`ring ${quietMicros} ${processes.map((numbers) => numbers.join()).join(' ')}`);
+  }
+
   /** The threads of a process between two turns. None of them runs for this. */
   threads(id: number): readonly ThreadDump[] {
     const lines = this.#ask(`threads ${id}`).split('\n').slice(0, -1);
@@ -105,9 +113,9 @@ export class SealedJvm {
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;
     this.close();
-    const [, kind, message = ''] = /^!(\w+) (.*)/.exec(answer) ?? [];
+    const [, id, kind, message = ''] = /^!(\S+) (\w+) (.*)/.exec(answer) ?? [];
     if (kind === 'stuck' || kind === 'refused')
-      throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1));
+      throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1), Number(id));
     const errors = fs.readFileSync(join(this.#folder, ERRORS), 'utf8');
     throw new JvmFailure('ended', /^Exception .*|^Error.*|^.*Error: .*/m.exec(errors)?.[0] ?? 'it has ended');
   }

@@ -1,5 +1,6 @@
 /** What a run needs of the JVM that holds its Java clients. sim/java-clients has that JVM. */
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
+import type { EventQueue } from '../kernel/event-queue.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ClientEvidence, SwallowedError, UncontrolledCall } from '../trace/java-evidence.ts';
@@ -44,6 +45,7 @@ export interface JavaRunInit {
   readonly plan: RunPlan;
   readonly random: Random;
   readonly now: () => Micros;
+  readonly quietTime: EventQueue['quietTime'];
 }
 
 /** The Java clients of one run. */

@@ -3,7 +3,7 @@ import type { ClientProcess } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
-import type { EventQueue } from '../kernel/event-queue.ts';
+import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { Ip } from '../network/dns.ts';
 import type { Endpoint } from '../network/machine.ts';
@@ -203,7 +203,16 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
   readClock(): ClockReading {
     const { now } = this.context.queue;
     const wall = fromMs(WALL_START_MS) + this.clock.wall(now);
-    return { elapsed: this.clock.elapsed(now), wall, isFrozen: this.clock.rates.elapsed === 0 };
+    return {
+      elapsed: this.clock.elapsed(now),
+      wall,
+      isFrozen: this.clock.rates.elapsed === 0,
+      isSteady: this.clock.isSteady,
+    };
+  }
+
+  protected entryOf(timer: string): Scheduled | undefined {
+    return this.#timers.entryOf(timer);
   }
 
   /** Records clocks that are inaccurate from the beginning. */
