@@ -1,3 +1,5 @@
+import { crc32 } from 'node:zlib';
+import { defined } from '../../protocol/assert.ts';
 import { type ConnectionId, connectionId, type Sid } from '../../protocol/ids.ts';
 import { JuteReader } from '../../protocol/wire/jute-reader.ts';
 import type { News } from '../plan/client-code.ts';
@@ -7,24 +9,35 @@ import { ExternalConnection } from '../process/external/external-connection.ts';
 import { ServerStats } from '../process/external/server-stats.ts';
 import { commandLine } from '../real/server-files.ts';
 import type { Origin } from './curator/history.ts';
+import type { StreamAction, StreamNews } from '../plan/streams.ts';
+import { type Addresses, type Attempt, portIn } from './addresses.ts';
 
+interface Connect {
+  readonly type: 'connect';
+  readonly id: ConnectionId;
+  readonly address: string;
+  readonly port: number;
+}
+
+type ConnectionReport = { readonly id: ConnectionId } & (
+  | { readonly type: 'send'; readonly bytes: string }
+  | { readonly type: 'close'; readonly isReset?: true }
+  | { readonly type: 'flush' | 'full' | 'room' | 'shutdown' }
+);
+
+/** The reports of Tcp.java. The id of a listener is its port, and bytes are in Base64. */
 export type SocketReport =
-  | { readonly type: 'unreachable' }
-  | ({ readonly id: ConnectionId } & (
-      | { readonly type: 'connect'; readonly address: string }
-      | { readonly type: 'send'; readonly bytes: string }
-      | { readonly type: 'flush' | 'close' | 'listen' | 'unlisten' | 'full' | 'room' | 'shutdown' }
-    ));
+  | Connect
+  | ConnectionReport
+  | { readonly type: 'listen' | 'unlisten'; readonly id: number }
+  | ({ readonly type: 'unreachable' } & Attempt);
 
 export const isSocketReport = (report: { readonly type: string }): report is SocketReport =>
   'id' in report || report.type === 'unreachable';
 
 interface JavaSocketsInit {
   readonly name: string;
-  /** All servers by their client addresses. */
-  readonly servers: ReadonlyMap<string, Sid>;
-  /** The names of all Java clients, which are their host names. */
-  readonly peers: readonly string[];
+  readonly addresses: Addresses;
   /** Passes a command to the process, which reads it in its next turn. */
   readonly tell: (command: string) => void;
   readonly act: (action: CodeAction) => void;
@@ -34,6 +47,7 @@ interface JavaSocketsInit {
 /** The sockets of the Java processes of one client. Their reports become actions, and news becomes commands. */
 export class JavaSockets {
   readonly #init: JavaSocketsInit;
+  /** The connections to ZooKeeper. All others are streams. */
   readonly #sockets = new Map<number, ExternalConnection>();
   readonly #originOfXid = new Map<number, Origin>();
   readonly #originOfFrame = new WeakMap<Uint8Array, Origin | undefined>();
@@ -62,7 +76,7 @@ export class JavaSockets {
 
   /** News that is not about a socket is ignored. */
   deliver(news: News): void {
-    if (news.type === 'peer') this.#init.tell(news.command);
+    if (news.type === 'stream') this.#init.tell(this.#commandOf(news));
     if (news.type === 'connected') this.#send('connected', connectionId(news.connection));
     if (news.type === 'received') this.#sockets.get(news.connection)?.onPacket(news.packet);
     if (news.type !== 'disconnected') return;
@@ -76,39 +90,65 @@ export class JavaSockets {
     this.#init.tell(commandLine(command));
   }
 
-  onReport(report: SocketReport): void {
-    if (
-      report.type === 'unreachable' ||
-      report.type === 'full' ||
-      report.type === 'room' ||
-      report.type === 'shutdown'
-    )
-      return;
-    const { id: connection } = report;
-    const text = 'address' in report ? report.address : 'bytes' in report ? report.bytes : '';
-    const isToPeer =
-      report.type === 'connect'
-        ? !this.#init.servers.has(text) && this.#init.peers.includes(text.slice(0, text.lastIndexOf(':')))
-        : report.type.endsWith('listen') || !this.#sockets.has(connection);
-    if (isToPeer) this.#init.act({ do: 'peer', call: report.type, id: connection, text });
-    else if (report.type === 'connect') this.#connect(connection, report.address);
-    else if (report.type === 'send')
-      this.#sockets.get(connection)?.onBytes(Buffer.from(report.bytes, 'base64'));
-    else if (report.type === 'flush') this.#send('writable', connection);
-    else if (this.#sockets.delete(connection)) this.#init.act({ do: 'disconnect', connection });
+  #commandOf(news: StreamNews): string {
+    const start = `${news.what === 'refused' ? 'reset' : news.what} ${news.stream}`;
+    if (news.what === 'data') return `${start} ${defined(news.base64, 'the bytes of a stream')}`;
+    if (news.what !== 'accepted') return start;
+    const host = defined(this.#init.addresses.hostOf(news.from), 'the host of a process');
+    return `${start} ${news.port} ${host} ${news.remotePort}`;
   }
 
-  #connect(connection: ConnectionId, address: string): void {
-    const sid = this.#init.servers.get(address);
-    if (sid === undefined)
-      throw this.#init.error(
-        `it connects to ${address}, but a run has only its servers; take those from Sim.connectString(), or from {connectString} in \`args\``,
-      );
+  onReport(report: SocketReport): void {
+    const { name, addresses, act } = this.#init;
+    switch (report.type) {
+      case 'unreachable':
+        return addresses.onAttempt(name, report);
+      case 'listen':
+      case 'unlisten':
+        addresses.onListening(name, report.id);
+        return act({ do: 'stream', call: report.type, port: report.id });
+      case 'connect':
+        return this.#connect(report);
+      default:
+        return this.#sockets.has(report.id) ? this.#toServer(report) : act(streamActionOf(report));
+    }
+  }
+
+  /** A server closes a connection when its input ends, and never waits for a slow reader. */
+  #toServer(report: ConnectionReport): void {
+    const { id, type } = report;
+    if (type === 'send') this.#sockets.get(id)?.onBytes(Buffer.from(report.bytes, 'base64'));
+    else if (type === 'flush') this.#send('writable', id);
+    else if (type === 'close') this.#disconnect(id);
+    else if (type === 'shutdown') this.#closeByServer(id);
+  }
+
+  #closeByServer(connection: ConnectionId): void {
+    this.#disconnect(connection);
+    this.#send('closed', connection);
+  }
+
+  #disconnect(connection: ConnectionId): void {
+    this.#sockets.delete(connection);
+    this.#init.act({ do: 'disconnect', connection });
+  }
+
+  /** A stream to another port of a server is refused there, or gets no answer if a fault is in the way. */
+  #connect({ id, address, port: localPort = 0 }: Connect): void {
+    const { name, addresses, act } = this.#init;
+    const [sid, to] = [addresses.serverAt(address), addresses.partyAt(address)];
+    if (sid !== undefined) return this.#connectToServer(id, sid);
+    addresses.onAttempt(name, { why: to === undefined ? 'foreign' : 'otherHost', address });
+    if (to === undefined) this.#send('reset', id);
+    else act({ do: 'stream', call: 'connect', stream: id, to, port: portIn(address), localPort });
+  }
+
+  #connectToServer(connection: ConnectionId, sid: Sid): void {
     this.#init.act({ do: 'connect', connection, sid, isFurther: this.#sockets.size > 0 });
     const socket = {
       host: this.#init.name,
       write: (bytes: Uint8Array) => this.#send('data', connection, bytes),
-      end: () => this.#init.act({ do: 'disconnect', connection }),
+      end: () => this.#closeByServer(connection),
     };
     const packets = new ExternalConnection(connection, socket, {
       sid,
@@ -132,4 +172,14 @@ export class JavaSockets {
     this.#originOfXid.delete(xid);
     this.#init.act({ do: 'send', connection, frame });
   }
+}
+
+/** PERF: the bytes of a stream are hashed once, by native code, and are never decoded. */
+function streamActionOf(report: ConnectionReport): StreamAction {
+  const { id: stream, type } = report;
+  if (type === 'close' && report.isReset === true) return { do: 'stream', call: 'reset', stream };
+  if (type !== 'send') return { do: 'stream', call: type, stream };
+  const { bytes: base64 } = report;
+  const length = Buffer.byteLength(base64, 'base64');
+  return { do: 'stream', call: type, stream, length, hash: crc32(base64), base64 };
 }

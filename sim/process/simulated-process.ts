@@ -14,6 +14,7 @@ import type { TraceEvent } from '../trace/trace-events.ts';
 import type { Trace } from '../trace/trace.ts';
 import { type Clock, MachineTimers } from './clock.ts';
 import { type Effect, EffectRecorder, type ServerEffect } from './effects.ts';
+import type { StreamSockets } from './external/stream-sockets.ts';
 
 /** The parts of a run that all its processes share. */
 export interface ProcessContext {
@@ -54,6 +55,8 @@ export const WALL_START_MS = 1_767_225_600_000;
 export abstract class SimulatedProcess<Code extends ClientProcess = ClientProcess> implements Endpoint {
   readonly party: Party;
   readonly host: string;
+  /** Only a Java process has streams. */
+  streams: StreamSockets | undefined = undefined;
   protected readonly context: ProcessContext;
   protected readonly recorder = new EffectRecorder();
   /** How often the process has died. Work that was scheduled before the last death is dropped. */
@@ -170,6 +173,9 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
         return network.flush(this, effect.subject);
       case 'close':
         return network.close(this, effect.subject);
+      case 'useStream':
+        this.streams?.perform(effect.subject);
+        return this.context.afterEffect();
       case 'connect': {
         const { address, channel, timeoutMs } = effect.detail;
         return network.connect(this, effect.subject, address, channel, timeoutMs, this.resolve?.(address));

@@ -18,6 +18,7 @@ import type {
   SwallowedError,
   UncontrolledCall,
 } from './java-evidence.ts';
+import type { UnreachableAddress } from './unreachable.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -94,6 +95,7 @@ export interface RunResult {
   readonly javaClients?: ClientEvidence;
   /** Only with Java clients. Missing if there is none. */
   readonly swallowed?: readonly SwallowedError[];
+  readonly unreachable?: readonly UnreachableAddress[];
   /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** All faults that were injected, in order. */

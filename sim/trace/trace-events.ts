@@ -118,6 +118,25 @@ export type EnvironmentEvent =
   /** A check of the user's own has judged the end of the run. `because` says what is wrong, if anything. */
   | { readonly type: 'endChecked'; readonly check: string; readonly because: string | undefined };
 
+/** Events of a stream: a connection between two Java processes. `port` is the one that it was opened to. */
+export type StreamEvent =
+  | { readonly type: 'streamOpened'; readonly to: Party; readonly port: number }
+  | {
+      readonly type: 'streamFailed';
+      readonly to: Party;
+      readonly port: number;
+      readonly reason: 'refused' | 'timeout';
+    }
+  | { readonly type: 'streamEnded'; readonly from: Party; readonly port: number; readonly reset: boolean }
+  /** `hash` brings the bytes into the fingerprint. */
+  | {
+      readonly type: 'bytesSent';
+      readonly to: Party;
+      readonly port: number;
+      readonly length: number;
+      readonly hash: number;
+    };
+
 /** The wait state of a client's code between two turns. */
 export type WaitState =
   /** An answer, a timer or a socket will wake the code. */
@@ -162,7 +181,7 @@ export type CodeEvent =
   /** The code has returned, or has thrown `error`. */
   | { readonly type: 'codeEnded'; readonly error: string | undefined };
 
-export type TraceEvent = ServerEvent | ClientEvent | EnvironmentEvent | CodeEvent;
+export type TraceEvent = ServerEvent | ClientEvent | EnvironmentEvent | StreamEvent | CodeEvent;
 export type TraceEventType = TraceEvent['type'];
 /** The trace event of one type. */
 export type EventOf<T extends TraceEventType> = Extract<TraceEvent, { readonly type: T }>;
