@@ -60,6 +60,7 @@ export function runJson(
     ...fields(result, 'harm', 'lostWrites', 'observerLag', 'errors', 'failedBeforeService'),
     ...fields(result, 'splitBrains', 'absentServers', 'idleFaults', 'voteStorm', 'java', 'uncontrolled'),
     ...fields(result, 'outcome', 'outcomes', 'failsStrict', 'classPath', 'maven', 'javaClients', 'swallowed'),
+    ...fields(result, 'unreachable'),
     reproduce: result.outcome === 'held' ? undefined : (real?.command ?? reproduceCommand(result)),
     drawn: drawn && Object.fromEntries(drawn),
     znode,

@@ -46,6 +46,7 @@ import {
 } from './around-text.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
+import { unreachableLines } from './real/unreachable-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
@@ -72,6 +73,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
       ? []
       : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
     uncontrolledLines(report.tested ?? real ?? {}, style).slice(1),
+    unreachableLines(report.tested ?? {}, style),
     swallowedLines(report.tested ?? {}, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     witnessesOf(report).flatMap(({ text }) => wrap(`${KEPT} ${text}`, width).map(palette.good)),

@@ -24,6 +24,7 @@ import {
   untriggeredFaults,
 } from './summary-text.ts';
 import { BROKEN, KEPT, WARNING } from './verdict-text.ts';
+import { unreachableText } from './real/unreachable-text.ts';
 
 const MAX_SEEDS = 10;
 /** If the runs have more different faults, these were drawn for each run, and the summary names none. */
@@ -74,6 +75,7 @@ export class SeedsSummary {
   readonly #splitBrains = new Finding();
   readonly #absences = new Finding();
   readonly #neverBack = new Finding();
+  readonly #unreachable = new Finding();
   readonly #swallowed = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
@@ -145,6 +147,7 @@ export class SeedsSummary {
     if (this.#repeatedStops.length === 0) this.#repeatedStops = repeatedStopsText(result);
     this.#addHarm(result);
     this.#addServers(result);
+    this.#unreachable.add(result.seed, unreachableText(result));
     this.#swallowed.add(result.seed, swallowedText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     for (const { text, met } of result.expectations)
@@ -199,6 +202,7 @@ export class SeedsSummary {
       ...part('Sessions', figures.sessionsText()),
       ...part('Outages', figures.outagesText()),
       ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
+      ...part('Unreached', this.#unreachable.text(), warning),
       ...part('Unhandled', this.#swallowed.text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),

@@ -224,7 +224,8 @@ export function readScenario(
   const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(release));
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const { ensemble, timeline } = readRestartFiles(written.timeline ?? [], first, file.at('timeline'), open);
-  const names = new Names(ensemble.servers, clientGroups(clients), Object.keys(written.sites ?? {}));
+  const java = Object.keys(clients).filter((group) => clients[group]?.java !== undefined);
+  const names = new Names(ensemble.servers, clientGroups(clients), Object.keys(written.sites ?? {}), java);
   const environment = readEnvironment(written, ensemble, names, file);
   return {
     name,

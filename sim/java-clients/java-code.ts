@@ -1,4 +1,3 @@
-import type { Sid } from '../../protocol/ids.ts';
 import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
 import { toMs } from '../kernel/time.ts';
 import type { ClientCode, ClockReading, News, ProcessClock } from '../plan/client-code.ts';
@@ -15,8 +14,7 @@ import type { Origin, Statement, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
 import { startWords } from './process-start.ts';
 import { NO_ALARM, Turns, type TurnsInit } from './turns.ts';
-
-const hostIn = (address: string): string => address.slice(0, address.lastIndexOf(':'));
+import type { Addresses } from './addresses.ts';
 
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
@@ -52,10 +50,7 @@ type Report =
 
 interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly connectString: string;
-  /** All servers by their client addresses. */
-  readonly servers: ReadonlyMap<string, Sid>;
-  /** The names of all Java clients, which are their host names. */
-  readonly peers: readonly string[];
+  readonly addresses: Addresses;
   readonly onFinding: (finding: Finding) => void;
 }
 
@@ -117,11 +112,11 @@ export class JavaCode implements ClientCode {
   }
 
   #start(clock: ProcessClock): void {
-    const { jvm, id, name, connectString, servers } = this.#init;
+    const { jvm, id, name, connectString, addresses } = this.#init;
     const properties = {
       name,
       connectString,
-      hosts: [...[...servers.keys()].map(hostIn), ...this.#init.peers].join(),
+      hosts: addresses.hosts.join(),
       libraries: LIBRARY_CLASS.source,
       lockstep: true,
     };

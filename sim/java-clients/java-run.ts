@@ -22,6 +22,7 @@ import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
 import { type Finding, JavaCode } from './java-code.ts';
 import type { Turns } from './turns.ts';
+import { Addresses } from './addresses.ts';
 
 /** A run keeps between one and two times so many entries of the log, and always those just before its first failure. */
 const KEPT_ENTRIES = 10_000;
@@ -54,6 +55,7 @@ export class RunningClients implements JavaRun {
         return this.code.get(client)?.isRunning === true ? this.#threadsOf(client) : [];
       }),
   };
+  readonly addresses: Addresses;
   readonly #history = new History();
   readonly #work = new Map<string, ClientWork>();
   readonly #plan: RunPlan;
@@ -65,19 +67,18 @@ export class RunningClients implements JavaRun {
   constructor({ plan, random, now, quietTime }: JavaRunInit, sealed: SealedJvm) {
     this.#plan = plan;
     this.#now = now;
+    this.addresses = new Addresses(plan);
     const jvm = (): SealedJvm => {
       assert(!this.#isOver, 'a later run has taken the Java clients');
       return sealed;
     };
     const allTurns = new Map<number, Turns>();
     const addresses = new Map(plan.ensemble.servers.map((server) => [server.sid, clientAddress(server)]));
-    const servers = new Map([...addresses].map(([sid, address]) => [address, sid]));
-    const peers = plan.clients.filter(({ java }) => java !== undefined).map(({ name }) => name);
     for (const [id, { name, java, servers: own }] of plan.clients.entries()) {
       if (java === undefined) continue;
       const connectString = own.map((sid) => addresses.get(sid)).join();
       const onFinding = (finding: Finding): void => this.#onFinding(clientParty(id), finding);
-      const init = { ...java, jvm, id, name, connectString, servers, peers, onFinding };
+      const init = { ...java, jvm, id, name, connectString, addresses: this.addresses, onFinding };
       this.#work.set(name, new ClientWork(java));
       this.code.set(
         name,

@@ -8,6 +8,7 @@ import { clientIndex, type Party } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { ClientCode, CodeView } from './client-code.ts';
 import type { OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
+import type { UnreachableAddress } from '../trace/unreachable.ts';
 
 export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
 
@@ -59,6 +60,7 @@ export interface JavaRun extends TraceSink, Pick<ClientEvidence, 'threads' | 'lo
   readonly idleClients: ReadonlyMap<string, string>;
   /** How often each assertion that the code waits for has held, by the place of the wait. */
   readonly awaitedAssertions: ReadonlyMap<string, number>;
+  readonly addresses: { readonly unreachable: readonly UnreachableAddress[] };
   readonly swallowed: readonly SwallowedError[];
   readonly uncontrolled: readonly UncontrolledCall[];
   /** Adds to `threads` where the running processes wait now. That changes nothing in the run. */

@@ -34,13 +34,15 @@ export function clientEvidenceOf(
   { java }: RunPlan,
   clients: JavaRun | undefined,
   { outcome, verdict }: RunResult,
-): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed'> {
+): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed' | 'unreachable'> {
   if (java === undefined || clients === undefined) return {};
   if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
   const { threads, log, droppedEntries, swallowed } = clients;
+  const { unreachable } = clients.addresses;
   return {
     ...classOptionsOf(java),
     javaClients: { threads, log, droppedEntries },
     ...(swallowed.length > 0 && { swallowed }),
+    ...(unreachable.length > 0 && { unreachable }),
   };
 }

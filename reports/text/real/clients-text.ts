@@ -5,6 +5,7 @@ import { type ClientThreads, type JavaLogEntry, LIBRARY_CLASS } from '../../../s
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TextStyle } from '../colours.ts';
 import { printable } from '../display-width.ts';
+import { unreachableLines } from './unreachable-text.ts';
 
 /** `--verbose` and `--json` have everything. */
 const MOST = { dumps: 3, entries: 16, linesOfEntry: 3, innerFrames: 3 };
@@ -19,11 +20,14 @@ const asPart = (lines: readonly string[]): string[] => (lines.length === 0 ? [] 
 export function clientLines(result: RunResult, style: TextStyle, forMore = '--verbose'): string[] {
   const { javaClients, outcome } = result;
   const { palette, verbose = false } = style;
+  const unreachable = unreachableLines(result, style);
   const swallowed = swallowedLines(result, style);
-  if (javaClients === undefined || (outcome === 'held' && !verbose)) return asPart(swallowed);
+  if (javaClients === undefined || (outcome === 'held' && !verbose))
+    return [unreachable, swallowed].flatMap(asPart);
   const dumps = verbose ? javaClients.threads : javaClients.threads.slice(0, MOST.dumps);
   return [
     ...dumps.map((dump) => dumpLines(dump, style)),
+    unreachable,
     swallowed,
     logLines(result, style, forMore),
     javaClients.repeatable === false ? [palette.warning(UNREPEATABLE)] : [],

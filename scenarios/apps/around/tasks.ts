@@ -82,7 +82,7 @@ export class AroundTasks {
         'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
       const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
       const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
-      const { outcomes, uncontrolled = [], swallowed } = result;
+      const { outcomes, uncontrolled = [], swallowed, unreachable } = result;
       const broken = failuresIn(result).map(brokenPromiseOf);
       return {
         ...outcomeOf(index, seed, result, coverage),
@@ -94,6 +94,7 @@ export class AroundTasks {
           uncontrolled,
           faults,
           ...(swallowed && { swallowed }),
+          ...(unreachable && { unreachable }),
         },
         ...(this.#setup.servers && {
           real: { rounds: 1, differences: [], uncaught: uncaughtIn(result, index) },

@@ -69,6 +69,7 @@ export const isTested = objectWith({
   index: isCount,
   parts: areParts,
   faults: optional(isCoverage),
+  unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
   swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),
 });
