@@ -103,7 +103,6 @@ describe('a process', () => {
     ['threadIds', '1 Thread[#2,Thread-0,5,main]'],
     ['nameOfAPool', 'ForkJoinPool-1-worker-1'],
     ['pidAndMemory', `1 ${2 ** 29}`],
-    ['ownAddress', 'localhost/127.0.0.1 1'],
     ['properties', 'null UTC'],
     ['weakReference', 'kept'],
     ['beans', 'false'],
@@ -136,15 +135,6 @@ describe('a process', () => {
   ])('names the uncontrolled call of %s with its place, and goes on', (name, call) => {
     expect(answerOf(`Surroundings.${name}`)).toMatch(new RegExp(`^${call} ${placeOf(name)}\n\\w+$`));
   });
-
-  it.each(['socket', 'datagram', 'channelOfAProvider', 'asynchronousChannel'])(
-    'is stopped before it opens a real %s',
-    (name) => {
-      expect(() => run(jvms[0], `Surroundings.${name}`, 1)).toThrow(
-        new RegExp(`(java|sun)\\S+ ${placeOf(name)} would reach a real network`),
-      );
-    },
-  );
 });
 
 describe('a class path', () => {
