@@ -201,7 +201,7 @@ public final class TcpCalls {
   }
 
   /** A response that is closed before its end closes its connection. The JDK would read the rest in a real thread. */
-  public static int mostBytesToDrain(int ofJvm) {
+  public static long mostBytesToDrain(long ofJvm) {
     return 0;
   }
 

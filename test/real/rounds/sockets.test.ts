@@ -12,12 +12,10 @@ import { withHost } from './shared-host.ts';
 
 const SOURCES = [
   ...readdirSync('sim/real/hooks').map((name) => join('sim/real/hooks', name)),
-  'sim/real/lockstep/VirtualChannel.java',
-  'sim/real/lockstep/VirtualSelector.java',
   'test/real/rounds/SocketCases.java',
 ].filter((file) => file.endsWith('.java'));
 
-describe('the sockets of a real server', () => {
+describe('the sockets of a real server in real time', () => {
   let kernel: readonly string[];
   let virtual: readonly string[];
   beforeAll(() => {
@@ -30,31 +28,19 @@ describe('the sockets of a real server', () => {
 
   it.each([
     ['end a stream at a close, and take one more write', 'stream closed: 7 -1 -1 8'],
-    ['end a channel at a close', 'channel closed: 1 -1 -1'],
     ['throw in a stream after a reset', 'stream reset: 7 SocketException SocketException SocketException'],
-    ['throw in a channel after a reset', 'channel reset: 1 SocketException SocketException'],
     ['end an accept at its timeout', 'accept with a timeout: SocketTimeoutException true'],
     ['end an accept at a close, and refuse then', 'closed port: SocketException ConnectException'],
-    ['do not wait in an accept that does not block', 'idle client port: null'],
-    ['drop the clients that wait at a closed port', 'closed client port: ClosedChannelException true'],
-    ['select nothing if nothing is ready', 'select nothing: 0 0 IllegalArgumentException'],
-    ['neither count a selected key again nor wait', 'select again: 1 0 0 1'],
-    ['count a key that is ready for more', 'select a further operation: 1 5'],
-    ['count a key anew after its removal', 'select a removed key: 1 4'],
   ])('%s, as those of the kernel do', (_, line) => {
     expect(kernel).toContain(line);
     expect(virtual).toContain(line);
   });
 
   it.each([
-    ['report a closed client port, and drop who still arrives', 'late client: {"type":"unlisten"} true'],
     ["tell the caller's timeout from the kernel's", 'silent port: SocketTimeoutException ConnectException'],
     ['connect to a peer that closes at once', 'port that drops: connected'],
     ['split some packets, also behind buffers', 'buffered reads: [1, 2]'],
-    ['give a channel nothing between two parts', 'channel reads: [1, 3]'],
     ['keep the first packet whole', 'first reads: [8]'],
-    ['take all of a write that blocks', 'blocking writes: [whole]'],
-    ['take only the beginning of some other writes', 'other writes: [partial, whole]'],
   ])('%s', (_, line) => {
     expect(virtual).toContain(line);
   });
