@@ -91,7 +91,7 @@ export class JavaSockets {
   }
 
   #commandOf(news: StreamNews): string {
-    const start = `${news.what === 'refused' ? 'reset' : news.what} ${news.stream}`;
+    const start = `${news.what} ${news.stream}`;
     if (news.what === 'data') return `${start} ${defined(news.base64, 'the bytes of a stream')}`;
     if (news.what !== 'accepted') return start;
     const host = defined(this.#init.addresses.hostOf(news.from), 'the host of a process');
@@ -134,7 +134,7 @@ export class JavaSockets {
   }
 
   /** A stream to another port of a server is refused there, or gets no answer if a fault is in the way. */
-  #connect({ id, address, port: localPort = 0 }: Connect): void {
+  #connect({ id, address, port: localPort }: Connect): void {
     const { name, addresses, act } = this.#init;
     const [sid, to] = [addresses.serverAt(address), addresses.partyAt(address)];
     if (sid !== undefined) return this.#connectToServer(id, sid);
