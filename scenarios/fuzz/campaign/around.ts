@@ -5,6 +5,7 @@ import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { Period } from '../generator/single-faults.ts';
 import type { Attribution } from './judge.ts';
 import type { CampaignOptions } from './options.ts';
+import type { ClientHabits } from '../generator/client-phase.ts';
 
 /** All that decides the runs, besides the seed. It has no path, so a worker of a queue can take it from anybody. */
 export interface AroundDraws {
@@ -15,6 +16,8 @@ export interface AroundDraws {
   /** The session timeout of each client. */
   readonly sessionsMs: readonly number[];
   readonly java?: RecordedClasses | undefined;
+  /** Only with Java clients. */
+  readonly habits?: readonly ClientHabits[] | undefined;
   /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */
   readonly gaps?: readonly Period[] | undefined;
 }
