@@ -45,7 +45,7 @@ const NO_CODE = ['a scenario cannot add code', 'the code in `--class-path`'] as 
 const REFUSALS: Record<(typeof KEYS_OF_TEXTS)[number], readonly Refusal[]> = {
   properties: [
     NO_NAME,
-    [/^(zabsim\.|(user\.dir|jdk\.net\.hosts\.file)$)/, 'Zabsim sets this property', 'another name'],
+    [/^(zabsim\.|user\.dir$)/, 'Zabsim sets this property', 'another name'],
     [/^java\.(home|(class|library)\.path|(ext|endorsed)\.dirs|system\.class\.loader)$/, ...NO_CODE],
     [/^(sun\.boot\.|jdk\.module\.|loader\.path$)/, ...NO_CODE],
   ],

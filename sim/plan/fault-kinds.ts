@@ -79,7 +79,7 @@ const PROCESS_FAULTS = {
       'The process ends and its connections close. A second later its address is gone. The new pod has another one, and the same disk.',
     real: 'As SIGKILL. Then the machine answers nothing until the next start.',
     cause: 'deletedPod',
-    targetKind: 'servers',
+    targetKind: 'processes',
     harm: 'disables',
     parameters: { restartAfterMs },
   },

@@ -117,6 +117,32 @@ final class Redirects {
     return covered > 0 && covered <= BYTES_OF_RELEASE;
   }
 
+  /** A method calls `first` at its start, and gives the result to `last` however it ends. */
+  static CodeTransform around(String first, String last) {
+    return new CodeTransform() {
+      private int slot;
+      private Label start;
+
+      @Override
+      public void atStart(CodeBuilder code) {
+        slot = code.allocateLocal(TypeKind.REFERENCE);
+        start = invoke(code, first).astore(slot).newBoundLabel();
+      }
+
+      @Override
+      public void accept(CodeBuilder code, CodeElement element) {
+        if (element instanceof ReturnInstruction) invoke(code.aload(slot), last);
+        code.with(element);
+      }
+
+      @Override
+      public void atEnd(CodeBuilder code) {
+        Label handler = code.newBoundLabel();
+        invoke(code.aload(slot), last).athrow().exceptionCatchAll(start, handler, handler);
+      }
+    };
+  }
+
   static int withoutSynchronized(MethodModel method) {
     return method.flags().flagsMask() & ~ClassFile.ACC_SYNCHRONIZED;
   }

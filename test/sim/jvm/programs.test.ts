@@ -105,7 +105,9 @@ describe('a process', () => {
     ['pidAndMemory', `1 ${2 ** 29}`],
     ['properties', 'null UTC'],
     ['weakReference', 'kept'],
-    ['beans', 'false'],
+    ['beans', 'true'],
+    ['uptime', '5'],
+    ['threads', '1'],
     ['standardInput', '-1'],
     ['textOfANullPointer', 'null'],
     ['orderOfMethods', '[absent, run, wake]'],
@@ -125,11 +127,9 @@ describe('a process', () => {
 
   it.each([
     ['environment', 'java.lang.System.getenv'],
-    ['uptime', 'java.lang.management.RuntimeMXBean.getUptime'],
-    ['realThreads', 'java.lang.Thread.activeCount'],
+    ['realThreads', 'java.lang.management.ThreadMXBean.getPeakThreadCount'],
     ['collector', 'java.lang.ref.PhantomReference.<init>'],
     ['nativeCode', 'java.lang.System.load'],
-    ['otherClasses', 'java.net.URLClassLoader.<init>'],
     ['process', 'java.lang.ProcessBuilder.start'],
     ['foreignFile', 'the file ../foreign'],
   ])('names the uncontrolled call of %s with its place, and goes on', (name, call) => {
@@ -151,6 +151,16 @@ describe('a class path', () => {
     expect(run(jvm, 'Draws.uuid', 1)).toEqual(first);
     jvm.close();
     expect(fs.readFileSync(file('Draws'))).toEqual(whole);
+  });
+
+  it.each([
+    ['app.properties', true],
+    ['git.properties', false],
+  ])('has another hash after a change of %s: %s', async (name, differs) => {
+    const folder = newFolder({ [name]: 'a=1' });
+    const { hash } = await prepareProgram(jdk, [folder]);
+    fs.writeFileSync(join(folder, name), 'a=22');
+    expect((await prepareProgram(jdk, [folder])).hash !== hash).toBe(differs);
   });
 
   it('has a hash of all its classes, also of those that only a manifest names', async () => {

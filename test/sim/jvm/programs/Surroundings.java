@@ -84,17 +84,22 @@ public final class Surroundings {
   }
 
   static Object environment() {
-    return ((Function<String, String>) System::getenv).apply("NO_SUCH_VARIABLE");
+    return ((Function<String, String>) System::getenv).apply("PATH") != null;
   }
 
-  static Object uptime() {
-    return ManagementFactory.getRuntimeMXBean().getUptime() > 0;
+  static Object uptime() throws Exception {
+    Thread.sleep(5);
+    return ManagementFactory.getRuntimeMXBean().getUptime();
   }
 
   static class Worker extends Thread {}
 
   static Object realThreads() {
-    return Worker.activeCount() > 0;
+    return ManagementFactory.getThreadMXBean().getPeakThreadCount() > 0;
+  }
+
+  static Object threads() {
+    return Worker.activeCount();
   }
 
   static Object collector() {
@@ -111,10 +116,6 @@ public final class Surroundings {
   static Object nativeCode() {
     System.load(System.getProperty("java.home") + "/lib/" + System.mapLibraryName("prefs"));
     return "loaded";
-  }
-
-  static Object otherClasses() {
-    return ((Function<URL[], Object>) URLClassLoader::new).apply(new URL[0]) != null;
   }
 
   static Object process() {
