@@ -1,6 +1,5 @@
 package zabsim;
 
-import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import zabsim.scheduler.Folder;
 import zabsim.scheduler.Machine;
 import zabsim.scheduler.Tcp;
 import zabsim.scheduler.ThreadState;
@@ -39,12 +37,7 @@ public final class ClientProcess implements Machine.Listener {
     Link.reports = machine.reports::append;
     Sim.events = ClientProcess::onStatement;
     machine.tcp = new Tcp(Sim.name(), System.getProperty("zabsim.hosts").split(","));
-    new File("of-" + Sim.name(), "tmp").mkdirs();
-    machine.folder = "of-" + Sim.name();
-    System.setProperty("user.dir", Folder.SEEN);
-    System.setProperty("user.home", Folder.SEEN);
     System.setProperty("io.netty.transport.noNative", "true");
-    Folder.writeFiles();
     Thrown.prepare();
     Method main = mainOf(words[0]);
     try {

@@ -66,6 +66,7 @@ export class JavaCode implements ClientCode {
   #turns: Turns | undefined = undefined;
   #actions: CodeAction[] = [];
   #starts = 0;
+  #isTerminated = false;
   #hasCommands = false;
   /** The alarm that the simulation knows of. */
   #alarm = NO_ALARM;
@@ -89,6 +90,7 @@ export class JavaCode implements ClientCode {
   }
 
   onCrashed(): void {
+    this.#init.jvm().end(this.#init.id);
     this.#turns = undefined;
   }
 
@@ -104,6 +106,7 @@ export class JavaCode implements ClientCode {
     const now = turns.clock.readClock();
     this.#actions = [];
     if (news.type === 'alarm') this.#alarm = NO_ALARM;
+    if (news.type === 'terminated') this.#terminate();
     this.sockets.deliver(news);
     this.#turn(() => (news.type === 'alarm' ? turns.onAlarm(now) : turns.onNews(now)));
     while (this.#hasCommands && this.isRunning) this.#turn(() => turns.onNews(now));
@@ -122,9 +125,15 @@ export class JavaCode implements ClientCode {
     };
     jvm().start(id, 0, startWords(this.#init, properties));
     this.#starts++;
+    this.#isTerminated = false;
     this.sockets.onStarted();
     this.#alarm = NO_ALARM;
     this.#turns = new Turns(this.#init, clock);
+  }
+
+  #terminate(): void {
+    this.#isTerminated = true;
+    this.#init.jvm().terminate(this.#init.id);
   }
 
   #tell(command: string): void {
@@ -203,8 +212,16 @@ export class JavaCode implements ClientCode {
 
   /** Differs: a JVM outlives a failed thread. Here the process ends, because the run has failed anyway. */
   #end(ending: Ending): void {
-    this.#init.onFinding(ending);
-    this.#emit({ type: 'codeEnded', error: errorOf(ending) });
+    // After SIGTERM it is the fault that has ended the process, and not its code.
+    if (this.#isTerminated && ending.type === 'exited') {
+      this.#init.onFinding({
+        type: 'log',
+        text: `the process ends after SIGTERM with the status ${ending.code}`,
+      });
+    } else {
+      this.#init.onFinding(ending);
+      this.#emit({ type: 'codeEnded', error: errorOf(ending) });
+    }
     this.#actions.push({ do: 'exit' });
     this.#turns = undefined;
   }

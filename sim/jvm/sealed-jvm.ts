@@ -83,6 +83,16 @@ export class SealedJvm {
     this.#requests += `start ${id} ${program} ${words.map(encodeURIComponent).join(' ')}\n`;
   }
 
+  /** The process gets SIGTERM in its next turn. */
+  terminate(id: number): void {
+    this.#requests += `terminate ${id}\n`;
+  }
+
+  /** Releases the files and locks of a process that has died. */
+  end(id: number): void {
+    this.#requests += `end ${id}\n`;
+  }
+
   /** The process gets the line from Machine.nextCommand. */
   send(id: number, line: string): void {
     this.#requests += `send ${id} ${line}\n`;
