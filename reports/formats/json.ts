@@ -41,6 +41,7 @@ export function runJson(
         'rule',
         'harm',
         'meaning',
+        'message',
         'stepRule',
         'notTested',
         'givenUpBy',

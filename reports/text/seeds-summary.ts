@@ -9,7 +9,7 @@ import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
-import { swallowedText } from './real/clients-text.ts';
+import { secondRunText, swallowedText } from './real/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -77,6 +77,7 @@ export class SeedsSummary {
   readonly #neverBack = new Finding();
   readonly #unreachable = new Finding();
   readonly #swallowed = new Finding();
+  readonly #unrepeatable = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
   readonly #noTarget = new Map<string, number>();
@@ -149,6 +150,7 @@ export class SeedsSummary {
     this.#addServers(result);
     this.#unreachable.add(result.seed, unreachableText(result));
     this.#swallowed.add(result.seed, swallowedText(result));
+    this.#unrepeatable.add(result.seed, secondRunText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     for (const { text, met } of result.expectations)
       if (!met) getOrAdd(this.#missed, text, () => ({ runs: 0, seed: result.seed })).runs += 1;
@@ -168,11 +170,12 @@ export class SeedsSummary {
 
   #addHarm(result: RunResult): void {
     const { seed } = result;
-    const { harm, meaning = '' } = worstPromise(result) ?? {};
+    const { harm, meaning = '', message } = worstPromise(result) ?? {};
     if (harm === undefined) return;
     const count = this.#harms.get(harm) ?? {
       harm,
-      meaning: splitBrainText(result)?.details ?? meaning,
+      meaning: splitBrainText(result)?.details ?? printable(message ?? meaning),
+      message,
       seed,
       runs: 0,
     };
@@ -204,6 +207,7 @@ export class SeedsSummary {
       ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
       ...part('Unreached', this.#unreachable.text(), warning),
       ...part('Unhandled', this.#swallowed.text(), warning),
+      ...part('Repeated', this.#unrepeatable.text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),
       ...part('Faults', [...faults, ...this.#repeatedStops]),
@@ -214,12 +218,17 @@ export class SeedsSummary {
 
   /** It has a tick only if all runs passed, each part was tested in one, and no client was worse off after any. */
   headline({ columns, palette }: TextStyle): string[] {
-    const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
+    const harms = this.#worstFirst.map(({ harm, message, runs, seed }) =>
+      message === undefined
+        ? `${harmWords(harm)} in ${counted(runs, 'run')}`
+        : printable(`seed ${seed}: ${message}`),
+    );
     const splits = this.#splitBrains.clauses('a split brain');
     const troubles = [
       ...this.#figures.troubles(),
       ...this.#neverBack.clauses('a server did not come back'),
       ...this.#swallowed.clauses('an unhandled error of Java code'),
+      ...this.#unrepeatable.clauses('another course from the same seed'),
       ...this.#idleClauses(),
       ...untestedList(this.untested).map((list) => `not tested: ${list}`),
     ];

@@ -18,7 +18,7 @@ import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
 import { clientLines } from './real/clients-text.ts';
-import { javaLines, uncontrolledLines } from './real/java-text.ts';
+import { areCallsTelling, javaLines, uncontrolledLines } from './real/java-text.ts';
 
 /** A terminal has about so many lines. */
 const SCREEN_LINES = 40;
@@ -55,7 +55,7 @@ export function runLines(record: RunRecord, style: TextStyle): string[] {
     ...promisesText(result, style),
     ...clientLines(result, style),
     ...javaLines(result, style),
-    ...uncontrolledLines(result, style),
+    ...(areCallsTelling(result, style) ? uncontrolledLines(result, style) : []),
   ];
 }
 

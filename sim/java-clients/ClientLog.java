@@ -22,8 +22,9 @@ public final class ClientLog implements InvocationHandler {
   /** A chain of causes may be a circle. */
   private static final int MOST_CAUSES = 10;
   private static final int LONGEST_ENTRY = 4000;
-
-  private static Method format;
+  private static final List<String> LEVELS = List.of("INFO", "WARN", "ERROR");
+  /** Above 0 while a thread is in the appenders of an entry, which would report that entry a second time. */
+  private static final ThreadLocal<Integer> MUTED = ThreadLocal.withInitial(() -> 0);
 
   private final String logger;
 
@@ -37,10 +38,19 @@ public final class ClientLog implements InvocationHandler {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
     @Override
+    public void write(byte[] bytes, int from, int length) {
+      if (MUTED.get() == 0) for (int at = from; at < from + length; at++) add(bytes[at]);
+    }
+
+    @Override
     public void write(int one) {
+      if (MUTED.get() == 0) add(one);
+    }
+
+    private void add(int one) {
       if (one != '\n') line.write(one);
       if (one != '\n' && line.size() < LONGEST_ENTRY) return;
-      report(null, null, line.toString(StandardCharsets.UTF_8));
+      report(null, null, line.toString(StandardCharsets.UTF_8), null);
       line.reset();
     }
   }
@@ -68,44 +78,79 @@ public final class ClientLog implements InvocationHandler {
     };
   }
 
-  /** A marker may come before the pattern, and the last value may be an exception. */
-  private void log(Method method, Object[] arguments) throws ReflectiveOperationException {
-    int first = method.getParameterTypes()[0] == String.class ? 1 : 2;
+  /** A marker may come before the pattern, and the last value may be an exception. SLF4J 1.6 has arrays without varargs. */
+  private void log(Method method, Object[] arguments) {
+    Class<?>[] types = method.getParameterTypes();
+    int first = types[0] == String.class ? 1 : 2;
     Object[] values = Arrays.copyOfRange(arguments, first, arguments.length);
-    if (method.isVarArgs() && values[0] != null) values = (Object[]) values[0];
-    String text = formatted(arguments[first - 1], values);
+    if (types[types.length - 1] == Object[].class && values[0] != null) values = (Object[]) values[0];
     Throwable cause = values.length > 0 && values[values.length - 1] instanceof Throwable last ? last : null;
-    report(method.getName().toUpperCase(Locale.ROOT), logger, cause == null ? text : text + "\n" + textOf(cause));
-    if (cause != null) onException(cause);
+    if (cause != null) values = Arrays.copyOf(values, values.length - 1);
+    log(
+      method.getName().toUpperCase(Locale.ROOT),
+      logger,
+      formatted(String.valueOf(arguments[first - 1]), values),
+      cause
+    );
   }
 
-  private static void onException(Throwable cause) {
+  static boolean takes(String level) {
+    return LEVELS.contains(level) && MUTED.get() == 0;
+  }
+
+  static void mute(int by) {
+    MUTED.set(MUTED.get() + by);
+  }
+
+  static void log(String level, String logger, String text, Throwable cause) {
+    if (!takes(level)) return;
+    report(level, logger, cause == null ? text : text + "\n" + textOf(logger, cause), cause);
+    if (cause == null) return;
     Machine.current().onException();
-    Thrown.onLogged(cause);
+    Thrown.onLogged(cause, level.equals("ERROR"));
   }
 
-  private static String formatted(Object pattern, Object[] values) throws ReflectiveOperationException {
-    if (format == null) {
-      format = Class.forName("org.slf4j.helpers.MessageFormatter").getMethod(
-        "arrayFormat",
-        String.class,
-        Object[].class
-      );
+  /** Each {} stands for a value, unless it follows a single backslash. PERF: SLF4J's own formatter needs reflection. */
+  private static String formatted(String pattern, Object[] values) {
+    StringBuilder text = new StringBuilder();
+    int done = 0;
+    for (int used = 0; used < values.length; ) {
+      int at = pattern.indexOf("{}", done);
+      if (at < 0) break;
+      boolean hasBackslash = pattern.startsWith("\\", at - 1);
+      boolean isEscaped = hasBackslash && !pattern.startsWith("\\", at - 2);
+      text.append(pattern, done, hasBackslash ? at - 1 : at).append(isEscaped ? "{}" : shown(values[used++]));
+      done = at + 2;
     }
-    Object tuple = format.invoke(null, pattern, values);
-    return String.valueOf(tuple.getClass().getMethod("getMessage").invoke(tuple));
+    return done == 0 ? pattern : text.append(pattern, done, pattern.length()).toString();
+  }
+
+  /** An array shows its elements. As in SLF4J, a value whose toString fails does not end the program. */
+  private static String shown(Object value) {
+    try {
+      if (value == null || !value.getClass().isArray()) return String.valueOf(value);
+      String inBrackets = Arrays.deepToString(new Object[] { value });
+      return inBrackets.substring(1, inBrackets.length() - 1);
+    } catch (RuntimeException | StackOverflowError e) {
+      return "(toString threw " + e + ")";
+    }
   }
 
   /** The libraries log each lost connection. Only the user's exceptions and unchecked ones are worth their stacks. */
-  private String textOf(Throwable error) {
+  private static String textOf(String logger, Throwable error) {
     boolean isUsual = error instanceof Exception && !(error instanceof RuntimeException);
     if (isUsual && !ClientProcess.isOfUser(logger)) return error.toString();
     return error + "\n    at " + String.join("\n    at ", stackOf(error)).replace("    at Caused by", "Caused by");
   }
 
-  private static void report(String level, String logger, String text) {
-    String cut = text.length() > LONGEST_ENTRY ? text.substring(0, LONGEST_ENTRY) + "…" : text;
-    Link.report("log: thread, level, logger, text", Thread.currentThread().getName(), level, logger, cut);
+  private static void report(String level, String logger, String text, Throwable cause) {
+    String thread = Thread.currentThread().getName();
+    String error = cause == null ? null : cut(cause.toString());
+    Link.report("log: thread, level, logger, text, error", thread, level, logger, cut(text), error);
+  }
+
+  private static String cut(String text) {
+    return text.length() > LONGEST_ENTRY ? text.substring(0, LONGEST_ENTRY) + "…" : text;
   }
 
   /** The frames without those of Zabsim. Each cause follows with a line of its own. */

@@ -91,14 +91,14 @@ public final class Thrown {
   public static void onLeaving(Throwable error, Class<?> type) {
     onReceived(error, type);
     // PERF: a walk over the whole stack in each frame would make a deep recursion quadratic.
-    if (
-      WALKER.walk(all -> all.skip(2).findFirst())
-        .orElseThrow()
-        .getDeclaringClass() == type
-    ) return;
+    Class<?> caller = WALKER.walk(all -> all.skip(2).findFirst())
+      .orElseThrow()
+      .getDeclaringClass();
+    if (caller == type) return;
+    boolean isOfProject = ClientProcess.isOfProject(type);
+    if (!isOfProject && ClientProcess.isOfUser(caller.getName())) return;
     List<StackFrame> frames = frames();
     List<StackFrame> callers = frames.subList(1, frames.size());
-    boolean isOfProject = ClientProcess.isOfProject(type);
     boolean isOutermost = callers.stream().noneMatch(frame -> ClientProcess.isOfUser(frame.getClassName()));
     if (!isOfProject && !isOutermost) return;
     if (isExpected(error, callers)) return;
@@ -113,8 +113,23 @@ public final class Thrown {
   // ---------------------------------------------------------------------------------------------- decisions
 
   /** An assertion that is logged fails the run, also a library's own, unless a caller has waited for it. */
-  static void onLogged(Throwable error) {
+  static void onLogged(Throwable error, boolean isAsError) {
     if (error instanceof AssertionError && error != EXPECTED.get()) ClientProcess.fail(error);
+    // Libraries log a missing optional class below the level ERROR, and go on without it.
+    if (isAsError) ClientLog.causesOf(error)
+      .stream()
+      .filter(LinkageError.class::isInstance)
+      .findFirst()
+      .ifPresent(Thrown::reportLinkage);
+  }
+
+  private static void reportLinkage(Throwable error) {
+    String place = ClientLog.stackOf(error)
+      .stream()
+      .filter(frame -> !frame.startsWith("java.base/"))
+      .findFirst()
+      .orElse("an unknown place");
+    Link.report("linkage: error, place", error.toString().lines().findFirst().orElse(""), place);
   }
 
   private static List<StackFrame> frames() {

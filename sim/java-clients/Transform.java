@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 public final class Transform implements Function<ClassModel, List<ClassTransform>> {
 
   private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
-  private static final String LOGGERS = "org/slf4j/LoggerFactory";
   private static final String ORIGIN = "zabsim$origin";
   private static final Pattern WAITS = Pattern.compile("(sleep|await)(Uninterruptibly)?|wait|park(Nanos|Until)?");
 
@@ -28,7 +27,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
   @Override
   public List<ClassTransform> apply(ClassModel type) {
     String name = type.thisClass().asInternalName();
-    if (name.startsWith("zabsim/") || name.equals(LOGGERS)) return List.of();
+    if (name.startsWith("zabsim/")) return List.of();
     // A program may have its copy of ZooKeeper below another package.
     if (name.endsWith("zookeeper/proto/RequestHeader")) return places(type.thisClass().asSymbol());
     List<ClassTransform> changes = new ArrayList<>();
@@ -36,11 +35,9 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
       changes.add(ClassTransform.transformingMethods(Transform::followErrors));
       changes.add(ClassTransform.transformingMethodBodies(Transform::countWait));
     }
-    // Code that sets a level casts its logger to Logback's class, so it needs the real one.
-    if (mentions(type, LOGGERS) && !mentions(type, "ch/qos/logback/classic/Logger")) {
-      changes.add(ClassTransform.transformingMethodBodies(Transform::redirectLogger));
-    }
-    if (name.contains("zookeeper/ClientCnxn")) changes.add(ClassTransform.transformingMethodBodies(Transform::dropMdc));
+    changes.addAll(LogHooks.of(type));
+    // A client that fails before it opens a socket leaves no event in the trace.
+    if (name.endsWith("zookeeper/ZooKeeper")) changes.add(atStart(INIT_NAME, code -> reportUse(code, "ZooKeeper")));
     for (PoolEntry entry : type.constantPool()) {
       if (entry instanceof MethodRefEntry call && call.owner().asInternalName().equals("zabsim/Sim")) {
         changes.add(use(call.name().stringValue()));
@@ -61,37 +58,16 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     code.with(element);
   }
 
-  private static boolean mentions(ClassModel type, String name) {
-    for (PoolEntry entry : type.constantPool()) {
-      if (entry instanceof ClassEntry other && other.asInternalName().equals(name)) return true;
-    }
-    return false;
-  }
-
-  private static void redirectLogger(CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call && isCall(call, LOGGERS, "getLogger")) {
-      ClassDesc logger = call.typeSymbol().returnType();
-      MethodTypeDesc signature = MethodTypeDesc.of(CD_Object, CD_Object, CD_Class);
-      code.ldc(logger).invokestatic(ClassDesc.of("zabsim.ClientLog"), "getLogger", signature).checkcast(logger);
-    } else code.with(element);
-  }
-
-  /** SendThread.startConnect gives the server's name to the MDC, which would start the library behind SLF4J. */
-  private static void dropMdc(CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call && isCall(call, "org/slf4j/MDC", "put")) code.pop2();
-    else code.with(element);
-  }
-
-  private static boolean isCall(InvokeInstruction call, String owner, String method) {
-    return call.owner().asInternalName().equals(owner) && call.name().equalsString(method);
-  }
-
   /** A class with a call of Sim asks for its check as soon as it is used, also if it never gets to that call. */
   private static ClassTransform use(String ofSim) {
     return atStart(
       method -> method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME),
-      code -> code.ldc(ofSim).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String))
+      code -> reportUse(code, ofSim)
     );
+  }
+
+  private static void reportUse(CodeBuilder code, String method) {
+    code.ldc(method).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String));
   }
 
   /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */
@@ -101,15 +77,17 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, fields, CD_int);
     return List.of(
       ClassTransform.endHandler(to -> to.withField(ORIGIN, fields, ClassFile.ACC_SYNTHETIC)),
-      atStart(
-        method -> method.methodName().equalsString("setType"),
-        code -> code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, fields)
+      atStart("setType", code ->
+        code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, fields)
       ),
-      atStart(
-        method -> method.methodName().equalsString("setXid"),
-        code -> code.aload(0).getfield(header, ORIGIN, fields).iload(1).invokestatic(PROCESS, "onXid", ofXid)
+      atStart("setXid", code ->
+        code.aload(0).getfield(header, ORIGIN, fields).iload(1).invokestatic(PROCESS, "onXid", ofXid)
       )
     );
+  }
+
+  static ClassTransform atStart(String name, Consumer<CodeBuilder> added) {
+    return atStart(method -> method.methodName().equalsString(name), added);
   }
 
   private static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {

@@ -3,7 +3,7 @@ import type { KeeperState } from '../../protocol/client-events.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
 import type { JavaMain } from '../plan/client-plan.ts';
-import type { SwallowedError } from '../trace/java-evidence.ts';
+import type { JavaLogEntry, SwallowedError } from '../trace/java-evidence.ts';
 
 /** A client library sends these also for a program that only connects. */
 const OF_LIBRARY: readonly RequestBody['op'][] = [
@@ -16,10 +16,16 @@ const OF_LIBRARY: readonly RequestBody['op'][] = [
 
 /** What all processes of one client have done. */
 export class ClientWork {
-  /** An exit with an error for which ZooKeeper gave no cause. */
+  /** An exit with an error for which the run gave no cause. */
   failedExit: SwallowedError | undefined = undefined;
   readonly #main: string;
+  #wantsSession = false;
   #hadSession = false;
+  /** It has connected to another process, or another one to it. */
+  #hasPeers = false;
+  #isAfterFault = false;
+  /** The last exception in the log before the first session. One of ZooKeeper's client goes before any other. */
+  readonly #logged: { ofZooKeeper?: string; other?: string } = {};
   #hasWorked = false;
   #status = 0;
   /** The current process has had no connection yet, has never lost one, or has lost one. */
@@ -34,7 +40,30 @@ export class ClientWork {
     this.#status = 0;
   }
 
+  /** The program has created an object of the class ZooKeeper. */
+  onHandle(): void {
+    this.#wantsSession = true;
+  }
+
+  onPeer(): void {
+    this.#hasPeers = true;
+    this.#hasWorked = true;
+  }
+
+  /** A fault has struck any party. */
+  onFault(): void {
+    this.#isAfterFault = true;
+  }
+
+  onLog({ logger = '', error }: Pick<JavaLogEntry, 'logger' | 'error'>): void {
+    if (this.#hadSession || error === undefined) return;
+    this.#logged[logger.includes('apache.zookeeper.') ? 'ofZooKeeper' : 'other'] = error
+      .split('\n', 1)
+      .join();
+  }
+
   onState(state: KeeperState): void {
+    this.#wantsSession = true;
     this.#hadSession = true;
     if (state === 'Closed') return;
     if (state !== 'SyncConnected') this.#connection = 'broken';
@@ -62,19 +91,33 @@ export class ClientWork {
   onEnded(error?: string): void {
     if (error !== undefined) this.onCheck();
     const status = this.#status;
-    if (status === 0 || this.#connection !== 'unbroken') return;
+    if (status === 0 || this.#hasCauseToExit) return;
     this.failedExit = { error: `the exit status ${status} without a lost connection`, place: this.#main };
+  }
+
+  /** Any fault may reach a process through the other processes that it uses. */
+  get #hasCauseToExit(): boolean {
+    if (!this.#wantsSession) return this.#isAfterFault;
+    if (this.#connection !== 'unbroken') return true;
+    return this.#hasPeers && this.#isAfterFault;
   }
 
   /** One client of a main class that works is enough, because the others may rightly stand by or give up. */
   whyIdle(all: readonly ClientWork[]): string | undefined {
-    if (!this.#hadSession) return 'it never had a session';
+    if (this.#wantsSession && !this.#hadSession) return `it never had a session${this.#loggedCause}`;
     const peers = all.filter((other) => other.#main === this.#main);
     return peers.some((peer) => peer.#whyVain === undefined) ? undefined : this.#whyVain;
   }
 
   get #whyVain(): string | undefined {
     if (this.failedExit !== undefined) return `it ended with ${this.failedExit.error}`;
-    return this.#hasWorked ? undefined : 'it made no request, and came to no check of Sim';
+    if (this.#hasWorked) return undefined;
+    if (this.#hadSession) return 'it made no request, and came to no check of Sim';
+    return `it had no connection to ZooKeeper or another process, and came to no check of Sim${this.#loggedCause}`;
+  }
+
+  get #loggedCause(): string {
+    const error = this.#logged.ofZooKeeper ?? this.#logged.other;
+    return error === undefined ? '' : `; its log has ${error}`;
   }
 }

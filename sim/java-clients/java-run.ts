@@ -20,6 +20,7 @@ import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
+import { blockedHints, linkageHint, swallowedHint } from './hints.ts';
 import { type Finding, JavaCode } from './java-code.ts';
 import type { Turns } from './turns.ts';
 import { Addresses } from './addresses.ts';
@@ -29,8 +30,10 @@ const KEPT_ENTRIES = 10_000;
 /** Evidence has the threads of so many processes at most, so that it stays readable. */
 const MOST_DUMPS = 8;
 
-/** ZooKeeper's client logs its class path, its folder and other facts of the real machine. */
-const ENVIRONMENT = 'Client environment:';
+const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
+  ...(['invoked', 'answered', 'proposed', 'keeperState'] as const),
+  ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened'] as const),
+]);
 
 /** The Java clients of one run, and the evidence that only their running code gives. */
 export class RunningClients implements JavaRun {
@@ -43,11 +46,14 @@ export class RunningClients implements JavaRun {
   droppedEntries = 0;
   readonly view: CodeView = {
     awaitedBy: () => undefined,
-    hints: () => [],
+    hints: () => this.#hints,
     placeOf: (body) => this.#placeOfBody.get(body),
     onBroken: (promise, clients) => {
       this.#hasFailed = true;
-      if (promise === JUDGED_BY.within) this.dumpThreads(clients);
+      this.#hints = [...this.#linkageErrors.values()].map(linkageHint);
+      if (promise !== JUDGED_BY.within) return;
+      this.dumpThreads(clients);
+      this.#hints.push(...clients.slice(0, MOST_DUMPS).flatMap((client) => this.#whyLate(client)));
     },
     defectBehind: (violation, state) =>
       curatorDefect(violation, { ...state, history: this.#history }, (party) => {
@@ -61,6 +67,10 @@ export class RunningClients implements JavaRun {
   readonly #plan: RunPlan;
   readonly #now: () => Micros;
   readonly #placeOfBody = new WeakMap<RequestBody, string>();
+  /** One for each place. */
+  readonly #linkageErrors = new Map<string, SwallowedError>();
+  /** About the check that has broken last, the most telling first. */
+  #hints: string[] = [];
   #hasFailed = false;
   #isOver = false;
 
@@ -104,7 +114,7 @@ export class RunningClients implements JavaRun {
   get swallowed(): readonly SwallowedError[] {
     const exceptions = [...this.code.values()].flatMap(({ escaped }) => [...escaped.values()]);
     const exits = [...this.#work.values()].flatMap(({ failedExit }) => failedExit ?? []);
-    return distinctErrors([...exceptions, ...exits]);
+    return distinctErrors([...this.#linkageErrors.values(), ...exceptions, ...exits]);
   }
 
   get places(): OperationLocations {
@@ -125,18 +135,20 @@ export class RunningClients implements JavaRun {
   }
 
   reads(type: TraceEventType): boolean {
-    return ['invoked', 'answered', 'proposed', 'started', 'crashed', 'keeperState', 'codeEnded'].includes(
-      type,
-    );
+    return READ.has(type);
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const name = this.#nameOf(party);
-    this.#history.onEvent(party, event);
+    this.#history.onEvent(at, party, event);
     if (event.type === 'crashed') this.code.get(name)?.onCrashed();
     if (event.type === 'started') this.#work.get(name)?.onStarted();
     if (event.type === 'codeEnded') this.#work.get(name)?.onEnded(event.error);
     if (event.type === 'keeperState') this.#work.get(name)?.onState(event.state);
+    if (event.type === 'fault' && event.struck.length > 0)
+      for (const work of this.#work.values()) work.onFault();
+    if (event.type === 'streamOpened')
+      for (const end of [party, event.to]) this.#work.get(this.#nameOf(end))?.onPeer();
     if (event.type !== 'invoked') return;
     const origin = this.code.get(name)?.origins.get(event.op);
     this.#work.get(name)?.onRequest(event.body, origin?.methods ?? '');
@@ -153,18 +165,22 @@ export class RunningClients implements JavaRun {
     switch (finding.type) {
       case 'log': {
         const { type: _, ...entry } = finding;
-        return entry.text.startsWith(ENVIRONMENT) ? undefined : this.#addEntry(client, entry);
+        this.#work.get(client)?.onLog(entry);
+        return this.#addEntry(client, entry);
       }
       case 'exited':
         this.#work.get(client)?.onExit(finding.code);
         return this.#addEntry(client, { text: `the process ends with the status ${finding.code}` });
       case 'uncontrolled':
         return void this.uncontrolled.push(finding);
+      case 'linkage':
+        return void this.#linkageErrors.set(finding.place, { error: finding.error, place: finding.place });
       case 'awaited': {
         const times = this.awaitedAssertions.get(finding.place) ?? 0;
         return void this.awaitedAssertions.set(finding.place, times + Number(finding.hasHeld));
       }
       case 'uses':
+        if (finding.method === 'ZooKeeper') this.#work.get(client)?.onHandle();
         for (const [method, promise] of Object.entries(JUDGED_BY))
           if (method === finding.method) this.usedPromises.add(promise);
         return;
@@ -182,6 +198,16 @@ export class RunningClients implements JavaRun {
         return this.#addThreads({ kind: 'deadlock', client, threads: cycle });
       }
     }
+  }
+
+  #whyLate(client: string): readonly string[] {
+    const code = this.code.get(client);
+    if (code?.isRunning !== true) return [];
+    const lastErrors = [...code.escaped.values()].slice(-1);
+    return [
+      ...blockedHints(client, this.#threadsOf(client)),
+      ...lastErrors.map((error) => swallowedHint(client, error)),
+    ];
   }
 
   #threadsOf(client: string): ClientThreads['threads'] {

@@ -27,6 +27,8 @@ export interface JavaLogEntry {
   readonly level?: 'INFO' | 'WARN' | 'ERROR';
   readonly logger?: string;
   readonly text: string;
+  /** The class and the message of the exception that was logged with it. */
+  readonly error?: string;
 }
 
 /** What only the running code of Java clients shows. The lists are in order of time. */

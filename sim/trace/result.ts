@@ -361,6 +361,8 @@ export interface ExpiredSession {
   readonly atMs: number;
   readonly timeoutMs: number;
   readonly why: WhyExpired;
+  /** Its process had ended on purpose, without closing it. So nobody has lost this session. */
+  readonly abandoned?: true;
   /** The ephemeral znodes that the servers deleted with it. */
   readonly ephemerals: readonly string[];
   /** When the servers closed the session. Missing if they had not by the end of the fault phase, or if it was local. */

@@ -47,6 +47,12 @@ export function swallowedLines(
   ];
 }
 
+export function secondRunText({ javaClients, uncontrolled = [] }: RunResult): string | undefined {
+  if (javaClients?.repeatable !== false) return undefined;
+  const calls = uncontrolled.map(({ call, place }) => printable(`${call} at ${place}`));
+  return calls.length === 0 ? UNREPEATABLE : `${UNREPEATABLE} It uses ${calls.join('; ')}.`;
+}
+
 export const swallowedText = ({ swallowed }: RunResult): string | undefined =>
   swallowed?.map(({ error, place }) => printable(`${error} at ${place}`)).join('; ');
 
@@ -89,6 +95,13 @@ function briefStack(stack: readonly string[]): readonly string[] {
 const isNotable = ({ logger, level }: JavaLogEntry): boolean =>
   logger === undefined || isOfUser(logger) || level === 'ERROR' || logger.endsWith('.ConnectionStateManager');
 
+/** Large programs log much at INFO, so warnings, errors and printed lines get at least half of the room. */
+function lastEntries(entries: readonly JavaLogEntry[]): readonly JavaLogEntry[] {
+  const shown = new Set(entries.filter(({ level }) => level !== 'INFO').slice(-MOST.entries / 2));
+  for (const entry of entries.slice(-MOST.entries).reverse()) if (shown.size < MOST.entries) shown.add(entry);
+  return entries.filter((entry) => shown.has(entry));
+}
+
 function logLines(
   { javaClients, promises }: RunResult,
   { palette, verbose = false }: TextStyle,
@@ -97,7 +110,7 @@ function logLines(
   const { log = [], droppedEntries = 0 } = javaClients ?? {};
   const failedAtMs = Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
   const before = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry));
-  const shown = verbose ? log : before.slice(-MOST.entries);
+  const shown = verbose ? log : lastEntries(before);
   if (shown.length === 0) return [];
   const width = shown.reduce((most, { client }) => Math.max(most, client.length), 0);
   const more = log.length - shown.length;

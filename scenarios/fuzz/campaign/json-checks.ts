@@ -71,6 +71,7 @@ export const isTested = objectWith({
   faults: optional(isCoverage),
   unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
   swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
+  leastControlled: optional(objectWith({ index: isCount, calls: isCount, fingerprint: isText })),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),
 });
 
@@ -79,6 +80,7 @@ const isTally = objectWith({ seeds: isCount, failed: isCount });
 export const EXPLANATION = {
   harm: optional((value) => SEVERITIES.some((harm) => harm === value)),
   meaning: optional(isText),
+  message: optional(isText),
   brokenBy: optional(objectWith({ defects: listOf(isText) })),
   origin: optional((value) => ['patch', 'baseline', 'both', 'known'].some((origin) => origin === value)),
   defects: optional(listOf(isText)),

@@ -25,6 +25,10 @@ export interface Tested {
   /** A part is `notTested` if none of the runs has tested it. */
   readonly parts: readonly TestedPart[];
   readonly uncontrolled: readonly UncontrolledCall[];
+  /** The first of the runs with the most uncontrolled calls, if any has such calls. */
+  readonly leastControlled?: { readonly index: number; readonly calls: number; readonly fingerprint: string };
+  /** Whether a new JVM has made that run in the same way. Missing if that was not tried. */
+  readonly repeatable?: boolean;
   readonly swallowed?: readonly SwallowedError[];
   readonly unreachable?: readonly UnreachableAddress[];
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
@@ -36,10 +40,16 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
   if (both[0] === undefined) return undefined;
   const unreachable = distinctAddresses(both.flatMap((tested) => tested.unreachable ?? []));
   const swallowed = distinctErrors(both.flatMap((tested) => tested.swallowed ?? []));
+  const [leastControlled] = both
+    .flatMap((tested) => tested.leastControlled ?? [])
+    .sort((a, b) => b.calls - a.calls || a.index - b.index);
+  const repeated = both.flatMap(({ repeatable }) => repeatable ?? []);
   return {
     index: both[0].index,
     parts: joinParts(both),
     uncontrolled: distinctCalls(both.flatMap(({ uncontrolled }) => uncontrolled)),
+    ...(leastControlled && { leastControlled }),
+    ...(repeated.length > 0 && { repeatable: !repeated.includes(false) }),
     ...(swallowed.length > 0 && { swallowed }),
     ...(unreachable.length > 0 && { unreachable }),
     ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),

@@ -1,5 +1,5 @@
 import type { Micros } from '../../kernel/time.ts';
-import { clientIndex, clientParty, isClient, type Party } from '../../trace/party.ts';
+import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { type EventHandlers, TraceReader } from '../trace-reader.ts';
 
@@ -30,9 +30,8 @@ export class Absences extends TraceReader {
       if (this.#isAbsentService(party)) this.#servedSince = this.#context.now;
       for (const parties of [this.#down, this.#absent, this.#troubled]) parties.delete(party);
     },
-    connected: (party, { to }) => {
-      if (isClient(party)) this.#services.add(to);
-    },
+    streamOpened: (_party, { to }) => void this.#services.add(to),
+    streamFailed: (_party, { to }) => void this.#services.add(to),
   };
   readonly #context: CheckerContext;
   /** A fault has struck the current process, or it has lost a connection. That may be why it exits. */

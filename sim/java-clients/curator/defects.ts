@@ -1,6 +1,6 @@
 import type { LibraryDefect } from '../../trace/java-evidence.ts';
 
-/** The defects of Curator 5.9.0 that Zabsim names. test/real/clients/recipes/README.md shows and confirms each. */
+/** The defects that Zabsim names. test/real/clients/recipes/README.md shows and confirms those of Curator 5.9.0. */
 export const DEFECTS = {
   'curator/null-path': {
     title:
@@ -58,6 +58,12 @@ export const DEFECTS = {
     title:
       'DistributedDoubleBarrier.enter ignores its timeout if the connection has changed before it begins to wait.',
     workaround: 'Call enter in a task of an executor, and cancel that task after the timeout.',
+  },
+  'CURATOR-696': {
+    title:
+      'In Curator 5.4.0 to 5.6.0, a LeaderLatch leads with the znode of a session that the client has given up. When that session expires, a second latch leads too.',
+    workaround:
+      'Curator 5.7.0 has the repair. If a library brings its own copy of Curator, upgrade that library.',
   },
 } as const satisfies Readonly<Record<string, Omit<LibraryDefect, 'id'>>>;
 

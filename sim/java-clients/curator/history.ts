@@ -45,6 +45,7 @@ export interface Statement {
 export interface Process {
   readonly requests: Map<number, Request>;
   readonly statements: Statement[];
+  readonly disconnectedAt: Micros[];
   uncaught?: Uncaught;
 }
 
@@ -58,7 +59,11 @@ export class History {
   readonly #txns = new Map<string, Txn>();
 
   of(party: Party): Process {
-    return getOrAdd(this.#processes, processOf(party), () => ({ requests: new Map(), statements: [] }));
+    return getOrAdd(this.#processes, processOf(party), () => ({
+      requests: new Map(),
+      statements: [],
+      disconnectedAt: [],
+    }));
   }
 
   onInvoked(at: Micros, party: Party, { op, body }: EventOf<'invoked'>, origin: Origin): void {
@@ -66,7 +71,9 @@ export class History {
     process.requests.set(op, { ...origin, process, at, op: body.op, path: 'path' in body ? body.path : '' });
   }
 
-  onEvent(party: Party, event: TraceEvent): void {
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'keeperState' && event.state === 'Disconnected')
+      this.of(party).disconnectedAt.push(at);
     if (event.type === 'started') this.#processes.delete(party);
     if (event.type === 'proposed' && !hasFailed(event.txn.body))
       this.#txns.set(`${event.txn.sessionId} ${event.txn.cxid}`, event.txn);

@@ -96,13 +96,13 @@ function lacksInnerLock(lease: Request): boolean {
   return lock !== undefined && !inOneSession(lock, lease);
 }
 
-interface Visit {
+export interface Visit {
   readonly party: Party;
   readonly since: Micros;
 }
 
 /** `listing` has told the thread that `znode` has the lock. */
-interface Grant {
+export interface Grant {
   readonly listing: Request;
   readonly create: Request;
   readonly znode: string;

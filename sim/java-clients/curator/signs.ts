@@ -1,21 +1,17 @@
 /** Decides whether a known defect of Curator has caused a contradiction. In doubt, it has not. */
-import type { Rule } from '../../checkers/rule.ts';
+import { violates } from '../../checkers/rule.ts';
 import { codeFailed, type Deadline, deadlineMissed, sectionOverlap } from '../../checkers/user-code/rules.ts';
 import type { ClientThreads, LibraryDefect } from '../../trace/java-evidence.ts';
 import type { Party } from '../../trace/party.ts';
 import { type DefectId, DEFECTS } from './defects.ts';
 import { isBy, isListing, type Process, requestsOf, type Scene } from './history.ts';
+import { whyTwoLeaders } from './latch-signs.ts';
 import { keepsTrying, threwForNullPath, whyBlocked, whyShared } from './lock-signs.ts';
 import { countedTwice, leftEarly, whyWrongChildren } from './result-signs.ts';
 
 type Threads = ClientThreads['threads'];
 
 const ACQUIRES = /\.recipes\.locks\.(LockInternals\.attemptLock|InterProcessSemaphoreV2\.acquire)/;
-
-const violates = <Facts>(
-  violation: { rule: unknown },
-  rule: Rule<Facts>,
-): violation is { rule: unknown; facts: Facts } => violation.rule === rule;
 
 export function curatorDefect(
   violation: { readonly rule: unknown },
@@ -28,7 +24,7 @@ export function curatorDefect(
     id = whyLate(violation.facts, threadsOf(violation.facts.party), scene);
   if (violates(violation, sectionOverlap)) {
     const { section, first, second } = violation.facts;
-    id = whyShared(section, [first, second], scene);
+    id = whyShared(section, [first, second], scene) ?? whyTwoLeaders(first, second, scene);
   }
   return id && { id, ...DEFECTS[id] };
 }

@@ -97,7 +97,7 @@ public final class Zabsim {
       Path folder = newFolder();
       int status = run(command(folder, chosen, repeat.map(one -> one.group(3))), folder);
       String report = textOf(folder.resolve("report.txt"));
-      if (status == 1 && !report.isEmpty()) throw new AssertionError("\n" + report + repeatLine(report, test, chosen));
+      if (status == 1 && !report.isEmpty()) throw new AssertionError(report + repeatLine(report, test, chosen));
       if (status != 0) throw new IllegalStateException(report + errorIn(textOf(folder.resolve("progress.txt"))));
       System.out.print(report);
     } catch (IOException error) {

@@ -141,7 +141,7 @@ interface Case {
   readonly lookalike: Edit;
 }
 
-const CASES: Readonly<Record<DefectId, Case>> = {
+const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
   'curator/null-path': {
     check: THROWS,
     workaround: program('CarefulLock Mutex'),
@@ -213,7 +213,7 @@ const OTHER_NAMES: readonly Edit[] = [
   [/"(turn|work|round|takes part|registered once)"/g, '"the $1 of billing"'],
 ];
 
-describe.each(Object.keys(CASES) as DefectId[])('the defect %s', (id) => {
+describe.each(Object.keys(CASES) as (keyof typeof CASES)[])('the defect %s', (id) => {
   const { check, workaround, lookalike } = CASES[id];
   const plan = scenarioOf(id);
   const { main } = defined(plan.clients[0]?.java, 'a program');

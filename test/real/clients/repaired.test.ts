@@ -181,6 +181,11 @@ describe.each(BUGS)('the program for $issue', (bug) => {
     expect(result.expectations.filter(({ met }) => !met)).toEqual([]);
   });
 
+  it('is named only if it is CURATOR-696', () => {
+    const named = onOld(bug).promises.find(isBroken)?.libraryDefect?.id;
+    expect(named).toBe(bug.issue === 'CURATOR-696' ? bug.issue : undefined);
+  });
+
   it('holds on Curator 5.9.0, with the same faults and seed', () => {
     expect(onNew(bug).outcome).toBe('held');
   });

@@ -7,6 +7,11 @@ const read = (path: string, methods: string) => (work: ClientWork) =>
 const exit = (status: number) => (work: ClientWork) => work.onExit(status);
 
 const STEPS = {
+  handle: (work) => work.onHandle(),
+  peer: (work) => work.onPeer(),
+  fault: (work) => work.onFault(),
+  logOfClient: (work) => work.onLog({ logger: 'org.apache.zookeeper.ClientCnxn', error: 'Unresolved\nat' }),
+  logOfOther: (work) => work.onLog({ logger: 'Shop', error: 'Timeout' }),
   restart: (work) => work.onStarted(),
   connect: (work) => work.onState('SyncConnected'),
   lose: (work) => work.onState('Disconnected'),
@@ -36,7 +41,16 @@ const EXITED = 'it ended with the exit status 1 without a lost connection';
 
 describe('the code of a Java client', () => {
   it.each<[Step[], string | undefined]>([
-    [['check'], 'it never had a session'],
+    [['handle', 'check', 'peer'], 'it never had a session'],
+    [['handle', 'logOfClient', 'logOfOther'], 'it never had a session; its log has Unresolved'],
+    [['end'], 'it had no connection to ZooKeeper or another process, and came to no check of Sim'],
+    [['check'], undefined],
+    [['peer'], undefined],
+    [['peer', 'exit1', 'end'], EXITED],
+    [['peer', 'fault', 'exit1', 'end'], undefined],
+    [['connect', 'peer', 'exit1', 'end'], EXITED],
+    [['connect', 'peer', 'fault', 'exit1', 'end'], undefined],
+    [['connect', 'read', 'fault', 'exit1', 'end'], EXITED],
     [['connect', 'check'], undefined],
     [['connect', 'fail'], undefined],
     [['connect', 'end'], IDLE],

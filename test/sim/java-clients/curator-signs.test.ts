@@ -38,8 +38,8 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
       history.onInvoked(0, party, invoked, { methods: '', thread: 'main', waits: 0, ...origin });
       const txn = { sessionId, cxid: xid, body: { type: op, path: changes } };
       if (changes !== undefined)
-        history.onEvent(party, { type: 'proposed', txn } as unknown as EventOf<'proposed'>);
-      history.onEvent(party, {
+        history.onEvent(0, party, { type: 'proposed', txn } as unknown as EventOf<'proposed'>);
+      history.onEvent(0, party, {
         type: 'answered',
         op: xid,
         xid,
@@ -81,8 +81,9 @@ function late(steps: readonly Step[], znodes: readonly string[], stack: readonly
   return nameOf(history, violation, znodes, [{ name: 'main', state, holds: [], stack }]);
 }
 
-function shared(first: readonly Step[], second: readonly Step[]) {
+function shared(first: readonly Step[], second: readonly Step[], disconnectedAt: readonly number[] = []) {
   const history = historyOf(first, second);
+  history.of(ALICE).disconnectedAt.push(...disconnectedAt);
   for (const party of [ALICE, BOB])
     history.of(party).statements.push({ event: 'entered', name: 's', thread: 'main', at: 0 });
   const facts = { section: 's', first: { party: ALICE, since: 0 }, second: { party: BOB, since: 0 } };
@@ -224,5 +225,38 @@ describe('an overlap', () => {
     ['the same session released it', undefined, [ask(A), RELEASE], ask(B)],
   ])('in which %s has the name %s', (_, id, first, second) => {
     expect(shared([create('a'), ...first], [create('b'), second])).toBe(id);
+  });
+});
+
+describe('two leaders of a latch', () => {
+  const latch = (name: string): string => name.replace('-lock-', '-latch-');
+  const joins = (digit: string): Step => ({
+    op: 'create',
+    path: latch(create(digit).path),
+    methods: 'CreateBuilderImpl',
+  });
+  const [old, next] = [latch(A), latch(nodeOf('b', 1))];
+  const looks = { ...list('', [next, old]), session: 2 };
+  const [stale, follows] = [
+    [joins('a'), looks],
+    [joins('b'), list('', [next])],
+  ];
+  const reads: Step = { op: 'getData', path: `/q/${old}` };
+  const OWN = { methods: 'pathInForeground' };
+
+  it('are CURATOR-696 if the first has led with the znode of its old session', () => {
+    expect(shared([...stale, { ...reads, ...OWN }], follows, [-1, 1])).toBe('CURATOR-696');
+  });
+
+  it.each<[string, Step[], Step[], number[]?]>([
+    ['the first has led in one session', [joins('a'), { ...looks, session: 1 }], follows],
+    ['the program has listed the children itself', [joins('a'), { ...looks, ...OWN }], follows],
+    ['the latch has the repair', [...stale, reads], follows],
+    ['the first has closed its latch', [...stale, { ...reads, op: 'delete' }], follows],
+    ['the first has lost its connection again', stale, follows, [0]],
+    ['the second was not the leader', stale, [joins('b'), looks]],
+    ['the second has no latch', stale, []],
+  ])('get no name if %s', (_, first, second, disconnectedAt = []) => {
+    expect(shared(first, second, disconnectedAt)).toBeUndefined();
   });
 });

@@ -241,7 +241,7 @@ const starts =
     t.emit(client, { type: 'started', incarnation: 2 });
 
 describe('a deadline of 100 ms of a client that uses Bob as its database', () => {
-  const uses: Steps = (t) => t.emit(ALICE, { type: 'connected', to: BOB });
+  const uses: Steps = (t) => t.emit(ALICE, { type: 'streamOpened', to: BOB, port: 9092 });
 
   it.each<[string, string, Steps]>([
     ['has crashed', 'met late', (t) => t.with(uses).crash(BOB).wait(500)],
@@ -252,6 +252,12 @@ describe('a deadline of 100 ms of a client that uses Bob as its database', () =>
       (t) => t.with(uses).crash(BOB).wait(500).with(starts(BOB)).wait(99),
     ],
     ['is back for 101 ms', 'broken', (t) => t.with(uses).crash(BOB).wait(500).with(starts(BOB)).wait(100)],
+    [
+      'has crashed before its first use',
+      'met late',
+      (t) =>
+        t.crash(BOB).emit(ALICE, { type: 'streamFailed', to: BOB, port: 9092, reason: 'refused' }).wait(500),
+    ],
     ['crashes too late', 'broken', (t) => t.with(uses).wait(100).crash(BOB)],
     ['has ended by itself', 'broken', (t) => t.with(uses).with(ends(BOB)).wait(500)],
     ['was told to end', 'met late', (t) => t.with(uses).strike('crash', BOB).with(ends(BOB)).wait(500)],
