@@ -20,6 +20,7 @@ import type { Addresses } from './addresses.ts';
 export type Finding =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
   | ({ readonly type: 'uncontrolled' } & UncontrolledCall)
+  | ({ readonly type: 'linkage' } & SwallowedError)
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
   | ({ readonly type: 'statement' } & Omit<Statement, 'at'>)
@@ -173,6 +174,7 @@ export class JavaCode implements ClientCode {
       case 'log':
       case 'uncontrolled':
       case 'statement':
+      case 'linkage':
       case 'awaited':
       case 'uses':
         this.#init.onFinding(report);

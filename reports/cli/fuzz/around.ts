@@ -2,11 +2,13 @@
 import { controlled } from '../../../scenarios/apps/around/controls.ts';
 import { drawAround } from '../../../scenarios/apps/around/draw.ts';
 import { prepareAround } from '../../../scenarios/apps/around/prepare.ts';
+import { withSecondRun } from '../../../scenarios/apps/around/second-run.ts';
 import { type AroundSetup, attached } from '../../../scenarios/apps/around/tasks.ts';
 import type { Around, AroundFlags } from '../../../scenarios/fuzz/campaign/around.ts';
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
+import type { Tested } from '../../../scenarios/fuzz/campaign/tested.ts';
 import type { PlannedRun, WorkerLimits } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -36,7 +38,11 @@ export class AroundWorker extends ProcessWorker {
 
   /** A control that throws or does not end shows nothing, because no code has to work in it. */
   async control(run: PlannedRun): Promise<readonly PartOutcome[]> {
-    return (await this.runPlan({ ...run, kind: 'replay' })).tested?.parts ?? [];
+    return (await this.test(run))?.parts ?? [];
+  }
+
+  async test(run: PlannedRun): Promise<Tested | undefined> {
+    return (await this.runPlan({ ...run, kind: 'replay' })).tested;
   }
 }
 
@@ -52,6 +58,8 @@ export async function withAround<Result>(
   const setup = { clients: plan.java && java?.forWorkers, servers: servers?.forWorkers };
   const first = new AroundWorker(workerLimits(flags, servers !== undefined), setup);
   const unused = [first];
+  // A worker starts its process only with its first job.
+  const second = new AroundWorker(workerLimits(flags, servers !== undefined), setup);
   try {
     const around = await withProgress(deps, 'running the scenario without added faults', () =>
       prepared(first, plan, given, deps.interruptSignal()),
@@ -63,10 +71,13 @@ export async function withAround<Result>(
       createWorker: (limits) => unused.pop() ?? new AroundWorker(limits, setup),
       drawPlan: ({ draws, index }) => attached(drawAround(draws, index).plan, [java, servers]),
       // Only Java clients have code that a control run can test.
-      ...(java && { conclude: (report) => controlled(report, (run) => first.control(run)) }),
+      ...(java && {
+        conclude: async (report) =>
+          withSecondRun(await controlled(report, (run) => first.control(run)), (run) => second.test(run)),
+      }),
     });
   } finally {
-    await first.close();
+    await Promise.all([first.close(), second.close()]);
   }
 }
 

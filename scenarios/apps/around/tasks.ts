@@ -92,6 +92,9 @@ export class AroundTasks {
           index,
           parts: outcomes.filter(({ remark }) => remark === undefined),
           uncontrolled,
+          ...(uncontrolled.length > 0 && {
+            leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },
+          }),
           faults,
           ...(swallowed && { swallowed }),
           ...(unreachable && { unreachable }),
@@ -152,9 +155,10 @@ export class AroundTasks {
   #explain(plan: RunPlan, result: RunResult, promise: string): DefectExplanation {
     const failure = failureNamed(result, promise);
     if (failure === undefined) return { repeatable: false };
-    const { harm, meaning } = failure;
+    const { harm, meaning, message } = failure;
     return {
       ...(harm && meaning && { harm, meaning }),
+      ...(message !== undefined && { message }),
       ...(isPromise(promise) && { brokenBy: this.#causeOf(plan, result.seed, failure) }),
       ...(this.#hosts.length > 0 && { repeatable: this.#isRepeatable(plan, result) }),
       ...this.#describe({ plan, ownFaults: this.#ownFaults, result, failure }),
