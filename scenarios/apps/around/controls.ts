@@ -1,5 +1,5 @@
 /** Makes the control runs when a campaign has ended. Each shard makes its own, and the workers of a queue make none. */
-import { nextControl, withControls } from '../../../sim/run/controls.ts';
+import { nextControl, testsExclusion, withControls } from '../../../sim/run/controls.ts';
 import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { TestedPart } from '../../fuzz/campaign/tested.ts';
@@ -12,6 +12,8 @@ export async function controlled(
 ): Promise<CampaignReport> {
   const { around, tested, seed, interrupted, bailed } = report;
   if (around === undefined || tested === undefined || interrupted || bailed) return report;
+  // A repetition is a single run, so it gets controls only if it has no other evidence.
+  if (report.only !== undefined && testsExclusion(tested.parts)) return report;
   const plain = { plan: plainPlanOf(around.draws), seed };
   const parts: TestedPart[] = [];
   for (const part of tested.parts) {
