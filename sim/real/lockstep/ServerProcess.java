@@ -17,9 +17,7 @@ public final class ServerProcess implements Machine.Listener {
     Machine machine = Machine.current();
     machine.listener = new ServerProcess();
     machine.tcp = new Tcp(System.getProperty("zabsim.name"), System.getProperty("zabsim.hosts").split(","));
-    ServerWire wire = new ServerWire(machine.tcp);
-    machine.tcp.wire = wire;
-    Link.sockets = wire::onCommand;
+    ServerWire.install(machine.tcp);
     Link.reports = machine.reports::append;
     Log.onException = machine::onException;
     String log = System.getProperty("zabsim.log");

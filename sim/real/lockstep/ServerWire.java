@@ -20,8 +20,14 @@ final class ServerWire implements Wire {
   private final Map<Integer, Remote> connections = new HashMap<>();
   private int lastId;
 
-  ServerWire(Tcp tcp) {
+  private ServerWire(Tcp tcp) {
     this.tcp = tcp;
+  }
+
+  static void install(Tcp tcp) {
+    ServerWire wire = new ServerWire(tcp);
+    tcp.wire = wire;
+    Link.sockets = wire::onCommand;
   }
 
   /** The simulated network knows which server has an address, also if all of them are on localhost. */
@@ -59,10 +65,10 @@ final class ServerWire implements Wire {
   @Override
   public void onUnreachable(String why, String address, String place) {
     if (why.equals("unknownHost")) return;
-    Link.report("uncontrolled: call, place", address + " (refused)", place.replace(Hooks.ORIGINAL, ""));
+    Link.report("unreachable: address, place", address, place.replace(Hooks.ORIGINAL, ""));
   }
 
-  void onCommand(String[] words) throws IOException {
+  private void onCommand(String[] words) throws IOException {
     int id = Integer.parseInt(words[1]);
     if (words[0].equals("accept")) accept(id, words[2], words[3]);
     else if (connections.get(id) instanceof Remote remote) {

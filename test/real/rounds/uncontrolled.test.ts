@@ -41,5 +41,6 @@ it('a campaign names an uncontrolled call of its runs once', async () => {
 it('a real socket is refused, and the report names its place', async () => {
   const statement = 'try { java.nio.channels.DatagramChannel.open(); } catch (java.io.IOException e) {}';
   const { status, stdout } = await withVendor(statement)('run short.yaml');
-  expect([status, stdout]).toEqual([0, expect.stringContaining(`UDP (refused) at ${place}`)]);
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/zk\d could not reach UDP/)]);
+  expect(stdout).toContain(`at ${place}`);
 });
