@@ -4,7 +4,6 @@ import { SealedJvm } from '../jvm/sealed-jvm.ts';
 import { hasJava, type JavaClients, type JavaRun, type JavaRunInit } from '../plan/java-clients.ts';
 import type { RecordedClasses, RunPlan } from '../plan/plan.ts';
 import { Simulation } from '../run/simulation.ts';
-import { hostsFile } from '../real/server-files.ts';
 import type { ClientClasses } from './client-classes.ts';
 import { RunningClients } from './java-run.ts';
 
@@ -40,10 +39,7 @@ export class ClientHost implements JavaClients {
   open(init: JavaRunInit): JavaRun {
     this.#run?.end();
     this.#jvm.removeFiles();
-    const { ensemble, clients } = init.plan;
-    this.#jvm.beginRun(
-      hostsFile([...ensemble.servers.map(({ host }) => host), ...clients.map(({ name }) => name)]),
-    );
+    this.#jvm.beginRun();
     return (this.#run = new RunningClients(init, this.#jvm));
   }
 

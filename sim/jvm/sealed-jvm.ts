@@ -5,7 +5,7 @@ import { REWRITTEN } from './cache.ts';
 import { jdkProgram, JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
 
-const [ERRORS, HOSTS, TEMPORARY] = ['jvm.log', 'hosts', 'tmp'];
+const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];
 
 const OPTIONS = [
   '-Xmx2g',
@@ -17,10 +17,6 @@ const OPTIONS = [
   // Standard output has the answers.
   '-XX:+DisplayVMOutputToStderr',
   '-Xlog:disable',
-  // Each run has its own hosts file, and Host.beginRun empties the cache of names.
-  `-Djdk.net.hosts.file=${HOSTS}`,
-  '-Dsun.net.inetaddr.ttl=-1',
-  '-Dsun.net.inetaddr.negative.ttl=0',
   // Each JDK trusts other certificates, and takes long to read them.
   '-Djavax.net.ssl.trustStore=NONE',
   `-Djava.io.tmpdir=${TEMPORARY}`,
@@ -63,9 +59,8 @@ export class SealedJvm {
     this.#folder = folder;
   }
 
-  /** Ends all processes. `hosts` is a hosts file with all names that the run can look up. */
-  beginRun(hosts: string): void {
-    fs.writeFileSync(join(this.#folder, HOSTS), hosts);
+  /** Ends all processes. */
+  beginRun(): void {
     fs.rmSync(join(this.#folder, TEMPORARY), { recursive: true, force: true });
     fs.mkdirSync(join(this.#folder, TEMPORARY));
     this.#requests = 'run\n';
@@ -74,8 +69,7 @@ export class SealedJvm {
   /** Removes what processes have written into the working folder, which a later run must not find. */
   removeFiles(): void {
     for (const name of fs.readdirSync(this.#folder))
-      if (![ERRORS, HOSTS, TEMPORARY].includes(name))
-        fs.rmSync(join(this.#folder, name), { recursive: true });
+      if (![ERRORS, TEMPORARY].includes(name)) fs.rmSync(join(this.#folder, name), { recursive: true });
   }
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */

@@ -37,7 +37,6 @@ public final class SelfTest {
         Runtime.getRuntime().halt(1);
       });
     Host.seal();
-    Host.forgetHosts();
     Class<?> program = new Loader(Path.of(arguments[0], "none"), List.of(arguments)).loadClass(Program.class.getName());
     List<String> first = run(program, 1);
     List<String> sorted = first

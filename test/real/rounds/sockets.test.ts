@@ -52,7 +52,7 @@ describe('the sockets of a real server in lockstep', () => {
     const cases = ['test/real/rounds/WireCases.java', 'test/sim/jvm/programs/Sealed.java'];
     const classes = await compileFor(jdk, [...javaSources('hooks', 'lockstep'), ...cases]);
     const jvm = new SealedJvm(jdk.options, [await prepareProgram(jdk, [classes])], newFolder());
-    jvm.beginRun('');
+    jvm.beginRun();
     jvm.start(1, 0, ['-Dzabsim.lockstep=true', 'zabsim.WireCases']);
     for (let at = 0; at >= 0; at = Number.parseInt(lines.pop() ?? ''))
       lines.push(...jvm.turn(1, [at, at, at, 0]).split('\n'));

@@ -49,7 +49,7 @@ afterAll(() => void vi.unstubAllEnvs());
 
 /** What each of two processes of one run says. They take turns, with the same seeds. */
 function run(jvm: SealedJvm, name: string, seed: number): string[] {
-  jvm.beginRun('');
+  jvm.beginRun();
   const processes = [1, 2].map((id) => ({ id, at: 0, said: '' }));
   for (const { id } of processes) jvm.start(id, 0, ['programs.Sealed', ...name.split('.')]);
   for (let turn = 0; processes.some(({ at }) => at >= 0); turn++)

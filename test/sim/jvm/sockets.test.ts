@@ -48,7 +48,7 @@ afterAll(() => void vi.unstubAllEnvs());
 function run(name: string, host = 'mirror', seed = 1, port = 0): { answer: string; reports: Report[] } {
   const mirror = new Mirror();
   const reports: Report[] = [];
-  jvm.beginRun('');
+  jvm.beginRun();
   jvm.start(1, 0, [keys, `-Dport=${port}`, 'sockets.Sealed', name, host]);
   for (let turn = 0, at = 0; turn < MOST_TURNS && at < Infinity; turn++) {
     for (const line of mirror.advanceTo(at)) jvm.send(1, line);
