@@ -30,9 +30,9 @@ import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 import { swallowedLines } from './real/clients-text.ts';
 import { differencesLines, uncaughtLines } from './real/differences-text.ts';
-import { uncontrolledLines } from './real/java-text.ts';
+import { secondRunLines, unrepeatableLines } from './second-run-text.ts';
 import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
-import { suspectsText, unrepeatableText } from './real/words.ts';
+import { suspectsText } from './real/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
@@ -107,29 +107,6 @@ function notJudgedLines({ notJudged, ...report }: CampaignReport, { columns, pal
   const { runs, seed, why, index } = notJudged;
   const text = `${UNKNOWN} A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}: ${why}.`;
   return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index }, report.failsStrict)];
-}
-
-function unrepeatableLines({ failures, remembered, around }: CampaignReport, style: TextStyle): string[] {
-  const texts = [...failures, ...remembered.filter((one) => one.state === 'failing')].flatMap((one) =>
-    unrepeatableText(
-      `${UNKNOWN} The failure ${one.file ?? `of ${one.promise}`}`,
-      one,
-      around?.draws.java !== undefined,
-    ),
-  );
-  return [...new Set(texts)].flatMap((text) => wrap(text, style.columns)).map(style.palette.warning);
-}
-
-/** The uncontrolled calls of Java clients are named only if a second run has taken another course. */
-function secondRunLines(report: CampaignReport, style: TextStyle): string[] {
-  const { tested, around, failures, remembered } = report;
-  const calls = uncontrolledLines(tested ?? realOf(report) ?? {}, style).slice(1);
-  if (around?.draws.java === undefined) return calls;
-  const texts = unrepeatableText(`${WARNING} A run`, tested ?? {}, true);
-  const failed = [...failures, ...remembered.filter((one) => one.state === 'failing')];
-  const hasDiffered = [tested, ...failed].some((one) => one?.repeatable === false);
-  if (!hasDiffered && style.verbose !== true) return [];
-  return [...texts.flatMap((text) => wrap(text, style.columns)).map(style.palette.warning), ...calls];
 }
 
 const INDENT = '    ';

@@ -78,7 +78,7 @@ public final class ClientLog implements InvocationHandler {
     };
   }
 
-  /** A marker may come before the pattern, and the last value may be an exception. SLF4J 1.6 has arrays without varargs. */
+  /** A marker may come before the pattern, and the last value may be an exception. SLF4J 1.6 has no varargs. */
   private void log(Method method, Object[] arguments) {
     Class<?>[] types = method.getParameterTypes();
     int first = types[0] == String.class ? 1 : 2;

@@ -21,7 +21,7 @@ final class LogHooks {
   private static final String LOGBACK = "ch/qos/logback/classic/Logger";
   private static final String OF_JDK = "java/util/logging/Logger";
 
-  /** The method that gives an event to the appenders, and the getters for the message and the exception of that event. */
+  /** The method that gives an event to the appenders, and the getters for its message and its exception. */
   private record Appending(String method, String message, String thrown) {}
 
   private static final Map<String, Appending> APPENDING = Map.of(

@@ -13,7 +13,7 @@ export interface Meaning {
   readonly harm: Harm | 'unknown';
   /** The same in whole sentences, with what the run shows. */
   readonly meaning: string;
-  /** What a check of user code has found, in one line. Reports show it instead of the harm, which is only a guess then. */
+  /** What a check of user code has found, in one line. Reports show it instead of the harm, which is a guess. */
   readonly message?: string | undefined;
 }
 

@@ -29,8 +29,8 @@ export interface ClientContext {
    */
   readonly within: (time: Time, name: string) => void;
   /**
-   * Sets a deadline that any client may meet, also by being in the section already. It outlives the process that has set
-   * it.
+   * Sets a deadline that any client may meet, also by being in the section already. It outlives the process that has
+   * set it.
    */
   readonly somebodyWithin: (time: Time, name: string) => void;
   /** Makes a report. `only-once` checks that no client calls `once` with this name and value again. */

@@ -85,7 +85,7 @@ export class CodeSurvives extends CodeChecker {
     entered: () => this.#onStatement(),
     expected: () => this.#onStatement(),
     tokenUsed: () => this.#onStatement(),
-    streamOpened: () => void this.#streams++,
+    streamOpened: () => void (this.#streams += 1),
   };
   #requests = 0;
   #streams = 0;

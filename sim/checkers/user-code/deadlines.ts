@@ -178,7 +178,7 @@ export class DeadlinesMet extends CodeChecker {
     return Math.max(deadline.since, this.#unhinderedSince(deadline)) + deadline.limit;
   }
 
-  /** Infinity while the clock of the deadline stands still. Any running client may be the one that is meant by somebody. */
+  /** Infinity while the clock of the deadline stands still. Somebody may be any running client. */
   #unhinderedSince(deadline: Deadline): Micros {
     const { party, name, isShared } = deadline;
     const { servedSince } = this.#absences;

@@ -36,15 +36,26 @@ export abstract class CodeChecker extends PromiseChecker {
     const accused = new Set(scope.parties?.map((party) => this.context.plainNameOf(party)));
     this.context.codeView?.onBroken?.(this.name, [...accused]);
     const hints = this.context.codeView?.hints().slice(0, 1) ?? [];
-    const accusedFirst = this.#tellingWaits.toSorted(
+    const accusedFirst = this.#tellingWaits(scope).toSorted(
       (a, b) => Number(accused.has(b.client)) - Number(accused.has(a.client)),
     );
     super.fail(scope, violation, hintNote(hints), ...notes, waitNote(accusedFirst));
   }
 
-  /** A Java program has many threads, and always some watch. So its waits explain nothing but a missed deadline. */
-  get #tellingWaits(): readonly WaitingClient[] {
-    return hasJava(this.context.plan) && this.name !== JUDGED_BY.within ? [] : waitingClients(this.context);
+  /**
+   * A Java program has many threads, and one of them always waits. So its waits explain nothing but a missed deadline,
+   * and not even that if it has met a deadline meanwhile.
+   */
+  #tellingWaits({ from = 0, parties = [] }: Scope): readonly WaitingClient[] {
+    const { context } = this;
+    if (!hasJava(context.plan)) return waitingClients(context);
+    if (this.name !== JUDGED_BY.within) return [];
+    const healthy = context.applications.running
+      .filter(({ party, progressedAt }) => progressedAt > from && !parties.includes(party))
+      .map(({ party }) => context.plainNameOf(party));
+    return waitingClients(context).filter(
+      ({ client, suspicion }) => suspicion !== undefined || !healthy.includes(client),
+    );
   }
 
   /** A contradiction that no known defect explains replaces the explained ones, because the user has to see it. */

@@ -1,4 +1,4 @@
-/** The sign of CURATOR-696. It reads requests and no names of packages, because a program may have shaded its Curator. */
+/** The sign of CURATOR-696. It reads no names of packages, because a program may have shaded its Curator. */
 import { parentPath, sequenceOf } from '../../../protocol/database/path.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { DefectId } from './defects.ts';

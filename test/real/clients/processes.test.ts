@@ -117,6 +117,12 @@ describe('a Java process', () => {
     });
   });
 
+  it('has an address named that the run does not have', () => {
+    expect(run(['Misdirected']).unreachable).toContainEqual(
+      expect.objectContaining({ client: 'a', address: 'localhost:2181' }),
+    );
+  });
+
   it('needs no session if it works with another process', () => {
     expect(run(['Peer, args: [listen]', 'Peer, args: [connect]']).outcome).toBe('held');
   });
@@ -342,6 +348,14 @@ describe('the evidence', () => {
   ])('of a deadline that is missed after %s begins with the clue %s', (calls, clue) => {
     const missed = run([`Script, args: [${calls}, hang]`]).promises.find(({ kept }) => !kept);
     expect(missed?.evidence?.slice(2).join()).toMatch(clue);
+  });
+
+  it.each([
+    ['sleep, watch', true],
+    ['within, sleep, report, watch', false],
+  ])('of a missed deadline has the wait of another client that runs %s: %s', (calls, isNamed) => {
+    const missed = run([HANGS, `Script, args: [${calls}, hang]`]).promises.find(({ kept }) => !kept);
+    expect(missed?.evidence?.join().includes('b has waited')).toBe(isNamed);
   });
 
   it('changes nothing in the run', () => {

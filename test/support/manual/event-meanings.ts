@@ -279,12 +279,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   tokenUsed: ['code', 'The code uses a fencing token.', { resource: 'the resource', token: 'the token' }],
   reported: [
     'code',
-    'The code calls `report`.',
+    'The code calls `report` or `once`.',
     { name: 'the name of the report', value: 'its value, as JSON' },
   ],
   expected: [
     'code',
-    'The code sets a deadline with `within`.',
+    'The code sets a deadline with `within` or `somebodyWithin`.',
     { name: 'the report or section that is due', withinMs: 'the time, in ms' },
   ],
   waitAllowed: ['code', 'The code calls `mayWait`.', { path: 'the znode' }],
