@@ -40,17 +40,25 @@ const KEYS_OF_TEXTS = ['properties', 'env', 'files'] as const;
 
 type Refusal = readonly [names: RegExp, message: string, expected: string];
 const NO_NAME: Refusal = [/^$|[=\p{Cc}]/u, 'this is no name', 'a name without `=` and control characters'];
+/** Otherwise a replacement could give a name that is refused. */
+const NO_BRACES: Refusal = [
+  /\{/,
+  'texts such as {name} are replaced only in the value',
+  'a name without braces',
+];
 const NO_CODE = ['a scenario cannot add code', 'the code in `--class-path`'] as const;
 
 const REFUSALS: Record<(typeof KEYS_OF_TEXTS)[number], readonly Refusal[]> = {
   properties: [
     NO_NAME,
+    NO_BRACES,
     [/^(zabsim\.|user\.dir$)/, 'Zabsim sets this property', 'another name'],
     [/^java\.(home|(class|library)\.path|(ext|endorsed)\.dirs|system\.class\.loader)$/, ...NO_CODE],
     [/^(sun\.boot\.|jdk\.module\.|loader\.path$)/, ...NO_CODE],
   ],
   env: [
     NO_NAME,
+    NO_BRACES,
     [/^(CLASSPATH|LOADER_PATH|LD_PRELOAD|LD_LIBRARY_PATH)$/, ...NO_CODE],
     [/^(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS$/, 'a process has no options of its own JVM', '`properties`'],
   ],

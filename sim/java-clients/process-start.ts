@@ -22,7 +22,9 @@ export function startWords(client: Client, settings: Readonly<Record<string, unk
     ...[
       ...definitions('', { ...(env.TZ !== undefined && { 'user.timezone': env.TZ }), ...properties }),
       ...definitions('zabsim.env.', env),
-      ...Object.entries(files).flatMap(([path, text], at) => definitions(`zabsim.file.${at}.`, { path, text })),
+      ...Object.entries(files).flatMap(([path, text], at) =>
+        definitions(`zabsim.file.${at}.`, { path, text }),
+      ),
     ].map(filled),
     ...definitions('zabsim.', own),
     'zabsim.ClientProcess',

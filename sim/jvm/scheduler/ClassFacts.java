@@ -7,7 +7,7 @@ import jdk.internal.misc.Unsafe;
 /** What Zabsim keeps about a class. It ends with the class, so the loaders of a dead process can be collected. */
 public final class ClassFacts {
 
-  /** The field for the identity hash of an object. A class has it if it directly extends Object or Thread. */
+  /** The field for the identity hash of an object. ClassRewriter.addMembers says which classes have it. */
   public static final String HASH = "zabsim$hash";
 
   private static final long NO_FIELD = -1;
@@ -54,8 +54,12 @@ public final class ClassFacts {
 
   private static long offsetOfHashIn(Class<?> type) {
     Class<?> parent = type.getSuperclass();
-    if (parent == Object.class || parent == Thread.class) return Unsafe.getUnsafe().objectFieldOffset(type, HASH);
-    return isRewritten(parent) ? offsetOfHashIn(parent) : NO_FIELD;
+    if (isRewritten(parent)) return offsetOfHashIn(parent);
+    try {
+      return Unsafe.getUnsafe().objectFieldOffset(type, HASH);
+    } catch (InternalError missing) {
+      return NO_FIELD;
+    }
   }
 
   /** The number in the name of a proxy class. The JVM's counter would show what earlier runs have done. */

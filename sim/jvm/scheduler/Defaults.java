@@ -65,6 +65,11 @@ public final class Defaults {
     return null;
   }
 
+  /** A primitive value is an array of one element. */
+  public static Object off(Object ofJvm) {
+    return new boolean[1];
+  }
+
   public static Object empty(Object collection) throws ReflectiveOperationException {
     return collection.getClass().getConstructor().newInstance();
   }

@@ -20,6 +20,9 @@ let host: ClientHost;
 beforeAll(async () => {
   vi.stubEnv('JAVA_HOME', JAVA_25);
   classes = newFolder();
+  const services = join(classes, 'META-INF/services');
+  fs.mkdirSync(services, { recursive: true });
+  fs.writeFileSync(join(services, 'java.net.spi.URLStreamHandlerProvider'), 'state.Classes$Protocol');
   await compile(['-d', classes, ...javaFiles(SOURCES)]);
   host = new ClientHost(await clientClasses(classes, newFolder()), newFolder());
 });
@@ -177,8 +180,11 @@ describe('the classes of a process', () => {
     expect(new Set(said('Classes.proxy')).size).toBe(1);
   });
 
-  it.each(['serialVersion', 'identity', 'systemLoader'])('give what a plain JVM gives: %s', async (name) => {
-    const plain = await runJava(['-cp', classes, 'state.Main', `Classes.${name}`]);
-    expect(said(`Classes.${name}`, '')).toEqual([plain.trim()]);
-  });
+  it.each(['serialVersion', 'identity', 'systemLoader', 'fieldsOfAMirror', 'protocol'])(
+    'give what a plain JVM gives: %s',
+    async (name) => {
+      const plain = await runJava(['-cp', classes, 'state.Main', `Classes.${name}`]);
+      expect(said(`Classes.${name}`, '')).toEqual([plain.trim()]);
+    },
+  );
 });

@@ -51,15 +51,43 @@ public final class Classes {
 
   static Object plugin() throws Exception {
     Level.calls = 100;
-    URL[] path = { Classes.class.getProtectionDomain().getCodeSource().getLocation() };
-    Class<?> type = new URLClassLoader(path, null).loadClass(Plugin.class.getName());
-    return ((Callable<?>) type.getConstructor().newInstance()).call();
+    return ((Callable<?>) loadedAlone(Plugin.class).getConstructor().newInstance()).call();
+  }
+
+  private static Class<?> loadedAlone(Class<?> type) throws ClassNotFoundException {
+    URL[] path = { type.getProtectionDomain().getCodeSource().getLocation() };
+    return new URLClassLoader(path, null).loadClass(type.getName());
+  }
+
+  public static final class Protocol extends java.net.spi.URLStreamHandlerProvider {
+
+    public URLStreamHandler createURLStreamHandler(String name) {
+      if (!name.equals("nested")) return null;
+      return new URLStreamHandler() {
+        protected URLConnection openConnection(URL url) {
+          return null;
+        }
+      };
+    }
+  }
+
+  static Object protocol() throws Exception {
+    return URI.create("nested:a").toURL();
   }
 
   static Object systemLoader() throws Exception {
     return (
       new URLClassLoader(new URL[0]).loadClass("state.Main").getClassLoader() == ClassLoader.getSystemClassLoader()
     );
+  }
+
+  public static final class Mirror {
+
+    boolean first;
+  }
+
+  static Object fieldsOfAMirror() throws Exception {
+    return loadedAlone(Mirror.class).getDeclaredFields().length;
   }
 
   static Object proxy() {
