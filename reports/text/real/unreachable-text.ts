@@ -1,14 +1,14 @@
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { TextStyle } from '../colours.ts';
-import { printable } from '../display-width.ts';
+import { printable, wrap } from '../display-width.ts';
 
 type Found = Pick<RunResult, 'unreachable'>;
 
 /** A run in which everything has held shows these too, because the code may have done nothing but try again. */
-export function unreachableLines({ unreachable = [] }: Found, { palette }: TextStyle): string[] {
+export function unreachableLines({ unreachable = [] }: Found, { palette, width }: TextStyle): string[] {
   return unreachable.flatMap(({ client, address, hint, place }) => [
     palette.warning(printable(`${client} could not reach ${address}`)),
-    printable(`  ${hint}`),
+    ...wrap(hint, width - 2).map((line) => `  ${line}`),
     ...(place === undefined ? [] : [printable(`      at ${place}`)]),
   ]);
 }
