@@ -4,7 +4,7 @@ import type { StreamAction } from '../../../sim/plan/streams.ts';
 import { base64Of, bytesOf } from './tape-lines.ts';
 
 /** Java code takes two actions so often that they have short forms: an alarm is its time, and a call is a list. */
-const FIELDS_OF_CALL: { readonly [Call in StreamAction['call']]: readonly string[] } = {
+const FIELDS_OF_CALL: Readonly<Record<StreamAction['call'], readonly string[]>> = {
   listen: ['port'],
   unlisten: ['port'],
   connect: ['stream', 'to', 'port', 'localPort'],

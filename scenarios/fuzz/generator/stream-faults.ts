@@ -14,7 +14,7 @@ const cut = (one: Side, others: Side, oneWay = false): Fault => ({
   oneWay,
 });
 
-/** What is under way when a slow link recovers is still slow, and counts against deadlines, so this has to be little. */
+/** What is under way when a slow link recovers is still slow, and counts against deadlines, so this is little. */
 const LATENCY = { kind: 'constant', ms: 100 } as const;
 const LOSS = 0.2;
 
