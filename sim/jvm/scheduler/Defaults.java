@@ -70,6 +70,11 @@ public final class Defaults {
     return new boolean[1];
   }
 
+  /** A client trusts no certificate by default. It has no property that says so, since libraries take it for a file. */
+  public static String noTrustStore(String ofJdk) {
+    return "NONE";
+  }
+
   public static Object empty(Object collection) throws ReflectiveOperationException {
     return collection.getClass().getConstructor().newInstance();
   }

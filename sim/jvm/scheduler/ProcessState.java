@@ -95,11 +95,14 @@ public final class ProcessState {
     Map<String, String> given = takeFiles();
     folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, given));
     pid = nextPid++;
+    OpenPackages.openAll();
     USUAL_PROPERTIES.forEach(properties::putIfAbsent);
     properties.put("user.dir", folder.working);
     // A value that differs from that of the JVM comes from the scenario.
     properties.replace("user.home", System.getProperty("user.home"), folder.home);
     properties.replace("java.io.tmpdir", System.getProperty("java.io.tmpdir"), folder.temporary);
+    properties.replace("user.name", System.getProperty("user.name"), "zabsim");
+    properties.remove("javax.net.ssl.trustStore", System.getProperty("javax.net.ssl.trustStore"));
     temporary = properties.getProperty("java.io.tmpdir");
     variables.putAll(Map.of("HOME", folder.home, "HOSTNAME", name, "PWD", folder.working, "TMPDIR", temporary));
     for (String key : properties.stringPropertyNames()) {
