@@ -5,13 +5,10 @@ import { printable, wrap } from '../display-width.ts';
 type Found = Pick<RunResult, 'unreachable'>;
 
 /** A run in which everything has held shows these too, because the code may have done nothing but try again. */
-export function unreachableLines(
-  { unreachable = [] }: Found,
-  { palette, width = Infinity }: TextStyle,
-): string[] {
+export function unreachableLines({ unreachable = [] }: Found, { palette, columns }: TextStyle): string[] {
   return unreachable.flatMap(({ client, address, hint, place }) => [
     palette.warning(printable(`${client} could not reach ${address}`)),
-    ...wrap(hint, width - 2).map((line) => `  ${line}`),
+    ...wrap(hint, columns - 2).map((line) => `  ${line}`),
     ...(place === undefined ? [] : [printable(`      at ${place}`)]),
   ]);
 }
