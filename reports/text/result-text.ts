@@ -41,7 +41,9 @@ export function resultText(result: RunResult, clients: number): ResultText {
   const rest = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
   // A split brain explains all that follows it.
   const split = splitBrainText(result);
-  const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...untestedTexts(result)];
+  // Code that has failed does not get to its other checks, which is no news.
+  const untested = worst?.message === undefined ? untestedTexts(result) : [];
+  const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...untested];
   const meaning =
     split?.details ?? (worst?.message === undefined ? worst?.meaning : undefined) ?? notJudgedText(result);
   const details = meaning === undefined ? intactTexts(result) : [meaning];

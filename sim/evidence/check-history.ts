@@ -54,7 +54,7 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckS
   const clues = isBeyondZnodes ? [] : cluesIn(context);
   const cited = clues.flatMap((clue) => clue.facts);
   const znodes = knownPaths(scope.paths ?? [], facts);
-  const folders = [...new Set([...znodes, ...foldersOf([...cited, ...last])])];
+  const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : [...cited, ...last])])];
   const paths = folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`)));
   const ofZnodes = znodes.flatMap((path) => factsOfZnode(path, facts));
   const shown = new Set([...cited, ...ofZnodes, ...lastFacts(context, paths, parties)]);

@@ -358,6 +358,11 @@ describe('the evidence', () => {
     expect(missed?.evidence?.join().includes('b has waited')).toBe(isNamed);
   });
 
+  it('of a process without a request has no znodes of others', () => {
+    const { promises } = run(['Script, args: [lock, hang]', 'Peer, args: [connect]']);
+    expect(promises.find(({ kept }) => !kept)?.story).toMatchObject({ paths: [], clues: [] });
+  });
+
   it('changes nothing in the run', () => {
     const plan = host.attach(planOf(scenario([HANGS, 'Ticker'])));
     const [judged, bare] = [true, false].map((checkers) => runSimulation(plan, '1', { checkers }));

@@ -30,3 +30,11 @@ it('a message cannot control the terminal', async () => {
   const { headline } = resultText(await run({ alice: throwing(new Error('gone\u001b[2J')) }), 3);
   expect([headline.includes('gone'), headline.includes('\u001b')]).toEqual([true, false]);
 });
+
+it.each([
+  [throwing(new Error('gone')), false],
+  [() => undefined, true],
+])('the headline names an open deadline only if the code has not failed', async (bob, isNamed) => {
+  const alice: ClientFunction = (_zk, { within }) => within('1h', 'done');
+  expect(resultText(await run({ alice, bob }), 3).headline.includes('Not tested')).toBe(isNamed);
+});
