@@ -90,6 +90,8 @@ public final class Thrown {
   /** The error ends a method of this class. */
   public static void onLeaving(Throwable error, Class<?> type) {
     onReceived(error, type);
+    // A loader answers in this way when a library probes for an optional class.
+    if (error instanceof ClassNotFoundException && ClassLoader.class.isAssignableFrom(type)) return;
     // PERF: a walk over the whole stack in each frame would make a deep recursion quadratic.
     Class<?> caller = WALKER.walk(all -> all.skip(2).findFirst())
       .orElseThrow()

@@ -114,6 +114,27 @@ class Peer {
   }
 }
 
+/** The JDK probes this loader for a class, or a task fails for the lack of one. */
+class Probing extends ClassLoader {
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    throw new ClassNotFoundException(name);
+  }
+
+  public static void main(String[] args) {
+    if (args[0].equals("loader")) Class.forName(new Probing().getUnnamedModule(), "Optional");
+    else Cases.start("task", Task::load);
+  }
+
+  static class Task {
+
+    static Object load() throws ClassNotFoundException {
+      return new Probing().loadClass("Needed");
+    }
+  }
+}
+
 class Misdirected {
 
   public static void main(String[] args) throws Exception {

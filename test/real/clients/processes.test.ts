@@ -287,6 +287,13 @@ describe('what the code throws', () => {
     expect([result.outcome, waits]).toMatchObject([outcome, [{ outcome }]]);
   });
 
+  it.each([
+    ['loader', 0],
+    ['task', 1],
+  ])('is named, if a missing class ends only a %s, %i times', (where, times) => {
+    expect(run([`Probing, args: [${where}]`]).swallowed ?? []).toHaveLength(times);
+  });
+
   it('is not named a second time if it has ended the process', () => {
     const { outcome, swallowed } = throwing('exception', 'main');
     expect([outcome, swallowed]).toEqual(['failed', undefined]);
