@@ -17,6 +17,8 @@ import sun.nio.ch.DirectBuffer;
 /** The descriptors and mappings of a process. They end with it, as they do in a kernel. */
 public final class OpenFiles {
 
+  final List<FileDescriptor> randomDevices = new ArrayList<>();
+
   private final List<FileDescriptor> descriptors = new ArrayList<>();
   private final List<Closeable> others = new ArrayList<>();
   /** The closed descriptors are dropped whenever the list has doubled. */
@@ -30,7 +32,12 @@ public final class OpenFiles {
 
   /** The JDK keeps devices and its own files open for all processes. */
   private void add(FileDescriptor descriptor, String path) {
-    if (path.matches("/dev/u?random") || path.startsWith(StaticProperty.javaHome())) return;
+    if (path.matches("/dev/u?random")) {
+      randomDevices.removeIf(one -> !one.valid());
+      randomDevices.add(descriptor);
+      return;
+    }
+    if (path.startsWith(StaticProperty.javaHome())) return;
     descriptors.add(descriptor);
     if (descriptors.size() <= 2 * kept) return;
     descriptors.removeIf(one -> !one.valid());

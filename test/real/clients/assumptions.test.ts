@@ -4,12 +4,24 @@ import { commandInFolder } from '../../support/reports/real-command-line.ts';
 
 let log: string;
 
-beforeAll(async () => {
+async function logOf(seed: string): Promise<string> {
   const source = resolve('test/real/clients/Assumptions.java');
   const disk = {
     'app.yaml': 'ensemble: { servers: 1 }\nclients: { app: { java: Assumptions } }\nduration: 2s\n',
   };
-  log = (await commandInFolder(['run', 'app.yaml', '--verbose', '--class-path', source], { disk })).stdout;
+  return (
+    await commandInFolder(['run', 'app.yaml', '--verbose', '--seed', seed, '--class-path', source], { disk })
+  ).stdout;
+}
+
+beforeAll(async () => {
+  log = await logOf('1');
+});
+
+it('the seed decides what a process reads from /dev/urandom', async () => {
+  const draws = (text: string): readonly string[] => text.match(/drawn: .*/g) ?? [];
+  expect(draws(await logOf('1'))).toEqual(draws(log));
+  expect(new Set(draws(log + (await logOf('2')))).size).toBe(6);
 });
 
 it.each([
