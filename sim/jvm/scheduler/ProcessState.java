@@ -171,9 +171,8 @@ public final class ProcessState {
   /** A test may pass a setting in a real variable. So a client without settings in its scenario can ask for those. */
   public static String variable(String name) {
     if (current().variables.containsKey(name) || FileCalls.isConfined()) return current().variables.get(name);
-    String real = Vm.outside(() -> System.getenv(name));
-    if (real != null) Outside.uncontrolled("java.lang.System.getenv", Outside.place());
-    return real;
+    Outside.uncontrolled("java.lang.System.getenv", Outside.place());
+    return Vm.outside(() -> System.getenv(name));
   }
 
   public static long pid() {

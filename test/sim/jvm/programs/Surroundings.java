@@ -84,7 +84,7 @@ public final class Surroundings {
   }
 
   static Object environment() {
-    return ((Function<String, String>) System::getenv).apply("PATH") != null;
+    return ((Function<String, String>) System::getenv).apply("NO_SUCH_VARIABLE");
   }
 
   static Object uptime() throws Exception {
