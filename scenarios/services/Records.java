@@ -26,7 +26,7 @@ public class Records {
   private static final int COUNT = 500;
 
   public static void main(String[] args) throws Exception {
-    Sim.within(Duration.ofSeconds(70), "records read back");
+    Sim.within(Duration.ofSeconds(65), "records read back");
     createTopic();
     Set<String> acknowledged = write();
     assert !acknowledged.isEmpty() : "Kafka has acknowledged no record";

@@ -25,9 +25,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import zabsim.Sim;
 
@@ -60,7 +59,15 @@ public class Shop {
     }
 
     @PostMapping("/invoices")
-    long create() throws Exception {
+    ResponseEntity<Object> create() throws Exception {
+      try {
+        return ResponseEntity.ok(nextNumber());
+      } catch (IOException | SQLException | KeeperException e) {
+        return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE).body(e.getMessage());
+      }
+    }
+
+    private long nextNumber() throws Exception {
       Lock lock = new Lock(curator);
       if (!lock.acquire(10, TimeUnit.SECONDS)) throw new IOException("the lock is busy");
       try (Connection database = DriverManager.getConnection(DATABASE, "sa", "")) {
@@ -95,12 +102,6 @@ public class Shop {
       row.next();
       Thread.sleep(1000);
       return row.getLong(1);
-    }
-
-    @ExceptionHandler({ IOException.class, SQLException.class, KeeperException.class })
-    @ResponseStatus(HttpStatus.SERVICE_UNAVAILABLE)
-    String unavailable(Exception reason) {
-      return reason.getMessage();
     }
   }
 

@@ -24,8 +24,6 @@ function shell(command: string): { readonly status: number | null; readonly outp
   return { status, output: stdout + stderr };
 }
 
-const found = (pattern: RegExp, output: string): string => defined(pattern.exec(output)?.[0], output);
-
 beforeAll(() => {
   mkdirSync(join(PROJECT, 'node_modules/.bin'), { recursive: true });
   symlinkSync(resolve('.'), join(PROJECT, 'node_modules/zabsim'));
@@ -58,12 +56,15 @@ describe('a Spring Boot service whose lock guards a database', () => {
 describe('three Kafka brokers whose leader is cut off', () => {
   const command = block('kafka-acks-1.yaml');
 
-  it('lose acknowledged records with acks=1, and the printed command repeats that run', () => {
-    const { status, output } = shell(command);
+  it('lose acknowledged records with acks=1, in the same way in another JVM', () => {
+    const { status, output } = shell(`${command} --json`);
     expect(output).toMatch(message('has lost'));
     expect(status).toBe(1);
-    const again = shell(found(/^npx zabsim run .*/m, output));
-    expect(again.output).toContain(found(/fingerprint [\da-f]{16}/, output));
+    const { fingerprint } = JSON.parse(output) as { fingerprint: string };
+    expect(JSON.parse(shell(`${command} --json`).output)).toMatchObject({
+      fingerprint,
+      maven: ['org.apache.kafka:kafka_2.13:3.9.1'],
+    });
   });
 
   it('lose none with acks=all', () => {
