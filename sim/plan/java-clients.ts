@@ -23,7 +23,10 @@ export interface ClassOptions {
 }
 
 /** Picks those of these options that are given. */
-export const classOptionsOf = ({ classPath, maven }: ClassOptions = {}) => ({
+export const classOptionsOf = ({ classPath, maven }: ClassOptions = {}): {
+  classPath?: string;
+  maven?: readonly string[];
+} => ({
   ...(classPath !== undefined && { classPath }),
   ...(maven !== undefined && { maven }),
 });
