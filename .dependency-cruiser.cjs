@@ -33,9 +33,14 @@ const LAYERS = {
     ['run'],
     ['jvm'],
     ['gateway', 'user-code', 'real'],
+    ['java-clients'],
   ],
   scenarios: [['io'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
-  'scenarios/apps': [['load'], ['serve', 'logs', 'real'], ['hunt', 'downtime', 'around', 'patch']],
+  'scenarios/apps': [
+    ['load'],
+    ['serve', 'logs', 'real', 'java-clients'],
+    ['hunt', 'downtime', 'around', 'patch'],
+  ],
   reports: [['text'], ['page'], ['formats'], ['cli', 'api']],
 };
 
@@ -92,7 +97,7 @@ module.exports = {
       'fuzzer-knows-no-real-servers',
       'A campaign gets its workers and its judge as options.',
       { path: '^scenarios/fuzz/' },
-      { path: '^(sim/(real/|jvm/|process/real/|plan/real-)|scenarios/apps/real/)' },
+      { path: '^(sim/(real/|java-clients/|jvm/|process/real/|plan/real-)|scenarios/apps/real/)' },
     ),
     forbid(
       'jvm-knows-no-zookeeper',

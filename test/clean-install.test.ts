@@ -205,7 +205,7 @@ describe('the packed package', () => {
     it('runs the Java client of `init --java`', async () => {
       await succeed(folder, `${exec} zabsim init --java`);
       const [sim, worker] = ['src/test/java/zabsim/Sim.java', 'src/test/java/example/Worker.java'];
-      expect(readFileSync(join(folder, sim), 'utf8')).toBe(readFileSync('sim/real/clients/Sim.java', 'utf8'));
+      expect(readFileSync(join(folder, sim), 'utf8')).toBe(readFileSync('sim/java-clients/Sim.java', 'utf8'));
       await succeed(folder, `javac -cp ${CURATOR} -d classes ${sim} ${worker}`);
       writeFileSync(join(folder, 'java.yaml'), JAVA_SCENARIO);
       await succeed(folder, `${exec} zabsim run java.yaml --class-path classes:${CURATOR}`);

@@ -30,6 +30,8 @@ export interface ClientStatements {
   readonly useToken: (resource: string, token: number) => void;
   readonly report: (name: string, value?: unknown) => void;
   readonly within: (time: Time, name: string) => void;
+  readonly somebodyWithin: (time: Time, name: string) => void;
+  readonly once: (name: string, value: string | number) => void;
 }
 
 /** A simulated ensemble on free ports of this machine. */
@@ -76,6 +78,8 @@ function assertionsOf(client: string, recorded: RecordedEnsemble): ClientStateme
     useToken: (resource, token) => send('useToken', { resource, token }),
     report: (name, value) => send('report', { name, value }),
     within: (time, name) => send('within', { time: withUnit(time), name }),
+    somebodyWithin: (time, name) => send('somebodyWithin', { time: withUnit(time), name }),
+    once: (name, value) => send('once', { name, value }),
   };
 }
 

@@ -16,6 +16,7 @@ import {
   BAIL,
   STRICT,
   CLASS_PATH,
+  mavenOption,
   CONFIG,
   FAILURE_OR_SCENARIO,
   JSON_OBJECT,
@@ -75,6 +76,7 @@ export const replay = (command: Command): Command =>
 const runOptions = (command: Command, notReal: string[] = []): Command =>
   realOptions(command, ON_REAL_SERVERS, ROUNDS, notReal)
     .option(...CLASS_PATH)
+    .addOption(mavenOption())
     .option('--json', 'print one line of JSON per run, and nothing else on standard output')
     .option(
       '--report <format=file>',
@@ -103,6 +105,7 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
 export const view = (command: Command): Command =>
   serverOptions(command, 'show a round on real ZooKeeper servers', ['swarm'])
     .option(...CLASS_PATH)
+    .addOption(mavenOption())
     .argument('[scenario]', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED, or else 1'))
     .option(...RELEASE)
@@ -135,6 +138,7 @@ export const check = (command: Command): Command =>
 export const why = (command: Command): Command =>
   serverOptions(command, IN_LOCKSTEP)
     .option(...CLASS_PATH)
+    .addOption(mavenOption())
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--futures <n>', 'how often the run is continued from each moment', wholeNumber(5), 40)
@@ -145,6 +149,7 @@ export const why = (command: Command): Command =>
 export const doctor = (command: Command): Command =>
   serverOptions(command, IN_LOCKSTEP, ['node'])
     .addOption(new Option(...CLASS_PATH).conflicts('node'))
+    .addOption(mavenOption().conflicts('node'))
     .argument('<scenario>', FAILURE_OR_SCENARIO)
     .addOption(seedOption('the recorded one, or else ZABSIM_SEED'))
     .option('--runs <n>', 'how often to make the run in this process', wholeNumber(2), 2)
@@ -196,7 +201,7 @@ export const control = (command: Command): Command =>
         'a fault as in the timeline of a scenario, such as `crash leader`.',
         'Queries: `state`, `sessions`, `promises`.',
         'Actions: `heal`, `advance TIME`, `wait leader|settled|SESSION`, `expire SESSION`, `disconnect SESSION`.',
-        'Assertions of your program: `enter|leave CLIENT SECTION`, `useToken CLIENT RESOURCE TOKEN`, `report CLIENT NAME`, `within CLIENT TIME NAME`',
+        'Assertions of your program: `enter|leave CLIENT SECTION`, `useToken CLIENT RESOURCE TOKEN`, `report CLIENT NAME`, `once CLIENT NAME VALUE`, `within|somebodyWithin CLIENT TIME NAME`',
       ].join(' '),
     )
     .option(

@@ -43,6 +43,8 @@ const ASSERTION_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['useToken', ['client', 'resource', 'token']],
   ['report', ['client', 'name', '[value]']],
   ['within', ['client', 'time', 'name']],
+  ['somebodyWithin', ['client', 'time', 'name']],
+  ['once', ['client', 'name', 'value']],
 ]);
 
 function assertionRequest(
@@ -54,7 +56,9 @@ function assertionRequest(
     throw new UsageError(`expected: zabsim control ${command} ${fields.join(' ').toUpperCase()}`);
   const entries = words.map((word, index) => {
     const field = fields[index]?.replace(/\W/g, '');
-    return [field, field === 'token' || field === 'value' ? jsonOrText(word) : word];
+    // The value of `once` stays a text, because JSON would round a long number.
+    const isJson = field === 'token' || (field === 'value' && command === 'report');
+    return [field, isJson ? jsonOrText(word) : word];
   });
   return { method: 'POST', path: `/${command}`, body: JSON.stringify(Object.fromEntries(entries)) };
 }

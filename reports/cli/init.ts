@@ -127,7 +127,7 @@ const DEPENDENCIES = [
 ] as const;
 
 const source = (path: string): string =>
-  readFileSync(new URL(`../../sim/real/${path}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../sim/java-clients/${path}`, import.meta.url), 'utf8');
 
 function javaProject(read: Read): Project {
   const gradle = read('build.gradle.kts') ?? read('build.gradle');
@@ -137,7 +137,7 @@ function javaProject(read: Read): Project {
   const job = workflow('zabsim-java', read, [SETUP_JAVA, `run: ${command}`]);
   return {
     files: [
-      ['src/test/java/zabsim/Sim.java', source('clients/Sim.java'), 'what a program tells Zabsim'],
+      ['src/test/java/zabsim/Sim.java', source('Sim.java'), 'what a program tells Zabsim'],
       ['src/test/java/zabsim/Zabsim.java', source('project/Zabsim.java'), 'starts Zabsim from a test'],
       ['src/test/java/example/Worker.java', source('project/Worker.java'), 'a program with a lock'],
       ['src/test/java/example/WorkerTest.java', source('project/WorkerTest.java'), `its test: ${command}`],

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from 'commander';
+import type { WorkerLimits } from '../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { isValidPath } from '../../protocol/database/path.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import { parseSeedRange, type Seeds } from '../../scenarios/io/seeds.ts';
@@ -24,6 +25,11 @@ export const REAL_RUN_TIMEOUT = '10m';
 
 export const runTimeoutMs = (isReal: boolean): number =>
   durationMs(isReal ? REAL_RUN_TIMEOUT : DEFAULT_LIMITS.runTimeout);
+
+export const workerLimits = (
+  { runTimeout, runMemory }: { readonly runTimeout?: number; readonly runMemory: number },
+  isReal: boolean,
+): WorkerLimits => ({ timeoutMs: runTimeout ?? runTimeoutMs(isReal), heapMb: runMemory });
 
 export const wholeNumber =
   (least: number) =>

@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander';
+import type { ClassOptions } from '../../sim/plan/java-clients.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { BadInput, UsageError } from '../../scenarios/io/errors.ts';
 import { manualPath } from '../../scenarios/io/files.ts';
@@ -42,13 +43,13 @@ async function runCommand(
   deps: CommandLineDeps,
   definition: Pick<CommandDefinition, 'load' | 'loadReal'>,
   words: readonly unknown[],
-  options: { readonly classPath?: string },
+  options: ClassOptions,
 ): Promise<ExitStatus> {
   const code = await loaderFor(definition, options)();
   const run = async (all: object): Promise<ExitStatus> => code(deps, ...([...words, all] as never[]));
-  if (options.classPath === undefined) return run(options);
+  if (options.classPath === undefined && options.maven === undefined) return run(options);
   const { withClassPath } = await import('./real/class-path.ts');
-  return withClassPath(deps, options.classPath, (java) => run({ ...options, java }));
+  return withClassPath(deps, options, (java) => run({ ...options, java }));
 }
 
 function loaderFor(

@@ -164,6 +164,7 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
   const { scenario } = source;
   const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
   let status: ExitStatus = ExitStatus.PASSED;
+  let hadCalls = false;
   outputs.beginScenario(scenario, seeds.text, seeds.count, strict);
   try {
     for (let index = 0; index < seeds.count; index++) {
@@ -187,8 +188,11 @@ async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): 
       // Each statement costs a run, and the summary of many seeds has no room for them.
       const isTested = seeds.count === 1 && context.causes !== false;
       const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
-      // A new JVM takes seconds, so only the first failure gets one.
-      const repeated = status === ExitStatus.PASSED ? inNewJvm(run) : {};
+      // A new JVM takes seconds, so only the first failure and the first run with uncontrolled calls get one.
+      const isFirstFailure = status === ExitStatus.PASSED && run.result.verdict !== 'kept';
+      const hasCalls = run.result.uncontrolled !== undefined;
+      const repeated = isFirstFailure || (hasCalls && !hadCalls) ? inNewJvm(run) : {};
+      hadCalls ||= hasCalls;
       const alone = { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
       const isControlled = strict && !testsExclusion(neverTested.summary);
       const result = isControlled ? await withJavaControls(context, plan, alone) : alone;
@@ -224,7 +228,7 @@ async function withJavaControls({ deps }: RunContext, plan: RunPlan, result: Run
 }
 
 function inNewJvm({ plan, result }: RunRecord): Pick<RunResult, 'javaClients'> {
-  if (plan.java === undefined || result.javaClients === undefined || result.verdict === 'kept') return {};
+  if (plan.java === undefined || result.javaClients === undefined) return {};
   return { javaClients: { ...result.javaClients, repeatable: plan.java.isRepeatable(plan, result) } };
 }
 

@@ -17,7 +17,7 @@ export const CONFIG: Help = [
 ];
 export const CLASS_PATH: Help = [
   '--class-path <path>',
-  "the classes and jars of the Java clients: 'target/classes:lib/*'. @FILE stands for the class path in that file",
+  "the classes, jars and .java files of the Java clients: 'target/classes:lib/*'. @FILE stands for the class path in that file",
 ];
 export const BAIL: Help = ['--bail', 'stop at the first run that fails'];
 export const STRICT: Help = [
@@ -56,6 +56,12 @@ export const repeatable = (word: string, before: readonly string[] = []): readon
   ...before,
   word,
 ];
+
+export const mavenOption = (): Option =>
+  new Option(
+    '--maven <coordinates>',
+    'add GROUP:ARTIFACT:VERSION and its dependencies to the end of the class path, through your Maven. Repeat it for several',
+  ).argParser(repeatable);
 
 /** `excludes`: the options of the command that mean nothing on real servers. */
 export const serverOptions = (command: Command, does: string, excludes: string[] = []): Command =>

@@ -5,13 +5,14 @@ import { faultSentences } from './fault-sentences.ts';
 import { clientLines } from './real/clients-text.ts';
 import { javaLines } from './real/java-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
+import { injectedIn } from '../../scenarios/apps/around/strikes.ts';
 
 /** Journals and reports store these lines, so they have neither colours nor the width of a terminal. */
 export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => {
   // The report itself names a known defect, and indents the lines.
   const { libraryDefect: _, ...broken } = failure;
   return {
-    faults: faultSentences(plan.timeline.slice(ownFaults), partyNamesOf(plan)),
+    faults: faultSentences(injectedIn(plan, result.faults, ownFaults), partyNamesOf(plan)),
     details: [
       ...evidenceLines(broken, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),
       ...javaLines(result, UNWRAPPED),

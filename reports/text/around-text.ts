@@ -98,6 +98,6 @@ export function addedKindsTexts({ tested, around }: CampaignReport): readonly st
   const how = around?.draws.gaps === undefined ? '' : ', one at a time';
   return [
     `Runs with added faults${how}: ${struck.length === 0 ? 'none' : listed(struck)}.`,
-    `Not added: ${listed([...absent, 'partitions', 'full disks', 'damaged data', 'wrong clocks'])}.`,
+    `Not added: ${listed([...absent, 'full disks', 'damaged data', 'wrong clocks'])}.`,
   ];
 }

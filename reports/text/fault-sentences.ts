@@ -90,6 +90,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   watchEvent: 'watch event',
   keeperState: 'change of state',
   entered: 'entry into a section',
+  bytesSent: 'message to another process',
   all: 'request',
   writes: 'write',
 };

@@ -115,7 +115,7 @@ export const savedRunHeader: FileHeader = (run, path) => {
   if ('failure' in run) return failureHeader(run.failure, run.evidence, path);
   const { seed, error = 'without an error message' } = run.error;
   return [
-    (run.real ?? run.around?.classPath) === undefined
+    (run.real ?? run.around?.classPath ?? run.around?.maven) === undefined
       ? `${run.description} This is a defect of Zabsim, not of ZooKeeper.`
       : run.description,
     ...error.split('\n').map((line) => `  ${line}`),

@@ -13,7 +13,7 @@ import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts'
 import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, wrap } from './display-width.ts';
-import { harmWords, meaningTexts } from './harm-text.ts';
+import { findingWords, meaningTexts } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { usable } from './layout.ts';
 import {
@@ -30,9 +30,9 @@ import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
 import { swallowedLines } from './real/clients-text.ts';
 import { differencesLines, uncaughtLines } from './real/differences-text.ts';
-import { uncontrolledLines } from './real/java-text.ts';
+import { secondRunLines, unrepeatableLines } from './second-run-text.ts';
 import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
-import { suspectsText, unrepeatableText } from './real/words.ts';
+import { suspectsText } from './real/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real/judge.ts';
@@ -46,6 +46,7 @@ import {
 } from './around-text.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
+import { unreachableLines } from './real/unreachable-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {
@@ -71,7 +72,8 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     real === undefined
       ? []
       : [...(report.around ? [] : differencesLines(real, report, style)), ...uncaughtLines(real, style)],
-    uncontrolledLines(report.tested ?? real ?? {}, style).slice(1),
+    unreachableLines(report.tested ?? {}, style),
+    secondRunLines(report, style),
     swallowedLines(report.tested ?? {}, style),
     builds === undefined ? [] : wrap(`${UNKNOWN} ${builds}`, width).map(palette.warning),
     witnessesOf(report).flatMap(({ text }) => wrap(`${KEPT} ${text}`, width).map(palette.good)),
@@ -87,6 +89,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
 function markOf(report: CampaignReport, { palette }: TextStyle): readonly [string, (text: string) => string] {
   if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
+  if (report.tested?.repeatable === false) return [WARNING, palette.warning];
   return report.tested?.swallowed === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
 }
 
@@ -106,26 +109,18 @@ function notJudgedLines({ notJudged, ...report }: CampaignReport, { columns, pal
   return [...wrap(text, columns).map(palette.warning), fuzzCommand({ ...report, index }, report.failsStrict)];
 }
 
-function unrepeatableLines({ failures, remembered, around }: CampaignReport, style: TextStyle): string[] {
-  const texts = [...failures, ...remembered.filter((one) => one.state === 'failing')].flatMap((one) =>
-    unrepeatableText(
-      `${UNKNOWN} The failure ${one.file ?? `of ${one.promise}`}`,
-      one,
-      around?.draws.java !== undefined,
-    ),
-  );
-  return [...new Set(texts)].flatMap((text) => wrap(text, style.columns)).map(style.palette.warning);
-}
-
 const INDENT = '    ';
 
 function findingText(
-  { subject, summary, evidence, cause = [], reproduce, view }: FuzzFinding,
+  { subject, summary, message, evidence, cause = [], reproduce, view }: FuzzFinding,
   { columns: width, palette }: TextStyle,
 ): string[] {
-  const details = [...evidence.flatMap((line) => wrap(line, width - INDENT.length)), ...cause];
+  const title = `${subject}: ${summary}`;
+  const [headline, lines] =
+    message === undefined ? [title, evidence] : [printable(message), [title, ...evidence.slice(1)]];
+  const details = [...lines.flatMap((line) => wrap(line, width - INDENT.length)), ...cause];
   return [
-    ...wrap(`${BROKEN} ${subject}: ${summary}`, width).map(palette.bad),
+    ...wrap(`${BROKEN} ${headline}`, width).map(palette.bad),
     ...details.map((line) => line && INDENT + line),
     ...(view === undefined ? [] : [palette.strong(view)]),
     palette.strong(reproduce),
@@ -200,6 +195,8 @@ export interface FuzzFinding extends Partial<Pick<Meaning, 'harm'>> {
   /** The promise, the expectation, the run or the file that it is about. */
   readonly subject: string;
   readonly summary: string;
+  /** The user's own message. If there is one, it is also the first line of the evidence. */
+  readonly message?: string | undefined;
   readonly evidence: readonly string[];
   /** The responsible known defects, and the command that needs no file. These lines are printed as they are. */
   readonly cause?: readonly string[];
@@ -218,6 +215,7 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
       kind: 'failure',
       subject: subjectOf(failure),
       summary: `${expectationIn(failure) === undefined ? 'broken' : 'missed'} in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`,
+      message: failure.message,
       evidence: evidenceTexts(failure),
       cause: [
         ...detailLines(failure),
@@ -298,6 +296,7 @@ function regressionFinding(
     kind: 'failure',
     subject,
     summary: `still not fixed${otherSeed}`,
+    message: regression.message,
     evidence,
     cause,
     reproduce,
@@ -358,10 +357,10 @@ function nameText(failure: DefectExplanation & Named): string {
   return notes === '' ? subjectOf(failure) : `${subjectOf(failure)} (${notes})`;
 }
 
-function notesText({ harm, brokenBy, libraryDefect }: DefectExplanation & Attribution): string {
+function notesText({ harm, message, brokenBy, libraryDefect }: DefectExplanation & Attribution): string {
   const defects = libraryDefect ? [libraryDefect.id] : (brokenBy?.defects ?? []);
   return [
-    ...(harm === undefined ? [] : [harmWords(harm)]),
+    ...(harm === undefined ? [] : [findingWords({ harm, message })]),
     ...(defects.length === 0 ? [] : [listed(defects)]),
   ].join('; ');
 }

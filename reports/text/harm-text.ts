@@ -1,4 +1,5 @@
 import { HARMS, type Meaning } from '../../sim/trace/harm.ts';
+import { printable } from './display-width.ts';
 
 /** `data lost`, for a table or the middle of a sentence. */
 export const harmWords = (harm: Meaning['harm']): string =>
@@ -11,5 +12,11 @@ export const harmSentence = (harm: Meaning['harm']): string =>
 /**
  * `Data lost. The servers went on without 40 writes …`. There is no text if the harm was not judged, as in older files.
  */
-export const meaningTexts = ({ harm, meaning }: Partial<Meaning>): string[] =>
-  harm === undefined || meaning === undefined ? [] : [`${harmSentence(harm)} ${meaning}`];
+export function meaningTexts({ harm, meaning, message }: Partial<Meaning>): string[] {
+  if (message !== undefined) return [printable(message)];
+  return harm === undefined || meaning === undefined ? [] : [`${harmSentence(harm)} ${meaning}`];
+}
+
+/** The user's own message, or else the harm, for a table or the middle of a sentence. */
+export const findingWords = ({ harm, message }: Pick<Meaning, 'harm' | 'message'>): string =>
+  message === undefined ? harmWords(harm) : printable(message);

@@ -157,7 +157,7 @@ function passedLines(
       ? passed
       : palette.warning(`${UNKNOWN} the recorded failure did not come again; ${injected}`),
     own.length === 0
-      ? '  checked: only the exit status, because the program did not call enter, useToken or within'
+      ? '  checked: only the exit status, because the program did not call enter, useToken, once or within'
       : printable(`  checked: the exit status, ${own.join(', ')}`),
   ];
 }

@@ -1,3 +1,4 @@
+import { classOptionsOf } from '../../sim/plan/java-clients.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import { toMs } from '../../sim/kernel/time.ts';
@@ -43,7 +44,7 @@ function reproduceLine({ scenario, plan, seed, options }: RunRequest): string {
   const command = reproduceCommand({
     config: plan.config,
     release: plan.release,
-    classPath: plan.java?.classPath,
+    ...classOptionsOf(plan.java),
     scenario,
     seed,
   });

@@ -21,8 +21,8 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
 const failureWords = (name: string): string => (name === EXPECTATION ? 'an expectation' : promiseWords(name));
 
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
-  const { scenario, config, classPath, seed, fingerprint } = replay.result;
-  const run = { scenario, config, classPath, release: replay.release, real: replay.real };
+  const { scenario, config, classPath, maven, seed, fingerprint } = replay.result;
+  const run = { scenario, config, classPath, maven, release: replay.release, real: replay.real };
   const count = OTHER_SEEDS.length;
   const promise = 'promise' in outcome ? failureWords(outcome.promise) : '';
   switch (outcome.kind) {
@@ -87,7 +87,7 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
-  doctorCommand(replay.result.scenario, replay.real, replay.result.classPath),
+  doctorCommand(replay.result.scenario, replay.real, replay.result),
 ];
 
 function differenceLines(replay: Replay): readonly string[] {

@@ -1,3 +1,4 @@
+import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/search/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
@@ -7,17 +8,21 @@ import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { Target } from '../../scenarios/fuzz/campaign/judge.ts';
 import type { RealSettings } from '../../scenarios/apps/real/judge.ts';
 
-interface NamedRun {
+interface NamedRun extends ClassOptions {
   readonly scenario: string;
   readonly config?: string | undefined;
   readonly release?: string | undefined;
-  readonly classPath?: string | undefined;
   readonly real?: OnRealServers;
   readonly failsStrict?: boolean | undefined;
 }
 
 /** Given for a run on real servers. `paths` are the values of `--zookeeper`. */
 type OnRealServers = (Target & Pick<RealSettings, 'realTime' | 'baseline'>) | undefined;
+
+const classWords = ({ classPath, maven = [] }: ClassOptions = {}): readonly string[] => [
+  ...option('--class-path', classPath),
+  ...maven.flatMap((artifact) => option('--maven', artifact)),
+];
 
 const propertyWords = (properties: readonly string[] = []): readonly string[] =>
   properties.flatMap((property) => option('--property', property));
@@ -59,6 +64,7 @@ export const realCommand = ({
   scenario,
   config,
   classPath,
+  maven,
   seed,
   zookeeper = [],
   property,
@@ -74,7 +80,7 @@ export const realCommand = ({
     ...propertyWords(property),
     ...option('--rounds', rounds?.toString()),
     ...option('--config', config),
-    ...option('--class-path', classPath),
+    ...classWords({ classPath, maven }),
     ...option('--seed', seed === DEFAULT_REAL_SEED ? undefined : seed),
     ...(failsStrict === true ? ['--strict'] : []),
   ]);
@@ -94,7 +100,7 @@ export const nextCommands = ({
 export type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;
 
 const codeWords = ({ real, around }: CampaignCode): readonly string[] => [
-  ...option('--class-path', around?.classPath),
+  ...classWords(around),
   ...serverWords({ real }),
 ];
 
@@ -106,7 +112,7 @@ export const buildWords = (code: CampaignCode): readonly string[] => [
 
 /** A file of a campaign with this seed. The file has the release and the ensemble. */
 export const runOfFile = (file: string, seed: string, { real, around }: CampaignCode) =>
-  ({ scenario: file, seed, real, classPath: around?.classPath }) as const;
+  ({ scenario: file, seed, real, ...classOptionsOf(around) }) as const;
 
 /** `seed` is missing if the recorded one fails. */
 export const regressionCommand = (
@@ -123,8 +129,8 @@ export const replayCommand = (file: string, code: CampaignCode = {}): string =>
   zabsimCommand(['replay', file, ...codeWords(code)]);
 
 /** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string, real?: OnRealServers, classPath?: string): string =>
-  zabsimCommand(['doctor', file, ...option('--class-path', classPath), ...serverWords({ real })]);
+export const doctorCommand = (file: string, real?: OnRealServers, classes?: ClassOptions): string =>
+  zabsimCommand(['doctor', file, ...classWords(classes), ...serverWords({ real })]);
 
 /** The shell command that runs a program with the faults of a file. */
 export const repeatCommand = (file: string, program: readonly string[]): string =>
@@ -214,10 +220,10 @@ const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] =>
   ...option('--baseline', draws.real?.baseline?.paths[0]),
 ];
 
-const aroundWords = ({ scenario, config, classPath, calmMs, draws }: Around): readonly string[] => [
+const aroundWords = ({ scenario, config, classPath, maven, calmMs, draws }: Around): readonly string[] => [
   scenario,
   ...option('--config', config),
-  ...option('--class-path', classPath),
+  ...classWords({ classPath, maven }),
   ...option('--calm', calmMs === undefined ? undefined : `${calmMs}ms`),
   ...(draws.gaps === undefined ? [] : ['--one-at-a-time']),
 ];
@@ -261,7 +267,7 @@ export const nodeCommand = (words: readonly string[]): string => otherCommand(['
 export const seedsCommand = (run: NamedRun, seeds: string): string => command(run, '--seeds', seeds);
 
 function command(
-  { scenario, config, classPath, ...servers }: NamedRun,
+  { scenario, config, classPath, maven, ...servers }: NamedRun,
   name: string,
   value: string,
   verb: 'run' | 'view' = 'run',
@@ -270,7 +276,7 @@ function command(
     verb,
     scenario,
     ...option('--config', config),
-    ...option('--class-path', classPath),
+    ...classWords({ classPath, maven }),
     ...option(name, value),
     ...serverWords(servers),
     ...(servers.failsStrict === true && verb === 'run' ? ['--strict'] : []),

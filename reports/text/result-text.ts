@@ -1,7 +1,7 @@
 /** The answer to "how did it go?" for one run: the worst thing that happened to its clients comes first. */
 import { isPromise } from '../../sim/checkers/promise-names.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { HARMS, worstOf } from '../../sim/trace/harm.ts';
+import { HARMS, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import {
   isBroken,
   stateOfPromise,
@@ -34,15 +34,18 @@ export interface ResultText {
 export function resultText(result: RunResult, clients: number): ResultText {
   const { verdict } = result;
   const worst = worstPromise(result);
-  const harm = worst?.harm === undefined || worst.harm === 'none' ? [] : [harmSentence(worst.harm)];
+  const harm = harmTexts(worst);
   const troubles = troubleTexts(result, clients);
   const failures = failureTexts(result, troubles.length > 0);
   // A promise that has broken without harm matters less than what has happened to clients.
   const rest = result.harm === 'none' ? [...troubles, ...failures] : [...harm, ...failures, ...troubles];
   // A split brain explains all that follows it.
   const split = splitBrainText(result);
-  const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...untestedTexts(result)];
-  const meaning = split?.details ?? worst?.meaning ?? notJudgedText(result);
+  // Code that has failed does not get to its other checks, which is no news.
+  const untested = worst?.message === undefined ? untestedTexts(result) : [];
+  const sentences = [...(split === undefined ? [] : [split.sentence]), ...rest, ...untested];
+  const meaning =
+    split?.details ?? (worst?.message === undefined ? worst?.meaning : undefined) ?? notJudgedText(result);
   const details = meaning === undefined ? intactTexts(result) : [meaning];
   if (sentences.length === 0)
     return { colour: 'good', headline: [KEPT, ...details].join(' '), worst: details[0] ?? '', details: [] };
@@ -57,9 +60,19 @@ export function resultText(result: RunResult, clients: number): ResultText {
   };
 }
 
-/** Of the promises with the worst harm, the one that counts the lost writes says most. */
+function harmTexts({ harm, message }: Partial<Meaning> = {}): string[] {
+  if (message !== undefined) return [printable(message).replace(/(?<![.!?…])$/, '.')];
+  return harm === undefined || harm === 'none' ? [] : [harmSentence(harm)];
+}
+
+/**
+ * Of the promises with the worst harm, the one that counts the lost writes says most. If only the user's code has
+ * failed, its first failure does, because the later ones are often its consequences.
+ */
 export function worstPromise({ promises }: RunResult): PromiseResult | undefined {
   const harmful = promises.filter(({ harm }) => harm !== undefined);
+  if (!harmful.some(({ name }) => isPromise(name)))
+    return harmful.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))[0];
   return worstOf([...harmful.filter(({ rule }) => rule === 'leader-lacks-txn'), ...harmful]);
 }
 
@@ -132,7 +145,7 @@ function brokeTexts(who: string, names: readonly string[], harm = ''): string[] 
 
 /** The number of clients that lost at least one session. */
 export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =>
-  new Set(expiredSessions.map(({ client }) => client)).size;
+  new Set(expiredSessions.filter(({ abandoned }) => !abandoned).map(({ client }) => client)).size;
 
 /** The number of clients that could not write, or not read, when the faults of the scenario ended. */
 export const clientsWithoutService = ({ outages, readOutages }: RunResult): number =>
@@ -167,7 +180,12 @@ function troubleTexts(result: RunResult, clients: number): string[] {
     ...longOutageTexts(result),
     ...(limited === 0 || unserved > 0 ? [] : [`${share(limited)} ran into a limit of ZooKeeper.`]),
     ...ending(),
-    ...(result.swallowed === undefined ? [] : ['The Java code left an error unhandled.']),
+    ...(result.swallowed ?? [])
+      .slice(0, 1)
+      .map(
+        ({ error }) => `The Java code left an error unhandled: ${printable(error.split(': ', 1).join())}.`,
+      ),
+    ...(result.javaClients?.repeatable === false ? ['The seed does not repeat this run.'] : []),
     ...(away.length === 0 ? [] : [`${serverNames(away)} did not come back before the scenario ended.`]),
     ...(result.promises.some(({ knownGap }) => knownGap !== undefined)
       ? ['A client saw something that ZooKeeper allows, but that many do not expect.']

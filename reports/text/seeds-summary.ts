@@ -1,3 +1,4 @@
+import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning } from '../../sim/trace/harm.ts';
@@ -8,7 +9,7 @@ import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
-import { swallowedText } from './real/clients-text.ts';
+import { secondRunText, swallowedText } from './real/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -23,6 +24,7 @@ import {
   untriggeredFaults,
 } from './summary-text.ts';
 import { BROKEN, KEPT, WARNING } from './verdict-text.ts';
+import { unreachableText } from './real/unreachable-text.ts';
 
 const MAX_SEEDS = 10;
 /** If the runs have more different faults, these were drawn for each run, and the summary names none. */
@@ -73,7 +75,9 @@ export class SeedsSummary {
   readonly #splitBrains = new Finding();
   readonly #absences = new Finding();
   readonly #neverBack = new Finding();
+  readonly #unreachable = new Finding();
   readonly #swallowed = new Finding();
+  readonly #unrepeatable = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
   readonly #noTarget = new Map<string, number>();
@@ -82,7 +86,7 @@ export class SeedsSummary {
   /** In how many runs each fault of a hand-written file had no effect at all. */
   readonly #idle = new Map<string, number>();
   #expectations = 0;
-  #options: Partial<Record<'config' | 'release' | 'classPath', string | undefined>> = {};
+  #options: Partial<Record<'config' | 'release', string | undefined>> & ClassOptions = {};
   #runs = 0;
   #events = 0;
   #virtualMs = 0;
@@ -136,7 +140,7 @@ export class SeedsSummary {
     );
     countEach(this.#untriggered, untriggeredFaults(result, plan));
     countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
-    this.#options = { config: result.config, release: result.release, classPath: result.classPath };
+    this.#options = { config: result.config, release: result.release, ...classOptionsOf(result) };
     this.#figures.add(result, plan.clients.length);
     this.#neverTested.add(result.outcomes);
     if (result.outcome === 'held' && resultText(result, plan.clients.length).colour !== 'good')
@@ -144,7 +148,9 @@ export class SeedsSummary {
     if (this.#repeatedStops.length === 0) this.#repeatedStops = repeatedStopsText(result);
     this.#addHarm(result);
     this.#addServers(result);
+    this.#unreachable.add(result.seed, unreachableText(result));
     this.#swallowed.add(result.seed, swallowedText(result));
+    this.#unrepeatable.add(result.seed, secondRunText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     for (const { text, met } of result.expectations)
       if (!met) getOrAdd(this.#missed, text, () => ({ runs: 0, seed: result.seed })).runs += 1;
@@ -164,11 +170,12 @@ export class SeedsSummary {
 
   #addHarm(result: RunResult): void {
     const { seed } = result;
-    const { harm, meaning = '' } = worstPromise(result) ?? {};
+    const { harm, meaning = '', message } = worstPromise(result) ?? {};
     if (harm === undefined) return;
     const count = this.#harms.get(harm) ?? {
       harm,
-      meaning: splitBrainText(result)?.details ?? meaning,
+      meaning: splitBrainText(result)?.details ?? printable(message ?? meaning),
+      message,
       seed,
       runs: 0,
     };
@@ -198,7 +205,9 @@ export class SeedsSummary {
       ...part('Sessions', figures.sessionsText()),
       ...part('Outages', figures.outagesText()),
       ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
+      ...part('Unreached', this.#unreachable.text(), warning),
       ...part('Unhandled', this.#swallowed.text(), warning),
+      ...part('Repeated', this.#unrepeatable.text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),
       ...part('Faults', [...faults, ...this.#repeatedStops]),
@@ -209,12 +218,17 @@ export class SeedsSummary {
 
   /** It has a tick only if all runs passed, each part was tested in one, and no client was worse off after any. */
   headline({ columns, palette }: TextStyle): string[] {
-    const harms = this.#worstFirst.map(({ harm, runs }) => `${harmWords(harm)} in ${counted(runs, 'run')}`);
+    const harms = this.#worstFirst.map(({ harm, message, runs, seed }) =>
+      message === undefined
+        ? `${harmWords(harm)} in ${counted(runs, 'run')}`
+        : printable(`seed ${seed}: ${message}`),
+    );
     const splits = this.#splitBrains.clauses('a split brain');
     const troubles = [
       ...this.#figures.troubles(),
       ...this.#neverBack.clauses('a server did not come back'),
       ...this.#swallowed.clauses('an unhandled error of Java code'),
+      ...this.#unrepeatable.clauses('another course from the same seed'),
       ...this.#idleClauses(),
       ...untestedList(this.untested).map((list) => `not tested: ${list}`),
     ];

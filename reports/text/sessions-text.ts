@@ -17,9 +17,10 @@ type Group = readonly [ExpiredSession, ...ExpiredSession[]];
 
 /** Says whose sessions expired, when and why, and which ephemeral znodes were deleted with them. */
 export function sessionsText({ expiredSessions }: RunResult): readonly string[] {
-  if (expiredSessions.length === 0) return [];
-  const head = `${counted(expiredSessions.length, 'session')} expired:`;
-  return [head, ...expiredText(expiredSessions)];
+  // The session of a process that has ended matters only if its znodes stayed until the expiry.
+  const telling = expiredSessions.filter(({ abandoned, ephemerals }) => !abandoned || ephemerals.length > 0);
+  if (telling.length === 0) return [];
+  return [`${counted(telling.length, 'session')} expired:`, ...expiredText(telling)];
 }
 
 /** One text for each session, or for each group of many. */
@@ -46,6 +47,7 @@ function groupText(group: Group): string {
   const names = [...new Set(group.map(({ client }) => printable(client)))];
   const sentences = [
     `${cutList(names, MAX_NAMES)}, ${whenText(group)}: ${WHY[group[0].why](timeoutText(group))}.`,
+    ...(group.every(({ abandoned }) => abandoned) ? ['The program had ended without a close.'] : []),
     ...lossText(group),
     ...sectionsText(group),
   ];

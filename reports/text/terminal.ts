@@ -1,3 +1,4 @@
+import { classOptionsOf } from '../../sim/plan/java-clients.ts';
 import type { EnsembleConfig, ServerSpec } from '../../protocol/config.ts';
 import { type RunPlan, UNNAMED } from '../../sim/plan/plan.ts';
 import { releaseName } from './history/versions-text.ts';
@@ -17,7 +18,7 @@ import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
 import { clientLines } from './real/clients-text.ts';
-import { javaLines, uncontrolledLines } from './real/java-text.ts';
+import { areCallsTelling, javaLines, uncontrolledLines } from './real/java-text.ts';
 
 /** A terminal has about so many lines. */
 const SCREEN_LINES = 40;
@@ -54,7 +55,7 @@ export function runLines(record: RunRecord, style: TextStyle): string[] {
     ...promisesText(result, style),
     ...clientLines(result, style),
     ...javaLines(result, style),
-    ...uncontrolledLines(result, style),
+    ...(areCallsTelling(result, style) ? uncontrolledLines(result, style) : []),
   ];
 }
 
@@ -72,7 +73,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
     ...titleLines(run.scenario, run.plan, usable(style)),
     ...setupAndTimeline(run, usable(style)),
     warning(`Interrupted after ${at} of virtual time: nothing is proven.`),
-    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, classPath: run.plan.java?.classPath })),
+    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, ...classOptionsOf(run.plan.java) })),
   ]);
 }
 

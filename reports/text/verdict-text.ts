@@ -64,7 +64,8 @@ function statusOf(promise: PromiseResult, { liveness: { excuse }, outcomes, prom
   const { witness, why = '' } = outcomes[promises.indexOf(promise)] ?? {};
   const { name, kept, checked, voidedBy, unknown, knownGap } = promise;
   const times = `checked ${counted(checked, 'time')}`;
-  const harm = promise.harm === undefined ? '' : `${harmWords(promise.harm)}, `;
+  const harm =
+    promise.harm === undefined || promise.message !== undefined ? '' : `${harmWords(promise.harm)}, `;
   if (unknown !== undefined) return [UNKNOWN, 'bad', `NOT JUDGED, ${times}: ${unknown}`];
   if (voidedBy !== undefined) return [NOT_PROMISED, 'warning', `${harm}not promised after ${voidedBy}`];
   if (!kept)

@@ -12,6 +12,7 @@ import type { NameOf } from '../../sim/plan/text/names.ts';
 import { sizeText, timeText } from '../../sim/plan/text/quantities.ts';
 import { activity, activityWords, MOST, readActivity } from './activities.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
+import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { type ClientGroups, type Names } from './names.ts';
 import { flag } from './parameters.ts';
@@ -24,8 +25,6 @@ import { size } from './yaml/quantities.ts';
 const serverRef = z.union([z.string(), z.int()], { error: "a server's name or number" });
 const XID = { error: 'a number from 1 to 4294967295' };
 const BUFFER = { error: 'a size of at least 4KiB and below 2048MiB' };
-const JAVA_CLASS = { error: 'the name of a class, such as com.acme.Worker' };
-const ARGUMENT = { error: "a text in quotes, such as '{connectString}'" };
 /** A plan leaves out the options that are off. */
 const isOn = flag.transform((isOn) => isOn || undefined);
 
@@ -115,15 +114,7 @@ export const client = z
       .describe('The connect string; every server if absent.'),
     ...keysOf(OPTIONS),
     does: z.array(activity, { error: 'a list of operations' }).optional(),
-    java: z
-      .string(JAVA_CLASS)
-      .regex(/^(?!.*\.(java|class|jar)$)[^\s./\\;[]+(\.[^\s./\\;[]+)*$/, JAVA_CLASS)
-      .optional()
-      .describe('The class whose `main` it runs, from `--class-path`.'),
-    args: z
-      .array(z.union([z.string(), z.int(), z.boolean()], ARGUMENT), { error: 'a list of arguments' })
-      .optional()
-      .describe('The arguments of `main`. {connectString} and {name} in them are replaced.'),
+    ...JAVA_KEYS,
   })
   .meta({ id: 'client' });
 
@@ -171,23 +162,6 @@ export function readClients(
     };
     return (groups.get(name) ?? []).map((name) => ({ name, ...plan }));
   });
-}
-
-/** A Java program decides the rest by itself. Its `session` only says how long random faults have to last. */
-const KEYS_WITH_JAVA = ['java', 'args', 'count', 'servers', 'address', 'start', 'session'];
-
-function readJava(
-  written: WrittenClient,
-  client: SourceLocation,
-): Pick<ClientPlan, 'java' | 'external' | 'code'> {
-  const { java: main, args } = written;
-  if (main === undefined) {
-    if (args !== undefined) client.at('args').keyProblem('only a Java client has arguments', '`java` too');
-    return {};
-  }
-  for (const key of Object.keys(written).filter((one) => !KEYS_WITH_JAVA.includes(one)))
-    client.at(key).keyProblem('a Java program decides this by itself', `no \`${key}\` beside \`java\``);
-  return { java: { main, args: (args ?? []).map(String) }, external: true, code: [] };
 }
 
 function readLibrary(written: z.output<typeof library>): LibraryPlan {
@@ -313,12 +287,9 @@ export const clientLines = ({ ensemble, clients, durationMs }: RunPlan, nameOf: 
           count,
           servers: servers.join() === reachable.join() ? undefined : servers.map(nameOf),
           ...writeFields(OPTIONS, { ...client, count }, nameOf),
-          ...(java && {
-            external: undefined,
-            java: java.main,
-            args: java.args.length > 0 ? java.args : undefined,
-          }),
+          ...(java && { external: undefined }),
         }),
+        ...(java ? javaLines(java) : []),
         ...block(
           'does',
           activities.map((activity) => item(activityWords(activity, client, durationMs, nameOf))),

@@ -39,6 +39,7 @@ export function readFault(entry: WrittenEntry, names: Names, location: SourceLoc
   checkChange(fault, location);
   if (fault.kind === 'crash') checkCrash(fault, 'lose' in entry, location);
   if (fault.kind === 'restart') checkRestart(fault, names, location);
+  if (fault.kind === 'refuse' || fault.kind === 'fullBacklog') checkPorts(fault, names, location);
   if (fault.kind === 'flood' && fault.sessions && fault.port !== 'client')
     location
       .at('sessions')
@@ -64,8 +65,14 @@ function readTargetFields(
       const [left = [], right = []] = between;
       if (isSameProcess(left, right))
         location.at(1).pointless('it is the other end as well', 'another server or client');
-      else if (left.length * right.length > 0 && between.flat().every(isOfClients))
-        location.at(1).needless('clients send each other nothing', 'a server on one side');
+      else if (
+        left.length * right.length > 0 &&
+        between.flat().every(isOfClients) &&
+        !between.every((side) => hasJava(side, names))
+      )
+        location
+          .at(1)
+          .needless('clients send each other nothing', 'a server on one side, or Java clients on both');
       return { between };
     }
     case 'groups': {
@@ -153,6 +160,22 @@ function checkCrash(crash: FaultOf<'crash'>, hasLose: boolean, location: SourceL
     location.at('afterWrites').pointlessKey('clients write to no disk', '`afterEffects`');
   if (hasLose && crash.power === 'lost' && areClients(crash.target))
     location.at('lose').needless('clients write to no disk', 'no `lose`');
+}
+
+/** Whether a Java client may be among these clients. */
+const hasJava = (clients: readonly Target[], { javaClients }: Names): boolean =>
+  clients.some((client) => (client.kind === 'client' ? javaClients.has(client.name) : javaClients.size > 0));
+
+function checkPorts(
+  { kind, target, port }: FaultOf<'refuse' | 'fullBacklog'>,
+  names: Names,
+  location: SourceLocation,
+): void {
+  const clients = target.filter(isOfClients);
+  if (clients.some((client) => !hasJava([client], names)))
+    location.at(kind).problem('only servers and Java clients have ports', 'a server or a Java client');
+  else if (clients.length > 0 && port !== 'all')
+    location.at('port').problem(`a Java client has no ${port} port`, 'no `port`, which means all of them');
 }
 
 const areClients = (targets: readonly Target[]): boolean => targets.length > 0 && targets.every(isOfClients);

@@ -72,16 +72,23 @@ type Word = string | number;
 export class Names {
   readonly servers: readonly ServerSpec[];
   readonly clients: readonly string[];
+  readonly javaClients: ReadonlySet<string>;
   readonly sites: readonly string[];
   readonly nameOf: NameOf;
   readonly #clientGroups: ClientGroups;
   readonly #clientSet: ReadonlySet<string>;
   readonly #sidByName = new Map<string, Sid>();
 
-  constructor(servers: readonly ServerSpec[], clientGroups: ClientGroups, sites: readonly string[] = []) {
+  constructor(
+    servers: readonly ServerSpec[],
+    clientGroups: ClientGroups,
+    sites: readonly string[] = [],
+    javaGroups: readonly string[] = [],
+  ) {
     const hosts = servers.map(({ host }) => host);
     this.servers = withShortHosts(servers);
     this.clients = [...clientGroups.values()].flat();
+    this.javaClients = new Set(javaGroups.flatMap((group) => clientGroups.get(group) ?? []));
     this.sites = sites;
     this.#clientGroups = clientGroups;
     this.#clientSet = new Set(this.clients);

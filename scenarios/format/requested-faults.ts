@@ -52,6 +52,7 @@ export function compileTimeline(file: string, plan: RunPlan, timeline: string): 
     plan.ensemble.servers,
     new Map(plan.clients.map(({ name }) => [name, [name]])),
     plan.sites?.map(({ name }) => name),
+    plan.clients.flatMap(({ name, java }) => (java ? name : [])),
   );
   const compiled = readTimeline(written.timeline, names, plan, location.at('timeline'));
   return location.problems.length > 0

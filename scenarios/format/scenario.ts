@@ -9,7 +9,7 @@ import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { timeText } from '../../sim/plan/text/quantities.ts';
 import { type Harm, HARMS } from '../../sim/trace/harm.ts';
-import { parseTurn, turnText } from './tape/tape-lines.ts';
+import { parseTurn } from './tape/turn-lines.ts';
 import { tapeText } from './tape/tape-lines.ts';
 import { caption, captionLines, readCaptions } from './captions.ts';
 import {
@@ -31,6 +31,9 @@ import { release } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
 import { type OpenFile, readRestartFiles } from './zoo-cfg-files.ts';
+import { codeTapeText, writtenCode } from './tape/code-tape.ts';
+import { MOST_CHARACTERS } from '../io/text-file.ts';
+import { sum } from '../../sim/kernel/numbers.ts';
 
 /**
  * The definition of a scenario file. It validates files, gives the types of what was written, and is printed as the
@@ -224,7 +227,8 @@ export function readScenario(
   const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(release));
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const { ensemble, timeline } = readRestartFiles(written.timeline ?? [], first, file.at('timeline'), open);
-  const names = new Names(ensemble.servers, clientGroups(clients), Object.keys(written.sites ?? {}));
+  const java = Object.keys(clients).filter((group) => clients[group]?.java !== undefined);
+  const names = new Names(ensemble.servers, clientGroups(clients), Object.keys(written.sites ?? {}), java);
   const environment = readEnvironment(written, ensemble, names, file);
   return {
     name,
@@ -321,13 +325,27 @@ export function defaultSettlingMs(config: Omit<EnsembleConfig, 'servers'>): numb
 
 /**
  * Writes a plan as a scenario file that a person can read and change. Loading the file gives the same plan again,
- * except for `source`, and so the same runs. `header` becomes a comment at the top. With a tape, the plan becomes a
- * tape file.
+ * except for `source`, and so the same runs. `header` becomes a comment at the top. With a tape, or with a long
+ * recording of code, the plan becomes a tape file.
  */
 export function writeScenario(plan: RunPlan, header = ''): string {
   if (plan.tape !== undefined)
     return tapeText(plan, writeScenario({ ...plan, tape: undefined, recorded: undefined }, header));
-  const { name, description, ensemble, clients, expectations, durationMs, settlingMs } = plan;
+  const [scenario, code] = [withoutCode(plan, header), writtenCode(plan)];
+  const turns = [...code.values()].flat();
+  if (sum(turns, ({ length }) => length) > MOST_YAML) return codeTapeText(plan, scenario, code);
+  const places = plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`];
+  const yaml = scenario + textOf([...block('code', [...code].flatMap(codeLines)), ...places]);
+  return yaml.length > MOST_YAML && code.size > 0 ? codeTapeText(plan, scenario, code) : yaml;
+}
+
+/** This leaves room for faults that are added to the file. */
+const MOST_YAML = 0.9 * MOST_CHARACTERS;
+
+const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
+
+function withoutCode(plan: RunPlan, header: string): string {
+  const { name, description, ensemble, expectations, durationMs, settlingMs } = plan;
   const { release, gaps, steps } = plan;
   const statedMs = plan.healthy?.answersWithinMs;
   const healthy = plan.healthy && (statedMs === undefined ? {} : { answersWithin: timeText(statedMs) });
@@ -338,7 +356,7 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     java: plan.recorded.java && { ...plan.recorded.java },
   };
   const nameOf = partyNamesOf(plan);
-  const lines = [
+  return textOf([
     ...comment(header),
     ...pairs({
       name,
@@ -362,21 +380,16 @@ export function writeScenario(plan: RunPlan, header = ''): string {
     ...captionLines(plan.captions ?? [], nameOf),
     ...pairs({ checks: plan.ownChecks?.length === 0 ? undefined : plan.ownChecks }),
     ...pairs({ endChecks: plan.endChecks?.map(({ check, because }) => ({ check, because })) }),
-    ...block('code', clients.flatMap(codeLines)),
-    ...(plan.places === undefined ? [] : [`places: ${JSON.stringify(plan.places)}`]),
-  ];
-  return `${lines.join('\n')}\n`;
+  ]);
 }
 
-const codeLines = ({ name, code, java }: ClientPlan): Lines => {
-  if (code === undefined || (java !== undefined && code.length === 0)) return [];
-  return code.length === 0
+const codeLines = ([name, turns]: readonly [string, readonly string[]]): Lines =>
+  turns.length === 0
     ? [pair(name, [])]
     : block(
         name,
-        code.map((turn) => item(turnText(turn))),
+        turns.map((turn) => item(turn)),
       );
-};
 
 const comment = (text: string): Lines =>
   text === '' ? [] : text.split(/\r\n|\r|\n/).map((line) => `# ${line}`.trimEnd());

@@ -25,7 +25,7 @@ const IO_THAT_DETERMINES_RUNS = [
 const JUNIT_TESTS = 'scenarios/history/junit/';
 
 /** Code, and the files of library scenarios. */
-const SOURCES = /(?:\.ts|\.java|\.yaml|\.cfg|[/\\]myid|jdk-changes\.txt)$/;
+const SOURCES = /(?:\.ts|\.java|\.yaml|\.cfg|[/\\]myid|jdk-\w+\.txt)$/;
 
 /** Eight hex digits that change with everything that determines runs. `root`: the folder of package.json. */
 export function hashOfSources(root: string): string {

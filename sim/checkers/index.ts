@@ -29,6 +29,7 @@ import { NothingGivenUp } from './limits/nothing-given-up.ts';
 import { OneLeaderPerEpoch } from './promises/one-leader-per-epoch.ts';
 import { CodeProgresses } from './user-code/code-progresses.ts';
 import { MutualExclusion } from './user-code/mutual-exclusion.ts';
+import { OnlyOnce } from './user-code/only-once.ts';
 import { DeadlinesMet } from './user-code/deadlines.ts';
 import {
   CODE_PROMISES,
@@ -83,12 +84,18 @@ const CODE_CHECKERS: { readonly [Name in CodePromiseName]: CheckerClass<Name> } 
   'mutual-exclusion': MutualExclusion,
   'rising-tokens': RisingTokens,
   'deadlines-met': DeadlinesMet,
+  'only-once': OnlyOnce,
   'code-progresses': CodeProgresses,
   'code-survives': CodeSurvives,
 };
 
 /** For external programs, only those checkers run that need nothing but the programs' assertions. */
-const STATED: readonly CodePromiseName[] = ['mutual-exclusion', 'rising-tokens', 'deadlines-met'];
+const STATED: readonly CodePromiseName[] = [
+  'mutual-exclusion',
+  'rising-tokens',
+  'deadlines-met',
+  'only-once',
+];
 
 /** The handlers of all readers, by the type of their event, and for `delivered` by the type of the packet. */
 class Handlers {
@@ -181,7 +188,7 @@ export class CheckerSuite implements TraceSink {
       ...endChecks.map(({ check }) => new OwnEndCheck(check, context)),
     ];
     const isReplaced = (name: string): boolean =>
-      REPLACEABLE_PROMISES.includes(name) && ownChecks.includes(name);
+      REPLACEABLE_PROMISES.includes(name) && own.some((check) => check.name === name);
     this.checkers = [...builtIn.filter(({ name }) => !isReplaced(name)), ...own];
     // This checker lists the waiting clients even if a check has replaced its promise.
     this.#progress = builtIn.find((checker) => checker instanceof CodeProgresses);

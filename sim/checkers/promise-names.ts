@@ -30,6 +30,7 @@ export const CODE_PROMISES = [
   'mutual-exclusion',
   'rising-tokens',
   'deadlines-met',
+  'only-once',
   'code-progresses',
   'code-survives',
 ] as const;
@@ -37,7 +38,12 @@ export const CODE_PROMISES = [
 export type CodePromiseName = (typeof CODE_PROMISES)[number];
 
 /** Releases without these promises let a check of the user have their names. Such a check replaces the promise. */
-export const REPLACEABLE_PROMISES: readonly string[] = [HEALTHY_PROMISE, 'deadlines-met', 'code-progresses'];
+export const REPLACEABLE_PROMISES: readonly string[] = [
+  HEALTHY_PROMISE,
+  'deadlines-met',
+  'only-once',
+  'code-progresses',
+];
 
 /** Editors suggest the known names. Checks that users write have names of their own. */
 export type AnyPromiseName =
@@ -58,4 +64,6 @@ export const JUDGED_BY = {
   enter: 'mutual-exclusion',
   useToken: 'rising-tokens',
   within: 'deadlines-met',
+  somebodyWithin: 'deadlines-met',
+  once: 'only-once',
 } as const;

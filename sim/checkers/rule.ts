@@ -42,6 +42,11 @@ export function rule<Facts>(
   return defined;
 }
 
+export const violates = <Facts>(
+  violation: { rule: unknown },
+  rule: Rule<Facts>,
+): violation is { rule: unknown; facts: Facts } => violation.rule === rule;
+
 /** Lines that follow those of the rule, and help to find the cause. They never decide how failures are grouped. */
 export interface Note {
   readonly kind: EvidenceKind;

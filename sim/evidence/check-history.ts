@@ -4,7 +4,7 @@ import { isSessionOver } from '../../protocol/client-events.ts';
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { clockTime } from '../kernel/time.ts';
-import { isOfTracker } from '../plan/java-clients.ts';
+import { hasJava, isOfTracker } from '../plan/java-clients.ts';
 import { clientIndex, type Party } from '../trace/party.ts';
 import type { CheckStory, PromiseResult } from '../trace/result.ts';
 import { cluesIn } from './clues.ts';
@@ -49,10 +49,12 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckS
     .slice(0, MAX_SUSPECTS)
     .filter((party) => lastOf(party).some((fact) => shared.some((path) => concerns(fact, path))));
   const context = { facts, until, suspects, others, reporters, nameOf };
-  const clues = cluesIn(context);
+  // A Java process without a request has failed for what other processes told it, which no znode shows.
+  const isBeyondZnodes = named.length === 0 && parties.length > 0 && hasJava(plan);
+  const clues = isBeyondZnodes ? [] : cluesIn(context);
   const cited = clues.flatMap((clue) => clue.facts);
   const znodes = knownPaths(scope.paths ?? [], facts);
-  const folders = [...new Set([...znodes, ...foldersOf([...cited, ...last])])];
+  const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : [...cited, ...last])])];
   const paths = folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`)));
   const ofZnodes = znodes.flatMap((path) => factsOfZnode(path, facts));
   const shown = new Set([...cited, ...ofZnodes, ...lastFacts(context, paths, parties)]);

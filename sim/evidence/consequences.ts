@@ -76,6 +76,7 @@ const OF_PROMISES: Readonly<Record<PromiseName | typeof HEALTHY_PROMISE | CodePr
     "The clients' code used a fencing token that was not higher than the last one.",
   ),
   'deadlines-met': serviceDown("The clients' code missed a deadline."),
+  'only-once': wrongAnswer("The clients' code did something twice that may happen only once."),
   'code-progresses': serviceDown("The clients' code waits for something that will not happen."),
   'code-survives': serviceDown("The clients' code ended with an error."),
 };

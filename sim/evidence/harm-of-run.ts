@@ -1,6 +1,8 @@
 /** Decides what each violated promise meant for users, from its rules and from what else the run shows. */
 import type { Checker } from '../checkers/checker.ts';
 import { isPromise } from '../checkers/promise-names.ts';
+import { userMessage } from '../checkers/user-code/messages.ts';
+import { wordsFor } from '../checkers/words.ts';
 import { counted } from '../kernel/numbers.ts';
 import { toMs } from '../kernel/time.ts';
 import { CAUSES } from '../trace/causes.ts';
@@ -33,7 +35,10 @@ export function withHarm(
   run: RunEvidence,
 ): Pick<RunResult, 'promises' | 'harm' | 'lostWrites'> {
   const meanings = new Map(
-    run.checkers.map((checker) => [checker.name, withBlame(meaningOf(checker, run), checker)]),
+    run.checkers.map((checker) => [
+      checker.name,
+      withMessage(withBlame(meaningOf(checker, run), checker), checker),
+    ]),
   );
   const harm = worstOf([...meanings.values()].flatMap((meaning) => meaning ?? []))?.harm;
   return {
@@ -63,6 +68,14 @@ const withBlame = (
   meaning !== undefined && first?.violation.isOfStep === true
     ? { ...meaning, meaning: `${BLAMES_MODEL} ${meaning.meaning}` }
     : meaning;
+
+function withMessage(
+  meaning: Meaning | undefined,
+  { contradictions: [first] }: Checker,
+): Meaning | undefined {
+  const message = first && userMessage(first.violation, wordsFor(first.naming));
+  return meaning === undefined || message === undefined ? meaning : { ...meaning, message };
+}
 
 const consequencesOf = ({ name, violations }: Checker): readonly Consequence[] =>
   [...violations.keys()].flatMap((rule) => consequenceOf(name, rule) ?? []);

@@ -245,11 +245,12 @@ function connections({
     answer: DialBlock['answer'],
   ): PreparedFault => {
     const begin = (party: Party): Undo => network.blockDials(party, port, answer);
-    return idleIfUnused(
-      'noAttempt',
-      () => network.attemptsAt(port),
-      lasting(parties.filter(isServer), begin),
-    );
+    const servers = parties.filter(isServer);
+    const programs = port === 'all' ? parties.filter((party) => network.hasStreams(party)) : [];
+    const attempts = (): number =>
+      (servers.length > 0 ? network.attemptsAt(port) : 0) +
+      sum(programs, (party) => network.streamAttemptsAt(party));
+    return idleIfUnused('noAttempt', attempts, lasting([...servers, ...programs], begin));
   };
   return {
     link: ({ between, oneWay, ...change }, targets) => {
@@ -295,9 +296,10 @@ type Pair = readonly [from: Party, to: Party];
 
 type Sides = readonly [left: readonly Party[], right: readonly Party[]];
 
-/** A fault on links needs traffic. Clients send each other nothing, so only a link from or to a server counts. */
+/** A fault on links needs traffic. Of clients, only Java processes can send each other something. */
 function onLinks(network: Network, pairs: readonly Pair[], fault: PreparedFault): PreparedFault {
-  if (!pairs.some((pair) => pair.some(isServer))) return { ...fault, whyIdle: () => 'noLink' };
+  const isLink = (pair: Pair): boolean => pair.some(isServer) || pair.every((end) => network.hasStreams(end));
+  if (!pairs.some(isLink)) return { ...fault, whyIdle: () => 'noLink' };
   return idleIfUnused('noTraffic', () => sum(pairs, (pair) => network.link(...pair).uses), fault);
 }
 

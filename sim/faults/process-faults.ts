@@ -22,6 +22,9 @@ import type { Client } from '../process/processes.ts';
 type Process = Server | Client;
 type Restart = FaultOf<'restart'>;
 
+/** The time between SIGTERM and SIGKILL: the default of Kubernetes' terminationGracePeriodSeconds. */
+const GRACE_MS = 30_000;
+
 export function processFaults({ processes }: FaultContext): FaultHandlers<ProcessFaultKind> {
   const pauses = new Overlay<true>((party, isOn) => {
     const process = processes.process(party);
@@ -41,8 +44,8 @@ export function processFaults({ processes }: FaultContext): FaultHandlers<Proces
         whyIdle: () => (hasKilled ? undefined : 'neverDue'),
       };
     },
-    deletePod: ({ target, restartAfterMs }, { servers }) =>
-      once(servers(target), (server) => server.deletePod(restartAfterMs)),
+    deletePod: ({ target, restartAfterMs }, { resolve }) =>
+      once(processesOf(resolve(target)), (process) => deletePod(process, restartAfterMs)),
     restart: (fault, { resolve }) =>
       restart(
         processesOf(resolve(fault.target)).filter(({ isLost }) => !isLost),
@@ -73,6 +76,24 @@ export function processFaults({ processes }: FaultContext): FaultHandlers<Proces
   };
 }
 
+/** A Java client first runs its shutdown hooks. All other processes end at once at SIGTERM. */
+function stopGracefully(process: Process, onDown: () => void): void {
+  const kill = (): void => {
+    process.crash('none', false);
+    onDown();
+  };
+  const isEnding = 'terminate' in process && process.terminate(GRACE_MS, kill);
+  if (!isEnding) kill();
+}
+
+function deletePod(process: Process, restartAfterMs: number | undefined): void {
+  if (process instanceof Server) return process.deletePod(restartAfterMs);
+  stopGracefully(process, () => {
+    if ('cancelDelayedBoot' in process) process.cancelDelayedBoot();
+    if (restartAfterMs !== undefined) process.boot(restartAfterMs);
+  });
+}
+
 /** Stops those of the targets that have to be stopped, and starts all that are down then. */
 function restart(targets: readonly Process[], fault: Restart, servers: readonly Server[]): PreparedFault {
   const { target, release, members, onlyIfDown = true } = fault;
@@ -87,10 +108,13 @@ function restart(targets: readonly Process[], fault: Restart, servers: readonly 
   const newestVersion = Math.max(...servers.map(({ dynamicMembers }) => dynamicMembers?.version ?? NO_TXNS));
   return {
     ...once(targets, (process) => {
-      if (isStopped(process)) process.crash('none', false);
-      if (process instanceof Server) install(process, fault);
-      if (!onlyIfDown && 'cancelDelayedBoot' in process) process.cancelDelayedBoot();
-      process.boot();
+      const start = (): void => {
+        if (process instanceof Server) install(process, fault);
+        if (!onlyIfDown && 'cancelDelayedBoot' in process) process.cancelDelayedBoot();
+        process.boot();
+      };
+      if (isStopped(process)) stopGracefully(process, start);
+      else start();
     }),
     whyIdle: () => {
       if (members === undefined) return isIdle ? 'running' : undefined;

@@ -12,14 +12,21 @@ export const INPUTS = 'inputs';
 /** Loader.java adds classes to this subfolder later, each with a checksum of its own. */
 export const REWRITTEN = 'rewritten';
 
-/** These change when the file does, or a file below the folder. */
+/** These change when the file does, or a file below the folder that ClassPathHash.java reads. */
 export function stampsOf(path: string): readonly string[] {
-  const stats = fs.statSync(path, { throwIfNoEntry: false });
-  if (stats?.isDirectory() !== true) return [[path, stats?.size, stats?.mtimeMs, stats?.ctimeMs].join()];
-  const classes = fs
+  const own = stampOf(path);
+  if (own !== path) return [own];
+  const ending = join(process.cwd(), '/').startsWith(join(fs.realpathSync(path), '/')) ? '.class' : '';
+  const names = fs
     .readdirSync(path, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.class'));
-  return [path, ...classes.sort().flatMap((name) => stampsOf(join(path, name)))];
+    .filter((name) => name.endsWith(ending));
+  return [path, ...names.sort().map((name) => stampOf(join(path, name)))];
+}
+
+/** That of a folder is its path. */
+function stampOf(path: string): string {
+  const stats = fs.statSync(path, { throwIfNoEntry: false });
+  return stats?.isDirectory() === true ? path : [path, stats?.size, stats?.mtimeMs, stats?.ctimeMs].join();
 }
 
 function checksumOf(folder: string): string {

@@ -5,7 +5,7 @@ import { REWRITTEN } from './cache.ts';
 import { jdkProgram, JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
 
-const [ERRORS, HOSTS, TEMPORARY] = ['jvm.log', 'hosts', 'tmp'];
+const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];
 
 const OPTIONS = [
   '-Xmx2g',
@@ -17,10 +17,6 @@ const OPTIONS = [
   // Standard output has the answers.
   '-XX:+DisplayVMOutputToStderr',
   '-Xlog:disable',
-  // Each run has its own hosts file, and Host.beginRun empties the cache of names.
-  `-Djdk.net.hosts.file=${HOSTS}`,
-  '-Dsun.net.inetaddr.ttl=-1',
-  '-Dsun.net.inetaddr.negative.ttl=0',
   // Each JDK trusts other certificates, and takes long to read them.
   '-Djavax.net.ssl.trustStore=NONE',
   `-Djava.io.tmpdir=${TEMPORARY}`,
@@ -30,11 +26,14 @@ const OPTIONS = [
 export class JvmFailure extends Error {
   readonly kind: 'ended' | 'stuck' | 'refused';
   readonly frames: readonly string[];
+  /** The id of the process, if it is known. */
+  readonly process: number | undefined;
 
-  constructor(kind: JvmFailure['kind'], message: string, frames: readonly string[] = []) {
+  constructor(kind: JvmFailure['kind'], message: string, frames: readonly string[] = [], process?: number) {
     super(message);
     this.kind = kind;
     this.frames = frames;
+    this.process = process;
   }
 }
 
@@ -60,9 +59,8 @@ export class SealedJvm {
     this.#folder = folder;
   }
 
-  /** Ends all processes. `hosts` is a hosts file with all names that the run can look up. */
-  beginRun(hosts: string): void {
-    fs.writeFileSync(join(this.#folder, HOSTS), hosts);
+  /** Ends all processes. */
+  beginRun(): void {
     fs.rmSync(join(this.#folder, TEMPORARY), { recursive: true, force: true });
     fs.mkdirSync(join(this.#folder, TEMPORARY));
     this.#requests = 'run\n';
@@ -71,13 +69,22 @@ export class SealedJvm {
   /** Removes what processes have written into the working folder, which a later run must not find. */
   removeFiles(): void {
     for (const name of fs.readdirSync(this.#folder))
-      if (![ERRORS, HOSTS, TEMPORARY].includes(name))
-        fs.rmSync(join(this.#folder, name), { recursive: true });
+      if (![ERRORS, TEMPORARY].includes(name)) fs.rmSync(join(this.#folder, name), { recursive: true });
   }
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */
   start(id: number, program: number, words: readonly string[]): void {
     this.#requests += `start ${id} ${program} ${words.map(encodeURIComponent).join(' ')}\n`;
+  }
+
+  /** The process gets SIGTERM in its next turn. */
+  terminate(id: number): void {
+    this.#requests += `terminate ${id}\n`;
+  }
+
+  /** Releases the files and locks of a process that has died. */
+  end(id: number): void {
+    this.#requests += `end ${id}\n`;
   }
 
   /** The process gets the line from Machine.nextCommand. */
@@ -88,6 +95,11 @@ export class SealedJvm {
   /** Calls Machine.turn with these numbers. Returns the reports, and then the next alarm with a `;`. */
   turn(id: number, numbers: readonly number[]): string {
     return this.#ask(`turn ${id} ${numbers.join(' ')}`);
+  }
+
+  /** Calls Host.ring. Each process has the numbers of a Timers.java, and the answer has an alarm for each. */
+  ring(quietMicros: number, processes: readonly (readonly number[])[]): string {
+    return this.#ask(`ring ${quietMicros} ${processes.map((numbers) => numbers.join()).join(' ')}`);
   }
 
   /** The threads of a process between two turns. None of them runs for this. */
@@ -105,9 +117,9 @@ export class SealedJvm {
     this.#requests = '';
     if (answer.endsWith(';') && !answer.startsWith('!')) return answer;
     this.close();
-    const [, kind, message = ''] = /^!(\w+) (.*)/.exec(answer) ?? [];
+    const [, id, kind, message = ''] = /^!(\S+) (\w+) (.*)/.exec(answer) ?? [];
     if (kind === 'stuck' || kind === 'refused')
-      throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1));
+      throw new JvmFailure(kind, message, answer.split('\n').slice(1, -1), Number(id));
     const errors = fs.readFileSync(join(this.#folder, ERRORS), 'utf8');
     throw new JvmFailure('ended', /^Exception .*|^Error.*|^.*Error: .*/m.exec(errors)?.[0] ?? 'it has ended');
   }

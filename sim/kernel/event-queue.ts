@@ -52,6 +52,19 @@ export class EventQueue {
     return this.#heap[0]?.at;
   }
 
+  /** How long it is until an entry runs that is none of these. */
+  quietTime(besides: readonly (Scheduled | undefined)[]): Micros {
+    const earliestFrom = (index: number): Micros => {
+      const entry = index < this.#heap.length ? this.#heap[index] : undefined;
+      if (entry === undefined) return Infinity;
+      if (entry.run !== undefined && !besides.includes(entry)) return entry.at;
+      let earliest = Infinity;
+      for (let child = 1; child <= 4; child++) earliest = Math.min(earliest, earliestFrom(4 * index + child));
+      return earliest;
+    };
+    return earliestFrom(0) - this.now;
+  }
+
   /**
    * Schedules `run` for the time `at` (whole µs, not in the past). PERF: hot code passes the same function each time,
    * and a `subject` for it, because a new closure costs more than the entry itself.

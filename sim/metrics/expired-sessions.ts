@@ -22,6 +22,8 @@ interface Session {
   isGlobal: boolean;
   /** The sections that the client's code has entered with this session, and not left when it ended or crashed. */
   sections: readonly string[];
+  /** Its process has ended on purpose while the session was connected. */
+  isAbandoned?: true;
   end: { readonly atMs: number; why: EndReason; readonly sections: readonly string[] } | undefined;
   /** The effects of the session's closeSession txn. */
   closed: Required<Pick<ExpiredSession, 'closedAtMs' | 'ephemerals'>> | undefined;
@@ -55,6 +57,7 @@ export class ExpiredSessions implements TraceSink {
   readonly #sessions = new Map<SessionId, Session>();
   /** The sessions that have ended, oldest first. */
   readonly #ended: Session[] = [];
+  readonly #connected = new Set<Session>();
   /** The last session of each client. */
   readonly #lastOf = new Map<Party, Session>();
   /** The sessions that a leader has decided to expire because their clients were silent, with that leader. */
@@ -71,11 +74,11 @@ export class ExpiredSessions implements TraceSink {
 
   /** The expired sessions, in order of time. */
   get result(): readonly ExpiredSession[] {
-    return this.#ended.flatMap(({ id, client, timeoutMs, end, closed }) => {
+    return this.#ended.flatMap(({ id, client, timeoutMs, end, closed, isAbandoned }) => {
       if (client === undefined || end === undefined || end.why === 'closed') return [];
       const { atMs, why, sections } = end;
       const session = { client: this.#nameOf(client), sessionId: id, atMs, timeoutMs, why, sections };
-      return [{ ...session, ephemerals: [], ...closed }];
+      return [{ ...session, ephemerals: [], ...closed, ...(isAbandoned && { abandoned: isAbandoned }) }];
     });
   }
 
@@ -104,9 +107,7 @@ export class ExpiredSessions implements TraceSink {
       case 'left':
         return this.#setSections(party, (sections) => sections.filter((name) => name !== event.section));
       case 'crashed':
-        // The session keeps its sections, because it still holds the locks. The next process uses another session.
-        this.#lastOf.delete(party);
-        return;
+        return this.#onCrashed(party, event);
       case 'settlingBegan':
         this.#isOver = true;
         return;
@@ -118,6 +119,16 @@ export class ExpiredSessions implements TraceSink {
     const unknown = { client: undefined, server: undefined, end: undefined, closed: undefined };
     const add = (): Session => ({ id, timeoutMs: 0, isGlobal: false, sections: [], ...unknown });
     return getOrAdd(this.#sessions, id, add);
+  }
+
+  /** A session keeps its sections, because it still holds the locks. The next process uses another session. */
+  #onCrashed(client: Party, { isExit }: EventOf<'crashed'>): void {
+    this.#lastOf.delete(client);
+    for (const session of this.#connected) {
+      if (session.client !== client) continue;
+      if (isExit === true && session.end === undefined) session.isAbandoned = true;
+      this.#connected.delete(session);
+    }
   }
 
   #setSections(client: Party, change: (sections: readonly string[]) => readonly string[]): void {
@@ -181,8 +192,10 @@ export class ExpiredSessions implements TraceSink {
 
   #onKeeperState(at: Micros, client: Party, { state, sessionId, reason }: EventOf<'keeperState'>): void {
     const session = this.#session(sessionId);
+    this.#connected.delete(session);
     if (state === 'SyncConnected' || state === 'ConnectedReadOnly') {
       session.client = client;
+      this.#connected.add(session);
       this.#lastOf.set(client, session);
     } else if (state === 'Expired') {
       const refused = this.#silent.has(sessionId) ? 'silent' : 'refused';

@@ -1,8 +1,8 @@
-import type { Packet } from '../../protocol/packets.ts';
 import type { EventQueue } from '../kernel/event-queue.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
 import type { Link } from './link.ts';
+import type { AnyPacket } from '../trace/packet-kinds.ts';
 
 /** A packet that one process has sent to another. */
 export interface Message {
@@ -10,7 +10,7 @@ export interface Message {
   readonly id: number;
   readonly from: Party;
   readonly to: Party;
-  readonly packet: Packet;
+  readonly packet: AnyPacket;
   readonly sentAt: Micros;
 }
 
@@ -40,7 +40,7 @@ export class MessageReporter {
   }
 
   /** A process sends a packet over a link. */
-  send({ from, to }: Link, packet: Packet): Message {
+  send({ from, to }: Link, packet: AnyPacket): Message {
     const message = { id: ++this.#sent, from, to, packet, sentAt: this.#queue.now };
     this.report('sent', message);
     return message;

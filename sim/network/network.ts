@@ -1,7 +1,6 @@
 import { assert, AssertionFailure } from '../../protocol/assert.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
-import type { Packet } from '../../protocol/packets.ts';
 import type { EventQueue } from '../kernel/event-queue.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Random } from '../kernel/random.ts';
@@ -11,7 +10,7 @@ import type { DnsPlan, NetworkPlan } from '../plan/environment-plan.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import type { Trace } from '../trace/trace.ts';
 import { Dns, type Ip } from './dns.ts';
-import { type Endpoint, Machine } from './machine.ts';
+import { type AnyChannel, type Endpoint, Machine } from './machine.ts';
 import { Link, type LinkContext } from './link.ts';
 import { type Message, MessageReporter, type MessageSink } from './messages.ts';
 import { type DialBlock, Ports } from './ports.ts';
@@ -19,6 +18,7 @@ import { SegmentQueue } from './segment-queue.ts';
 import { isMessage } from './segments.ts';
 import { Socket } from './socket.ts';
 import { Transport } from './transport.ts';
+import type { AnyPacket } from '../trace/packet-kinds.ts';
 
 /** Not 0, so that time passes for a client that tries again without a pause. */
 const FAILED_LOOKUP = fromMs(1);
@@ -80,7 +80,7 @@ export class Network {
    * keeps it back, if a lost segment has to be sent again first, or if the other process has ended the connection.
    */
   reachedThrough(endpoint: Endpoint, connection: ConnectionId): Party | undefined {
-    const socket = this.#machineOf(endpoint).sockets.get(connection);
+    const socket = this.socketOf(endpoint, connection);
     if (socket?.isFlowing !== true || !socket.peer.isFlowing) return undefined;
     return socket.peer.machine.party;
   }
@@ -93,6 +93,15 @@ export class Network {
   /** Grows whenever somebody tries to connect to such a port of any server. */
   attemptsAt(port: Port): number {
     return this.#ports.attempts[port];
+  }
+
+  hasStreams(party: Party): boolean {
+    return this.#machines.get(party)?.endpoint.streams !== undefined;
+  }
+
+  /** Grows whenever somebody tries to connect to an open port of this Java process. */
+  streamAttemptsAt(party: Party): number {
+    return this.#machine(party).streamAttempts;
   }
 
   /** Whether a fault refuses or drops new connections to this port. */
@@ -133,7 +142,7 @@ export class Network {
   }
 
   /** Opens a port. Each connection to `address` is reported by onAccept. */
-  listen(endpoint: Endpoint, address: string, channel: Channel): void {
+  listen(endpoint: Endpoint, address: string, channel: AnyChannel): void {
     this.#ports.open(this.#machineOf(endpoint), address, channel);
   }
 
@@ -157,33 +166,55 @@ export class Network {
     const machine = this.#machineOf(endpoint);
     assert(!machine.sockets.has(connection), () => `connection ${connection} exists already`);
     const target = this.#ports.ownerOf(address);
-    const number = ++this.#connections;
-    const dialling = new Socket(number, machine, channel, address, 'connecting');
-    const accepting = new Socket(number, target, channel, address, 'listening');
-    dialling.join(accepting, this.#segmentQueue(dialling, accepting));
-    accepting.join(dialling, this.#segmentQueue(accepting, dialling));
-    dialling.register(connection);
+    const dialling = new Socket(++this.#connections, machine, channel, address, 'connecting');
+    this.#join(dialling, connection, target);
     dialling.isToOldAddress = typeof ip === 'number' && ip !== target.boots;
     if (ip === 'unresolved') this.#transport.failAfter(dialling, FAILED_LOOKUP, 'unresolved');
     else if (dialling.isToOldAddress) this.#transport.failAfter(dialling, fromMs(timeoutMs), 'oldAddress');
     else this.#transport.dial(dialling, fromMs(timeoutMs));
   }
 
+  /** Like `connect`, for a stream to any port of a process. Does nothing if the run has no such process. */
+  connectStream(
+    endpoint: Endpoint,
+    connection: ConnectionId,
+    { to, address, localAddress }: { to: Party; address: string; localAddress: string },
+    timeoutMs: number,
+  ): void {
+    const [machine, target] = [this.#machineOf(endpoint), this.#machines.get(to)];
+    if (target === undefined) return;
+    const dialling = new Socket(++this.#connections, machine, 'stream', address, 'connecting', localAddress);
+    this.#join(dialling, connection, target);
+    this.#transport.dial(dialling, fromMs(timeoutMs));
+  }
+
+  #join(dialling: Socket, connection: ConnectionId, target: Machine): void {
+    const accepting = new Socket(dialling.number, target, dialling.channel, dialling.address, 'listening');
+    dialling.join(accepting, this.#segmentQueue(dialling, accepting));
+    accepting.join(dialling, this.#segmentQueue(accepting, dialling));
+    dialling.register(connection);
+  }
+
+  /** Undefined once the process has closed the connection, or knows that it has ended. */
+  socketOf(endpoint: Endpoint, connection: ConnectionId): Socket | undefined {
+    return this.#machineOf(endpoint).sockets.get(connection);
+  }
+
   /** Does nothing if the connection is closed. */
-  send(endpoint: Endpoint, connection: ConnectionId, packet: Packet): void {
-    const socket = this.#machineOf(endpoint).sockets.get(connection);
+  send(endpoint: Endpoint, connection: ConnectionId, packet: AnyPacket): void {
+    const socket = this.socketOf(endpoint, connection);
     if (socket !== undefined) this.#transport.send(socket, packet);
   }
 
   /** onWritable follows once the peer has read enough of what was sent. Does nothing if the connection is closed. */
   flush(endpoint: Endpoint, connection: ConnectionId): void {
-    const socket = this.#machineOf(endpoint).sockets.get(connection);
+    const socket = this.socketOf(endpoint, connection);
     if (socket !== undefined) this.#transport.flush(socket);
   }
 
   /** No callback follows at this end. The peer still receives what was sent before, and then onClosed. */
   close(endpoint: Endpoint, connection: ConnectionId): void {
-    const socket = this.#machineOf(endpoint).sockets.get(connection);
+    const socket = this.socketOf(endpoint, connection);
     if (socket === undefined) return;
     this.#transport.recordDetail(socket, 'closed');
     socket.release();

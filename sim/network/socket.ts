@@ -1,8 +1,7 @@
 import { defined } from '../../protocol/assert.ts';
-import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Scheduled, Work } from '../kernel/event-queue.ts';
-import type { Machine } from './machine.ts';
+import type { AnyChannel, Machine } from './machine.ts';
 import type { SegmentQueue } from './segment-queue.ts';
 
 /**
@@ -21,7 +20,7 @@ export class Socket {
   /** The number of its connection in the run. Both ends have the same, and a later connection has a higher one. */
   readonly number: number;
   readonly machine: Machine;
-  readonly channel: Channel;
+  readonly channel: AnyChannel;
   /** The address that the connection was opened to. */
   readonly address: string;
   /** `host:port` of this end. */
@@ -46,15 +45,16 @@ export class Socket {
   constructor(
     number: number,
     machine: Machine,
-    channel: Channel,
+    channel: AnyChannel,
     address: string,
     state: 'connecting' | 'listening',
+    localAddress = state === 'listening' ? address : machine.nextLocalAddress(),
   ) {
     this.number = number;
     this.machine = machine;
     this.channel = channel;
     this.address = address;
-    this.localAddress = state === 'listening' ? address : machine.nextLocalAddress();
+    this.localAddress = localAddress;
     this.state = state;
   }
 

@@ -1,5 +1,6 @@
-/** What a run needs of the JVM that holds its Java clients. sim/real/clients has that JVM. */
+/** What a run needs of the JVM that holds its Java clients. sim/java-clients has that JVM. */
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
+import type { EventQueue } from '../kernel/event-queue.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { ClientEvidence, SwallowedError, UncontrolledCall } from '../trace/java-evidence.ts';
@@ -7,6 +8,7 @@ import { clientIndex, type Party } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { ClientCode, CodeView } from './client-code.ts';
 import type { OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
+import type { UnreachableAddress } from '../trace/unreachable.ts';
 
 export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
 
@@ -14,10 +16,23 @@ export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }
 export const isOfTracker = ({ clients }: RunPlan, party: Party, path: string | undefined): boolean =>
   path === CONFIG_NODE && clients[clientIndex(party)]?.java !== undefined;
 
-/** The classes of `--class-path`. No file has this part of a plan, so no file can execute code. */
-export interface JavaClients {
-  /** As the user has written it. */
-  readonly classPath: string;
+/** The values of `--class-path` and `--maven`, as the user has written them. Printed commands repeat them. */
+export interface ClassOptions {
+  readonly classPath?: string | undefined;
+  readonly maven?: readonly string[] | undefined;
+}
+
+/** Picks those of these options that are given. */
+export const classOptionsOf = ({ classPath, maven }: ClassOptions = {}): {
+  classPath?: string;
+  maven?: readonly string[];
+} => ({
+  ...(classPath !== undefined && { classPath }),
+  ...(maven !== undefined && { maven }),
+});
+
+/** The classes of these options. No file has this part of a plan, so no file can execute code. */
+export interface JavaClients extends ClassOptions {
   readonly recorded: RecordedClasses;
   /** The plan with these classes. It runs like any other, but each run that begins ends the one before. */
   attach(plan: RunPlan): RunPlan;
@@ -34,6 +49,7 @@ export interface JavaRunInit {
   readonly plan: RunPlan;
   readonly random: Random;
   readonly now: () => Micros;
+  readonly quietTime: EventQueue['quietTime'];
 }
 
 /** The Java clients of one run. */
@@ -47,6 +63,7 @@ export interface JavaRun extends TraceSink, Pick<ClientEvidence, 'threads' | 'lo
   readonly idleClients: ReadonlyMap<string, string>;
   /** How often each assertion that the code waits for has held, by the place of the wait. */
   readonly awaitedAssertions: ReadonlyMap<string, number>;
+  readonly addresses: { readonly unreachable: readonly UnreachableAddress[] };
   readonly swallowed: readonly SwallowedError[];
   readonly uncontrolled: readonly UncontrolledCall[];
   /** Adds to `threads` where the running processes wait now. That changes nothing in the run. */

@@ -31,9 +31,13 @@ export class Clock {
     this.rates = ratesOf(this.#ppm, undefined);
   }
 
+  get isSteady(): boolean {
+    return this.rates.elapsed === 1 && this.rates.wall === 1;
+  }
+
   /** Whether both clocks run at the right speed and the wall clock shows the right time. */
   isAccurateAt(now: Micros): boolean {
-    return this.rates.elapsed === 1 && this.rates.wall === 1 && this.wall(now) === now;
+    return this.isSteady && this.wall(now) === now;
   }
 
   /** The time that the monotonic clock shows. */
@@ -131,6 +135,10 @@ export class MachineTimers {
     if (pending === undefined) return;
     this.#pending.delete(timer);
     if (pending.scheduled !== undefined) this.#queue.cancel(pending.scheduled);
+  }
+
+  entryOf(timer: string): Scheduled | undefined {
+    return this.#pending.get(timer)?.scheduled;
   }
 
   clear(): void {

@@ -12,6 +12,7 @@ import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { DataAmount } from '../../protocol/storage/data-amount.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
+import type { StreamAction } from '../plan/streams.ts';
 
 /**
  * A call that protocol code made to its host during a step, as data. PERF: all have the same properties, so V8 reads
@@ -36,6 +37,7 @@ export type Effect =
   | Call<'send', ConnectionId, Packet>
   | Call<'flush', ConnectionId>
   | Call<'close', ConnectionId>
+  | Call<'useStream', StreamAction>
   | Call<'setTimer', string, number>
   | Call<'cancelTimer', string>
   | Call<'emit', TraceEvent>
@@ -82,6 +84,9 @@ export class EffectRecorder implements ServerHost, ClientHost {
   }
   close(connection: ConnectionId): void {
     this.#add({ kind: 'close', subject: connection, detail: undefined, next: undefined });
+  }
+  useStream(action: StreamAction): void {
+    this.#add({ kind: 'useStream', subject: action, detail: undefined, next: undefined });
   }
   setTimer(timer: string, delayMs: number): void {
     this.#add({ kind: 'setTimer', subject: timer, detail: delayMs, next: undefined });

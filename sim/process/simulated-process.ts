@@ -3,7 +3,7 @@ import type { ClientProcess } from '../../protocol/host.ts';
 import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { BehaviourName } from '../../protocol/release/behaviours.ts';
-import type { EventQueue } from '../kernel/event-queue.ts';
+import type { EventQueue, Scheduled } from '../kernel/event-queue.ts';
 import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { Ip } from '../network/dns.ts';
 import type { Endpoint } from '../network/machine.ts';
@@ -14,6 +14,7 @@ import type { TraceEvent } from '../trace/trace-events.ts';
 import type { Trace } from '../trace/trace.ts';
 import { type Clock, MachineTimers } from './clock.ts';
 import { type Effect, EffectRecorder, type ServerEffect } from './effects.ts';
+import type { StreamSockets } from './external/stream-sockets.ts';
 
 /** The parts of a run that all its processes share. */
 export interface ProcessContext {
@@ -54,6 +55,8 @@ export const WALL_START_MS = 1_767_225_600_000;
 export abstract class SimulatedProcess<Code extends ClientProcess = ClientProcess> implements Endpoint {
   readonly party: Party;
   readonly host: string;
+  /** Only a Java process has streams. */
+  streams: StreamSockets | undefined = undefined;
   protected readonly context: ProcessContext;
   protected readonly recorder = new EffectRecorder();
   /** How often the process has died. Work that was scheduled before the last death is dropped. */
@@ -170,6 +173,9 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
         return network.flush(this, effect.subject);
       case 'close':
         return network.close(this, effect.subject);
+      case 'useStream':
+        this.streams?.perform(effect.subject);
+        return this.context.afterEffect();
       case 'connect': {
         const { address, channel, timeoutMs } = effect.detail;
         return network.connect(this, effect.subject, address, channel, timeoutMs, this.resolve?.(address));
@@ -203,7 +209,16 @@ export abstract class SimulatedProcess<Code extends ClientProcess = ClientProces
   readClock(): ClockReading {
     const { now } = this.context.queue;
     const wall = fromMs(WALL_START_MS) + this.clock.wall(now);
-    return { elapsed: this.clock.elapsed(now), wall, isFrozen: this.clock.rates.elapsed === 0 };
+    return {
+      elapsed: this.clock.elapsed(now),
+      wall,
+      isFrozen: this.clock.rates.elapsed === 0,
+      isSteady: this.clock.isSteady,
+    };
+  }
+
+  protected entryOf(timer: string): Scheduled | undefined {
+    return this.#timers.entryOf(timer);
   }
 
   /** Records clocks that are inaccurate from the beginning. */

@@ -1,9 +1,10 @@
-import type { JavaRun } from '../plan/java-clients.ts';
+import { classOptionsOf, type JavaRun } from '../plan/java-clients.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { RealServer } from '../process/real/real-server.ts';
 import type { Server } from '../process/server.ts';
 import { distinctCalls, type JavaEvidence } from '../trace/java-evidence.ts';
 import type { RunResult } from '../trace/result.ts';
+import { distinctAddresses } from '../trace/unreachable.ts';
 import type { Settling } from './settling.ts';
 
 /** What the threads of real servers have run into. A server is stuck if it runs, and has not caught up at the end. */
@@ -29,17 +30,27 @@ export function uncontrolledIn(
   return calls.length === 0 ? {} : { uncontrolled: distinctCalls(calls) };
 }
 
+export function unreachableIn(
+  servers: readonly Server[],
+  clients: JavaRun | undefined,
+): Pick<RunResult, 'unreachable'> {
+  const all = servers
+    .flatMap((server) => (server instanceof RealServer ? server.unreachable : []))
+    .concat(clients?.addresses.unreachable ?? []);
+  return all.length === 0 ? {} : { unreachable: distinctAddresses(all) };
+}
+
 /** A stuck thread may be the reason why an expectation is missed, or why something is not tested. */
 export function clientEvidenceOf(
   { java }: RunPlan,
   clients: JavaRun | undefined,
   { outcome, verdict }: RunResult,
-): Pick<RunResult, 'classPath' | 'javaClients' | 'swallowed'> {
+): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed'> {
   if (java === undefined || clients === undefined) return {};
   if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
   const { threads, log, droppedEntries, swallowed } = clients;
   return {
-    classPath: java.classPath,
+    ...classOptionsOf(java),
     javaClients: { threads, log, droppedEntries },
     ...(swallowed.length > 0 && { swallowed }),
   };

@@ -102,7 +102,12 @@ export class JudgedRun {
     const { redraw, onDraw, asked } = options;
     for (const behaviour of ASKED_BY_CHECKERS) asked?.add(behaviour);
     const random = onDraw === undefined ? new Random(seed) : new RecordingRandom(seed, onDraw);
-    this.java = plan.java?.open({ plan, random, now: () => this.cluster.queue.now });
+    this.java = plan.java?.open({
+      plan,
+      random,
+      now: () => this.cluster.queue.now,
+      quietTime: (besides) => this.cluster.queue.quietTime(besides),
+    });
     const { code = this.java?.code, codeView = this.java?.view } = options;
     this.cluster = new Cluster(plan, random, {
       trace,

@@ -84,6 +84,7 @@ const NOTHING_CHECKED: Readonly<Record<string, string>> = {
   'mutual-exclusion': 'no client entered a section',
   'rising-tokens': 'no client used a token',
   'deadlines-met': 'no client set a deadline',
+  'only-once': 'no client called `once`',
 };
 
 const COULD_NOT_BREAK = 'nothing in this run could have broken it';

@@ -16,7 +16,7 @@ import type { PartOutcome } from '../trace/outcome.ts';
 import { clientIndex } from '../trace/party.ts';
 import { AbsentServers } from '../metrics/absent-servers.ts';
 import { ExpiredSessions } from '../metrics/expired-sessions.ts';
-import { clientEvidenceOf, javaEvidenceOf, uncontrolledIn } from './java-evidence.ts';
+import { clientEvidenceOf, javaEvidenceOf, uncontrolledIn, unreachableIn } from './java-evidence.ts';
 import { type Excerpt, JudgedRun, type RunOptions } from './judged-run.ts';
 import { ObserverLags } from '../metrics/observer-lag.ts';
 import { Outages } from '../metrics/outages.ts';
@@ -303,6 +303,7 @@ export class Simulation {
       ...(absentServers.length > 0 && { absentServers }),
       ...(this.#storms.worst && { voteStorm: this.#storms.worst }),
       ...(java.length > 0 && { java }),
+      ...unreachableIn(processes.servers, this.#run.java),
       ...uncontrolledIn(processes.servers, this.#run.java),
       faults: this.#summary.faults.map((fault, index) => ({
         ...fault,

@@ -9,6 +9,7 @@ import {
   config,
   derived,
   flag,
+  ifTrue,
   list,
   number,
   optional,
@@ -334,17 +335,18 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     sentence: ({ token, resource }) => `uses the token ${token} for \`${resource}\``,
   },
   reported: {
-    fields: { name: text, value: text },
+    fields: { name: text, value: text, isOnce: ifTrue },
     kind: 'clients',
     isNarrated: true,
     sentence: ({ name, value }) => (value === 'null' ? `reports ${name}` : `reports ${name}: ${value}`),
   },
   expected: {
-    fields: { name: text, withinMs: number },
+    fields: { name: text, withinMs: number, isShared: ifTrue },
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,
-    sentence: ({ name, withinMs }) => `expects \`${name}\` within ${timeText(withinMs)}`,
+    sentence: ({ name, withinMs, isShared }) =>
+      `expects \`${name}\`${isShared ? ' of somebody' : ''} within ${timeText(withinMs)}`,
   },
   waitAllowed: {
     fields: { path: text },

@@ -13,6 +13,8 @@ export interface Meaning {
   readonly harm: Harm | 'unknown';
   /** The same in whole sentences, with what the run shows. */
   readonly meaning: string;
+  /** What a check of user code has found, in one line. Reports show it instead of the harm, which is a guess. */
+  readonly message?: string | undefined;
 }
 
 /** From the worst to the mildest. A harm that is unknown may be worse than none. */

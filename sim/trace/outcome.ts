@@ -48,8 +48,9 @@ interface Part {
 }
 
 /**
- * What a run lacks to be a test of `mutual-exclusion`, as far as control runs need to know.
+ * What a run lacks to be a test of `mutual-exclusion` or `only-once`, as far as control runs need to know.
  * - `rival`: only one client entered. Another was kept out, and a control can show that it wanted the same section.
+ *   For `only-once`, each name got only one value.
  * - `meeting`: two clients entered, and neither had to wait for the other.
  */
 export type Lack = 'rival' | 'meeting';

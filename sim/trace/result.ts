@@ -18,6 +18,7 @@ import type {
   SwallowedError,
   UncontrolledCall,
 } from './java-evidence.ts';
+import type { UnreachableAddress } from './unreachable.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -33,8 +34,9 @@ export interface RunResult {
   readonly release?: string;
   /** The path of the zoo.cfg whose ensemble has replaced that of the scenario. */
   readonly config?: string;
-  /** The value of `--class-path`, if Java clients have run. */
+  /** The values of `--class-path` and `--maven`, if Java clients have run. */
   readonly classPath?: string;
+  readonly maven?: readonly string[];
   readonly verdict: 'kept' | 'broken' | 'failed';
   /** The worst of `outcomes`. A run that was not tested has the verdict `kept`, unless it is strict. */
   readonly outcome: Outcome;
@@ -93,6 +95,7 @@ export interface RunResult {
   readonly javaClients?: ClientEvidence;
   /** Only with Java clients. Missing if there is none. */
   readonly swallowed?: readonly SwallowedError[];
+  readonly unreachable?: readonly UnreachableAddress[];
   /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
   /** All faults that were injected, in order. */
@@ -358,6 +361,8 @@ export interface ExpiredSession {
   readonly atMs: number;
   readonly timeoutMs: number;
   readonly why: WhyExpired;
+  /** Its process had ended on purpose, without closing it. So nobody has lost this session. */
+  readonly abandoned?: true;
   /** The ephemeral znodes that the servers deleted with it. */
   readonly ephemerals: readonly string[];
   /** When the servers closed the session. Missing if they had not by the end of the fault phase, or if it was local. */

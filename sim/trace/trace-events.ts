@@ -118,6 +118,25 @@ export type EnvironmentEvent =
   /** A check of the user's own has judged the end of the run. `because` says what is wrong, if anything. */
   | { readonly type: 'endChecked'; readonly check: string; readonly because: string | undefined };
 
+/** Events of a stream: a connection between two Java processes. `port` is the one that it was opened to. */
+export type StreamEvent =
+  | { readonly type: 'streamOpened'; readonly to: Party; readonly port: number }
+  | {
+      readonly type: 'streamFailed';
+      readonly to: Party;
+      readonly port: number;
+      readonly reason: 'refused' | 'timeout';
+    }
+  | { readonly type: 'streamEnded'; readonly from: Party; readonly port: number; readonly reset: boolean }
+  /** `hash` brings the bytes into the fingerprint. */
+  | {
+      readonly type: 'bytesSent';
+      readonly to: Party;
+      readonly port: number;
+      readonly length: number;
+      readonly hash: number;
+    };
+
 /** The wait state of a client's code between two turns. */
 export type WaitState =
   /** An answer, a timer or a socket will wake the code. */
@@ -139,10 +158,20 @@ export type CodeEvent =
   | { readonly type: 'left'; readonly section: string }
   /** A resource has accepted a request with this fencing token. */
   | { readonly type: 'tokenUsed'; readonly resource: string; readonly token: number }
-  /** Anything else. `value` is JSON. */
-  | { readonly type: 'reported'; readonly name: string; readonly value: string }
-  /** `within`: the client will report `name`, or enter a section of that name, in this time. */
-  | { readonly type: 'expected'; readonly name: string; readonly withinMs: number }
+  /** Anything else. `value` is JSON. With `isOnce`, no client may report this name and value in that way again. */
+  | {
+      readonly type: 'reported';
+      readonly name: string;
+      readonly value: string;
+      readonly isOnce?: true | undefined;
+    }
+  /** `within`: the client will report or enter `name` in this time. With `isShared`, any client may do so. */
+  | {
+      readonly type: 'expected';
+      readonly name: string;
+      readonly withinMs: number;
+      readonly isShared?: true | undefined;
+    }
   /** `mayWait`: the client may wait for ever at this path, and below it. */
   | { readonly type: 'waitAllowed'; readonly path: string }
   /** A turn has changed the wait state of the code. */
@@ -152,7 +181,7 @@ export type CodeEvent =
   /** The code has returned, or has thrown `error`. */
   | { readonly type: 'codeEnded'; readonly error: string | undefined };
 
-export type TraceEvent = ServerEvent | ClientEvent | EnvironmentEvent | CodeEvent;
+export type TraceEvent = ServerEvent | ClientEvent | EnvironmentEvent | StreamEvent | CodeEvent;
 export type TraceEventType = TraceEvent['type'];
 /** The trace event of one type. */
 export type EventOf<T extends TraceEventType> = Extract<TraceEvent, { readonly type: T }>;

@@ -1,8 +1,9 @@
 import { nearestWord } from '../kernel/nearest-word.ts';
-import { isBuiltIn, REPLACEABLE_PROMISES } from '../checkers/promise-names.ts';
-import type { ClientPlan } from '../plan/client-plan.ts';
+import { isBuiltIn, JUDGED_BY, REPLACEABLE_PROMISES } from '../checkers/promise-names.ts';
+import type { ClientPlan, CodeAction } from '../plan/client-plan.ts';
 import { CLIENT_NAME, isReserved, newClient } from '../plan/new-client.ts';
 import type { RunPlan } from '../plan/plan.ts';
+import type { CodeEvent } from '../trace/trace-events.ts';
 import { type ClientFunction, hasOwnLibrary } from './client-function.ts';
 import type { EndChecks } from './end-checks.ts';
 import type { OwnChecks } from './reports.ts';
@@ -38,7 +39,9 @@ export function withCode(
       throw new TypeError(`checks: Zabsim has a promise \`${name}\` itself; expected another name`);
   const atEnd = Object.keys(endChecks);
   for (const name of atEnd) {
-    if (isBuiltIn(name) || REPLACEABLE_PROMISES.includes(name) || Object.hasOwn(checks, name))
+    // A release without `once` let a check of the end have the name of its promise.
+    const isReserved = isBuiltIn(name) && name !== JUDGED_BY.once;
+    if (isReserved || Object.hasOwn(checks, name))
       throw new TypeError(
         `endChecks: there is another promise or check \`${name}\`; expected a name of its own`,
       );
@@ -55,6 +58,22 @@ export function withCode(
     ownChecks: Object.keys(checks),
     endChecks: atEnd.length === 0 ? undefined : atEnd.map((check) => ({ check })),
   };
+}
+
+/** Throws if the action calls a function whose promise a check of the user has replaced, because nothing judges it. */
+export function refuseUnjudged({ ownChecks = [], endChecks = [] }: RunPlan, action: CodeAction): void {
+  const call = action.do === 'emit' ? replaceableCallOf(action.event) : undefined;
+  if (call === undefined) return;
+  const promise = JUDGED_BY[call];
+  if (ownChecks.includes(promise) || endChecks.some(({ check }) => check === promise))
+    throw new TypeError(
+      `checks: your check \`${promise}\` replaces the promise that judges \`${call}\`; expected another name for it`,
+    );
+}
+
+function replaceableCallOf(event: CodeEvent): keyof typeof JUDGED_BY | undefined {
+  if (event.type === 'expected') return event.isShared ? 'somebodyWithin' : 'within';
+  return event.type === 'reported' && event.isOnce ? 'once' : undefined;
 }
 
 function checkClientName(name: string, { ensemble }: RunPlan): void {

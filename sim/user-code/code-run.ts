@@ -5,13 +5,13 @@ import { typedLinesOf, withEvidence } from '../evidence/evidence-lines.ts';
 import { asError } from '../kernel/errors.ts';
 import { Random } from '../kernel/random.ts';
 import { clockTime, fromMs, toMs } from '../kernel/time.ts';
-import type { CodeAction } from '../plan/client-plan.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { WALL_START_MS } from '../process/simulated-process.ts';
 import { Simulation } from '../run/simulation.ts';
 import { partyNames } from '../trace/party-names.ts';
 import type { RunResult } from '../trace/result.ts';
 import type { CodeView } from '../plan/client-code.ts';
+import { refuseUnjudged } from './code-plan.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
@@ -84,11 +84,6 @@ const SHARED_STATE =
 
 const KEPT_STATE =
   'has used a client or a context of an earlier run or of a process that has ended, which has no effect';
-
-const NO_DEADLINES =
-  'checks: your check `deadlines-met` replaces the promise that judges `within`; expected another name for it';
-
-const isDeadline = (action: CodeAction): boolean => action.do === 'emit' && action.event.type === 'expected';
 
 /**
  * Code with more turns in one virtual second is stopped. Such code loops over something that takes no virtual time,
@@ -270,8 +265,7 @@ class CodeRun {
     const problem = this.#callOutOfTurn() ?? this.#problemOf(code);
     if (problem !== undefined) return settlers.reject(new ClientCodeError({ ...problem, atMs: this.#nowMs }));
     try {
-      if ('deadlines-met' in this.#options.checks && actions.some(isDeadline))
-        throw new TypeError(NO_DEADLINES);
+      for (const action of actions) refuseUnjudged(this.#options.plan, action);
       const judged = this.#reports.judged(code.client, this.#nowMs, actions);
       turnEnds();
       this.#simulation.finishTurn(judged);

@@ -1,6 +1,7 @@
 import { JUDGED_BY } from '../checkers/promise-names.ts';
 import { unknownOptions } from '../kernel/nearest-word.ts';
 import { inspect } from 'node:util';
+import type { EventOf } from '../trace/trace-events.ts';
 import type { CodeProcess } from './runtime/code-process.ts';
 import { type Time, toMilliseconds } from './time.ts';
 
@@ -27,6 +28,13 @@ export interface ClientContext {
    * checks the deadline. The time starts again after each fault.
    */
   readonly within: (time: Time, name: string) => void;
+  /**
+   * Sets a deadline that any client may meet, also by being in the section already. It outlives the process that has
+   * set it.
+   */
+  readonly somebodyWithin: (time: Time, name: string) => void;
+  /** Makes a report. `only-once` checks that no client calls `once` with this name and value again. */
+  readonly once: (name: string, value: string | number) => void;
   /**
    * Exempts this client from `code-progresses`: it may wait forever at this path and below it, or anywhere without a
    * path.
@@ -111,14 +119,10 @@ export function createContext(process: CodeProcess, connectString: string, use: 
         throw new TypeError(`a fencing token is a whole number, not ${token}`);
       process.emit({ type: 'tokenUsed', resource, token });
     },
-    within: (time, name) => {
-      const withinMs = toMilliseconds(time, 'within');
-      if (typeof name !== 'string' || withinMs < 0 || withinMs === Infinity)
-        throw new TypeError(
-          "within: expected a time and what the client will report: within('10s', 'locked')",
-        );
-      process.emit({ type: 'expected', name, withinMs });
-    },
+    within: (time, name) => process.emit(deadlineOf('within', time, name)),
+    somebodyWithin: (time, name) =>
+      process.emit({ ...deadlineOf('somebodyWithin', time, name), isShared: true }),
+    once: (name, value) => process.emit(onceOf(name, value)),
     report: (name, value = null) => {
       refusePromise('report', value);
       const json = JSON.stringify(value) as string | undefined;
@@ -126,6 +130,24 @@ export function createContext(process: CodeProcess, connectString: string, use: 
       process.emit({ type: 'reported', name, value: json });
     },
   });
+}
+
+function deadlineOf(call: string, time: Time, name: string): EventOf<'expected'> {
+  const withinMs = toMilliseconds(time, call);
+  if (typeof name !== 'string' || withinMs < 0 || withinMs === Infinity)
+    throw new TypeError(`${call}: expected a time and what the client will report: ${call}('10s', 'locked')`);
+  return { type: 'expected', name, withinMs };
+}
+
+/** Other values are refused, because different ones may have the same JSON, as all Maps have. */
+function onceOf(name: unknown, value: unknown): EventOf<'reported'> {
+  refusePromise('once', value);
+  const isExact = typeof value === 'string' || Number.isSafeInteger(value);
+  if (typeof name !== 'string' || !isExact)
+    throw new TypeError(
+      "once: expected a name, and a text or a whole number below 2^53: once('invoice sent', 27)",
+    );
+  return { type: 'reported', name, value: JSON.stringify(value), isOnce: true };
 }
 
 function refusePromise(receiver: string, value: unknown): void {

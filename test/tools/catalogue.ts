@@ -119,7 +119,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   'java-clients': {
     does: 'measures whether Java clients repeat, and what they cost',
-    usage: '[--runs N] [--seed N] [--processes N] [--libraries]',
+    usage: '[--runs N] [--seed N] [--once] [--processes N] [--libraries] [SCENARIO --class-path PATH]',
     command: script('tools/java-clients'),
   },
   incidents: {

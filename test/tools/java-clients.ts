@@ -1,21 +1,32 @@
-/** Makes random runs of Java clients, and then the same in a new JVM and in the reverse order. Needs Linux. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+/**
+ * Makes runs of Java clients, and then the same in a new JVM and in the reverse order. Without a scenario, they are
+ * random runs of Billing.java. Needs Linux.
+ */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { withJavaClients } from '../../scenarios/apps/real/java-clients.ts';
-import type { ScenarioRun } from '../../scenarios/fuzz/generator/scenarios.ts';
-import type { ClientHost } from '../../sim/real/clients/client-host.ts';
+import { withJavaClients } from '../../scenarios/apps/java-clients/with-java-clients.ts';
+import type { PlannedRun } from '../../scenarios/fuzz/campaign/worker-jobs.ts';
+import type { ClientHost } from '../../sim/java-clients/client-host.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { billingRuns, compileBilling } from '../real/clients/billing.ts';
+import { planOf } from '../support/scenarios/scenario-text.ts';
 import { print } from './print.ts';
 
-const { values } = parseArgs({
+const {
+  values,
+  positionals: [scenario],
+} = parseArgs({
+  allowPositionals: true,
   options: {
     runs: { type: 'string', default: '1000' },
     seed: { type: 'string', default: '1' },
     processes: { type: 'string', default: '3' },
     libraries: { type: 'boolean', default: false },
+    'class-path': { type: 'string' },
+    maven: { type: 'string', multiple: true },
+    once: { type: 'boolean', default: false },
   },
 });
 
@@ -28,30 +39,44 @@ function usageOf(pid: number | string): { readonly ms: number; readonly mb: numb
 const newestChild = (): string =>
   readFileSync(`/proc/self/task/${process.pid}/children`, 'utf8').trim().split(' ').at(-1) ?? '';
 
+/** A program that does not get going also repeats, so the outcomes are named. */
+const flaws = new Set<string>();
+
 /** Prints the cost of each fifth of the runs. */
-function fingerprintsOf(host: ClientHost, runs: readonly ScenarioRun[]): readonly string[] {
+function fingerprintsOf(host: ClientHost, runs: readonly PlannedRun[]): readonly string[] {
   const step = Math.ceil(runs.length / 5);
   let usedMs = usageOf(process.pid).ms;
   return runs.map(({ plan, seed }, index) => {
-    const { fingerprint } = runSimulation(host.attach(plan), seed, { slices: false });
+    const { fingerprint, outcomes } = runSimulation(host.attach(plan), seed, { slices: false });
+    for (const { name, outcome, remark } of outcomes)
+      if (outcome !== 'held' && !remark) flaws.add(`${name} (${outcome})`);
     if ((index + 1) % step !== 0) return fingerprint;
     const [node, jvm] = [usageOf(process.pid), usageOf(newestChild())];
     const ms = Math.round((node.ms + jvm.ms - usedMs) / step);
     usedMs = node.ms + jvm.ms;
-    print(`up to run ${index + 1}: ${ms} ms of CPU for each; Node has ${node.mb} MB, the JVM ${jvm.mb} MB`);
+    const files = readdirSync(`/proc/${newestChild()}/fd`).length;
+    print(
+      `up to run ${index + 1}: ${ms} ms of CPU for each; Node has ${node.mb} MB, the JVM ${jvm.mb} MB and ${files} descriptors`,
+    );
     return fingerprint;
   });
 }
 
-const runs = billingRuns({
-  ...values,
-  runs: Number(values.runs),
-  seed: Number(values.seed),
-  processes: Number(values.processes),
-});
+const [count, seed] = [Number(values.runs), Number(values.seed)];
+const runs =
+  scenario === undefined
+    ? billingRuns({ ...values, runs: count, seed, processes: Number(values.processes) })
+    : Array.from({ length: count }, (_, index) => ({
+        plan: planOf(readFileSync(scenario, 'utf8')),
+        seed: String(seed + index),
+      }));
 const folder = mkdtempSync(join(tmpdir(), 'zabsim-billing-'));
-await withJavaClients(compileBilling(folder), new AbortController().signal, (host) => {
+const classes =
+  scenario === undefined ? compileBilling(folder) : { classPath: values['class-path'], maven: values.maven };
+await withJavaClients(classes, new AbortController().signal, (host) => {
   const first = fingerprintsOf(host, runs);
+  print(`Failed or not tested: ${[...flaws].join('; ') || 'nothing'}.`);
+  if (values.once) return Promise.resolve();
   host.close();
   const second = fingerprintsOf(host, runs.toReversed()).toReversed();
   const different = first.flatMap((fingerprint, index) => (fingerprint === second[index] ? [] : index));

@@ -15,6 +15,7 @@ import { CannotWrite, writeWhole, writing } from '../../../scenarios/io/whole-fi
 import { originOf } from '../simulate.ts';
 import { type Draw, drawOf, noteTimeLimit, runningTask, type VitestTask } from './property.ts';
 import { REPEAT, tokenOf } from './repeat-token.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
 
 const FAILURES = '.zabsim/failures';
 
@@ -96,7 +97,7 @@ function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
     writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
     writeWhole(file.scenario, writeScenario(plan, header));
   } catch (error) {
-    if (!(error instanceof CannotWrite)) throw error;
+    if (!(error instanceof CannotWrite || error instanceof UsageError)) throw error;
     return `  the run was not saved: ${error.message}`;
   }
   const view = plan.recorded?.seed === file.seed ? viewFileCommand(file.scenario) : viewCommand(file);

@@ -13,6 +13,7 @@ import {
 import {
   BAIL,
   CLASS_PATH,
+  mavenOption,
   CONFIG,
   COVERAGE,
   FAILURES_PAGE,
@@ -88,6 +89,7 @@ const campaignOptions = (command: Command): Command =>
     .option(...RELEASE)
     .option(...CONFIG)
     .option(...CLASS_PATH)
+    .addOption(mavenOption())
     .option(
       '--calm <time>',
       'add no faults in this time at the end of the scenario; by default a little more than the longest `Sim.within`, or else 0s',
@@ -160,6 +162,7 @@ export const merge = (command: Command): Command =>
     .option(...JUNIT)
     .option(...FAILURES_PAGE, pageFile)
     .option(...CLASS_PATH)
+    .addOption(mavenOption())
     .option(...COVERAGE);
 
 export const worker = (command: Command): Command =>
@@ -170,4 +173,5 @@ export const worker = (command: Command): Command =>
     .option(...BASELINE)
     .option('--queue [url]', `the queue: ${QUEUE_URL}`)
     .option(...JOBS, jobs)
-    .option(...CLASS_PATH);
+    .option(...CLASS_PATH)
+    .addOption(mavenOption());

@@ -6,7 +6,6 @@ import {
   type CampaignOptions,
   isOneOff,
 } from '../../../scenarios/fuzz/campaign/options.ts';
-import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Shard } from '../../../scenarios/fuzz/campaign/shard.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
@@ -20,7 +19,7 @@ import {
 import { checkFolder, checkReplaceable, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
-import { DEFAULT_FAILURES, flagOf, runTimeoutMs } from '../option-values.ts';
+import { DEFAULT_FAILURES, flagOf, workerLimits } from '../option-values.ts';
 import { showProgress, type Progress } from '../progress.ts';
 import { chooseSeeds, givenSeed } from '../seeds.ts';
 import { shardOfJob, type AutoShard } from './ci-shard.ts';
@@ -63,15 +62,15 @@ export async function fuzz(
 ): Promise<ExitStatus> {
   checkFlags(scenario, flags);
   if (flags.allowKnown === true && flags.java === undefined)
-    throw new UsageError('--allow-known can only be used with --real or --class-path');
+    throw new UsageError('--allow-known can only be used with --real, --class-path or --maven');
   if (scenario === undefined) return fuzzOn({}, deps, flags);
-  const [{ loadRun }, { aroundOptions }] = [await import('../load.ts'), await import('./around.ts')];
+  const [{ loadRun }, { withAround }] = [await import('../load.ts'), await import('./around.ts')];
   // A scenario has the same plan for every seed.
   const run = loadRun(deps, scenario, { ...flags, seed: '' });
-  return fuzzOn(await aroundOptions(deps, run, flags), deps, flags);
+  return withAround(deps, { run }, flags, (options) => fuzzOn(options, deps, flags));
 }
 
-const ONLY_WITH_SCENARIO = ['classPath', 'config', 'calm', 'oneAtATime'];
+const ONLY_WITH_SCENARIO = ['classPath', 'maven', 'config', 'calm', 'oneAtATime'];
 const ONLY_WITHOUT_SCENARIO = ['profile', 'strategy', 'baseline', 'rounds', 'realTime'];
 
 export function checkFlags(scenario: string | undefined, flags: FuzzFlags): void {
@@ -92,11 +91,7 @@ export async function fuzzOn(
   const progress = showProgress(deps);
   const interrupt = lateInterrupt(deps);
   let reports: ReportFiles = {};
-  const {
-    report: found,
-    settings,
-    error,
-  } = await runCampaign(options, interrupt.signal, {
+  const { report, settings, error } = await runCampaign(options, interrupt.signal, {
     ...printingCallbacks(deps, options, progress),
     onStart(started) {
       const note = flags.resume === true ? undefined : runSeedNote(started.seed, started);
@@ -114,25 +109,12 @@ export async function fuzzOn(
       throw thrown instanceof ObsoleteJournal ? new UsageError(obsoleteJournalText(thrown)) : thrown;
     })
     .finally(() => progress.clear());
-  const report = await afterControls(found, flags, options, interrupt.signal);
   const status = await publish(deps, report, flags, reports, async () =>
     (await import('./campaign-page.ts')).campaignPage(deps, report, settings.profileContent, flags),
   );
   // The error comes after the report, and decides the exit status. Its notice may have scrolled by hours ago.
   if (error !== undefined) throw error;
   return status;
-}
-
-/** Only Java clients have code that a control run can test. */
-async function afterControls(
-  report: CampaignReport,
-  { java }: FuzzFlags,
-  { limits }: CampaignOptions,
-  signal: AbortSignal,
-): Promise<CampaignReport> {
-  if (java === undefined) return report;
-  const { controlled } = await import('../../../scenarios/apps/around/controls.ts');
-  return controlled(report, { java, timeoutMs: limits.timeoutMs }, signal);
 }
 
 function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
@@ -152,7 +134,7 @@ function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolea
     shard: shardOption(deps, flags),
     length: time !== undefined ? { timeMs: time } : runs !== undefined ? { runs } : undefined,
     shrinkMs: flags.shrinkTime,
-    limits: { timeoutMs: flags.runTimeout ?? runTimeoutMs(isReal), heapMb: flags.runMemory },
+    limits: workerLimits(flags, isReal),
     queue:
       queue === undefined
         ? undefined

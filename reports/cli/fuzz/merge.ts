@@ -24,7 +24,7 @@ export function mergeReports(
   const classes = report.around?.draws.java?.classes;
   if (options.report !== undefined && classes !== undefined && classes !== options.java?.recorded.classes)
     throw new UsageError(
-      '--report runs the Java clients again, so it needs the classes of the shards: --class-path',
+      '--report runs the Java clients again, so it needs the classes of the shards: --class-path or --maven',
     );
   if (
     options.report !== undefined &&

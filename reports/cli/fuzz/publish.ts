@@ -16,7 +16,7 @@ import { writeForGithub, textStyle } from '../terminal-output.ts';
 import { realOf, type RealReport } from '../../../scenarios/apps/real/judge.ts';
 import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
 import { isDisagreement } from '../../../scenarios/apps/real/comparison.ts';
-import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { Builds } from '../real/builds.ts';
 
 export interface PublishOptions {

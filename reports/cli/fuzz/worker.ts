@@ -9,10 +9,10 @@ import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { lateInterrupt } from './late-interrupt.ts';
 import { queueAddress } from './queue-option.ts';
-import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
-import { aroundWorker } from './around.ts';
+import { AroundWorker } from './around.ts';
 import type { Builds } from '../real/builds.ts';
 import { codeWith } from '../../../scenarios/fuzz/queue/messages.ts';
 
@@ -29,7 +29,7 @@ export async function work(deps: CommandLineDeps, flags: WorkerFlags, builds?: B
   let status: ExitStatus = ExitStatus.INTERRUPTED;
   const createWorker: CreateWorker = (limits, isAround) =>
     isAround
-      ? aroundWorker(limits, { clients: flags.java?.forWorkers, servers: builds?.host.forWorkers })
+      ? new AroundWorker(limits, { clients: flags.java?.forWorkers, servers: builds?.host.forWorkers })
       : (builds?.campaign.createWorker?.(limits) ?? new ProcessWorker(limits));
   const code = codeWith(flags.java?.recorded, builds?.campaign.real);
   const options = { address, jobs: flags.jobs, code, createWorker };

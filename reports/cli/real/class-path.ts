@@ -1,18 +1,22 @@
-import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
-import type { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { whilePreparing } from '../progress.ts';
 
-/** What every command with `--class-path` does first. The command gets the host as its option `java`. */
+/** What every command with `--class-path` or `--maven` does first. The command gets the host as its option `java`. */
 export const withClassPath = async (
   deps: CommandLineDeps,
-  classPath: string,
+  options: ClassOptions,
   command: (java: ClientHost) => Promise<ExitStatus>,
 ): Promise<ExitStatus> =>
-  (await whilePreparing(deps, 'preparing Java for the class path', (onReady) =>
-    withJavaClients(classPath, deps.interruptSignal(), (host) => {
-      onReady();
-      return command(host);
-    }),
+  (await whilePreparing(
+    deps,
+    `${options.maven ? 'getting the jars of --maven, and ' : ''}preparing Java for the class path`,
+    (onReady) =>
+      withJavaClients(options, deps.interruptSignal(), (host) => {
+        onReady();
+        return command(host);
+      }),
   )) ?? ExitStatus.INTERRUPTED;

@@ -9,7 +9,7 @@ import { checkFlags, type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { realTimeWorkers } from '../../../scenarios/apps/real/real-time-worker.ts';
 import type { RecordedRound } from '../../../scenarios/apps/real/rounds.ts';
-import { aroundOptions } from '../fuzz/around.ts';
+import { withAround } from '../fuzz/around.ts';
 import { mergeReports } from '../fuzz/merge.ts';
 import type { PublishOptions } from '../fuzz/publish.ts';
 import { work, type WorkerFlags } from '../fuzz/worker.ts';
@@ -56,7 +56,9 @@ export async function fuzzOnRealServers(
     return withBuilds(deps, { servers, neededBy }, flags, async (builds) => {
       if (scenario === undefined) return fuzz(builds.campaign, builds);
       const [run] = realRuns(deps, [scenario], flags, servers);
-      return fuzz({ ...builds.campaign, ...(await aroundOptions(deps, run, flags, builds.host)) }, builds);
+      return withAround(deps, { run, servers: builds.host }, flags, (options) =>
+        fuzz({ ...builds.campaign, ...options }, builds),
+      );
     });
   });
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { runToEnd } from '../../../scenarios/io/run-to-end.ts';
 import { SHORT_SLICE } from '../../../scenarios/apps/real/observation.ts';
@@ -23,7 +24,7 @@ export async function fillKeptRound(
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
   const run = { scenario, seed, plan };
-  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, property, realTime, classPath: plan.java?.classPath })}`;
+  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, property, realTime, ...classOptionsOf(plan.java) })}`;
   files.write(scenario, writeScenario(plan, header));
   files.write(join(folder, 'page.html'), pageWith(deps.pages.built(), [runRequest({ ...run, real: round })]));
   const file = files.open(join(folder, 'trace.txt'), 'replace');

@@ -1,4 +1,5 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
+import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
 import { findDefect, loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
@@ -176,7 +177,7 @@ async function makeRounds(
     scenario,
     seed,
     config,
-    classPath: plan.java?.classPath,
+    ...classOptionsOf(plan.java),
     zookeeper,
     property,
     realTime,

@@ -1,5 +1,15 @@
+import type { AroundSetup } from '../../../scenarios/apps/around/tasks.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
 import { nodeDeps } from '../node-deps.ts';
 import { runCommandLine } from '../program.ts';
 
 export const main = (): Promise<number> => runCommandLine(nodeDeps(STOP_SIGNALS), process.argv.slice(2));
+
+/** Does the jobs of a campaign around a scenario. The worker words the evidence, because only it has the run. */
+export async function serveAroundJobs(): Promise<void> {
+  const { AroundTasks } = await import('../../../scenarios/apps/around/tasks.ts');
+  const { serveJobs } = await import('../../../scenarios/fuzz/campaign/serve-jobs.ts');
+  const { describeFailure } = await import('../../text/around-evidence.ts');
+  let tasks: InstanceType<typeof AroundTasks> | undefined;
+  await serveJobs((job) => (tasks ??= new AroundTasks(job.setup as AroundSetup, describeFailure)));
+}

@@ -42,8 +42,8 @@ export class TraceReader implements TraceSink, MessageSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    // The message sink reports deliveries too.
-    if (event.type !== 'delivered') this.#pass({ at, party, event });
+    // The message sink reports these too.
+    if (event.type !== 'delivered' && event.type !== 'bytesSent') this.#pass({ at, party, event });
   }
 
   onMessage(at: Micros, step: MessageStep, message: Message): void {

@@ -5,7 +5,7 @@ import { isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts'
 import { duration, listed, sum } from '../../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { harmWords } from '../../text/harm-text.ts';
-import { resultText } from '../../text/result-text.ts';
+import { resultText, worstPromise } from '../../text/result-text.ts';
 import { splitBrainText } from '../../text/split-brain-text.ts';
 import { isSameRun } from '../model/compared-runs.ts';
 import type { RunRequest } from '../run-request.ts';
@@ -181,6 +181,9 @@ function verdictOf(
   if (split !== undefined)
     return verdict === 'kept' ? ['harmed', `! ${split.title}`] : [verdict, `✘ ${split.title}`];
   const names = run.evidence.map(({ promise }) => promise.name);
+  const { message, name } = worstPromise(result) ?? {};
+  if (broken > 0 && message !== undefined && !names.some(isPromise))
+    return [verdict, `✘ ${message} (${name})`];
   if (broken > 0 && !names.some(isPromise))
     return [verdict, `✘ The clients' code broke ${listed(names.map(promiseWords))}`];
   const harm = result.harm === undefined ? '' : `: ${harmWords(result.harm)}`;

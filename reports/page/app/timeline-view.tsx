@@ -96,6 +96,7 @@ const TITLES: Readonly<Record<MessageKind, string>> = {
   commits: 'Commits',
   clients: 'Clients',
   pings: 'Pings',
+  streams: 'Between processes',
 };
 
 /** The kinds of messages as they are drawn. Each can be hidden. */
@@ -114,9 +115,10 @@ function Legend({ page }: PageProps): JSX.Element {
         </span>
       </div>
     );
+  const hasStreams = page.run?.drawn.run.messages.kind.includes(MESSAGE_KINDS.indexOf('streams')) === true;
   return (
     <div class="legend" role="group" aria-label="Messages">
-      {MESSAGE_KINDS.map((kind) => (
+      {MESSAGE_KINDS.filter((kind) => kind !== 'streams' || hasStreams).map((kind) => (
         <button aria-pressed={!hidden.has(kind)} onClick={() => toggle(kind)}>
           <span class={`line ${kind}`} />
           {TITLES[kind]}

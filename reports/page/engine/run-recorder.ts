@@ -1,6 +1,5 @@
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import { needsTxn } from '../../../protocol/client-packets.ts';
-import type { Packet } from '../../../protocol/packets.ts';
 import type { Message, MessageSink, MessageStep } from '../../../sim/network/messages.ts';
 import { type Micros, fromMs } from '../../../sim/kernel/time.ts';
 import { OUTCOMES, outcomeOfAnswer } from '../../../sim/trace/answers.ts';
@@ -13,6 +12,8 @@ import type { AnswerColumns, MessageColumns, RecordedRun } from '../model/record
 import type { Caption } from '../../../sim/plan/plan.ts';
 import { matchesFields } from '../../../sim/trace/event-fields.ts';
 import type { Stop } from '../model/tour.ts';
+import { type AnyPacket, streamPacketText } from '../../../sim/trace/packet-kinds.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 
 /** Collects what the page draws of a run. */
 export class RunRecorder implements TraceSink, MessageSink {
@@ -96,7 +97,7 @@ class MessageRecorder {
   readonly #type: number[] = [];
   readonly #zxid: number[] = [];
   readonly #candidate: number[] = [];
-  readonly #types: string[] = [];
+  readonly #types = new Map<string, number>();
   /** Client messages by the request that they belong to, until its zxid is known. */
   readonly #conversations = new Map<string, number[]>();
   readonly #writes = new Set<string>();
@@ -110,7 +111,7 @@ class MessageRecorder {
     }
   }
 
-  #add(at: Micros, from: Party, to: Party, packet: Packet): void {
+  #add(at: Micros, from: Party, to: Party, packet: AnyPacket): void {
     const conversation = conversationOf(from, to, packet);
     if (conversation !== undefined) {
       const messages = this.#conversations.get(conversation) ?? [];
@@ -123,14 +124,13 @@ class MessageRecorder {
     this.#from.push(from);
     this.#to.push(to);
     this.#kind.push(MESSAGE_KINDS.indexOf(messageKind(packet)));
-    this.#type.push(this.#indexOfType(packet.type));
+    this.#type.push(this.#indexOfType(packet.type === 'stream' ? streamPacketText(packet) : packet.type));
     this.#zxid.push(zxidOf(packet));
     this.#candidate.push(packet.type === 'notification' ? packet.leader : 0);
   }
 
   #indexOfType(type: string): number {
-    const index = this.#types.indexOf(type);
-    return index >= 0 ? index : this.#types.push(type) - 1;
+    return getOrAdd(this.#types, type, () => this.#types.size);
   }
 
   onInvoked(client: Party, { op, body }: EventOf<'invoked'>): void {
@@ -158,23 +158,23 @@ class MessageRecorder {
       from: Int32Array.from(this.#from),
       to: Int32Array.from(this.#to),
       kind: Uint8Array.from(this.#kind),
-      type: Uint8Array.from(this.#type),
+      type: Uint32Array.from(this.#type),
       zxid: Float64Array.from(this.#zxid),
       candidate: Int32Array.from(this.#candidate),
-      types: this.#types,
+      types: [...this.#types.keys()],
     };
   }
 }
 
 /** Requests and replies are known by client and xid; requests that a follower forwards, by session and xid. */
-function conversationOf(from: Party, to: Party, packet: Packet): string | undefined {
+function conversationOf(from: Party, to: Party, packet: AnyPacket): string | undefined {
   if (packet.type === 'request') return `${from} ${packet.xid}`;
   if (packet.type === 'reply') return `${to} ${packet.xid}`;
   return packet.type === 'REQUEST' ? `${packet.sessionId} ${packet.cxid}` : undefined;
 }
 
 /** The txn that a packet between servers is about. */
-function zxidOf(packet: Packet): number {
+function zxidOf(packet: AnyPacket): number {
   switch (packet.type) {
     case 'PROPOSAL':
     case 'INFORM':

@@ -39,7 +39,7 @@ const columnsOf = (votes: readonly LoggedVote[]): MessageColumns => ({
   from: Int32Array.from(votes, ({ from }) => from),
   to: Int32Array.from(votes, ({ to }) => to),
   kind: new Uint8Array(votes.length).fill(MESSAGE_KINDS.indexOf('votes')),
-  type: new Uint8Array(votes.length),
+  type: new Uint32Array(votes.length),
   zxid: new Float64Array(votes.length),
   candidate: Int32Array.from(votes, ({ candidate }) => candidate),
   types: ['notification'],

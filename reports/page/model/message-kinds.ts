@@ -1,11 +1,19 @@
-import type { Packet } from '../../../protocol/packets.ts';
-import { kindOfPacket } from '../../../sim/trace/packet-kinds.ts';
+import { type AnyPacket, kindOfPacket } from '../../../sim/trace/packet-kinds.ts';
 
 /** The kinds of messages that the timeline can show or hide. */
-export const MESSAGE_KINDS = ['votes', 'sync', 'proposals', 'acks', 'commits', 'clients', 'pings'] as const;
+export const MESSAGE_KINDS = [
+  'votes',
+  'sync',
+  'proposals',
+  'acks',
+  'commits',
+  'clients',
+  'pings',
+  'streams',
+] as const;
 export type MessageKind = (typeof MESSAGE_KINDS)[number];
 
-export function messageKind(packet: Packet): MessageKind {
+export function messageKind(packet: AnyPacket): MessageKind {
   switch (kindOfPacket(packet)) {
     case 'election':
       return 'votes';
@@ -13,6 +21,8 @@ export function messageKind(packet: Packet): MessageKind {
       return 'sync';
     case 'pings':
       return 'pings';
+    case 'streams':
+      return 'streams';
     case 'writes':
       if (packet.type === 'PROPOSAL') return 'proposals';
       if (packet.type === 'ACK') return 'acks';

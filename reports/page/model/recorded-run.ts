@@ -104,7 +104,7 @@ export interface MessageColumns {
   /** Index in MESSAGE_KINDS. */
   readonly kind: Uint8Array;
   /** Index in `types`. */
-  readonly type: Uint8Array;
+  readonly type: Uint32Array;
   /** The txn that it is about, from the client's request to its reply; 0 if there is none. */
   readonly zxid: Float64Array;
   /** In a vote, the sid of the candidate. */

@@ -20,8 +20,9 @@ interface MessageLine {
 }
 
 const LATE = 150_000;
-/** Later kinds are drawn over earlier ones. */
-const ORDER: readonly MessageKind[] = ['pings', 'clients', 'acks', 'proposals', 'commits', 'sync', 'votes'];
+/** A kind is drawn over those of lower layers. */
+const LAYERS = { pings: 0, streams: 1, clients: 2, acks: 3, proposals: 4, commits: 5, sync: 6, votes: 7 };
+const ORDER = MESSAGE_KINDS.toSorted((a, b) => LAYERS[a] - LAYERS[b]);
 /** With more arrows or names the picture becomes unreadable. */
 const MOST_ARROWS = 400;
 const MOST_NAMES = 70;
@@ -89,6 +90,7 @@ export function drawMessages(scene: Scene, index: MessageIndex): void {
 function strokeOf(kind: MessageKind, messages: number): readonly [opacity: number, width: number] {
   const isDense = messages > MOST_STRONG;
   if (kind === 'clients') return [isDense ? 0.25 : 0.5, 0.8];
+  if (kind === 'streams' && isDense) return [0.25, 0.8];
   return [isDense ? 0.45 : 0.9, 1.1];
 }
 

@@ -54,6 +54,7 @@ export const DARK: Theme = {
     commits: '#8cf4d4',
     clients: '#8593a3',
     pings: '#5f6b78',
+    streams: '#b5cc5a',
   },
 };
 
@@ -82,5 +83,6 @@ export const LIGHT: Theme = {
     commits: '#2b9079',
     clients: '#7d8792',
     pings: '#a9b0b8',
+    streams: '#6b7f12',
   },
 };

@@ -5,6 +5,7 @@ import { type ClientThreads, type JavaLogEntry, LIBRARY_CLASS } from '../../../s
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TextStyle } from '../colours.ts';
 import { printable } from '../display-width.ts';
+import { unreachableLines } from './unreachable-text.ts';
 
 /** `--verbose` and `--json` have everything. */
 const MOST = { dumps: 3, entries: 16, linesOfEntry: 3, innerFrames: 3 };
@@ -19,11 +20,14 @@ const asPart = (lines: readonly string[]): string[] => (lines.length === 0 ? [] 
 export function clientLines(result: RunResult, style: TextStyle, forMore = '--verbose'): string[] {
   const { javaClients, outcome } = result;
   const { palette, verbose = false } = style;
+  const unreachable = unreachableLines(result, style);
   const swallowed = swallowedLines(result, style);
-  if (javaClients === undefined || (outcome === 'held' && !verbose)) return asPart(swallowed);
+  if (javaClients === undefined || (outcome === 'held' && !verbose))
+    return [unreachable, swallowed].flatMap(asPart);
   const dumps = verbose ? javaClients.threads : javaClients.threads.slice(0, MOST.dumps);
   return [
     ...dumps.map((dump) => dumpLines(dump, style)),
+    unreachable,
     swallowed,
     logLines(result, style, forMore),
     javaClients.repeatable === false ? [palette.warning(UNREPEATABLE)] : [],
@@ -41,6 +45,12 @@ export function swallowedLines(
     ...swallowed.flatMap(({ error, place }) => [`  ${error}`, frameLine(place)]).map(printable),
     '  That fails no run. If it should, throw an AssertionError there.',
   ];
+}
+
+export function secondRunText({ javaClients, uncontrolled = [] }: RunResult): string | undefined {
+  if (javaClients?.repeatable !== false) return undefined;
+  const calls = uncontrolled.map(({ call, place }) => printable(`${call} at ${place}`));
+  return calls.length === 0 ? UNREPEATABLE : `${UNREPEATABLE} It uses ${calls.join('; ')}.`;
 }
 
 export const swallowedText = ({ swallowed }: RunResult): string | undefined =>
@@ -85,6 +95,13 @@ function briefStack(stack: readonly string[]): readonly string[] {
 const isNotable = ({ logger, level }: JavaLogEntry): boolean =>
   logger === undefined || isOfUser(logger) || level === 'ERROR' || logger.endsWith('.ConnectionStateManager');
 
+/** Large programs log much at INFO, so warnings, errors and printed lines get at least half of the room. */
+function lastEntries(entries: readonly JavaLogEntry[]): readonly JavaLogEntry[] {
+  const shown = new Set(entries.filter(({ level }) => level !== 'INFO').slice(-MOST.entries / 2));
+  for (const entry of entries.slice(-MOST.entries).reverse()) if (shown.size < MOST.entries) shown.add(entry);
+  return entries.filter((entry) => shown.has(entry));
+}
+
 function logLines(
   { javaClients, promises }: RunResult,
   { palette, verbose = false }: TextStyle,
@@ -93,7 +110,7 @@ function logLines(
   const { log = [], droppedEntries = 0 } = javaClients ?? {};
   const failedAtMs = Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
   const before = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry));
-  const shown = verbose ? log : before.slice(-MOST.entries);
+  const shown = verbose ? log : lastEntries(before);
   if (shown.length === 0) return [];
   const width = shown.reduce((most, { client }) => Math.max(most, client.length), 0);
   const more = log.length - shown.length;

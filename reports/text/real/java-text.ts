@@ -27,7 +27,10 @@ export function javaLines(
   ];
 }
 
-/** These are shown whatever the verdict is, because the seed may not repeat the run. */
+/** Most uncontrolled calls of Java clients change nothing, so they matter only if a second run has differed. */
+export const areCallsTelling = ({ javaClients }: RunResult, { verbose = false }: TextStyle): boolean =>
+  verbose || javaClients === undefined || javaClients.repeatable === false;
+
 export function uncontrolledLines(
   { uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>,
   { palette }: TextStyle,

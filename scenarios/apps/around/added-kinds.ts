@@ -15,6 +15,7 @@ export const ADDED_KINDS: Readonly<Record<string, string>> = {
   isolateClient: 'isolated clients',
   disconnect: 'broken connections',
   expire: 'expired sessions',
+  partition: 'partitions',
 };
 
 /** Counts one run for each kind of added fault that has struck in it. */

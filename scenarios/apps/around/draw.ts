@@ -34,7 +34,9 @@ function loaded(around: AroundDraws): NonNullable<typeof last> {
   const targets = clients.filter(({ java }) => around.java === undefined || java).map(({ name }) => name);
   const timelines =
     around.gaps === undefined
-      ? clientFaults({ ...plan, clients }, targets, around.calmMs).map((run) => run.plan.timeline)
+      ? clientFaults({ ...plan, clients }, targets, around.calmMs, around.habits).map(
+          (run) => run.plan.timeline,
+        )
       : singleFaults(plan, targets, around.gaps);
   return (last = { key, plan, timelines });
 }

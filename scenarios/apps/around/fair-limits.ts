@@ -105,7 +105,9 @@ function stopsQuorum({ fault }: Strike): boolean {
 }
 
 function stoppingAll(clients: readonly string[], active: readonly Strike[]): readonly Strike[] {
-  const strikes = active.filter(({ process }) => clients.includes(process));
+  const strikes = active
+    .filter(({ isBetweenClients }) => !isBetweenClients)
+    .filter(({ process }) => clients.includes(process));
   return processesOf(strikes) === clients.length ? strikes : [];
 }
 

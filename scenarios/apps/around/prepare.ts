@@ -1,5 +1,6 @@
 /** Decides once for a whole campaign how faults are drawn around a scenario. */
 import { createHash } from 'node:crypto';
+import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
@@ -10,12 +11,13 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
-import type { Around } from '../../fuzz/campaign/around.ts';
+import type { Around, AroundFlags } from '../../fuzz/campaign/around.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
 import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
 import { UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import { Gaps } from './gaps.ts';
+import { HabitWatcher } from './habits.ts';
 
 /** The time of a deadline starts again when the servers are back, so the calm time is a little longer. */
 const CALM_PER_DEADLINE = 1.2;
@@ -24,28 +26,25 @@ const MOST_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
 const SESSIONS_BEFORE_CALM = 2;
 
-type Given = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
-  readonly oneAtATime?: boolean | undefined;
-};
-
-/** The times that Java programs choose themselves. */
+/** What Java programs choose themselves. */
 interface Chosen {
   /** By the index of the client. */
   readonly sessionsMs: ReadonlyMap<number, number>;
   /** The longest time of `Sim.within`, or 0. */
   readonly deadlineMs: number;
+  readonly habits?: Around['draws']['habits'];
 }
 
 /** Throws UsageError if no faults can be added to the plan. */
 export async function prepareAround(
   plan: RunPlan,
-  { oneAtATime = false, ...given }: Given,
+  { oneAtATime = false, ...given }: AroundFlags,
   signal: AbortSignal,
 ): Promise<Around> {
   const { durationMs, java } = plan;
   if (plan.tape !== undefined || repeatsCode(plan) || needsProgram(plan))
     throw new UsageError(`${given.scenario} is a recording, whose clients cannot react to other faults`);
-  const chosen = await chosenTimes(given.scenario, plan, signal);
+  const chosen = await chosenBy(given.scenario, plan, signal);
   const wantedMs = given.calmMs ?? Math.ceil(CALM_PER_DEADLINE * chosen.deadlineMs);
   const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MOST_CALM * durationMs));
   if (durationMs - calmMs < SHORT_MS)
@@ -60,9 +59,9 @@ export async function prepareAround(
   const gaps = oneAtATime ? await gapsIn(given.scenario, plan, calmMs, signal) : undefined;
   return {
     ...given,
-    classPath: java?.classPath,
+    ...classOptionsOf(java),
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
-    draws: { text, calmMs, sessionsMs, java: java?.recorded, gaps },
+    draws: { text, calmMs, sessionsMs, java: java?.recorded, habits: chosen.habits, gaps },
     outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],
   };
 }
@@ -81,7 +80,7 @@ async function gapsIn(
   signal: AbortSignal,
 ): Promise<readonly Period[]> {
   const watcher = new Gaps();
-  const gaps = watcher.before(plan.durationMs - calmMs, plan, await watch(scenario, plan, watcher, signal));
+  const gaps = watcher.before(plan.durationMs - calmMs, plan, await watch(scenario, plan, [watcher], signal));
   if (gaps.length > 0) return gaps;
   throw new UsageError(
     `--one-at-a-time: the failures of ${scenario} leave no time for another one, which must end ${timeText(recoveryMs(plan))} (initLimit) before the next; remove or end a fault of its timeline, or give it a longer duration`,
@@ -92,18 +91,17 @@ async function gapsIn(
 async function watch(
   scenario: string,
   plan: RunPlan,
-  sink: TraceSink,
+  sinks: readonly TraceSink[],
   signal: AbortSignal,
 ): Promise<RunResult> {
-  const options = { sinks: [sink], slices: false };
+  const options = { sinks, slices: false };
   const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
   if (result === undefined) throw signal.reason;
-  plan.java?.close();
   return result;
 }
 
-/** Its run also shows a missing class before any worker starts. */
-async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
+/** Its run also shows a missing class before the campaign starts. */
+async function chosenBy(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
   const [granted, sessionsMs] = [new Map<unknown, number>(), new Map<number, number>()];
   let deadlineMs = 0;
   if (plan.java === undefined) return { sessionsMs, deadlineMs };
@@ -116,8 +114,10 @@ async function chosenTimes(scenario: string, plan: RunPlan, signal: AbortSignal)
       if (plan.clients[index]?.java && ms > (sessionsMs.get(index) ?? 0)) sessionsMs.set(index, ms);
     },
   };
-  const result = await watch(scenario, plan, watcher, signal);
+  const seen = new HabitWatcher(plan);
+  const { outcomes } = await watch(scenario, plan, [watcher, seen], signal);
+  const uses = (promise: string): boolean => outcomes.some(({ name, remark }) => name === promise && !remark);
   // Code that sets its deadlines only after a fault gets a third of the scenario for them.
-  const usesDeadlines = result.outcomes.some(({ name, remark }) => name === JUDGED_BY.within && !remark);
-  return { sessionsMs, deadlineMs: deadlineMs === 0 && usesDeadlines ? plan.durationMs / 3 : deadlineMs };
+  if (deadlineMs === 0 && uses(JUDGED_BY.within)) deadlineMs = plan.durationMs / 3;
+  return { sessionsMs, deadlineMs, habits: seen.habits(uses(JUDGED_BY.enter)) };
 }

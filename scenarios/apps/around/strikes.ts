@@ -1,5 +1,5 @@
 import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
-import type { Fault } from '../../../sim/plan/fault-plan.ts';
+import type { Fault, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import { withAddresses } from '../../../sim/faults/timeline.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { FaultResult } from '../../../sim/trace/result.ts';
@@ -11,6 +11,8 @@ export interface Strike extends Period {
   readonly process: string;
   readonly isOfServer: boolean;
   readonly isAdded: boolean;
+  /** The fault leaves the process and its links to the servers alone. */
+  readonly isBetweenClients: boolean;
 }
 
 /** The timeline of the plan begins with `ownFaults` entries that were not added. */
@@ -26,13 +28,26 @@ export function strikesIn(
     const planned = key && entries.get(key.address);
     if (planned === undefined) return [];
     const { fault } = planned.entry;
+    const isBetweenClients = !('target' in fault) && struck.every((name) => clients.has(name));
     return struck.map((process) => {
       const restart = restarts.find((later) => later.atMs >= fromMs && later.struck.includes(process));
       const toMs = endedAtMs ?? Math.min(fromMs + downMs(fault), restart?.atMs ?? Infinity);
       const isAdded = planned.index >= ownFaults;
-      return { fault, process, isOfServer: !clients.has(process), isAdded, fromMs, toMs };
+      return { fault, process, isOfServer: !clients.has(process), isAdded, isBetweenClients, fromMs, toMs };
     });
   });
+}
+
+/** The added entries of the timeline whose moment has come. */
+export function injectedIn(
+  { timeline }: RunPlan,
+  faults: readonly FaultResult[],
+  ownFaults: number,
+): readonly TimelineEntry[] {
+  const injected = new Set(faults.map(({ key }) => key?.address));
+  return withAddresses(timeline)
+    .slice(ownFaults)
+    .flatMap(({ address, entry }) => (injected.has(address) ? [entry] : []));
 }
 
 function downMs(fault: Fault): number {

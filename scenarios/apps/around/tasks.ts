@@ -3,13 +3,13 @@ import { defined } from '../../../protocol/assert.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { explained, JavaClientsError } from '../../../sim/real/errors.ts';
 import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
-import type { AroundDraws } from '../../fuzz/campaign/around.ts';
+import type { Around, AroundDraws } from '../../fuzz/campaign/around.ts';
 import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type * as jobs from '../../fuzz/campaign/worker-jobs.ts';
@@ -24,13 +24,14 @@ import { uncaughtIn } from '../real/judge.ts';
 import { addedKindsIn } from './added-kinds.ts';
 import { drawAround, ownFaultsOf } from './draw.ts';
 import { withFairLimits } from './fair-limits.ts';
+import { prepareAround } from './prepare.ts';
 import { strikesIn } from './strikes.ts';
 
 /** The process that starts a worker gives it the code. No job does. */
 export interface AroundSetup {
   readonly clients?: ClientHost['forWorkers'] | undefined;
   readonly servers?: LockstepHost['forWorkers'] | undefined;
-  /** Missing in the workers of a queue, which neither shrink nor explain. */
+  /** Missing until the campaign is prepared, and in the workers of a queue, which neither shrink nor explain. */
   readonly around?: AroundDraws;
 }
 
@@ -54,7 +55,7 @@ const hostsOf = ({ clients, servers }: AroundSetup): readonly Host[] => [
 ];
 
 export class AroundTasks {
-  readonly #setup: AroundSetup;
+  #setup: AroundSetup;
   readonly #describe: Describe;
   readonly #hosts: readonly Host[];
 
@@ -62,6 +63,14 @@ export class AroundTasks {
     this.#setup = setup;
     this.#describe = describe;
     this.#hosts = hostsOf(setup);
+  }
+
+  /** The servers of this run are always simulated, because it only has to show what the clients do. */
+  async prepare({ plan, given }: jobs.PrepareJob): Promise<Around> {
+    const clients = this.#hosts.filter((host) => host instanceof ClientHost);
+    const around = await prepareAround(attached(plan, clients), given, new AbortController().signal);
+    this.#setup = { ...this.#setup, around: around.draws };
+    return around;
   }
 
   makeRun(job: jobs.NumberedRun | jobs.PlannedRun): FuzzOutcome {
@@ -73,7 +82,7 @@ export class AroundTasks {
         'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
       const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
       const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
-      const { outcomes, uncontrolled = [], swallowed } = result;
+      const { outcomes, uncontrolled = [], swallowed, unreachable } = result;
       const broken = failuresIn(result).map(brokenPromiseOf);
       return {
         ...outcomeOf(index, seed, result, coverage),
@@ -83,8 +92,12 @@ export class AroundTasks {
           index,
           parts: outcomes.filter(({ remark }) => remark === undefined),
           uncontrolled,
+          ...(uncontrolled.length > 0 && {
+            leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },
+          }),
           faults,
           ...(swallowed && { swallowed }),
+          ...(unreachable && { unreachable }),
         },
         ...(this.#setup.servers && {
           real: { rounds: 1, differences: [], uncaught: uncaughtIn(result, index) },
@@ -142,9 +155,10 @@ export class AroundTasks {
   #explain(plan: RunPlan, result: RunResult, promise: string): DefectExplanation {
     const failure = failureNamed(result, promise);
     if (failure === undefined) return { repeatable: false };
-    const { harm, meaning } = failure;
+    const { harm, meaning, message } = failure;
     return {
       ...(harm && meaning && { harm, meaning }),
+      ...(message !== undefined && { message }),
       ...(isPromise(promise) && { brokenBy: this.#causeOf(plan, result.seed, failure) }),
       ...(this.#hosts.length > 0 && { repeatable: this.#isRepeatable(plan, result) }),
       ...this.#describe({ plan, ownFaults: this.#ownFaults, result, failure }),

@@ -82,7 +82,7 @@ function withClasses(scenario: string, plan: RunPlan, classes: JavaClients | und
   const main = plan.clients.find(({ java }) => java !== undefined)?.java?.main;
   if (main === undefined || plan.clients.some(({ code = [] }) => code.length > 0)) return plan;
   throw new UsageError(
-    `${scenario} runs the Java class ${main}; say where it and its libraries are: --class-path 'target/classes:lib/*'`,
+    `${scenario} runs the Java class ${main}; say where it and its libraries are: --class-path 'target/classes:lib/*', or --maven GROUP:ARTIFACT:VERSION`,
   );
 }
 

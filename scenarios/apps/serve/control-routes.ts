@@ -76,6 +76,8 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   'POST /useToken': reporting('useToken'),
   'POST /report': reporting('report'),
   'POST /within': reporting('within'),
+  'POST /somebodyWithin': reporting('somebodyWithin'),
+  'POST /once': reporting('once'),
   'GET /promises': async (recorded) => {
     const promises = await recorded.promises();
     return promises.map(({ name, kept, checked, evidence }) => ({ name, kept, checked, evidence }));

@@ -45,6 +45,22 @@ const ASSERTIONS = {
       client,
       event: { type: 'expected', name, withinMs: time },
     })),
+  somebodyWithin: z
+    .strictObject({ client: name, time: timeAboveZero, name })
+    .transform(({ client, time, name }): ClientAssertion => ({
+      client,
+      event: { type: 'expected', name, withinMs: time, isShared: true },
+    })),
+  once: z
+    .strictObject({
+      client: name,
+      name,
+      value: z.union([z.string(), z.int()], { error: 'a text, or a whole number below 2^53' }),
+    })
+    .transform(({ client, name, value }): ClientAssertion => ({
+      client,
+      event: { type: 'reported', name, value: JSON.stringify(value), isOnce: true },
+    })),
 } as const;
 
 export type AssertionKind = keyof typeof ASSERTIONS;

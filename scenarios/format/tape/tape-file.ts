@@ -8,6 +8,7 @@ import type { LoadResult } from '../loader.ts';
 import { toProblem } from '../../io/problem.ts';
 import { compileRequestedFaults } from '../requested-faults.ts';
 import { parsed, tapeHead, type TapeHead, tapeLine, type TapeLine } from './tape-lines.ts';
+import { withTapedCode } from './code-tape.ts';
 
 /** The loader yields after this many lines, so that a served ensemble keeps answering while its tape is read. */
 const LINES_PER_STEP = 1000;
@@ -26,6 +27,12 @@ export function* loadTapeInSteps(
   const firstEnd = endOfLine(text, text.search(/\S/), end);
   const head = parsed(tapeHead, text.slice(0, firstEnd));
   if (head === undefined) return damaged(path, lineAt(text, firstEnd));
+  if (head.code !== undefined) {
+    const loaded = load(head.scenario);
+    if (!loaded.ok) return loaded;
+    const plan = withTapedCode(loaded.plan, head.code, text.slice(firstEnd + 1, end));
+    return typeof plan === 'number' ? damaged(path, plan) : { ...loaded, plan };
+  }
   const lines: TapeLine[] = [];
   for (let start = firstEnd + 1; start < end;) {
     const lineEnd = endOfLine(text, start, end);

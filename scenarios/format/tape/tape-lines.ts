@@ -3,7 +3,6 @@ import { generatedText } from '../../../sim/plan/text/faults.ts';
 import type { TapeEntry } from '../../../sim/plan/tape.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { CodeTurn } from '../../../sim/plan/client-plan.ts';
 
 /**
  * The recording of a run of `zabsim serve`, as JSON lines. The first line holds the seed and the scenario,
@@ -17,6 +16,13 @@ export const tapeHead = z.object({
   seed: z.string(),
   /** The text of a scenario file that needs no other file. */
   scenario: z.string(),
+  /** Only in the tapes of code-tape.ts. */
+  code: z
+    .object({
+      clients: z.array(z.string()),
+      places: z.record(z.string(), z.record(z.string(), z.array(z.number()).readonly())).optional(),
+    })
+    .optional(),
 });
 
 /** The virtual time of a line, in µs. */
@@ -30,8 +36,8 @@ const assertion = z.discriminatedUnion('type', [
   z.object({ type: z.literal('entered'), section: text, overlapMs: ms }),
   z.object({ type: z.literal('left'), section: text }),
   z.object({ type: z.literal('tokenUsed'), resource: text, token: number }),
-  z.object({ type: z.literal('reported'), name: text, value: text }),
-  z.object({ type: z.literal('expected'), name: text, withinMs: ms }),
+  z.object({ type: z.literal('reported'), name: text, value: text, isOnce: z.literal(true).optional() }),
+  z.object({ type: z.literal('expected'), name: text, withinMs: ms, isShared: z.literal(true).optional() }),
   z.object({ type: z.literal('contradicted'), check: text, because: text }),
 ]);
 export const tapeLine = z.union([
@@ -104,32 +110,12 @@ function lineOf({ at, input }: TapeEntry): TapeLine {
   }
 }
 
-/** Writes the actions of a client's code in one turn, as a line for programs: `12 [{"do":"submit", … }]`. */
-export const turnText = ({ turn, actions }: CodeTurn): string =>
-  `${turn} ${JSON.stringify(actions, (_key, value: unknown) => (value instanceof Uint8Array ? { [BYTES]: base64Of(value) } : value))}`;
-
-/** Undefined if the line is damaged. */
-export function parseTurn(text: string): CodeTurn | undefined {
-  const [, turn, json] = /^(\d+) (\[.*\])$/s.exec(text) ?? [];
-  if (turn === undefined || json === undefined) return undefined;
-  try {
-    return { turn: Number(turn), actions: JSON.parse(json, revive) as CodeTurn['actions'] };
-  } catch {
-    return undefined;
-  }
-}
-
-const BYTES = 'base64';
-
-const revive = (_key: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && BYTES in value ? bytesOf(String(value[BYTES])) : value;
-
 // Base64 is converted without Node's Buffer, because the page loads tapes too.
 
 /** Each byte is an argument of a call, and more arguments could overflow the stack. */
 const BYTES_AT_ONCE = 8192;
 
-function base64Of(bytes: Uint8Array): string {
+export function base64Of(bytes: Uint8Array): string {
   let text = '';
   for (let start = 0; start < bytes.length; start += BYTES_AT_ONCE)
     text += String.fromCharCode(...bytes.subarray(start, start + BYTES_AT_ONCE));

@@ -5,6 +5,7 @@ import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { Period } from '../generator/single-faults.ts';
 import type { Attribution } from './judge.ts';
 import type { CampaignOptions } from './options.ts';
+import type { ClientHabits } from '../generator/client-phase.ts';
 
 /** All that decides the runs, besides the seed. It has no path, so a worker of a queue can take it from anybody. */
 export interface AroundDraws {
@@ -15,6 +16,8 @@ export interface AroundDraws {
   /** The session timeout of each client. */
   readonly sessionsMs: readonly number[];
   readonly java?: RecordedClasses | undefined;
+  /** Only with Java clients. */
+  readonly habits?: readonly ClientHabits[] | undefined;
   /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */
   readonly gaps?: readonly Period[] | undefined;
 }
@@ -23,15 +26,20 @@ export interface Around {
   readonly draws: AroundDraws;
   /** The hash of the scenario's text. */
   readonly hash: string;
-  /** This field and the next four are as the user has given them. */
+  /** This field and the next five are as the user has given them. */
   readonly scenario: string;
   readonly config?: string | undefined;
   readonly classPath?: string | undefined;
+  readonly maven?: readonly string[] | undefined;
   readonly calmMs?: number | undefined;
   readonly allowsKnown?: boolean | undefined;
   /** What no run can test, because the scenario is too short. */
   readonly outOfReach: readonly PartOutcome[];
 }
+
+export type AroundFlags = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
+  readonly oneAtATime?: boolean | undefined;
+};
 
 /** Names what two campaigns do not have in common. Paths may differ, because shards run on several machines. */
 export function differenceOf(one: Around | undefined, other: Around | undefined): string | undefined {

@@ -104,13 +104,22 @@ class Campaign {
       const isFinished = await unlessAborted(signal, () => runner.run(this.#workers).then(() => true));
       await runner.stop();
       journal?.close();
-      const report = runner.report(isFinished !== true || queue?.error !== undefined);
+      const report = await this.#concluded(runner.report(isFinished !== true || queue?.error !== undefined));
       return { report, settings, error: queue?.error ?? runner.writeError ?? journal?.error };
     } finally {
       clearInterval(timer);
       journal?.close();
       await Promise.all(this.#workers.map((worker) => worker.close()));
     }
+  }
+
+  async #concluded(report: CampaignReport): Promise<CampaignReport> {
+    const {
+      options: { conclude },
+      signal,
+    } = this.#context;
+    if (conclude === undefined) return report;
+    return (await unlessAborted(signal, () => conclude(report))) ?? { ...report, interrupted: true };
   }
 
   /** The regressions run before the generated plans, because they find their failures without luck. */
@@ -133,7 +142,7 @@ class Campaign {
 }
 
 /** Returns undefined as soon as `signal` aborts, without waiting for the work. */
-async function unlessAborted<Result>(
+export async function unlessAborted<Result>(
   signal: AbortSignal,
   work: () => Promise<Result>,
 ): Promise<Result | undefined> {

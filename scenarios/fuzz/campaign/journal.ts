@@ -28,6 +28,7 @@ export const savedFailure = (
   {
     harm,
     meaning,
+    message,
     brokenBy,
     unexplained,
     suspects,
@@ -42,6 +43,7 @@ export const savedFailure = (
 ): SavedFailure => ({
   file,
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
+  ...(message !== undefined && { message }),
   ...(brokenBy !== undefined && { brokenBy }),
   ...(unexplained !== undefined && { unexplained }),
   ...(suspects !== undefined && { suspects, folder }),

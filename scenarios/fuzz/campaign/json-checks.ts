@@ -60,6 +60,7 @@ export const isAround = objectWith({
   scenario: isText,
   config: optional(isText),
   classPath: optional(isText),
+  maven: optional(listOf(isText)),
   calmMs: optional(isCount),
   outOfReach: areParts,
 });
@@ -68,7 +69,9 @@ export const isTested = objectWith({
   index: isCount,
   parts: areParts,
   faults: optional(isCoverage),
+  unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
   swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
+  leastControlled: optional(objectWith({ index: isCount, calls: isCount, fingerprint: isText })),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),
 });
 
@@ -77,6 +80,7 @@ const isTally = objectWith({ seeds: isCount, failed: isCount });
 export const EXPLANATION = {
   harm: optional((value) => SEVERITIES.some((harm) => harm === value)),
   meaning: optional(isText),
+  message: optional(isText),
   brokenBy: optional(objectWith({ defects: listOf(isText) })),
   origin: optional((value) => ['patch', 'baseline', 'both', 'known'].some((origin) => origin === value)),
   defects: optional(listOf(isText)),

@@ -8,6 +8,7 @@ import type { FileHeader } from './failure-files.ts';
 import type { CampaignSettings, GivenSettings } from './settings.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
 import type { Attribution, Judge } from './judge.ts';
+import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
 export interface CampaignOptions extends GivenSettings {
@@ -36,6 +37,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly createWorker?: (limits: WorkerLimits) => CampaignWorker;
   /** Gives the plan that those workers make of a run, ready to run in this process, if they could not save it. */
   readonly drawPlan?: (run: NumberedRun, failure: Attribution) => RunPlan | Promise<RunPlan>;
+  /** Completes the report while the workers are still open. */
+  readonly conclude?: (report: CampaignReport) => Promise<CampaignReport>;
   /** By default each run follows from its number alone. */
   readonly createGuide?: (draws: Draws) => Guide;
   /** By default every failure counts. */

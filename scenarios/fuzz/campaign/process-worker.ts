@@ -37,14 +37,16 @@ const GC_FLAGS = [
 ];
 
 /** The flags for workers that this Node accepts. The flags belong to V8, which may drop them in any version. */
-export const supportedFlags = (further: readonly string[] = []): readonly string[] =>
-  [...GC_FLAGS, ...COMPILER_FLAGS, ...further].filter(
-    (flag) => spawnSync(process.execPath, [flag, '--version']).status === 0,
-  );
+export function supportedFlags(further: readonly string[] = []): readonly string[] {
+  const accepts = (...flags: readonly string[]): boolean =>
+    spawnSync(process.execPath, [...flags, '--version']).status === 0;
+  const all = [...GC_FLAGS, ...COMPILER_FLAGS, ...further];
+  return accepts(...all) ? all : all.filter((flag) => accepts(flag));
+}
 
 let triedFlags: readonly string[] | undefined;
 
-/** Trying the flags starts a process for each, so all workers share the result. */
+/** Trying the flags starts a process, so all workers share the result. */
 const workerFlags = (): readonly string[] => (triedFlags ??= supportedFlags());
 
 /** Does jobs in another process. The process starts with the first job, and is replaced only if it fails. */
@@ -68,10 +70,10 @@ export class ProcessWorker implements FuzzWorker {
     for (const [at, index] of job.indexes.entries()) {
       const { timeoutMs } = this.#limits;
       const startedMs = performance.now();
-      let reply = await this.#reply<FuzzOutcome>(at === 0 ? job : undefined, timeoutMs);
+      let reply = await this.reply<FuzzOutcome>(at === 0 ? job : undefined, timeoutMs);
       // A signal from outside says nothing about the run, so the run gets one more attempt.
       if ('error' in reply && reply.kind === 'killed')
-        reply = await this.#reply({ ...job, indexes: job.indexes.slice(at) }, timeoutMs);
+        reply = await this.reply({ ...job, indexes: job.indexes.slice(at) }, timeoutMs);
       const outcome = outcomeIn(reply, index, seedIn(job.draws, index), startedMs);
       yield outcome;
       if (outcome.kind !== 'kept') return;
@@ -105,23 +107,26 @@ export class ProcessWorker implements FuzzWorker {
   /** Undefined if one of the runs had no verdict. */
   protected async shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | undefined> {
     // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
-    const reply = await this.#reply<ExplainedFailure>(job, job.timeMs + 2 * this.#limits.timeoutMs);
+    const reply = await this.reply<ExplainedFailure>(job, job.timeMs + 2 * this.#limits.timeoutMs);
     return 'error' in reply ? undefined : reply.result;
   }
 
   protected async runPlan(job: ReplayJob): Promise<FuzzOutcome> {
     const startedMs = performance.now();
-    return outcomeIn(await this.#reply(job, this.#limits.timeoutMs), 0, job.seed, startedMs);
+    return outcomeIn(await this.reply(job, this.#limits.timeoutMs), 0, job.seed, startedMs);
   }
 
   protected async explain(run: ExplainJob['run'], { promise, origin }: Violated): Promise<DefectExplanation> {
     const job = { kind: 'explain', run, promise, origin } as const;
-    const reply = await this.#reply<DefectExplanation>(job, this.#limits.timeoutMs);
+    const reply = await this.reply<DefectExplanation>(job, this.#limits.timeoutMs);
     return 'error' in reply ? { unexplained: whyUnexplained(reply) } : reply.result;
   }
 
   /** The first reply to a job, or without a job the next reply to the last one. */
-  async #reply<Result>(job: WorkerJob | undefined, timeoutMs: number): Promise<ProcessReply<Result>> {
+  protected async reply<Result>(
+    job: WorkerJob | undefined,
+    timeoutMs: number,
+  ): Promise<ProcessReply<Result>> {
     if (this.#isClosed) return { kind: 'threw', error: 'the worker was closed' };
     const child = (this.#process ??= new JobProcess(this.#entry, this.#flags, this.#limits.heapMb));
     const reply = await child.reply<Result>(job && { ...job, setup: this.#setup }, timeoutMs);

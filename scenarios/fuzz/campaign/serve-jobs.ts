@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { STOP_SIGNALS } from '../../io/signals.ts';
-import type { WorkerJob } from './worker-jobs.ts';
+import type { PrepareJob, WorkerJob } from './worker-jobs.ts';
 import type * as simulated from './worker-tasks.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import type { DefectExplanation } from './report.ts';
@@ -13,7 +13,7 @@ type Tasks = {
   readonly [Name in 'makeRun' | 'explainRun' | 'shrinkRun']: (
     job: Parameters<(typeof simulated)[Name]>[0],
   ) => Result<Name> | Promise<Result<Name>>;
-};
+} & { readonly prepare?: (job: PrepareJob) => Promise<unknown> };
 /** A run that does not repeat cannot be shrunk, and has only an explanation. */
 type Result<Name> = Name extends 'makeRun' ? FuzzOutcome : DefectExplanation;
 
@@ -37,6 +37,8 @@ async function work(job: WorkerJob, tasks: Tasks): Promise<void> {
         if (outcome.kind !== 'kept') return;
       }
       return;
+    case 'prepare':
+      return reply(await tasks.prepare?.(job));
     case 'replay':
       return reply(await tasks.makeRun(job));
     case 'explain':

@@ -6,6 +6,7 @@ import {
   type UncontrolledCall,
 } from '../../../sim/trace/java-evidence.ts';
 import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
+import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
 
 /**
  * A part as it was in the run `index`. Of the `runs` with this outcome, that is the first, or for a limit the one that
@@ -24,7 +25,12 @@ export interface Tested {
   /** A part is `notTested` if none of the runs has tested it. */
   readonly parts: readonly TestedPart[];
   readonly uncontrolled: readonly UncontrolledCall[];
+  /** The first of the runs with the most uncontrolled calls, if any has such calls. */
+  readonly leastControlled?: { readonly index: number; readonly calls: number; readonly fingerprint: string };
+  /** Whether a new JVM has made that run in the same way. Missing if that was not tried. */
+  readonly repeatable?: boolean;
   readonly swallowed?: readonly SwallowedError[];
+  readonly unreachable?: readonly UnreachableAddress[];
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
   readonly faults?: Readonly<Record<string, number>>;
 }
@@ -32,12 +38,20 @@ export interface Tested {
 export function joinTested(sum: Tested | undefined, more: Tested | undefined): Tested | undefined {
   const both = [sum ?? [], more ?? []].flat().sort((a, b) => a.index - b.index);
   if (both[0] === undefined) return undefined;
+  const unreachable = distinctAddresses(both.flatMap((tested) => tested.unreachable ?? []));
   const swallowed = distinctErrors(both.flatMap((tested) => tested.swallowed ?? []));
+  const [leastControlled] = both
+    .flatMap((tested) => tested.leastControlled ?? [])
+    .sort((a, b) => b.calls - a.calls || a.index - b.index);
+  const repeated = both.flatMap(({ repeatable }) => repeatable ?? []);
   return {
     index: both[0].index,
     parts: joinParts(both),
     uncontrolled: distinctCalls(both.flatMap(({ uncontrolled }) => uncontrolled)),
+    ...(leastControlled && { leastControlled }),
+    ...(repeated.length > 0 && { repeatable: !repeated.includes(false) }),
     ...(swallowed.length > 0 && { swallowed }),
+    ...(unreachable.length > 0 && { unreachable }),
     ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),
   };
 }

@@ -9,10 +9,10 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
 import type { Attribution, Target } from './judge.ts';
-import type { AroundDraws } from './around.ts';
+import type { AroundDraws, AroundFlags } from './around.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
-export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob;
+export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob;
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
 export interface Draws {
@@ -71,6 +71,13 @@ export interface ReplayJob extends PlannedRun {
   readonly origin?: Attribution['origin'];
   readonly round?: number;
   readonly until?: string;
+}
+
+/** Decides how faults are drawn around a scenario. That takes a run, which warms the worker up for the campaign. */
+export interface PrepareJob {
+  readonly kind: 'prepare';
+  readonly plan: RunPlan;
+  readonly given: AroundFlags;
 }
 
 /** The part of a result that a failure file records. */

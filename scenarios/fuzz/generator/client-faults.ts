@@ -7,8 +7,11 @@ import { timeText } from '../../../sim/plan/text/quantities.ts';
 import type { ScenarioRun } from './scenarios.ts';
 import { crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
-import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
+import { beforeCalm, type ClientHabits, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 import { WithoutNeedlessFaults } from './needless-faults.ts';
+import { streamFault } from './stream-faults.ts';
+import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 
 /** More faults in one run hide each other more often than they add something. */
 export const MAX_FAULTS = 5;
@@ -43,8 +46,9 @@ const EVENTS = ['invoked', 'invoked', 'invoked', 'answered', 'watchEvent', 'keep
  */
 export function clientFaults(
   plan: RunPlan,
-  clients: readonly string[],
+  targets: readonly string[],
   calmMs = 0,
+  habits?: readonly ClientHabits[],
 ): fc.Arbitrary<ScenarioRun> {
   const lastMs = plan.durationMs - calmMs;
   if (lastMs <= 0)
@@ -53,7 +57,8 @@ export function clientFaults(
   const sessionMs = sessions.length === 0 ? Infinity : Math.max(...sessions);
   const longestMs = Math.min(3 * sessionMs, Math.floor((2 * lastMs) / 3));
   const latestMs = calmMs === 0 ? lastMs : lastMs - longestMs;
-  const phase = { clients, calmFromMs: calmMs === 0 ? undefined : lastMs, longestMs, latestMs };
+  const clients = habits?.filter(({ usesZooKeeper }) => usesZooKeeper).map(({ name }) => name) ?? targets;
+  const phase = { clients, habits, calmFromMs: calmMs === 0 ? undefined : lastMs, longestMs, latestMs };
   const names = plan.clients.map(({ name }) => name);
   const nameOf = scenarioNames(plan.ensemble.servers, names);
   const lag = <Part>(eighths: number, part: () => fc.Arbitrary<Part>): fc.Arbitrary<Part | undefined> =>
@@ -113,26 +118,31 @@ function powerCut(phase: FaultPhase): fc.Arbitrary<TimedFault> {
 
 function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {
   const ofServer = fc.record({ target: server, kind: fc.constantFrom(...Object.values(SERVER_FAULTS)) });
-  const injection =
-    phase.clients.length === 0
-      ? ofServer
-      : fc.oneof(
-          {
-            weight: 3,
-            arbitrary: fc.record({
-              target: clientOf(phase),
-              kind: fc.constantFrom(...Object.values(CLIENT_FAULTS)),
-            }),
-          },
-          { weight: 1, arbitrary: ofServer },
-        );
-  return withTimes(injection, phase);
+  const ofClients = ofClientsIn(phase).map((arbitrary) => ({ weight: 3, arbitrary }));
+  return withTimes(ofClients.length === 0 ? ofServer : fc.oneof(...ofClients, ofServer), phase);
 }
 
-function withTimes(
-  injection: fc.Arbitrary<{ readonly target: Target; readonly kind: FaultBuilder }>,
-  phase: FaultPhase,
-): fc.Arbitrary<TimedFault> {
+interface Injection {
+  readonly target: Target;
+  readonly kind: FaultBuilder;
+}
+
+/** The faults of single clients, and those between clients that talk to each other. */
+function ofClientsIn({ clients, habits }: FaultPhase): readonly fc.Arbitrary<Injection>[] {
+  const aimed = (names: readonly string[], kind: fc.Arbitrary<FaultBuilder>): fc.Arbitrary<Injection> =>
+    fc.record({ target: clientOf({ clients: names }), kind });
+  // A process without a session can fail in the same ways as a server.
+  const kinds = (hasSession: boolean): fc.Arbitrary<FaultBuilder> =>
+    fc.constantFrom(...Object.values(hasSession ? CLIENT_FAULTS : SERVER_FAULTS));
+  if (habits === undefined) return clients.length === 0 ? [] : [aimed(clients, kinds(true))];
+  const single = habits.map(({ name, usesZooKeeper }) => aimed([name], kinds(usesZooKeeper)));
+  const between = habits
+    .filter(({ partners }) => partners.length > 0)
+    .map((one) => aimed([one.name], streamFault(one)));
+  return [single, between].filter(({ length }) => length > 0).map((family) => fc.oneof(...family));
+}
+
+function withTimes(injection: fc.Arbitrary<Injection>, phase: FaultPhase): fc.Arbitrary<TimedFault> {
   return fc
     .record({ injection, trigger: triggerOf(phase), ms: lengthOf(phase) })
     .map(({ injection: { target, kind }, trigger, ms }) =>
@@ -140,29 +150,43 @@ function withTimes(
     );
 }
 
-/** A pause or an isolation ends after `ms`. A crash has that time in itself, and the other faults have no length. */
+/** A fault that lasts ends after `ms`. A crash has that time in itself, and the other faults have no length. */
 export function built(build: FaultBuilder, target: Target, trigger: Trigger, ms: number): TimedFault {
   const timed = when(trigger, build([target], ms));
-  return timed.fault.kind === 'pause' || timed.fault.kind === 'isolate' ? lasting(ms, timed) : timed;
+  return definitionOf(timed.fault.kind).lasts === 'always' ? lasting(ms, timed) : timed;
 }
 
 /** A fault comes at a drawn time, or at the next event of a client after that time. */
 function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
   const time = timeOf(phase);
   const atTime = time.map((atMs) => ({ kind: 'at', atMs }) as const);
-  if (phase.clients.length === 0) return atTime;
-  const atEvent = fc.record({
-    event: fc.constantFrom(...EVENTS),
-    on: clientOf(phase),
-    count: fc.integer({ min: 1, max: 3 }),
-    afterMs: time,
-    delayMs: fc.constantFrom(0, 1, 2, 3, 5, 10),
-  });
-  return fc.oneof(
-    atTime,
-    atEvent.map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
+  const atEvents = awaitedIn(phase).map(({ events, clients }) =>
+    fc
+      .record({
+        event: fc.constantFrom(...events),
+        on: clientOf({ clients }),
+        count: fc.integer({ min: 1, max: 3 }),
+        afterMs: time,
+        delayMs: fc.constantFrom(0, 1, 2, 3, 5, 10),
+      })
+      .map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
   );
+  if (atEvents.length === 0) return atTime;
+  return fc.oneof({ weight: atEvents.length, arbitrary: atTime }, ...atEvents);
 }
+
+/** The events that a fault may wait for, with the clients that can have them. */
+function awaitedIn({ clients, habits }: FaultPhase) {
+  const groups = habits?.map((one) => ({ events: eventsOf(one), clients: [one.name] })) ?? [
+    { events: EVENTS, clients },
+  ];
+  return groups.filter((group) => group.events.length > 0 && group.clients.length > 0);
+}
+
+const eventsOf = ({ usesZooKeeper, entersSections, partners }: ClientHabits): readonly TraceEventType[] => [
+  ...EVENTS.filter((event) => (event === 'entered' ? entersSections : usesZooKeeper)),
+  ...(partners.length > 0 ? (['bytesSent', 'bytesSent'] as const) : []),
+];
 
 /** Half of them last for long, because a session has to expire before most recipes go wrong. */
 export const lengthOf = ({ longestMs }: Pick<FaultPhase, 'longestMs'>): fc.Arbitrary<number> =>

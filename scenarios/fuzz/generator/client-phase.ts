@@ -2,8 +2,19 @@
 import fc from 'fast-check';
 import type { Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 
+/** What a Java client does. No fault is drawn that waits for, or aims at, something that the client does not do. */
+export interface ClientHabits {
+  readonly name: string;
+  readonly usesZooKeeper: boolean;
+  readonly entersSections: boolean;
+  /** The Java clients that it connects to, or that connect to it. */
+  readonly partners: readonly string[];
+}
+
 export interface FaultPhase {
-  /** The names of the clients with code. */
+  /** Only for Java clients. */
+  readonly habits?: readonly ClientHabits[] | undefined;
+  /** The names of the clients with code that use ZooKeeper. */
   readonly clients: readonly string[];
   /** A fault with a drawn time comes before this time. */
   readonly latestMs: number;

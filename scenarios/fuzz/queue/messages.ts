@@ -18,7 +18,7 @@ import type { Target } from '../campaign/judge.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 6;
+const FORMAT = 7;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -88,6 +88,16 @@ const batchSchema = z.object({
         calmMs: count,
         sessionsMs: z.array(ms),
         java: z.object({ classes: z.string(), jdk: z.string() }).exactOptional(),
+        habits: z
+          .array(
+            z.object({
+              name: z.string(),
+              usesZooKeeper: z.boolean(),
+              entersSections: z.boolean(),
+              partners: z.array(z.string()),
+            }),
+          )
+          .exactOptional(),
         gaps: z.array(z.object({ fromMs: count, toMs: count })).exactOptional(),
       })
       .exactOptional(),

@@ -76,6 +76,8 @@ export class Application {
   readonly sections: string[] = [];
   /** When the application last left a section. */
   leftAt: Micros = -1;
+  /** When the application last reported or entered the name of a deadline. */
+  progressedAt: Micros = -1;
   wroteAt: Micros = -1;
   /** The path of the last watch that the application has requested, whether or not the watch was set. */
   lastWatchedPath: string | undefined;

@@ -40,7 +40,12 @@ export class Applications extends TraceReader {
       else application.connected.delete(event.sessionId);
       if (isSessionOver(event.state)) application.onSessionOver(event, at);
     }),
-    entered: this.#on((application, { section }) => void application.sections.push(section)),
+    expected: (_party, { name }) => void this.#deadlines.add(name),
+    reported: (party, { name }, at) => this.#onReached(this.of(party), name, at),
+    entered: this.#on((application, { section }, at) => {
+      application.sections.push(section);
+      this.#onReached(application, section, at);
+    }),
     left: this.#on((application, { section }, at) => {
       application.sections.splice(application.sections.indexOf(section), 1);
       application.leftAt = at;
@@ -60,6 +65,7 @@ export class Applications extends TraceReader {
     },
   };
   readonly #all = new Map<Party, Application>();
+  readonly #deadlines = new Set<string>();
   readonly #commits: { readonly at: Micros; readonly zxid: Zxid }[] = [];
   readonly #sources: Sources;
 
@@ -88,6 +94,10 @@ export class Applications extends TraceReader {
 
   get #committed(): Zxid {
     return this.#sources.log.last;
+  }
+
+  #onReached(application: Application | undefined, name: string, at: Micros): void {
+    if (application !== undefined && this.#deadlines.has(name)) application.progressedAt = at;
   }
 
   /** Makes a handler that passes the events of all session slots of a client to its application. */

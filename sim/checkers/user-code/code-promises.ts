@@ -85,19 +85,23 @@ export class CodeSurvives extends CodeChecker {
     entered: () => this.#onStatement(),
     expected: () => this.#onStatement(),
     tokenUsed: () => this.#onStatement(),
+    streamOpened: () => void (this.#streams += 1),
   };
   #requests = 0;
+  #streams = 0;
   #hasStated = false;
 
   get notTested(): string | undefined {
-    if (this.#requests > 0 || this.#hasStated) return undefined;
+    if (this.#requests + this.#streams > 0 || this.#hasStated) return undefined;
     // Code that has had no session is named for that.
     if (this.context.applications.all.length === 0) return undefined;
     return 'the code sent no request and reported nothing';
   }
 
   get witness(): string {
-    return `the code sent ${counted(this.#requests, 'request')} without an uncaught error or a failed assertion`;
+    const streams =
+      this.#streams === 0 ? '' : ` and opened ${counted(this.#streams, 'connection')} between processes`;
+    return `the code sent ${counted(this.#requests, 'request')}${streams} without an uncaught error or a failed assertion`;
   }
 
   #onStatement(): void {

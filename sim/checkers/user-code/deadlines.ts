@@ -1,8 +1,10 @@
+import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventHandlers } from '../checker.ts';
 import { note, type Violation, violationLines } from '../rule.ts';
+import { Absences, Roles } from './absences.ts';
 import { FaultFreePeriod } from './fault-free-period.ts';
 import { type Deadline, deadlineMissed } from './rules.ts';
 import { Suspicions } from './suspicions.ts';
@@ -12,45 +14,59 @@ const suspicionNote = note<Violation>('clue', violationLines);
 
 /**
  * Promise: after `within(time, name)`, the client reports `name`, or enters a section of that name, within that time.
+ * After `somebodyWithin`, any client does so, or is in that section already.
  * Source: the code itself.
- * Reads: the deadlines, reports and sections of clients; faults, and which servers serve.
+ * Reads: the deadlines, reports and sections of clients; faults, which servers serve, and which clients are absent.
  * Cost: one comparison per packet, and a pass over the open deadlines when one of them may be due.
- * Allowed: only a fault-free period counts, so the time starts again after each fault that can hinder the client. A
- * crash of the client and the end of the fault phase cancel a deadline, which is then not met.
+ * Allowed: only a fault-free period counts, so the time starts again after each fault that can hinder the client. The
+ * end of the fault phase cancels a deadline, which is then not met. A crash cancels only the client's own ones.
  * Planted defects: test/sim/checkers/user-code/deadlines.test.ts.
  */
 export class DeadlinesMet extends CodeChecker {
   readonly name = 'deadlines-met';
   readonly #faultFree = new FaultFreePeriod(this.context, () => this.#judge());
+  readonly #absences = new Absences(this.context);
   readonly handlers: EventHandlers = {
     ...this.#faultFree.handlers,
-    expected: (party, { name, withinMs }) => {
-      const deadline = { party, name, since: this.now, limit: fromMs(withinMs) };
-      this.#names.add(name);
-      const open = this.#open.get(deadlineKey(party, name));
-      // A repeated `within` replaces the open deadline only if its limit is shorter and it is not due later. Otherwise
-      // a retry loop could postpone its deadline forever.
-      if (open !== undefined && (open.limit <= deadline.limit || this.#dueAt(open) < this.#dueAt(deadline)))
-        return;
-      this.#open.set(deadlineKey(party, name), deadline);
-      this.#nextDueAt = Math.min(this.#nextDueAt, this.now + deadline.limit);
+    parts: [this.#absences.handlers],
+    expected: (party, { name, withinMs, isShared = false }) =>
+      this.#set({ party, name, isShared, since: this.now, limit: fromMs(withinMs) }),
+    reported: (party, { name }) => this.#onReached(party, name),
+    entered: (party, { section }) => {
+      this.#stays.push({ party, section });
+      this.#onReached(party, section);
     },
-    reported: (party, { name }) => this.#meet(party, name),
-    entered: (party, { section }) => this.#meet(party, section),
+    left: (party, { section }) => {
+      const ended = this.#stays.find((stay) => stay.party === party && stay.section === section);
+      this.#stays = this.#stays.filter((stay) => stay !== ended);
+    },
     // Each delivered packet serves as a clock tick, because checkers have no timers and pings never stop.
     delivered: () => this.#judge(),
     crashed: (party, event, at) => {
       this.#judge();
       this.#faultFree.handlers.crashed?.(party, event, at);
+      this.#stays = this.#stays.filter((stay) => stay.party !== party);
       for (const deadline of this.#open.values())
-        if (deadline.party === party)
+        if (deadline.party === party && !deadline.isShared)
           this.#cancel(deadline, { isByFault: event.isExit !== true || this.#wasHindered(deadline) });
+      this.#keepExcuses();
+    },
+    started: () => {
+      this.#judge();
+      this.#keepExcuses();
     },
     settlingBegan: () => {
       this.#judge();
       for (const deadline of this.#open.values()) this.#cancel(deadline, { isByFault: false });
     },
   };
+  /** Who is in which section. */
+  #stays: { readonly party: Party; readonly section: string }[] = [];
+  /** A client has found another one in the section. That takes no time, but it could have failed. */
+  #wasMetByOther = false;
+  readonly #roles = new Map<string, Roles>();
+  /** The clock of a deadline for somebody has not run before this time. */
+  readonly #excusedUntil = new WeakMap<Deadline, Micros>();
   readonly #open = new Map<string, Deadline>();
   /** No open deadline is due before this time. */
   #nextDueAt: Micros = Infinity;
@@ -68,7 +84,7 @@ export class DeadlinesMet extends CodeChecker {
     const unmet = [...this.#names].find((name) => !met.has(name));
     if (unmet !== undefined)
       return this.#tooLong.get(unmet) ?? `the deadline \`${unmet}\` was neither met nor due in the run`;
-    if (this.#slowest?.took === 0)
+    if (this.#slowest?.took === 0 && !this.#wasMetByOther)
       return 'every deadline was met as soon as it was set; call `within` before the work';
     return this.#undecided;
   }
@@ -80,15 +96,48 @@ export class DeadlinesMet extends CodeChecker {
     return `clients met ${counted(this.checked, 'deadline')}; the slowest was ${this.#textOf(deadline)}, after ${clockTime(took)}${faults}`;
   }
 
-  #textOf({ party, name }: Deadline): string {
-    return `\`${name}\` of ${this.context.plainNameOf(party)}`;
+  #textOf({ party, name, isShared }: Deadline): string {
+    return `\`${name}\` ${isShared ? 'for somebody' : `of ${this.context.plainNameOf(party)}`}`;
   }
 
-  #meet(party: Party, name: string): void {
+  #rolesOf(name: string): Roles {
+    return getOrAdd(this.#roles, name, () => new Roles());
+  }
+
+  #set(deadline: Deadline): void {
+    const { party, name, isShared, limit } = deadline;
+    this.#names.add(name);
+    if (isShared) {
+      this.#keepExcuses();
+      this.#rolesOf(name).setters.add(party);
+    }
+    const key = keyOf(deadline);
+    const open = this.#open.get(key);
+    // A repeated call replaces the open deadline only if its limit is shorter and it is not due later. Otherwise a
+    // retry loop could postpone its deadline forever.
+    if (open !== undefined && (open.limit <= limit || this.#dueAt(open) < this.#dueAt(deadline))) return;
+    this.#open.set(key, deadline);
+    this.#nextDueAt = Math.min(this.#nextDueAt, this.now + limit);
+    if (isShared) this.#meetByStay(deadline);
+  }
+
+  #meetByStay(deadline: Deadline): void {
+    const stay = this.#stays.find(({ section }) => section === deadline.name);
+    if (stay === undefined) return;
+    this.#wasMetByOther ||= stay.party !== deadline.party;
+    this.#meet(keyOf(deadline));
+  }
+
+  #onReached(party: Party, name: string): void {
     this.#judge();
-    const key = deadlineKey(party, name);
+    for (const isShared of [false, true]) this.#meet(keyOf({ party, name, isShared }));
+    this.#rolesOf(name).reachers.add(party);
+  }
+
+  #meet(key: string): void {
     const deadline = this.#open.get(key);
     if (deadline === undefined) return;
+    const { name } = deadline;
     this.#open.delete(key);
     this.pass();
     if (this.#outlastsRun(deadline))
@@ -108,24 +157,43 @@ export class DeadlinesMet extends CodeChecker {
     return this.context.hasCode(party) && since + limit >= fromMs(this.context.plan.durationMs);
   }
 
-  #wasHindered({ party, since }: Deadline): boolean {
-    return this.#faultFree.since(party) >= since;
+  #wasHindered(deadline: Deadline): boolean {
+    return this.#unhinderedSince(deadline) >= deadline.since;
   }
 
   #cancel(deadline: Deadline, { isByFault }: { readonly isByFault: boolean }): void {
-    this.#open.delete(deadlineKey(deadline.party, deadline.name));
+    this.#open.delete(keyOf(deadline));
     if (isByFault || this.#isNextRound(deadline)) return;
     this.#undecided ??= `the deadline ${this.#textOf(deadline)} was still open after ${clockTime(this.now - deadline.since)}; let the client run for longer without faults`;
   }
 
   /** Code that loops always has a deadline open at the end. It has met the same one before, and is not late yet. */
-  #isNextRound({ party, name, since, limit }: Deadline): boolean {
+  #isNextRound(deadline: Deadline): boolean {
+    const { since, limit } = deadline;
     if (this.now - since > limit) return false;
-    return limit <= (this.#met.get(deadlineKey(party, name))?.limit ?? -1);
+    return limit <= (this.#met.get(keyOf(deadline))?.limit ?? -1);
   }
 
-  #dueAt({ party, since, limit }: Deadline): Micros {
-    return Math.max(since, this.#faultFree.since(party)) + limit;
+  #dueAt(deadline: Deadline): Micros {
+    return Math.max(deadline.since, this.#unhinderedSince(deadline)) + deadline.limit;
+  }
+
+  /** Infinity while the clock of the deadline stands still. Somebody may be any running client. */
+  #unhinderedSince(deadline: Deadline): Micros {
+    const { party, name, isShared } = deadline;
+    const { servedSince } = this.#absences;
+    if (!isShared) return Math.max(servedSince, this.#faultFree.since(party));
+    if (this.#absences.isAnyNeeded(this.#rolesOf(name))) return Infinity;
+    const clients = this.context.hasCode(party) ? this.#absences.running : [party];
+    const periods = clients.map((client) => this.#faultFree.since(client));
+    return Math.max(servedSince, this.#excusedUntil.get(deadline) ?? 0, ...periods);
+  }
+
+  /** Has to be called before the running clients or their roles change, so that time which was excused stays so. */
+  #keepExcuses(): void {
+    for (const deadline of this.#open.values())
+      if (deadline.isShared)
+        this.#excusedUntil.set(deadline, Math.min(this.now, this.#unhinderedSince(deadline)));
   }
 
   #judge(): void {
@@ -139,16 +207,27 @@ export class DeadlinesMet extends CodeChecker {
   }
 
   #miss(deadline: Deadline, dueAt: Micros): void {
-    const { party, name, since } = deadline;
-    this.#open.delete(deadlineKey(party, name));
-    const client = this.context.applications.of(party);
-    const hang = client && new Suspicions(this.context).of(client);
+    this.#open.delete(keyOf(deadline));
+    const parties = deadline.isShared ? this.#suspectsOf(deadline) : [deadline.party];
+    const suspicions = new Suspicions(this.context);
+    const [hang] = parties
+      .flatMap((party) => this.context.applications.of(party) ?? [])
+      .flatMap((client) => suspicions.of(client) ?? []);
     this.fail(
-      { from: since, until: dueAt, parties: [party] },
+      { from: deadline.since, until: dueAt, parties },
       deadlineMissed.with({ ...deadline, dueAt }),
       ...(hang === undefined ? [] : [suspicionNote(hang.violation)]),
     );
   }
+
+  /** The running clients come first if they have reached the name before, and next if they have set its deadline. */
+  #suspectsOf({ party, name }: Deadline): readonly Party[] {
+    const { reachers, setters } = this.#rolesOf(name);
+    const { running } = this.#absences;
+    const known = [...reachers, ...setters].filter((one) => running.includes(one));
+    return [...new Set([...known, ...running, party])];
+  }
 }
 
-const deadlineKey = (party: Party, name: string): string => `${party} ${name}`;
+const keyOf = ({ party, name, isShared }: Pick<Deadline, 'party' | 'name' | 'isShared'>): string =>
+  `${isShared ? 'somebody' : party} ${name}`;

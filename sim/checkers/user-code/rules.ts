@@ -73,7 +73,10 @@ export const tokenDoesNotRise = rule<{
 // ------------------------------------------------------------------------------------------------ deadlines-met
 
 export interface Deadline {
+  /** The client that has set the deadline. */
   readonly party: Party;
+  /** Any client may meet it. */
+  readonly isShared: boolean;
   /** The name of the report or section that meets the deadline. */
   readonly name: string;
   readonly since: Micros;
@@ -82,13 +85,34 @@ export interface Deadline {
 
 export const deadlineMissed = rule<Deadline & { readonly dueAt: Micros }>(
   'deadline-missed',
-  ({ party, name, since, limit, dueAt }, { who, when }) => {
+  ({ party, isShared, name, since, limit, dueAt }, { who, when }) => {
     const faultFree = dueAt - limit > since ? `, with no fault since ${clockTime(dueAt - limit)}` : '';
     return [
-      `${who(party)} said ${when(since)} that it would reach \`${name}\` within ${clockTime(limit)}`,
-      `but it had neither reported nor entered \`${name}\` ${when(dueAt)}${faultFree}`,
+      `${who(party)} said ${when(since)} that ${isShared ? 'somebody' : 'it'} would reach \`${name}\` within ${clockTime(limit)}`,
+      `but ${isShared ? 'nobody had reported or' : 'it had neither reported nor'} entered \`${name}\` ${when(dueAt)}${faultFree}`,
     ];
   },
+  ({ name, isShared }) => ({ name: withoutValues(name), isShared }),
+);
+
+// ------------------------------------------------------------------------------------------------ only-once
+
+export interface ValueUse {
+  readonly party: Party;
+  readonly at: Micros;
+}
+
+export const valueRepeated = rule<{
+  readonly name: string;
+  readonly value: string;
+  readonly first: ValueUse;
+  readonly second: ValueUse;
+}>(
+  'value-repeated',
+  ({ name, value, first, second }, { who, when }) => [
+    `${who(second.party)} reported \`${name}\` for ${value} ${when(second.at)}`,
+    `but ${first.party === second.party ? 'it' : who(first.party)} had already done so ${when(first.at)}`,
+  ],
   ({ name }) => ({ name: withoutValues(name) }),
 );
 

@@ -3,9 +3,11 @@ import { parentPath } from '../../../protocol/database/path.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { clockTime, fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { CommittedState } from '../../plan/client-code.ts';
+import { hasJava } from '../../plan/java-clients.ts';
 import type { WaitingClient } from '../../trace/result.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { PromiseChecker, type Scope } from '../checker.ts';
+import { JUDGED_BY } from '../promise-names.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { note, type Note, type Violation, violationLines } from '../rule.ts';
 import { isSession } from '../state/model/argument-rules.ts';
@@ -31,13 +33,29 @@ export abstract class CodeChecker extends PromiseChecker {
     if (this.contradictions.length === 0 || this.libraryDefect !== undefined) this.#attribute(violation);
     // Later contradictions get no notes, because results show only the first one.
     if (this.contradictions.length > 0) return super.fail(scope, violation, ...notes);
-    const hints = this.context.codeView?.hints().slice(0, 1) ?? [];
     const accused = new Set(scope.parties?.map((party) => this.context.plainNameOf(party)));
     this.context.codeView?.onBroken?.(this.name, [...accused]);
-    const accusedFirst = waitingClients(this.context).toSorted(
+    const hints = this.context.codeView?.hints().slice(0, 1) ?? [];
+    const accusedFirst = this.#tellingWaits(scope).toSorted(
       (a, b) => Number(accused.has(b.client)) - Number(accused.has(a.client)),
     );
-    super.fail(scope, violation, ...notes, hintNote(hints), waitNote(accusedFirst));
+    super.fail(scope, violation, hintNote(hints), ...notes, waitNote(accusedFirst));
+  }
+
+  /**
+   * A Java program has many threads, and one of them always waits. So its waits explain nothing but a missed deadline,
+   * and not even that if it has met a deadline meanwhile.
+   */
+  #tellingWaits({ from = 0, parties = [] }: Scope): readonly WaitingClient[] {
+    const { context } = this;
+    if (!hasJava(context.plan)) return waitingClients(context);
+    if (this.name !== JUDGED_BY.within) return [];
+    const healthy = context.applications.running
+      .filter(({ party, progressedAt }) => progressedAt > from && !parties.includes(party))
+      .map(({ party }) => context.plainNameOf(party));
+    return waitingClients(context).filter(
+      ({ client, suspicion }) => suspicion !== undefined || !healthy.includes(client),
+    );
   }
 
   /** A contradiction that no known defect explains replaces the explained ones, because the user has to see it. */
@@ -98,7 +116,7 @@ export function waitingClients(context: CheckerContext): readonly WaitingClient[
     const hang = suspicions.of(client);
     const wait =
       pollingWait(client, context) ??
-      (request !== undefined && request.invokedAt >= client.startedAt
+      (request !== undefined && request.invokedAt >= client.startedAt && !isHeartbeat(client, request.body)
         ? answerWait(request.body, request.invokedAt)
         : undefined) ??
       (client.waitState === 'works' && awaited?.until !== undefined
@@ -126,6 +144,12 @@ const worded = (
     mayWaitAdvice(path),
   ],
 });
+
+/** The client has met a deadline while it kept repeating this request, so it waits for no other answer. */
+function isHeartbeat(client: Application, body: RequestBody): boolean {
+  const attempts = 'path' in body ? client.use(body.path).attempts : undefined;
+  return attempts !== undefined && attempts.count >= MIN_POLLS && attempts.since <= client.progressedAt;
+}
 
 const answerWait = (body: RequestBody, since: Micros): Wait => ({
   for: `the answer to ${requestText(body)}`,
@@ -157,6 +181,7 @@ function pollingWait(client: Application, context: CheckerContext): Wait | undef
   if (attempts === undefined || attempts.count < MIN_POLLS || attempts.since < client.leftAt)
     return undefined;
   const { since, count } = attempts;
+  if (isHeartbeat(client, body)) return undefined;
   if (context.now - at > at - since) return undefined;
   const asked = refused?.body ?? body;
   return {
@@ -174,7 +199,8 @@ function idleWait(client: Application, context: CheckerContext, isSuspected: boo
   // see.
   const watch =
     client.currentWatch ?? (waitState === 'works' ? undefined : [...client.watches.values()].at(-1));
-  if (watch !== undefined) return watchWait(watch, context);
+  if (watch !== undefined)
+    return isPassed(watch, client) && !isSuspected ? undefined : watchWait(watch, context);
   if ((client.returnedAt !== undefined && !isSuspected) || waitState === 'works') return undefined;
   if (waitState === 'listens')
     return { for: 'events, with no watch set', endedBy: 'only an event that it listens to', since };
@@ -184,6 +210,10 @@ function idleWait(client: Application, context: CheckerContext, isSuspected: boo
     since,
   };
 }
+
+/** A client that is at work, and has met a deadline since it set a watch, does not wait for that watch. */
+const isPassed = ({ at }: Watch, { waitState, progressedAt }: Application): boolean =>
+  waitState === 'works' && at < progressedAt;
 
 function watchWait({ kind, path, err, at: since, body }: Watch, context: CheckerContext): Wait {
   const wait = (what: string, endedBy: string): Wait => ({

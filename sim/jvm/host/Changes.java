@@ -37,7 +37,7 @@ public final class Changes {
     Map<String, Long> ofBefore = new ClassPathHash(before).checksums;
     Set<String> differing = new TreeSet<>(ofNow.keySet());
     differing.addAll(ofBefore.keySet());
-    differing.removeIf(name -> Objects.equals(ofNow.get(name), ofBefore.get(name)));
+    differing.removeIf(name -> !name.endsWith(".class") || Objects.equals(ofNow.get(name), ofBefore.get(name)));
     Map<Method, List<Piece>> old = methodsIn(new Loader(result, before), differing);
     List<String> rows = new ArrayList<>();
     methodsIn(new Loader(result, now), differing).forEach((method, pieces) -> {
@@ -58,7 +58,7 @@ public final class Changes {
     Map<Method, List<Piece>> methods = new LinkedHashMap<>();
     try (loader) {
       for (String file : files) {
-        ClassModel type = loader.model(file.substring(0, file.lastIndexOf('.')));
+        ClassModel type = loader.models.get(file.substring(0, file.lastIndexOf('.')));
         if (type == null || type.flags().has(AccessFlag.SYNTHETIC)) continue;
         for (MethodModel method : type.methods()) {
           boolean isLambda = method.methodName().stringValue().startsWith("lambda$");
@@ -135,7 +135,10 @@ public final class Changes {
   }
 
   private static boolean isVolatile(FieldInstruction access, Loader loader) {
-    FieldModel field = loader.field(access.owner(), access.name().stringValue());
+    FieldModel field = loader.models.field(
+      loader.models.get(access.owner().asInternalName()),
+      access.name().stringValue()
+    );
     return field != null && field.flags().has(AccessFlag.VOLATILE);
   }
 

@@ -15,27 +15,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 
 /**
- * Prints a hash of all classes of the class path in the arguments, and then its jars and folders. The first class of
- * each name counts, as in a JVM, and the same classes have the same hash whichever jars hold them.
+ * Prints a hash of all classes and resources of the class path in the arguments, and then its jars and folders. The first
+ * file of each name counts, as in a JVM, and the same files have the same hash whichever jars hold them.
  */
 public final class ClassPathHash {
+
+  /** These entries describe a jar or its build, and often have the time of that. */
+  private static final Pattern OF_BUILD = Pattern.compile(
+    ".*/|.*module-info\\.class|git\\.properties|META-INF/(MANIFEST\\.MF|maven/.*|build-info\\.properties)"
+  );
 
   final Map<String, Long> checksums = new TreeMap<>();
   private final Set<Path> entries = new HashSet<>();
 
   ClassPathHash(List<String> classPath) throws IOException {
     for (String entry : classPath) add(Path.of(entry));
-    checksums.keySet().removeIf(name -> !name.endsWith(".class") || name.endsWith("module-info.class"));
+    checksums.keySet().removeIf(OF_BUILD.asMatchPredicate());
   }
 
-  public static void main(String[] classPath) throws IOException, NoSuchAlgorithmException {
+  public static void main(String[] classPath) throws IOException {
     ClassPathHash all = new ClassPathHash(List.of(classPath));
-    byte[] hash = MessageDigest.getInstance("SHA-256").digest(all.checksums.toString().getBytes());
+    byte[] hash = digest("SHA-256", all.checksums.toString().getBytes());
     System.out.println(HexFormat.of().formatHex(hash, 0, 8));
     all.entries.forEach(System.out::println);
   }
@@ -44,8 +50,10 @@ public final class ClassPathHash {
   private void add(Path entry) throws IOException {
     if (!entries.add(entry.normalize()) || !Files.exists(entry)) return;
     if (Files.isDirectory(entry)) {
-      try (Stream<Path> files = Files.walk(entry.toRealPath()).filter(file -> file.toString().endsWith(".class"))) {
-        for (Path file : files.toList()) {
+      // The working folder also has reports and failure files, which are no part of the program.
+      String ending = Path.of("").toRealPath().startsWith(entry.toRealPath()) ? ".class" : "";
+      try (Stream<Path> files = Files.walk(entry.toRealPath()).filter(file -> file.toString().endsWith(ending))) {
+        for (Path file : files.filter(Files::isRegularFile).filter(Files::isReadable).toList()) {
           checksums.putIfAbsent(entry.toRealPath().relativize(file).toString(), crcOf(Files.readAllBytes(file)));
         }
       }
@@ -66,6 +74,14 @@ public final class ClassPathHash {
   private static String pathOf(String url) {
     String path = url.replaceFirst("^file:", "").replaceAll("%(?!\\p{XDigit}{2})", "%25");
     return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+
+  static byte[] digest(String algorithm, byte[] bytes) {
+    try {
+      return MessageDigest.getInstance(algorithm).digest(bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   static long crcOf(byte[] bytes) {

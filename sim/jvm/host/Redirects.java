@@ -3,6 +3,7 @@ package zabsim.host;
 import static java.lang.constant.ConstantDescs.*;
 
 import java.lang.classfile.*;
+import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.*;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -20,6 +21,8 @@ final class Redirects {
   /** The JVM verifies no class, so none needs stack maps, and a missing library matters only to code that runs. */
   static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
+  /** The most that astore, aload and monitorexit take together. */
+  private static final int BYTES_OF_RELEASE = 5;
   private static final String SCHEDULER = "zabsim.scheduler.";
   private static final Map<String, MethodTypeDesc> TYPES = new HashMap<>();
 
@@ -85,9 +88,59 @@ final class Redirects {
   static void copy(ClassBuilder to, MethodModel method, String name, int flags, CodeTransform transform) {
     to.withMethod(name, method.methodTypeSymbol(), flags, changed -> {
       for (MethodElement part : method)
-        if (part instanceof CodeModel code) changed.transformCode(code, transform);
+        if (part instanceof CodeModel code) changed.transformCode(code, compilable(code).andThen(transform));
         else if (!(part instanceof AccessFlags)) changed.with(part);
     });
+  }
+
+  /**
+   * PERF: the handler that releases the monitor of a synchronized block no longer covers itself. That release becomes a
+   * call, and the JVM would then never compile the method (GraphBuilder::handle_exception).
+   */
+  private static CodeTransform compilable(CodeModel original) {
+    return (code, element) -> {
+      if (!(element instanceof ExceptionCatch entry) || !coversItself((CodeAttribute) original, entry)) code.with(
+        element
+      );
+      else if (entry.tryStart() != entry.handler()) code.exceptionCatchAll(
+        entry.tryStart(),
+        entry.handler(),
+        entry.handler()
+      );
+    };
+  }
+
+  private static boolean coversItself(CodeAttribute code, ExceptionCatch entry) {
+    int handler = code.labelToBci(entry.handler());
+    if (entry.catchType().isPresent() || code.labelToBci(entry.tryStart()) > handler) return false;
+    int covered = code.labelToBci(entry.tryEnd()) - handler;
+    return covered > 0 && covered <= BYTES_OF_RELEASE;
+  }
+
+  /** A method calls `first` at its start, and gives the result to `last` however it ends. */
+  static CodeTransform around(String first, String last) {
+    return new CodeTransform() {
+      private int slot;
+      private Label start;
+
+      @Override
+      public void atStart(CodeBuilder code) {
+        slot = code.allocateLocal(TypeKind.REFERENCE);
+        start = invoke(code, first).astore(slot).newBoundLabel();
+      }
+
+      @Override
+      public void accept(CodeBuilder code, CodeElement element) {
+        if (element instanceof ReturnInstruction) invoke(code.aload(slot), last);
+        code.with(element);
+      }
+
+      @Override
+      public void atEnd(CodeBuilder code) {
+        Label handler = code.newBoundLabel();
+        invoke(code.aload(slot), last).athrow().exceptionCatchAll(start, handler, handler);
+      }
+    };
   }
 
   static int withoutSynchronized(MethodModel method) {

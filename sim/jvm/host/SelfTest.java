@@ -1,7 +1,8 @@
 package zabsim.host;
 
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketImpl;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,6 @@ public final class SelfTest {
         Runtime.getRuntime().halt(1);
       });
     Host.seal();
-    Host.forgetHosts();
     Class<?> program = new Loader(Path.of(arguments[0], "none"), List.of(arguments)).loadClass(Program.class.getName());
     List<String> first = run(program, 1);
     List<String> sorted = first
@@ -66,8 +66,9 @@ public final class SelfTest {
     }
 
     public static void main(String[] arguments) throws Exception {
-      Machine.current().substitutes.put(SocketImpl.class, () -> note("socket"));
-      new Socket();
+      ServerSocket port = new ServerSocket(0, 0, NetworkInterface.getByName("lo").getInetAddresses().nextElement());
+      new Socket(port.getInetAddress(), port.getLocalPort()).getOutputStream().write(7);
+      if (port.accept().getInputStream().read() == 7) note("socket");
       ScheduledExecutorService pool = Executors.newScheduledThreadPool(3);
       new Timer().schedule(new Program(), HOUR_MS);
       pool.schedule(() -> note("pool"), 1, TimeUnit.HOURS);

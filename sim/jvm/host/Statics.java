@@ -12,6 +12,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.stream.Collectors;
 import zabsim.scheduler.ClassState;
+import zabsim.scheduler.Defaults;
 
 /**
  * Moves the static fields of a class into an array that each process has for itself, and runs the static initializer
@@ -19,8 +20,6 @@ import zabsim.scheduler.ClassState;
  */
 final class Statics {
 
-  /** The name of the method that has the code of the static initializer. */
-  static final String INITIALIZER = "zabsim$clinit";
   private static final String STATE = "zabsim$state";
   private static final ClassDesc OF_STATE = ClassDesc.of(ClassState.class.getName());
   static final int FLAGS = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
@@ -56,6 +55,17 @@ final class Statics {
     code.invokestatic(through, ClassState.ACCESSOR + access.name(), typeOf(field, access.opcode()), isInterface(owner));
   }
 
+  /** For a field whose class is not known yet. ClassState.fieldHandle leads the handle to the accessor, if any. */
+  static void accessByHandle(CodeBuilder code, FieldInstruction access) {
+    boolean reads = access.opcode() == Opcode.GETSTATIC;
+    var kind = reads ? DirectMethodHandleDesc.Kind.STATIC_GETTER : DirectMethodHandleDesc.Kind.STATIC_SETTER;
+    var handle = MethodHandleDesc.ofField(kind, access.owner().asSymbol(), "" + access.name(), access.typeSymbol());
+    code.ldc(handle);
+    if (!reads && TypeKind.from(access.typeSymbol()).slotSize() == 1) code.swap();
+    else if (!reads) code.dup_x2().pop();
+    code.invokevirtual(CD_MethodHandle, "invokeExact", handle.invocationType());
+  }
+
   /** A JVM also initializes a class when it makes an instance or calls a static method. */
   void initialize(CodeBuilder code) {
     array(code).pop();
@@ -75,7 +85,7 @@ final class Statics {
           .map(field -> field.fieldType().subSequence(0, 1))
           .collect(Collectors.joining())
       );
-      code.loadConstant(hasInitializer() ? handleOf(INITIALIZER, MTD_void) : NULL);
+      code.loadConstant(hasInitializer() ? handleOf(Defaults.INITIALIZER, MTD_void) : NULL);
       code.invokespecial(
         OF_STATE,
         INIT_NAME,

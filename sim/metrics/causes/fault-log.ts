@@ -3,7 +3,7 @@ import { type Micros, toMs } from '../../kernel/time.ts';
 import { definitionOf } from '../../plan/fault-kinds.ts';
 import type { Cause } from '../../trace/causes.ts';
 import type { PartyNames } from '../../trace/party-names.ts';
-import type { Party } from '../../trace/party.ts';
+import { isServer, type Party } from '../../trace/party.ts';
 
 interface LoggedFault {
   readonly injection: Injection;
@@ -37,6 +37,8 @@ export class FaultLog {
     const definition = definitionOf(fault.kind);
     const id = fault.kind === 'crash' && fault.power === 'lost' ? 'powerLoss' : definition.cause;
     if (id === undefined || targets.length === 0) return;
+    // The ports of a Java client play no part in its connections to ZooKeeper.
+    if (id === 'closedPort' && !targets.some(isServer)) return;
     const [first = targets, ...rest] = sides?.filter((side) => side.length > 0) ?? [];
     const others = rest.flat().filter((party) => !first.includes(party));
     const cause: Cause = {

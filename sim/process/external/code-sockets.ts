@@ -12,7 +12,7 @@ import { ClientProxy } from './client-proxy.ts';
  * A connection attempt lasts as long as on Linux, which repeats a SYN 6 times (tcp_syn_retries). Client libraries give
  * up earlier by themselves.
  */
-const CONNECT_TIMEOUT_MS = 127_000;
+export const CONNECT_TIMEOUT_MS = 127_000;
 
 interface CodeSocketsInit {
   readonly host: ClientHost;

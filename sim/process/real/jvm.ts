@@ -124,6 +124,8 @@ type ProcessReport =
   /** The server has logged an error. */
   | ReportOf<'error', { message: string }>
   | ReportOf<'uncontrolled', { call: string; place: string }>
+  /** A call has failed, because the network lacks this address or kind of socket. */
+  | ReportOf<'unreachable', { address: string; place: string }>
   | ReportOf<'exited', { code: number }>
   | ReportOf<'damaged', Omit<EventOf<'dataDamaged'>, 'type'>>;
 

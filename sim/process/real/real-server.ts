@@ -13,6 +13,7 @@ import type { Loss } from '../../plan/fault-plan.ts';
 import type { AskServer, FileChange, JvmSetup, Lockstep, Turn } from '../../plan/real-recording.ts';
 import type { JavaEvidence, UncontrolledCall } from '../../trace/java-evidence.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
+import type { UnreachableAddress } from '../../trace/unreachable.ts';
 import type { ServerEffect } from '../effects.ts';
 import { Server, type ServerInit } from '../server.ts';
 import { WALL_START_MS } from '../simulated-process.ts';
@@ -22,6 +23,8 @@ import type { Proposals } from './proposals.ts';
 import { RealDisk } from './real-disk.ts';
 import { RealPeer } from './real-peer.ts';
 import type { Sockets } from './sockets.ts';
+
+const ONLY_TCP = 'a real server has only TCP, to the hosts of its run';
 
 type InLockstep = { readonly ask: AskServer } & Pick<Lockstep, 'round' | 'onReached'>;
 
@@ -60,6 +63,7 @@ export class RealServer extends Server {
   /** The deadlocks and uncaught exceptions of its processes, and what `dumpThreads` has found. */
   readonly javaEvidence: JavaEvidence[] = [];
   readonly uncontrolled: UncontrolledCall[] = [];
+  readonly unreachable: UnreachableAddress[] = [];
   readonly #round: number;
   #lastError = '';
   #hasExited = false;
@@ -271,6 +275,11 @@ export class RealServer extends Server {
       case 'uncontrolled':
         this.uncontrolled.push(report);
         return;
+      case 'unreachable': {
+        const { address, place } = report;
+        this.unreachable.push({ client: this.host, address, hint: ONLY_TCP, place });
+        return;
+      }
       case 'exited':
         return this.recorder.exit(report.code as ExitCode, '');
       default:

@@ -1,30 +1,24 @@
 package zabsim;
 
-import java.io.Closeable;
-import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** The connections to one port that the server has not accepted yet. */
-final class Backlog<Waiting extends Closeable> {
+final class Backlog {
 
-  private final Queue<Waiting> waiting = new ArrayDeque<>();
+  private final Queue<Connection> waiting = new ArrayDeque<>();
   private boolean isClosed;
 
   /** A connection can arrive before the network has learned that the port is closed. */
-  synchronized void add(Waiting connection) throws IOException {
+  synchronized void add(Connection connection) {
     if (isClosed) connection.close();
     else waiting.add(connection);
     notifyAll();
   }
 
-  synchronized boolean isEmpty() {
-    return waiting.isEmpty();
-  }
-
   /** Waits for a connection, and returns null once the port is closed. A timeout of 0 is none. */
-  Waiting take(int timeoutMs) throws SocketTimeoutException {
+  Connection take(int timeoutMs) throws SocketTimeoutException {
     double deadline = Clock.nowMs() + timeoutMs;
     for (long leftMs = timeoutMs; timeoutMs == 0 || leftMs > 0; leftMs = Clock.realMsUntil(deadline)) {
       // The clock is read outside of the monitor, because it may wait for the thread that adds connections.
@@ -36,7 +30,7 @@ final class Backlog<Waiting extends Closeable> {
     throw new SocketTimeoutException("Accept timed out");
   }
 
-  synchronized void close() throws IOException {
+  synchronized void close() {
     isClosed = true;
     while (!waiting.isEmpty()) waiting.remove().close();
     notifyAll();

@@ -32,14 +32,15 @@ final class ClientHooks {
   private static final String CNXN = ".server.NIOServerCnxn";
   /** Has the process id and the real client port, so that a real client can take part in a round. */
   private static final String PORT_FILE = "client-port";
+  private static final int VIRTUAL_PORT = 2181;
 
   private static final class Bridge {
 
-    final Connection connection;
+    final int id;
     final String host;
 
-    Bridge(Connection connection, String host) {
-      this.connection = connection;
+    Bridge(int id, String host) {
+      this.id = id;
       this.host = host;
     }
   }
@@ -50,13 +51,6 @@ final class ClientHooks {
   private static final Set<Object> THROTTLED = ConcurrentHashMap.newKeySet();
   private static final ThreadLocal<Boolean> IS_CONNECTING = ThreadLocal.withInitial(() -> false);
   private static volatile int port;
-
-  interface VirtualPort {
-    void onConnection(Connection connection, InetSocketAddress from) throws IOException;
-  }
-
-  /** Null in real time. */
-  static VirtualPort virtualPort;
 
   private ClientHooks() {}
 
@@ -69,7 +63,7 @@ final class ClientHooks {
       "void configure(InetSocketAddress, int)"
     );
     Hooks.around(configure, call -> {
-      call.arguments[0] = new InetSocketAddress("127.0.0.1", 0);
+      call.arguments[0] = new InetSocketAddress("127.0.0.1", Clock.IS_VIRTUAL ? VIRTUAL_PORT : 0);
       call.proceed();
       port = invoke(localPort, call.self);
       return null;
@@ -77,7 +71,7 @@ final class ClientHooks {
     // Differs: the client port stays when a reconfiguration names another one.
     if (Members.since(5)) Hooks.around(method(FACTORY, "void reconfigure(InetSocketAddress)"), call -> null);
     Hooks.after(method(FACTORY, "void start()"), call -> {
-      if (virtualPort == null) Files.writeString(Path.of(PORT_FILE), ProcessHandle.current().pid() + " " + port);
+      if (!Clock.IS_VIRTUAL) Files.writeString(Path.of(PORT_FILE), ProcessHandle.current().pid() + " " + port);
       Link.report("listen: channel", "client");
     });
     registerConnections();
@@ -115,7 +109,7 @@ final class ClientHooks {
       Object body = call.argument(1);
       if (body == null || !body.getClass().getSimpleName().equals("WatcherEvent")) return;
       Bridge bridge = bridgeOf(socket.of(call.self));
-      if (bridge != null) Link.report("watchFired: id, zxid", bridge.connection.id, TreeHooks.APPLYING.get());
+      if (bridge != null) Link.report("watchFired: id, zxid", bridge.id, TreeHooks.APPLYING.get());
     });
   }
 
@@ -153,20 +147,26 @@ final class ClientHooks {
   }
 
   /** Each host gets a loopback address of its own, because maxClientCnxns counts by address. */
-  static void accept(Connection connection, String host) throws IOException {
+  private static InetAddress addressOf(String host) throws IOException {
     if (!HOSTS.contains(host)) HOSTS.add(host);
     int number = 2 + HOSTS.indexOf(host);
-    InetAddress address = InetAddress.getByAddress(new byte[] { 127, 0, (byte) (number >> 8), (byte) number });
-    if (virtualPort != null) {
-      InetSocketAddress from = new InetSocketAddress(address, VirtualSocket.portOf(connection));
-      BRIDGES.put(from, new Bridge(connection, host));
-      virtualPort.onConnection(connection, from);
-      return;
-    }
+    return InetAddress.getByAddress(new byte[] { 127, 0, (byte) (number >> 8), (byte) number });
+  }
+
+  /** In lockstep: returns the address from which ZooKeeper sees this connection come. */
+  static InetSocketAddress admit(int id, String host) throws IOException {
+    InetSocketAddress from = new InetSocketAddress(addressOf(host), VirtualSocket.portOf(id));
+    BRIDGES.put(from, new Bridge(id, host));
+    return from;
+  }
+
+  /** In real time: bridges the connection to the client port. */
+  static void accept(Connection connection, String host) throws IOException {
+    InetAddress address = addressOf(host);
     Link.daemon("to-server", () -> {
       try (SocketChannel channel = SocketChannel.open()) {
         bind(channel, address);
-        BRIDGES.put(channel.getLocalAddress(), new Bridge(connection, host));
+        BRIDGES.put(channel.getLocalAddress(), new Bridge(connection.id, host));
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true).connect(new InetSocketAddress("127.0.0.1", port));
         Link.daemon("to-client", () -> copyToClient(channel, connection));
         copyToServer(connection, channel);

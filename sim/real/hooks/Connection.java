@@ -1,6 +1,5 @@
 package zabsim;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -15,18 +14,15 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** This JVM's end of a connection in the simulated network. */
-final class Connection implements Closeable {
+/** This JVM's end of a connection in the simulated network, in real time. */
+final class Connection {
 
-  /** A writer waits for room in the network once it has written this much, as it would for a full socket buffer. */
-  private static final int SEND_BUFFER = 16 * 1024;
   /** Linux gives up an attempt to connect after six repeats of the SYN (tcp_syn_retries). */
   private static final int KERNEL_TIMEOUT_MS = 127_000;
-  /** One in so many packets, and writes that do not block, is split. The rest takes no time. */
+  /** One in so many packets is split. The rest takes no time. */
   private static final int PACKETS_PER_SPLIT = 16;
   /** Stands between the parts of a packet. A call that does not wait finds that nothing more has arrived. */
   private static final byte[] GAP = {};
-  /** In lockstep, the seed decides its numbers. */
   private static final Random CHANCE = new Random();
 
   private static final Map<Integer, Connection> OPEN = new ConcurrentHashMap<>();
@@ -51,16 +47,13 @@ final class Connection implements Closeable {
   private int alreadyRead;
   private boolean hasReceived;
   private volatile double heardAtMs;
-  /** The bytes since the network last said that it has room, or −1 after a write to a connection that has ended. */
-  private int unflushed;
-  private boolean isFlushing;
-  private boolean wasLarge;
-  /** Tells a selector that a read or a write may be possible now. */
-  volatile Runnable onChange = () -> {};
+  private final SendBuffer buffer;
+  private boolean hasWrittenAfterEnd;
 
   private Connection(int id, State state) {
     this.id = id;
     this.state = state;
+    buffer = new SendBuffer(id);
     OPEN.put(id, this);
   }
 
@@ -78,9 +71,7 @@ final class Connection implements Closeable {
       return;
     }
     Connection connection = OPEN.get(id);
-    if (connection == null) return;
-    connection.on(words);
-    connection.onChange.run();
+    if (connection != null) connection.on(words);
   }
 
   private synchronized void on(String[] words) {
@@ -103,7 +94,7 @@ final class Connection implements Closeable {
         receive(Base64.getDecoder().decode(words[2]));
         break;
       case "writable":
-        isFlushing = false;
+        buffer.onWritable();
         break;
       case "partOfPacket":
         break;
@@ -114,7 +105,7 @@ final class Connection implements Closeable {
   }
 
   /** Returns how many of these bytes pass at once: all of them, or at least one. */
-  static int drawPart(int length) {
+  private static int drawPart(int length) {
     return length > 1 && CHANCE.nextInt(PACKETS_PER_SPLIT) == 0 ? 1 + CHANCE.nextInt(length - 1) : length;
   }
 
@@ -129,42 +120,26 @@ final class Connection implements Closeable {
     else received.addAll(List.of(Arrays.copyOf(packet, count), GAP, Arrays.copyOfRange(packet, count, packet.length)));
   }
 
-  /** Returns whether the reader was at a gap. The rest of the packet has arrived afterwards. */
-  private boolean passGap() {
-    return received.peek() == GAP && received.remove(GAP);
+  /** If the reader is at a gap, the rest of the packet has arrived afterwards. */
+  private void passGap() {
+    if (received.peek() == GAP) received.remove();
   }
 
-  /** Whether a read that does not block gets nothing. */
-  synchronized boolean wouldWait() {
-    return passGap() || (received.isEmpty() && state == State.OPEN);
-  }
-
-  synchronized boolean isReadable() {
+  private boolean isReadable() {
     passGap();
     return !received.isEmpty() || state != State.OPEN;
   }
 
-  synchronized boolean isFull() {
-    return isFlushing && state == State.OPEN;
-  }
-
-  /** The network decides when an attempt has taken too long. With a timeout of 0, only that of the kernel counts. */
-  synchronized void connect(String address, String channel, int timeoutMs) throws IOException {
-    beginConnect(address, channel, timeoutMs);
-    finishConnect(timeoutMs);
-  }
-
-  void beginConnect(String address, String channel, int timeoutMs) {
+  /** With a timeout of 0, only that of the kernel counts. */
+  static void reportAttempt(int id, String address, String channel, int timeoutMs) {
     int limitMs = timeoutMs > 0 ? timeoutMs : KERNEL_TIMEOUT_MS;
     Link.report("connect: id, address, channel, timeoutMs", id, address, channel, limitMs);
   }
 
-  boolean isConnecting() {
-    return state == State.CONNECTING;
-  }
-
-  synchronized void finishConnect(int timeoutMs) throws IOException {
-    while (isConnecting()) Clock.await(this, 0);
+  /** The network decides when an attempt has taken too long. */
+  synchronized void connect(String address, String channel, int timeoutMs) throws IOException {
+    reportAttempt(id, address, channel, timeoutMs);
+    while (state == State.CONNECTING) Clock.await(this, 0);
     if (state == State.CLOSED) throw new SocketException("Socket closed");
     if (state != State.REFUSED && state != State.TIMED_OUT) return;
     boolean isRefused = state == State.REFUSED;
@@ -224,24 +199,16 @@ final class Connection implements Closeable {
     awaitRoom();
     if (state == State.CLOSED) throw new SocketException("Socket closed");
     if (state == State.RESET) throw new SocketException("Connection reset by peer");
-    if (unflushed < 0) throw new SocketException("Broken pipe");
-    unflushed = state == State.OPEN ? unflushed + length : -1;
-    if (state == State.OPEN) Link.report("send: id, bytes", id, Arrays.copyOfRange(bytes, offset, offset + length));
-    // The network gets a large packet, such as a snapshot, only with its last byte, which any write may have.
-    boolean mayEndLargePacket = wasLarge && state == State.OPEN;
-    wasLarge = length >= SEND_BUFFER / 4;
-    if (unflushed < SEND_BUFFER && !mayEndLargePacket) return;
-    unflushed = 0;
-    isFlushing = true;
-    Link.report("flush: id", id);
+    if (hasWrittenAfterEnd) throw new SocketException("Broken pipe");
+    if (state == State.OPEN) buffer.send(Arrays.copyOfRange(bytes, offset, offset + length));
+    else hasWrittenAfterEnd = true;
   }
 
   synchronized void awaitRoom() {
-    while (isFull()) Clock.await(this, 0);
+    while (buffer.isFull() && state == State.OPEN) Clock.await(this, 0);
   }
 
-  @Override
-  public synchronized void close() {
+  synchronized void close() {
     if (OPEN.remove(id) == null) return;
     state = State.CLOSED;
     Link.report("close: id", id);

@@ -28,6 +28,7 @@ final class Link {
 
   /** In lockstep, ServerProcess collects the reports, and passes the commands on. */
   static Consumer<String> reports = Link::print;
+  static Sockets sockets = Connection::obey;
 
   private static final OutputStream OUTPUT = Clock.IS_VIRTUAL ? null : new FileOutputStream(FileDescriptor.out);
   private static final AtomicInteger QUESTIONS = new AtomicInteger();
@@ -40,6 +41,10 @@ final class Link {
   private static final long AWAKE_NANOS = 2_000_000;
   private static final ThreadLocal<Long> AWAKE_AT = ThreadLocal.withInitial(() -> System.nanoTime() - AWAKE_NANOS);
   private static volatile boolean isSlow;
+
+  interface Sockets {
+    void obey(String[] words) throws IOException;
+  }
 
   private Link() {}
 
@@ -128,7 +133,7 @@ final class Link {
         DiskFile.refusesData = Boolean.parseBoolean(words[1]);
         break;
       default:
-        Connection.obey(words);
+        sockets.obey(words);
     }
   }
 

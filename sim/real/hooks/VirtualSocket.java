@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Every Socket and ServerSocket of the JVM is a part of the simulated network. So the servers keep the hosts and ports
- * of their zoo.cfg, and cannot reach or occupy the real ones.
+ * In real time, every Socket and ServerSocket of the JVM is a part of the simulated network. So the servers keep the
+ * hosts and ports of their zoo.cfg, and cannot reach or occupy the real ones. Lockstep shares the static methods.
  */
 final class VirtualSocket extends SocketImpl {
 
@@ -27,7 +27,7 @@ final class VirtualSocket extends SocketImpl {
   private static final Map<InetSocketAddress, String> ADDRESSES = new HashMap<>();
 
   private final Map<Integer, Object> options = new ConcurrentHashMap<>(Map.of(SO_TIMEOUT, 0, SO_LINGER, -1));
-  private final Backlog<Connection> backlog = new Backlog<>();
+  private final Backlog backlog = new Backlog();
   private volatile Connection connection;
   private volatile String listensTo;
 
@@ -67,7 +67,7 @@ final class VirtualSocket extends SocketImpl {
   }
 
   /** An accepted socket knows the address of its peer, but not the name. */
-  private static InetAddress addressOf(String host) throws IOException {
+  static InetAddress addressOf(String host) throws IOException {
     for (Map.Entry<InetSocketAddress, String> known : ADDRESSES.entrySet())
       if (known.getValue().startsWith(host + ":")) {
         return InetAddress.getByAddress(known.getKey().getAddress().getAddress());
@@ -76,15 +76,19 @@ final class VirtualSocket extends SocketImpl {
   }
 
   /** The port from which an accepted connection comes. */
-  static int portOf(Connection connection) {
-    return FIRST_EPHEMERAL_PORT + (-connection.id % FIRST_EPHEMERAL_PORT);
+  static int portOf(int id) {
+    return FIRST_EPHEMERAL_PORT + (-id % FIRST_EPHEMERAL_PORT);
   }
 
   /** QuorumCnxManager has all election connections. */
-  private static String channelOfCaller() {
+  static String channelOfCaller() {
+    return isCalledBy("QuorumCnxManager") ? "election" : "quorum";
+  }
+
+  static boolean isCalledBy(String type) {
     for (StackTraceElement frame : new Throwable().getStackTrace())
-      if (frame.getClassName().contains("QuorumCnxManager")) return "election";
-    return "quorum";
+      if (frame.getClassName().contains(type)) return true;
+    return false;
   }
 
   @Override
@@ -127,7 +131,7 @@ final class VirtualSocket extends SocketImpl {
     accepted.connection = backlog.take((Integer) options.get(SO_TIMEOUT));
     if (accepted.connection == null) throw new SocketException("Socket closed");
     accepted.address = addressOf(accepted.connection.peerHost);
-    accepted.port = portOf(accepted.connection);
+    accepted.port = portOf(accepted.connection.id);
     accepted.localport = localport;
   }
 

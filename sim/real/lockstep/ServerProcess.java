@@ -2,12 +2,10 @@ package zabsim;
 
 import java.io.FileOutputStream;
 import java.io.PrintStream;
-import java.net.SocketImpl;
-import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.stream.Stream;
 import zabsim.scheduler.Machine;
+import zabsim.scheduler.Tcp;
 import zabsim.scheduler.ThreadState;
 
 /** Runs ServerHooks.main in a Machine instead of a JVM of its own. */
@@ -18,12 +16,10 @@ public final class ServerProcess implements Machine.Listener {
   public static void main(String[] arguments) throws Throwable {
     Machine machine = Machine.current();
     machine.listener = new ServerProcess();
-    machine.substitutes.put(SocketImpl.class, VirtualSocket::new);
-    machine.substitutes.put(Selector.class, VirtualSelector::new);
-    machine.substitutes.put(ServerSocketChannel.class, VirtualChannel.Port::new);
+    machine.tcp = new Tcp(System.getProperty("zabsim.name"), System.getProperty("zabsim.hosts").split(","));
+    ServerWire.install(machine.tcp);
     Link.reports = machine.reports::append;
     Log.onException = machine::onException;
-    ClientHooks.virtualPort = VirtualChannel.Port::onConnection;
     String log = System.getProperty("zabsim.log");
     Log.file = log.isEmpty() ? null : new PrintStream(new FileOutputStream(log, true));
     Link.daemon("commands", () -> obey(machine));

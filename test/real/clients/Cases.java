@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.apache.zookeeper.*;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MarkerFactory;
@@ -70,6 +71,13 @@ class Script {
         case "sleep" -> Thread.sleep(1000);
         case "within" -> Sim.within(Duration.ofSeconds(2), "s");
         case "report" -> Sim.report("s", List.of(1, "ä"));
+        case "somebody" -> Sim.somebodyWithin(Duration.ofSeconds(2), "s");
+        case "heartbeat" -> Cases.start("heartbeat", () -> {
+          for (; ; Thread.sleep(100)) zk.exists("/", false);
+        });
+        case "block" -> zk.sync("/", (code, path, context) -> new Semaphore(0).acquireUninterruptibly(), null); // blocks
+        case "mismatch" -> LoggerFactory.getLogger("library").error("in a watcher", new NoSuchMethodError("gone"));
+        case "optional" -> LoggerFactory.getLogger("library").warn("no codec", new NoClassDefFoundError("gone"));
         case "watch" -> zk.exists("/ready", true); // watches
         case "config" -> zk.getConfig(true, null);
         case "hang" -> new CountDownLatch(1).await(); // hangs
@@ -85,6 +93,54 @@ class Script {
       Thread.sleep(300);
       lock(zk);
     }
+  }
+}
+
+/** It has no session. Its numbers differ only in bits that a double lacks. */
+class Values {
+
+  public static void main(String[] args) {
+    Sim.once("sent", args[0].equals("array") ? new int[0] : Long.MAX_VALUE - Long.parseLong(args[0]));
+  }
+}
+
+/** It knows neither Zabsim nor ZooKeeper. */
+class Peer {
+
+  public static void main(String[] args) throws Exception {
+    if (args[0].equals("listen")) new ServerSocket(9092).accept().getInputStream().read();
+    Thread.sleep(500);
+    if (args[0].equals("connect")) new Socket("a", 9092).getOutputStream().write(1);
+  }
+}
+
+/** The JDK probes this loader for a class, or a task fails for the lack of one. */
+class Probing extends ClassLoader {
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    throw new ClassNotFoundException(name);
+  }
+
+  public static void main(String[] args) {
+    if (args[0].equals("loader")) Class.forName(new Probing().getUnnamedModule(), "Optional");
+    else Cases.start("task", Task::load);
+  }
+
+  static class Task {
+
+    static Object load() throws ClassNotFoundException {
+      return new Probing().loadClass("Needed");
+    }
+  }
+}
+
+class Misdirected {
+
+  public static void main(String[] args) throws Exception {
+    new ZooKeeper("localhost:2181", 40_000, event -> {});
+    Sim.report("started");
+    Thread.sleep(60_000);
   }
 }
 
@@ -137,7 +193,6 @@ class Surroundings {
   public static void main(String[] args) throws Exception {
     Cases.connect().exists("/", false);
     switch (args[0]) {
-      case "database" -> new Socket("localhost", 5432);
       case "ruok" -> new Socket("zk1", 2181).getOutputStream().write("ruok".getBytes());
       case "port" -> new ServerSocket(8080).accept();
       case "file" -> Files.createFile(Path.of("left-over"));

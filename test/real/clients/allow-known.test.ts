@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { DEFECTS } from '../../../sim/real/clients/curator/defects.ts';
+import { DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
 import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 

@@ -25,4 +25,4 @@ export const JUNIT = ['junit-jupiter-api', 'junit-platform-commons', 'opentest4j
   .map((name) => `/usr/share/java/${name}.jar`)
   .join(':');
 
-export const SIM_SOURCE = 'sim/real/clients/Sim.java';
+export const SIM_SOURCE = 'sim/java-clients/Sim.java';

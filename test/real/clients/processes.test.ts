@@ -3,10 +3,11 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
+import { clientsWithLostSession } from '../../../reports/text/result-text.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { clientClasses } from '../../../sim/real/clients/client-classes.ts';
-import { ClientHost } from '../../../sim/real/clients/client-host.ts';
+import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
@@ -105,15 +106,42 @@ describe('a Java process', () => {
     expect(expectations.map(({ met, notTested }) => notTested ?? met)).toEqual([false, true]);
   });
 
-  it('is not tested if it never has a session', () => {
-    expect(partOf(run(['Logging, args: [0]']), 'the code of a')).toMatchObject({ outcome: 'notTested' });
+  it.each([
+    ['Logging, args: [0]', /^it had no connection .* java.lang.Exception: why$/],
+    ['Peer, args: [listen]', /^it had no connection/],
+    ['Misdirected', /^it never had a session; its log has java.net.ConnectException/],
+  ])('%s is not tested, with the cause', (client, why) => {
+    expect(partOf(run([client]), 'the code of a')).toMatchObject({
+      outcome: 'notTested',
+      why: expect.stringMatching(why) as string,
+    });
   });
+
+  it('has an address named that the run does not have', () => {
+    expect(run(['Misdirected']).unreachable).toContainEqual(
+      expect.objectContaining({ client: 'a', address: 'localhost:2181' }),
+    );
+  });
+
+  it('needs no session if it works with another process', () => {
+    expect(run(['Peer, args: [listen]', 'Peer, args: [connect]']).outcome).toBe('held');
+  });
+
+  it.each([
+    ['watch', '', 0],
+    ['watch, hang', '{ at: 2500ms, crash: a }', 1],
+  ])(
+    'that runs %s with the faults [%s] leaves a session, of which %i count as lost',
+    (calls, fault, lost) => {
+      const result = run([`Script, args: [${calls}]`], `timeline: [${fault}]`);
+      expect([result.sessionsExpired, clientsWithLostSession(result)]).toEqual([1, lost]);
+    },
+  );
 
   it.each([
     ['com.acme.Nobody', 'the class com.acme.Nobody is missing; add its jar or folder to the class path'],
     ['Cases', 'Cases has no method `public static void main(String[] args)`'],
     ['Surroundings, args: [library]', 'the class Deleted is missing'],
-    ['Surroundings, args: [database]', 'it connects to localhost:5432, but a run has only its servers'],
     ['Surroundings, args: [ruok]', 'it sends the command ruok'],
   ])('%s gets no verdict, but a reason', (client, reason) => {
     expect(() => run([client])).toThrow(`the Java client a cannot run: ${reason}`);
@@ -162,6 +190,22 @@ describe('Sim', () => {
     const client = `Script, args: [lock, enterWithOverlap, ${work}, leave]`;
     const more = `timeline: [{ when: { event: entered }, after: ${after}, expire: that process }]`;
     expect(partOf(run([client, client], more), 'mutual-exclusion')).toMatchObject({ outcome });
+  });
+
+  it.each([
+    ['Values, args: [1]', 'Values, args: [2]', undefined],
+    ['Values, args: [1]', 'Values, args: [1]', '`sent` happened twice for 9223372036854775806'],
+    [
+      'Values, args: [1]',
+      'Values, args: [array]',
+      'Sim.once compares texts, but int[] has no toString; pass an id instead',
+    ],
+    ['Script, args: [somebody]', 'Script, args: [sleep, report]', undefined],
+    ['Script, args: [somebody]', 'Script, args: [hang]', 'nobody reached `s` within 2.000 s'],
+  ])('judges %s and %s together, also in a recording: %s', (a, b, message) => {
+    const plan = host.attach(planOf(scenario([a, b])));
+    for (const one of [plan, planOf(writeScenario(host.record(plan, '1')))])
+      expect(runSimulation(one, '1').promises.find(({ kept }) => !kept)?.message).toBe(message);
   });
 
   it('gives no ✔ to a section that nobody reaches', () => {
@@ -243,6 +287,13 @@ describe('what the code throws', () => {
     expect([result.outcome, waits]).toMatchObject([outcome, [{ outcome }]]);
   });
 
+  it.each([
+    ['loader', 0],
+    ['task', 1],
+  ])('is named, if a missing class ends only a %s, %i times', (where, times) => {
+    expect(run([`Probing, args: [${where}]`]).swallowed ?? []).toHaveLength(times);
+  });
+
   it('is not named a second time if it has ended the process', () => {
     const { outcome, swallowed } = throwing('exception', 'main');
     expect([outcome, swallowed]).toEqual(['failed', undefined]);
@@ -292,6 +343,31 @@ describe('the evidence', () => {
       'waits to lock a String, which right holds',
       'waits to lock a String, which left holds',
     ]);
+  });
+
+  it.each([
+    ['heartbeat, within', /^a has waited .* another answer to exists \/ /],
+    ['heartbeat, within, sleep, report, within', /^$/],
+    ['watch, within, sleep, report, within', /^$/],
+    ['within, block', new RegExp(`^the thread "main-EventThread" of a waits .*${lineOf('blocks')}`)],
+    ['within, block, mismatch', /^before that, a library logged java.lang.NoSuchMethodError: gone/],
+    ['within, optional', /^$/],
+  ])('of a deadline that is missed after %s begins with the clue %s', (calls, clue) => {
+    const missed = run([`Script, args: [${calls}, hang]`]).promises.find(({ kept }) => !kept);
+    expect(missed?.evidence?.slice(2).join()).toMatch(clue);
+  });
+
+  it.each([
+    ['sleep, watch', true],
+    ['within, sleep, report, watch', false],
+  ])('of a missed deadline has the wait of another client that runs %s: %s', (calls, isNamed) => {
+    const missed = run([HANGS, `Script, args: [${calls}, hang]`]).promises.find(({ kept }) => !kept);
+    expect(missed?.evidence?.join().includes('b has waited')).toBe(isNamed);
+  });
+
+  it('of a process without a request has no znodes of others', () => {
+    const { promises } = run(['Script, args: [lock, hang]', 'Peer, args: [connect]']);
+    expect(promises.find(({ kept }) => !kept)?.story).toMatchObject({ paths: [], clues: [] });
   });
 
   it('changes nothing in the run', () => {

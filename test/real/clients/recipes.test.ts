@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import type { JavaMain } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { clientClasses } from '../../../sim/real/clients/client-classes.ts';
-import { ClientHost } from '../../../sim/real/clients/client-host.ts';
-import { type DefectId, DEFECTS } from '../../../sim/real/clients/curator/defects.ts';
+import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
+import { type DefectId, DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
@@ -141,7 +141,7 @@ interface Case {
   readonly lookalike: Edit;
 }
 
-const CASES: Readonly<Record<DefectId, Case>> = {
+const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
   'curator/null-path': {
     check: THROWS,
     workaround: program('CarefulLock Mutex'),
@@ -213,7 +213,7 @@ const OTHER_NAMES: readonly Edit[] = [
   [/"(turn|work|round|takes part|registered once)"/g, '"the $1 of billing"'],
 ];
 
-describe.each(Object.keys(CASES) as DefectId[])('the defect %s', (id) => {
+describe.each(Object.keys(CASES) as (keyof typeof CASES)[])('the defect %s', (id) => {
   const { check, workaround, lookalike } = CASES[id];
   const plan = scenarioOf(id);
   const { main } = defined(plan.clients[0]?.java, 'a program');

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
-import { withJavaClients } from '../../../scenarios/apps/real/java-clients.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import type { JavaClients } from '../../../sim/plan/java-clients.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
@@ -179,6 +179,11 @@ describe.each(BUGS)('the program for $issue', (bug) => {
     expect(result.promises.filter(isBroken).map(({ name }) => name)).toEqual([bug.breaks]);
     for (const sign of bug.signs) expect(evidenceOf(result)).toMatch(sign);
     expect(result.expectations.filter(({ met }) => !met)).toEqual([]);
+  });
+
+  it('is named only if it is CURATOR-696', () => {
+    const named = onOld(bug).promises.find(isBroken)?.libraryDefect?.id;
+    expect(named).toBe(bug.issue === 'CURATOR-696' ? bug.issue : undefined);
   });
 
   it('holds on Curator 5.9.0, with the same faults and seed', () => {

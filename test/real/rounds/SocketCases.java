@@ -1,8 +1,5 @@
 package zabsim;
 
-import static java.nio.channels.SelectionKey.OP_READ;
-import static java.nio.channels.SelectionKey.OP_WRITE;
-
 import java.io.*;
 import java.net.*;
 import java.nio.ByteBuffer;
@@ -10,7 +7,7 @@ import java.nio.channels.*;
 import java.util.*;
 import java.util.concurrent.*;
 
-/** Prints what each case gives. The argument `kernel` means real sockets on loopback, and `virtual` those of Zabsim. */
+/** Prints what each case gives. The argument `kernel` means real sockets on loopback, and `virtual` VirtualSocket. */
 final class SocketCases {
 
   private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -18,7 +15,6 @@ final class SocketCases {
   private static final int PACKETS = 2000;
   private static final byte[] PACKET = { 1, 2, 3, 4, 5, 6, 7, 8 };
 
-  private static final List<String> REPORTS = Collections.synchronizedList(new ArrayList<>());
   private static boolean isVirtual;
   private static int lastId;
   /** The commands with which the network answers an attempt to connect. */
@@ -26,9 +22,9 @@ final class SocketCases {
 
   /** The other end of a connection: a real socket, or the commands that sockets.ts sends for one. */
   private record Peer(Socket real, int id) {
-    static Peer to(ServerSocket port, String channel) throws IOException {
+    static Peer to(ServerSocket port) throws IOException {
       if (!isVirtual) return new Peer(new Socket(ANY_PORT.getAddress(), port.getLocalPort()), 0);
-      Link.obey("accept " + --lastId + " " + channel + " peer");
+      Link.obey("accept " + --lastId + " quorum peer");
       return new Peer(null, lastId);
     }
 
@@ -44,19 +40,9 @@ final class SocketCases {
         real.close();
       }
     }
-
-    boolean isDropped() throws IOException {
-      try {
-        return isVirtual
-          ? REPORTS.contains("{\"type\":\"close\",\"id\":" + id + "}")
-          : real.getInputStream().read() < 0;
-      } catch (SocketException reset) {
-        return true;
-      }
-    }
   }
 
-  private record Pair<End>(Peer peer, End end) {}
+  private record Pair(Peer peer, Socket end) {}
 
   public static void main(String[] words) throws Exception {
     // A case that waits for ever must fail, and the test cannot interrupt this program.
@@ -64,21 +50,16 @@ final class SocketCases {
     isVirtual = words[0].equals("virtual");
     if (isVirtual) {
       VirtualSocket.install();
-      ClientHooks.virtualPort = VirtualChannel.Port::onConnection;
       Link.reports = SocketCases::onReport;
     }
     for (String how : List.of("closed", "reset")) ends(how);
     ports();
-    clientPorts();
-    selections();
     if (!isVirtual) return;
     attempts();
     partialReads();
-    partialWrites();
   }
 
   private static void onReport(String line) {
-    REPORTS.add(line.trim());
     if (line.contains("\"flush\"")) Link.obey("writable " + field(line, "id"));
     if (line.contains("\"connect\"")) for (String answer : answers) Link.obey(answer + " " + field(line, "id"));
   }
@@ -103,19 +84,9 @@ final class SocketCases {
     return new ServerSocket(0, 0, ANY_PORT.getAddress());
   }
 
-  private static ServerSocketChannel clientPort() throws IOException {
-    return (isVirtual ? new VirtualChannel.Port() : ServerSocketChannel.open()).bind(ANY_PORT);
-  }
-
-  private static Pair<Socket> socket() throws IOException {
+  private static Pair socket() throws IOException {
     try (ServerSocket port = port()) {
-      return new Pair<>(Peer.to(port, "quorum"), port.accept());
-    }
-  }
-
-  private static Pair<SocketChannel> channel(boolean blocks) throws IOException {
-    try (ServerSocketChannel port = clientPort()) {
-      return new Pair<>(Peer.to(port.socket(), "client"), (SocketChannel) port.accept().configureBlocking(blocks));
+      return new Pair(Peer.to(port), port.accept());
     }
   }
 
@@ -127,17 +98,12 @@ final class SocketCases {
   }
 
   private static void ends(String how) throws IOException {
-    Pair<Socket> socket = socket();
-    Pair<SocketChannel> channel = channel(true);
-    for (Peer peer : List.of(socket.peer, channel.peer)) {
-      peer.send(new byte[] { 7 });
-      peer.end(how);
-    }
+    Pair socket = socket();
+    socket.peer.send(new byte[] { 7 });
+    socket.peer.end(how);
     InputStream in = socket.end.getInputStream();
     WritableByteChannel out = Channels.newChannel(socket.end.getOutputStream());
     print("stream " + how, in::read, in::read, in::read, () -> out.write(ByteBuffer.wrap(PACKET)));
-    Callable<?> read = () -> channel.end.read(ByteBuffer.allocate(8));
-    print("channel " + how, read, read, read);
   }
 
   private static void ports() throws Exception {
@@ -153,30 +119,6 @@ final class SocketCases {
     print("closed port", waiting::get, () -> connect(port.getLocalPort(), 0));
   }
 
-  private static void clientPorts() throws IOException {
-    ServerSocketChannel port = clientPort();
-    port.configureBlocking(false);
-    print("idle client port", port::accept);
-    Peer waiting = Peer.to(port.socket(), "client");
-    REPORTS.clear();
-    port.socket().close();
-    print("closed client port", port::accept, waiting::isDropped);
-    if (isVirtual) print("late client", REPORTS::getFirst, Peer.to(port.socket(), "client")::isDropped);
-  }
-
-  private static void selections() throws IOException {
-    Pair<SocketChannel> channel = channel(false);
-    Selector selector = isVirtual ? new VirtualSelector() : Selector.open();
-    SelectionKey key = channel.end.register(selector, OP_READ);
-    print("select nothing", selector::selectNow, () -> selector.select(1), () -> selector.select(-1));
-    channel.peer.send(PACKET);
-    print("select again", selector::select, selector::select, selector::selectNow, selector.selectedKeys()::size);
-    key.interestOps(OP_WRITE);
-    print("select a further operation", selector::select, key::readyOps);
-    selector.selectedKeys().clear();
-    print("select a removed key", selector::select, key::readyOps);
-  }
-
   private static void attempts() {
     answers = List.of("timedOut");
     print("silent port", () -> connect(1, 5000), () -> connect(1, 0));
@@ -185,14 +127,12 @@ final class SocketCases {
   }
 
   private static void partialReads() throws IOException {
-    Pair<Socket> socket = socket();
+    Pair socket = socket();
     InputStream buffered = new BufferedInputStream(socket.end.getInputStream());
     print("buffered reads", () -> readsOf(socket.peer, Channels.newChannel(buffered)));
-    Pair<SocketChannel> channel = channel(false);
-    print("channel reads", () -> readsOf(channel.peer, channel.end));
     Set<Integer> counts = new TreeSet<>();
     for (int count = 0; count < PACKETS; count++) {
-      Pair<Socket> fresh = socket();
+      Pair fresh = socket();
       fresh.peer.send(PACKET);
       counts.add(fresh.end.getInputStream().read(new byte[PACKET.length]));
     }
@@ -211,24 +151,5 @@ final class SocketCases {
       numbers.add(reads);
     }
     return numbers;
-  }
-
-  private static void partialWrites() {
-    print("blocking writes", () -> writesOf(channel(true).end));
-    print("other writes", () -> writesOf(channel(false).end));
-  }
-
-  private static Set<String> writesOf(SocketChannel end) throws IOException {
-    Set<String> kinds = new TreeSet<>();
-    for (int count = 0; count < PACKETS; count++) {
-      REPORTS.clear();
-      int written = (int) end.write(new ByteBuffer[] { ByteBuffer.wrap(PACKET, 0, 4), ByteBuffer.wrap(PACKET, 4, 4) });
-      ByteArrayOutputStream sent = new ByteArrayOutputStream();
-      for (String line : REPORTS)
-        if (line.contains("bytes")) sent.write(Base64.getDecoder().decode(field(line, "bytes")));
-      if (!Arrays.equals(sent.toByteArray(), Arrays.copyOf(PACKET, written))) throw new StreamCorruptedException();
-      kinds.add(written < PACKET.length ? "partial" : "whole");
-    }
-    return kinds;
   }
 }

@@ -49,7 +49,7 @@ describe('the changed lines of a build', () => {
     const now = await programOf(2);
     const found = await changesBetween([now, await programOf(1)], jdk);
     const jvm = new SealedJvm(jdk.options, [{ ...now, folder: found.folder }], newFolder());
-    jvm.beginRun('');
+    jvm.beginRun();
     jvm.start(0, 0, ['Main']);
     [lines, answer] = [found.lines, jvm.turn(0, [0, 0, 1, 0])];
     jvm.close();

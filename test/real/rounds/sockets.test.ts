@@ -1,28 +1,23 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { Cache } from '../../../sim/jvm/cache.ts';
+import { compileFor, prepareJdk, prepareProgram } from '../../../sim/jvm/prepare.ts';
+import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
+import { javaSources } from '../../../sim/real/installation.ts';
 import { explained } from '../../../sim/real/errors.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { DEBIANS_JAR, runJdk } from './java-25.ts';
+import { DEBIANS_JAR, JAVA_25, runJdk } from './java-25.ts';
 import { withHost } from './shared-host.ts';
 
-const SOURCES = [
-  ...readdirSync('sim/real/hooks').map((name) => join('sim/real/hooks', name)),
-  'sim/real/lockstep/VirtualChannel.java',
-  'sim/real/lockstep/VirtualSelector.java',
-  'test/real/rounds/SocketCases.java',
-].filter((file) => file.endsWith('.java'));
-
-describe('the sockets of a real server', () => {
+describe('the sockets of a real server in real time', () => {
   let kernel: readonly string[];
   let virtual: readonly string[];
   beforeAll(() => {
     const classes = newFolder();
-    runJdk('javac', '-d', classes, ...SOURCES);
+    runJdk('javac', '-d', classes, ...javaSources('hooks'), 'test/real/rounds/SocketCases.java');
     const linesOf = (sockets: string): readonly string[] =>
       runJdk('java', '-Dzabsim.lockstep=true', '-cp', classes, 'zabsim.SocketCases', sockets).split('\n');
     [kernel, virtual] = [linesOf('kernel'), linesOf('virtual')];
@@ -30,33 +25,57 @@ describe('the sockets of a real server', () => {
 
   it.each([
     ['end a stream at a close, and take one more write', 'stream closed: 7 -1 -1 8'],
-    ['end a channel at a close', 'channel closed: 1 -1 -1'],
     ['throw in a stream after a reset', 'stream reset: 7 SocketException SocketException SocketException'],
-    ['throw in a channel after a reset', 'channel reset: 1 SocketException SocketException'],
     ['end an accept at its timeout', 'accept with a timeout: SocketTimeoutException true'],
     ['end an accept at a close, and refuse then', 'closed port: SocketException ConnectException'],
-    ['do not wait in an accept that does not block', 'idle client port: null'],
-    ['drop the clients that wait at a closed port', 'closed client port: ClosedChannelException true'],
-    ['select nothing if nothing is ready', 'select nothing: 0 0 IllegalArgumentException'],
-    ['neither count a selected key again nor wait', 'select again: 1 0 0 1'],
-    ['count a key that is ready for more', 'select a further operation: 1 5'],
-    ['count a key anew after its removal', 'select a removed key: 1 4'],
   ])('%s, as those of the kernel do', (_, line) => {
     expect(kernel).toContain(line);
     expect(virtual).toContain(line);
   });
 
   it.each([
-    ['report a closed client port, and drop who still arrives', 'late client: {"type":"unlisten"} true'],
     ["tell the caller's timeout from the kernel's", 'silent port: SocketTimeoutException ConnectException'],
     ['connect to a peer that closes at once', 'port that drops: connected'],
     ['split some packets, also behind buffers', 'buffered reads: [1, 2]'],
-    ['give a channel nothing between two parts', 'channel reads: [1, 3]'],
     ['keep the first packet whole', 'first reads: [8]'],
-    ['take all of a write that blocks', 'blocking writes: [whole]'],
-    ['take only the beginning of some other writes', 'other writes: [partial, whole]'],
   ])('%s', (_, line) => {
     expect(virtual).toContain(line);
+  });
+});
+
+describe('the sockets of a real server in lockstep', () => {
+  const lines: string[] = [];
+  beforeAll(async () => {
+    vi.stubEnv('JAVA_HOME', JAVA_25);
+    const jdk = await prepareJdk(new Cache(newFolder()));
+    if (typeof jdk === 'string') throw new Error(jdk);
+    const cases = ['test/real/rounds/WireCases.java', 'test/sim/jvm/programs/Sealed.java'];
+    const classes = await compileFor(jdk, [...javaSources('hooks', 'lockstep'), ...cases]);
+    const jvm = new SealedJvm(jdk.options, [await prepareProgram(jdk, [classes])], newFolder());
+    jvm.beginRun();
+    jvm.start(1, 0, ['-Dzabsim.lockstep=true', 'zabsim.WireCases']);
+    for (let at = 0; at >= 0; at = Number.parseInt(lines.pop() ?? ''))
+      lines.push(...jvm.turn(1, [at, at, at, 0]).split('\n'));
+    jvm.close();
+  });
+
+  it.each([
+    ['split even short writes and packets, with nothing between the parts', 'parts: [1, 2] [0, 1, 2]'],
+    ['keep the first packet whole', 'first reads: [2]'],
+    ['report a close before the next selection', 'registered channel: [{type:close,id:-1}]'],
+    [
+      'report a closed client port, and drop who still arrives',
+      'late client: [{type:unlisten}, {type:close,id:-2}]',
+    ],
+    [
+      'begin a timeout anew for a part of a packet, but not for room',
+      'slow packet: SocketTimeoutException after 1900',
+    ],
+    ['hold a large write until the network has room', 'large write: 16384 after 3000'],
+    ["leave the caller's timeout to the network", 'attempt: SocketTimeoutException after 7000'],
+    ["tell the kernel's timeout from it", 'attempt without a timeout: ConnectException after 7000'],
+  ])('%s', (_, line) => {
+    expect(lines).toContain(line);
   });
 });
 

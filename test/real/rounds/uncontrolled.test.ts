@@ -38,10 +38,9 @@ it('a campaign names an uncontrolled call of its runs once', async () => {
   expect(stdout.split(`java.lang.System.getenv at ${place}`)).toHaveLength(2);
 });
 
-it('a real socket ends the run with status 2', async () => {
-  const { status, stderr } = await withVendor('java.nio.channels.DatagramChannel.open();')('run short.yaml');
-  expect(status).toBe(2);
-  expect(stderr.replace(/\s+/g, ' ')).toContain(
-    `DatagramChannel.open at ${place} would reach a real network`,
-  );
+it('a real socket is refused, and the report names its place', async () => {
+  const statement = 'try { java.nio.channels.DatagramChannel.open(); } catch (java.io.IOException e) {}';
+  const { status, stdout } = await withVendor(statement)('run short.yaml');
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/zk\d could not reach UDP/)]);
+  expect(stdout).toContain(`at ${place}`);
 });

@@ -13,6 +13,8 @@ describe('the words after `zabsim control`', () => {
     ['wait 0x1 5s', 'POST', '/wait', '{"until":{"sessionGone":"0x1"},"within":"5s"}'],
     ['expire 0x1', 'POST', '/sessions/0x1/expire', undefined],
     ['enter alice lock 1s', 'POST', '/enter', '{"client":"alice","section":"lock","overlap":"1s"}'],
+    ['once a id 9007199254740993', 'POST', '/once', '{"client":"a","name":"id","value":"9007199254740993"}'],
+    ['somebodyWithin a 9s up', 'POST', '/somebodyWithin', '{"client":"a","time":"9s","name":"up"}'],
     ['useToken 1 db 0000000017', 'POST', '/useToken', '{"client":"1","resource":"db","token":17}'],
     ['report alice seen [1]', 'POST', '/report', '{"client":"alice","name":"seen","value":[1]}'],
     ['report alice seen bob', 'POST', '/report', '{"client":"alice","name":"seen","value":"bob"}'],

@@ -114,7 +114,7 @@ describe('zabsim init', () => {
   ])('with --java copies Sim.java, and fits the workflow and its advice to %j', async (disk, command) => {
     const { files, stdout } = await zabsim('init --java', disk);
     expect(files.get('src/test/java/zabsim/Sim.java')).toBe(
-      readFileSync('sim/real/clients/Sim.java', 'utf8'),
+      readFileSync('sim/java-clients/Sim.java', 'utf8'),
     );
     expect(files.get('.github/workflows/zabsim-java.yml')).toContain(`- run: ${command}\n`);
     expect(stdout.match(/needs \S+/g)).toEqual(['needs org.apache.curator:curator-recipes']);

@@ -12,8 +12,8 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 /** A page without its fenced blocks. */
 const proseOf = (page: string): string => read(page).replaceAll(/^```[^]*?^```$/gm, '');
 
-it('the manual has at most 26 pages', () => {
-  expect(MANUAL_PAGES.length).toBeLessThanOrEqual(26);
+it('the manual has at most 27 pages', () => {
+  expect(MANUAL_PAGES.length).toBeLessThanOrEqual(27);
 });
 
 /** A fingerprint has 16 digits, and is no commit. A commit of Curator is the source of a recipe. */

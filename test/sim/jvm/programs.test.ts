@@ -49,7 +49,7 @@ afterAll(() => void vi.unstubAllEnvs());
 
 /** What each of two processes of one run says. They take turns, with the same seeds. */
 function run(jvm: SealedJvm, name: string, seed: number): string[] {
-  jvm.beginRun('');
+  jvm.beginRun();
   const processes = [1, 2].map((id) => ({ id, at: 0, said: '' }));
   for (const { id } of processes) jvm.start(id, 0, ['programs.Sealed', ...name.split('.')]);
   for (let turn = 0; processes.some(({ at }) => at >= 0); turn++)
@@ -103,10 +103,11 @@ describe('a process', () => {
     ['threadIds', '1 Thread[#2,Thread-0,5,main]'],
     ['nameOfAPool', 'ForkJoinPool-1-worker-1'],
     ['pidAndMemory', `1 ${2 ** 29}`],
-    ['ownAddress', 'localhost/127.0.0.1 1'],
     ['properties', 'null UTC'],
     ['weakReference', 'kept'],
-    ['beans', 'false'],
+    ['beans', 'true'],
+    ['uptime', '5'],
+    ['threads', '1'],
     ['standardInput', '-1'],
     ['textOfANullPointer', 'null'],
     ['orderOfMethods', '[absent, run, wake]'],
@@ -126,25 +127,14 @@ describe('a process', () => {
 
   it.each([
     ['environment', 'java.lang.System.getenv'],
-    ['uptime', 'java.lang.management.RuntimeMXBean.getUptime'],
-    ['realThreads', 'java.lang.Thread.activeCount'],
+    ['realThreads', 'java.lang.management.ThreadMXBean.getPeakThreadCount'],
     ['collector', 'java.lang.ref.PhantomReference.<init>'],
     ['nativeCode', 'java.lang.System.load'],
-    ['otherClasses', 'java.net.URLClassLoader.<init>'],
     ['process', 'java.lang.ProcessBuilder.start'],
     ['foreignFile', 'the file ../foreign'],
   ])('names the uncontrolled call of %s with its place, and goes on', (name, call) => {
     expect(answerOf(`Surroundings.${name}`)).toMatch(new RegExp(`^${call} ${placeOf(name)}\n\\w+$`));
   });
-
-  it.each(['socket', 'datagram', 'channelOfAProvider', 'asynchronousChannel'])(
-    'is stopped before it opens a real %s',
-    (name) => {
-      expect(() => run(jvms[0], `Surroundings.${name}`, 1)).toThrow(
-        new RegExp(`(java|sun)\\S+ ${placeOf(name)} would reach a real network`),
-      );
-    },
-  );
 });
 
 describe('a class path', () => {
@@ -161,6 +151,16 @@ describe('a class path', () => {
     expect(run(jvm, 'Draws.uuid', 1)).toEqual(first);
     jvm.close();
     expect(fs.readFileSync(file('Draws'))).toEqual(whole);
+  });
+
+  it.each([
+    ['app.properties', true],
+    ['git.properties', false],
+  ])('has another hash after a change of %s: %s', async (name, differs) => {
+    const folder = newFolder({ [name]: 'a=1' });
+    const { hash } = await prepareProgram(jdk, [folder]);
+    fs.writeFileSync(join(folder, name), 'a=22');
+    expect((await prepareProgram(jdk, [folder])).hash !== hash).toBe(differs);
   });
 
   it('has a hash of all its classes, also of those that only a manifest names', async () => {

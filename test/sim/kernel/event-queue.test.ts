@@ -16,6 +16,22 @@ describe('the event queue', () => {
     expect(ran.join('')).toBe('abcdef');
   });
 
+  it('knows how long it is until an entry that is neither cancelled nor left aside', () => {
+    const entries = fc.array(fc.tuple(fc.nat(50), fc.constantFrom('counts', 'aside', 'cancelled')), {
+      size: 'medium',
+    });
+    fc.assert(
+      fc.property(entries, (planned) => {
+        const queue = new EventQueue();
+        const all = planned.map(([at]) => queue.schedule(at, () => undefined));
+        const those = (kind: string): Scheduled[] => all.filter((_, index) => planned[index]?.[1] === kind);
+        for (const entry of those('cancelled')) queue.cancel(entry);
+        expect(queue.quietTime(those('aside'))).toBe(Math.min(...those('counts').map(({ at }) => at)));
+      }),
+      { seed: 1 },
+    );
+  });
+
   it('makes work fast without letting it overtake work that is owed already, and leaves timers alone', () => {
     const queue = new EventQueue();
     const ran: string[] = [];

@@ -106,3 +106,18 @@ it('a single run gets a witness only from a control that has failed', () => {
   expect(outcome).toBe('held');
   expect(promises).toEqual([other, { ...promise, witness: expect.stringContaining('kept out') as unknown }]);
 });
+
+it.each<[Name, Name[], RegExp]>([
+  ['alone', ['failed'], /^each name got one value; it failed, as it should/],
+  ['alone', ['held'], /^notTested$/],
+  ['held', ['held', 'failed'], /^two entered; it failed, as it should/],
+  ['held', ['empty', 'held'], /no test of a lock$/],
+  ['held', ['empty', 'alone'], /^two entered$/],
+])('only-once that is %s, with the controls %j, gives %s', (name, controls, text) => {
+  const once = (like: Name): PartOutcome => ({ ...PARTS[like], name: 'only-once' });
+  const [judged] = withControls(
+    [once(name)],
+    controls.map((like) => [PARTS.failed, once(like)]),
+  );
+  expect(judged?.witness ?? judged?.outcome).toMatch(text);
+});

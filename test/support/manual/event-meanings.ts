@@ -7,6 +7,7 @@ const EMITTERS = {
   client: 'a client',
   process: 'a server or a client',
   code: 'a client that runs your code',
+  java: 'a Java client',
   simulator: 'the simulator, so it has no `on`',
 } as const;
 
@@ -20,6 +21,7 @@ type Meaning<Type extends TraceEventType> = readonly [Emitter, string, FieldMean
 
 /** The meanings of fields that are the same in all events that do not describe them. */
 export const COMMON_FIELDS: Readonly<Record<string, string>> = {
+  port: 'the port that the connection was opened to',
   round: 'the election round',
   epoch: 'the epoch of the leader',
   peerEpoch: "the candidate's epoch",
@@ -188,6 +190,18 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   ],
   delivered: ['process', 'A packet has arrived.', { from: 'the sender', packet: 'the type of the packet' }],
   connected: ['process', 'A TCP connection is open. Both ends emit this event.', { to: 'the other end' }],
+  streamOpened: ['java', 'The process has connected to another Java process.', { to: 'the other process' }],
+  streamFailed: ['java', 'An attempt to connect to another process has failed.', { to: 'the other process' }],
+  streamEnded: [
+    'java',
+    'The other process has closed a connection, or it broke.',
+    { from: 'the other process', reset: 'whether it broke' },
+  ],
+  bytesSent: [
+    'java',
+    'The process has written to another Java process.',
+    { to: 'the other process', length: 'the number of bytes', hash: 'their checksum' },
+  ],
   connectFailed: ['process', 'An attempt to connect has failed.', { address: 'the host and port' }],
   disconnected: [
     'process',
@@ -265,12 +279,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   tokenUsed: ['code', 'The code uses a fencing token.', { resource: 'the resource', token: 'the token' }],
   reported: [
     'code',
-    'The code calls `report`.',
+    'The code calls `report` or `once`.',
     { name: 'the name of the report', value: 'its value, as JSON' },
   ],
   expected: [
     'code',
-    'The code sets a deadline with `within`.',
+    'The code sets a deadline with `within` or `somebodyWithin`.',
     { name: 'the report or section that is due', withinMs: 'the time, in ms' },
   ],
   waitAllowed: ['code', 'The code calls `mayWait`.', { path: 'the znode' }],

@@ -69,6 +69,9 @@ export const FOR_GUIDES: Expectations = {
     ...['<project', '.check()', 'System.exit', 'Added faults'].map((has) =>
       block('java.md', has, WITH_MAVEN.testedBy),
     ),
+    ...['shop-unfenced.yaml', 'sent twice', 'kafka-acks-1.yaml', 'has lost'].map((has) =>
+      block('services.md', has, 'test/real/clients/services.test.ts'),
+    ),
   ],
   longPages: ['README.md', `${MANUAL}/getting-started.md`],
 };

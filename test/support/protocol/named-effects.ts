@@ -27,6 +27,8 @@ function named({ kind, subject, detail }: Exclude<Recorded, { kind: 'note' }>) {
     case 'flush':
     case 'close':
       return { kind, connection: subject };
+    case 'useStream':
+      return { kind, action: subject };
     case 'setTimer':
       return { kind, timer: subject, delayMs: detail };
     case 'cancelTimer':

@@ -45,9 +45,15 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
   controls: { sources: ['sim/run/controls.ts'], tests: ['test/sim/run/controls.test.ts'] },
   'user-code': {
     sources: sourcesIn('sim/checkers/user-code').filter((path) => !ONLY_WORDS.test(path)),
-    tests: ['mutual-exclusion', 'deadlines', 'code-promises', 'evidence', 'waits', 'code-progresses'].map(
-      (name) => `test/sim/checkers/user-code/${name}.test.ts`,
-    ),
+    tests: [
+      'mutual-exclusion',
+      'deadlines',
+      'only-once',
+      'code-promises',
+      'evidence',
+      'waits',
+      'code-progresses',
+    ].map((name) => `test/sim/checkers/user-code/${name}.test.ts`),
   },
 };
 

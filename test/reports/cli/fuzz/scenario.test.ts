@@ -268,7 +268,7 @@ describe('a campaign around a scenario', () => {
     ['fuzz --calm 1s', '--calm can only be used with a scenario'],
     [`${FUZZ} --profile quick`, '--profile cannot be used with a scenario'],
     [`${FUZZ} --real-time`, '--real-time cannot be used with a scenario'],
-    [`${FUZZ} --allow-known`, 'only be used with --real or --class-path'],
+    [`${FUZZ} --allow-known`, 'only be used with --real, --class-path or --maven'],
     [`${FUZZ} --calm 12s`, 'leaves no time for faults'],
     ['fuzz --one-at-a-time', '--one-at-a-time can only be used with a scenario'],
     ['fuzz code.yaml', 'code.yaml is a recording'],

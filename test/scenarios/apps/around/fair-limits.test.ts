@@ -59,6 +59,11 @@ describe('a missed limit on outages', () => {
     ['the quorum was gone in another outage', [MAJORITY, FAILOVER], SLOW],
     ['the quorum was gone for a moment of it', [FAILOVER, 'at: 16s, stallDisk: all, for: 100ms'], SLOW],
     ['all disks are only slow', [FAILOVER, 'at: 15s, slowDisk: all, fsync: 20ms, for: 9s'], SLOW],
+    [
+      'the clients are cut off only from each other',
+      [FAILOVER, 'at: 15s, partition: [ann, ben], for: 9s'],
+      SLOW,
+    ],
     ['one of two clients is cut off', [FAILOVER, 'at: 15s, isolate: ann, for: 9s'], SLOW],
     [
       'another client than its own is cut off',

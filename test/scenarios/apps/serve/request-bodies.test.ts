@@ -23,10 +23,14 @@ describe('an assertion of a real client', () => {
     bob.enter('lock');
     bob.useToken('db', 2);
     bob.report('size', 1);
+    alice.somebodyWithin(500, 'sent');
+    bob.once('sent', 27);
+    await zk.advance(1000);
     expect(await broken()).toEqual({});
 
     alice.enter('lock', { overlap: '1m' });
     alice.useToken('db', 1);
+    alice.once('sent', '27');
     alice.report('size', 9);
     bob.within(500, 'done');
     await zk.advance(1000);
@@ -36,6 +40,7 @@ describe('an assertion of a real client', () => {
       ) as unknown,
       'rising-tokens': expect.stringContaining('token 1 of client alice') as unknown,
       'deadlines-met': expect.stringMatching(/bob .*`done`/) as unknown,
+      'only-once': expect.stringContaining('alice reported `sent` for 27') as unknown,
       small: expect.stringContaining('too large') as unknown,
     });
     await zk.stop();

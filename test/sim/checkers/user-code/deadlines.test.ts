@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientFunction } from '../../../../reports/api/index.ts';
 import { sessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
+import type { Party } from '../../../../sim/trace/party.ts';
 import { ALICE, BOB } from '../../../support/sim/trace-builder.ts';
 import { APP, CodeTrace, RUN_MS, type Steps } from './code-trace.ts';
 import { brokenIn, type Clients, run } from './waiting-code.ts';
@@ -227,6 +228,120 @@ describe('a deadline of 100 ms', () => {
     ],
   ])('that %s gives: %s', (_, verdict, steps) => {
     expect(new CodeTrace().with(within()).with(steps).settle().verdictOf(NAME)).toContain(verdict);
+  });
+});
+
+const ends =
+  (client: Party): Steps =>
+  (t) =>
+    t.emit(client, { type: 'crashed', lost: 0, durableZxid: NO_TXNS, isExit: true });
+const starts =
+  (client: Party): Steps =>
+  (t) =>
+    t.emit(client, { type: 'started', incarnation: 2 });
+
+describe('a deadline of 100 ms of a client that uses Bob as its database', () => {
+  const uses: Steps = (t) => t.emit(ALICE, { type: 'streamOpened', to: BOB, port: 9092 });
+
+  it.each<[string, string, Steps]>([
+    ['has crashed', 'met late', (t) => t.with(uses).crash(BOB).wait(500)],
+    ['has crashed, but was never used', 'broken', (t) => t.crash(BOB).wait(500)],
+    [
+      'is back for 100 ms',
+      'with faults',
+      (t) => t.with(uses).crash(BOB).wait(500).with(starts(BOB)).wait(99),
+    ],
+    ['is back for 101 ms', 'broken', (t) => t.with(uses).crash(BOB).wait(500).with(starts(BOB)).wait(100)],
+    [
+      'has crashed before its first use',
+      'met late',
+      (t) =>
+        t.crash(BOB).emit(ALICE, { type: 'streamFailed', to: BOB, port: 9092, reason: 'refused' }).wait(500),
+    ],
+    ['crashes too late', 'broken', (t) => t.with(uses).wait(100).crash(BOB)],
+    ['has ended by itself', 'broken', (t) => t.with(uses).with(ends(BOB)).wait(500)],
+    ['was told to end', 'met late', (t) => t.with(uses).strike('crash', BOB).with(ends(BOB)).wait(500)],
+    [
+      'has ended with its session',
+      'met late',
+      (t) => t.with(uses).is(BOB, 'Expired').with(ends(BOB)).wait(500),
+    ],
+  ])('if that %s, gives: %s', (_, verdict, steps) => {
+    expect(new CodeTrace().with(within()).with(steps).with(done).verdictOf(NAME)).toContain(verdict);
+  });
+});
+
+describe('a deadline of 100 ms for somebody', () => {
+  const by =
+    (client: Party): Steps =>
+    (t) =>
+      t.emit(client, { type: 'expected', name: 'work', withinMs: 100, isShared: true });
+  const set = by(ALICE);
+  const OPEN = 'neither met nor due';
+
+  it.each<[string, string, Steps]>([
+    ['another client meets', '`work` for somebody, after 0.100 s', (t) => t.with(set).wait(99).enter(BOB)],
+    ['another client meets late', 'broken', (t) => t.with(set).wait(100).enter(BOB)],
+    ['another client sets again', 'broken', (t) => t.with(set).wait(60).with(by(BOB)).wait(60).enter(BOB)],
+    [
+      'stands beside an own one',
+      'broken',
+      (t) =>
+        t
+          .with(set)
+          .with(within(100, ALICE, 'work'))
+          .enter(BOB),
+    ],
+    ['finds another in the section', 'held', (t) => t.enter(BOB).with(set)],
+    ['finds only its setter in the section', 'as soon as it was set', (t) => t.enter(ALICE).with(set)],
+    ['finds another in another section', 'broken', (t) => t.enter(BOB, 0, 'rest').with(set)],
+    ['comes after the section was left', 'broken', (t) => t.enter(BOB).leave(BOB).with(set)],
+    ['comes after the holder has crashed', 'broken', (t) => t.with(by(BOB)).enter(BOB).crash(BOB).with(set)],
+    ['outlives one of two setters', 'broken', (t) => t.with(set).with(by(BOB)).crash(ALICE)],
+    ['outlives a setter that ends', 'broken', (t) => t.with(set).with(ends(ALICE))],
+    ['a former holder could meet', 'broken', (t) => t.enter(BOB).leave(BOB).with(set).crash(ALICE)],
+    ['loses all clients', OPEN, (t) => t.with(set).with(by(BOB)).crash(ALICE).crash(BOB)],
+    ['loses the only worker', OPEN, (t) => t.with(set).crash(BOB)],
+    [
+      'that worker meets after its restart',
+      'with faults',
+      (t) => t.with(set).crash(BOB).wait(500).with(starts(BOB)).wait(99).enter(BOB),
+    ],
+    [
+      'that worker misses after its restart',
+      'broken',
+      (t) => t.with(set).crash(BOB).wait(500).with(starts(BOB)).wait(100).enter(BOB),
+    ],
+    [
+      'waits for a needless restart',
+      'broken',
+      (t) => t.with(set).with(by(BOB)).crash(BOB).wait(60).with(starts(BOB)).wait(60).enter(BOB),
+    ],
+    [
+      'gets a second setter late',
+      'with faults',
+      (t) => t.with(set).crash(ALICE).wait(500).with(by(BOB)).wait(99).enter(BOB),
+    ],
+    ['meets a fault of a spare server', 'broken', (t) => t.with(set).strike('pause', 3)],
+    [
+      'meets that fault while another has no session',
+      OPEN,
+      (t) => t.is(BOB, 'Closed').with(set).strike('pause', 3),
+    ],
+  ])('that %s gives: %s', (_, verdict, steps) => {
+    expect(new CodeTrace().with(steps).wait(500).settle().verdictOf(NAME)).toContain(verdict);
+  });
+
+  it.each([
+    ['worker-2', [NAME]],
+    ['other-2', []],
+  ])('after the end of worker-1, with an idle %s, breaks %j', async (name, broken) => {
+    const clients: Clients = {
+      alice: (_zk, { somebodyWithin }) => somebodyWithin('3s', 'work'),
+      'worker-1': () => Promise.reject(new Error('gone')),
+      [name]: (_zk, { sleep }) => sleep('1m'),
+    };
+    expect(brokenIn(await run(clients))).toEqual([...broken, 'code-survives']);
   });
 });
 

@@ -10,7 +10,7 @@ import {
   EPHEMERAL,
   getDataRequest,
 } from '../../../support/sim/trace-builder.ts';
-import { DEFECTS } from '../../../../sim/real/clients/curator/defects.ts';
+import { DEFECTS } from '../../../../sim/java-clients/curator/defects.ts';
 import { APP, CodeTrace, type Steps } from './code-trace.ts';
 
 const throws =

@@ -6,8 +6,6 @@ import java.lang.ref.PhantomReference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.net.*;
-import java.nio.channels.*;
-import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.*;
 import java.util.concurrent.*;
 import java.util.function.Function;
@@ -43,10 +41,6 @@ public final class Surroundings {
 
   static Object pidAndMemory() {
     return ProcessHandle.current().pid() + " " + Runtime.getRuntime().freeMemory();
-  }
-
-  static Object ownAddress() throws Exception {
-    return InetAddress.getLocalHost() + " " + NetworkInterface.networkInterfaces().count();
   }
 
   static Object properties() {
@@ -93,14 +87,19 @@ public final class Surroundings {
     return ((Function<String, String>) System::getenv).apply("NO_SUCH_VARIABLE");
   }
 
-  static Object uptime() {
-    return ManagementFactory.getRuntimeMXBean().getUptime() > 0;
+  static Object uptime() throws Exception {
+    Thread.sleep(5);
+    return ManagementFactory.getRuntimeMXBean().getUptime();
   }
 
   static class Worker extends Thread {}
 
   static Object realThreads() {
-    return Worker.activeCount() > 0;
+    return ManagementFactory.getThreadMXBean().getPeakThreadCount() > 0;
+  }
+
+  static Object threads() {
+    return Worker.activeCount();
   }
 
   static Object collector() {
@@ -119,10 +118,6 @@ public final class Surroundings {
     return "loaded";
   }
 
-  static Object otherClasses() {
-    return ((Function<URL[], Object>) URLClassLoader::new).apply(new URL[0]) != null;
-  }
-
   static Object process() {
     try {
       return new ProcessBuilder("true").start();
@@ -133,25 +128,5 @@ public final class Surroundings {
 
   static Object foreignFile() throws Exception {
     return Files.readString(Path.of("../foreign"));
-  }
-
-  static Object socket() {
-    return new Socket();
-  }
-
-  static Object datagram() throws Exception {
-    return DatagramChannel.open();
-  }
-
-  static Object channelOfAProvider() {
-    try {
-      return SelectorProvider.provider().openSocketChannel();
-    } catch (Throwable e) {
-      return "caught";
-    }
-  }
-
-  static Object asynchronousChannel() throws Exception {
-    return AsynchronousSocketChannel.open();
   }
 }

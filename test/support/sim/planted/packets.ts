@@ -8,7 +8,8 @@ import { LEADER_CRASHES, QUIET } from './small-plans.ts';
 /** Nobody sends these packets. */
 export const withholding = (isWithheld: (packet: Packet, sender: Party) => boolean): Removal =>
   replaceMethod(Network, 'send', (original) => (self, sender, connection, packet) => {
-    if (!isWithheld(packet, sender.party)) original(self, sender, connection, packet);
+    if (packet.type === 'stream' || !isWithheld(packet, sender.party))
+      original(self, sender, connection, packet);
   });
 
 export const PACKET_DEFECTS: readonly PlantedDefect[] = [

@@ -1,0 +1,24 @@
+import type { CampaignReport } from '../../fuzz/campaign/report.ts';
+import type { Tested } from '../../fuzz/campaign/tested.ts';
+import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import { drawAround } from './draw.ts';
+
+/**
+ * Most uncontrolled calls change nothing in a run. So the run with the most of them is made again in a new JVM, unless
+ * a failure has had such a second run. A second run that does not end shows nothing.
+ */
+export async function withSecondRun(
+  report: CampaignReport,
+  inNewJvm: (run: PlannedRun) => Promise<Tested | undefined>,
+): Promise<CampaignReport> {
+  const { around, tested, seed, failures, interrupted } = report;
+  if (around === undefined || tested?.leastControlled === undefined || interrupted) return report;
+  if (failures.some(({ repeatable }) => repeatable !== undefined)) return report;
+  const { index, fingerprint } = tested.leastControlled;
+  const second = await inNewJvm(drawAround({ around: around.draws, seed }, index));
+  if (second === undefined) return report;
+  return {
+    ...report,
+    tested: { ...tested, repeatable: second.leastControlled?.fingerprint === fingerprint },
+  };
+}

@@ -1,0 +1,60 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
+import { findJdk } from '../../../sim/jvm/find-jdk.ts';
+import { Cache } from '../../../sim/jvm/cache.ts';
+import { jdkProgram } from '../../../sim/jvm/jdk.ts';
+import { MavenError, mavenJars } from '../../../sim/jvm/maven.ts';
+import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
+import { explained, RealServersError } from '../../../sim/real/errors.ts';
+import { UsageError } from '../../io/errors.ts';
+import { writing } from '../../io/whole-file.ts';
+
+/**
+ * Opens a JVM with these classes for `work`, and removes its files afterwards. Returns undefined if `signal` aborts the
+ * work. Throws UsageError if Java or a class is missing, or if a program cannot run in virtual time. A text stands
+ * for a class path.
+ */
+export async function withJavaClients<Result>(
+  given: ClassOptions | string,
+  signal: AbortSignal,
+  work: (host: ClientHost) => Promise<Result>,
+): Promise<Result | undefined> {
+  const { classPath, maven }: ClassOptions = typeof given === 'string' ? { classPath: given } : given;
+  const jdk = jdkForClients();
+  // Maven keeps the JDK of the project, if there is one.
+  const env = { ...process.env, ...(jdkProgram('java') === undefined && { JAVA_HOME: jdk }) };
+  const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-clients-')));
+  const { JAVA_HOME: ofProject = '' } = process.env;
+  // Real servers and the processes of workers take their JDK from this variable too.
+  process.env.JAVA_HOME = jdk;
+  let host: ClientHost | undefined;
+  try {
+    const jars = maven && (await mavenJars(maven, { cache: new Cache(folder), env, signal }));
+    const classes = await clientClasses(classPath, folder, signal, jars);
+    host = new ClientHost({ ...classes, maven }, folder);
+    return await work(host);
+  } catch (thrown) {
+    if (thrown instanceof MavenError) throw new UsageError(`--maven: ${thrown.message}`);
+    const error = explained(thrown);
+    if (signal.aborted && (error === signal.reason || error instanceof RealServersError)) return undefined;
+    throw error instanceof RealServersError ? new UsageError(error.message) : error;
+  } finally {
+    host?.close();
+    process.env.JAVA_HOME = ofProject;
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+function jdkForClients(): string {
+  if (process.platform === 'win32')
+    throw new UsageError('Java clients need the named pipes of Linux or macOS; on Windows, use WSL');
+  const jdk = findJdk(process.env);
+  if (jdk !== undefined) return jdk;
+  const { JAVA_25_HOME: named = '' } = process.env;
+  throw new UsageError(
+    `Java clients need a JDK 25, and ${named === '' ? 'none was found' : `${named} is none`}; install one beside the JDK of your project, and set JAVA_25_HOME to its folder`,
+  );
+}

@@ -1,0 +1,121 @@
+/** The keys of a client that is a Java program. */
+import { z } from 'zod';
+import type { ClientPlan, JavaMain, Texts } from '../../sim/plan/client-plan.ts';
+import { block, type Lines, pairs } from './lines.ts';
+import type { SourceLocation } from './source-location.ts';
+
+const JAVA_CLASS = { error: 'the name of a class, such as com.acme.Worker' };
+const text = z.union([z.string(), z.int(), z.boolean()], {
+  error: "a text in quotes, such as '{connectString}'",
+});
+const texts = (example: string) =>
+  z.record(z.string(), text, { error: `names with texts, such as { ${example} }` }).optional();
+
+export const JAVA_KEYS = {
+  java: z
+    .string(JAVA_CLASS)
+    .regex(/^(?!.*\.(java|class|jar)$)[^\s./\\;[]+(\.[^\s./\\;[]+)*$/, JAVA_CLASS)
+    .optional()
+    .describe('The class whose `main` it runs, from `--class-path`.'),
+  args: z
+    .array(text, { error: 'a list of arguments' })
+    .optional()
+    .describe('The arguments of `main`. {connectString}, {name} and {n} in them are replaced.'),
+  properties: texts("zk: '{connectString}'").describe('Its system properties, with the same replacements.'),
+  env: texts("POD: '{name}'").describe('Its environment variables, with the same replacements.'),
+  files: texts("app.properties: 'id={n}'").describe(
+    'Text files in its working folder, with the same replacements.',
+  ),
+  folder: z
+    .enum(['shared', 'own'])
+    .optional()
+    .describe('own: its working folder is not shared, and nothing that it writes leaves its folder.'),
+};
+
+type Written = z.output<z.ZodObject<typeof JAVA_KEYS>>;
+
+/** A Java program decides the rest by itself. Its `session` only says how long random faults have to last. */
+const KEYS_WITH_JAVA = [...Object.keys(JAVA_KEYS), 'count', 'servers', 'address', 'start', 'session'];
+const KEYS_OF_TEXTS = ['properties', 'env', 'files'] as const;
+
+type Refusal = readonly [names: RegExp, message: string, expected: string];
+const NO_NAME: Refusal = [/^$|[=\p{Cc}]/u, 'this is no name', 'a name without `=` and control characters'];
+/** Otherwise a replacement could give a name that is refused. */
+const NO_BRACES: Refusal = [
+  /\{/,
+  'texts such as {name} are replaced only in the value',
+  'a name without braces',
+];
+const NO_CODE = ['a scenario cannot add code', 'the code in `--class-path`'] as const;
+
+const REFUSALS: Record<(typeof KEYS_OF_TEXTS)[number], readonly Refusal[]> = {
+  properties: [
+    NO_NAME,
+    NO_BRACES,
+    [/^(zabsim\.|user\.dir$)/, 'Zabsim sets this property', 'another name'],
+    [/^java\.(home|(class|library)\.path|(ext|endorsed)\.dirs|system\.class\.loader)$/, ...NO_CODE],
+    [/^(sun\.boot\.|jdk\.module\.|loader\.path$)/, ...NO_CODE],
+  ],
+  env: [
+    NO_NAME,
+    NO_BRACES,
+    [/^(CLASSPATH|LOADER_PATH|LD_PRELOAD|LD_LIBRARY_PATH)$/, ...NO_CODE],
+    [/^(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS$/, 'a process has no options of its own JVM', '`properties`'],
+  ],
+  files: [
+    [
+      /(^|\/)\.{0,2}(\/|$)|[\\\p{Cc}]/u,
+      'this is no file in the working folder',
+      'a relative path without `.` and `..`, such as conf/app.properties',
+    ],
+    [/^.{201}/, 'this path is too long', 'at most 200 characters'],
+    [/\.(class|jar|so|dylib)$/i, ...NO_CODE],
+  ],
+};
+
+export function readJava(
+  written: Written,
+  client: SourceLocation,
+): Pick<ClientPlan, 'java' | 'external' | 'code'> {
+  const { java: main, args = [], folder } = written;
+  if (main === undefined) {
+    for (const key of Object.keys(written).filter((one) => one in JAVA_KEYS)) {
+      const what = key === 'args' ? 'arguments' : `\`${key}\``;
+      client.at(key).keyProblem(`only a Java client has ${what}`, '`java` too');
+    }
+    return {};
+  }
+  for (const key of Object.keys(written).filter((one) => !KEYS_WITH_JAVA.includes(one)))
+    client.at(key).keyProblem('a Java program decides this by itself', `no \`${key}\` beside \`java\``);
+  let java: JavaMain = { main, args: args.map(String), ...(folder === 'own' && { folder }) };
+  for (const key of KEYS_OF_TEXTS) {
+    const all = readTexts(written[key], REFUSALS[key], client.at(key));
+    if (Object.keys(all).length > 0) java = { ...java, [key]: all };
+  }
+  checkFolders(new Set(Object.keys(java.files ?? {})), client.at('files'));
+  return { java, external: true, code: [] };
+}
+
+function readTexts(written: Written['env'], refusals: readonly Refusal[], location: SourceLocation): Texts {
+  const entries = Object.entries(written ?? {});
+  for (const [name] of entries) {
+    const refusal = refusals.find(([names]) => names.test(name));
+    if (refusal !== undefined) location.at(name).keyProblem(refusal[1], refusal[2]);
+  }
+  return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
+}
+
+function checkFolders(paths: ReadonlySet<string>, files: SourceLocation): void {
+  for (const path of paths)
+    if ([...path.matchAll(/\//g)].some(({ index }) => paths.has(path.slice(0, index))))
+      files.at(path).keyProblem('a folder of this path is a file already', 'another path');
+}
+
+/** JSON is YAML too, and keeps any text on one line. */
+const textLines = (all: Texts = {}): Lines =>
+  Object.entries(all).map((entry) => entry.map((one) => JSON.stringify(one)).join(': '));
+
+export const javaLines = (java: JavaMain): Lines => [
+  ...pairs({ java: java.main, args: java.args.length > 0 ? java.args : undefined, folder: java.folder }),
+  ...KEYS_OF_TEXTS.flatMap((key) => block(key, textLines(java[key]))),
+];

@@ -1,0 +1,68 @@
+/**
+ * A tape for a recording of code that is too long for YAML. Its first line has the scenario and the clients with code.
+ * Each further line has the place of a client in that list, and one turn. The last line is `end`.
+ */
+import type { CodeTurn } from '../../../sim/plan/client-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { UsageError } from '../../io/errors.ts';
+import { type TapeHead, tapeHeadText } from './tape-lines.ts';
+import { parseTurn, turnText } from './turn-lines.ts';
+
+/** The loader takes four times as many bytes, which is enough for any characters. */
+const MOST_MIB = 128;
+const END = 'end';
+
+/** The turns of each client that has code, as lines. */
+export type WrittenCode = ReadonlyMap<string, readonly string[]>;
+
+/** Throws UsageError if no file could hold them. */
+export function writtenCode({ clients }: RunPlan): WrittenCode {
+  let room = MOST_MIB * 2 ** 20;
+  const lineOf = (turn: CodeTurn): string => {
+    const line = turnText(turn);
+    room -= line.length;
+    if (room >= 0) return line;
+    throw new UsageError(
+      `the recording of this run has more than ${MOST_MIB} MiB; shorten the scenario, or repeat the run from its seed with its code`,
+    );
+  };
+  return new Map(
+    clients.flatMap(({ name, code, java }) =>
+      code === undefined || (java !== undefined && code.length === 0)
+        ? []
+        : [[name, code.map(lineOf)] as const],
+    ),
+  );
+}
+
+/** `scenario` is the plan without its code and places, as the text of a scenario file. */
+export function codeTapeText({ recorded, places }: RunPlan, scenario: string, code: WrittenCode): string {
+  const { version = '', seed = '1' } = recorded ?? {};
+  const head = tapeHeadText({ version, seed, scenario, code: { clients: [...code.keys()], places } });
+  const turns = [...code.values()].flatMap((lines, client) => lines.map((line) => `${client} ${line}\n`));
+  return `${head}${turns.join('')}${END}\n`;
+}
+
+/** Adds the lines after the head to the plan. If one is damaged, it returns its number in the file instead. */
+export function withTapedCode(
+  plan: RunPlan,
+  { clients, places }: NonNullable<TapeHead['code']>,
+  text: string,
+): RunPlan | number {
+  const names = new Set(plan.clients.map(({ name }) => name));
+  if (!clients.every((name) => names.has(name))) return 1;
+  const turns = clients.map((): CodeTurn[] => []);
+  const lines = text.split(/\r?\n/);
+  if (lines.pop() !== END) return lines.length + 2;
+  for (const [index, line] of lines.entries()) {
+    const [own, turn] = [turns[Number.parseInt(line)], parseTurn(line.slice(line.indexOf(' ') + 1))];
+    if (own === undefined || turn === undefined) return index + 2;
+    own.push(turn);
+  }
+  const codeOf = new Map(clients.map((name, index) => [name, { code: turns[index] }]));
+  return {
+    ...plan,
+    places,
+    clients: plan.clients.map((client) => ({ ...client, ...codeOf.get(client.name) })),
+  };
+}

@@ -1,0 +1,50 @@
+/** Faults between Java processes that talk to each other. */
+import fc from 'fast-check';
+import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import { ALL_SERVERS, crashOf } from './builders.ts';
+import type { ClientHabits } from './client-phase.ts';
+
+type Side = readonly Target[];
+type Builder = (one: Side, others: Side, ms: number) => Fault;
+
+const sideOf = (names: readonly string[]): Side => names.map((name) => ({ kind: 'client', name }));
+const cut = (one: Side, others: Side, oneWay = false): Fault => ({
+  kind: 'partition',
+  groups: [one, others],
+  oneWay,
+});
+
+/** What is under way when a slow link recovers is still slow, and counts against deadlines, so this is little. */
+const LATENCY = { kind: 'constant', ms: 100 } as const;
+const LOSS = 0.2;
+
+const BETWEEN_PROCESSES: readonly Builder[] = [
+  (one, others) => cut(one, others),
+  (one, others) => cut(one, others, true),
+  (one, others) => ({ kind: 'hold', between: [one, others], oneWay: true }),
+  (one, others) => ({ kind: 'disconnect', between: [one, others], told: 'both' }),
+  (one, others) => ({ kind: 'link', between: [one, others], oneWay: false, latency: LATENCY }),
+  (one, others) => ({ kind: 'link', between: [one, others], oneWay: false, loss: LOSS }),
+  (one, _, ms) => crashOf(one, { power: 'lost', lose: 'some', restartAfterMs: ms }),
+];
+
+/** A process that loses its session and still reaches others may act as a leader that it no longer is. */
+const FROM_ZOOKEEPER: readonly Builder[] = [
+  (one) => cut(one, ALL_SERVERS),
+  (one, others) => cut(one, [...ALL_SERVERS, ...others]),
+];
+
+/** A fault between this client and some of its partners, for a target and a length. The client must have a partner. */
+export function streamFault(habits: ClientHabits): fc.Arbitrary<(target: Side, ms: number) => Fault> {
+  const families = habits.usesZooKeeper ? [FROM_ZOOKEEPER, BETWEEN_PROCESSES] : [BETWEEN_PROCESSES];
+  return fc
+    .tuple(
+      fc.oneof(...families.map((family) => fc.constantFrom(...family))),
+      fc.subarray([...habits.partners], { minLength: 1 }),
+    )
+    .map(
+      ([build, partners]) =>
+        (target, ms) =>
+          build(target, sideOf(partners), ms),
+    );
+}

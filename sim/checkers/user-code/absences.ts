@@ -1,0 +1,82 @@
+import type { Micros } from '../../kernel/time.ts';
+import { clientIndex, clientParty, type Party } from '../../trace/party.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+
+/** The clients that have set a deadline of one name for somebody, and those that have reported or entered that name. */
+export class Roles {
+  readonly setters = new Set<Party>();
+  readonly reachers = new Set<Party>();
+}
+
+/**
+ * Knows which clients are absent: a fault has ended their process, and they have not started again. Others have to take
+ * over from an absent client, so it excuses a deadline only if it serves other processes, or if nobody can replace it.
+ */
+export class Absences extends TraceReader {
+  readonly handlers: EventHandlers = {
+    fault: (_party, { struck }) => {
+      for (const party of struck) this.#troubled.add(party);
+    },
+    keeperState: (party, { state }) => {
+      if (state === 'Disconnected' || state === 'Expired') this.#troubled.add(party);
+    },
+    crashed: (party, { isExit }) => {
+      if (!this.#context.hasCode(party)) return;
+      this.#down.add(party);
+      if (isExit !== true || this.#troubled.has(party)) this.#absent.add(party);
+    },
+    started: (party) => {
+      if (this.#isAbsentService(party)) this.#servedSince = this.#context.now;
+      for (const parties of [this.#down, this.#absent, this.#troubled]) parties.delete(party);
+    },
+    streamOpened: (_party, { to }) => void this.#services.add(to),
+    streamFailed: (_party, { to }) => void this.#services.add(to),
+  };
+  readonly #context: CheckerContext;
+  /** A fault has struck the current process, or it has lost a connection. That may be why it exits. */
+  readonly #troubled = new Set<Party>();
+  readonly #down = new Set<Party>();
+  readonly #absent = new Set<Party>();
+  /** Another process has tried to connect to these. */
+  readonly #services = new Set<Party>();
+  #servedSince: Micros = 0;
+
+  constructor(context: CheckerContext) {
+    super();
+    this.#context = context;
+  }
+
+  /** Since when no service is absent, or Infinity. A client may wait for any other one, so that holds for all. */
+  get servedSince(): Micros {
+    return [...this.#absent].some((party) => this.#isAbsentService(party)) ? Infinity : this.#servedSince;
+  }
+
+  /** The clients with code whose process has not ended. */
+  get running(): readonly Party[] {
+    return this.#context.plan.clients
+      .map((_, index) => clientParty(index))
+      .filter((party) => this.#context.hasCode(party))
+      .filter((party) => !this.#down.has(party));
+  }
+
+  /** Whether an absent client may be the only one that could meet a deadline for somebody. */
+  isAnyNeeded({ setters, reachers }: Roles): boolean {
+    const { running } = this;
+    if (running.some((party) => reachers.has(party))) return false;
+    const replaces = (party: Party, absent: Party): boolean => {
+      if (this.#programOf(party) === this.#programOf(absent)) return true;
+      return setters.has(party) && setters.has(absent);
+    };
+    return [...this.#absent].some((absent) => !running.some((party) => replaces(party, absent)));
+  }
+
+  #isAbsentService(party: Party): boolean {
+    return this.#absent.has(party) && this.#services.has(party);
+  }
+
+  /** The clients of one entry with a `count` run the same program, and differ only in the number of their name. */
+  #programOf(party: Party): string | undefined {
+    return this.#context.plan.clients[clientIndex(party)]?.name.replace(/-\d+$/, '-');
+  }
+}

@@ -1,0 +1,28 @@
+/** Says in one line what has gone wrong in the user's code, in the user's own words where there are any. */
+import { clockTime } from '../../kernel/time.ts';
+import { type Violation, violates } from '../rule.ts';
+import type { Words } from '../words.ts';
+import { codeFailed, deadlineMissed, endCheckFailed, ownCheckFailed, valueRepeated } from './rules.ts';
+
+/** A message is a headline. The evidence has the whole text. */
+const LONGEST = 200;
+
+/** These classes add nothing to their message. Any other does, such as NullPointerException. */
+const PLAIN_CLASS = /^([\w.]+\.)?(Assertion(Failed)?)?Error( \[\w+\])?: (?=\S)/;
+
+export function userMessage(violation: Violation, words: Words): string | undefined {
+  const [line = ''] = textOf(violation, words).trim().split('\n', 1);
+  if (line === '') return undefined;
+  return line.length > LONGEST ? `${line.slice(0, LONGEST).replace(/\p{Cs}$/u, '')}…` : line;
+}
+
+function textOf(violation: Violation, { name: nameOf }: Words): string {
+  if (violates(violation, codeFailed)) return violation.facts.error.replace(PLAIN_CLASS, '');
+  if (violates(violation, ownCheckFailed)) return violation.facts.because;
+  if (violates(violation, endCheckFailed)) return violation.facts.because;
+  if (violates(violation, valueRepeated))
+    return `\`${violation.facts.name}\` happened twice for ${violation.facts.value}`;
+  if (!violates(violation, deadlineMissed)) return '';
+  const { party, isShared, name, limit } = violation.facts;
+  return `${isShared ? 'nobody reached' : `${nameOf(party)} did not reach`} \`${name}\` within ${clockTime(limit)}`;
+}

@@ -1,0 +1,99 @@
+package zabsim;
+
+import static java.lang.constant.ConstantDescs.*;
+
+import java.lang.classfile.*;
+import java.lang.classfile.constantpool.*;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Loader asks this class for the changes that give evidence about a client: its log, requests, errors and checks. */
+public final class Transform implements Function<ClassModel, List<ClassTransform>> {
+
+  private static final ClassDesc PROCESS = ClassDesc.of("zabsim.ClientProcess");
+  private static final String ORIGIN = "zabsim$origin";
+  private static final Pattern WAITS = Pattern.compile("(sleep|await)(Uninterruptibly)?|wait|park(Nanos|Until)?");
+
+  private final Pattern libraries = Pattern.compile(System.getProperty("zabsim.libraries"));
+
+  @Override
+  public List<ClassTransform> apply(ClassModel type) {
+    String name = type.thisClass().asInternalName();
+    if (name.startsWith("zabsim/")) return List.of();
+    // A program may have its copy of ZooKeeper below another package.
+    if (name.endsWith("zookeeper/proto/RequestHeader")) return places(type.thisClass().asSymbol());
+    List<ClassTransform> changes = new ArrayList<>();
+    if (!libraries.matcher(name.replace('/', '.')).find()) {
+      changes.add(ClassTransform.transformingMethods(Transform::followErrors));
+      changes.add(ClassTransform.transformingMethodBodies(Transform::countWait));
+    }
+    changes.addAll(LogHooks.of(type));
+    // A client that fails before it opens a socket leaves no event in the trace.
+    if (name.endsWith("zookeeper/ZooKeeper")) changes.add(atStart(INIT_NAME, code -> reportUse(code, "ZooKeeper")));
+    for (PoolEntry entry : type.constantPool()) {
+      if (entry instanceof MethodRefEntry call && call.owner().asInternalName().equals("zabsim/Sim")) {
+        changes.add(use(call.name().stringValue()));
+      }
+    }
+    return changes;
+  }
+
+  private static void followErrors(MethodBuilder to, MethodElement part) {
+    if (part instanceof CodeModel old) to.withCode(new ThrowHooks(old)::write);
+    else to.with(part);
+  }
+
+  private static void countWait(CodeBuilder code, CodeElement element) {
+    if (element instanceof InvokeInstruction call && WAITS.matcher(call.name()).matches()) {
+      code.invokestatic(PROCESS, "onWait", MTD_void);
+    }
+    code.with(element);
+  }
+
+  /** A class with a call of Sim asks for its check as soon as it is used, also if it never gets to that call. */
+  private static ClassTransform use(String ofSim) {
+    return atStart(
+      method -> method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME),
+      code -> reportUse(code, ofSim)
+    );
+  }
+
+  private static void reportUse(CodeBuilder code, String method) {
+    code.ldc(method).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String));
+  }
+
+  /** The caller's thread sets the type of a request, and the SendThread later sets its xid. */
+  private static List<ClassTransform> places(ClassDesc header) {
+    ClassDesc fields = CD_Object.arrayType();
+    MethodTypeDesc ofOrigin = MethodTypeDesc.of(fields);
+    MethodTypeDesc ofXid = MethodTypeDesc.of(CD_void, fields, CD_int);
+    return List.of(
+      ClassTransform.endHandler(to -> to.withField(ORIGIN, fields, ClassFile.ACC_SYNTHETIC)),
+      atStart("setType", code ->
+        code.aload(0).invokestatic(PROCESS, "origin", ofOrigin).putfield(header, ORIGIN, fields)
+      ),
+      atStart("setXid", code ->
+        code.aload(0).getfield(header, ORIGIN, fields).iload(1).invokestatic(PROCESS, "onXid", ofXid)
+      )
+    );
+  }
+
+  static ClassTransform atStart(String name, Consumer<CodeBuilder> added) {
+    return atStart(method -> method.methodName().equalsString(name), added);
+  }
+
+  private static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {
+    return ClassTransform.transformingMethods(methods, (to, part) -> {
+      if (part instanceof CodeModel old) to.withCode(added.andThen(old::forEach));
+      else to.with(part);
+    });
+  }
+}

@@ -1,0 +1,102 @@
+/** Reads a user's class path, and prepares it for the sealed JVM. The results are cached. */
+import * as fs from 'node:fs';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import type { ClassOptions } from '../plan/java-clients.ts';
+import { Cache, stampsOf } from '../jvm/cache.ts';
+import { compile, JavaFailed } from '../jvm/jdk.ts';
+import { compileFor, prepareJdk, prepareProgram, type Program, type SealedJdk } from '../jvm/prepare.ts';
+import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
+import { JavaClientsError } from '../real/errors.ts';
+import { javaSources } from '../real/installation.ts';
+
+/** All that a process needs to start a JVM for Java clients. It is plain data, so that workers can get it. */
+export interface ClientClasses extends ClassOptions {
+  /** The version of the JDK. */
+  readonly jdk: string;
+  readonly options: readonly string[];
+  /** Its hash leaves out Zabsim's own classes. */
+  readonly program: Program;
+}
+
+/** `temporary` stands in for a cache that cannot be used. The jars of `libraries` follow the class path. */
+export async function clientClasses(
+  classPath: string | undefined,
+  temporary: string,
+  signal?: AbortSignal,
+  libraries: readonly string[] = [],
+): Promise<ClientClasses> {
+  const given = [...(classPath === undefined ? [] : entriesOf(classPath)), ...libraries];
+  const jdk = await prepareJdk(new Cache(temporary), signal);
+  if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
+  const own = await compileFor(jdk, javaSources('hooks', 'lockstep', '../java-clients'), signal);
+  const entries = await withSourcesCompiled(jdk, own, given, signal).catch(blameClassPath);
+  const { hash, folder: ofUser } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);
+  const folder = await jdk.cache.folder([own, ofUser, hash, LIBRARY_CLASS.source], () => Promise.resolve());
+  const program = { hash, folder, classPath: [own, ...entries] };
+  // Transform.java may need the pattern before any process has started.
+  const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...jdk.options];
+  return { classPath, jdk: jdk.version, options, program };
+}
+
+function blameClassPath(error: unknown): never {
+  throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;
+}
+
+const isSource = (entry: string): boolean => entry.endsWith('.java') && fs.statSync(entry).isFile();
+
+/** Frameworks such as Spring read the names of parameters. Sources that lie in a jar must not be compiled too. */
+const COMPILER_FLAGS = ['-g', '-parameters', '-Xlint:none', '-sourcepath', ''];
+
+/**
+ * Compiles all `.java` files of a class path together, against its other entries and `Sim` in `own`. Their classes take
+ * the place of the first file.
+ */
+async function withSourcesCompiled(
+  jdk: SealedJdk,
+  own: string,
+  entries: readonly string[],
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
+  const sources = entries.filter(isSource);
+  if (sources.length === 0) return entries;
+  const others = entries.filter((entry) => !isSource(entry));
+  const key = [own, ...COMPILER_FLAGS, ...sources, ...sources.map(textOf), ...others.flatMap(stampsOf)];
+  const folder = await jdk.cache.folder(key, async (to) => {
+    const against = [own, ...others].join(delimiter);
+    await compile([...COMPILER_FLAGS, '-cp', against, '-d', join(to, 'classes'), ...sources], signal);
+  });
+  return others.toSpliced(entries.findIndex(isSource), 0, join(folder, 'classes'));
+}
+
+/**
+ * Reads a class path as `java` does: `lib/*` stands for the jars in `lib`. `@FILE` stands for the class path in that
+ * file. Differs: the jars are sorted, an empty entry is ignored, and a missing one is an error.
+ */
+export function entriesOf(classPath: string): readonly string[] {
+  const split = (text: string): readonly string[] => text.split(delimiter).filter((entry) => entry !== '');
+  const entries = split(classPath)
+    .flatMap((entry) => (entry.startsWith('@') ? split(read(entry.slice(1), textOf).trim()) : [entry]))
+    .flatMap((entry) => (basename(entry) === '*' ? read(dirname(entry), jarsIn) : [entry]));
+  if (entries.length === 0)
+    throw new JavaClientsError("--class-path has no jar or folder; expected one like 'target/classes:lib/*'");
+  for (const entry of entries) read(entry, (path) => fs.accessSync(path, fs.constants.R_OK));
+  return entries.map((entry) => resolve(entry));
+}
+
+const textOf = (file: string): string => fs.readFileSync(file, 'utf8');
+
+const jarsIn = (folder: string): readonly string[] =>
+  fs
+    .readdirSync(folder)
+    .filter((name) => /\.(jar|JAR)$/.test(name) && !name.startsWith('._'))
+    .sort()
+    .map((name) => join(folder, name));
+
+function read<Content>(path: string, reader: (path: string) => Content): Content {
+  try {
+    return reader(path);
+  } catch {
+    const fault = fs.existsSync(path) ? 'cannot be read' : 'does not exist';
+    throw new JavaClientsError(`--class-path: ${path} ${fault}; build your project, or correct the path`);
+  }
+}

@@ -1,0 +1,122 @@
+/** What the threads of Java clients have asked for and said. The signs of Curator's defects read it. */
+import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { hasFailed, type Txn } from '../../../protocol/database/txn.ts';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { getOrAdd } from '../../kernel/get-or-add.ts';
+import type { Micros } from '../../kernel/time.ts';
+import type { CommittedState } from '../../plan/client-code.ts';
+import { type Party, processOf } from '../../trace/party.ts';
+import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
+
+/** Where a request comes from. */
+export interface Origin {
+  readonly place?: string;
+  readonly thread: string;
+  /** The methods of Curator on the stack, such as `LockInternals.attemptLock`, with a blank after each. */
+  readonly methods: string;
+  /** How often the user's code has slept or waited in this thread so far. */
+  readonly waits: number;
+}
+
+/** The error that has ended a process. */
+export interface Uncaught extends Pick<Origin, 'thread' | 'waits'> {
+  readonly error: string;
+  readonly stack: readonly string[];
+  readonly isAssertion: boolean;
+}
+
+export interface Request extends Origin {
+  readonly process: Process;
+  readonly at: Micros;
+  readonly op: RequestBody['op'];
+  readonly path: string;
+  answer?: EventOf<'answered'>;
+}
+
+/** A call of Sim with the name of a deadline or section. */
+export interface Statement {
+  readonly event: string;
+  readonly name: string;
+  readonly thread: string;
+  readonly at: Micros;
+}
+
+/** One start of a client. Its requests have the numbers of their operations. */
+export interface Process {
+  readonly requests: Map<number, Request>;
+  readonly statements: Statement[];
+  readonly disconnectedAt: Micros[];
+  uncaught?: Uncaught;
+}
+
+/** The moment of a contradiction. */
+export interface Scene extends CommittedState {
+  readonly history: History;
+}
+
+export class History {
+  readonly #processes = new Map<Party, Process>();
+  readonly #txns = new Map<string, Txn>();
+
+  of(party: Party): Process {
+    return getOrAdd(this.#processes, processOf(party), () => ({
+      requests: new Map(),
+      statements: [],
+      disconnectedAt: [],
+    }));
+  }
+
+  onInvoked(at: Micros, party: Party, { op, body }: EventOf<'invoked'>, origin: Origin): void {
+    const process = this.of(party);
+    process.requests.set(op, { ...origin, process, at, op: body.op, path: 'path' in body ? body.path : '' });
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'keeperState' && event.state === 'Disconnected')
+      this.of(party).disconnectedAt.push(at);
+    if (event.type === 'started') this.#processes.delete(party);
+    if (event.type === 'proposed' && !hasFailed(event.txn.body))
+      this.#txns.set(`${event.txn.sessionId} ${event.txn.cxid}`, event.txn);
+    if (event.type !== 'answered') return;
+    const request = this.of(party).requests.get(event.op);
+    if (request !== undefined) request.answer = event;
+  }
+
+  /** The change that the leader has proposed for a request, also if the answer was lost. */
+  txnOf({ answer }: Request): Txn | undefined {
+    return answer && this.#txns.get(`${answer.sessionId} ${answer.xid}`);
+  }
+
+  creatorOf(znode: string): Request | undefined {
+    const requests = [...this.#processes.values()].flatMap((process) => requestsOf(process));
+    return requests.filter(isProtectedCreate).findLast((create) => {
+      const change = this.txnOf(create)?.body;
+      return change !== undefined && 'path' in change && change.path === znode;
+    });
+  }
+}
+
+/** The requests of one thread, or of all, oldest first. */
+export const requestsOf = ({ requests }: Process, thread?: string): readonly Request[] =>
+  [...requests.values()].filter((one) => thread === undefined || one.thread === thread);
+
+/** The requests of the same process on both sides of this one: those of one thread, or of all. */
+export function around(request: Request, thread?: string): Record<'before' | 'after', readonly Request[]> {
+  const all = requestsOf(request.process, thread);
+  return { before: all.slice(0, all.indexOf(request)), after: all.slice(all.indexOf(request) + 1) };
+}
+
+export const isBy = (request: Request | undefined, ...methods: string[]): boolean =>
+  methods.some((method) => request?.methods.includes(method));
+export const isOk = ({ answer }: Request): boolean => answer?.err === ErrorCode.OK;
+export const isLost = ({ answer }: Request): boolean =>
+  answer?.err === ErrorCode.CONNECTIONLOSS || answer?.err === ErrorCode.SESSIONEXPIRED;
+export const isListing = ({ answer }: Request): boolean => answer?.body?.children !== undefined;
+export const listed = ({ path, answer }: Request): readonly string[] =>
+  answer?.body?.children?.map((name) => `${path.replace(/\/$/, '')}/${name}`) ?? [];
+export const inOneSession = (a: Request, b: Request): boolean => a.answer?.sessionId === b.answer?.sessionId;
+
+/** ProtectedUtils puts this before the name of a protected znode. */
+export const PROTECTED_ID = /(?<=\/)_c_[\da-f-]{37}/;
+export const isProtectedCreate = (request: Request): boolean =>
+  request.op.startsWith('create') && isBy(request, 'CreateBuilderImpl') && PROTECTED_ID.test(request.path);

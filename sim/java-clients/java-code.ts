@@ -1,0 +1,234 @@
+import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
+import { toMs } from '../kernel/time.ts';
+import type { ClientCode, ClockReading, News, ProcessClock } from '../plan/client-code.ts';
+import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
+import {
+  type JavaLogEntry,
+  LIBRARY_CLASS,
+  type SwallowedError,
+  type UncontrolledCall,
+} from '../trace/java-evidence.ts';
+import type { CodeEvent } from '../trace/trace-events.ts';
+import { JavaClientsError, stackText } from '../real/errors.ts';
+import type { Origin, Statement, Uncaught } from './curator/history.ts';
+import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
+import { startWords } from './process-start.ts';
+import { NO_ALARM, Turns, type TurnsInit } from './turns.ts';
+import type { Addresses } from './addresses.ts';
+
+/** The reports of ClientProcess.java that are no action of the code, or not only one. */
+export type Finding =
+  | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
+  | ({ readonly type: 'uncontrolled' } & UncontrolledCall)
+  | ({ readonly type: 'linkage' } & SwallowedError)
+  | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
+  | { readonly type: 'uses'; readonly method: string }
+  | ({ readonly type: 'statement' } & Omit<Statement, 'at'>)
+  | Ending;
+
+type Ending =
+  | ({ readonly type: 'uncaught' } & Uncaught)
+  | { readonly type: 'deadlock'; readonly names: readonly string[] }
+  | { readonly type: 'exited'; readonly code: number };
+
+const firstLine = (text: string): string => text.split('\n', 1).join();
+
+function errorOf(ending: Ending): string | undefined {
+  if (ending.type === 'deadlock') return `a deadlock of the threads ${ending.names.toSorted().join(', ')}`;
+  return ending.type === 'uncaught' ? firstLine(ending.error) : undefined;
+}
+
+type Report =
+  | Finding
+  | SocketReport
+  | Extract<CodeEvent, { type: 'entered' | 'left' | 'tokenUsed' | 'expected' }>
+  | { readonly type: 'reported'; readonly name: string; readonly value?: unknown }
+  | ({ readonly type: 'origin'; readonly xid: number } & Origin)
+  | ({ readonly type: 'escaped'; readonly number: number } & SwallowedError)
+  | { readonly type: 'received'; readonly number: number }
+  | { readonly type: 'missing'; readonly name: string }
+  | { readonly type: 'failed'; readonly reason: string };
+
+interface JavaCodeInit extends JavaMain, TurnsInit {
+  readonly connectString: string;
+  readonly addresses: Addresses;
+  readonly onFinding: (finding: Finding) => void;
+}
+
+/** The Java processes of one client. Each piece of news gives the process a turn, whose reports become actions. */
+export class JavaCode implements ClientCode {
+  /** The origin of each operation, by its number. */
+  readonly origins = new Map<number, Origin>();
+  /** The exceptions that have escaped into a library, by the numbers of their process and their escape. */
+  readonly escaped = new Map<string, SwallowedError>();
+  readonly sockets: JavaSockets;
+  readonly #init: JavaCodeInit;
+  /** Undefined while no process runs. */
+  #turns: Turns | undefined = undefined;
+  #actions: CodeAction[] = [];
+  #starts = 0;
+  #isTerminated = false;
+  #hasCommands = false;
+  /** The alarm that the simulation knows of. */
+  #alarm = NO_ALARM;
+
+  constructor(init: JavaCodeInit) {
+    this.#init = init;
+    this.sockets = new JavaSockets({
+      ...init,
+      tell: (command) => this.#tell(command),
+      act: (action) => this.#actions.push(action),
+      error: (reason) => this.#error(reason),
+    });
+  }
+
+  get isRunning(): boolean {
+    return this.#turns !== undefined;
+  }
+
+  get threads(): ReturnType<SealedJvm['threads']> {
+    return this.#init.jvm().threads(this.#init.id);
+  }
+
+  onCrashed(): void {
+    this.#init.jvm().end(this.#init.id);
+    this.#turns = undefined;
+  }
+
+  onOperation(op: number, frame: Uint8Array): void {
+    const origin = this.sockets.originOf(frame);
+    if (origin !== undefined) this.origins.set(op, origin);
+  }
+
+  wake(news: News): readonly CodeAction[] {
+    if (news.type === 'started') this.#start(news);
+    const turns = this.#turns;
+    if (turns === undefined || this.sockets.isStale(news)) return [];
+    const now = turns.clock.readClock();
+    this.#actions = [];
+    if (news.type === 'alarm') this.#alarm = NO_ALARM;
+    if (news.type === 'terminated') this.#terminate();
+    this.sockets.deliver(news);
+    this.#turn(() => (news.type === 'alarm' ? turns.onAlarm(now) : turns.onNews(now)));
+    while (this.#hasCommands && this.isRunning) this.#turn(() => turns.onNews(now));
+    this.#setAlarm(turns.alarm, now);
+    return this.#actions;
+  }
+
+  #start(clock: ProcessClock): void {
+    const { jvm, id, name, connectString, addresses } = this.#init;
+    const properties = {
+      name,
+      connectString,
+      hosts: addresses.hosts.join(),
+      libraries: LIBRARY_CLASS.source,
+      lockstep: true,
+    };
+    jvm().start(id, 0, startWords(this.#init, properties));
+    this.#starts++;
+    this.#isTerminated = false;
+    this.sockets.onStarted();
+    this.#alarm = NO_ALARM;
+    this.#turns = new Turns(this.#init, clock);
+  }
+
+  #terminate(): void {
+    this.#isTerminated = true;
+    this.#init.jvm().terminate(this.#init.id);
+  }
+
+  #tell(command: string): void {
+    this.#init.jvm().send(this.#init.id, command);
+    this.#hasCommands = true;
+  }
+
+  #turn(reports: () => readonly string[]): void {
+    this.#hasCommands = false;
+    try {
+      for (const line of reports()) {
+        if (!this.isRunning) break;
+        const report = JSON.parse(line) as Report;
+        if (isSocketReport(report)) this.sockets.onReport(report);
+        else this.#onReport(report);
+      }
+    } catch (error) {
+      throw error instanceof JvmFailure ? this.#explained(error) : error;
+    }
+  }
+
+  #setAlarm(alarm: number, { elapsed }: ClockReading): void {
+    if (alarm === this.#alarm) return;
+    this.#alarm = alarm;
+    this.#actions.push({ do: 'setAlarm', ms: alarm === NO_ALARM ? undefined : toMs(alarm - elapsed) });
+  }
+
+  /** The failure may be that of another client, whose timers have run in this turn. */
+  #explained({ kind, message, frames, process = this.#init.id }: JvmFailure): JavaClientsError {
+    const name = this.#init.allTurns.get(process)?.name;
+    if (kind === 'stuck') return this.#error(`its thread ${message} never waits${stackText(frames)}`, name);
+    return this.#error(kind === 'refused' ? message : `its JVM has failed (${message})`, name);
+  }
+
+  #onReport(report: Exclude<Report, SocketReport>): void {
+    switch (report.type) {
+      case 'log':
+      case 'uncontrolled':
+      case 'statement':
+      case 'linkage':
+      case 'awaited':
+      case 'uses':
+        this.#init.onFinding(report);
+        break;
+      case 'uncaught':
+      case 'deadlock':
+      case 'exited':
+        this.#end(report);
+        break;
+      case 'escaped':
+        this.escaped.set(`${this.#starts} ${report.number}`, {
+          error: firstLine(report.error),
+          place: report.place,
+        });
+        break;
+      case 'received':
+        this.escaped.delete(`${this.#starts} ${report.number}`);
+        break;
+      case 'origin':
+        this.sockets.onOrigin(report.xid, report);
+        break;
+      case 'reported':
+        this.#emit({ ...report, value: JSON.stringify(report.value ?? null) });
+        break;
+      case 'missing':
+        throw this.#error(`the class ${report.name} is missing; add its jar or folder to the class path`);
+      case 'failed':
+        throw this.#error(report.reason);
+      default:
+        this.#emit(report);
+    }
+  }
+
+  #emit(event: CodeEvent): void {
+    this.#actions.push({ do: 'emit', event });
+  }
+
+  /** Differs: a JVM outlives a failed thread. Here the process ends, because the run has failed anyway. */
+  #end(ending: Ending): void {
+    // After SIGTERM it is the fault that has ended the process, and not its code.
+    if (this.#isTerminated && ending.type === 'exited') {
+      this.#init.onFinding({
+        type: 'log',
+        text: `the process ends after SIGTERM with the status ${ending.code}`,
+      });
+    } else {
+      this.#init.onFinding(ending);
+      this.#emit({ type: 'codeEnded', error: errorOf(ending) });
+    }
+    this.#actions.push({ do: 'exit' });
+    this.#turns = undefined;
+  }
+
+  #error(reason: string, name = this.#init.name): JavaClientsError {
+    return new JavaClientsError(`the Java client ${name} cannot run: ${reason}`);
+  }
+}

@@ -1,0 +1,76 @@
+package zabsim.host;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import zabsim.scheduler.ClassState;
+
+/** The originals of the classes that ClassRewriter changes: those of a class path, and of some modules of the JDK. */
+final class Models {
+
+  /** The modules of the JDK, by the internal names of their packages. */
+  private static final Map<String, String> MODULES = new HashMap<>();
+
+  private final Function<String, URL> classPath;
+  private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
+
+  Models(Function<String, URL> classPath) {
+    this.classPath = classPath;
+  }
+
+  /** The module of a class of the JDK, or null. */
+  static String moduleOf(String internalName) {
+    if (MODULES.isEmpty()) {
+      for (Module module : ModuleLayer.boot().modules()) {
+        for (String name : module.getPackages()) MODULES.put(name.replace('.', '/'), module.getName());
+      }
+    }
+    return MODULES.get(internalName.substring(0, Math.max(0, internalName.lastIndexOf('/'))));
+  }
+
+  static Path folderOf(String module) {
+    return Path.of(URI.create("jrt:/" + module));
+  }
+
+  /** Null if the class is missing or is not rewritten. The classes of the JDK hide those of a jar. */
+  ClassModel get(String internalName) {
+    return parsed.computeIfAbsent(internalName + ".class", this::parse).orElse(null);
+  }
+
+  /** The declaration of a field, which the class may have inherited. Null if it is in none of these classes. */
+  FieldModel field(ClassModel owner, String name) {
+    if (owner == null) return null;
+    for (FieldModel field : owner.fields()) if (field.fieldName().equalsString(name)) return field;
+    for (ClassEntry parent : Stream.concat(owner.interfaces().stream(), owner.superclass().stream()).toList()) {
+      if (field(get(parent.asInternalName()), name) instanceof FieldModel field) return field;
+    }
+    return null;
+  }
+
+  private Optional<ClassModel> parse(String file) {
+    try (InputStream bytes = open(file)) {
+      return bytes == null ? Optional.empty() : Optional.of(Redirects.FILES.parse(bytes.readAllBytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private InputStream open(String file) throws IOException {
+    if (moduleOf(file) instanceof String module && ClassLoader.getPlatformClassLoader().getResource(file) != null) {
+      return ClassState.isLibrary(module) ? Files.newInputStream(folderOf(module).resolve(file)) : null;
+    }
+    return classPath.apply(file) instanceof URL url ? url.openStream() : null;
+  }
+}

@@ -1,0 +1,262 @@
+/** The signs of Curator's defects on made-up histories. Each case has near misses, which must get no name. */
+import { describe, expect, it } from 'vitest';
+import { ErrorCode } from '../../../protocol/errors.ts';
+import { codeFailed, deadlineMissed, sectionOverlap } from '../../../sim/checkers/user-code/rules.ts';
+import { History, type Request, type Uncaught } from '../../../sim/java-clients/curator/history.ts';
+import { curatorDefect } from '../../../sim/java-clients/curator/signs.ts';
+import type { ClientThreads } from '../../../sim/trace/java-evidence.ts';
+import { clientParty } from '../../../sim/trace/party.ts';
+import type { EventOf } from '../../../sim/trace/trace-events.ts';
+
+interface Step extends Pick<Request, 'op' | 'path'>, Partial<Pick<Request, 'methods' | 'thread' | 'waits'>> {
+  readonly err?: number;
+  readonly session?: number;
+  readonly children?: readonly string[];
+  /** The leader has proposed a change of this znode. */
+  readonly changes?: string | undefined;
+}
+
+const [ALICE, BOB] = [clientParty(0), clientParty(1)];
+const LOST = { err: ErrorCode.CONNECTIONLOSS };
+
+/** The events have only the fields that signs read. */
+function historyOf(...ofClients: readonly (readonly Step[])[]): History {
+  const history = new History();
+  let xid = 0;
+  for (const [index, steps] of ofClients.entries())
+    for (const {
+      op,
+      path,
+      err = ErrorCode.OK,
+      session: sessionId = 1,
+      children,
+      changes,
+      ...origin
+    } of steps) {
+      const party = clientParty(index);
+      const invoked = { op: ++xid, body: { op, path } } as EventOf<'invoked'>;
+      history.onInvoked(0, party, invoked, { methods: '', thread: 'main', waits: 0, ...origin });
+      const txn = { sessionId, cxid: xid, body: { type: op, path: changes } };
+      if (changes !== undefined)
+        history.onEvent(0, party, { type: 'proposed', txn } as unknown as EventOf<'proposed'>);
+      history.onEvent(0, party, {
+        type: 'answered',
+        op: xid,
+        xid,
+        err,
+        sessionId,
+        body: { children },
+      } as unknown as EventOf<'answered'>);
+    }
+  return history;
+}
+
+function nameOf(
+  history: History,
+  violation: { rule: unknown; facts: unknown },
+  znodes: readonly string[] = [],
+  threads: ClientThreads['threads'] = [],
+) {
+  const childrenOf = (parent: string) => znodes.filter((znode) => znode.startsWith(`${parent}/`));
+  return curatorDefect(violation, { history, childrenOf, isCommitted: () => true }, () => threads)?.id;
+}
+
+function thrown(steps: readonly Step[], error: Partial<Uncaught> = {}, znodes = ['/b/bob']) {
+  const history = historyOf(steps);
+  history.of(ALICE).uncaught = {
+    thread: 'main',
+    error: '',
+    stack: [],
+    isAssertion: true,
+    waits: 0,
+    ...error,
+  };
+  return nameOf(history, { rule: codeFailed, facts: { party: ALICE } }, znodes);
+}
+
+function late(steps: readonly Step[], znodes: readonly string[], stack: readonly string[], state = '') {
+  const history = historyOf(steps);
+  history.of(ALICE).statements.push({ event: 'expected', name: 'turn', thread: 'main', at: 0 });
+  const violation = { rule: deadlineMissed, facts: { party: ALICE, name: 'turn', since: 0 } };
+  return nameOf(history, violation, znodes, [{ name: 'main', state, holds: [], stack }]);
+}
+
+function shared(first: readonly Step[], second: readonly Step[], disconnectedAt: readonly number[] = []) {
+  const history = historyOf(first, second);
+  history.of(ALICE).disconnectedAt.push(...disconnectedAt);
+  for (const party of [ALICE, BOB])
+    history.of(party).statements.push({ event: 'entered', name: 's', thread: 'main', at: 0 });
+  const facts = { section: 's', first: { party: ALICE, since: 0 }, second: { party: BOB, since: 0 } };
+  return nameOf(history, { rule: sectionOverlap, facts });
+}
+
+const protectedName = (digit: string): string => `_c_${digit.repeat(36)}-lock-`;
+const nodeOf = (digit: string, number = 0): string => `${protectedName(digit)}000000000${number}`;
+const [A, B] = [nodeOf('a'), nodeOf('b')];
+const create = (digit: string, parent = '/q'): Step => ({
+  op: 'create',
+  path: `${parent}/${protectedName(digit)}`,
+  methods: 'CreateBuilderImpl.pathInForeground ',
+  changes: `${parent}/${nodeOf(digit)}`,
+});
+const list = (methods: string, children: readonly string[], path = '/q'): Step => ({
+  op: 'getChildren',
+  path,
+  methods,
+  children,
+});
+const search = (...children: string[]): Step =>
+  list('CreateBuilderImpl.findProtectedNodeInForeground', children);
+const ask = (...children: string[]): Step => list('LockInternals.internalLockLoop', children);
+
+const READ: Step = { op: 'getData', path: '/other' };
+const WRITE: Step = { op: 'create', path: '/other' };
+const LEAVE = list('DistributedDoubleBarrier.internalLeave', ['bob', 'ready'], '/b');
+const UNREADY: Step = { op: 'delete', path: '/b/ready', methods: 'DistributedDoubleBarrier.internalLeave' };
+const SET: Step = { op: 'setData', path: '/count', methods: 'DistributedAtomicValue.tryOnce' };
+const RETRY: readonly Step[] = [{ ...SET, err: ErrorCode.BADVERSION }, { ...SET, op: 'getData' }, SET];
+const TWICE = [{ ...SET, ...LOST, changes: '/count' }, ...RETRY];
+const CHECK: Step = { op: 'getData', path: `/q/${B}`, methods: 'LeaderLatch.checkLeadership', session: 2 };
+const participants = (...children: string[]): Step => list('LeaderLatch.getParticipants', children);
+const TRACK: Step = { op: 'exists', path: `/q/${A}`, methods: 'PersistentNode.watchNode' };
+const DUPLICATE = [
+  create('a'),
+  { ...create('a'), changes: `/q/${nodeOf('a', 1)}` },
+  TRACK,
+  list('', [A, nodeOf('a', 1)]),
+];
+
+describe('a failed assertion', () => {
+  describe.each([
+    ['curator/early-leave', [LEAVE, UNREADY, READ]],
+    ['curator/counted-twice', TWICE],
+    ['curator/latch-of-old-session', [create('a'), CHECK, participants(B)]],
+    ['curator/duplicate-node', DUPLICATE],
+  ])('after the wrong result of %s', (id, steps) => {
+    it('gets that name', () => expect(thrown(steps)).toBe(id));
+    it('gets none after a sleep', () => expect(thrown(steps, { waits: 1 })).toBeUndefined());
+    it('gets none after a write', () => expect(thrown([...steps, WRITE])).toBeUndefined());
+    it('gets none in another thread', () => expect(thrown(steps, { thread: 'other' })).toBeUndefined());
+    it('differs from an exception', () => expect(thrown(steps, { isAssertion: false })).toBeUndefined());
+  });
+
+  it.each<[string, ...Parameters<typeof thrown>]>([
+    ['the thread has read nothing since the barrier', [READ, LEAVE, UNREADY]],
+    ['it has slept between the barrier and its read', [LEAVE, { ...READ, waits: 1 }], { waits: 1 }],
+    ['the other member has left', [LEAVE, READ], {}, []],
+    ['the barrier has seen two members', [{ ...LEAVE, children: ['bob', 'carol'] }, READ]],
+    ['it has only entered', [{ ...LEAVE, methods: 'DistributedDoubleBarrier.internalEnter' }, READ]],
+    ['the lost write had no effect', [{ ...SET, ...LOST }, ...RETRY]],
+    ['an earlier increment was counted twice', [...TWICE, { ...SET, op: 'getData' }, SET]],
+    ['the latch has kept its session', [create('a'), { ...CHECK, session: 1 }, participants(B)]],
+    ['the latch is a participant', [create('a'), CHECK, participants(A, B)]],
+    ['the latch was closed', [create('a'), CHECK, { op: 'delete', path: `/q/${A}` }, participants(B)]],
+    ['the program has started two nodes', [create('a'), create('b'), TRACK, list('', [A, B])]],
+    ['no PersistentNode has made the two znodes', DUPLICATE.filter((step) => step !== TRACK)],
+  ])('gets no name if %s', (_, ...scene) => expect(thrown(...scene)).toBeUndefined());
+});
+
+describe('a NullPointerException', () => {
+  it.each([
+    ['LockInternals.internalLockLoop', [search()], 'curator/null-path'],
+    ['LockInternals.internalLockLoop', [], undefined],
+    ['Worker.main', [search()], undefined],
+  ])('is named only in a lock that has searched for its znode: case %#', (frame, steps, id) => {
+    expect(thrown(steps, { error: 'NullPointerException', stack: [frame], isAssertion: false })).toBe(id);
+  });
+});
+
+const LEASE = 'InterProcessSemaphoreV2.internalAcquire1Lease ';
+const RELEASE: Step = { op: 'delete', path: '/s/locks/x', methods: `InterProcessMutex.release ${LEASE}` };
+
+describe('a missed deadline', () => {
+  const IN_LOCK = ['curator.recipes.locks.LockInternals.attemptLock'];
+  const lost = { ...create('a'), ...LOST };
+
+  it.each([
+    ['its search has missed the first znode', 'curator/missed-create', [lost, search()], A, IN_LOCK],
+    ['its search has found that znode', undefined, [lost, search(A)], A, IN_LOCK],
+    ['another znode is the first', undefined, [lost, search()], B, IN_LOCK],
+    ['the thread waits elsewhere', undefined, [lost, search()], A, []],
+    ['a create after the search was lost', 'curator/null-path', [search(), lost], A, IN_LOCK],
+    ['that create was answered', undefined, [search(), create('a')], A, IN_LOCK],
+  ])('of a lock, if %s, has the name %s', (_, id, steps, first, stack) => {
+    expect(late([...steps, ask(A, B)], [`/q/${first}`], stack)).toBe(id);
+  });
+
+  const lease = [create('a', '/s/leases'), list(LEASE, [A], '/s/leases')];
+  const inner = {
+    ...create('c', '/s/locks'),
+    methods: 'CreateBuilderImpl.forPath LockInternals.attemptLock',
+  };
+  const waiter = { ...create('b', '/s/leases'), thread: 'other' };
+  it.each([
+    ['the release of the inner lock has failed', 'curator/leaked-lease', [...lease, { ...RELEASE, ...LOST }]],
+    ['the program has the lease', undefined, [...lease, RELEASE]],
+    ['the inner lock was of another session', 'curator/lease-deadlock', [{ ...inner, session: 2 }, ...lease]],
+    ['the inner lock is still there', undefined, [inner, ...lease]],
+  ])('of a semaphore, if %s, has the name %s', (_, id, steps) => {
+    expect(late([...steps, waiter], [`/s/leases/${A}`, `/s/leases/${B}`], IN_LOCK)).toBe(id);
+  });
+
+  const ENTER = 'barriers.DistributedDoubleBarrier.enter()';
+  it.each([
+    ['ignores its timeout', 'curator/endless-enter', [ENTER], ''],
+    ['has no timeout', undefined, [ENTER, ENTER], ''],
+    ['obeys its timeout', undefined, [ENTER], ', with a timeout'],
+  ])('of a barrier that %s has the name %s', (_, id, stack, limit) => {
+    expect(late([], [], stack, `waits on a DistributedDoubleBarrier${limit}`)).toBe(id);
+  });
+});
+
+describe('an overlap', () => {
+  const stale = { ...ask(A), session: 2 };
+  it.each<[string, string | undefined, Step[], Step]>([
+    ['a later session got the lock', 'curator/lock-of-old-session', [stale], ask(B)],
+    ['the same session got it', undefined, [ask(A)], ask(B)],
+    ['the second holder saw the first', undefined, [stale], ask(A, B)],
+    ['the first has released it', undefined, [stale, { op: 'delete', path: `/q/${A}` }], ask(B)],
+    [
+      'a later session released the inner lock',
+      'curator/expired-lease',
+      [ask(A), { ...RELEASE, session: 2 }],
+      ask(B),
+    ],
+    ['the same session released it', undefined, [ask(A), RELEASE], ask(B)],
+  ])('in which %s has the name %s', (_, id, first, second) => {
+    expect(shared([create('a'), ...first], [create('b'), second])).toBe(id);
+  });
+});
+
+describe('two leaders of a latch', () => {
+  const latch = (name: string): string => name.replace('-lock-', '-latch-');
+  const joins = (digit: string): Step => ({
+    op: 'create',
+    path: latch(create(digit).path),
+    methods: 'CreateBuilderImpl',
+  });
+  const [old, next] = [latch(A), latch(nodeOf('b', 1))];
+  const looks = { ...list('', [next, old]), session: 2 };
+  const [stale, follows] = [
+    [joins('a'), looks],
+    [joins('b'), list('', [next])],
+  ];
+  const reads: Step = { op: 'getData', path: `/q/${old}` };
+  const OWN = { methods: 'pathInForeground' };
+
+  it('are CURATOR-696 if the first has led with the znode of its old session', () => {
+    expect(shared([...stale, { ...reads, ...OWN }], follows, [-1, 1])).toBe('CURATOR-696');
+  });
+
+  it.each<[string, Step[], Step[], number[]?]>([
+    ['the first has led in one session', [joins('a'), { ...looks, session: 1 }], follows],
+    ['the program has listed the children itself', [joins('a'), { ...looks, ...OWN }], follows],
+    ['the latch has the repair', [...stale, reads], follows],
+    ['the first has closed its latch', [...stale, { ...reads, op: 'delete' }], follows],
+    ['the first has lost its connection again', stale, follows, [0]],
+    ['the second was not the leader', stale, [joins('b'), looks]],
+    ['the second has no latch', stale, []],
+  ])('get no name if %s', (_, first, second, disconnectedAt = []) => {
+    expect(shared(first, second, disconnectedAt)).toBeUndefined();
+  });
+});
