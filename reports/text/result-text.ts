@@ -180,6 +180,9 @@ function troubleTexts(result: RunResult, clients: number): string[] {
     ...longOutageTexts(result),
     ...(limited === 0 || unserved > 0 ? [] : [`${share(limited)} ran into a limit of ZooKeeper.`]),
     ...ending(),
+    ...(result.unreachable ?? [])
+      .slice(0, 1)
+      .map(({ client, address }) => printable(`${client} could not reach ${address}.`)),
     ...(result.swallowed ?? [])
       .slice(0, 1)
       .map(

@@ -30,6 +30,8 @@ export class Addresses {
   readonly #hosts: ReadonlyMap<Party, string>;
   /** Every port that a process has opened to others in this run. */
   readonly #ports = new Map<string, Set<number>>();
+  /** `client:port` of those that were bound to localhost. */
+  readonly #localPorts = new Set<string>();
   readonly #attempts = new Map<string, Attempt & { readonly client: string }>();
 
   constructor({ ensemble, clients }: RunPlan) {
@@ -62,6 +64,10 @@ export class Addresses {
     getOrAdd(this.#ports, client, () => new Set()).add(port);
   }
 
+  onListeningLocally(client: string, port: number): void {
+    this.#localPorts.add(`${client}:${port}`);
+  }
+
   onAttempt(client: string, attempt: Attempt): void {
     if (attempt.why === 'otherHost' && portIn(attempt.address) === ECHO_PORT) return;
     getOrAdd(this.#attempts, `${client} ${attempt.address}`, () => ({ ...attempt, client }));
@@ -73,6 +79,7 @@ export class Addresses {
       [...this.#attempts.values()].flatMap(({ client, address, why, place }) => {
         const host = why === 'nobodyListens' ? client : hostIn(address);
         if (this.#ports.get(host)?.has(portIn(address)) === true) return [];
+        if (why === 'nobodyListens' && this.#localPorts.has(`${client}:${portIn(address)}`)) return [];
         return [{ client, address, hint: this.#hintFor({ why, address }), ...(place && { place }) }];
       }),
     );
@@ -83,6 +90,8 @@ export class Addresses {
       case 'unsupported':
         return 'a run has only TCP, through sockets and selectable channels';
       case 'unknownHost': {
+        if (this.#parties.has(`${address}-1`))
+          return `each client of a \`count\` has a name of its own, such as ${address}-1`;
         const nearest = nearestWord(address, [...this.#parties.keys()]);
         return `no process has this name; ${nearest === undefined ? `${ADD_PROCESS}, or ${CONNECT_STRING}` : `did you mean ${nearest}?`}`;
       }

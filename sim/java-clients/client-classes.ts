@@ -6,6 +6,7 @@ import { Cache, stampsOf } from '../jvm/cache.ts';
 import { compile, JavaFailed } from '../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program, type SealedJdk } from '../jvm/prepare.ts';
 import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
+import { nearestWord } from '../kernel/nearest-word.ts';
 import { JavaClientsError } from '../real/errors.ts';
 import { javaSources } from '../real/installation.ts';
 
@@ -36,6 +37,20 @@ export async function clientClasses(
   // Transform.java may need the pattern before any process has started.
   const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...jdk.options];
   return { classPath, jdk: jdk.version, options, program };
+}
+
+/** Suggests a class of a folder: one with the same name in another package, or else one with a similar name. */
+export function missingClassText(name: string, classPath: readonly string[]): string {
+  const names = classPath
+    .filter((entry) => fs.statSync(entry, { throwIfNoEntry: false })?.isDirectory() === true)
+    .flatMap((folder) => fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+    .filter((path) => path.endsWith('.class') && !path.startsWith('zabsim/'))
+    .map((path) => path.slice(0, -'.class'.length).replaceAll('/', '.'))
+    .sort();
+  const simple = (full: string): string | undefined => full.split(/[.$]/).at(-1);
+  const meant = names.find((other) => simple(other) === simple(name)) ?? nearestWord(name, names);
+  const suggestion = meant === undefined ? '' : `, or did you mean ${meant}?`;
+  return `the class ${name} is missing; add its jar or folder to the class path${suggestion}`;
 }
 
 function blameClassPath(error: unknown): never {

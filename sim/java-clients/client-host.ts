@@ -40,7 +40,7 @@ export class ClientHost implements JavaClients {
     this.#run?.end();
     this.#jvm.removeFiles();
     this.#jvm.beginRun();
-    return (this.#run = new RunningClients(init, this.#jvm));
+    return (this.#run = new RunningClients(init, this.#jvm, this.#classes.program.classPath));
   }
 
   record(plan: RunPlan, seed: string): RunPlan {

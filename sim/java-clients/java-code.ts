@@ -12,6 +12,7 @@ import type { CodeEvent } from '../trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../real/errors.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
+import { missingClassText } from './client-classes.ts';
 import { startWords } from './process-start.ts';
 import { NO_ALARM, Turns, type TurnsInit } from './turns.ts';
 import type { Addresses } from './addresses.ts';
@@ -51,6 +52,7 @@ type Report =
 
 interface JavaCodeInit extends JavaMain, TurnsInit {
   readonly connectString: string;
+  readonly classPath: readonly string[];
   readonly addresses: Addresses;
   readonly onFinding: (finding: Finding) => void;
 }
@@ -104,8 +106,9 @@ export class JavaCode implements ClientCode {
     if (news.type === 'started') this.#start(news);
     const turns = this.#turns;
     if (turns === undefined || this.sockets.isStale(news)) return [];
+    if (news.type === 'overdue') return this.#onOverdue(news.graceMs);
     const now = turns.clock.readClock();
-    this.#actions = [];
+    this.#actions = news.type === 'started' ? [{ do: 'catchSigterm' }] : [];
     if (news.type === 'alarm') this.#alarm = NO_ALARM;
     if (news.type === 'terminated') this.#terminate();
     this.sockets.deliver(news);
@@ -135,6 +138,12 @@ export class JavaCode implements ClientCode {
   #terminate(): void {
     this.#isTerminated = true;
     this.#init.jvm().terminate(this.#init.id);
+  }
+
+  #onOverdue(graceMs: number): readonly CodeAction[] {
+    const error = `a shutdown that was killed after ${graceMs / 1000} s`;
+    this.escaped.set(`${this.#starts} shutdown`, { error, place: this.#init.main });
+    return [];
   }
 
   #tell(command: string): void {
@@ -200,7 +209,7 @@ export class JavaCode implements ClientCode {
         this.#emit({ ...report, value: JSON.stringify(report.value ?? null) });
         break;
       case 'missing':
-        throw this.#error(`the class ${report.name} is missing; add its jar or folder to the class path`);
+        throw this.#error(missingClassText(report.name, this.#init.classPath));
       case 'failed':
         throw this.#error(report.reason);
       default:

@@ -74,7 +74,11 @@ export class RunningClients implements JavaRun {
   #hasFailed = false;
   #isOver = false;
 
-  constructor({ plan, random, now, quietTime }: JavaRunInit, sealed: SealedJvm) {
+  constructor(
+    { plan, random, now, quietTime }: JavaRunInit,
+    sealed: SealedJvm,
+    classPath: readonly string[],
+  ) {
     this.#plan = plan;
     this.#now = now;
     this.addresses = new Addresses(plan);
@@ -92,7 +96,7 @@ export class RunningClients implements JavaRun {
       this.#work.set(name, new ClientWork(java));
       this.code.set(
         name,
-        new JavaCode({ ...init, allTurns, quietTime, random: random.stream(`code/${name}`) }),
+        new JavaCode({ ...init, classPath, allTurns, quietTime, random: random.stream(`code/${name}`) }),
       );
     }
   }

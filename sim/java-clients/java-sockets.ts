@@ -29,7 +29,7 @@ type ConnectionReport = { readonly id: ConnectionId } & (
 export type SocketReport =
   | Connect
   | ConnectionReport
-  | { readonly type: 'listen' | 'unlisten'; readonly id: number }
+  | { readonly type: 'listen' | 'listenLocally' | 'unlisten'; readonly id: number }
   | ({ readonly type: 'unreachable' } & Attempt);
 
 export const isSocketReport = (report: { readonly type: string }): report is SocketReport =>
@@ -103,6 +103,8 @@ export class JavaSockets {
     switch (report.type) {
       case 'unreachable':
         return addresses.onAttempt(name, report);
+      case 'listenLocally':
+        return addresses.onListeningLocally(name, report.id);
       case 'listen':
       case 'unlisten':
         addresses.onListening(name, report.id);

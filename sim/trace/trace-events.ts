@@ -202,3 +202,7 @@ export interface TraceSink {
   only?(type: TraceEventType, packet?: PacketType): TraceSink;
   onEvent(at: Micros, party: Party, event: TraceEvent): void;
 }
+
+/** Whether a client library tells its application of this event. */
+export const isForApplication = (event: TraceEvent): event is ClientEvent =>
+  event.type === 'answered' || event.type === 'watchEvent' || event.type === 'keeperState';

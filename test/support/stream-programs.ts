@@ -52,7 +52,6 @@ ${more}`);
   const heard = { db: [] as Heard[], shop: [] as Heard[] };
   const codeOf = (name: 'db' | 'shop'): [string, ClientCode] => {
     const wake = (news: News): readonly CodeAction[] => {
-      if (news.type === 'terminated') return [{ do: 'exit' }];
       if (news.type === 'stream') heard[name].push({ atMs: toMs(simulation.cluster.queue.now), news });
       const cue = news.type === 'stream' ? news.what : (news.type as Cue);
       return programs[name][cue]?.(heard[name].at(-1)?.news.stream ?? 0) ?? [];

@@ -33,8 +33,8 @@ final class ProcessWire implements Wire {
 
   @Override
   public void listen(TcpSocket port) {
-    if (port.address.isLoopbackAddress()) return;
-    if (listeners.merge(port.port, 1, Integer::sum) == 1) report("listen", port.port, "");
+    if (port.address.isLoopbackAddress()) report("listenLocally", port.port, "");
+    else if (listeners.merge(port.port, 1, Integer::sum) == 1) report("listen", port.port, "");
   }
 
   @Override

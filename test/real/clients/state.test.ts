@@ -92,6 +92,11 @@ describe('a Java process', () => {
     ]);
   });
 
+  it.each(['Main', 'state.Mian'])('with the missing class %s gets a suggestion', (main) => {
+    const plan = planOf(`ensemble: { servers: 1 }\nclients: { p: { java: ${main} } }\nduration: 1s`);
+    expect(() => runSimulation(host.attach(plan), '1')).toThrow('did you mean state.Main?');
+  });
+
   it('has no console, and may write to the descriptor of standard output', () => {
     expect(said('Settings.descriptor', '')).toEqual(['direct', 'null']);
   });
@@ -106,6 +111,13 @@ describe('a stop', () => {
     ['crash: p, restartAfter: 1s', 0, 'up@0, up@4'],
   ])('by { %s } with a shutdown hook of %i s gives %s', (fault, seconds, expected) => {
     expect(timed(run(`Settings.hook, ${seconds}`, '', fault))).toBe(expected);
+  });
+
+  it.each([
+    [29, undefined],
+    [31, [{ error: 'a shutdown that was killed after 30 s', place: 'state.Main' }]],
+  ])('with a hook of %i s names %j', (seconds, swallowed) => {
+    expect(run(`Settings.hook, ${seconds}`, '', 'restart: p').swallowed).toEqual(swallowed);
   });
 
   it.each([

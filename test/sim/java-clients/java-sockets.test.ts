@@ -6,7 +6,7 @@ import type { CodeAction } from '../../../sim/plan/client-plan.ts';
 import { loadedPlan } from '../../support/stream-programs.ts';
 
 const PLAN = loadedPlan(
-  'ensemble: { servers: 3 }\nclients: { store: { java: A }, shop: { java: B }, mute: { java: C } }\nduration: 1s',
+  'ensemble: { servers: 3 }\nclients: { store: { java: A }, shop: { java: B }, mute: { java: C }, web: { java: D, count: 2 } }\nduration: 1s',
 );
 const id = connectionId(1);
 const connect = (address: string): SocketReport => ({ type: 'connect', id, address, port: 40_000 });
@@ -30,6 +30,7 @@ describe('an address that a run does not have', () => {
     ['foreign', '192.0.2.1:443', 'a run reaches no real network'],
     ['unknownHost', 'stor', 'did you mean store?'],
     ['unknownHost', 'db.example', 'no process has this name; add'],
+    ['unknownHost', 'web', 'such as web-1'],
     ['unsupported', 'UDP', 'only TCP'],
     ['otherHost', 'zk2:2888', 'takes clients only at zk2:2181'],
     ['otherHost', 'store:9093', 'store has listened only on 9092'],
@@ -40,6 +41,12 @@ describe('an address that a run does not have', () => {
     const { unreachable } = after(report, report);
     expect(unreachable).toMatchObject([{ client: 'shop', address }]);
     expect(unreachable[0]?.hint).toContain(hint);
+  });
+
+  it('is not a port on localhost that the process opens later', () => {
+    const attempt = { type: 'unreachable', why: 'nobodyListens', address: 'localhost:80' } as const;
+    expect(after(attempt, { type: 'listenLocally', id: 80 }).unreachable).toEqual([]);
+    expect(after(attempt, { type: 'listenLocally', id: 81 }).unreachable).toHaveLength(1);
   });
 
   it.each(['zk2:2181', 'store:9092', 'store:7'])('is not %s', (address) => {

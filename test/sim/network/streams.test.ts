@@ -167,3 +167,14 @@ describe('a stream', () => {
     expect(fingerprints.map((one) => one === fingerprints[0])).toEqual([true, true, false]);
   });
 });
+
+describe('a restart of a process that never exits', () => {
+  it.each([
+    ['at once if it does not catch SIGTERM, as in a recording of 0.3.0', [LISTEN], 2],
+    ['after 30 s if it catches SIGTERM', [LISTEN, { do: 'catchSigterm' }], 32],
+  ] as const)('closes its streams %s', (_, actions, seconds) => {
+    const programs = { db: { started: () => actions }, shop: { started: () => [connect()] } };
+    const { shop } = runPrograms(programs, '{ at: 2s, restart: db }', 'duration: 40s');
+    expect(shop.find(({ news }) => news.what === 'closed')?.atMs).toBeCloseTo(seconds * 1000, -2);
+  });
+});

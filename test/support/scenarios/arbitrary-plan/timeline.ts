@@ -156,8 +156,13 @@ function arbitraryFault(kind: FaultKind, roster: Roster): fc.Arbitrary<Fault> {
     roster.servers.map(({ sid }) => sid),
     { minLength: 1 },
   );
+  // These plans have no Java clients, so only their servers have ports.
+  const isOfPort = kind === 'refuse' || kind === 'fullBacklog';
   return fc
-    .record({ ...targetFields(roster)[targetKind], ...arbitraryFields(parameters, server, members) })
+    .record({
+      ...targetFields(roster)[isOfPort ? 'servers' : targetKind],
+      ...arbitraryFields(parameters, server, members),
+    })
     .map((fields) => possible({ kind, ...fields } as Fault))
     .filter(
       (fault) =>
