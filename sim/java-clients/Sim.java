@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 
 /**
@@ -20,6 +21,12 @@ public final class Sim {
   /** Null outside of a run. */
   static BiConsumer<String, Object[]> events;
 
+  static Sharing sharing = (type, factory) -> factory.call();
+
+  interface Sharing {
+    Object fakeOf(Class<?> type, Callable<?> factory) throws Exception;
+  }
+
   private Sim() {}
 
   /** The name of this process in the scenario, such as worker-2. */
@@ -30,6 +37,28 @@ public final class Sim {
   /** The servers that this process may connect to, such as zk1:2181,zk2:2181. */
   public static String connectString() {
     return System.getProperty("zabsim.connectString", "localhost:2181");
+  }
+
+  /**
+   * The fake of this interface that all processes share. The first call in a run makes it, and it outlives crashes.
+   * Each call of it is atomic. Arguments, results and exceptions are copied. Outside of a run, each fake is a new one.
+   */
+  public static <T> T shared(Class<T> type, Callable<? extends T> factory) {
+    return fakeOf(type, factory, sharing);
+  }
+
+  static <T> T fakeOf(Class<T> type, Callable<?> factory, Sharing maker) {
+    String name = type.getSimpleName();
+    if (!type.isInterface()) {
+      throw new IllegalArgumentException(name + " is a class; share the fake by an interface that it implements");
+    }
+    try {
+      return type.cast(Objects.requireNonNull(maker.fakeOf(type, factory), "the fake of " + name + " is null"));
+    } catch (RuntimeException error) {
+      throw error;
+    } catch (Exception error) {
+      throw new IllegalStateException("the fake of " + name + " cannot be made: " + error, error);
+    }
   }
 
   /**
