@@ -24,6 +24,7 @@ const GENERATED = [
   'command-line.cjs.map',
   'command-line.cjs.map.gz',
   'command-line.licences.txt',
+  'reports/cli/start/bundle-alone.js',
   'scenarios/fuzz/campaign/worker-bundle.js',
 ];
 
@@ -175,6 +176,17 @@ async function writeWorker() {
   });
 }
 
+/** The jar for Java tests has none of the modules, so it needs the loader of the command line's bundle as one file. */
+async function writeLoader() {
+  const folder = 'dist/reports/cli/start';
+  await build({
+    input: `./${folder}/bundle.js`,
+    platform: 'node',
+    output: { file: `${folder}/bundle-alone.js`, format: 'esm', codeSplitting: false, comments: false },
+    logLevel: 'warn',
+  });
+}
+
 /**
  * In the bundle of the command line, each module keeps its address in `dist/`, from which it finds workers, the page
  * and the library. reports/cli/start/bundle.ts gives the bundle `distUrl` and `importPackage`.
@@ -251,7 +263,7 @@ function writeIgnored() {
 compile(process.argv[2] ?? 'tsconfig.build.json');
 (await compiled('scenarios/io/mirror-sources.js')).mirrorSources('.', GENERATED);
 const buildId = await writeBuildId();
-await Promise.all([writePage(buildId), writeWorker(), writeJsonSchema()]);
+await Promise.all([writePage(buildId), writeWorker(), writeLoader(), writeJsonSchema()]);
 writeOldPaths();
 writeIgnored();
 // This comes last, because a clone compares the time of this bundle with the times of its sources.

@@ -16,6 +16,8 @@ import type { CommandLineDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
 import { withPlacesInModules } from './start/bundle.ts';
 
+export const PROGRAM = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
+
 /** Runs the command that `words` ask for, and returns the exit status. */
 export async function runCommandLine(deps: CommandLineDeps, words: readonly string[]): Promise<ExitStatus> {
   let status: ExitStatus = ExitStatus.PASSED;
@@ -108,8 +110,7 @@ function reportError(error: unknown, stderr: CommandLineDeps['stderr']): ExitSta
     stderr.write(problemsText(error.problems) + problemsText(error.warnings, 'warning'));
     return ExitStatus.USAGE;
   }
-  const program = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
   const [cause, run] = error instanceof RunCrashed ? [error.cause, error.run] : [error, undefined];
-  stderr.write(withPlacesInModules(internalErrorText(cause, program, run)));
+  stderr.write(withPlacesInModules(internalErrorText(cause, PROGRAM, run)));
   return ExitStatus.INTERNAL_ERROR;
 }

@@ -86,7 +86,10 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
     .join('\n\n')}\n`;
 }
 
-function markOf(report: CampaignReport, { palette }: TextStyle): readonly [string, (text: string) => string] {
+export function markOf(
+  report: CampaignReport,
+  { palette }: TextStyle,
+): readonly [string, (text: string) => string] {
   if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
   if (report.tested?.repeatable === false) return [WARNING, palette.warning];
@@ -306,7 +309,7 @@ function regressionFinding(
   };
 }
 
-function errorText({ kind, error = 'no error message' }: Pick<RunError, 'kind' | 'error'>): string {
+export function errorText({ kind, error = 'no error message' }: Pick<RunError, 'kind' | 'error'>): string {
   if (kind === 'threw') return `failed an assertion of Zabsim: ${error}`;
   return kind === 'hung' ? `did not end: ${error}` : `used too much memory: ${error}`;
 }
@@ -337,7 +340,7 @@ export function campaignVerdictText(report: CampaignReport): string {
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 
-const strictReasons = (report: CampaignReport): readonly string[] => [
+export const strictReasons = (report: CampaignReport): readonly string[] => [
   ...neverTestedIn(report).map(({ kind, name }) =>
     printable(kind === 'harm' ? name : `\`${name}\` was not tested`),
   ),
@@ -346,7 +349,7 @@ const strictReasons = (report: CampaignReport): readonly string[] => [
 
 type Named = Pick<ReportedFailure, 'promise' | 'shape'>;
 
-function subjectOf(failure: Named): string {
+export function subjectOf(failure: Named): string {
   const text = expectationIn(failure);
   return text === undefined ? failure.promise : `${failure.promise} \`${printable(text)}\``;
 }

@@ -117,7 +117,7 @@ export async function fuzzOn(
   return status;
 }
 
-function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
+export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal: boolean): CampaignOptions {
   const { runs, time, seed, only, jobs, profile, strategy, release, failures, resume, journal, queue } =
     flags;
   return {

@@ -5,6 +5,11 @@ import { runCommandLine } from '../program.ts';
 
 export const main = (): Promise<number> => runCommandLine(nodeDeps(STOP_SIGNALS), process.argv.slice(2));
 
+export async function checkForJunit(): Promise<void> {
+  const [folder = '', ...words] = process.argv.slice(2);
+  await (await import('../junit/check.ts')).check(folder, words);
+}
+
 /** Does the jobs of a campaign around a scenario. The worker words the evidence, because only it has the run. */
 export async function serveAroundJobs(): Promise<void> {
   const { AroundTasks } = await import('../../../scenarios/apps/around/tasks.ts');

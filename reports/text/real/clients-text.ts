@@ -60,22 +60,38 @@ const isOfUser = (frame: string): boolean => !LIBRARY_CLASS.test(frame);
 const isAtWork = (frame: string): boolean => isOfUser(frame) || frame.includes('.framework.recipes.');
 
 /** The idle threads of ZooKeeper, of Curator and of pools are left out. */
-function dumpLines({ kind, client, atMs, threads, isAssertion }: ClientThreads, style: TextStyle): string[] {
+function dumpLines(dump: ClientThreads, style: TextStyle): string[] {
+  const { kind, threads } = dump;
   const { palette, verbose = false } = style;
   const shown = threads.filter(({ stack }) => verbose || kind !== 'stuck' || stack.some(isAtWork));
-  const title = {
-    stuck: `Where the threads of ${client} wait`,
-    deadlock: `A deadlock in ${client}`,
-    uncaught: `${isAssertion === true ? 'A failed assertion' : 'An uncaught exception'} in ${client}`,
-  }[kind];
   const lines = shown.flatMap(({ name, state, holds, stack }) => [
     `  "${name}" ${state}${holds.length > 0 ? `, and holds ${holds.join(', ')}` : ''}`,
     ...(verbose || kind === 'uncaught' ? stack.map(frameLine) : briefStack(stack)),
   ]);
   return [
-    palette.strong(`${title} at ${clockTime(fromMs(atMs))}`),
+    palette.strong(titleOf(dump)),
     ...(lines.length === 0 ? ['  No thread is in the program or in a recipe.'] : lines.map(printable)),
   ];
+}
+
+function titleOf({ kind, client, atMs, isAssertion }: ClientThreads): string {
+  const title = {
+    stuck: `Where the threads of ${client} wait`,
+    deadlock: `A deadlock in ${client}`,
+    uncaught: `${isAssertion === true ? 'A failed assertion' : 'An uncaught exception'} in ${client}`,
+  }[kind];
+  return `${title} at ${clockTime(fromMs(atMs))}`;
+}
+
+/** Of the first dump: the innermost frames of the user in each thread, and the last cause of an exception. */
+export function briefThreadLines({ javaClients }: RunResult): readonly string[] {
+  const [dump] = javaClients?.threads ?? [];
+  const isCause = (frame: string): boolean => frame.startsWith(CAUSE);
+  const frames = (dump?.threads ?? []).flatMap(({ stack }) => [
+    ...stack.filter((frame) => isOfUser(frame) && !isCause(frame)).slice(0, MOST.innerFrames),
+    ...stack.filter(isCause).slice(-1),
+  ]);
+  return dump === undefined || frames.length === 0 ? [] : [titleOf(dump), ...frames.map(frameLine)];
 }
 
 const frameLine = (frame: string): string => (frame.startsWith(CAUSE) ? `  ${frame}` : `      at ${frame}`);
@@ -102,13 +118,20 @@ function lastEntries(entries: readonly JavaLogEntry[]): readonly JavaLogEntry[] 
   return entries.filter((entry) => shown.has(entry));
 }
 
-function logLines(
-  { javaClients, promises }: RunResult,
-  { palette, verbose = false }: TextStyle,
-  forMore: string,
-): string[] {
-  const { log = [], droppedEntries = 0 } = javaClients ?? {};
-  const failedAtMs = Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
+const firstFailureMs = ({ promises }: RunResult): number =>
+  Math.min(...promises.filter(isBroken).map(({ atMs = Infinity }) => atMs));
+
+/** The first line of each of the last entries before the failure. */
+export function briefLogLines(result: RunResult, entries: number): readonly string[] {
+  const [log, failedAtMs] = [result.javaClients?.log ?? [], firstFailureMs(result)];
+  const shown = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry)).slice(-entries);
+  const lines = shown.flatMap((entry) => entryLines(entry, 0).slice(0, 1));
+  return lines.length === 0 ? [] : ['The log of the Java clients, up to the failure', ...lines];
+}
+
+function logLines(result: RunResult, { palette, verbose = false }: TextStyle, forMore: string): string[] {
+  const { log = [], droppedEntries = 0 } = result.javaClients ?? {};
+  const failedAtMs = firstFailureMs(result);
   const before = log.filter((entry) => entry.atMs <= failedAtMs && isNotable(entry));
   const shown = verbose ? log : lastEntries(before);
   if (shown.length === 0) return [];

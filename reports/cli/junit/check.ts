@@ -1,0 +1,135 @@
+/** One check of the jar `zabsim-junit`: a campaign around a scenario, whose result Engine.java reads as JSON. */
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Command } from 'commander';
+import { defined } from '../../../protocol/assert.ts';
+import { drawAround } from '../../../scenarios/apps/around/draw.ts';
+import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
+import { loadScenario } from '../../../scenarios/format/loader.ts';
+import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
+import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
+import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import { RunCrashed, runToEnd } from '../../../scenarios/io/run-to-end.ts';
+import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
+import { CannotWrite, writeWhole } from '../../../scenarios/io/whole-file.ts';
+import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
+import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
+import { pageWith, runRequest } from '../../formats/page-file.ts';
+import { printableLines } from '../../text/display-width.ts';
+import { progressText } from '../../text/fuzz-messages.ts';
+import { internalErrorText } from '../../text/internal-error-text.ts';
+import {
+  failedTest,
+  type TestResult,
+  testWithoutFailure,
+  wholeLog,
+  worstFailure,
+} from '../../text/java-test-text.ts';
+import { problemsText } from '../../text/problem-text.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import { withAround } from '../fuzz/around.ts';
+import { fuzz as withFuzzOptions } from '../fuzz/command-options.ts';
+import { campaignOptions, type FuzzFlags } from '../fuzz/fuzz.ts';
+import { loadRun } from '../load.ts';
+import { nodeDeps } from '../node-deps.ts';
+import { PROGRAM } from '../program.ts';
+import { type Progress, withProgress } from '../progress.ts';
+
+interface Check {
+  readonly deps: CommandLineDeps;
+  readonly progress: Pick<Progress, 'update'>;
+  readonly folder: string;
+  readonly java: ClientHost;
+}
+
+/** Writes `result.json` into the folder, unless it is interrupted. The words are those of `zabsim fuzz`. */
+export async function check(folder: string, words: readonly string[]): Promise<void> {
+  const deps = nodeDeps(STOP_SIGNALS);
+  const signal = deps.interruptSignal();
+  // The test's JVM holds standard input open for as long as it lives and waits.
+  process.stdin.on('end', () => process.kill(process.pid, 'SIGTERM')).resume();
+  const result = await resultOf(deps, folder, words).catch(refusal);
+  process.stdin.destroy();
+  if (!signal.aborted) writeWhole(join(folder, 'result.json'), JSON.stringify(result));
+}
+
+async function resultOf(
+  deps: CommandLineDeps,
+  folder: string,
+  words: readonly string[],
+): Promise<TestResult | undefined> {
+  const command = withFuzzOptions(new Command()).parse(words, { from: 'user' });
+  const flags = {
+    ...command.opts<FuzzFlags & ClassOptions>(),
+    bail: true,
+    failures: join(folder, 'failures'),
+  };
+  // All steps share one progress, because each would otherwise begin with two silent seconds.
+  const quiet = { ...deps, env: { ...deps.env, ZABSIM_PROGRESS: '0' } };
+  return withProgress(deps, 'preparing Java, which takes longest the first time', (progress) =>
+    withJavaClients(flags, deps.interruptSignal(), async (java) => {
+      const context = { deps: quiet, progress, folder, java };
+      const report = await campaign(context, defined(command.args[0], 'a scenario'), { ...flags, java });
+      const failure = worstFailure(report);
+      return failure ? examined(context, report, failure) : testWithoutFailure(report, flags.strict === true);
+    }),
+  );
+}
+
+/** A new JVM is slow in its first runs, and its compiler keeps a second core busy. */
+const [RUNS_PER_JOB, CORES_PER_JOB] = [25, 2];
+/** Each JVM may take 2 GB, and a build may run several tests at once. */
+const MOST_JOBS = 4;
+
+const jobsFor = (runs = 1): number =>
+  Math.floor(Math.min(runs / RUNS_PER_JOB, availableParallelism() / CORES_PER_JOB, MOST_JOBS)) || 1;
+
+async function campaign(
+  { deps, progress }: Check,
+  scenario: string,
+  flags: FuzzFlags,
+): Promise<CampaignReport> {
+  const run = loadRun(deps, scenario, { ...flags, seed: '' });
+  const options = {
+    ...campaignOptions(deps, flags, false),
+    jobs: flags.jobs ?? jobsFor(flags.runs),
+    isOneOff: true,
+  };
+  progress.update(() => 'making a run without faults');
+  const { report, error } = await withAround(deps, { run }, flags, (around) =>
+    runCampaign({ ...options, ...around }, deps.interruptSignal(), {
+      onProgress: (state) => progress.update(() => progressText(state)),
+    }),
+  );
+  deps.interruptSignal().throwIfAborted();
+  if (error !== undefined) throw error;
+  return report;
+}
+
+/** Makes the shrunk run again, for its evidence, its log and its page. */
+async function examined(
+  { deps, progress, folder, java }: Check,
+  report: CampaignReport,
+  failure: ReportedFailure,
+): Promise<TestResult | undefined> {
+  progress.update(() => 'writing the page of the failed run');
+  const saved = failure.file === undefined ? undefined : loadScenario(failure.file);
+  const drawn = drawAround({ around: report.around?.draws, seed: report.seed }, failure.index);
+  const plan = java.attach(saved?.ok === true ? saved.plan : drawn.plan);
+  const run = { scenario: failure.file ?? 'failure.yaml', seed: drawn.seed, plan };
+  const result = await runToEnd(run, deps.interruptSignal());
+  if (result === undefined) return undefined;
+  const [page, log] = [join(folder, 'run.html'), join(folder, 'run.log')];
+  writeWhole(page, pageWith(deps.pages.built(), [runRequest(run)]));
+  writeWhole(log, wholeLog(result));
+  return failedTest(report, failure, result, { page: pathToFileURL(page).href, log });
+}
+
+const refusal = (error: unknown): TestResult => ({ outcome: 'refused', headline: reasonFor(error).trim() });
+
+function reasonFor(error: unknown): string {
+  if (error instanceof UsageError || error instanceof CannotWrite) return printableLines(error.message);
+  if (error instanceof BadInput) return problemsText(error.problems);
+  return internalErrorText(error instanceof RunCrashed ? error.cause : error, PROGRAM);
+}

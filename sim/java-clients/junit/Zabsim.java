@@ -1,0 +1,183 @@
+package zabsim;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Runs your code in several processes beside simulated ZooKeeper servers, in virtual time and with random faults.
+ *
+ * <pre>{@code
+ * Zabsim.check(sim -> {
+ *   Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
+ *   sim.processes(3, p -> new Billing(p.connectString(), mailer).run());
+ *   sim.atEnd(() -> assertEquals(20, mailer.count()));
+ * });
+ * }</pre>
+ *
+ * <p>The machine needs Node and a JDK 25, beside the JDK of your project. If they are not found, set the variables
+ * {@code ZABSIM_NODE} and {@code JAVA_25_HOME}.
+ */
+public final class Zabsim {
+
+  private static final String ENSEMBLE = "ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 2 }";
+
+  /** Gives the clients of a scenario as text, and may write a folder for the class path. Null if there is a file. */
+  private final Function<Path, String> clients;
+  private final Path file;
+  private final List<String> options = new ArrayList<>();
+  private final Map<String, String> properties = new TreeMap<>();
+  private Duration duration = Duration.ofMinutes(3);
+  private int runs = 100;
+  private String seed = Build.setting("seed").orElse(Integer.toString(new Random().nextInt(Integer.MAX_VALUE)));
+
+  private Zabsim(Function<Path, String> clients, Path file) {
+    this.clients = clients;
+    this.file = file;
+  }
+
+  /** The same as {@code test(setup).check()}. */
+  public static void check(Setup setup) {
+    test(setup).check();
+  }
+
+  /** The setup names the processes that run beside three servers. Nothing runs until {@link #check()}. */
+  public static Zabsim test(Setup setup) {
+    Objects.requireNonNull(setup, "the setup is null");
+    return new Zabsim(folder -> Setups.clientsOf(setup, folder), null);
+  }
+
+  /** So many processes run the main method of this class, beside three servers. */
+  public static Zabsim clients(int count, Class<?> main, String... args) {
+    String words = Stream.of(args).map(Json::quoted).collect(joining(", "));
+    String program = "java: " + Json.quoted(main.getName()) + ", args: [" + words + "]";
+    String text = "{ worker: { count: " + positive("clients", count) + ", " + program + " } }";
+    return new Zabsim(folder -> text, null);
+  }
+
+  /** The servers, clients, faults and expectations are those of this file. */
+  public static Zabsim scenario(String file) {
+    return new Zabsim(null, Path.of(file));
+  }
+
+  /** The number of runs, by default 100. */
+  public Zabsim runs(int runs) {
+    this.runs = positive("runs", runs);
+    return this;
+  }
+
+  /** By default the seed is {@code -Dzabsim.seed} or {@code ZABSIM_SEED}, or else each check makes other runs. */
+  public Zabsim seed(long seed) {
+    this.seed = Long.toString(seed);
+    return this;
+  }
+
+  /** The virtual time of each run, by default three minutes. */
+  public Zabsim duration(Duration duration) {
+    if (file != null) throw new IllegalStateException("Write the duration into " + file + ".");
+    if (duration.toMillis() < 1) throw new IllegalArgumentException("duration needs a positive time: " + duration);
+    this.duration = duration;
+    return this;
+  }
+
+  /** So much time at the end of each run has no random faults. */
+  public Zabsim calm(Duration calm) {
+    if (calm.isNegative()) throw new IllegalArgumentException("calm cannot be negative: " + calm);
+    options.add("--calm=" + calm.toMillis() + "ms");
+    return this;
+  }
+
+  /** Failures that a known defect of Curator explains do not fail the test. */
+  public Zabsim allowKnown() {
+    options.add("--allow-known");
+    return this;
+  }
+
+  /** Each process gets this system property, besides those that the build gives to the test. */
+  public Zabsim property(String name, String value) {
+    properties.put(
+      Objects.requireNonNull(name, "the name is null"),
+      Objects.requireNonNull(value, "the value is null")
+    );
+    return this;
+  }
+
+  /** So many JVMs make runs at once. By default they use at most half of the cores. */
+  public Zabsim jobs(int jobs) {
+    options.add("--jobs=" + positive("jobs", jobs));
+    return this;
+  }
+
+  /**
+   * Makes the runs, stops at the first failure, and prints a report.
+   *
+   * @throws AssertionError if a run fails, or if none has tested something that the code asks for
+   * @throws IllegalStateException if the runs cannot be made
+   */
+  public void check() {
+    TestMethod test = TestMethod.calling();
+    Path folder;
+    Map<String, String> result;
+    try {
+      folder = Build.newFolder(test);
+      Consumer<String> progress = line -> Build.print("Zabsim, " + test + ": " + line);
+      result = Engine.run(folder, words(test, folder), TestJvm.environment(), progress);
+      Build.print(report(test, result, folder));
+    } catch (IOException error) {
+      throw Build.shown(test, new UncheckedIOException("Zabsim cannot use its files: " + error, error));
+    } catch (RuntimeException error) {
+      throw Build.shown(test, error);
+    }
+    // Maven prints a message twice, so the message is one line.
+    String message = result.get("headline") + " (see above, or " + folder.resolve("report.txt") + ")";
+    if (result.get("outcome").equals("failed")) throw test.thrown(new AssertionError(message));
+    if (!result.get("outcome").equals("passed")) throw test.thrown(new IllegalStateException(message));
+  }
+
+  /** These are the words of {@code zabsim fuzz}. */
+  private List<String> words(TestMethod test, Path folder) throws IOException {
+    if (!seed.matches("-?\\d+")) throw new IllegalStateException("zabsim.seed must be a whole number: " + seed);
+    Path classes = folder.resolve("classes");
+    Path scenario = file != null ? file : Files.writeString(folder.resolve("scenario.yaml"), scenarioText(classes));
+    List<String> words = new ArrayList<>(options);
+    words.addAll(Repeat.optionsFor(test).orElse(List.of("--seed=" + seed, "--runs=" + runs, "--strict")));
+    String classPath = TestJvm.classPath() + (Files.exists(classes) ? ":" + classes : "");
+    words.add("--class-path=@" + Files.writeString(folder.resolve("class-path.txt"), classPath));
+    words.addAll(List.of("--", scenario.toString()));
+    return words;
+  }
+
+  private String scenarioText(Path classes) {
+    return ENSEMBLE + "\nclients: " + clients.apply(classes) + "\nduration: " + duration.toMillis() + "ms\n";
+  }
+
+  /** Completes the engine's report, and keeps it in a file. */
+  private static String report(TestMethod test, Map<String, String> result, Path folder) throws IOException {
+    if (result.get("outcome").equals("refused")) throw new IllegalStateException(result.get("headline"));
+    String report = result.get("mark") + " " + test + ": " + result.get("headline") + "\n" + result.get("details");
+    if (!result.get("outcome").equals("passed")) {
+      report += Repeat.advice(test, result.get("seed"), Optional.ofNullable(result.get("run"))) + "\n";
+    }
+    Files.writeString(folder.resolve("report.txt"), report);
+    return report.stripTrailing();
+  }
+
+  private static int positive(String method, int number) {
+    if (number < 1) throw new IllegalArgumentException(method + " needs at least 1, but got " + number);
+    return number;
+  }
+}
