@@ -20,7 +20,7 @@ export type StreamAction = { readonly do: 'stream' } & (
   | { readonly call: 'flush' | 'full' | 'room' | 'shutdown' | 'close' | 'reset'; readonly stream: number }
 );
 
-export interface StreamBytes {
+interface StreamBytes {
   readonly length: number;
   /** The bytes stay as the JVM has written them. A recording has none, because nobody reads them in a replay. */
   readonly base64?: string | undefined;

@@ -107,6 +107,8 @@ export class RealServer {
         return void setImmediate(() => this.#step((peer) => peer.onLoaded()));
       case 'write':
         return changeDisk(this.#disk, effect.change);
+      case 'useStream':
+        throw new Error('only Java clients have streams');
     }
   }
 

@@ -118,7 +118,7 @@ describe('a virtual socket', () => {
   );
 
   it.each([
-    ['localhost', []],
+    ['localhost', ['listenLocally']],
     ['shop', ['listen', 'unlisten']],
     ['mirror', ['listen', 'connect', 'unlisten', 'send', 'close']],
   ])('tells the network only what it needs for ten writes to %s', (host, types) => {
