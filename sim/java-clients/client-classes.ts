@@ -9,12 +9,27 @@ import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
 import { JavaClientsError } from '../real/errors.ts';
 import { javaSources } from '../real/installation.ts';
+import { buildOptionsIn } from './build-options.ts';
+
+/** Mockito 5 would attach an agent, which cannot change the classes of only one process. These plugins need none. */
+const MOCKITO_PLUGINS = [
+  [
+    'mockito-extensions/org.mockito.plugins.MockMaker',
+    'org.mockito.internal.creation.bytebuddy.ByteBuddyMockMaker',
+  ],
+  [
+    'mockito-extensions/org.mockito.plugins.MemberAccessor',
+    'org.mockito.internal.util.reflection.ReflectionMemberAccessor',
+  ],
+] as const;
 
 /** All that a process needs to start a JVM for Java clients. It is plain data, so that workers can get it. */
 export interface ClientClasses extends ClassOptions {
   /** The version of the JDK. */
   readonly jdk: string;
   readonly options: readonly string[];
+  /** The `-D` words that the user's build has for each process. */
+  readonly properties: readonly string[];
   /** Its hash leaves out Zabsim's own classes. */
   readonly program: Program;
 }
@@ -27,16 +42,26 @@ export async function clientClasses(
   libraries: readonly string[] = [],
 ): Promise<ClientClasses> {
   const given = [...(classPath === undefined ? [] : entriesOf(classPath)), ...libraries];
+  const { properties, access } = buildOptionsIn(process.env.ZABSIM_BUILD_OPTIONS);
   const jdk = await prepareJdk(new Cache(temporary), signal);
   if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
-  const own = await compileFor(jdk, javaSources('hooks', 'lockstep', '../java-clients'), signal);
+  const own = await compileFor(
+    jdk,
+    javaSources('hooks', 'lockstep', '../java-clients'),
+    signal,
+    MOCKITO_PLUGINS,
+  );
   const entries = await withSourcesCompiled(jdk, own, given, signal).catch(blameClassPath);
-  const { hash, folder: ofUser } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);
-  const folder = await jdk.cache.folder([own, ofUser, hash, LIBRARY_CLASS.source], () => Promise.resolve());
+  const { hash } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);
+  // PERF: each check of a test adds a new folder without classes, and should find those that others have rewritten.
+  const code = await prepareProgram(jdk, entries.filter(mayHaveClasses), signal);
+  const folder = await jdk.cache.folder([own, code.folder, code.hash, LIBRARY_CLASS.source], () =>
+    Promise.resolve(),
+  );
   const program = { hash, folder, classPath: [own, ...entries] };
   // Transform.java may need the pattern before any process has started.
-  const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...jdk.options];
-  return { classPath, jdk: jdk.version, options, program };
+  const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...access, ...jdk.options];
+  return { classPath, jdk: jdk.version, options, properties, program };
 }
 
 /** Suggests a class of a folder: one with the same name in another package, or else one with a similar name. */
@@ -56,6 +81,10 @@ export function missingClassText(name: string, classPath: readonly string[]): st
 function blameClassPath(error: unknown): never {
   throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;
 }
+
+const mayHaveClasses = (entry: string): boolean =>
+  !fs.statSync(entry).isDirectory() ||
+  fs.readdirSync(entry, { withFileTypes: true }).some((one) => !one.isFile() || one.name.endsWith('.class'));
 
 const isSource = (entry: string): boolean => entry.endsWith('.java') && fs.statSync(entry).isFile();
 

@@ -24,7 +24,7 @@ export class ClientHost implements JavaClients {
     this.recorded = { classes: classes.program.hash, jdk: classes.jdk };
     this.#classes = classes;
     this.#folder = fs.mkdtempSync(join(parent, 'clients-'));
-    this.#jvm = new SealedJvm(classes.options, [classes.program], this.#folder);
+    this.#jvm = new SealedJvm(classes.options, [classes.program], this.#folder, classes.properties);
   }
 
   /** A worker makes a host of its own from these. The owner of this host removes the folder. */

@@ -48,15 +48,25 @@ type ThreadDump = Readonly<{
 export class SealedJvm {
   readonly #words: readonly string[];
   readonly #folder: string;
+  readonly #properties: readonly string[];
   #pipes: Pipes | undefined;
   /** Requests wait for the next turn, so that a turn needs one write. */
   #requests = '';
 
-  /** `options` are those of a SealedJdk, and `folder` is the working folder of all processes. */
-  constructor(options: readonly string[], programs: readonly Program[], folder: string) {
+  /**
+   * `options` are those of a SealedJdk, and `folder` is the working folder of all processes. Each process gets the `-D`
+   * words of `properties` before its own.
+   */
+  constructor(
+    options: readonly string[],
+    programs: readonly Program[],
+    folder: string,
+    properties: readonly string[] = [],
+  ) {
     const paths = programs.map((one) => [join(one.folder, REWRITTEN), ...one.classPath].join(delimiter));
     this.#words = [...OPTIONS, ...options, 'zabsim.host.Host', ...paths];
     this.#folder = folder;
+    this.#properties = properties;
   }
 
   /** Ends all processes. */
@@ -74,7 +84,8 @@ export class SealedJvm {
 
   /** Replaces the process with this id. The words are `-D` properties, a main class and its arguments. */
   start(id: number, program: number, words: readonly string[]): void {
-    this.#requests += `start ${id} ${program} ${words.map(encodeURIComponent).join(' ')}\n`;
+    const all = [...this.#properties, ...words];
+    this.#requests += `start ${id} ${program} ${all.map(encodeURIComponent).join(' ')}\n`;
   }
 
   /** The process gets SIGTERM in its next turn. */

@@ -74,11 +74,16 @@ final class TestJvm {
       .collect(joining(File.pathSeparator));
   }
 
-  /** The variables that the engine needs. A property may be secret, so it stands in no file and no command line. */
-  static Map<String, String> environment() throws IOException {
+  /**
+   * The variables that the engine needs. The properties of `ofTest` replace those of the build. A property may be
+   * secret, so it stands in no file and no command line.
+   */
+  static Map<String, String> environment(Map<String, String> ofTest) throws IOException {
     List<String> words = new ArrayList<>();
     arguments(ACCESS_TO_JDK).forEach(access -> words.add(access.group(1) + "=ALL-UNNAMED"));
-    properties().forEach((name, value) -> words.add("-D" + name + "=" + value));
+    Map<String, String> properties = properties();
+    properties.putAll(ofTest);
+    properties.forEach((name, value) -> words.add("-D" + name + "=" + value));
     List<String> providers = providers();
     if (!providers.isEmpty()) words.add("-Dzabsim.providers=" + String.join(",", providers));
     String text = words
@@ -88,7 +93,7 @@ final class TestJvm {
     if (text.length() <= LONGEST_VARIABLE) return Map.of(VARIABLE, text);
     String longest = words.stream().max(Comparator.comparing(String::length)).orElseThrow().split("=")[0];
     throw new IllegalStateException(
-      "The system properties of the build exceed 120 kB; move the text of " + longest + " into a resource."
+      "The system properties exceed 120 kB; move the text of " + longest + " into a resource."
     );
   }
 

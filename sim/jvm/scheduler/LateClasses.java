@@ -17,7 +17,7 @@ import jdk.internal.module.Modules;
  */
 public final class LateClasses {
 
-  private final ClassLoader ofClassPath;
+  final ClassLoader ofClassPath;
   private final Map<String, Class<?>> generated = new HashMap<>();
   /** The internal names of those generated classes that have another name in the JVM, with that name. */
   private final Map<String, String> aliases = new HashMap<>();

@@ -96,6 +96,7 @@ public final class ProcessState {
     folder = FOLDERS.computeIfAbsent(name, _ -> new Folder(name, kind, given));
     pid = nextPid++;
     OpenPackages.openAll();
+    if (properties.remove("zabsim.providers") instanceof String all) ModuleProviders.register(all, classes.ofClassPath);
     USUAL_PROPERTIES.forEach(properties::putIfAbsent);
     properties.put("user.dir", folder.working);
     // A value that differs from that of the JVM comes from the scenario.
