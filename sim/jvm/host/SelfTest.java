@@ -54,7 +54,12 @@ public final class SelfTest {
   private static List<String> run(Class<?> program, long seed) throws Throwable {
     Machine machine = Host.machineOf(program, new String[0], (Properties) System.getProperties().clone());
     for (long at = 0; at >= 0; ) at = machine.turn(at, at, seed, 0);
-    return machine.reports.toString().lines().toList();
+    // The socket of the program adds reports in JSON to its notes.
+    return machine.reports
+      .toString()
+      .lines()
+      .filter(line -> !line.startsWith("{"))
+      .toList();
   }
 
   public static final class Program extends TimerTask {
