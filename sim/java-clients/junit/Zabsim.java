@@ -135,7 +135,7 @@ public final class Zabsim {
     try {
       folder = Build.newFolder(test);
       Consumer<String> progress = line -> Build.print("Zabsim, " + test + ": " + line);
-      result = Engine.run(folder, words(test, folder), TestJvm.environment(), progress);
+      result = Engine.run(folder, words(test, folder), TestJvm.environment(properties), progress);
       Build.print(report(test, result, folder));
     } catch (IOException error) {
       throw Build.shown(test, new UncheckedIOException("Zabsim cannot use its files: " + error, error));

@@ -145,7 +145,7 @@ describe('Mockito', () => {
     const client = 'java: Mocks, args: [answers], count: 2';
     const [first, second] = [run(client), run(client)];
     expect(printed(first)).toEqual(['1 2 3 4', '1 2 3 4']);
-    expect(first.javaClients?.uncontrolled).toEqual([]);
+    expect(first.uncontrolled).toBeUndefined();
     expect(second.fingerprint).toBe(first.fingerprint);
   });
 
