@@ -210,6 +210,14 @@ describe('the packed package', () => {
       writeFileSync(join(folder, 'java.yaml'), JAVA_SCENARIO);
       await succeed(folder, `${exec} zabsim run java.yaml --class-path classes:${CURATOR}`);
     });
+
+    it('builds the jar for a Java project', async () => {
+      const project = newFolder({ 'build.gradle': 'plugins { id "java" }' });
+      await succeed(folder, `${exec} zabsim init --java ${project}`);
+      const [jar] =
+        /zabsim-repository.*\.jar/.exec(readFileSync(join(project, 'build.gradle'), 'utf8')) ?? [];
+      await succeed(project, `javap -cp ${jar} zabsim.Zabsim`);
+    });
   }
 
   describe('committed in a CommonJS project with npm', () => {

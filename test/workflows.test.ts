@@ -27,12 +27,16 @@ describe('a workflow passes actionlint and uses current actions', () => {
   it.each(['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'])(
     'from `init` beside %s',
     async (lock) => {
-      const { folder } = await commandInFolder(['init'], { disk: { [lock]: '' } });
-      const { files } = await commandInFolder(['init', '--java'], { folder });
-      for (const name of ['zabsim', 'zabsim-java'])
-        expectSound(files.get(`.github/workflows/${name}.yml`) ?? '');
+      const { files } = await commandInFolder(['init'], { disk: { [lock]: '' } });
+      expectSound(files.get('.github/workflows/zabsim.yml') ?? '');
     },
   );
+
+  it.each(['.', 'back end'])('from `init --java` for a build in the folder %j', async (build) => {
+    const disk = { '.git': '', [`${build}/build.gradle`]: 'plugins { id "java" }' };
+    const { files } = await commandInFolder(['init', '--java', build], { disk });
+    expectSound(files.get('.github/workflows/zabsim-java.yml') ?? '');
+  });
 
   it('in the documents', () => {
     const workflows = DOCUMENTS.flatMap(blocksOf).filter(({ text }) => /^jobs:/m.test(text));

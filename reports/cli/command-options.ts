@@ -117,10 +117,10 @@ export const view = (command: Command): Command =>
 
 export const init = (command: Command): Command =>
   command
-    .argument('[folder]', 'the root of your project', '.')
+    .argument('[folder]', 'the root of your project, or with --java one of its modules', '.')
     .option(
       '--java',
-      'for Maven or Gradle instead: a Java program with Curator, its JUnit test, and a workflow',
+      'for Maven or Gradle instead: add or upgrade the test dependency in the build file, with an example and a workflow',
     );
 
 export const check = (command: Command): Command =>

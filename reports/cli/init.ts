@@ -1,7 +1,28 @@
 /** `zabsim init`: the files with which a project starts. */
-import { lstatSync, readFileSync } from 'node:fs';
+import { existsSync, lstatSync, rmSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { writing } from '../../scenarios/io/whole-file.ts';
+import {
+  type Build,
+  type Module,
+  pathFrom,
+  realFolder,
+  REPOSITORY,
+  shown,
+  upwardsFrom,
+} from '../../scenarios/apps/java-clients/init/build.ts';
+import { gradleBuild } from '../../scenarios/apps/java-clients/init/gradle.ts';
+import { mavenBuild } from '../../scenarios/apps/java-clients/init/maven.ts';
+import {
+  chooseModule,
+  type JavaSetup,
+  javaSetup,
+  javaSource,
+} from '../../scenarios/apps/java-clients/init/setup.ts';
+import { junitJar } from '../../scenarios/apps/java-clients/junit-jar.ts';
+import { checkWritable, writeWhole, writing } from '../../scenarios/io/whole-file.ts';
+import { OLDEST_JAVA } from '../../sim/jvm/prepare.ts';
+import { printable } from '../text/display-width.ts';
 import { tableLines } from '../text/table.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
@@ -73,10 +94,8 @@ function managerOf(read: Read): (typeof MANAGERS)[number] {
   return MANAGERS.find(({ name }) => name === named) ?? locked ?? MANAGERS[0];
 }
 
-/** A workflow that installs the project's packages, and then takes these steps. */
-function workflow(title: string, read: Read, steps: readonly string[]): string {
-  const { name, setup } = managerOf(read);
-  const install = setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`];
+/** A workflow that installs Node, and then takes these steps. */
+function workflow(title: string, steps: readonly string[], cachesNpm = false): string {
   return `# If a step fails, its log says how to repeat the failure in any checkout of this commit.
 name: ${title}
 on: [push, pull_request]
@@ -86,8 +105,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24${name === 'npm' ? ', cache: npm' : ''} }
-${[...install.map((command) => `run: ${command}`), ...steps].map((step) => `      - ${step}\n`).join('')}`;
+        with: { node-version: 24${cachesNpm ? ', cache: npm' : ''} }
+${steps.map((step) => `      - ${step}\n`).join('')}`;
 }
 
 interface Project {
@@ -97,70 +116,126 @@ interface Project {
 }
 
 function nodeProject(read: Read): Project {
-  const [manifest, { name, exec }] = [read('package.json'), managerOf(read)];
+  const [manifest, { name, setup, exec }] = [read('package.json'), managerOf(read)];
   // In a CommonJS package, the settings of `tsc --init` allow `import` only in an .mts file.
   const isCommonJs = manifest !== undefined && !/"type"\s*:\s*"module"/.test(manifest);
   const ending = isCommonJs && read('test/lock.test.ts') === undefined ? 'mts' : 'ts';
-  const steps = [`run: ${exec} zabsim run scenarios --seeds 1..20 --strict`, `run: ${exec} vitest run`];
+  const install = setup === undefined ? ['npm ci'] : [setup, `${name} install --frozen-lockfile`];
+  const tests = [`${exec} zabsim run scenarios --seeds 1..20 --strict`, `${exec} vitest run`];
+  const steps = [...install, ...tests].map((command) => `run: ${command}`);
   const missing = ['vitest', '@types/node'].filter((one) => manifest?.includes(`"${one}"`) !== true);
   return {
     files: [
       ['scenarios/leader-crash.yaml', SCENARIO, `a scenario: ${exec} zabsim run scenarios --strict`],
       [`test/lock.test.${ending}`, TEST, `a property over faults: ${exec} vitest run`],
-      ['.github/workflows/zabsim.yml', workflow('zabsim', read, steps), 'runs both on GitHub'],
+      ['.github/workflows/zabsim.yml', workflow('zabsim', steps, name === 'npm'), 'runs both on GitHub'],
     ],
     needs: missing.length === 0 ? [] : [`Install what the test needs: ${name} add -D ${missing.join(' ')}`],
   };
 }
 
-const SETUP_JAVA = `uses: actions/setup-java@v5
+const javaWithoutBuild = (): Project => ({
+  files: [
+    ['src/test/java/zabsim/Sim.java', javaSource('Sim.java'), 'what a program tells Zabsim'],
+    [
+      'src/test/java/example/Worker.java',
+      javaSource('project/Worker.java'),
+      'a program with a lock of Curator',
+    ],
+  ],
+  needs: ['For the jar and a JUnit test, run `init --java` in a folder with a pom.xml or a build.gradle.'],
+});
+
+/** The classes of the jar need this version of Java. */
+const JAVA_OF_JAR = 11;
+
+/** GitHub reads workflows only at the top of the checkout, which may be above the build. */
+function javaWorkflow({ root, command }: Build, { jdks }: Module): Project['files'][number] {
+  const top = upwardsFrom(root).find((folder) => existsSync(join(folder, '.git'))) ?? root;
+  const versions = new Set([OLDEST_JAVA, ...jdks.map((version) => Math.max(version, JAVA_OF_JAR))]);
+  const setup = `uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # Zabsim needs 25. The last version builds your project.
-          java-version: |
-            25
-            17`;
-
-const DEPENDENCIES = [
-  ['org.apache.curator', 'curator-recipes'],
-  ['org.junit.jupiter', 'junit-jupiter'],
-] as const;
-
-const source = (path: string): string =>
-  readFileSync(new URL(`../../sim/java-clients/${path}`, import.meta.url), 'utf8');
-
-function javaProject(read: Read): Project {
-  const gradle = read('build.gradle.kts') ?? read('build.gradle');
-  const [build, tool] = [read('pom.xml') ?? gradle, read('gradlew') === undefined ? 'gradle' : './gradlew'];
-  // Without --info, Gradle does not print the message of a failure.
-  const command = gradle !== undefined && build === gradle ? `${tool} test --info` : 'mvn -B test';
-  const job = workflow('zabsim-java', read, [SETUP_JAVA, `run: ${command}`]);
-  return {
-    files: [
-      ['src/test/java/zabsim/Sim.java', source('Sim.java'), 'what a program tells Zabsim'],
-      ['src/test/java/zabsim/Zabsim.java', source('project/Zabsim.java'), 'starts Zabsim from a test'],
-      ['src/test/java/example/Worker.java', source('project/Worker.java'), 'a program with a lock'],
-      ['src/test/java/example/WorkerTest.java', source('project/WorkerTest.java'), `its test: ${command}`],
-      ['.github/workflows/zabsim-java.yml', job, 'runs it on GitHub'],
-    ],
-    needs: DEPENDENCIES.filter(([, name]) => build?.includes(name) !== true).map(
-      (names) => `The test needs ${names.join(':')} among the dependencies of your build.`,
-    ),
-  };
+          # Zabsim needs ${OLDEST_JAVA}. The last version builds your project.
+          java-version: |${[...versions].map((version) => `\n            ${version}`).join('')}`;
+  const place = top === root ? '' : `\n        working-directory: ${JSON.stringify(pathFrom(top, root))}`;
+  const text = workflow('zabsim-java', [setup, `run: ${command}${place}`]);
+  return [join(top, '.github/workflows/zabsim-java.yml'), text, 'runs the tests on GitHub'];
 }
 
-export function initProject(deps: CommandLineDeps, folder: string, { java }: { java?: true }): ExitStatus {
-  const files = filesOf(deps);
-  const project = (java ? javaProject : nodeProject)((name) => files.read(join(folder, name)));
-  const rows = project.files.map(([name, text, purpose]) => {
-    const path = join(folder, name);
-    // A link counts as a file, also if it leads nowhere.
-    if (writing(path, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined)
-      return ['kept', path, 'it exists already, and was not changed'];
-    files.write(path, text);
-    return ['wrote', path, purpose];
-  });
-  const next = project.needs.length === 0 ? [] : ['', ...project.needs];
-  deps.stdout.write(`${[...tableLines(rows), ...next].join('\n')}\n`);
+/** Nothing changes unless all build files can be written, and none of them ever names a jar that is not there. */
+function carryOut({ repository, edits, obsolete }: JavaSetup): void {
+  for (const { path } of edits) checkWritable(shown(path));
+  for (const [path, bytes] of repository) writeWhole(shown(path), bytes);
+  for (const { path, bytes } of edits) writeWhole(shown(path), bytes);
+  for (const path of obsolete) writing(shown(path), () => rmSync(path, { recursive: true }));
+}
+
+type Paragraphs = readonly (readonly string[])[];
+
+async function initBuild(deps: CommandLineDeps, build: Build, module: Module): Promise<Paragraphs> {
+  const jar = await junitJar(deps.interruptSignal());
+  const setup = javaSetup(build, module, jar);
+  carryOut(setup);
+  // An upgrade does not bring back a workflow that the user has deleted.
+  const created = [...setup.example, ...(module.hasJar ? [] : [javaWorkflow(build, module)])];
+  const repository = shown(join(build.root, REPOSITORY));
+  const rows = [
+    [
+      setup.repository.length > 0 ? 'wrote' : 'kept',
+      repository,
+      `zabsim-junit ${jar.version}; commit this folder`,
+    ],
+    ...setup.edits.map(({ path }) => ['changed', shown(path), 'see below']),
+    ...setup.obsolete.map((path) => ['removed', shown(path), 'the new jar replaces it']),
+    ...created.map(([path, text, purpose]) => create(deps, shown(path), text, purpose)),
+  ];
+  const place = shown(build.root) === '.' ? '' : ` in the folder ${shown(build.root)}`;
+  return [
+    tableLines(rows),
+    ...setup.edits.map(({ path, lines }) => [
+      `New in ${shown(path)}:`,
+      ...lines.map((line) => `+ ${line.replaceAll('\t', '    ')}`),
+    ]),
+    setup.needs.map((need) => `! ${need}`),
+    [
+      ...(module.folder === build.root
+        ? []
+        : [`The module ${pathFrom(build.root, module.folder)} has the dependency.`]),
+      `Run the tests${place}: ${build.command}`,
+    ],
+  ];
+}
+
+/** Writes a file unless it exists, and returns its row of the report. */
+function create(deps: CommandLineDeps, path: string, text: string, purpose: string): readonly string[] {
+  // A link counts as a file, also if it leads nowhere.
+  if (writing(path, () => lstatSync(path, { throwIfNoEntry: false })) !== undefined)
+    return ['kept', path, 'it exists already, and was not changed'];
+  filesOf(deps).write(path, text);
+  return ['wrote', path, purpose];
+}
+
+const initFiles = (deps: CommandLineDeps, folder: string, { files, needs }: Project): Paragraphs => [
+  tableLines(files.map(([name, text, purpose]) => create(deps, join(folder, name), text, purpose))),
+  needs,
+];
+
+async function initJava(deps: CommandLineDeps, given: string): Promise<Paragraphs> {
+  const folder = realFolder(given);
+  const build = mavenBuild(folder, deps.env.HOME ?? homedir()) ?? gradleBuild(folder);
+  if (build === undefined) return initFiles(deps, given, javaWithoutBuild());
+  return await initBuild(deps, build, chooseModule(build, folder));
+}
+
+export async function initProject(
+  deps: CommandLineDeps,
+  folder: string,
+  { java }: { java?: true },
+): Promise<ExitStatus> {
+  const read: Read = (name) => filesOf(deps).read(join(folder, name));
+  const paragraphs = java ? await initJava(deps, folder) : initFiles(deps, folder, nodeProject(read));
+  const texts = paragraphs.map((lines) => lines.map(printable).join('\n')).filter((text) => text !== '');
+  deps.stdout.write(`${texts.join('\n\n')}\n`);
   return ExitStatus.PASSED;
 }

@@ -25,7 +25,7 @@ export const OTHER_PROJECTS = [
   },
   {
     name: 'real',
-    needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Spark's jars, Redis and Chromium",
+    needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Gradle, Spark's jars, Redis and Chromium",
     files: ['test/real/{rounds,clients}/*.test.ts', 'test/sim/jvm/*.test.ts'],
   },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },
@@ -34,7 +34,7 @@ export const OTHER_PROJECTS = [
     needs: 'Docker Compose',
     files: ['test/scenarios/format/deployment/real-compose.test.ts'],
   },
-  { name: 'workflows', needs: 'actionlint', files: ['test/workflows.test.ts'] },
+  { name: 'workflows', needs: 'actionlint and a JDK', files: ['test/workflows.test.ts'] },
   { name: 'browser', needs: 'Chromium', files: ['test/reports/page/browser/*.test.ts'] },
   { name: 'system', needs: 'more time', files: SLOW },
 ] as const;

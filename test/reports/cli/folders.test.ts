@@ -108,16 +108,13 @@ describe('zabsim init', () => {
     expect((await commandInFolder(['run', 'scenarios', '--seed', '1'], { folder })).status).toBe(0);
   });
 
-  it.each([
-    [{ 'pom.xml': 'junit-jupiter' }, 'mvn -B test'],
-    [{ 'build.gradle.kts': 'junit-jupiter', gradlew: '' }, './gradlew test --info'],
-  ])('with --java copies Sim.java, and fits the workflow and its advice to %j', async (disk, command) => {
-    const { files, stdout } = await zabsim('init --java', disk);
-    expect(files.get('src/test/java/zabsim/Sim.java')).toBe(
-      readFileSync('sim/java-clients/Sim.java', 'utf8'),
-    );
-    expect(files.get('.github/workflows/zabsim-java.yml')).toContain(`- run: ${command}\n`);
-    expect(stdout.match(/needs \S+/g)).toEqual(['needs org.apache.curator:curator-recipes']);
+  it('with --java and no build file copies Sim.java, and says how to get the jar', async () => {
+    const { files, stdout } = await zabsim('init --java', {});
+    expect(Object.fromEntries(files)).toEqual({
+      'src/test/java/zabsim/Sim.java': readFileSync('sim/java-clients/Sim.java', 'utf8'),
+      'src/test/java/example/Worker.java': readFileSync('sim/java-clients/project/Worker.java', 'utf8'),
+    });
+    expect(stdout).toContain('in a folder with a pom.xml or a build.gradle');
   });
 
   it.each([
@@ -128,14 +125,10 @@ describe('zabsim init', () => {
     [{ 'bun.lockb': '' }, 'bun install'],
     [{ 'package.json': '{ "packageManager": "pnpm@10.0.0" }', 'yarn.lock': '' }, 'pnpm install'],
     [{ 'package.json': '{ "packageManager": "npm@11.0.0" }', 'yarn.lock': '' }, 'npm ci'],
-  ])('beside %j writes workflows with `%s`', async (disk, install) => {
-    for (const [line, name] of [
-      ['init', 'zabsim'],
-      ['init --java', 'zabsim-java'],
-    ] as const)
-      expect((await zabsim(line, disk)).files.get(`.github/workflows/${name}.yml`)).toContain(
-        `- run: ${install}`,
-      );
+  ])('beside %j writes a workflow with `%s`', async (disk, install) => {
+    expect((await zabsim('init', disk)).files.get('.github/workflows/zabsim.yml')).toContain(
+      `- run: ${install}`,
+    );
   });
 
   it('names the packages that the test still needs', async () => {

@@ -52,10 +52,10 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim fuzz --runs 30 --seed 1 --bail': IN_A_CHANGED_CLONE,
     'npx zabsim fuzz --runs 10 --seed 1 --profile steps.yaml': keptIn(10),
     // java.md
-    'npx zabsim init --java': WITH_MAVEN,
+    'npx zabsim init --java ../billing': WITH_MAVEN,
     'mvn test': WITH_MAVEN,
-    "npx zabsim run locks.yaml --class-path 'target/test-classes:lib/*' --seed 7": WITH_MAVEN,
-    "npx zabsim fuzz locks.yaml --class-path 'target/test-classes:lib/*' --runs 5": WITH_MAVEN,
+    "npx zabsim run locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --seed 7": WITH_MAVEN,
+    "npx zabsim fuzz locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --runs 5": WITH_MAVEN,
     // concepts.md
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
@@ -66,7 +66,7 @@ export const FOR_GUIDES: Expectations = {
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
     block('change-the-protocol.md', 'return voters', IN_A_CHANGED_CLONE.testedBy),
     block('change-the-protocol.md', 'broken in', IN_A_CHANGED_CLONE.testedBy),
-    ...['<project', '.check()', 'System.exit', 'Added faults'].map((has) =>
+    ...['Zabsim.check', 'mailer.fence', 'sent twice', '<project', 'plugins {'].map((has) =>
       block('java.md', has, WITH_MAVEN.testedBy),
     ),
     ...['shop-unfenced.yaml', 'sent twice', 'kafka-acks-1.yaml', 'has lost'].map((has) =>
