@@ -11,6 +11,7 @@ import { neverTestedIn } from './campaign-verdict.ts';
 import { printable } from './display-width.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
+import { unsharedTexts } from './real/clients-text.ts';
 import { fuzzCommand, regressionCommand } from './reproduce.ts';
 
 export function addedFaultsTexts({ faults }: DefectExplanation): readonly string[] {
@@ -38,8 +39,17 @@ export function aroundNotes(report: CampaignReport): readonly { text: string; co
     text: untestedText(part, report),
     command: part.reproduce,
   }));
-  return [...allowed, ...untested];
+  return [...allowed, ...untested, ...doubtsOf(report).map((text) => ({ text }))];
 }
+
+const CANNOT_FAIL =
+  'No check could fail: the test also passed in control runs in which no lock or election could work. Assert in a shared fake or in atEnd what must not happen, or use Sim.enter.';
+
+/** Why a campaign that has passed may have tested less than its author thinks. */
+export const doubtsOf = ({ tested }: CampaignReport): readonly string[] => [
+  ...unsharedTexts(tested ?? {}),
+  ...(tested?.cannotFail === true ? [CANNOT_FAIL] : []),
+];
 
 export type UntestedRun = TestedPart & { readonly seed: string; readonly reproduce: string };
 

@@ -70,6 +70,8 @@ function nounOf(target: Target, nameOf: NameOf): string {
   return word.startsWith('any ') ? word.replace('any', 'one') : `the ${word}`;
 }
 
+const MOMENTS: Readonly<Record<string, string>> = { fakeCalling: 'just before', fakeCalled: 'just after' };
+
 function triggerWords(trigger: Trigger, nameOf: NameOf): string {
   switch (trigger.kind) {
     case 'at':
@@ -79,7 +81,7 @@ function triggerWords(trigger: Trigger, nameOf: NameOf): string {
     case 'every':
       return `repeatedly after ${timeText(trigger.fromMs)}`;
     case 'when':
-      return `${trigger.delayMs === 0 ? 'at' : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf, 'first ')}`;
+      return `${trigger.delayMs === 0 ? (MOMENTS[trigger.event] ?? 'at') : `${timeText(trigger.delayMs)} after`} ${eventWords(trigger, nameOf, 'first ')}`;
   }
 }
 
@@ -99,12 +101,13 @@ const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 
 
 /** `ben's 2nd create after 3s`. `first` stands in place of the number 1. */
 function eventWords(
-  { event, fields: { operation }, on, count, afterMs }: When,
+  { event, fields: { operation, method = 'a fake' }, on, count, afterMs }: When,
   nameOf: NameOf,
   first: string,
 ): string {
+  const ofEvent = event in MOMENTS ? `call of ${String(method)}` : NOUNS[event];
   const noun =
-    operation === undefined ? (NOUNS[event] ?? `\`${event}\``) : (NOUNS[String(operation)] ?? operation);
+    operation === undefined ? (ofEvent ?? `\`${event}\``) : (NOUNS[String(operation)] ?? operation);
   const suffix = SUFFIXES[new Intl.PluralRules('en', { type: 'ordinal' }).select(count)] ?? 'th';
   const owner = on === undefined ? 'the' : `${nounOf(on, nameOf)}'s`;
   const words = `${owner} ${count === 1 ? first : `${count}${suffix} `}${noun}`;

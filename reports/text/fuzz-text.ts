@@ -41,6 +41,7 @@ import {
   addedFaultsTexts,
   addedKindsTexts,
   aroundNotes,
+  doubtsOf,
   idlePromisesTexts,
   witnessesOf,
 } from './around-text.ts';
@@ -92,7 +93,7 @@ export function markOf(
 ): readonly [string, (text: string) => string] {
   if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
-  if (report.tested?.repeatable === false) return [WARNING, palette.warning];
+  if (report.tested?.repeatable === false || doubtsOf(report).length > 0) return [WARNING, palette.warning];
   return report.tested?.swallowed === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
 }
 

@@ -10,6 +10,7 @@ import {
   type RunResult,
 } from '../../sim/trace/result.ts';
 import { neverBack, serverNames } from './absent-servers-text.ts';
+import { unsharedTexts } from './real/clients-text.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';
@@ -188,6 +189,7 @@ function troubleTexts(result: RunResult, clients: number): string[] {
       .map(
         ({ error }) => `The Java code left an error unhandled: ${printable(error.split(': ', 1).join())}.`,
       ),
+    ...unsharedTexts(result),
     ...(result.javaClients?.repeatable === false ? ['The seed does not repeat this run.'] : []),
     ...(away.length === 0 ? [] : [`${serverNames(away)} did not come back before the scenario ended.`]),
     ...(result.promises.some(({ knownGap }) => knownGap !== undefined)

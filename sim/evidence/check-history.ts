@@ -9,6 +9,7 @@ import { clientIndex, type Party } from '../trace/party.ts';
 import type { CheckStory, PromiseResult } from '../trace/result.ts';
 import { cluesIn } from './clues.ts';
 import { typedLinesOf, withEvidence } from './evidence-lines.ts';
+import { isOfFake, tellingCalls } from './fake-calls.ts';
 import type { ClientCall, HistoryFact, ZnodeHistory } from './znode-history.ts';
 import { callText, concerns, few, repetitionsIn, setsWatch, stepsOf } from './history-steps.ts';
 import type { ClueContext } from './clue-context.ts';
@@ -31,9 +32,10 @@ const MAX_SUSPECTS = 8;
 export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckStory {
   const { until, parties = [] } = scope;
   const { nameOf, plan } = history;
-  const facts = history.facts.filter(
+  const all = history.facts.filter(
     ({ at, party, paths }) => at <= until && !isOfTracker(plan, party, paths[0]),
   );
+  const facts = all.filter((fact): boolean => !isOfFake(fact));
   const operations = facts.filter(({ call }) => call !== undefined);
   const active = [...new Set(operations.map(({ party }) => party).reverse())];
   const named = parties.filter((party) => active.includes(party));
@@ -57,12 +59,17 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckS
   const folders = [...new Set([...znodes, ...foldersOf(isBeyondZnodes ? [] : [...cited, ...last])])];
   const paths = folders.filter((path) => !folders.some((other) => path.startsWith(`${other}/`)));
   const ofZnodes = znodes.flatMap((path) => factsOfZnode(path, facts));
-  const shown = new Set([...cited, ...ofZnodes, ...lastFacts(context, paths, parties)]);
+  const shown = new Set([
+    ...cited,
+    ...ofZnodes,
+    ...tellingCalls(all, parties),
+    ...lastFacts(context, paths, parties),
+  ]);
   return {
     clues: clues.map(({ text }) => text),
     paths,
     steps: stepsOf(
-      facts.filter((fact) => shown.has(fact)),
+      all.filter((fact) => shown.has(fact)),
       nameOf,
     ),
     awaits: active

@@ -9,6 +9,7 @@ import type { PartyNames } from '../trace/party-names.ts';
 import { ENVIRONMENT } from '../trace/party.ts';
 import { errorOfAnswer } from '../trace/answers.ts';
 import type { StoryStep } from '../trace/result.ts';
+import { isOfFake } from './fake-calls.ts';
 import type { ClientCall, ZnodeChange, HistoryFact, ZnodeHistory } from './znode-history.ts';
 
 /** A list names this many items and counts the others, so that a step fits on one line. */
@@ -76,6 +77,7 @@ export function stepOrigins(steps: readonly StoryStep[]): readonly (readonly str
 
 function stepOf(fact: HistoryFact, nameOf: PartyNames): StoryStep {
   const { at, party, session, call } = fact;
+  const place = isOfFake(fact) ? fact.event.place : call?.location;
   return {
     atMs: toMs(at),
     ...(party !== ENVIRONMENT && { who: nameOf(party) }),
@@ -83,7 +85,8 @@ function stepOf(fact: HistoryFact, nameOf: PartyNames): StoryStep {
     ...(fact.kind === 'change' && { change: fact.verb }),
     ...(session !== undefined && { session }),
     ...(namesOwnSession(fact) && { namesSession: true }),
-    ...(call?.location !== undefined && { place: call.location }),
+    ...(place !== undefined && { place }),
+    ...(isOfFake(fact) && { isOfFake: true }),
   };
 }
 

@@ -171,7 +171,8 @@ export class ZnodeHistory extends TraceReader {
     super.onEvent(at, party, event);
     if (eventOfProcess(party, event) === undefined) return;
     const isWatch = event.type === 'watchEvent';
-    if (!isWatch && event.type !== 'fault' && !(isClient(party) && isNarrated(event))) return;
+    const isAlwaysKept = isWatch || event.type === 'fault' || event.type === 'fakeCalling';
+    if (!isAlwaysKept && !(isClient(party) && isNarrated(event))) return;
     const paths = isWatch ? [event.path] : [];
     this.#facts.push({ kind: 'event', at, party, paths, session: this.#sessions.get(party), event });
   }

@@ -126,7 +126,7 @@ public final class ClientLog implements InvocationHandler {
   }
 
   /** An array shows its elements. As in SLF4J, a value whose toString fails does not end the program. */
-  private static String shown(Object value) {
+  static String shown(Object value) {
     try {
       if (value == null || !value.getClass().isArray()) return String.valueOf(value);
       String inBrackets = Arrays.deepToString(new Object[] { value });

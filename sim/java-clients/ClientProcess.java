@@ -1,5 +1,7 @@
 package zabsim;
 
+import static java.util.stream.Collectors.joining;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -25,17 +27,16 @@ public final class ClientProcess implements Machine.Listener {
   /** How often the user's code has slept or waited in each thread. */
   private static final ThreadLocal<Integer> WAITS = ThreadLocal.withInitial(() -> 0);
 
-  private static Class<?> mainClass;
+  /** For the processes of a setup, this is the class of the test. */
+  static Class<?> mainClass;
 
   private ClientProcess() {}
 
   /** The first word is the name of the class. */
   public static void main(String[] words) throws Throwable {
     Machine machine = Machine.current();
-    machine.listener = new ClientProcess();
-    machine.output = new ClientLog.Output();
+    listen();
     Link.reports = machine.reports::append;
-    Sim.events = ClientProcess::onStatement;
     machine.tcp = new Tcp(Sim.name(), System.getProperty("zabsim.hosts").split(","));
     System.setProperty("io.netty.transport.noNative", "true");
     Thrown.prepare();
@@ -45,6 +46,14 @@ public final class ClientProcess implements Machine.Listener {
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
+  }
+
+  /** A process begins with this, and so do the commons. */
+  static void listen() {
+    Machine.current().listener = new ClientProcess();
+    Machine.current().output = new ClientLog.Output();
+    Sim.events = ClientProcess::onStatement;
+    Sim.sharing = Fakes::ofType;
   }
 
   /** Assertions are on, as under Maven and Gradle. Otherwise an `assert` would be a check that cannot fail. */
@@ -83,7 +92,7 @@ public final class ClientProcess implements Machine.Listener {
   static boolean isOfProject(Class<?> type) {
     if (type.getClassLoader() != mainClass.getClassLoader() || !isOfUser(type.getName())) return false;
     CodeSource source = type.getProtectionDomain().getCodeSource();
-    if (source != null && source.getLocation().getPath().endsWith("/")) return true;
+    if (source != null && source.getLocation() != null && source.getLocation().getPath().endsWith("/")) return true;
     return domainOf(type).equals(domainOf(mainClass));
   }
 
@@ -125,12 +134,13 @@ public final class ClientProcess implements Machine.Listener {
 
   @Override
   public void onExit(int code) {
+    OwnCopies.compareNow();
     Link.report("exited: code", code);
   }
 
   @Override
   public void onFailure(String what, Throwable cause) {
-    Link.report("failed: reason", what + "\n    at " + String.join("\n    at ", ClientLog.stackOf(cause)));
+    Link.report("failed: reason", what + ClientLog.stackOf(cause).stream().map("\n    at "::concat).collect(joining()));
   }
 
   // ---------------------------------------------------------------------------------------------- for Transform
@@ -141,11 +151,13 @@ public final class ClientProcess implements Machine.Listener {
   }
 
   public static void onWait() {
+    OwnCopies.compare();
     WAITS.set(WAITS.get() + 1);
   }
 
   /** Where a request comes from: the fields of an Origin of curator/history.ts. */
   public static Object[] origin() {
+    OwnCopies.compare();
     StackTraceElement[] stack = new Throwable().getStackTrace();
     StringBuilder methods = new StringBuilder();
     for (StackTraceElement frame : stack) {
@@ -161,7 +173,7 @@ public final class ClientProcess implements Machine.Listener {
   }
 
   /** The line that makes a request: the user's, or else that of a recipe which works in the background, or null. */
-  private static String placeIn(StackTraceElement[] stack) {
+  static String placeIn(StackTraceElement[] stack) {
     StackTraceElement found = null;
     for (StackTraceElement frame : stack) {
       boolean isOfUser = isOfUser(frame.getClassName());

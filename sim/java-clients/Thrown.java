@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import zabsim.scheduler.Commons;
 
 /**
  * Follows what is thrown through the user's code. A failed assertion is reported before anybody can swallow it. Any
@@ -167,6 +168,8 @@ public final class Thrown {
 
   /** Curator's RetryLoop tries again or passes the exception on, so it swallows none. */
   private static boolean escapes(Throwable error, StackFrame caller) {
+    // What a shared fake throws goes to the process that has called it.
+    if (Commons.isVisited()) return false;
     if (ClientProcess.isOfProject(caller.getDeclaringClass())) return false;
     if (caller.getMethodName().equals("callWithRetry")) return false;
     return ClientLog.causesOf(error).stream().noneMatch(Thrown::isCancellation);

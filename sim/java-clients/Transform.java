@@ -3,6 +3,7 @@ package zabsim;
 import static java.lang.constant.ConstantDescs.*;
 
 import java.lang.classfile.*;
+import java.lang.classfile.attribute.ExceptionsAttribute;
 import java.lang.classfile.constantpool.*;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
@@ -23,6 +24,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
   private static final Pattern WAITS = Pattern.compile("(sleep|await)(Uninterruptibly)?|wait|park(Nanos|Until)?");
 
   private final Pattern libraries = Pattern.compile(System.getProperty("zabsim.libraries"));
+  private final CopyHooks copyHooks = new CopyHooks();
 
   @Override
   public List<ClassTransform> apply(ClassModel type) {
@@ -34,16 +36,37 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     if (!libraries.matcher(name.replace('/', '.')).find()) {
       changes.add(ClassTransform.transformingMethods(Transform::followErrors));
       changes.add(ClassTransform.transformingMethodBodies(Transform::countWait));
+      changes.addAll(copyHooks.of(type));
+      if (isInterfaceOfKotlin(type)) changes.add(declareExceptions());
     }
     changes.addAll(LogHooks.of(type));
     // A client that fails before it opens a socket leaves no event in the trace.
     if (name.endsWith("zookeeper/ZooKeeper")) changes.add(atStart(INIT_NAME, code -> reportUse(code, "ZooKeeper")));
-    for (PoolEntry entry : type.constantPool()) {
-      if (entry instanceof MethodRefEntry call && call.owner().asInternalName().equals("zabsim/Sim")) {
-        changes.add(use(call.name().stringValue()));
-      }
-    }
+    changes.addAll(SimUses.of(type));
     return changes;
+  }
+
+  private static boolean isInterfaceOfKotlin(ClassModel type) {
+    return (
+      type.flags().has(AccessFlag.INTERFACE) &&
+      !type.flags().has(AccessFlag.ANNOTATION) &&
+      mentions(type, "Lkotlin/Metadata;")
+    );
+  }
+
+  static boolean mentions(ClassModel type, String text) {
+    for (PoolEntry entry : type.constantPool()) {
+      if (entry instanceof Utf8Entry word && word.stringValue().contains(text)) return true;
+    }
+    return false;
+  }
+
+  /** Kotlin declares no exceptions, so the proxy of a shared fake would wrap an IOException. */
+  private static ClassTransform declareExceptions() {
+    return ClassTransform.transformingMethods(
+      method -> method.findAttribute(Attributes.exceptions()).isEmpty(),
+      MethodTransform.endHandler(to -> to.with(ExceptionsAttribute.ofSymbols(CD_Exception)))
+    );
   }
 
   private static void followErrors(MethodBuilder to, MethodElement part) {
@@ -58,15 +81,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     code.with(element);
   }
 
-  /** A class with a call of Sim asks for its check as soon as it is used, also if it never gets to that call. */
-  private static ClassTransform use(String ofSim) {
-    return atStart(
-      method -> method.flags().has(AccessFlag.STATIC) || method.methodName().equalsString(INIT_NAME),
-      code -> reportUse(code, ofSim)
-    );
-  }
-
-  private static void reportUse(CodeBuilder code, String method) {
+  static void reportUse(CodeBuilder code, String method) {
     code.ldc(method).invokestatic(PROCESS, "uses", MethodTypeDesc.of(CD_void, CD_String));
   }
 
@@ -90,7 +105,7 @@ public final class Transform implements Function<ClassModel, List<ClassTransform
     return atStart(method -> method.methodName().equalsString(name), added);
   }
 
-  private static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {
+  static ClassTransform atStart(Predicate<MethodModel> methods, Consumer<CodeBuilder> added) {
     return ClassTransform.transformingMethods(methods, (to, part) -> {
       if (part instanceof CodeModel old) to.withCode(added.andThen(old::forEach));
       else to.with(part);

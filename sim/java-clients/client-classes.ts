@@ -45,12 +45,7 @@ export async function clientClasses(
   const { properties, access } = buildOptionsIn(process.env.ZABSIM_BUILD_OPTIONS);
   const jdk = await prepareJdk(new Cache(temporary), signal);
   if (typeof jdk === 'string') throw new JavaClientsError(`Java clients need a JDK 25, but ${jdk}`);
-  const own = await compileFor(
-    jdk,
-    javaSources('hooks', 'lockstep', '../java-clients'),
-    signal,
-    MOCKITO_PLUGINS,
-  );
+  const own = await compileFor(jdk, ownSources(), signal, MOCKITO_PLUGINS);
   const entries = await withSourcesCompiled(jdk, own, given, signal).catch(blameClassPath);
   const { hash } = await prepareProgram(jdk, entries, signal).catch(blameClassPath);
   // PERF: each check of a test adds a new folder without classes, and should find those that others have rewritten.
@@ -59,8 +54,14 @@ export async function clientClasses(
     Promise.resolve(),
   );
   const program = { hash, folder, classPath: [own, ...entries] };
-  // Transform.java may need the pattern before any process has started.
-  const options = [`-Dzabsim.libraries=${LIBRARY_CLASS.source}`, ...access, ...jdk.options];
+  const folders = entries.filter((entry) => fs.statSync(entry).isDirectory()).join(delimiter);
+  // Transform.java may need these properties before any process has started.
+  const options = [
+    `-Dzabsim.libraries=${LIBRARY_CLASS.source}`,
+    `-Dzabsim.folders=${folders}`,
+    ...access,
+    ...jdk.options,
+  ];
   return { classPath, jdk: jdk.version, options, properties, program };
 }
 
@@ -77,6 +78,14 @@ export function missingClassText(name: string, classPath: readonly string[]): st
   const suggestion = meant === undefined ? '' : `, or did you mean ${meant}?`;
   return `the class ${name} is missing; add its jar or folder to the class path${suggestion}`;
 }
+
+/** The sealed JVM needs only these classes of the jar. */
+const OF_SETUP = /\b(Setup|Simulation|Description)\.java$/;
+
+const ownSources = (): readonly string[] => [
+  ...javaSources('hooks', 'lockstep', '../java-clients', '../java-clients/fakes'),
+  ...javaSources('../java-clients/junit').filter((file) => OF_SETUP.test(file)),
+];
 
 function blameClassPath(error: unknown): never {
   throw error instanceof JavaFailed ? new JavaClientsError(`--class-path: ${error.message}`) : error;

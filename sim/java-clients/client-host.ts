@@ -1,7 +1,14 @@
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SealedJvm } from '../jvm/sealed-jvm.ts';
-import { hasJava, type JavaClients, type JavaRun, type JavaRunInit } from '../plan/java-clients.ts';
+import {
+  AT_END,
+  hasAtEnd,
+  hasJava,
+  type JavaClients,
+  type JavaRun,
+  type JavaRunInit,
+} from '../plan/java-clients.ts';
 import type { RecordedClasses, RunPlan } from '../plan/plan.ts';
 import { Simulation } from '../run/simulation.ts';
 import type { ClientClasses } from './client-classes.ts';
@@ -33,7 +40,8 @@ export class ClientHost implements JavaClients {
   }
 
   attach(plan: RunPlan): RunPlan {
-    return hasJava(plan) ? { ...plan, java: this } : plan;
+    if (!hasJava(plan)) return plan;
+    return { ...plan, java: this, ...(hasAtEnd(plan) && { endChecks: [{ check: AT_END }] }) };
   }
 
   open(init: JavaRunInit): JavaRun {

@@ -3,6 +3,7 @@ import type { KeeperState } from '../../protocol/client-events.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import { CONFIG_NODE } from '../../protocol/database/path.ts';
 import type { JavaMain } from '../plan/client-plan.ts';
+import { programOf } from '../plan/java-clients.ts';
 import type { JavaLogEntry, SwallowedError } from '../trace/java-evidence.ts';
 
 /** A client library sends these also for a program that only connects. */
@@ -31,8 +32,8 @@ export class ClientWork {
   /** The current process has had no connection yet, has never lost one, or has lost one. */
   #connection: 'none' | 'unbroken' | 'broken' = 'none';
 
-  constructor({ main }: JavaMain) {
-    this.#main = main;
+  constructor(java: JavaMain) {
+    this.#main = programOf(java);
   }
 
   onStarted(): void {

@@ -1,14 +1,15 @@
 import { JvmFailure, type SealedJvm } from '../jvm/sealed-jvm.ts';
-import { toMs } from '../kernel/time.ts';
+import { type Micros, toMs } from '../kernel/time.ts';
 import type { ClientCode, ClockReading, News, ProcessClock } from '../plan/client-code.ts';
 import type { CodeAction, JavaMain } from '../plan/client-plan.ts';
+import { AT_END, SETUP_MAIN } from '../plan/java-clients.ts';
 import {
   type JavaLogEntry,
   LIBRARY_CLASS,
   type SwallowedError,
   type UncontrolledCall,
 } from '../trace/java-evidence.ts';
-import type { CodeEvent } from '../trace/trace-events.ts';
+import type { CodeEvent, FakeEvent } from '../trace/trace-events.ts';
 import { JavaClientsError, stackText } from '../real/errors.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
@@ -16,6 +17,11 @@ import { missingClassText } from './client-classes.ts';
 import { startWords } from './process-start.ts';
 import { NO_ALARM, Turns, type TurnsInit } from './turns.ts';
 import type { Addresses } from './addresses.ts';
+
+/** A supervisor starts a process of a setup again after this time, if it exits with an error. */
+const RESTART_MS = 1000;
+/** The way to a shared fake takes up to this time, and so does the way back, as in a data centre. */
+const LONGEST_WAY_MICROS = 1000;
 
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
@@ -25,6 +31,7 @@ export type Finding =
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
   | ({ readonly type: 'statement' } & Omit<Statement, 'at'>)
+  | { readonly type: 'ownCopy'; readonly what: string }
   | Ending;
 
 type Ending =
@@ -42,6 +49,7 @@ function errorOf(ending: Ending): string | undefined {
 type Report =
   | Finding
   | SocketReport
+  | (FakeEvent & { readonly question: number })
   | Extract<CodeEvent, { type: 'entered' | 'left' | 'tokenUsed' | 'expected' }>
   | { readonly type: 'reported'; readonly name: string; readonly value?: unknown }
   | ({ readonly type: 'origin'; readonly xid: number } & Origin)
@@ -111,11 +119,24 @@ export class JavaCode implements ClientCode {
     this.#actions = news.type === 'started' ? [{ do: 'catchSigterm' }] : [];
     if (news.type === 'alarm') this.#alarm = NO_ALARM;
     if (news.type === 'terminated') this.#terminate();
+    if (news.type === 'timer') this.#tell(`answer ${news.timer} true`);
     this.sockets.deliver(news);
     this.#turn(() => (news.type === 'alarm' ? turns.onAlarm(now) : turns.onNews(now)));
     while (this.#hasCommands && this.isRunning) this.#turn(() => turns.onNews(now));
     this.#setAlarm(turns.alarm, now);
     return this.#actions;
+  }
+
+  /** Runs the checks of this client's setup in a further process, which needs one turn and leaves no event. */
+  runAtEnd(own: Pick<JavaCodeInit, 'id' | 'onFinding'>, wall: Micros): void {
+    const clock = { elapsed: 0, wall, isFrozen: false, isSteady: true };
+    new JavaCode({ ...this.#init, ...own, name: AT_END, main: `${SETUP_MAIN}$End` }).wake({
+      type: 'started',
+      firstOperation: 1,
+      statusOf: () => undefined,
+      readClock: () => clock,
+      steadyAlarm: () => undefined,
+    });
   }
 
   #start(clock: ProcessClock): void {
@@ -185,6 +206,7 @@ export class JavaCode implements ClientCode {
       case 'statement':
       case 'linkage':
       case 'awaited':
+      case 'ownCopy':
       case 'uses':
         this.#init.onFinding(report);
         break;
@@ -208,6 +230,10 @@ export class JavaCode implements ClientCode {
       case 'reported':
         this.#emit({ ...report, value: JSON.stringify(report.value ?? null) });
         break;
+      case 'fakeCalling':
+      case 'fakeCalled':
+        this.#onWay(report);
+        break;
       case 'missing':
         throw this.#error(missingClassText(report.name, this.#init.classPath));
       case 'failed':
@@ -215,6 +241,12 @@ export class JavaCode implements ClientCode {
       default:
         this.#emit(report);
     }
+  }
+
+  /** The thread waits for a timer of its process, so a pause or a crash at this event holds it back. */
+  #onWay({ question, ...event }: Extract<Report, FakeEvent>): void {
+    const ms = toMs(1 + this.#init.random.int(LONGEST_WAY_MICROS));
+    this.#actions.push({ do: 'emit', event }, { do: 'setTimer', timer: question, ms });
   }
 
   #emit(event: CodeEvent): void {
@@ -233,7 +265,8 @@ export class JavaCode implements ClientCode {
       this.#init.onFinding(ending);
       this.#emit({ type: 'codeEnded', error: errorOf(ending) });
     }
-    this.#actions.push({ do: 'exit' });
+    const restarts = this.#init.main === SETUP_MAIN && ending.type === 'exited' && ending.code !== 0;
+    this.#actions.push({ do: 'exit', ...(restarts && { restartAfterMs: RESTART_MS }) });
     this.#turns = undefined;
   }
 

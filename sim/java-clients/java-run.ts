@@ -4,10 +4,11 @@ import { clientAddress } from '../../protocol/config.ts';
 import { JUDGED_BY } from '../checkers/promise-names.ts';
 import type { SealedJvm } from '../jvm/sealed-jvm.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
-import { type Micros, toMs } from '../kernel/time.ts';
+import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { CodeView } from '../plan/client-code.ts';
-import type { JavaRun, JavaRunInit } from '../plan/java-clients.ts';
-import type { OperationLocations, RunPlan } from '../plan/plan.ts';
+import { AT_END, hasAtEnd, type JavaRun, type JavaRunInit, SETUP_MAIN } from '../plan/java-clients.ts';
+import type { EndCheckPlan, OperationLocations, RunPlan } from '../plan/plan.ts';
+import { WALL_START_MS } from '../process/simulated-process.ts';
 import {
   type ClientThreads,
   distinctErrors,
@@ -32,7 +33,7 @@ const MOST_DUMPS = 8;
 
 const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
   ...(['invoked', 'answered', 'proposed', 'keeperState'] as const),
-  ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened'] as const),
+  ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened', 'fakeCalling'] as const),
 ]);
 
 /** The Java clients of one run, and the evidence that only their running code gives. */
@@ -69,6 +70,8 @@ export class RunningClients implements JavaRun {
   readonly #placeOfBody = new WeakMap<RequestBody, string>();
   /** One for each place. */
   readonly #linkageErrors = new Map<string, SwallowedError>();
+  /** The clients that have changed their own copy of each thing. */
+  readonly #ownCopies = new Map<string, Set<string>>();
   /** About the check that has broken last, the most telling first. */
   #hints: string[] = [];
   #hasFailed = false;
@@ -121,6 +124,25 @@ export class RunningClients implements JavaRun {
     return distinctErrors([...this.#linkageErrors.values(), ...exceptions, ...exits]);
   }
 
+  get unshared(): readonly string[] {
+    return [...this.#ownCopies].flatMap(([what, clients]) => (clients.size > 1 ? [what] : [])).sort();
+  }
+
+  /** A process that has failed leaves its work undone, so the check would only report that failure again. */
+  checkEnd(): readonly EndCheckPlan[] | undefined {
+    if (!hasAtEnd(this.#plan)) return undefined;
+    if (this.threads.some(({ kind }) => kind !== 'stuck')) return [];
+    const { clients } = this.#plan;
+    let because: string | undefined;
+    const onFinding = (finding: Finding): void => {
+      if (finding.type === 'uncaught') because = finding.error.trim().replaceAll(/\s*\n\s*/g, ' ');
+      if (finding.type !== 'exited') this.#onFinding(clientParty(clients.length), finding, AT_END);
+    };
+    const code = this.code.get(clients.find(({ java }) => java?.main === SETUP_MAIN)?.name ?? '');
+    code?.runAtEnd({ id: clients.length, onFinding }, fromMs(WALL_START_MS) + this.#now());
+    return [{ check: AT_END, because }];
+  }
+
   get places(): OperationLocations {
     const byPlace = ({ origins }: JavaCode): OperationLocations[string] => {
       const operations = new Map<string, number[]>();
@@ -148,6 +170,7 @@ export class RunningClients implements JavaRun {
     if (event.type === 'crashed') this.code.get(name)?.onCrashed();
     if (event.type === 'started') this.#work.get(name)?.onStarted();
     if (event.type === 'codeEnded') this.#work.get(name)?.onEnded(event.error);
+    if (event.type === 'fakeCalling') this.#work.get(name)?.onCheck();
     if (event.type === 'keeperState') this.#work.get(name)?.onState(event.state);
     if (event.type === 'fault' && event.struck.length > 0)
       for (const work of this.#work.values()) work.onFault();
@@ -164,8 +187,7 @@ export class RunningClients implements JavaRun {
     return (isClient(party) ? this.#plan.clients[clientIndex(party)]?.name : undefined) ?? '';
   }
 
-  #onFinding(party: Party, finding: Finding): void {
-    const client = this.#nameOf(party);
+  #onFinding(party: Party, finding: Finding, client = this.#nameOf(party)): void {
     switch (finding.type) {
       case 'log': {
         const { type: _, ...entry } = finding;
@@ -183,6 +205,8 @@ export class RunningClients implements JavaRun {
         const times = this.awaitedAssertions.get(finding.place) ?? 0;
         return void this.awaitedAssertions.set(finding.place, times + Number(finding.hasHeld));
       }
+      case 'ownCopy':
+        return void getOrAdd(this.#ownCopies, finding.what, () => new Set()).add(client);
       case 'uses':
         if (finding.method === 'ZooKeeper') this.#work.get(client)?.onHandle();
         for (const [method, promise] of Object.entries(JUDGED_BY))

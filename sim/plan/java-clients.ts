@@ -7,10 +7,23 @@ import type { ClientEvidence, SwallowedError, UncontrolledCall } from '../trace/
 import { clientIndex, type Party } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import type { ClientCode, CodeView } from './client-code.ts';
-import type { OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
+import type { JavaMain } from './client-plan.ts';
+import type { EndCheckPlan, OperationLocations, RecordedClasses, RunPlan } from './plan.ts';
 import type { UnreachableAddress } from '../trace/unreachable.ts';
 
 export const hasJava = ({ clients }: RunPlan): boolean => clients.some(({ java }) => java !== undefined);
+
+/** The main class of the processes that `sim.processes` starts. Setups.java writes their arguments. */
+export const SETUP_MAIN = 'zabsim.SetupMain';
+/** The name of the check that stands for `sim.atEnd`. */
+export const AT_END = 'atEnd';
+
+export const hasAtEnd = ({ clients }: RunPlan): boolean =>
+  clients.some(({ java }) => java?.main === SETUP_MAIN && java.args[1] === AT_END);
+
+/** Clients with the same program run the same code. */
+export const programOf = ({ main, args }: JavaMain): string =>
+  main === SETUP_MAIN ? `sim.processes("${args[0]}")` : main;
 
 /** Curator's EnsembleTracker watches the configuration after each connection. That tells nothing about the program. */
 export const isOfTracker = ({ clients }: RunPlan, party: Party, path: string | undefined): boolean =>
@@ -66,6 +79,10 @@ export interface JavaRun extends TraceSink, Pick<ClientEvidence, 'threads' | 'lo
   readonly addresses: { readonly unreachable: readonly UnreachableAddress[] };
   readonly swallowed: readonly SwallowedError[];
   readonly uncontrolled: readonly UncontrolledCall[];
+  /** Of these things several processes have each changed a copy of their own. */
+  readonly unshared: readonly string[];
+  /** Runs `sim.atEnd`. Undefined if the clients have no such check. */
+  checkEnd(): readonly EndCheckPlan[] | undefined;
   /** Adds to `threads` where the running processes wait now. That changes nothing in the run. */
   dumpThreads(): void;
 }

@@ -24,7 +24,7 @@ export interface ControlBasis<OneRun> {
 }
 
 /** Own trees defeat every kind of lock. Own ephemerals serve code that needs a znode of others before it locks. */
-const CONTROLS: readonly Control[] = ['trees', 'ephemerals'];
+export const CONTROLS: readonly Control[] = ['trees', 'ephemerals'];
 
 /** The checks that controls judge, each with what a run has shown that lacks a rival. */
 const WITHOUT_RIVAL: ReadonlyMap<string, string> = new Map([

@@ -45,13 +45,14 @@ export function clientEvidenceOf(
   { java }: RunPlan,
   clients: JavaRun | undefined,
   { outcome, verdict }: RunResult,
-): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed'> {
+): Pick<RunResult, 'classPath' | 'maven' | 'javaClients' | 'swallowed' | 'unshared'> {
   if (java === undefined || clients === undefined) return {};
   if (outcome !== 'held' && verdict !== 'broken') clients.dumpThreads();
-  const { threads, log, droppedEntries, swallowed } = clients;
+  const { threads, log, droppedEntries, swallowed, unshared } = clients;
   return {
     ...classOptionsOf(java),
     javaClients: { threads, log, droppedEntries },
     ...(swallowed.length > 0 && { swallowed }),
+    ...(unshared.length > 0 && { unshared }),
   };
 }

@@ -189,7 +189,8 @@ export class JudgedRun {
   #recordEndChecks(): void {
     if (this.endChecks === undefined || !this.settling.liveness.live) return;
     const { processes, trace, queue } = this.cluster;
-    this.endChecks = this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.endChecks;
+    this.endChecks =
+      this.#checkEnd?.(processes.leader()?.details?.znodes ?? []) ?? this.java?.checkEnd() ?? this.endChecks;
     for (const { check, because } of this.endChecks)
       trace.record(queue.now, ENVIRONMENT, { type: 'endChecked', check, because });
   }

@@ -313,6 +313,8 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
   },
 };
 
+const FAKE_CALL = { method: text, args: text, place: optional(text) };
+
 export const CODE_EVENTS: Definitions<CodeEvent> = {
   entered: {
     fields: { section: text, overlapMs: number },
@@ -378,5 +380,20 @@ export const CODE_EVENTS: Definitions<CodeEvent> = {
     mattersTo: 'process',
     isNarrated: true,
     sentence: ({ error }) => (error === undefined ? 'has nothing more to do' : `throws ${error}`),
+  },
+  fakeCalling: {
+    fields: FAKE_CALL,
+    kind: 'clients',
+    sentence: ({ method, args }) => `begins to call ${method}(${args})`,
+  },
+  fakeCalled: {
+    fields: { ...FAKE_CALL, result: optional(text), error: optional(text) },
+    kind: 'clients',
+    isNarrated: true,
+    sentence: ({ method, args, result, error }) => {
+      const call = `calls ${method}(${args})`;
+      if (error !== undefined) return `${call}, which throws ${error}`;
+      return result === undefined ? call : `${call} → ${result}`;
+    },
   },
 };

@@ -95,6 +95,8 @@ export interface RunResult {
   readonly javaClients?: ClientEvidence;
   /** Only with Java clients. Missing if there is none. */
   readonly swallowed?: readonly SwallowedError[];
+  /** Of these things, such as a static field, several Java processes have each changed a copy of their own. */
+  readonly unshared?: readonly string[];
   readonly unreachable?: readonly UnreachableAddress[];
   /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
@@ -223,6 +225,8 @@ export interface StoryStep {
   readonly namesSession?: true;
   /** The source location, without the folder that all locations of the run share: `lock.ts:31:15`. */
   readonly place?: string;
+  /** The step is a call of a shared fake. */
+  readonly isOfFake?: true;
   /** How often and until when, if the client repeated it with the same answer. */
   readonly times?: number;
   readonly untilMs?: number;

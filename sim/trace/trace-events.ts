@@ -179,7 +179,24 @@ export type CodeEvent =
   /** A check of the user's own has found a contradiction in what clients have reported. */
   | { readonly type: 'contradicted'; readonly check: string; readonly because: string }
   /** The code has returned, or has thrown `error`. */
-  | { readonly type: 'codeEnded'; readonly error: string | undefined };
+  | { readonly type: 'codeEnded'; readonly error: string | undefined }
+  | FakeEvent;
+
+interface FakeCall {
+  /** Such as `Mailer.send`. */
+  readonly method: string;
+  readonly args: string;
+  readonly place?: string | undefined;
+}
+
+/** The moments just before and just after a Java process calls a shared fake. The values are shortened texts. */
+export type FakeEvent =
+  | ({ readonly type: 'fakeCalling' } & FakeCall)
+  | ({
+      readonly type: 'fakeCalled';
+      readonly result?: string | undefined;
+      readonly error?: string | undefined;
+    } & FakeCall);
 
 export type TraceEvent = ServerEvent | ClientEvent | EnvironmentEvent | StreamEvent | CodeEvent;
 export type TraceEventType = TraceEvent['type'];

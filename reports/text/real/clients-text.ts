@@ -1,5 +1,5 @@
 /** The evidence about Java clients: their threads, and their log in virtual time. */
-import { counted } from '../../../sim/kernel/numbers.ts';
+import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import { clockTime, fromMs } from '../../../sim/kernel/time.ts';
 import { type ClientThreads, type JavaLogEntry, LIBRARY_CLASS } from '../../../sim/trace/java-evidence.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
@@ -46,6 +46,15 @@ export function swallowedLines(
     '  That fails no run. If it should, throw an AssertionError there.',
   ];
 }
+
+export const unsharedTexts = ({ unshared }: Pick<RunResult, 'unshared'>): readonly string[] =>
+  unshared === undefined
+    ? []
+    : [
+        printable(
+          `The processes share nothing: each has its own copy of ${listed(unshared)}. If all should see one, make it a fake with sim.shared or Sim.shared.`,
+        ),
+      ];
 
 export function secondRunText({ javaClients, uncontrolled = [] }: RunResult): string | undefined {
   if (javaClients?.repeatable !== false) return undefined;

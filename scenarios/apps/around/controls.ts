@@ -1,15 +1,15 @@
 /** Makes the control runs when a campaign has ended. Each shard makes its own, and the workers of a queue make none. */
-import { nextControl, testsExclusion, withControls } from '../../../sim/run/controls.ts';
-import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
+import { AT_END } from '../../../sim/plan/java-clients.ts';
+import { CONTROLS, nextControl, testsExclusion, withControls } from '../../../sim/run/controls.ts';
+import { type PartOutcome, rankOf, worstOutcome } from '../../../sim/trace/outcome.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { TestedPart } from '../../fuzz/campaign/tested.ts';
 import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { drawAround, plainPlanOf } from './draw.ts';
 
-export async function controlled(
-  report: CampaignReport,
-  outcomesOf: (control: PlannedRun) => Promise<readonly PartOutcome[]>,
-): Promise<CampaignReport> {
+type OutcomesOf = (control: PlannedRun) => Promise<readonly PartOutcome[]>;
+
+export async function controlled(report: CampaignReport, outcomesOf: OutcomesOf): Promise<CampaignReport> {
   const { around, tested, seed, interrupted, bailed } = report;
   if (around === undefined || tested === undefined || interrupted || bailed) return report;
   // A repetition is a single run, so it gets controls only if it has no other evidence.
@@ -29,5 +29,26 @@ export async function controlled(
         : { ...judged, index, runs, controls: { runs: controls.length, rankBefore: rankOf(part) } },
     );
   }
-  return { ...report, tested: { ...tested, parts } };
+  const isInDoubt = report.only === undefined && restsOnAssertions(parts, plain);
+  const cannotFail = isInDoubt && (await passesControls(plain, outcomesOf));
+  return { ...report, tested: { ...tested, parts, ...(cannotFail && { cannotFail }) } };
+}
+
+const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
+
+/** Each check of Sim and each expectation has a witness of its own. One process has nobody to coordinate with. */
+function restsOnAssertions(parts: readonly PartOutcome[], { plan }: PlannedRun): boolean {
+  if (plan.expectations.length > 0 || plan.clients.filter(({ java }) => java).length < 2) return false;
+  if (worstOutcome(parts) !== 'held') return false;
+  return parts.every(({ kind, name }) => kind !== 'check' || OF_ASSERTIONS.includes(name));
+}
+
+/** A control that could not be made has no parts, and shows nothing. */
+async function passesControls(plain: PlannedRun, outcomesOf: OutcomesOf): Promise<boolean> {
+  for (const control of CONTROLS) {
+    const parts = await outcomesOf({ ...plain, plan: { ...plain.plan, control } });
+    const ofCode = parts.filter(({ kind }) => kind === 'check' || kind === 'clients');
+    if (ofCode.length === 0 || worstOutcome(ofCode) !== 'held') return false;
+  }
+  return true;
 }

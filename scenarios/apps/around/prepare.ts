@@ -1,6 +1,6 @@
 /** Decides once for a whole campaign how faults are drawn around a scenario. */
 import { createHash } from 'node:crypto';
-import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
+import { classOptionsOf, hasAtEnd } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { timeText } from '../../../sim/plan/text/quantities.ts';
@@ -21,6 +21,8 @@ import { HabitWatcher } from './habits.ts';
 
 /** The time of a deadline starts again when the servers are back, so the calm time is a little longer. */
 const CALM_PER_DEADLINE = 1.2;
+/** With `sim.atEnd`, this share is calm, so that the processes can finish their work. */
+const CALM_BEFORE_END = 1 / 3;
 /** By default, at most this share of a scenario is calm. */
 const MOST_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
@@ -45,7 +47,8 @@ export async function prepareAround(
   if (plan.tape !== undefined || repeatsCode(plan) || needsProgram(plan))
     throw new UsageError(`${given.scenario} is a recording, whose clients cannot react to other faults`);
   const chosen = await chosenBy(given.scenario, plan, signal);
-  const wantedMs = given.calmMs ?? Math.ceil(CALM_PER_DEADLINE * chosen.deadlineMs);
+  const toFinishMs = hasAtEnd(plan) ? CALM_BEFORE_END * durationMs : 0;
+  const wantedMs = given.calmMs ?? Math.ceil(Math.max(CALM_PER_DEADLINE * chosen.deadlineMs, toFinishMs));
   const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MOST_CALM * durationMs));
   if (durationMs - calmMs < SHORT_MS)
     throw new UsageError(

@@ -82,7 +82,7 @@ export class AroundTasks {
         'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
       const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
       const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
-      const { outcomes, uncontrolled = [], swallowed, unreachable } = result;
+      const { outcomes, uncontrolled = [], swallowed, unreachable, unshared } = result;
       const broken = failuresIn(result).map(brokenPromiseOf);
       return {
         ...outcomeOf(index, seed, result, coverage),
@@ -96,6 +96,7 @@ export class AroundTasks {
             leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },
           }),
           faults,
+          ...(unshared && { unshared }),
           ...(swallowed && { swallowed }),
           ...(unreachable && { unreachable }),
         },

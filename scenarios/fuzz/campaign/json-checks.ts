@@ -70,6 +70,7 @@ export const isTested = objectWith({
   parts: areParts,
   faults: optional(isCoverage),
   unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
+  unshared: optional(listOf(isText)),
   swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
   leastControlled: optional(objectWith({ index: isCount, calls: isCount, fingerprint: isText })),
   uncontrolled: listOf(objectWith({ call: isText, place: isText })),

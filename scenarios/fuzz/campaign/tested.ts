@@ -30,6 +30,9 @@ export interface Tested {
   /** Whether a new JVM has made that run in the same way. Missing if that was not tried. */
   readonly repeatable?: boolean;
   readonly swallowed?: readonly SwallowedError[];
+  readonly unshared?: readonly string[];
+  /** No check has failed in the control runs, in which the Java processes could not coordinate. */
+  readonly cannotFail?: boolean;
   readonly unreachable?: readonly UnreachableAddress[];
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
   readonly faults?: Readonly<Record<string, number>>;
@@ -40,6 +43,7 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
   if (both[0] === undefined) return undefined;
   const unreachable = distinctAddresses(both.flatMap((tested) => tested.unreachable ?? []));
   const swallowed = distinctErrors(both.flatMap((tested) => tested.swallowed ?? []));
+  const unshared = [...new Set(both.flatMap((tested) => tested.unshared ?? []))].sort();
   const [leastControlled] = both
     .flatMap((tested) => tested.leastControlled ?? [])
     .sort((a, b) => b.calls - a.calls || a.index - b.index);
@@ -51,6 +55,8 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
     ...(leastControlled && { leastControlled }),
     ...(repeated.length > 0 && { repeatable: !repeated.includes(false) }),
     ...(swallowed.length > 0 && { swallowed }),
+    ...(unshared.length > 0 && { unshared }),
+    ...(both.every(({ cannotFail }) => cannotFail) && { cannotFail: true }),
     ...(unreachable.length > 0 && { unreachable }),
     ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),
   };

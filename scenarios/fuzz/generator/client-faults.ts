@@ -8,6 +8,7 @@ import type { ScenarioRun } from './scenarios.ts';
 import { crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
 import { beforeCalm, type ClientHabits, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
+import { firstSince } from './moments.ts';
 import { WithoutNeedlessFaults } from './needless-faults.ts';
 import { streamFault } from './stream-faults.ts';
 import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
@@ -17,6 +18,8 @@ import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 export const MAX_FAULTS = 5;
 /** Too short for a session to expire. */
 export const SHORT_MS = 300;
+/** Half of the faults at a method of a fake come at one of its first calls, which are the least likely to be polls. */
+const FIRST_CALLS = 10;
 
 export type FaultBuilder = (target: readonly Target[], ms: number) => Fault;
 
@@ -76,10 +79,11 @@ export function clientFaults(
       lost: lag(3, () => lostAnswers(phase)),
       behind: lag(1, () => learnerBehind(plan, phase)),
       cut: inEighths(1, powerCut(phase)),
+      atFakes: faultsAtFakes(phase),
     })
-    .map(({ seed, faults, slow, lost, behind, cut }) => {
+    .map(({ seed, faults, slow, lost, behind, cut, atFakes }) => {
       const lags = [slow ?? [], lost ?? []].flat();
-      const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults.concat(cut ?? []);
+      const usual = lags.some(({ isAlone }) => isAlone) ? [] : faults.concat(cut ?? [], atFakes ?? []);
       const all = behind === undefined ? [...usual, ...lags.flatMap((one) => one.faults)] : [behind];
       const drawn = all.map((fault) => ({ ...fault, source: 'fuzz' }));
       const timeline = [...plan.timeline, ...asTimeline(drawn, nameOf)];
@@ -114,6 +118,33 @@ export const POWER_CUTS = (['all', 'some', 'torn'] as const).map(
 function powerCut(phase: FaultPhase): fc.Arbitrary<TimedFault> {
   const target = fc.oneof(server, fc.constant<Target>({ kind: 'allServers' }));
   return withTimes(fc.record({ target, kind: fc.constantFrom(...POWER_CUTS) }), phase);
+}
+
+/**
+ * Strikes a process just before or just after it calls a shared fake. Each method has the same chance, and calls are
+ * counted from the start, because a program may do its work in a few seconds and then only poll.
+ */
+function faultsAtFakes(phase: FaultPhase): fc.Arbitrary<readonly TimedFault[] | undefined> {
+  const calls = new Map<string, number>();
+  for (const [method, times] of phase.habits?.flatMap(({ fakeCalls = {} }) => Object.entries(fakeCalls)) ??
+    [])
+    calls.set(method, (calls.get(method) ?? 0) + times);
+  if (calls.size === 0) return fc.constant(undefined);
+  const { pause, crash, isolate } = CLIENT_FAULTS;
+  const ofMethods = [...calls].map(([method, times]) =>
+    fc
+      .record({
+        event: fc.constantFrom('fakeCalling', 'fakeCalled'),
+        count: fc.oneof(...[times, Math.min(times, FIRST_CALLS)].map((max) => fc.integer({ min: 1, max }))),
+        kind: fc.constantFrom<FaultBuilder>(pause, pause, crash, crash, isolate),
+        ms: fc.oneof(lengthOf(phase), fc.constant(phase.longestMs)),
+      })
+      .map(({ event, count, kind, ms }) => {
+        const trigger = { ...firstSince(0, { event, fields: { method } }, 0), count };
+        return built(kind, { kind: 'thatProcess' }, beforeCalm(trigger, ms, phase), ms);
+      }),
+  );
+  return inEighths(6, fc.array(fc.oneof(...ofMethods), { minLength: 1, maxLength: 2 }));
 }
 
 function timedFault(phase: FaultPhase): fc.Arbitrary<TimedFault> {

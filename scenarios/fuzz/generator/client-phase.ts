@@ -9,6 +9,8 @@ export interface ClientHabits {
   readonly entersSections: boolean;
   /** The Java clients that it connects to, or that connect to it. */
   readonly partners: readonly string[];
+  /** How often it calls each method of a shared fake. Missing if it calls none. */
+  readonly fakeCalls?: Readonly<Record<string, number>>;
 }
 
 export interface FaultPhase {

@@ -95,6 +95,7 @@ const batchSchema = z.object({
               usesZooKeeper: z.boolean(),
               entersSections: z.boolean(),
               partners: z.array(z.string()),
+              fakeCalls: z.record(z.string(), z.int().positive()).exactOptional(),
             }),
           )
           .exactOptional(),

@@ -1,5 +1,6 @@
 import { counted } from '../../kernel/numbers.ts';
 import { toMs } from '../../kernel/time.ts';
+import { hasAtEnd } from '../../plan/java-clients.ts';
 import { type EventHandlers, PromiseChecker } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { pathsNamedIn } from './named-paths.ts';
@@ -85,14 +86,16 @@ export class CodeSurvives extends CodeChecker {
     entered: () => this.#onStatement(),
     expected: () => this.#onStatement(),
     tokenUsed: () => this.#onStatement(),
+    fakeCalled: () => void (this.#calls += 1),
     streamOpened: () => void (this.#streams += 1),
   };
   #requests = 0;
   #streams = 0;
+  #calls = 0;
   #hasStated = false;
 
   get notTested(): string | undefined {
-    if (this.#requests + this.#streams > 0 || this.#hasStated) return undefined;
+    if (this.#requests + this.#streams + this.#calls > 0 || this.#hasStated) return undefined;
     // Code that has had no session is named for that.
     if (this.context.applications.all.length === 0) return undefined;
     return 'the code sent no request and reported nothing';
@@ -101,7 +104,8 @@ export class CodeSurvives extends CodeChecker {
   get witness(): string {
     const streams =
       this.#streams === 0 ? '' : ` and opened ${counted(this.#streams, 'connection')} between processes`;
-    return `the code sent ${counted(this.#requests, 'request')}${streams} without an uncaught error or a failed assertion`;
+    const calls = this.#calls === 0 ? '' : ` and made ${counted(this.#calls, 'call')} of shared fakes`;
+    return `the code sent ${counted(this.#requests, 'request')}${streams}${calls} without an uncaught error or a failed assertion`;
   }
 
   #onStatement(): void {
@@ -137,6 +141,7 @@ export class OwnEndCheck extends PromiseChecker {
   readonly name: string;
   readonly handlers: EventHandlers = {
     reported: () => void (this.#hasReports = true),
+    codeEnded: (_party, { error }) => void (this.#hasFailedCode ||= error !== undefined),
     endChecked: (_party, { check, because }) => {
       if (check !== this.name) return;
       if (because === undefined) this.pass();
@@ -144,6 +149,7 @@ export class OwnEndCheck extends PromiseChecker {
     },
   };
   #hasReports = false;
+  #hasFailedCode = false;
 
   constructor(name: string, context: CheckerContext) {
     super(context);
@@ -151,14 +157,19 @@ export class OwnEndCheck extends PromiseChecker {
   }
 
   get notTested(): string | undefined {
+    if (this.#isSkipped) return 'a process had failed before';
     if (this.#hasReports) return undefined;
     return this.context.codeView?.readsOnlyReports?.(this.name) === true
       ? 'no client reported anything'
       : undefined;
   }
 
+  get #isSkipped(): boolean {
+    return this.#hasFailedCode && hasAtEnd(this.context.plan);
+  }
+
   override finish(): void {
-    if (this.checked === 0)
+    if (this.checked === 0 && !this.#isSkipped)
       this.undecided = 'the ensemble completed no write at the end, so the check did not run';
   }
 }

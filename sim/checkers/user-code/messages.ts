@@ -19,7 +19,7 @@ export function userMessage(violation: Violation, words: Words): string | undefi
 function textOf(violation: Violation, { name: nameOf }: Words): string {
   if (violates(violation, codeFailed)) return violation.facts.error.replace(PLAIN_CLASS, '');
   if (violates(violation, ownCheckFailed)) return violation.facts.because;
-  if (violates(violation, endCheckFailed)) return violation.facts.because;
+  if (violates(violation, endCheckFailed)) return violation.facts.because.replace(PLAIN_CLASS, '');
   if (violates(violation, valueRepeated))
     return `\`${violation.facts.name}\` happened twice for ${violation.facts.value}`;
   if (!violates(violation, deadlineMissed)) return '';

@@ -5,7 +5,6 @@ import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
-import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -71,7 +70,7 @@ final class Setups {
   private static void write(Setup setup, Path folder) {
     try (
       OutputStream file = Files.newOutputStream(Files.createDirectories(folder).resolve(Description.RESOURCE));
-      ObjectOutputStream values = new FixedValues(file)
+      ObjectOutputStream values = new FixedValues(file, setup.getClass())
     ) {
       values.writeObject(setup);
     } catch (IOException error) {
@@ -82,28 +81,26 @@ final class Setups {
   /** Refuses what can change, because the runs would change a copy, and the test would check the original. */
   private static final class FixedValues extends ObjectOutputStream {
 
-    private String testClass = "";
+    private final Class<?> test;
 
-    FixedValues(OutputStream file) throws IOException {
+    FixedValues(OutputStream file, Class<?> setup) throws IOException {
       super(file);
+      // Older compilers of Kotlin make a class for each lambda, as Java does for an anonymous one.
+      test = setup.getEnclosingClass() != null ? setup.getEnclosingClass() : setup.getNestHost();
       enableReplaceObject(true);
     }
 
     @Override
     protected Object replaceObject(Object value) {
-      if (value instanceof SerializedLambda) {
-        testClass = ((SerializedLambda) value).getCapturingClass().replace('/', '.');
-      }
       if (value instanceof Serializable && !canChange(value)) return value;
       throw new IllegalStateException("The setup runs in another JVM, so it cannot use " + remedyFor(value));
     }
 
     private String remedyFor(Object value) {
-      for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
-        if (!type.getName().equals(testClass)) continue;
+      if (test.isInstance(value)) {
         return (
           "`this`, a field or an instance method of " +
-          type.getSimpleName() +
+          test.getSimpleName() +
           ". Copy a value into a local variable, make a method static, and make a fake with sim.shared."
         );
       }

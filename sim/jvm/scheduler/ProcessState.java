@@ -43,7 +43,7 @@ public final class ProcessState {
 
   final Defaults defaults = new Defaults();
   final OpenFiles files = new OpenFiles();
-  final LateClasses classes = new LateClasses(Thread.currentThread().getContextClassLoader());
+  final LateClasses classes;
   final Streams streams = new Streams();
   Folder folder;
   String temporary;
@@ -57,9 +57,20 @@ public final class ProcessState {
   private int pid = 1;
   private long startNanos, startMillis;
 
-  ProcessState(Machine machine, Properties properties) {
+  ProcessState(Machine machine, Properties properties, ClassLoader program) {
+    classes = new LateClasses(program);
     this.machine = machine;
     this.properties = properties;
+  }
+
+  /** The copy has the same class path, settings and folder. */
+  ProcessState copyFor(Machine other) {
+    ProcessState copy = new ProcessState(other, (Properties) properties.clone(), LateClasses.systemLoader());
+    copy.start();
+    copy.folder = folder;
+    copy.temporary = temporary;
+    copy.variables.putAll(variables);
+    return copy;
   }
 
   static ProcessState current() {
@@ -67,6 +78,7 @@ public final class ProcessState {
   }
 
   public static void beginRun() {
+    Commons.beginRun();
     FOLDERS.clear();
     nextPid = FIRST_PID;
   }

@@ -32,7 +32,8 @@ final class Task extends Continuation {
     SLEEPING,
   }
 
-  final Machine machine;
+  /** Its process, or the Commons during a visit. */
+  Machine machine;
   final Thread thread;
   State state = State.READY;
   long deadline = NEVER;
@@ -85,6 +86,7 @@ final class Task extends Continuation {
 
   /** Lets other threads run until `wake`, or until the deadline. */
   void suspend(State why, long timeoutNanos) {
+    if (Commons.isVisited()) Commons.refuse("waits");
     state = why;
     deadline = timeoutNanos >= NEVER / 2 ? NEVER : Vm.nanos + timeoutNanos;
     if (why == State.READY) machine.ready.add(this);

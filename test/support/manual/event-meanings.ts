@@ -36,6 +36,11 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
   section: 'the name of the section',
 };
 
+const FAKE_CALL = {
+  method: 'such as `Mailer.send`',
+  args: 'the arguments, as text',
+  place: 'the line of the call',
+};
 const FAULT = { kind: 'the fault', text: 'its entry in the timeline', cause: 'what triggered this' };
 
 /** For reports/manual/events.md: who emits each event, what has happened then, and what its fields mean. */
@@ -286,6 +291,12 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
     'code',
     'The code sets a deadline with `within` or `somebodyWithin`.',
     { name: 'the report or section that is due', withinMs: 'the time, in ms' },
+  ],
+  fakeCalling: ['code', 'Java code is about to call a shared fake.', FAKE_CALL],
+  fakeCalled: [
+    'code',
+    'A shared fake has done a call, but the caller does not know that yet.',
+    { ...FAKE_CALL, result: 'what it returns', error: 'what it throws' },
   ],
   waitAllowed: ['code', 'The code calls `mayWait`.', { path: 'the znode' }],
   rested: [

@@ -1,0 +1,50 @@
+/** Chooses the calls of shared fakes that the history of a failure shows. */
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import type { Party } from '../trace/party.ts';
+import type { FakeEvent } from '../trace/trace-events.ts';
+import type { HistoryFact } from './znode-history.ts';
+
+/** Enough for two processes that each check and then act. */
+const MOST_CALLS = 4;
+
+type Call = HistoryFact & { readonly event: FakeEvent };
+
+export const isOfFake = (fact: HistoryFact): fact is Call =>
+  fact.kind === 'event' && (fact.event.type === 'fakeCalling' || fact.event.type === 'fakeCalled');
+
+/** The first argument usually says what a call is about. */
+const subjectOf = ({ event }: Call): string => event.args.split(', ', 1).join();
+const keyOf = (call: Call): string => `${call.event.method} ${subjectOf(call)}`;
+
+/** The last call of the accused, and the earlier ones about the same thing. A call whose assertion fails never ends. */
+export function tellingCalls(
+  facts: readonly HistoryFact[],
+  accused: readonly Party[],
+): readonly HistoryFact[] {
+  const all = facts.filter(isOfFake);
+  const ended = (calls: readonly Call[]): Call[] => calls.filter(({ event }) => event.type === 'fakeCalled');
+  const last = all.findLast(({ party }) => accused.includes(party)) ?? oddRepetition(ended(all));
+  if (last === undefined) return ended(all).slice(-MOST_CALLS);
+  const others = ended(all).filter((call) => call !== last);
+  const related = others.filter((call) => isAbout(call, subjectOf(last)));
+  const twins = related.filter((call) => keyOf(call) === keyOf(last)).slice(-1);
+  return [...twins, ...(related.length > 0 ? related : others).slice(1 - MOST_CALLS), last];
+}
+
+function isAbout(call: Call, subject: string): boolean {
+  if (subject === '') return false;
+  return subjectOf(call) === subject || (call.event.type === 'fakeCalled' && call.event.result === subject);
+}
+
+/** A check of the end accuses nobody. But a repetition stands out if most calls of its method are made only once. */
+function oddRepetition(calls: readonly Call[]): Call | undefined {
+  const methods = new Map<string, { readonly subjects: Set<string>; readonly repeated: Call[] }>();
+  for (const call of calls) {
+    const seen = getOrAdd(methods, call.event.method, () => ({ subjects: new Set<string>(), repeated: [] }));
+    if (seen.subjects.has(subjectOf(call))) seen.repeated.push(call);
+    seen.subjects.add(subjectOf(call));
+  }
+  return [...methods.values()]
+    .filter(({ subjects, repeated }) => repeated.length > 0 && repeated.length < subjects.size)
+    .sort((a, b) => a.repeated.length - b.repeated.length)[0]?.repeated[0];
+}
