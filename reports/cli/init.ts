@@ -225,7 +225,7 @@ async function initJava(deps: CommandLineDeps, given: string): Promise<Paragraph
   const folder = realFolder(given);
   const build = mavenBuild(folder, deps.env.HOME ?? homedir()) ?? gradleBuild(folder);
   if (build === undefined) return initFiles(deps, given, javaWithoutBuild());
-  return await initBuild(deps, build, chooseModule(build, folder));
+  return initBuild(deps, build, chooseModule(build, folder));
 }
 
 export async function initProject(
