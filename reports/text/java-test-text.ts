@@ -1,10 +1,10 @@
 /** The report of a Java test. It stands in the log of a build, so it is short, and has no command of Zabsim. */
 import { failureNamed, failuresIn } from '../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
-import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
+import { duration, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity } from '../../sim/trace/harm.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
-import { addedFaultsTexts, aroundNotes, witnessesOf } from './around-text.ts';
+import { addedFaultsTexts, aroundNotes, doubtsOf, witnessesOf } from './around-text.ts';
 import { campaignOutcome, countedOf } from './campaign-verdict.ts';
 import { joinLines, printable, truncate } from './display-width.ts';
 import { evidenceLines, libraryDefectTexts, plainEvidence } from './evidence-text.ts';
@@ -30,7 +30,7 @@ export type TestResult =
       readonly run?: string;
     };
 
-/** With the headline, the two files and the command, a failure has 30 lines. The log of the run has the rest. */
+/** With the headline, the two files and the command, a failure has about 30 lines. The log of the run has the rest. */
 const MOST = { lines: 25, evidence: 6, threads: 6, warnings: 4, clues: 3, log: 3, columns: 500 };
 /** The history takes the lines that the other parts leave, but fewer steps than this would explain nothing. */
 const LEAST_STEPS = 4;
@@ -97,14 +97,19 @@ export function failedTest(
   const [headline = subjectOf(failure), ...others] = [...meaningTexts(failure), ...evidence];
   const defects = failure.brokenBy?.defects ?? [];
   const before = [
-    `${subjectOf(failure)} fails in the run ${failure.seed}, after ${counted(report.runs, 'run')}.`,
+    `${subjectOf(failure)} fails in the ${report.only === undefined ? 'run' : 'repeated run'} ${failure.seed}.`,
     ...addedFaultsTexts(failure),
     ...libraryDefectTexts(failure),
     ...(defects.length === 0 ? [] : [`The cause is a known defect of ZooKeeper: ${listed(defects)}.`]),
     ...first(MOST.evidence, others),
     ...first(MOST.threads, briefThreadLines(result)),
   ];
-  const after = [...briefLogLines(result, MOST.log), ...first(MOST.warnings, warningLines(report))];
+  const doubts = doubtsOf(report).map((text) => `${WARNING} ${text}`);
+  const after = [
+    ...briefLogLines(result, MOST.log),
+    ...doubts,
+    ...first(MOST.warnings, warningLines(report)),
+  ];
   const history = broken === undefined ? [] : historyLines(broken, MOST.lines - before.length - after.length);
   const places = [`The run as a page: ${files.page}`, `Its whole log: ${printable(files.log)}`];
   return {
@@ -120,7 +125,11 @@ export function failedTest(
 function historyLines({ story }: PromiseResult, room: number): readonly string[] {
   if (story === undefined) return [];
   const clues = story.clues.slice(0, MOST.clues);
-  const steps = story.steps.slice(-Math.max(LEAST_STEPS, room - clues.length - 1));
+  // The few calls of fakes were chosen for this failure, so they stay however early they are.
+  const calls = story.steps.filter(({ isOfFake }) => isOfFake);
+  const others = story.steps.filter((step) => !calls.includes(step));
+  const last = others.slice(-Math.max(LEAST_STEPS, room - clues.length - calls.length - 1));
+  const steps = story.steps.filter((step) => calls.includes(step) || last.includes(step));
   return checkHistoryLines({ ...story, clues, awaits: [], steps }, 0, UNWRAPPED);
 }
 

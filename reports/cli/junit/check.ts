@@ -99,7 +99,12 @@ async function campaign(
   progress.update(() => 'making a run without faults');
   const { report, error } = await withAround(deps, { run }, flags, (around) =>
     runCampaign({ ...options, ...around }, deps.interruptSignal(), {
-      onProgress: (state) => progress.update(() => progressText(state)),
+      onProgress(state) {
+        const hasFailed = state.phase === 'runs' && state.failures > 0 && flags.allowKnown !== true;
+        progress.update(() =>
+          hasFailed ? 'a run has failed; looking for the faults that matter' : progressText(state),
+        );
+      },
     }),
   );
   deps.interruptSignal().throwIfAborted();

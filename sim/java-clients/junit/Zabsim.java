@@ -109,10 +109,10 @@ public final class Zabsim {
 
   /** Each process gets this system property, besides those that the build gives to the test. */
   public Zabsim property(String name, String value) {
-    properties.put(
-      Objects.requireNonNull(name, "the name is null"),
-      Objects.requireNonNull(value, "the value is null")
-    );
+    if (name.isEmpty() || name.contains("=") || name.startsWith("zabsim.")) {
+      throw new IllegalArgumentException("A property needs a name without `=` that is not Zabsim's own: " + name);
+    }
+    properties.put(name, Objects.requireNonNull(value, "the value is null"));
     return this;
   }
 
