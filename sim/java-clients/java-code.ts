@@ -78,6 +78,7 @@ export class JavaCode implements ClientCode {
   #actions: CodeAction[] = [];
   #starts = 0;
   #isTerminated = false;
+  #threadsAtSigterm: readonly string[] = [];
   #hasCommands = false;
   /** The alarm that the simulation knows of. */
   #alarm = NO_ALARM;
@@ -158,12 +159,18 @@ export class JavaCode implements ClientCode {
 
   #terminate(): void {
     this.#isTerminated = true;
+    this.#threadsAtSigterm = this.threads.map(({ name }) => name);
     this.#init.jvm().terminate(this.#init.id);
   }
 
+  /** Shutdown hooks are the threads that have started after SIGTERM. */
   #onOverdue(graceMs: number): readonly CodeAction[] {
-    const error = `a shutdown that was killed after ${graceMs / 1000} s`;
-    this.escaped.set(`${this.#starts} shutdown`, { error, place: this.#init.main });
+    const place = this.threads
+      .filter(({ name }) => !this.#threadsAtSigterm.includes(name))
+      .flatMap(({ stack }) => stack)
+      .find((frame) => !LIBRARY_CLASS.test(frame));
+    const error = `a shutdown of ${this.#init.name} that was killed after ${graceMs / 1000} s`;
+    this.escaped.set(`${this.#starts} shutdown`, { error, place: place ?? this.#init.main });
     return [];
   }
 

@@ -54,6 +54,11 @@ export const CLIENT: UsualWords = {
   count: 'instances replicas copies',
   canBeReadOnly: 'readOnly readonly allowReadOnly',
   start: 'from at startAt',
+  java: 'main class mainClass',
+  args: 'arguments',
+  properties: 'systemProperties sysProps props',
+  env: 'environment variables envVars',
+  folder: 'dir directory workdir workingDir volume',
 };
 
 /** With these keys, a server or client names its site. */

@@ -159,7 +159,8 @@ describe('a Java process', () => {
     });
     const fingerprints = results.map(({ fingerprint }) => fingerprint);
     expect(fingerprints).toEqual(fingerprints.toReversed());
-    expect(results.map((result) => outputOf(result, 'worker-1')).join()).toContain('billed Bill[id=');
+    const log = results.flatMap(({ javaClients }) => javaClients?.log ?? []);
+    expect(log.find(({ logger }) => logger === 'Billing')?.text).toContain('billed Bill[id=');
   });
 });
 

@@ -319,10 +319,10 @@ describe('the bugs of Curator 5.4.0', () => {
   ]);
 
   it.each([
-    ['CURATOR-696', program('Latch'), 'timeline: [{ at: 6s, crash: all, restartAfter: 4s }]'],
-    ['CURATOR-621', downgrades, ''],
-  ])('do not get the name of another defect: %s', (_, java, faults) => {
-    expect(firstFailure(running(java, workers(faults)), OVERLAP, old).libraryDefect).toBeUndefined();
+    ['CURATOR-696', 'CURATOR-696', program('Latch'), 'timeline: [{ at: 6s, crash: all, restartAfter: 4s }]'],
+    ['CURATOR-621', undefined, downgrades, ''],
+  ])('get their own name or none: %s', (_, name, java, faults) => {
+    expect(firstFailure(running(java, workers(faults)), OVERLAP, old).libraryDefect?.id).toBe(name);
   });
 });
 

@@ -115,7 +115,15 @@ describe('a stop', () => {
 
   it.each([
     [29, undefined],
-    [31, [{ error: 'a shutdown that was killed after 30 s', place: 'state.Main' }]],
+    [
+      31,
+      [
+        {
+          error: 'a shutdown of p that was killed after 30 s',
+          place: expect.stringContaining('Settings.java:') as string,
+        },
+      ],
+    ],
   ])('with a hook of %i s names %j', (seconds, swallowed) => {
     expect(run(`Settings.hook, ${seconds}`, '', 'restart: p').swallowed).toEqual(swallowed);
   });
