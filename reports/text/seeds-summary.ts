@@ -9,7 +9,7 @@ import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
-import { secondRunText, swallowedText } from './real/clients-text.ts';
+import { secondRunText, swallowedText, unsharedTexts } from './real/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -77,6 +77,7 @@ export class SeedsSummary {
   readonly #neverBack = new Finding();
   readonly #unreachable = new Finding();
   readonly #swallowed = new Finding();
+  readonly #unshared = new Finding();
   readonly #unrepeatable = new Finding();
   readonly #faults = new Set<string>();
   /** In how many runs each fault found no target, found it running, or waited for its event in vain. */
@@ -150,6 +151,7 @@ export class SeedsSummary {
     this.#addServers(result);
     this.#unreachable.add(result.seed, unreachableText(result));
     this.#swallowed.add(result.seed, swallowedText(result));
+    this.#unshared.add(result.seed, unsharedTexts(result)[0]);
     this.#unrepeatable.add(result.seed, secondRunText(result));
     for (const promise of result.promises) if (isBroken(promise)) this.#addBroken(promise);
     for (const { text, met } of result.expectations)
@@ -207,6 +209,7 @@ export class SeedsSummary {
       ...part('Servers', (this.#neverBack.runs > 0 ? this.#neverBack : this.#absences).text(), warning),
       ...part('Unreached', this.#unreachable.text(), warning),
       ...part('Unhandled', this.#swallowed.text(), warning),
+      ...part('Unshared', this.#unshared.text(), warning),
       ...part('Repeated', this.#unrepeatable.text(), warning),
       ...part('Writes', figures.writesText()),
       ...part('Reads', figures.readsText()),
@@ -228,6 +231,7 @@ export class SeedsSummary {
       ...this.#figures.troubles(),
       ...this.#neverBack.clauses('a server did not come back'),
       ...this.#swallowed.clauses('an unhandled error of Java code'),
+      ...this.#unshared.clauses('processes that share nothing'),
       ...this.#unrepeatable.clauses('another course from the same seed'),
       ...this.#idleClauses(),
       ...untestedList(this.untested).map((list) => `not tested: ${list}`),

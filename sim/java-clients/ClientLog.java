@@ -158,7 +158,9 @@ public final class ClientLog implements InvocationHandler {
     List<String> lines = new ArrayList<>();
     for (Throwable one : causesOf(error)) {
       if (one != error) lines.add("Caused by: " + one);
-      lines.addAll(ThreadState.framesOf(one.getStackTrace()));
+      for (String frame : ThreadState.framesOf(one.getStackTrace())) {
+        if (!ClientProcess.isProxy(frame)) lines.add(frame);
+      }
     }
     return lines;
   }

@@ -82,7 +82,12 @@ public final class ClientProcess implements Machine.Listener {
   }
 
   static boolean isOfUser(String className) {
-    return IS_OF_USER.computeIfAbsent(className, name -> !LIBRARIES.matcher(name).find());
+    return IS_OF_USER.computeIfAbsent(className, name -> !LIBRARIES.matcher(name).find() && !isProxy(name));
+  }
+
+  /** The proxy of a fake may be in the user's package, but has no source. */
+  static boolean isProxy(String classOrFrame) {
+    return classOrFrame.startsWith("$Proxy") || classOrFrame.contains(".$Proxy");
   }
 
   /**

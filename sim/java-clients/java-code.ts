@@ -22,6 +22,9 @@ import type { Addresses } from './addresses.ts';
 const RESTART_MS = 1000;
 /** The way to a shared fake takes up to this time, and so does the way back, as in a data centre. */
 const LONGEST_WAY_MICROS = 1000;
+/** PERF: a process that gets one answer so often in a row is polling, and further answers take longer. */
+const QUICK_POLLS = 1000;
+const SLOW_POLL_MS = 100;
 
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
@@ -77,6 +80,7 @@ export class JavaCode implements ClientCode {
   #turns: Turns | undefined = undefined;
   #actions: CodeAction[] = [];
   #starts = 0;
+  #poll = { answer: '', times: 0 };
   #isTerminated = false;
   #threadsAtSigterm: readonly string[] = [];
   #hasCommands = false;
@@ -252,8 +256,16 @@ export class JavaCode implements ClientCode {
 
   /** The thread waits for a timer of its process, so a pause or a crash at this event holds it back. */
   #onWay({ question, ...event }: Extract<Report, FakeEvent>): void {
-    const ms = toMs(1 + this.#init.random.int(LONGEST_WAY_MICROS));
+    const ms = this.#isPolling(event) ? SLOW_POLL_MS : toMs(1 + this.#init.random.int(LONGEST_WAY_MICROS));
     this.#actions.push({ do: 'emit', event }, { do: 'setTimer', timer: question, ms });
+  }
+
+  #isPolling(event: FakeEvent): boolean {
+    if (event.type === 'fakeCalling') return false;
+    const answer = `${event.method} ${event.args} ${event.result}`;
+    const isSame = event.result !== undefined && answer === this.#poll.answer;
+    this.#poll = { answer, times: isSame ? this.#poll.times + 1 : 1 };
+    return this.#poll.times > QUICK_POLLS;
   }
 
   #emit(event: CodeEvent): void {

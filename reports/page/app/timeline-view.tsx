@@ -131,6 +131,7 @@ function Legend({ page }: PageProps): JSX.Element {
         <span class="answer unknown" /> Unknown
       </span>
       {page.run?.drawn.visits[0] !== undefined && <span class="proposals">▬ Section</span>}
+      {page.run?.drawn.fakeCalls[0] !== undefined && <span class="proposals">▪ Call of a fake</span>}
     </div>
   );
 }

@@ -52,3 +52,13 @@ export function overlapsOf(
     return allowed > 0 && together <= allowed ? [] : [[first, second] as const];
   });
 }
+
+/** The calls that shared fakes have done, each with a short label such as `send(7)`. */
+export const fakeCallsOf = ({
+  events,
+}: Pick<RecordedRun, 'events'>): readonly { at: number; party: Party; text: string }[] =>
+  events.flatMap(({ at, party, event }) =>
+    event.type === 'fakeCalled'
+      ? [{ at, party, text: `${event.method.replace(/.*\./, '')}(${event.args})` }]
+      : [],
+  );

@@ -5,6 +5,7 @@ import { type CurvePoint, latencyCurves } from '../model/latency-curve.ts';
 import { ALL_CLIENTS } from '../model/logged-run.ts';
 import { overlapsOf, type Visit } from '../model/sections.ts';
 import { lowerBound } from '../../../sim/kernel/lower-bound.ts';
+import type { DrawnRun } from './drawn-run.ts';
 import { secondGroupOf, type Scene } from './scene.ts';
 
 /** Draws what clients experience: their answers, how long these took, the outages, and their sections. */
@@ -30,6 +31,23 @@ export function drawAnswers({ pen, theme, view, run, lanes, laneOf }: Scene): vo
     if (OUTCOMES[result] === 'ok') pen.box(theme.secondary, [x - 0.5, lane.y - 4, 1, 8]);
     else if (OUTCOMES[result] === 'unknown') pen.dot(theme.fault, x, lane.y, 3, theme.fault);
     else pen.dot(theme.background, x, lane.y, 3, theme.messages.sync);
+  }
+}
+
+/** A call gets its name only if the one before it is at least so many pixels away. */
+const ROOM_OF_CALL = 40;
+
+/** Draws each call of a shared fake as a square below its lane. */
+export function drawFakeCalls({ pen, theme, view, laneOf }: Scene, calls: DrawnRun['fakeCalls']): void {
+  const lastXs = new Map<number, number>();
+  const style = { size: 10, colour: theme.secondary, fill: theme.background };
+  for (const { at, party, text } of calls) {
+    const [x, lane] = [Math.round(view.xOf(at)), laneOf.get(party)];
+    const gap = x - (lastXs.get(party) ?? -Infinity);
+    if (lane === undefined || x < view.left || x > view.right || gap === 0) continue;
+    lastXs.set(party, x);
+    pen.box(theme.messages.proposals, [x - 2, lane.y + 8, 4, 4]);
+    if (gap >= ROOM_OF_CALL) pen.label(text, style, [x + 4, lane.y + 12]);
   }
 }
 

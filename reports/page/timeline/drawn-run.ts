@@ -2,7 +2,7 @@ import { type FaultSpan, faultSpans } from '../model/faults.ts';
 import { type Lane, lanesOf } from '../model/lanes.ts';
 import { MessageIndex } from '../model/message-index.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
-import { type Visit, visitsOf } from '../model/sections.ts';
+import { fakeCallsOf, type Visit, visitsOf } from '../model/sections.ts';
 import { clockTime, compactTime, type TimeScale } from '../model/time-scale.ts';
 
 export type Axis = 'compact' | 'clock';
@@ -13,6 +13,7 @@ export class DrawnRun {
   readonly lanes: readonly Lane[];
   readonly faults: readonly FaultSpan[];
   readonly visits: readonly Visit[];
+  readonly fakeCalls: ReturnType<typeof fakeCallsOf>;
   readonly #axes = new Map<Axis, { readonly scale: TimeScale; readonly messages: MessageIndex }>();
 
   constructor(run: RecordedRun) {
@@ -20,6 +21,7 @@ export class DrawnRun {
     this.lanes = lanesOf(run);
     this.faults = faultSpans(run, this.lanes);
     this.visits = visitsOf(run);
+    this.fakeCalls = fakeCallsOf(run);
   }
 
   axis(axis: Axis): { readonly scale: TimeScale; readonly messages: MessageIndex } {

@@ -85,6 +85,7 @@ export class Timeline {
       clients.drawLatency(scene);
       clients.drawAnswers(scene);
       clients.drawOutages(scene);
+      clients.drawFakeCalls(scene, this.#drawn.fakeCalls);
       clients.drawSections(scene, this.#drawn.visits);
       drawServers(scene);
     });

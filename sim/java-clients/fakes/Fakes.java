@@ -13,7 +13,7 @@ final class Fakes {
 
   /** What processes get in place of each fake. */
   private static final Map<Object, Object> PROXIES = new IdentityHashMap<>();
-  /** The fakes of Sim.shared. */
+  /** The first fake of each interface, which Sim.shared returns. */
   private static final Map<Class<?>, Object> BY_TYPE = new HashMap<>();
 
   private Fakes() {}
@@ -40,12 +40,7 @@ final class Fakes {
       Parcel sent = Parcel.of(factory);
       return visit(() -> proxyOf(ofType(type, (Callable<?>) sent.open())));
     }
-    if (!BY_TYPE.containsKey(type)) BY_TYPE.put(type, makeOnce(type, factory));
-    return BY_TYPE.get(type);
-  }
-
-  /** The class of a lambda may ask for the same fake in its static initializer, which the commons run too. */
-  private static Object makeOnce(Class<?> type, Callable<?> factory) throws Exception {
+    // The class of a lambda may ask for the same fake in its static initializer, which the commons run too.
     Class<?> lambda = factory.getClass();
     Class.forName(lambda.getName().replaceFirst("\\$\\$Lambda.*", ""), true, lambda.getClassLoader());
     return BY_TYPE.containsKey(type) ? BY_TYPE.get(type) : make(type, factory);
@@ -54,7 +49,9 @@ final class Fakes {
   /** Returns the fake itself, because the setup and atEnd run in the commons. */
   static Object make(Class<?> type, Callable<?> factory) throws Exception {
     Object fake = factory.call();
-    if (fake != null) PROXIES.put(fake, FakeCalls.proxyOf(type, fake, proxyOf(fake)));
+    if (fake == null) return null;
+    BY_TYPE.putIfAbsent(type, fake);
+    PROXIES.put(fake, FakeCalls.proxyOf(type, fake, proxyOf(fake)));
     return fake;
   }
 

@@ -97,6 +97,10 @@ describe('a shared fake', () => {
     expect(said('threads')).toEqual(['40000']);
   });
 
+  it('slows a busy wait down, which still sees a change that comes through Sim.shared', () => {
+    expect(Number(said('polls')?.[0])).toBeCloseTo(1000 + 19 * 10, -2);
+  });
+
   it('leaves an inherited default method to the process', () => {
     expect(run('inherited', atFirstSend('fakeCalling', 'crash: that process')).faults).toHaveLength(1);
   });

@@ -80,6 +80,19 @@ public class SharingTest {
     };
   }
 
+  public Setup polls() {
+    return sim -> {
+      Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
+      sim.processes(2, p -> {
+        int polls = 0;
+        while (p.number() == 1 && mailer.count() == 0) polls++;
+        if (p.number() == 1) System.out.println(polls);
+        Thread.sleep(20_000);
+        Sim.shared(Mailer.class, FakeMailer::new).send(p.number());
+      });
+    };
+  }
+
   static volatile int counted;
 
   public Setup threads() {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Zxid } from '../../../../protocol/zxid.ts';
-import { overlapsOf, type Visit, visitsOf } from '../../../../reports/page/model/sections.ts';
+import { fakeCallsOf, overlapsOf, type Visit, visitsOf } from '../../../../reports/page/model/sections.ts';
 import { clientParty, ENVIRONMENT } from '../../../../sim/trace/party.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 
@@ -80,4 +80,13 @@ describe('an overlap', () => {
     expect(pairsOf(stay(ann, 0, 15, { allowed: 5 }), stay(ben, 10, 20))).toEqual([]);
     expect(pairsOf(stay(ann, 0, 16), stay(ben, 10, 20, { allowed: 5 }))).toEqual([[ann, ben]]);
   });
+});
+
+it('labels a call of a fake only when the fake has done it', () => {
+  const events = (['fakeCalling', 'fakeCalled', 'fakeCalling'] as const).map((type, at) => ({
+    at,
+    party: 1,
+    event: { type, method: 'Mailer.send', args: '1.5' },
+  }));
+  expect(fakeCallsOf({ events })).toEqual([{ at: 1, party: 1, text: 'send(1.5)' }]);
 });
