@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 import zabsim.scheduler.Commons;
 
@@ -172,6 +173,8 @@ public final class Thrown {
     if (Commons.isVisited()) return false;
     if (ClientProcess.isOfProject(caller.getDeclaringClass())) return false;
     if (caller.getMethodName().equals("callWithRetry")) return false;
+    // Each coroutine of Kotlin that is cancelled ends in this way.
+    if (error instanceof CancellationException && caller.getClassName().startsWith("kotlin")) return false;
     return ClientLog.causesOf(error).stream().noneMatch(Thrown::isCancellation);
   }
 

@@ -50,7 +50,7 @@ export interface LibraryDefect {
 
 /** Matches the classes, frames and loggers that are not the user's. Java reads this pattern too. */
 export const LIBRARY_CLASS =
-  /^(javax?|jdk|sun|zabsim|kotlinx?|scala)\.|(org\.(apache\.(zookeeper|jute|curator|logging)|slf4j|springframework\.boot\.loader|junit|opentest4j|testng|hamcrest|assertj|awaitility|mockito|objenesis)|com\.(google\.common|fasterxml)|io\.netty|net\.bytebuddy)\./;
+  /^(javax?|jdk|sun|zabsim|kotlinx?|_COROUTINE|scala)\.|(org\.(apache\.(zookeeper|jute|curator|logging)|slf4j|springframework\.boot\.loader|junit|opentest4j|testng|hamcrest|assertj|awaitility|mockito|objenesis)|com\.(google\.common|fasterxml)|io\.netty|net\.bytebuddy)\./;
 
 /** An error of the user's code that has failed no check, and that the code has not seen again. */
 export interface SwallowedError {

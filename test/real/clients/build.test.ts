@@ -11,7 +11,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { JAVA_25 } from '../rounds/java-25.ts';
-import { jarsOf } from './class-paths.ts';
+import { jarsOf, MOCKITO } from './class-paths.ts';
 
 const SOURCES = 'test/real/clients/build';
 const TEXT = 'a b+c%20="é€" {name}';
@@ -34,7 +34,7 @@ const propertiesOf = (...given: Parameters<typeof settingsOf>): readonly string[
   buildOptionsIn(settingsOf(...given).variable).properties;
 
 beforeAll(async () => {
-  const mockito = await jarsOf('org.mockito:mockito-core:5.24.0');
+  const mockito = await jarsOf(MOCKITO);
   vi.stubEnv('JAVA_HOME', JAVA_25);
   ofTest = newFolder();
   const module = newFolder({

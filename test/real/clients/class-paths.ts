@@ -33,3 +33,5 @@ export const JUNIT = ['junit-jupiter-api', 'junit-platform-commons', 'opentest4j
   .join(':');
 
 export const SIM_SOURCE = 'sim/java-clients/Sim.java';
+
+export const MOCKITO = 'org.mockito:mockito-core:5.24.0';
