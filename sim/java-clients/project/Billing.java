@@ -28,7 +28,8 @@ public class Billing {
       try (CuratorFramework client = CuratorFrameworkFactory.newClient(servers, 6_000, 3_000, new RetryForever(500))) {
         client.start();
         if (new InterProcessMutex(client, "/lock").acquire(30, TimeUnit.SECONDS)) sendInvoices(newToken(client));
-      } catch (KeeperException error) {
+      } catch (KeeperException | RuntimeException error) {
+        // Curator throws an unchecked exception if the connection is lost twice while it creates the znode of a lock.
         System.out.println("Trying again with a new session: " + error);
       }
     }

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { blocksOf, exampleCommands, exampleFiles } from '../../support/manual/examples.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
@@ -44,6 +44,17 @@ function withZabsim(folder: string): string {
 
 const QUICK_START = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 
+/** The builds share a daemon of their own, as a user's do. If the tests are killed, it ends when it is idle. */
+const DAEMONS = newFolder();
+const GRADLE_PROPERTIES = `org.gradle.caching=true
+org.gradle.jvmargs=${QUICK_START}
+org.gradle.daemon.registry.base=${DAEMONS}
+org.gradle.daemon.idletimeout=60000`;
+
+afterAll(() => {
+  if (fs.readdirSync(DAEMONS).length > 0) shell(newFolder({ 'gradle.properties': GRADLE_PROPERTIES }), 'gradle --stop');
+});
+
 describe.each([
   {
     command: 'mvn test',
@@ -60,7 +71,7 @@ describe.each([
     runs: 5,
     disk: {
       'build.gradle.kts': block('plugins {'),
-      'gradle.properties': `org.gradle.daemon=false\norg.gradle.caching=true\norg.gradle.jvmargs=${QUICK_START}`,
+      'gradle.properties': GRADLE_PROPERTIES,
       'settings.gradle': 'buildCache { local { directory = file("cache") } }',
     },
   },
@@ -106,7 +117,7 @@ describe.each([
     const repeat = printed(/To repeat this run:\n +(.+)/);
 
     // The first run of this seed misses the bug.
-    expect(shell(project, `RUNS=1 ZABSIM_SEED=1 ${command}`)).toContain('Every promise was kept');
+    expect(shell(project, `RUNS=1 ${command}`)).toContain('Every promise was kept');
     expect(shell(project, repeat, 1)).toContain(printed(/(invoice \d+ was sent twice)/));
 
     fs.writeFileSync(pathOf('Billing'), right);
