@@ -12,7 +12,7 @@ import org.apache.zookeeper.KeeperException;
 public class Billing {
 
   private static final int INVOICES = 20;
-  private static final String TOKENS = "/token-";
+  private static final String TOKENS = "/tokens/n";
 
   private final String servers;
   private final Mailer mailer;
@@ -37,7 +37,7 @@ public class Billing {
 
   /** Each token is higher than all earlier ones. */
   private static long newToken(CuratorFramework client) throws Exception {
-    String path = client.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(TOKENS);
+    String path = client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(TOKENS);
     return Long.parseLong(path.substring(TOKENS.length()));
   }
 

@@ -52,7 +52,8 @@ org.gradle.daemon.registry.base=${DAEMONS}
 org.gradle.daemon.idletimeout=60000`;
 
 afterAll(() => {
-  if (fs.readdirSync(DAEMONS).length > 0) shell(newFolder({ 'gradle.properties': GRADLE_PROPERTIES }), 'gradle --stop');
+  if (fs.readdirSync(DAEMONS).length > 0)
+    shell(newFolder({ 'gradle.properties': GRADLE_PROPERTIES }), 'gradle --stop');
 });
 
 describe.each([
@@ -75,7 +76,7 @@ describe.each([
       'settings.gradle': 'buildCache { local { directory = file("cache") } }',
     },
   },
-])('the reader of the guide with `$command`', ({ command, runs, disk }) => {
+])('the reader of the guide with $command', ({ command, runs, disk }) => {
   const parent = join(newFolder(), 'my projects');
   const project = join(parent, 'billing');
   const pathOf = (name: string): string => join(project, `src/test/java/example/${name}.java`);
@@ -86,7 +87,7 @@ describe.each([
     const ending = '}).runs(Integer.parseInt(System.getenv().getOrDefault("RUNS", "100"))).check();';
     fs.writeFileSync(
       pathOf('BillingTest'),
-      read('BillingTest').replace('.check(', '.test(').replace('});', ending),
+      read('BillingTest').replace('Zabsim.check', 'Zabsim.test').replace('});', ending),
     );
   }
 
