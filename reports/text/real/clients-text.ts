@@ -100,7 +100,10 @@ export function briefThreadLines({ javaClients }: RunResult): readonly string[] 
     ...stack.filter((frame) => isOfUser(frame) && !isCause(frame)).slice(0, MOST.innerFrames),
     ...stack.filter(isCause).slice(-1),
   ]);
-  return dump === undefined || frames.length === 0 ? [] : [titleOf(dump), ...frames.map(frameLine)];
+  // The evidence has only the first line of a message.
+  const messages = (dump?.threads ?? []).flatMap(({ state }) => (state.includes('\n') ? `  ${state}` : []));
+  const lines = [...messages, ...frames.map(frameLine)];
+  return dump === undefined || lines.length === 0 ? [] : [titleOf(dump), ...lines];
 }
 
 const frameLine = (frame: string): string => (frame.startsWith(CAUSE) ? `  ${frame}` : `      at ${frame}`);

@@ -27,7 +27,25 @@ final class Build {
   /** Without a locale, as in many containers, Java prints each of these as `?`, which means "unknown" in a report. */
   private static final Map<String, String> IN_ASCII = Map.of("✔", "OK", "✘", "FAILED", "→", "->", "·", "-", "…", "...");
 
+  private static final Optional<ProcessHandle> MAVEN = forkingMaven();
+
   private Build() {}
+
+  /** A fork of Surefire 2 lives on for up to a minute after Maven was killed. */
+  static boolean hasEnded() {
+    return MAVEN.isPresent() && !MAVEN.get().isAlive();
+  }
+
+  /** A shell may stand between Maven and its fork. */
+  private static Optional<ProcessHandle> forkingMaven() {
+    if (!System.getProperty("sun.java.command", "").matches(".*surefire\\.?booter.*")) return Optional.empty();
+    Optional<ProcessHandle> parent = ProcessHandle.current().parent();
+    return parent.filter(Build::isJava).or(() -> parent.flatMap(ProcessHandle::parent).filter(Build::isJava));
+  }
+
+  private static boolean isJava(ProcessHandle process) {
+    return process.info().command().orElse("").endsWith("/java");
+  }
 
   /** In an IDE, only the files tell the tool. */
   static boolean isMaven() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -57,9 +58,11 @@ final class Engine {
     reader.setDaemon(true);
     reader.start();
     try {
-      int status = engine.waitFor();
+      while (!engine.waitFor(1, TimeUnit.SECONDS)) {
+        if (Build.hasEnded()) throw new IllegalStateException("Zabsim has stopped, because the build has ended.");
+      }
       reader.join();
-      return status;
+      return engine.exitValue();
     } catch (InterruptedException error) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Zabsim was interrupted.", error);

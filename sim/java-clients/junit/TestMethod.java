@@ -28,7 +28,7 @@ final class TestMethod {
 
   private TestMethod(StackFrame frame) {
     type = frame.getDeclaringClass();
-    // Of a dynamic test, or one with a timeout, only a lambda is on the stack. Java and Kotlin name it after its method.
+    // A dynamic test, or one with a timeout, has only a lambda on the stack, which is named after its method.
     name = frame.getMethodName().replaceFirst("^lambda\\$", "").replaceFirst("\\$.*", "");
   }
 
