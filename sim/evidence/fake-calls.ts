@@ -28,7 +28,13 @@ export function tellingCalls(
   const others = ended(all).filter((call) => call !== last);
   const related = others.filter((call) => isAbout(call, subjectOf(last)));
   const twins = related.filter((call) => keyOf(call) === keyOf(last)).slice(-1);
-  return [...twins, ...(related.length > 0 ? related : others).slice(1 - MOST_CALLS), last];
+  // A lost update begins with a call such as get(), which names no subject.
+  const reads = [...twins, last]
+    .flatMap(
+      (call) => ended(all.slice(0, all.indexOf(call))).findLast(({ party }) => party === call.party) ?? [],
+    )
+    .filter(({ event }) => event.args === '');
+  return [...reads, ...twins, ...(related.length > 0 ? related : others).slice(1 - MOST_CALLS), last];
 }
 
 function isAbout(call: Call, subject: string): boolean {

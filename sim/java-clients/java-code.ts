@@ -26,6 +26,9 @@ const LONGEST_WAY_MICROS = 1000;
 const QUICK_POLLS = 1000;
 const SLOW_POLL_MS = 100;
 
+/** The dump of the thread has the rest of a longer message. */
+const LINES_OF_MESSAGE = 8;
+
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
@@ -44,9 +47,19 @@ type Ending =
 
 const firstLine = (text: string): string => text.split('\n', 1).join();
 
+/** AssertJ has the values of an assertion in further lines. Mockito adds frames, which the stack has too. */
+export const inOneLine = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('-> at '))
+    .slice(0, LINES_OF_MESSAGE)
+    .join(' ');
+
 function errorOf(ending: Ending): string | undefined {
   if (ending.type === 'deadlock') return `a deadlock of the threads ${ending.names.toSorted().join(', ')}`;
-  return ending.type === 'uncaught' ? firstLine(ending.error) : undefined;
+  if (ending.type !== 'uncaught') return undefined;
+  return ending.isAssertion ? inOneLine(ending.error) : firstLine(ending.error);
 }
 
 type Report =

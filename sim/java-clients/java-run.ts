@@ -22,7 +22,7 @@ import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
 import { blockedHints, linkageHint, swallowedHint } from './hints.ts';
-import { type Finding, JavaCode } from './java-code.ts';
+import { type Finding, inOneLine, JavaCode } from './java-code.ts';
 import type { Turns } from './turns.ts';
 import { Addresses } from './addresses.ts';
 
@@ -135,7 +135,7 @@ export class RunningClients implements JavaRun {
     const { clients } = this.#plan;
     let because: string | undefined;
     const onFinding = (finding: Finding): void => {
-      if (finding.type === 'uncaught') because = finding.error.trim().replaceAll(/\s*\n\s*/g, ' ');
+      if (finding.type === 'uncaught') because = inOneLine(finding.error);
       if (finding.type !== 'exited') this.#onFinding(clientParty(clients.length), finding, AT_END);
     };
     const code = this.code.get(clients.find(({ java }) => java?.main === SETUP_MAIN)?.name ?? '');

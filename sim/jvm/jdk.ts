@@ -60,6 +60,8 @@ export async function runJava(words: readonly string[], signal?: AbortSignal): P
   } catch (error) {
     signal?.throwIfAborted();
     const { stderr = '', message } = error as Error & { readonly stderr?: string };
-    throw new JavaFailed((stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '));
+    // The compiler quotes the wrong line, and marks the place below it.
+    const [ofCompiler] = /^.*\n.*\n[ \t]*\^/.exec(stderr) ?? [];
+    throw new JavaFailed(ofCompiler ?? (stderr.trim() || message).split(/\s*\n\s*/, 2).join(' '));
   }
 }

@@ -120,8 +120,9 @@ async function examined(
 ): Promise<TestResult | undefined> {
   progress.update(() => 'writing the page of the failed run');
   const saved = failure.file === undefined ? undefined : loadScenario(failure.file);
+  if (saved?.ok === false) throw new BadInput(saved.problems);
   const drawn = drawAround({ around: report.around?.draws, seed: report.seed }, failure.index);
-  const plan = java.attach(saved?.ok === true ? saved.plan : drawn.plan);
+  const plan = java.attach((saved ?? drawn).plan);
   const run = { scenario: failure.file ?? 'failure.yaml', seed: drawn.seed, plan };
   const result = await runToEnd(run, deps.interruptSignal());
   if (result === undefined) return undefined;

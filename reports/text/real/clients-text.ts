@@ -100,8 +100,9 @@ export function briefThreadLines({ javaClients }: RunResult): readonly string[] 
     ...stack.filter((frame) => isOfUser(frame) && !isCause(frame)).slice(0, MOST.innerFrames),
     ...stack.filter(isCause).slice(-1),
   ]);
-  // The evidence has only the first line of a message.
-  const messages = (dump?.threads ?? []).flatMap(({ state }) => (state.includes('\n') ? `  ${state}` : []));
+  // The evidence has only the first line of an exception that is no assertion.
+  const thrown = dump?.isAssertion === true ? [] : dump?.threads;
+  const messages = (thrown ?? []).flatMap(({ state }) => (state.includes('\n') ? `  ${state}` : []));
   const lines = [...messages, ...frames.map(frameLine)];
   return dump === undefined || lines.length === 0 ? [] : [titleOf(dump), ...lines];
 }

@@ -65,7 +65,12 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
   const { real, around } = failure.foundBy;
   const plan: RunPlan = {
     ...failure.plan,
-    name: promise,
+    // A check such as atEnd has a name that no scenario may have.
+    name:
+      promise
+        .toLowerCase()
+        .match(/[a-z\d]+/g)
+        ?.join('-') ?? 'failure',
     // A file does not tell the written faults from the added ones, which need not have an effect.
     idleFaults: undefined,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,

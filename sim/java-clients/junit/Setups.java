@@ -101,7 +101,8 @@ final class Setups {
         return (
           "`this`, a field or an instance method of " +
           test.getSimpleName() +
-          ". Copy a value into a local variable, make a method static, and make a fake with sim.shared."
+          ". Copy a value into a local variable, make a method static, and make a fake with sim.shared." +
+          " An anonymous or inner class uses `this` too; write a static class instead."
         );
       }
       return (

@@ -26,7 +26,7 @@ describe('sources in the class path', () => {
 
   it('are refused with the place of a mistake', async () => {
     const { status, stderr } = await runWith('1');
-    expect(stderr).toMatch(/^error: --class-path: .*Words\.java:2: error: incompatible types/);
+    expect(stderr).toMatch(/^error: --class-path: .*Words\.java:2: error: incompatible types.*\n.+\n *\^/);
     expect(status).toBe(2);
   });
 });

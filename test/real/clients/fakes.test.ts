@@ -201,6 +201,14 @@ describe('a campaign around a setup', () => {
     );
   });
 
+  it('saves a failure of atEnd in a file that repeats it', async () => {
+    const disk = { 'mine.yaml': scenarioOf('neverSends') };
+    const words = `fuzz mine.yaml --seed 1 --runs 1 --jobs 1 --class-path ${CLASS_PATH}`;
+    const { files } = await commandInFolder(words.split(' '), { disk });
+    const [, text = ''] = [...files].find(([path]) => path.endsWith('-atEnd.yaml')) ?? [];
+    expect(failuresOf(runSimulation(host.attach(planOf(text)), '1/0'))).toEqual(['atEnd: wanted 1, got 0']);
+  });
+
   it('passes without a warning if an assertion fails in a control run', async () => {
     expect(await fuzz('claims', 10)).toMatch(/^0 [^!]*✔ atEnd: tested in 10 of 10 runs[^!]*$/);
   });

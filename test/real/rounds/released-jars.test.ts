@@ -73,7 +73,7 @@ const scenarioOf = (issue: string): string => readFileSync(`scenarios/history/re
 
 it.each([
   ['ZABSIM-12', ROOT_QUOTA, '1', 'liveness'],
-  ['ZABSIM-40', scenarioOf('ZABSIM-40'), '2', 'committed-logs-agree'],
+  ['ZABSIM-40', scenarioOf('ZABSIM-40'), '23', 'committed-logs-agree'],
   ['ZABSIM-41', scenarioOf('ZABSIM-41'), '1', 'requests-answered'],
   ['ZABSIM-42', scenarioOf('ZABSIM-42'), '1', 'committed-logs-agree'],
   ['ZABSIM-43', scenarioOf('ZABSIM-43'), '1', 'servers-equal'],

@@ -23,9 +23,13 @@ it('shows the same call of another process, however many others came in between'
 });
 
 it('shows the one repeated call for a check of the end, and takes no poll for it', () => {
-  expect(shown('0 count, 0 count, 0 send 1, 1 send 1, 0 send 2, 0 send 3')).toEqual([2, 3]);
+  expect(shown('0 count, 0 count, 0 send 1, 1 send 1, 0 send 2, 0 send 3')).toEqual([1, 2, 3]);
 });
 
 it('shows the last calls if none stands out', () => {
   expect(shown('0 send 1, 0 send 2, 0 send 3, 0 send 4, 0 send 5')).toEqual([1, 2, 3, 4]);
+});
+
+it('shows the reads before a lost update', () => {
+  expect(shown('0 get, 0 set 1, 0 get, 1 get, 0 set 2, 1 set 2', 1)).toEqual([2, 3, 4, 5]);
 });

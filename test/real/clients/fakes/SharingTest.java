@@ -50,6 +50,16 @@ public class SharingTest {
     };
   }
 
+  public Setup neverSends() {
+    return sim -> {
+      Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
+      sim.processes(1, p -> mailer.count());
+      sim.atEnd(() -> {
+        assert mailer.count() == 1 : "\nwanted 1,\n-> at a.Frame\n got 0";
+      });
+    };
+  }
+
   public Setup inherited() {
     return sim -> {
       Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
