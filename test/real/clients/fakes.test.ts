@@ -205,7 +205,7 @@ describe('a campaign around a setup', () => {
     const disk = { 'mine.yaml': scenarioOf('neverSends') };
     const words = `fuzz mine.yaml --seed 1 --runs 1 --jobs 1 --class-path ${CLASS_PATH}`;
     const { files } = await commandInFolder(words.split(' '), { disk });
-    const [, text = ''] = [...files].find(([path]) => path.endsWith('-atEnd.yaml')) ?? [];
+    const [, text = ''] = [...files].find(([path]) => path.endsWith('-atend.yaml')) ?? [];
     expect(failuresOf(runSimulation(host.attach(planOf(text)), '1/0'))).toEqual(['atEnd: wanted 1, got 0']);
   });
 
