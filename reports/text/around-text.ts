@@ -43,7 +43,7 @@ export function aroundNotes(report: CampaignReport): readonly { text: string; co
 }
 
 const CANNOT_FAIL =
-  'No check could fail: the test also passed in control runs in which no lock or election could work. Assert in a shared fake or in atEnd what must not happen, or use Sim.enter.';
+  'No check could fail: the test also passed in control runs in which no lock or election could work. Assert in a shared fake or in atEnd what must not happen, or use Sim.enter. For a test of progress alone, this is no mistake.';
 
 /** Why a campaign that has passed may have tested less than its author thinks. */
 export const doubtsOf = ({ tested }: CampaignReport): readonly string[] => [

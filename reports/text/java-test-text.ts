@@ -128,7 +128,12 @@ function historyLines({ story }: PromiseResult, room: number): readonly string[]
   // The few calls of fakes were chosen for this failure, so they stay however early they are.
   const calls = story.steps.filter(({ isOfFake }) => isOfFake);
   const others = story.steps.filter((step) => !calls.includes(step));
-  const last = others.slice(-Math.max(LEAST_STEPS, room - clues.length - calls.length - 1));
+  // Writes and faults explain more than the reads and exits that follow them.
+  const most = Math.max(LEAST_STEPS, room - clues.length - calls.length - 1);
+  const telling = others
+    .filter(({ change, who }) => change !== undefined || who === undefined)
+    .slice(-Math.floor(most / 2));
+  const last = [...others.filter((step) => !telling.includes(step)), ...telling].slice(-most);
   const steps = story.steps.filter((step) => calls.includes(step) || last.includes(step));
   return checkHistoryLines({ ...story, clues, awaits: [], steps }, 0, UNWRAPPED);
 }

@@ -27,7 +27,7 @@ const QUICK_POLLS = 1000;
 const SLOW_POLL_MS = 100;
 
 /** The dump of the thread has the rest of a longer message. */
-const LINES_OF_MESSAGE = 8;
+const LINES_OF_MESSAGE = 40;
 
 /** The reports of ClientProcess.java that are no action of the code, or not only one. */
 export type Finding =
