@@ -3,6 +3,7 @@ import sun.misc.Unsafe;
 import zabsim.Sim;
 
 /** Makes an uncontrolled call that changes nothing. With `differs` it also reports an address of the real machine. */
+@SuppressWarnings("removal")
 public class Uncontrolled {
 
   public static void main(String[] args) throws Exception {

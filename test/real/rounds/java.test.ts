@@ -2,19 +2,22 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../support/reports/real-command-line.ts';
-import { CURATOR, SIM_SOURCE, sparkJars } from '../clients/class-paths.ts';
+import { CURATOR, jarsOf, MOCKITO, SIM_SOURCE, sparkJars } from '../clients/class-paths.ts';
 import { DEBIANS_JAR, runJdk } from './java-25.ts';
 
-/** The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. */
+/**
+ * The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. So are the
+ * copies of released classes, which must not change.
+ */
 const SOURCES = ['sim', 'test'].flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.java'))
+    .filter((name) => name.endsWith('.java') && !name.startsWith('testdata/version-1/'))
     .map((name) => join(folder, name)),
 );
 const SCHEDULER = 'sim/jvm/scheduler';
 /** These are programs as users write them. */
 const isClient = (file: string): boolean =>
-  /^(test\/(real\/clients|conformance\/programs)|sim\/real\/project)\//.test(file);
+  /^(test\/(real\/clients|conformance\/programs)|sim\/java-clients\/project)\//.test(file);
 
 // The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
 const compile = (...words: readonly string[]): string =>
@@ -33,15 +36,19 @@ it('our Java compiles without a warning', () => {
   expect(compile(...patched, '-cp', DEBIANS_JAR, '-d', newFolder(), ...others)).toBe('');
 });
 
-it('the Java clients compile without a warning', () => {
+it('the Java clients compile without a warning', async () => {
   const jars = [
     CURATOR['5.9.0'],
     sparkJars(/^(jackson|log4j|metrics-core)-/),
-    '/usr/share/java/junit-jupiter-api.jar',
+    await jarsOf(MOCKITO),
+    ...['junit-jupiter-api', 'junit-jupiter-params', 'logback-classic', 'logback-core', 'jul-to-slf4j'].map(
+      (name) => `/usr/share/java/${name}.jar`,
+    ),
   ];
-  // Curator's jars lack the classes of their annotations.
-  const options = ['-Xlint:-classfile', '-cp', jars.join(':'), '-d', newFolder()];
-  expect(compile(...options, SIM_SOURCE, ...SOURCES.filter(isClient))).toBe('');
+  // Curator's jars lack the classes of their annotations, and Uncontrolled.java uses Unsafe on purpose.
+  const options = ['-Xlint:-classfile', '-XDignore.symbol.file', '-cp', jars.join(':'), '-d', newFolder()];
+  const ofJar = SOURCES.filter((file) => file.startsWith('sim/java-clients/junit/'));
+  expect(compile(...options, SIM_SOURCE, ...ofJar, ...SOURCES.filter(isClient))).toBe('');
 });
 
 it('the hooks need no more than Java 11', () => {

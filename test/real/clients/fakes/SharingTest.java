@@ -129,6 +129,7 @@ public class SharingTest {
     static final Marker NONE = new Marker();
   }
 
+  @SuppressWarnings("serial")
   static class Refused extends IOException {
 
     final State state = State.SENT;

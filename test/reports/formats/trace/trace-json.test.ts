@@ -83,7 +83,10 @@ it('writes events and messages with names, zxids as ZooKeeper prints them, and d
 });
 
 it('writes every event and packet as one line', () => {
-  const events = Object.values(sampleEvents).filter(({ type }) => type !== 'delivered');
+  // The lines of messages stand for these two events.
+  const events = Object.values(sampleEvents).filter(
+    ({ type }) => type !== 'delivered' && type !== 'bytesSent',
+  );
   const packets = Object.values(samplePackets);
   const lines = linesOf((reader) => {
     for (const event of events) reader.onEvent(1, 1, event);
