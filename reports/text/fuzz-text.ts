@@ -94,7 +94,8 @@ export function markOf(
   if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
   if (report.tested?.repeatable === false || doubtsOf(report).length > 0) return [WARNING, palette.warning];
-  return report.tested?.swallowed === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
+  const trouble = report.tested?.swallowed ?? report.tested?.unreachable;
+  return trouble === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
 }
 
 function coverageLines({ coverage }: CampaignReport, { palette }: TextStyle): string[] {

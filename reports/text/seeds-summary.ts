@@ -230,6 +230,7 @@ export class SeedsSummary {
     const troubles = [
       ...this.#figures.troubles(),
       ...this.#neverBack.clauses('a server did not come back'),
+      ...this.#unreachable.clauses('an address that was never reached'),
       ...this.#swallowed.clauses('an unhandled error of Java code'),
       ...this.#unshared.clauses('processes that share nothing'),
       ...this.#unrepeatable.clauses('another course from the same seed'),

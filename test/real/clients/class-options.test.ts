@@ -56,3 +56,23 @@ describe('--maven', () => {
     },
   );
 });
+
+describe('a program that never reaches its peer', () => {
+  it.each([
+    ['run --seed 1', /^Result +! app could not reach app:81/m],
+    ['run --seeds 1..2', /^! [^]*an\s+address\s+that\s+was\s+never\s+reached/im],
+    ['fuzz --seed 1 --runs 2 --jobs 1', /^! Every promise was kept/m],
+  ])('gets a warning in place of the tick from %s', async (command, verdict) => {
+    const disk = {
+      'app.yaml': 'ensemble: { servers: 3 }\nclients: { app: { java: WrongPort } }\nduration: 40s',
+    };
+    const words = [
+      ...command.split(' '),
+      'app.yaml',
+      '--class-path',
+      `${import.meta.dirname}/WrongPort.java`,
+    ];
+    const { status, stdout } = await commandInFolder(words, { disk });
+    expect([status, stdout]).toEqual([0, expect.stringMatching(verdict)]);
+  });
+});
