@@ -37,7 +37,7 @@ const LAYERS = {
   ],
   scenarios: [['io'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
   'scenarios/apps': [
-    ['load'],
+    ['load', 'notes'],
     ['serve', 'logs', 'real', 'java-clients'],
     ['hunt', 'downtime', 'around', 'patch'],
   ],

@@ -55,17 +55,11 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - uses: mamba-org/setup-micromamba@v3
-      # Spark has the released jars of ZooKeeper 3.9.4, on which reports/manual/measurements.md has measured the share.
-      - run: |
-          cd "$RUNNER_TEMP"
-          micromamba create -qy -p "$PWD/spark" --no-deps --override-channels -c conda-forge pyspark=4.1.2
-          mkdir zookeeper
-          cp spark/pyspark/jars/{zookeeper,commons-io,metrics-core,slf4j-api,snappy-java,netty}-*.jar zookeeper
       - run: npm ci
-      # The limit is a little above that share, so the job fails if the model gets worse, and now and then by chance.
+      # The limit is a little above the share in reports/manual/measurements.md, so the job fails if the model gets
+      # worse, and now and then by chance.
       - run: >-
-          npm run --silent tool -- lockstep agreement --zookeeper "$RUNNER_TEMP/zookeeper"
+          npm run --silent tool -- lockstep agreement --zookeeper 3.9.4
           --runs 1000 --seed "nightly-$GITHUB_RUN_NUMBER" --most 0.035
       - uses: actions/upload-artifact@v7
         if: always()

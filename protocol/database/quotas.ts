@@ -6,7 +6,8 @@
  *
  * Differs: there is no quota for the root, and unreadable data of a quota node count as no limit and no usage. In
  * ZooKeeper both make every server fail that applies the txn, and no server starts that finds it in its log or snapshot
- * (ZABSIM-12). Releases with this defect are simulated only for a quota of the root.
+ * (ZABSIM-12). Releases with this defect are simulated only for a quota of the root. From 3.9.7 on, ZooKeeper refuses
+ * such writes.
  */
 import type { DataNode } from './data-node.ts';
 import { byName, childName, parentPath, QUOTA_NODE } from './path.ts';

@@ -4,6 +4,7 @@ import { RECONFIG_BEHAVIOURS } from './reconfig-behaviours.ts';
 import { STORAGE_BEHAVIOURS } from './storage-behaviours.ts';
 import { UNKNOWN_OPERATIONS } from './unknown-operations.ts';
 import { ALL, NEWEST, OLDEST, type VersionRange } from './versions.ts';
+import { WATCH_BEHAVIOURS } from './watch-behaviours.ts';
 
 /**
  * A difference between some releases of ZooKeeper and the default, which is the newest release with its known defects
@@ -178,7 +179,7 @@ const BEHAVIOURS = {
     in: [
       { first: '3.5.10', last: '3.5.10' },
       { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.8.6' },
+      { first: '3.7.0', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
   },
@@ -188,7 +189,7 @@ const BEHAVIOURS = {
     in: [
       { first: '3.5.10', last: '3.5.10' },
       { first: '3.6.3', last: '3.6.4' },
-      { first: '3.7.0', last: '3.8.6' },
+      { first: '3.7.0', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
   },
@@ -246,7 +247,7 @@ const BEHAVIOURS = {
   outstandingAclsAreIgnored: {
     issue: 'ZABSIM-11',
     does: 'Until a setACL is applied, the leader checks later requests against the ACL before it.',
-    in: ALL,
+    in: [{ first: OLDEST, last: '3.9.6' }],
   },
   persistentNodesGoAsContainers: {
     issue: 'ZABSIM-25',
@@ -339,7 +340,7 @@ const BEHAVIOURS = {
   rootQuotaIsFatal: {
     issue: 'ZABSIM-12',
     does: 'Any client that may write below /zookeeper/quota can set a quota for the root. Every server that applies it gives up its role, and does not start again after its next end.',
-    in: [{ first: '3.2.0', last: NEWEST }],
+    in: [{ first: '3.2.0', last: '3.9.6' }],
   },
   // ------------------------------------------------------------------------------------- replies
   ...UNKNOWN_OPERATIONS,
@@ -372,34 +373,7 @@ const BEHAVIOURS = {
       { first: '3.8.0', last: '3.8.1' },
     ],
   },
-  newWatchesReplaceOthers: {
-    issue: 'ZOOKEEPER-4466',
-    does: 'A client has only one kind of watch on a znode. A read with a watch replaces a persistent watch, which is then gone after one event.',
-    in: [{ first: '3.6.0', last: '3.8.6' }],
-  },
-  checkWatchesFindsOthers: {
-    issue: 'ZOOKEEPER-4466',
-    does: 'checkWatches succeeds if any client watches the znode.',
-    in: [{ first: '3.6.0', last: '3.8.6' }],
-  },
-  standardTypesIncludePersistent: {
-    issue: 'ZOOKEEPER-4471',
-    does: 'removeWatches for data or for children removes this half of a persistent watch too.',
-    in: [{ first: '3.6.0', last: '3.8.6' }],
-  },
-  persistentTypesAreUnknown: {
-    issue: 'ZOOKEEPER-4472',
-    does: 'A client can remove a persistent watch only together with all its other watches on the znode.',
-    in: [{ first: '3.6.0', last: '3.8.6' }],
-  },
-  watchEventsIgnoreAcl: {
-    issue: 'ZOOKEEPER-4799',
-    does: 'A client gets watch events of nodes that it is not allowed to read.',
-    in: [
-      { first: OLDEST, last: '3.8.3' },
-      { first: '3.9.0', last: '3.9.1' },
-    ],
-  },
+  ...WATCH_BEHAVIOURS,
   existsIgnoresAcl: {
     issue: 'ZOOKEEPER-2590',
     does: 'A client may call exists on a node that it is not allowed to read, and gets its Stat.',

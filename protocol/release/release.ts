@@ -1,6 +1,14 @@
 import { BEHAVIOUR_NAMES, behaviourOf, type Behaviour, type BehaviourName } from './behaviours.ts';
 import { UNSIMULATED_DEFECTS } from './unsimulated-defects.ts';
-import { compareVersions, isInRange, lineOf, versionNamed, VERSIONS } from './versions.ts';
+import {
+  compareVersions,
+  isInRange,
+  isNewerThanKnown,
+  knownVersion,
+  lineOf,
+  versionNamed,
+  VERSIONS,
+} from './versions.ts';
 
 /** A release of ZooKeeper: whether it has each of the behaviours that differ between releases. */
 export type Release = Readonly<Record<BehaviourName, boolean>>;
@@ -99,14 +107,22 @@ function parseRelease(text: string): Release | UnknownRelease {
 }
 
 /** The same name with the versions that were found: `3.4.13-2ubuntu1` is `3.4.13`, and `3.8` the newest 3.8.x. */
-export const exactName = (text: string): string => partsOf(text).join(',');
+export const exactName = (text: string): string => namedParts(text).join(',');
 
-/** The version in such a name. Undefined if it has only issues. */
+/** What reports say of a name whose version is newer than Zabsim knows. Undefined for other names. */
+export function newerReleaseText(text = ''): string | undefined {
+  const version = namedParts(text).find(isNewerThanKnown);
+  return version && `Zabsim does not know ${version} yet, and takes it for ${knownVersion(version)}`;
+}
+
+/** The known version that such a name stands for. Undefined if it has only issues. */
 export const versionIn = (text = ''): string | undefined =>
   partsOf(text).find((part) => VERSIONS.includes(part));
 
+const partsOf = (text: string): readonly string[] => namedParts(text).map(knownVersion);
+
 /** Servers add their date to their version: `3.4.14-4c25d48, built on 03/06/2019 16:18 GMT`. */
-function partsOf(text: string): readonly string[] {
+function namedParts(text: string): readonly string[] {
   const parts = text.replace(/, built on .*$/, '').split(',');
   return parts.map((part) => versionNamed(part.trim()) ?? part.trim());
 }

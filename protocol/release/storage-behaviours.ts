@@ -20,7 +20,7 @@ export const STORAGE_BEHAVIOURS = {
     does: 'A learner that looks for a new leader is still writing its log, and votes with the zxid that it had before.',
     in: [
       { first: '3.4.12', last: '3.4.14' },
-      { first: '3.5.4', last: '3.8.6' },
+      { first: '3.5.4', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
   },
@@ -28,7 +28,7 @@ export const STORAGE_BEHAVIOURS = {
     issue: 'ZOOKEEPER-4541',
     does: "When a follower's role ends, it drops the txns that it has not logged yet, although its tree may already include them.",
     in: [
-      { first: '3.7.0', last: '3.8.6' },
+      { first: '3.7.0', last: '3.8.7' },
       { first: '3.9.0', last: '3.9.2' },
     ],
   },
@@ -152,7 +152,7 @@ export const STORAGE_BEHAVIOURS = {
     does: 'When a server restarts, a parent may lose a child that its snapshot contains: getChildren does not return it, but it can be read.',
     // Since ZOOKEEPER-4846 was repaired.
     in: [
-      { first: '3.8.5', last: '3.8.6' },
+      { first: '3.8.5', last: '3.8.7' },
       { first: '3.9.4', last: NEWEST },
     ],
   },

@@ -3,8 +3,8 @@ import { NEWEST, OLDEST } from './versions.ts';
 
 type Releases = readonly [first: string, last: string];
 
-const defect = (number: number, does: string, ...releases: readonly Releases[]): Behaviour => ({
-  issue: `ZOOKEEPER-${number}`,
+const defect = (issue: number | string, does: string, ...releases: readonly Releases[]): Behaviour => ({
+  issue: typeof issue === 'number' ? `ZOOKEEPER-${issue}` : issue,
   does,
   in: releases.map(([first, last]) => ({ first, last })),
 });
@@ -256,11 +256,66 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   defect(
     4475,
     'The Java client also passes NodeChildrenChanged to a recursive watch, if the session has a watch for children below it.',
-    ['3.6.0', '3.8.6'],
+    ['3.6.0', '3.8.7'],
   ),
   defect(
     4743,
     'After 2³² − 1 changes a znode has the version −1, which in a request stands for any version.',
     [OLDEST, NEWEST],
+  ),
+  // ---------------------------------------------------------------------------- met in logs and on real servers
+  defect(3644, 'With snapshot.trust.empty, a server that has only a log starts without its data.', [
+    '3.5.6',
+    '3.5.6',
+  ]),
+  defect(3758, 'A learner does not connect to a leader whose host answers no ICMP echo.', ['3.6.0', '3.6.0']),
+  defect(
+    4689,
+    'After a fuzzy snapshot, a znode may refer to an ACL that the server lacks.',
+    ['3.4.9', '3.4.14'],
+    ['3.5.2', NEWEST],
+  ),
+  defect(
+    'ZABSIM-31',
+    'A role ends without waiting for its CommitProcessor, which then applies a txn that the tree already has.',
+    ['3.4.12', '3.4.14'],
+    ['3.5.4', NEWEST],
+  ),
+  defect(
+    'ZABSIM-36',
+    'After a SNAP, a leader does not send again the proposals that the learner had logged.',
+    ['3.4.0', '3.4.14'],
+  ),
+  defect(
+    'ZABSIM-37',
+    'A leader that could not write acceptedEpoch goes on, and writes a higher currentEpoch.',
+    ['3.4.0', NEWEST],
+  ),
+  defect(
+    'ZABSIM-39',
+    'A server reads its log from the last file whose name is below its snapshot, even if that file is empty.',
+    [OLDEST, NEWEST],
+  ),
+  defect(
+    'ZABSIM-40',
+    'An observer begins to serve before it has applied the txns of its DIFF.',
+    ['3.4.10', '3.4.14'],
+    ['3.5.3', NEWEST],
+  ),
+  defect(
+    'ZABSIM-41',
+    'With local sessions, a learner drops the requests of a global session whose creation it has not applied.',
+    ['3.5.0', NEWEST],
+  ),
+  defect(
+    'ZABSIM-42',
+    'A txn that a server could not write stays in the buffer of its log, and is written in its next role.',
+    ['3.4.9', '3.4.14'],
+    ['3.5.3', NEWEST],
+  ),
+  defect(
+    'ZABSIM-43',
+    'A leader that reads a damaged record of its log for a DIFF drops the learner, and sends no SNAP.',
+    ['3.5.0', NEWEST],
   ),
 ];

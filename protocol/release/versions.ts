@@ -1,7 +1,7 @@
 export const OLDEST = '3.0.0';
-export const NEWEST = '3.9.5';
+export const NEWEST = '3.9.7';
 
-/** The released versions of ZooKeeper, oldest first. */
+/** The released versions of ZooKeeper that Zabsim knows, oldest first. */
 export const VERSIONS: readonly string[] = [
   ...[OLDEST, '3.0.1', '3.1.0', '3.1.1', '3.1.2', '3.2.0', '3.2.1', '3.2.2'],
   ...['3.3.0', '3.3.1', '3.3.2', '3.3.3', '3.3.4', '3.3.5', '3.3.6'],
@@ -9,8 +9,8 @@ export const VERSIONS: readonly string[] = [
   ...['3.4.10', '3.4.11', '3.4.12', '3.4.13', '3.4.14'],
   ...['3.5.0', '3.5.1', '3.5.2', '3.5.3', '3.5.4', '3.5.5', '3.5.6', '3.5.7', '3.5.8', '3.5.9', '3.5.10'],
   ...['3.6.0', '3.6.1', '3.6.2', '3.6.3', '3.6.4', '3.7.0', '3.7.1', '3.7.2'],
-  ...['3.8.0', '3.8.1', '3.8.2', '3.8.3', '3.8.4', '3.8.5', '3.8.6'],
-  ...['3.9.0', '3.9.1', '3.9.2', '3.9.3', '3.9.4', NEWEST],
+  ...['3.8.0', '3.8.1', '3.8.2', '3.8.3', '3.8.4', '3.8.5', '3.8.6', '3.8.7'],
+  ...['3.9.0', '3.9.1', '3.9.2', '3.9.3', '3.9.4', '3.9.5', '3.9.6', NEWEST],
 ];
 
 /**
@@ -20,12 +20,27 @@ export const VERSIONS: readonly string[] = [
 const NAMED_VERSION =
   /^(?!.*\W(?:zookeeper|zabsim)-\d+$)(?:(?:.*\W)?zookeeper[\W_]+(?:version\W+)?|release-)?v?(\d+\.\d+)(?:\.(\d+|x)|(?!\.\d))(?:[-+~.\s]\S.*)?$/i;
 
-/** The version that people mean by this name. `3.8` is the newest 3.8.x. Undefined if there is none. */
+/** The lines that still get releases, and those that may follow. An unknown number in any other line is a typo. */
+const OPEN_LINES = /^(?:3\.(?:[89]|1\d)|4\.\d)$/;
+
+/**
+ * The version that people mean by this name. `3.8` is the newest 3.8.x. The version may be newer than those that Zabsim
+ * knows. Undefined if there is none.
+ */
 export function versionNamed(name: string): string | undefined {
   const [, line = '', patch = 'x'] = NAMED_VERSION.exec(name) ?? [];
   const isLine = patch.toLowerCase() === 'x';
-  return VERSIONS.findLast((version) => (isLine ? lineOf(version) === line : version === `${line}.${patch}`));
+  const number = `${line}.${isLine ? 0 : patch}`;
+  const known = VERSIONS.findLast((version) => (isLine ? lineOf(version) === line : version === number));
+  return known ?? (isNewerThanKnown(number) ? number : undefined);
 }
+
+export const isNewerThanKnown = (version: string): boolean =>
+  OPEN_LINES.test(lineOf(version)) && /\.[1-9]?\d$/.test(version) && !VERSIONS.includes(version);
+
+/** A version that is newer than Zabsim knows counts as the newest of its line, or else as the newest of all. */
+export const knownVersion = (version: string): string =>
+  isNewerThanKnown(version) ? (nearestVersion(version) ?? NEWEST) : version;
 
 /** The version that comes closest to one that does not exist: the last one before it. Undefined for other names. */
 export function nearestVersion(name: string): string | undefined {

@@ -330,6 +330,16 @@ export const logs = (command: Command): Command =>
       'write anonymized copies of the logs, without host names, addresses, paths and session ids',
     );
 
+export const notes = (command: Command): Command =>
+  serverOptions(
+    command,
+    'also run on real servers: those of ZooKeeper 3.4.13, unless --zookeeper names others',
+    ['release'],
+  )
+    .option(...RELEASE)
+    .addOption(seedOption('ZABSIM_SEED, or else 1'))
+    .option(...JSON_OBJECT);
+
 export const history = (command: Command): Command =>
   realOptions(defectOptions(command), `with an issue: ${ON_REAL_SERVERS}`, ROUNDS, ['check', 'seeds']);
 
@@ -338,6 +348,13 @@ const defectOptions = (command: Command): Command =>
     .argument('[issue...]', 'an issue such as ZOOKEEPER-1419, only its number, or words of an error message')
     .option('--release <version>', 'only the defects that this release of ZooKeeper has')
     .addOption(option('--to <version>', 'compare --release with it', String, ['check', 'real']))
+    .addOption(
+      new Option('--all', 'with --json: also the defects without a simulated scenario').conflicts([
+        'to',
+        'check',
+        'real',
+      ]),
+    )
     .option('--check', 'check that each defect breaks its promise, and that nothing is broken without it')
     .addOption(seedOption('ZABSIM_SEED, or else 1'))
     .addOption(option('--seeds <first..last>', 'with --check: run each of these seeds', seedRange, 'seed'))

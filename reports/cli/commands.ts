@@ -219,6 +219,16 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         load: async () => (await import('./history.ts')).showHistory,
         loadReal: async () => (await import('./real/run.ts')).defectOnRealServers,
       },
+      {
+        name: 'notes',
+        summary: 'test what introductions say about ZooKeeper',
+        description:
+          'Tests the statements of introductory notes on ZooKeeper 3.4.13, with the servers master01, slave01 and slave02. It shows each statement beside what the simulator did, and with `--real` also what real servers did.',
+        page: 'real-servers.md',
+        addOptions: options.notes,
+        load: async () => (await import('./notes.ts')).showNotes,
+        loadReal: async () => (await import('./notes.ts')).showRealNotes,
+      },
     ],
   },
 ];

@@ -1,3 +1,5 @@
+import { ISSUES } from '../../protocol/release/release.ts';
+import type { DefectRecord } from '../../scenarios/history/catalogue/record.ts';
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import {
   breaksPromise,
@@ -9,23 +11,23 @@ import { compareReleases } from '../../scenarios/history/runs/compare-releases.t
 import {
   defectsOfRelease,
   findDefect,
-  loadKnownDefects,
+  loadCatalogue,
+  recordNamed,
   releaseHas,
-  unsimulatedNamed,
 } from '../../scenarios/history/runs/load-defects.ts';
 import { checkDefects, demonstrateDefect } from '../../scenarios/history/runs/run-defects.ts';
 import {
   type DefectSearch,
-  foundDefect,
   MAX_QUERY_LENGTH,
   searchDefects,
 } from '../../scenarios/history/search-defects.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
-import { oneSeed, type Seeds } from '../../scenarios/io/seeds.ts';
+import { oneSeed } from '../../scenarios/io/seeds.ts';
 import { counted, grouped } from '../../sim/kernel/numbers.ts';
-import { defectChecksJson, defectsJson, foundDefectsJson } from '../formats/command-json.ts';
+import { defectChecksJson, defectsJson } from '../formats/command-json.ts';
 import { checkText, listText, releaseText, upgradeText } from '../text/history/defect-lists.ts';
 import { defectText } from '../text/history/defect-text.ts';
+import { recordText } from '../text/history/record-text.ts';
 import { searchText } from '../text/history/search-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -34,6 +36,7 @@ import { givenSeed, type SeedOptions } from './seeds.ts';
 import { tableStyle, textStyle } from './terminal-output.ts';
 
 interface HistoryOptions extends SeedOptions {
+  readonly all?: boolean;
   readonly check?: boolean;
   readonly json?: boolean;
   /** Only the defects that this release has. */
@@ -50,39 +53,71 @@ export async function showHistory(
   words: readonly string[],
   options: HistoryOptions,
 ): Promise<ExitStatus> {
-  const issue = words.length === 0 ? undefined : words.join(' ');
-  const { check = false, json = false, release, to } = options;
-  const all = loadKnownDefects();
-  if (to !== undefined) {
-    checkOptions(undefined, options);
-    if (release === undefined || issue !== undefined) throw new UsageError('use --release OLD --to NEW');
+  const catalogue = loadCatalogue();
+  if (options.to !== undefined && (options.release === undefined || words.length > 0))
+    throw new UsageError('use --release OLD --to NEW');
+  if (options.all === true && (options.json !== true || words.length > 0))
+    throw new UsageError(
+      '--all needs --json, and no issue; `zabsim history --release VERSION` lists all as text',
+    );
+  return words.length === 0
+    ? showList(deps, catalogue, options)
+    : showNamed(deps, catalogue, words.join(' '), options);
+}
+
+const scenariosOf = (records: readonly DefectRecord[]): readonly KnownDefect[] =>
+  records.flatMap(({ scenario }) => scenario ?? []);
+
+const isSimulated = ({ id, scenario }: DefectRecord): boolean =>
+  scenario !== undefined && ISSUES.includes(id);
+
+const ofRelease = (records: readonly DefectRecord[], release: string | undefined): readonly DefectRecord[] =>
+  records.filter(({ id }) => release === undefined || releaseHas(release, id));
+
+const seedOf = (deps: CommandLineDeps, options: HistoryOptions): string =>
+  givenSeed(options, deps) ?? DEFAULT_SEED;
+
+async function showList(
+  deps: CommandLineDeps,
+  catalogue: readonly DefectRecord[],
+  options: HistoryOptions,
+): Promise<ExitStatus> {
+  const { all = false, check = false, json = false, release, to } = options;
+  checkOptions(undefined, options);
+  // Scripts run each defect of the JSON list in the simulator, so the others need `--all`.
+  const records = ofRelease(all ? catalogue : catalogue.filter(isSimulated), release);
+  if (check) return showChecks(deps, scenariosOf(records), options);
+  const [defects, style] = [scenariosOf(catalogue), tableStyle(deps)];
+  if (release !== undefined && to !== undefined) {
     existingRelease(to, '--to');
-    const upgrade = compareReleases(all, release, to);
-    deps.stdout.write(json ? `${JSON.stringify(upgrade)}\n` : upgradeText(upgrade, tableStyle(deps)));
-    return ExitStatus.PASSED;
-  }
-  const search = issue === undefined ? undefined : searchFor(all, issue);
-  if (search !== undefined) return showSearch(deps, search, options);
-  checkOptions(issue, options);
-  const seed = givenSeed(options, deps) ?? DEFAULT_SEED;
-  const seeds = options.seeds ?? oneSeed(seed);
-  if (issue !== undefined) {
-    const defect = findDefect(all, issue);
-    return check || json ? showChecks(deps, [defect], seeds, json) : showDefect(deps, defect, seed);
-  }
-  const ofRelease = release === undefined ? undefined : defectsOfRelease(all, release);
-  const defects = ofRelease === undefined ? all : [...ofRelease.present, ...ofRelease.conditional];
-  if (check) return showChecks(deps, defects, seeds, json);
-  const style = tableStyle(deps);
-  if (json) deps.stdout.write(defectsJson(defects));
-  else deps.stdout.write(ofRelease === undefined ? listText(all, style) : releaseText(ofRelease, style));
+    const upgrade = compareReleases(defects, release, to);
+    deps.stdout.write(json ? `${JSON.stringify(upgrade)}\n` : upgradeText(upgrade, style));
+  } else if (json) deps.stdout.write(defectsJson(records));
+  else if (release === undefined) deps.stdout.write(listText(defects, style));
+  else deps.stdout.write(releaseText(defectsOfRelease(defects, release), style));
   return ExitStatus.PASSED;
 }
 
-/** Undefined if the text is meant as the name of a defect that Zabsim can run. */
-function searchFor(all: readonly KnownDefect[], text: string): DefectSearch | undefined {
-  const unsimulated = unsimulatedNamed(text);
-  if (unsimulated !== undefined) return { messages: [], found: [foundDefect(all, unsimulated)] };
+async function showNamed(
+  deps: CommandLineDeps,
+  catalogue: readonly DefectRecord[],
+  text: string,
+  options: HistoryOptions,
+): Promise<ExitStatus> {
+  const record = recordNamed(catalogue, text);
+  if (record !== undefined && !isSimulated(record))
+    return showSearch(deps, { messages: [], found: [record] }, options, record);
+  const search = record === undefined ? searchFor(catalogue, text) : undefined;
+  if (search !== undefined) return showSearch(deps, search, options);
+  checkOptions(text, options);
+  const defect = findDefect(catalogue, text);
+  return options.check === true || options.json === true
+    ? showChecks(deps, [defect], options)
+    : showDefect(deps, defect, seedOf(deps, options));
+}
+
+/** Undefined if the text is meant as the name of a defect. */
+function searchFor(all: readonly DefectRecord[], text: string): DefectSearch | undefined {
   if (/^(?:\w+-)?\d+$/.test(text)) return undefined;
   if (text.length > MAX_QUERY_LENGTH)
     throw new UsageError(
@@ -96,14 +131,20 @@ function searchFor(all: readonly KnownDefect[], text: string): DefectSearch | un
   );
 }
 
-function showSearch(deps: CommandLineDeps, search: DefectSearch, options: HistoryOptions): ExitStatus {
+function showSearch(
+  deps: CommandLineDeps,
+  search: DefectSearch,
+  options: HistoryOptions,
+  named?: DefectRecord,
+): ExitStatus {
   const { json = false, release } = options;
   const stray = ['check', 'seed', 'seeds'].find((name) => name in options);
-  if (stray !== undefined) throw new UsageError(`--${stray} needs an issue that has a scenario, not words`);
-  const found = search.found.filter(({ issue }) => release === undefined || releaseHas(release, issue));
-  deps.stdout.write(
-    json ? foundDefectsJson(found) : searchText({ ...search, found }, release, textStyle(deps)),
-  );
+  if (stray !== undefined) throw new UsageError(`--${stray} needs an issue that has a simulated scenario`);
+  const found = ofRelease(search.found, release);
+  if (json) deps.stdout.write(defectsJson(found));
+  else if (named !== undefined && found.length > 0)
+    deps.stdout.write(recordText(named, release, textStyle(deps)));
+  else deps.stdout.write(searchText({ ...search, found }, release, textStyle(deps)));
   return ExitStatus.PASSED;
 }
 
@@ -129,16 +170,16 @@ async function showDefect(deps: CommandLineDeps, defect: KnownDefect, seed: stri
 async function showChecks(
   deps: CommandLineDeps,
   defects: readonly KnownDefect[],
-  seeds: Seeds,
-  isJson: boolean,
+  options: HistoryOptions,
 ): Promise<ExitStatus> {
+  const seeds = options.seeds ?? oneSeed(seedOf(deps, options));
   const allPairs = counted(defects.length * seeds.count, 'pair');
   const checks = await withProgress(deps, `history  0 of ${allPairs}`, (progress) =>
     checkDefects(defects, seeds, deps.interruptSignal(), (pairs) =>
       progress.update(() => `history  ${grouped(pairs)} of ${allPairs}`),
     ),
   );
-  deps.stdout.write(isJson ? defectChecksJson(checks) : checkText(checks, tableStyle(deps)));
+  deps.stdout.write(options.json === true ? defectChecksJson(checks) : checkText(checks, tableStyle(deps)));
   if (checks.length < defects.length) return ExitStatus.INTERRUPTED;
   return checks.every(isConfirmed) ? ExitStatus.PASSED : ExitStatus.FAILED;
 }

@@ -21,7 +21,7 @@ import {
 } from '../../scenarios/apps/java-clients/init/setup.ts';
 import { junitJar } from '../../scenarios/apps/java-clients/junit-jar.ts';
 import { checkWritable, writeWhole, writing } from '../../scenarios/io/whole-file.ts';
-import { OLDEST_JAVA } from '../../sim/jvm/prepare.ts';
+import { OLDEST_JAVA } from '../../sim/jvm/find-jdk.ts';
 import { printable } from '../text/display-width.ts';
 import { tableLines } from '../text/table.ts';
 import { filesOf } from './created-files.ts';

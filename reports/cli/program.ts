@@ -45,13 +45,26 @@ async function runCommand(
   deps: CommandLineDeps,
   definition: Pick<CommandDefinition, 'load' | 'loadReal'>,
   words: readonly unknown[],
-  options: ClassOptions,
+  options: ClassOptions & ReleaseOptions,
 ): Promise<ExitStatus> {
   const code = await loaderFor(definition, options)();
+  await noteNewerReleases(deps, options);
   const run = async (all: object): Promise<ExitStatus> => code(deps, ...([...words, all] as never[]));
   if (options.classPath === undefined && options.maven === undefined) return run(options);
   const { withClassPath } = await import('./real/class-path.ts');
   return withClassPath(deps, options, (java) => run({ ...options, java }));
+}
+
+type ReleaseOptions = Partial<Record<'release' | 'to', string>>;
+
+async function noteNewerReleases(
+  { stderr }: CommandLineDeps,
+  { release, to }: ReleaseOptions,
+): Promise<void> {
+  if (release === undefined) return;
+  const { newerReleaseText } = await import('../../protocol/release/release.ts');
+  for (const text of [release, to].flatMap((name) => newerReleaseText(name) ?? []))
+    stderr.write(`note: ${text}\n`);
 }
 
 function loaderFor(

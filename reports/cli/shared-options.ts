@@ -69,7 +69,7 @@ export const serverOptions = (command: Command, does: string, excludes: string[]
     .addOption(new Option('--real', does).conflicts(excludes))
     .option(
       '--zookeeper <path>',
-      "with --real: an unpacked release, a folder with jars, or a class path; by default ZOOKEEPER_HOME, or else Debian's package. Repeat it for the releases of restarts",
+      "with --real: a number such as 3.8.4, which your Maven fetches, an unpacked release, a folder with jars, or a class path; by default ZOOKEEPER_HOME, or else Debian's package. Repeat it for the releases of restarts",
       repeatable,
     )
     .option(

@@ -2,12 +2,10 @@
 import { knownId, mebibytes } from '../../scenarios/format/deployment/findings.ts';
 import type { Server } from '../../scenarios/format/deployment/server.ts';
 import { mergedByMessage, zooCfgText } from '../../scenarios/format/deployment/zoo-cfgs.ts';
-import { versionsWith } from '../../protocol/release/release.ts';
 import { interval, probability, type Estimate } from '../../scenarios/explain/why/estimate.ts';
 import { shapeOf, type Explanation } from '../../scenarios/explain/why/explain.ts';
-import { DEFECT_MESSAGES } from '../../scenarios/history/defect-messages.ts';
+import type { DefectRecord } from '../../scenarios/history/catalogue/record.ts';
 import type { DefectCheck, KnownDefect } from '../../scenarios/history/known-defect.ts';
-import type { FoundDefect } from '../../scenarios/history/search-defects.ts';
 import type { CheckedFile } from '../../scenarios/apps/load/check-file.ts';
 import { toMs } from '../../sim/kernel/time.ts';
 import { planContents } from '../text/check-text.ts';
@@ -50,19 +48,16 @@ const containerJson = (server: Server): object => ({
 });
 
 /** One array with one object per defect. */
-export const defectsJson = (defects: readonly KnownDefect[]): string => arrayJson(defects.map(defectJson));
-
-/** The same for the result of a search. A defect without a scenario has fewer fields. */
-export const foundDefectsJson = (found: readonly FoundDefect[]): string =>
+export const defectsJson = (records: readonly DefectRecord[]): string =>
   arrayJson(
-    found.map(({ issue: id, does, defect }) =>
-      defect === undefined
-        ? { id, versions: versionsWith(id), does, messages: messagesOf(id) }
-        : defectJson(defect),
-    ),
+    records.map((record) => ({
+      ...(record.scenario && scenarioJson(record.scenario)),
+      ...fields(record, 'id', 'versions', 'does', 'messages', 'of', 'effects', 'signs', 'workaround'),
+      ...fields(record, 'shownOn', 'measured'),
+    })),
   );
 
-const defectJson = (defect: KnownDefect): object => ({
+const scenarioJson = (defect: KnownDefect): object => ({
   ...fields(defect, 'id', 'title', 'versions', 'promise', 'does', 'onlyWith', 'publishedAs'),
   // Readers of this JSON expect a file in `script`.
   reproduced: defect.reproduced && {
@@ -70,11 +65,7 @@ const defectJson = (defect: KnownDefect): object => ({
     script: defect.reproduced.script ?? `scenarios/history/${defect.id}.yaml`,
   },
   ...fields(defect, 'notShown', 'report', 'harm'),
-  messages: messagesOf(defect.id),
 });
-
-const messagesOf = (issue: string): readonly string[] =>
-  DEFECT_MESSAGES.filter(({ issues }) => issues.includes(issue)).map(({ text }) => text);
 
 /** `red`: the defect broke its promise in every run. `green`: everything was kept without the defect in every run. */
 export const defectChecksJson = (checks: readonly DefectCheck[]): string =>

@@ -85,6 +85,7 @@ export function runJson(
         'simulatedRelease',
         'folder',
         'suspects',
+        'signs',
         'lagMs',
         'repeatable',
       ),

@@ -1,5 +1,6 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { type Sid, sid as toSid } from '../../protocol/ids.ts';
+import { newerReleaseText } from '../../protocol/release/release.ts';
 import { NEWEST } from '../../protocol/release/versions.ts';
 import { type Deployment, FORMS } from '../../scenarios/format/deployment/deployment.ts';
 import { knownId, mebibytes } from '../../scenarios/format/deployment/findings.ts';
@@ -201,6 +202,7 @@ function containerLines({ deployment, version }: AcceptedZooCfg): readonly strin
   });
   return [
     ...tableLines([['Container', 'id', 'image', 'release', 'heap', 'memory limit'], ...rows]),
+    ...new Set(deployment.servers.flatMap(({ release }) => newerReleaseText(release)?.concat('.') ?? [])),
     ...(isReleaseUnknown({ deployment, version })
       ? [`The file does not tell the release, so it was read as ${NEWEST} does. --release names another.`]
       : []),

@@ -1,6 +1,7 @@
 /** The standard output of `zabsim downtime`. */
 import { isStandalone } from '../../protocol/config.ts';
-import { NEWEST } from '../../protocol/release/versions.ts';
+import { isNewerThanKnown, NEWEST } from '../../protocol/release/versions.ts';
+import { releaseName } from './history/versions-text.ts';
 import type { Setting } from '../../scenarios/apps/downtime/deciders.ts';
 import type { Failure } from '../../scenarios/apps/downtime/failures.ts';
 import type { Figures, Spread } from '../../scenarios/apps/downtime/measure.ts';
@@ -224,7 +225,8 @@ function valueText(setting: Setting, values: readonly number[], { plan: { ensemb
 
 function notes({ setup, seeds, rows }: DowntimeTable): readonly string[] {
   const { ensemble, data, release } = setup.plan;
-  const version = release ?? `${NEWEST} without its known defects`;
+  const named = release ?? `${NEWEST} without its known defects`;
+  const version = isNewerThanKnown(named) ? releaseName(named) : named;
   const timeouts = setup.sessionsMs.map((ms) => seconds(grantedMs(ms, ensemble)));
   const clients = `${clientsPerTimeout(ensemble)} Java clients${timeouts.length > 1 ? ' for each of the session timeouts' : ' with sessions of'} ${timeouts.join(' / ')}`;
   const stated = data && `${dataSizeText(data.bytes)} of data in ${counted(data.znodes, 'znode')}`;

@@ -14,6 +14,7 @@ import {
   type Names,
   type Scope,
 } from './names.ts';
+import { warnOfNewerRelease } from './release.ts';
 import type { SourceLocation } from './source-location.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -182,6 +183,7 @@ const areClients = (targets: readonly Target[]): boolean => targets.length > 0 &
 
 function checkRestart(restart: FaultOf<'restart'>, names: Names, location: SourceLocation): void {
   const { target, release, members = [], onlyIfDown } = restart;
+  warnOfNewerRelease(release, location.at('release'));
   if (release === undefined && members.length === 0) return;
   const at = location.at('restart');
   if (target.some(isOfClients))

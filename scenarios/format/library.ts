@@ -19,6 +19,13 @@ export const libraryNames = (files: FileReader = DISK): string[] => namesIn(libr
 export const defectNames = (files: FileReader = DISK): string[] =>
   namesIn(joinPath(libraryFolder(files), DEFECTS), files);
 
+/** The defects whose scenarios only real servers fail. */
+export const realDefectNames = (): string[] =>
+  namesIn(joinPath(libraryFolder(DISK), `${DEFECTS}/real`), DISK);
+
+/** The folder with the scenarios of Curator's defects, and their programs. */
+export const curatorFolder = (): string => displayPath(joinPath(libraryFolder(DISK), `${DEFECTS}/curator`));
+
 function namesIn(folder: string, files: FileReader): string[] {
   return files
     .list(folder)
@@ -34,7 +41,12 @@ export const libraryPath = (name: string, files: FileReader = DISK): string =>
 export function namedPath(name: string, files: FileReader = DISK): string | undefined {
   if (libraryNames(files).includes(name)) return libraryPath(name, files);
   const bare = name.startsWith(`${DEFECTS}/`) ? name.slice(DEFECTS.length + 1) : name;
-  return defectNames(files).includes(bare) ? libraryPath(joinPath(DEFECTS, bare), files) : undefined;
+  const folders = /^(curator\/|CURATOR-)/.test(bare) ? [`${DEFECTS}/curator`] : [DEFECTS, `${DEFECTS}/real`];
+  const file = bare.replace(/^curator\//, '');
+  const found = folders.find((folder) =>
+    namesIn(joinPath(libraryFolder(files), folder), files).includes(file),
+  );
+  return found && libraryPath(joinPath(found, file), files);
 }
 
 export function listLibrary(files: FileReader = DISK): LibraryEntry[] {

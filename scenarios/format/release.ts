@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { ISSUES, releaseNamed } from '../../protocol/release/release.ts';
+import { ISSUES, newerReleaseText, releaseNamed } from '../../protocol/release/release.ts';
 import { nearestVersion } from '../../protocol/release/versions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
+import type { SourceLocation } from './source-location.ts';
 
 /** A version of ZooKeeper, or issues of which only the behaviour is wanted. */
 export const release = z
@@ -11,6 +12,12 @@ export const release = z
     if ('unknown' in found) context.addIssue({ code: 'custom', message: expectedRelease(found.unknown) });
   })
   .meta({ id: 'release' });
+
+/** A release that is newer than Zabsim knows may differ from the one that runs in its place. */
+export function warnOfNewerRelease(name: string | undefined, at: SourceLocation): void {
+  const text = newerReleaseText(name);
+  if (text !== undefined && !at.isGenerated) at.warning(text, '');
+}
 
 /** What was expected instead of an unknown release. */
 export function expectedRelease(unknown: string): string {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { ISSUES, versionIn } from '../../protocol/release/release.ts';
+import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
 import { VERSIONS } from '../../protocol/release/versions.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
@@ -27,7 +28,7 @@ import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { listOf, Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { time, wholeMs } from './yaml/quantities.ts';
-import { release } from './release.ts';
+import { release, warnOfNewerRelease } from './release.ts';
 import { readTimeline, timelineEntry, timelineLines } from './timeline.ts';
 import { readEnvironment, environmentKeys, environmentLines } from './environment.ts';
 import { type OpenFile, readRestartFiles } from './zoo-cfg-files.ts';
@@ -113,7 +114,9 @@ export const scenarioSchema = z
       ),
     history: z
       .strictObject({
-        issue: z.enum(ISSUES, { error: 'an issue whose behaviour Zabsim can put back' }),
+        issue: z.enum([...ISSUES, ...UNSIMULATED_DEFECTS.map(({ issue }) => issue)], {
+          error: 'an issue that `zabsim history` knows',
+        }),
         title: z.string().min(1),
         breaks: z.enum(PROMISES, { error: 'the name of a promise' }),
         harm: z
@@ -224,6 +227,8 @@ export function readScenario(
   const release = written.release ?? written.ensemble.release;
   if (release !== (written.ensemble.release ?? release))
     file.at('ensemble', 'release').keyProblem('the top level has another `release`', 'one of them');
+  warnOfNewerRelease(written.release, file.at('release'));
+  warnOfNewerRelease(written.ensemble.release, file.at('ensemble', 'release'));
   const first = readEnsemble(written.ensemble, file.at('ensemble'), open, versionIn(release));
   if (first === undefined || !checkClientCount(clients, file.at('clients'))) return undefined;
   const { ensemble, timeline } = readRestartFiles(written.timeline ?? [], first, file.at('timeline'), open);

@@ -7,7 +7,7 @@ description: >
   part of its history and tells zk1 to truncate it. zk1 does so and crashes. (3) The leader's disk works
   again. The leader's own acknowledgement and the earlier one from zk1 are a quorum, so it commits the txn
   and answers Alice, although no other server has the txn. (4) The leader crashes. The other two servers
-  elect one of themselves, and Alice's write is lost. All releases from 3.0.0 to 3.9.5 have this defect.
+  elect one of themselves, and Alice's write is lost. All releases from 3.0.0 on have this defect.
 history:
   issue: ZABSIM-1
   title: An acknowledged txn is truncated and still counts

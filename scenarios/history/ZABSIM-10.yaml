@@ -6,7 +6,7 @@ description: >
   the new epoch and acknowledges its history. (3) zk3 crashes before zk1 gets UPTODATE. The write is in the log
   of zk1, but not in its tree yet, and zk1 votes with the zxid of its tree. (4) zk2 is back. It has the write,
   but zk1 has the newer epoch and is elected. It tells zk2 to truncate its log. Releases 3.5.10, 3.6.3, 3.6.4,
-  3.7.0 to 3.8.6 and 3.9.0 to 3.9.2 have this defect, which came with the first repair of ZOOKEEPER-3911.
+  3.7.0 to 3.8.7 and 3.9.0 to 3.9.2 have this defect, which came with the first repair of ZOOKEEPER-3911.
 history:
   issue: ZABSIM-10
   title: A server forgets what it has logged when its leader fails

@@ -6,7 +6,7 @@ description: >
   snapshot contains both znodes, but has the zxid from before. (3) zk1 crashes, loads the snapshot and replays
   the txns after it: it deletes /parent, but not the child, and creates /parent without children. (4) The create
   of the child finds that it exists, and does not add it to /parent. Its clients can read /parent/child, but do
-  not see it among the children. Releases 3.8.5, 3.8.6, 3.9.4 and 3.9.5 have this defect, since ZOOKEEPER-4846
+  not see it among the children. Releases 3.8.5 to 3.8.7, and 3.9.4 and newer have this defect, since ZOOKEEPER-4846
   was repaired.
 history:
   issue: ZABSIM-13

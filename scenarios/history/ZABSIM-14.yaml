@@ -13,7 +13,7 @@ description: >
   zk4 and zk5 lose their connections to the leader and connect again. They get the proposed members with NEWLEADER, and
   apply them at once. (3) zk3 crashes, and the old members cannot reach the new ones. zk1 and zk2 are a quorum of the old
   members, and zk4 and zk5 are one of the new members. Both elect a leader, and clients of the one do not see what clients
-  of the other write. All releases that can be reconfigured have this defect, from 3.5.0 to 3.9.5.
+  of the other write. All releases that can be reconfigured have this defect, from 3.5.0 on.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, joins: true }, { name: zk5, joins: true }]
   tickTime: 500ms

@@ -12,7 +12,7 @@ description: >
   and zk4. It cannot commit them without zk1 or zk4, and loses its quorum. (3) zk4 starts, and zk3 leads again. Because zk4
   gets a vote, its ACK of NEWLEADER completes the quorum. But it has the write only in memory, and forgets it when it
   becomes a follower. (4) zk3 crashes, and zk1 is back. zk1 and zk4 are a quorum of the new members, and neither has the
-  write. Releases 3.5.3 to 3.9.5 have this defect. Earlier ones take a snapshot at each NEWLEADER.
+  write. Releases 3.5.3 and newer have this defect. Earlier ones take a snapshot at each NEWLEADER.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, role: observer }]
   tickTime: 500ms

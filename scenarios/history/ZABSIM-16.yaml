@@ -12,7 +12,7 @@ description: >
   quorum of the old and one of the new members for both txns. (2) The reconfiguration is committed. zk1 and
   zk2 become observers before they have acknowledged the write, and observers acknowledge nothing. (3) The
   write still needs zk1 or zk2. It is never committed, nor is any txn after it. zk3 has a quorum of followers,
-  and leads on. Releases 3.5.0 to 3.9.5 have this defect.
+  and leads on. Releases 3.5.0 and newer have this defect.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, joins: true }, { name: zk5, joins: true }]
   tickTime: 500ms

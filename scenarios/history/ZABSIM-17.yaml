@@ -11,7 +11,7 @@ description: >
   the new members, and crashes before it can tell anybody. (2) zk1, zk2 and zk4 elect zk2. Then zk1 and zk2 lose their
   connections to the others. They are a quorum of the old members, which is enough to accept epoch 2. (3) zk3 starts again
   and tells zk4 who the members are. Both are a quorum of the new members, and accept epoch 2 from zk4. zk2 is not
-  established, because that needs a quorum of the new members too, but zk1 has entered its epoch. Releases 3.5.0 to 3.9.5
+  established, because that needs a quorum of the new members too, but zk1 has entered its epoch. Releases 3.5.0 and newer
   have this defect.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, joins: true }]

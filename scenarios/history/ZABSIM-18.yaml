@@ -11,7 +11,7 @@ description: >
   the leader zk3, and its disk is slow. Meanwhile alice writes, and an operator changes the quorum port of zk3. (2) zk1 gets
   both txns and their commits. It compares the second commit with its oldest txn, the write, and does not apply the new
   port. (3) A leader that gets another port hands over to another server, here zk2, and commits nothing more. But zk1 still
-  follows zk3. Together they are a quorum, so zk3 leads on, and zk2 finds no followers. Releases 3.5.0 to 3.9.5 have this
+  follows zk3. Together they are a quorum, so zk3 leads on, and zk2 finds no followers. Releases 3.5.0 and newer have this
   defect.
 ensemble:
   servers: [zk1, zk2, zk3]

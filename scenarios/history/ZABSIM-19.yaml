@@ -11,7 +11,7 @@ description: >
   (2) zk2 crashes before it has acknowledged that. The leader zk3 now needs three of four new members: zk1, itself and zk4.
   But zk4 acknowledges nothing before the reconfiguration is committed, because it is still an observer. (3) Once per tick
   the leader counts its followers, and it counts zk4 as one of them. So it leads on. Another leader would complete the
-  reconfiguration. Releases 3.5.0 to 3.9.5 have this defect.
+  reconfiguration. Releases 3.5.0 and newer have this defect.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, role: observer }]
   tickTime: 500ms

@@ -7,7 +7,7 @@ description: >
   epoch is 1, because neither of the two has accepted a higher one. (3) zk3 comes back and finds the leader,
   but must not follow an epoch that is lower than the one that it has accepted. It leaves, finds the same
   leader again, and so on for ever. The leader has a quorum and continues, but the ensemble cannot lose
-  another server. All releases with acceptedEpoch have this defect, from 3.4.0 to 3.9.5.
+  another server. All releases with acceptedEpoch have this defect, from 3.4.0 on.
 history:
   issue: ZABSIM-2
   title: A server that has accepted a higher epoch cannot join

@@ -12,7 +12,7 @@ description: >
   round. It may not propose itself before the new members are committed, so its vote names nobody. (3) The
   next leader needs the votes of zk1 and zk4, as a quorum of the new members. But zk1 and zk2 ignore a vote
   that names nobody, and do not join the later round, and zk4 ignores votes of an earlier round. Releases
-  3.5.4 to 3.9.5 have this defect.
+  3.5.4 and newer have this defect.
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, joins: true }]
   tickTime: 500ms

@@ -11,7 +11,7 @@ description: >
   whose last child is gone. (2) Alice deletes it and creates a persistent /jobs. Both txns wait for slow disks.
   (3) The leader looks for unused containers in its tree, which still has the old /jobs, and proposes to delete
   it. (4) Alice is told that her znode exists, and it is deleted at once. The same happens to a znode that replaces
-  one whose TTL has passed. Releases 3.5.3 to 3.9.5 have this defect.
+  one whose TTL has passed. Releases 3.5.3 and newer have this defect.
 ensemble:
   servers: [zk1, zk2, zk3]
   containerCheckInterval: 5s

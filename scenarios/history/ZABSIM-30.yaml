@@ -5,7 +5,7 @@ description: >
   the header. FileTxnLog.append has already set logStream, but adds the file to streamsToFlush only after the header.
   (2) zk1 joins its leader again, and continues in that file, which FileTxnLog.commit never syncs. (3) zk2 crashes. All
   writes now need zk1, which acknowledges them. (4) zk1 loses power, and zk3 crashes. zk1 and zk2 elect a leader without
-  the writes. Releases 3.4.9 to 3.4.14 and 3.5.3 to 3.9.5 have this defect. Earlier ones exit after a failed write.
+  the writes. Releases 3.4.9 to 3.4.14 and 3.5.3 and newer have this defect. Earlier ones exit after a failed write.
 history:
   issue: ZABSIM-30
   title: A log file whose first write has failed is never synced

@@ -6,7 +6,7 @@ description: >
   server's own log. (2) The flush fails. zk1 gives up its role but keeps its tree, and votes with a zxid that
   its log does not contain. (3) zk3 crashes, and zk2 leads. It sees nothing to send to zk1. (4) There is space
   again, and writes continue. When zk1 restarts, it replays a log without the second write, and that write
-  stays missing. Releases 3.4.10 to 3.4.14 and 3.5.3 to 3.9.5 have this defect. Earlier releases read the tree
+  stays missing. Releases 3.4.10 to 3.4.14 and 3.5.3 and newer have this defect. Earlier releases read the tree
   from disk again.
 history:
   issue: ZABSIM-4

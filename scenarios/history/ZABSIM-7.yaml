@@ -15,7 +15,7 @@ description: >
   written, so it contains them too. (4) zk2 leads and tells zk3 to truncate its log. By its name, the
   snapshot is older than the truncated txns, so it stays. zk3 reads its tree from it and has znodes that no
   other server has. Releases since ZOOKEEPER-2845 was repaired have this defect: 3.4.12 to 3.4.14 and 3.5.4
-  to 3.9.5.
+  and newer.
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms

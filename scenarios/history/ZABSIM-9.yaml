@@ -6,7 +6,7 @@ description: >
   and zk1 continues behind it in the same file. (2) zk2 crashes. All writes now need zk1, which logs,
   flushes and acknowledges them. (3) zk3 crashes, and zk1 restarts. It reads its log up to the incomplete
   record and takes it for the end of the file. (4) zk1 and zk2 elect a leader without the writes. Releases
-  3.4.9 to 3.4.14 and 3.5.3 to 3.9.5 have this defect. Earlier releases exit after a failed write, and a
+  3.4.9 to 3.4.14 and 3.5.3 and newer have this defect. Earlier releases exit after a failed write, and a
   restarted server begins a new file.
 history:
   issue: ZABSIM-9

@@ -7,7 +7,7 @@ description: >
   an answer. (3) Alice is still connected to the old leader. She syncs, and the leader answers at once,
   because it has no outstanding proposals. Then she reads, and gets the old data. The documentation says
   that sync is not a quorum operation, so other scenarios report this as a known gap. This one counts it as
-  broken. All releases from 3.0.0 to 3.9.5 have this defect.
+  broken. All releases from 3.0.0 on have this defect.
 history:
   issue: ZOOKEEPER-1675
   title: A sync does not prove that the leader still leads

@@ -8,7 +8,7 @@ description: >
   log, which contains the uncommitted write and lacks the writes in the snapshot. It continues to log, and
   becomes the leader. (4) zk4 returns. Its last txn is older than the snapshot. zk3 finds that txn in its
   log and sends everything after it: the uncommitted write, and then the newest ones. zk4 has one znode too
-  many and one too few. Releases 3.5.0 to 3.9.5 have this defect. Since all of them keep the old log
+  many and one too few. Releases 3.5.0 and newer have this defect. Since all of them keep the old log
   (ZOOKEEPER-2832), it happens even without the crash.
 history:
   issue: ZOOKEEPER-2846

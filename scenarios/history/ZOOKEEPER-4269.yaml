@@ -23,7 +23,7 @@ clients:
       - { at: 1s, create: /app }
 timeline:
   - { at: 0s, isolate: zk3, until: 2s }
-  - when: { event: snapshotWritten, on: zk3, with: { durable: true }, since: 2s }
+  - when: { event: snapshotWritten, on: zk3, since: 2s }
     failWrites: zk3
     for: 200ms
   - when: { event: writeFailed, on: zk3 }

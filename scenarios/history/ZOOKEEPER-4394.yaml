@@ -6,7 +6,7 @@ description: >
   NEWLEADER. It moves all proposals from its list to its log and acknowledges NEWLEADER. (3) The write is
   committed before UPTODATE. zk1 looks for the proposal in its list, which is empty, and a
   NullPointerException ends the follower. It tries again, and under load this may happen again and again.
-  Releases 3.5.10, 3.6.3, 3.6.4, 3.7.0 to 3.8.6 and 3.9.0 to 3.9.2 have this defect, which came with the
+  Releases 3.5.10, 3.6.3, 3.6.4, 3.7.0 to 3.8.7 and 3.9.0 to 3.9.2 have this defect, which came with the
   first repair of ZOOKEEPER-3911.
 history:
   {

@@ -6,7 +6,7 @@ history:
   breaks: watches
   harm: wrongAnswer
 description: >
-  From 3.6.0 to 3.8.6, a server has only one kind of watch for each client and znode. (1) Alice wants to
+  From 3.6.0 to 3.8.7, a server has only one kind of watch for each client and znode. (1) Alice wants to
   learn of every change of /config and adds a persistent watch. (2) Another part of her program reads
   /config with an ordinary watch, which takes the place of the persistent one. (3) Bob changes /config. The
   ordinary watch fires and is gone. (4) Bob changes /config again, and Alice does not learn of it.

@@ -7,7 +7,7 @@ description: >
   When zk1's log thread returns from the flush, it tries to send an acknowledgement, finds no connection,
   and ends with an exception. Its queue is lost. (3) zk1 keeps its tree and votes with a zxid that its log
   does not contain, so the new leader zk2 has nothing to send. (4) zk1 restarts and replays its log, in
-  which Bob never closed his session. His lock is back and is never deleted. Releases 3.7.0 to 3.8.6 and
+  which Bob never closed his session. His lock is back and is never deleted. Releases 3.7.0 to 3.8.7 and
   3.9.0 to 3.9.2 have this defect.
 history:
   issue: ZOOKEEPER-4541

@@ -7,7 +7,9 @@ description: >
   which zk2 has too. (3) zk2 leads and finds nothing to send or to truncate. Meanwhile the log thread of zk1
   logs the second write. (4) zk1 restarts and replays that write. It has a znode that no other server has.
   In 3.4.12 and 3.5.4 and later releases, the tree is updated from the log before the thread is stopped,
-  with the same result. In 3.5.10 and 3.6.3 to 3.8.6 and 3.9.2 the thread is not stopped at all.
+  with the same result. In 3.5.10 and 3.6.3 to 3.8.7 and 3.9.2 the thread is not stopped at all.
+  Since 3.7.0, the thread dies at its first ACK without a connection. So the scenario then repeats the race
+  with a thread that wakes late, and has nothing to acknowledge before that write.
 history:
   issue: ZOOKEEPER-4712
   title: A log thread continues after its role has ended
@@ -29,10 +31,24 @@ clients:
     start: 7s
     does:
       - { create: /new }
+      - { at: 11s, create: /late }
+  carol:
+    servers: [zk3]
+    start: 15s
+    does:
+      - { create: /last }
 timeline:
   - { at: 2s, slowDisk: zk1, fsync: 300ms, for: 2s }
-  - { when: { event: committed, since: 3s }, partition: [[zk2], [zk3]] }
+  - { when: { event: committed, since: 3s }, partition: [[zk2], [zk3]], for: 4s }
   - { when: { event: proposed, count: 2, since: 3s }, after: 10ms, crash: zk3 }
   - { when: { event: logFlushed, on: zk1, since: 7s }, crash: zk1, restartAfter: 100ms }
-duration: 9s
+  - { at: 8s, restart: zk3 }
+  - { at: 10900ms, partition: [[zk2], [zk3]] }
+  - when: { event: delivered, on: zk1, with: { packet: PROPOSAL }, since: 11s }
+    slowCpu: zk1
+    stage: 600ms
+    for: 5ms
+  - { then: 10ms, crash: zk2 }
+  - { at: 16s, crash: zk1, restartAfter: 100ms }
+duration: 17s
 settling: 10s

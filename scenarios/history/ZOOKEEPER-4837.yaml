@@ -7,7 +7,7 @@ description: >
   write. (3) zk3 crashes before the other servers get that write. (4) zk2 leads, and tells zk3 to truncate
   its log when it is back. zk3 does so, but then loads its newest snapshot, and gives that tree the zxid
   from the leader. It has a znode that no other server has. If the znode is an ephemeral, it is never
-  deleted. All releases from 3.0.0 to 3.9.5 truncate only the log. From 3.4.6 to 3.4.14 leaders do not take
+  deleted. All releases from 3.0.0 on truncate only the log. From 3.4.6 to 3.4.14 leaders do not take
   that snapshot, so the write must get into a snapshot in another way.
 history:
   issue: ZOOKEEPER-4837

@@ -1,5 +1,7 @@
 import { behaviourOf, type BehaviourName } from '../../protocol/release/behaviours.ts';
-import { behavioursOf, ISSUES, withoutDefects } from '../../protocol/release/release.ts';
+import { behavioursOf, ISSUES, versionIn, withoutDefects } from '../../protocol/release/release.ts';
+import { UNSIMULATED_DEFECTS } from '../../protocol/release/unsimulated-defects.ts';
+import { isInRange } from '../../protocol/release/versions.ts';
 import { knownRelease } from '../../sim/plan/plan-release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun } from '../../sim/run/judged-run.ts';
@@ -25,19 +27,35 @@ export interface Rerun {
   readonly asked?: ReadonlySet<BehaviourName>;
 }
 
-/** The known defects of all releases that a plan runs, by their issues. */
-export function knownDefectsOf(plan: RunPlan): readonly string[] {
-  const { release, serverReleases = [], clients, timeline } = plan;
+function releasesIn({
+  release,
+  serverReleases = [],
+  clients,
+  timeline,
+}: RunPlan): readonly (string | undefined)[] {
   const restarted = timeline.map(({ fault }) => (fault.kind === 'restart' ? fault.release : undefined));
   const ofServers = serverReleases.map((server) => server.release);
   const ofClients = clients.map(({ library }) => library?.release);
-  const releases = [release, ...ofServers, ...ofClients, ...restarted];
+  return [...new Set([release, ...ofServers, ...ofClients, ...restarted])];
+}
+
+/** The simulated defects of all releases that a plan runs, by their issues. */
+export function knownDefectsOf(plan: RunPlan): readonly string[] {
   const issues = new Set(
-    [...new Set(releases)].flatMap((name) =>
+    releasesIn(plan).flatMap((name) =>
       behavioursOf(knownRelease(name)).map((behaviour) => behaviourOf(behaviour).issue),
     ),
   );
   return ISSUES.filter((issue) => issues.has(issue));
+}
+
+/** Real servers also have the defects that the simulator lacks. Those of a client's release do not count. */
+export function defectsOfRealServers(plan: RunPlan): readonly string[] {
+  const versions = releasesIn({ ...plan, clients: [] }).flatMap((name) => versionIn(name) ?? []);
+  const unsimulated = UNSIMULATED_DEFECTS.filter((defect) =>
+    defect.in.some((range) => versions.some((version) => isInRange(version, range))),
+  );
+  return [...knownDefectsOf(plan), ...unsimulated.map(({ issue }) => issue)];
 }
 
 /** No run of real servers can be made without one of their defects. */

@@ -1,20 +1,11 @@
 /** Finds known defects by what a user has seen: a message, a part of one, a pasted line of a log, or some words. */
-import { behavioursWith } from '../../protocol/release/release.ts';
+import type { DefectRecord } from './catalogue/record.ts';
 import { DEFECT_MESSAGES, type DefectMessage, fixedPartsOf } from './defect-messages.ts';
-import type { KnownDefect } from './known-defect.ts';
-
-export interface FoundDefect {
-  readonly issue: string;
-  /** The mistakes of servers or clients, one sentence per behaviour. */
-  readonly does: readonly string[];
-  /** Missing if the defect has no scenario. */
-  readonly defect?: KnownDefect | undefined;
-}
 
 export interface DefectSearch {
   /** The messages that fit best. Empty if the defects were found by their titles. */
   readonly messages: readonly DefectMessage[];
-  readonly found: readonly FoundDefect[];
+  readonly found: readonly DefectRecord[];
 }
 
 /** A longer text is a whole log, which `zabsim logs` reads. */
@@ -35,7 +26,7 @@ const wordsOf = (text: string): readonly string[] =>
     .split(/[^\p{L}\d]+/u)
     .filter((word) => word !== '' && !/\d/.test(word));
 
-export function searchDefects(defects: readonly KnownDefect[], query: string): DefectSearch {
+export function searchDefects(defects: readonly DefectRecord[], query: string): DefectSearch {
   const words = wordsOf(query);
   const telling = words.filter((word) => !COMMON.has(word));
   if (telling.length === 0) return { messages: [], found: [] };
@@ -46,14 +37,11 @@ export function searchDefects(defects: readonly KnownDefect[], query: string): D
     messages.length > 0
       ? messages.flatMap((message) => message.issues)
       : defects.filter((defect) => describes(defect, telling)).map(({ id }) => id);
-  return { messages, found: [...new Set(issues)].map((issue) => foundDefect(defects, issue)) };
+  return {
+    messages,
+    found: [...new Set(issues)].flatMap((issue) => defects.filter(({ id }) => id === issue)),
+  };
 }
-
-export const foundDefect = (defects: readonly KnownDefect[], issue: string): FoundDefect => ({
-  issue,
-  does: behavioursWith(issue).map(({ does }) => does),
-  defect: defects.find(({ id }) => id === issue),
-});
 
 /** How many words of the message and of its method the query has, or 0 if it is not about this message. */
 function scoreOf(message: DefectMessage, words: readonly string[], telling: readonly string[]): number {
@@ -83,7 +71,7 @@ function hasRun(words: readonly string[], part: readonly string[], length: numbe
 }
 
 /** A word also fits its plural. */
-function describes({ title, does }: KnownDefect, telling: readonly string[]): boolean {
-  const own = new Set(wordsOf([title, ...does].join(' ')));
+function describes({ scenario, does }: DefectRecord, telling: readonly string[]): boolean {
+  const own = new Set(wordsOf([scenario?.title ?? '', ...does].join(' ')));
   return telling.every((word) => own.has(word) || own.has(`${word}s`));
 }

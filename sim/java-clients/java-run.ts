@@ -56,11 +56,13 @@ export class RunningClients implements JavaRun {
       this.dumpThreads(clients);
       this.#hints.push(...clients.slice(0, MOST_DUMPS).flatMap((client) => this.#whyLate(client)));
     },
-    defectBehind: (violation, state) =>
-      curatorDefect(violation, { ...state, history: this.#history }, (party) => {
-        const client = this.#nameOf(party);
-        return this.code.get(client)?.isRunning === true ? this.#threadsOf(client) : [];
-      }),
+    defectBehind: (violation, state) => {
+      const codeOf = (party: Party) => this.code.get(this.#nameOf(party));
+      const swallowedBy = (party: Party) => [...(codeOf(party)?.escaped.values() ?? [])];
+      return curatorDefect(violation, { ...state, history: this.#history, swallowedBy }, (party) =>
+        codeOf(party)?.isRunning === true ? this.#threadsOf(this.#nameOf(party)) : [],
+      );
+    },
   };
   readonly addresses: Addresses;
   readonly #history = new History();

@@ -1,10 +1,20 @@
-/** Looks for a JDK that the sealed JVM can use, beside the one with which a project is built. */
+/** The one place that decides which JDK runs. */
 import * as fs from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { OLDEST_JAVA } from './prepare.ts';
+import { delimiter, dirname, join, resolve } from 'node:path';
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/**
+ * The sealed JVM needs a `new` JDK. What runs on any JDK takes the user's `own`, from JAVA_HOME or else from the PATH,
+ * because it then behaves as the user's other programs do.
+ */
+export type JdkKind = 'new' | 'own';
+
+/** The first one with java.lang.classfile that gets long support. */
+export const OLDEST_JAVA = 25;
+
+export const GET_NEW_JDK = 'install a JDK 25, and set JAVA_25_HOME to its folder';
 
 /** The packages of Linux, macOS and Homebrew put their JDKs into these folders. */
 const SYSTEM_FOLDERS = ['/usr/lib/jvm', '/Library/Java/JavaVirtualMachines', '/opt/homebrew/opt'];
@@ -12,8 +22,32 @@ const SYSTEM_FOLDERS = ['/usr/lib/jvm', '/Library/Java/JavaVirtualMachines', '/o
 const USER_FOLDERS = ['.sdkman/candidates/java', '.jdks', 'Library/Java/JavaVirtualMachines', '.gradle/jdks'];
 const BUNDLES = ['', 'Contents/Home', 'libexec/openjdk.jdk/Contents/Home'];
 
+/** The path of a program of the JDK of that kind. If there is none, the other kind stands in. */
+export function jdkProgram(
+  name: 'java' | 'javac',
+  kind: JdkKind = 'new',
+  env: Environment = process.env,
+): string | undefined {
+  const hasOwn = ownProgram('java', env) !== undefined && ownProgram('javac', env) !== undefined;
+  const jdk = kind === 'own' && hasOwn ? undefined : findJdk(env);
+  if (jdk !== undefined) return resolve(jdk, 'bin', name);
+  return hasOwn ? ownProgram(name, env) : undefined;
+}
+
+/** The variables for a tool that looks for Java by itself. They stay as they are if it will find one. */
+export const withJava = (env: Environment): Environment =>
+  ownProgram('java', env) === undefined ? { ...env, JAVA_HOME: findJdk(env) ?? env.JAVA_HOME } : env;
+
+function ownProgram(
+  name: string,
+  { JAVA_HOME: home = '', PATH: path = '' }: Environment,
+): string | undefined {
+  const folders = home === '' ? path.split(delimiter) : [join(home, 'bin')];
+  return folders.map((folder) => resolve(folder, name)).find((file) => fs.existsSync(file));
+}
+
 /**
- * Returns the folder of a JDK. JAVA_25_HOME decides if it is set. Otherwise the oldest usable version wins, because
+ * Returns the folder of a new JDK. JAVA_25_HOME decides if it is set. Otherwise the oldest usable version wins, because
  * Zabsim was tested with that one. GitHub's setup-java sets variables such as JAVA_HOME_25_X64.
  */
 export function findJdk(env: Environment): string | undefined {

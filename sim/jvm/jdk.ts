@@ -1,9 +1,10 @@
-/** Finds the JDK, and runs its programs. */
+/** Runs the programs of the JDK. */
 import { execFile } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { type JdkKind, jdkProgram } from './find-jdk.ts';
 
 /** These variables could give a JVM agents or open ports that belong to the user's own programs. */
 const JVM_VARIABLES = ['JAVA_TOOL_OPTIONS', '_JAVA_OPTIONS', 'JDK_JAVA_OPTIONS', 'CLASSPATH'];
@@ -19,13 +20,6 @@ export const JVM_OPTIONS = [
   '-XX:-UsePerfData',
 ];
 
-/** The path of a program of the JDK: in JAVA_HOME, or else on the PATH. */
-export function jdkProgram(name: 'java' | 'javac'): string | undefined {
-  const { JAVA_HOME: home = '', PATH: path = '' } = process.env;
-  const folders = home === '' ? path.split(delimiter) : [join(home, 'bin')];
-  return folders.map((folder) => resolve(folder, name)).find((file) => existsSync(file));
-}
-
 /** Editors and file managers leave other files in a folder, such as `.DS_Store` and `._Host.java`. */
 export const javaFiles = (folder: URL): readonly string[] =>
   readdirSync(folder)
@@ -34,7 +28,7 @@ export const javaFiles = (folder: URL): readonly string[] =>
     .map((name) => join(fileURLToPath(folder), name));
 
 /** The compiler is that of `java`, because a `javac` on the PATH may belong to a newer JDK. */
-export const compile = (words: readonly string[], signal?: AbortSignal): Promise<string> =>
+export const compile = (words: readonly string[], signal?: AbortSignal, jdk?: JdkKind): Promise<string> =>
   runJava(
     [
       '-m',
@@ -47,14 +41,19 @@ export const compile = (words: readonly string[], signal?: AbortSignal): Promise
       ...words,
     ],
     signal,
+    jdk,
   );
 
 /** A program of the JDK has failed. The message has the first lines of its own. */
 export class JavaFailed extends Error {}
 
-export async function runJava(words: readonly string[], signal?: AbortSignal): Promise<string> {
+export async function runJava(
+  words: readonly string[],
+  signal?: AbortSignal,
+  jdk?: JdkKind,
+): Promise<string> {
   try {
-    const java = jdkProgram('java') ?? 'java';
+    const java = jdkProgram('java', jdk) ?? 'java';
     return (await promisify(execFile)(java, [...JVM_OPTIONS, ...words], { env: JVM_ENVIRONMENT, signal }))
       .stdout;
   } catch (error) {

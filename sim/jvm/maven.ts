@@ -4,14 +4,15 @@ import * as fs from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { type Cache, INPUTS } from './cache.ts';
+import { type Environment, withJava } from './find-jdk.ts';
 
 /** The message says what is missing, and what to do. */
 export class MavenError extends Error {}
 
-interface MavenOptions {
+export interface MavenOptions {
   readonly cache: Cache;
   /** Maven runs with the user's own variables and JDK, because that JDK may have the certificate of a mirror. */
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -92,7 +93,11 @@ async function runMaven(words: readonly string[], { env, signal }: MavenOptions)
   // By default Maven only warns of a wrong checksum, and remembers for a day that an artifact was missing.
   const flags = ['--batch-mode', '--quiet', '--strict-checksums', '--update-snapshots'];
   try {
-    await promisify(execFile)(maven, [...flags, ...words], { env, signal, maxBuffer: Infinity });
+    await promisify(execFile)(maven, [...flags, ...words], {
+      env: withJava(env),
+      signal,
+      maxBuffer: Infinity,
+    });
   } catch (error) {
     signal?.throwIfAborted();
     const { stdout = '', stderr = '', message } = error as Error & { stdout?: string; stderr?: string };
@@ -102,7 +107,7 @@ async function runMaven(words: readonly string[], { env, signal }: MavenOptions)
   }
 }
 
-function findMaven({ PATH: path = '', MAVEN_HOME: home = '' }: MavenOptions['env']): string {
+function findMaven({ PATH: path = '', MAVEN_HOME: home = '' }: Environment): string {
   const folders = [...path.split(delimiter), home && join(home, 'bin')].filter((folder) => folder !== '');
   const maven = folders.map((folder) => resolve(folder, 'mvn')).find((file) => fs.existsSync(file));
   if (maven !== undefined) return maven;

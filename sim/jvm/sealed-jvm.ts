@@ -2,7 +2,8 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { REWRITTEN } from './cache.ts';
-import { jdkProgram, JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
+import { jdkProgram } from './find-jdk.ts';
+import { JVM_ENVIRONMENT, JVM_OPTIONS } from './jdk.ts';
 import type { Program } from './prepare.ts';
 
 const [ERRORS, TEMPORARY] = ['jvm.log', 'tmp'];

@@ -1,7 +1,7 @@
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import { isEnsembleOfOneVoter } from '../../protocol/membership.ts';
 import { exactName, versionsWith } from '../../protocol/release/release.ts';
-import { compareVersions } from '../../protocol/release/versions.ts';
+import { compareVersions, nearestVersion, versionNamed } from '../../protocol/release/versions.ts';
 import {
   defaultOf,
   definitionOf as settingOf,
@@ -41,9 +41,26 @@ export const UNREPORTED_EVENTS: readonly TraceEventType[] = [
   'sessionStep',
 ];
 
-/** The index of the jars for a release that a plan names, or −1. The first jars are those of the ensemble. */
-export const jarFor = (release: string | undefined, releases: readonly string[]): number =>
-  release === undefined ? 0 : releases.findIndex((one) => exactName(one) === exactName(release));
+/**
+ * The index of the jars for a release that a plan names, or −1. The first jars are those of the ensemble. Jars that
+ * Zabsim does not know also answer to the name under which it simulates them.
+ */
+export function jarFor(release: string | undefined, releases: readonly string[]): number {
+  if (release === undefined) return 0;
+  const name = exactName(release);
+  const matches = [
+    releases.findIndex((one) => exactName(one) === name),
+    releases.findIndex((one) => nearestVersion(one) === name),
+    releases.findIndex((one, index) => index > 0 && formerName(one) === name),
+  ];
+  return matches.find((index) => index >= 0) ?? -1;
+}
+
+/** Zabsim 0.3.0 knew no later releases than these, so a scenario had to upgrade to newer jars under these names. */
+function formerName(release: string): string | undefined {
+  if (compareVersions(release, '3.9.5') > 0) return '3.9.5';
+  return release.startsWith('3.8.') && compareVersions(release, '3.8.6') > 0 ? '3.8.6' : undefined;
+}
 
 /** The settings that the ensemble changes, and that real servers of this release would silently ignore. */
 export const unknownSettings = (ensemble: EnsembleConfig, release: string): readonly SettingName[] =>
@@ -165,7 +182,7 @@ const badHost = (host: string): Reason =>
 
 const missingRelease = (release: string | undefined, releases: readonly string[]): Reason =>
   jarFor(release, releases) < 0 &&
-  `The jars of the release ${release} are not at hand. Name them with another --zookeeper.`;
+  `The jars of the release ${release} are not at hand. Add --zookeeper ${versionNamed(release ?? '') ?? 'RELEASE'} after the --zookeeper of the ensemble.`;
 
 const unreported = (event: TraceEventType): Reason =>
   UNREPORTED_EVENTS.includes(event) && `Real servers do not report the event ${event}.`;

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Command } from '../plan/real-recording.ts';
 import type { RoundClock } from './round-clock.ts';
-import { JVM_ENVIRONMENT, JVM_OPTIONS, jdkProgram } from '../jvm/jdk.ts';
+import { jdkProgram } from '../jvm/find-jdk.ts';
+import { JVM_ENVIRONMENT, JVM_OPTIONS } from '../jvm/jdk.ts';
 import { commandLine, LOG_FILE } from './server-files.ts';
 
 export interface JvmListener {
@@ -44,7 +45,7 @@ export class JvmProcess {
     this.#listener = listener;
     const log = openSync(join(folder, LOG_FILE), 'a');
     // A process group of its own keeps Ctrl-C from the JVM, so that Zabsim decides how the round ends.
-    const child = spawn(jdkProgram('java') ?? 'java', [...JVM_OPTIONS, ...words], {
+    const child = spawn(jdkProgram('java', 'own') ?? 'java', [...JVM_OPTIONS, ...words], {
       cwd: folder,
       env: JVM_ENVIRONMENT,
       stdio: ['pipe', 'pipe', log],

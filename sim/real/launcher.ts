@@ -44,7 +44,7 @@ class HookedRelease {
       '-cp',
       this.classPath,
     ];
-    this.#archive = await runJava(words, this.#closed.signal).then(
+    this.#archive = await runJava(words, this.#closed.signal, 'own').then(
       () => [archive],
       () => [],
     );
@@ -55,8 +55,8 @@ class HookedRelease {
 async function compiledHooks(cache: Cache, signal?: AbortSignal): Promise<string> {
   const sources = javaSources('hooks');
   const texts = await Promise.all(sources.map((file) => readFile(file, 'utf8')));
-  return cache.folder([await runJava(['--version'], signal), ...texts], async (to) => {
-    await compile(['-d', to, ...sources], signal);
+  return cache.folder([await runJava(['--version'], signal, 'own'), ...texts], async (to) => {
+    await compile(['-d', to, ...sources], signal, 'own');
   });
 }
 
@@ -79,13 +79,14 @@ export class Launcher {
     signal?: AbortSignal,
     properties: readonly string[] = [],
   ): Promise<Launcher> {
-    const [first, ...others] = findJars(paths);
     const folder = await mkdtemp(join(tmpdir(), 'zabsim-hooks-'));
     try {
-      const hooks = await compiledHooks(new Cache(folder), signal);
+      const cache = new Cache(folder);
+      const [first, ...others] = await findJars(paths, cache, signal);
+      const hooks = await compiledHooks(cache, signal);
       const withHooks = async (jars: Jars, index: number): Promise<HookedRelease> => {
         const woven = join(folder, `woven-${index}.jar`);
-        return new HookedRelease(await weave(jars, { hooks, woven }, signal), woven, jars.entries);
+        return new HookedRelease(await weave(jars, { hooks, woven }, signal, 'own'), woven, jars.entries);
       };
       const hooked: [HookedRelease, ...HookedRelease[]] = [await withHooks(first, 0)];
       for (const other of others) hooked.push(await withHooks(other, hooked.length));

@@ -232,6 +232,7 @@ export class JudgedRun {
         ...(knownGap !== undefined && { knownGap: wordedEvidence(knownGap).evidence }),
       };
     const { violation, scope } = first;
+    const { parties = [], operations = [], sessions, zxids } = scope;
     return {
       name,
       kept: false,
@@ -241,6 +242,7 @@ export class JudgedRun {
       ...(violation.isOfStep && { stepRule: true }),
       shape: failureShape(name, violation) + (libraryDefect === undefined ? '' : `[${libraryDefect.id}]`),
       ...(libraryDefect !== undefined && { libraryDefect }),
+      concerns: { parties: [...parties, ...operations.map(({ client }) => client)], sessions, zxids },
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
       ...excerptOf?.(name, scope),
       ...(voidedBy !== undefined && { voidedBy }),

@@ -1,7 +1,8 @@
 import type { Lack, Outcome, PartOutcome } from './outcome.ts';
-import type { Sid } from '../../protocol/ids.ts';
+import type { SessionId, Sid } from '../../protocol/ids.ts';
 import type { ZabState } from '../../protocol/packets.ts';
 import type { ShownState } from '../../protocol/quorum-peer-view.ts';
+import type { Zxid } from '../../protocol/zxid.ts';
 import type { FaultKind } from '../plan/fault-plan.ts';
 import type { Meaning } from './harm.ts';
 import type { Cause } from './causes.ts';
@@ -9,6 +10,7 @@ import type { IdleFault } from './idle-fault.ts';
 import type { Latency, ObserverLag, Peak } from './load.ts';
 import type { Liveness } from './liveness.ts';
 import type { AbsentServer, SplitBrain, VoteStorm } from './server-findings.ts';
+import type { Party } from './party.ts';
 import type { Remedy } from './remedies.ts';
 import type { TraceRecord } from './trace.ts';
 import type {
@@ -152,6 +154,12 @@ export interface PromiseResult extends Partial<Meaning> {
   readonly stepRule?: true;
   /** Failures of the same shape probably show the same defect. `--json` leaves it out. */
   readonly shape?: string;
+  /** Whom and what the first contradiction is about. `--json` leaves it out. */
+  readonly concerns?: {
+    readonly parties: readonly Party[];
+    readonly sessions?: readonly SessionId[] | undefined;
+    readonly zxids?: readonly Zxid[] | undefined;
+  };
   /** The time of the later of the two events that contradict each other. */
   readonly atMs?: number;
   /**

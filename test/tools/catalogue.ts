@@ -108,8 +108,8 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: script('tools/real-data'),
   },
   'real-defects': {
-    does: 'finds the seeds with which real servers show each known defect',
-    usage: '--zookeeper PATH… [ISSUE…]',
+    does: 'measures on released jars which releases have each known defect',
+    usage: '[ISSUE…]',
     command: script('tools/real-defects/main'),
   },
   lockstep: {

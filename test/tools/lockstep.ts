@@ -1,5 +1,5 @@
 /**
- * Measures real servers in lockstep. It needs Java 25 in JAVA_HOME.
+ * Measures real servers in lockstep. It needs Java 25.
  *
  * - `twice`: makes random runs, then again in new JVMs and in the reverse order, and compares the fingerprints.
  * - `agreement`: the share of random runs that differ stably from the simulator. It fails above `--most 0.01`.

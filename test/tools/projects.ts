@@ -25,7 +25,7 @@ export const OTHER_PROJECTS = [
   },
   {
     name: 'real',
-    needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Gradle, Spark's jars, Redis and Chromium",
+    needs: "Java 25, Debian's JDK, ZooKeeper, Curator and Maven, Gradle, Redis and Chromium",
     files: ['test/real/{rounds,clients}/*.test.ts', 'test/sim/jvm/*.test.ts'],
   },
   { name: 'queue', needs: 'Redis and PostgreSQL', files: ['test/scenarios/fuzz/queue/servers.test.ts'] },

@@ -15,7 +15,7 @@ import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
 import { realOf, type RealReport } from '../../../scenarios/apps/real/judge.ts';
 import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
-import { isDisagreement } from '../../../scenarios/apps/real/comparison.ts';
+import { changesVerdict } from '../../../scenarios/apps/real/comparison.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { Builds } from '../real/builds.ts';
 
@@ -97,7 +97,7 @@ function statusOnRealServers(report: CampaignReport, { differences }: RealReport
   const verdict = campaignVerdict(report);
   if (verdict === 'interrupted') return ExitStatus.INTERRUPTED;
   const isBroken = verdict === 'broken' || countedOf(report).failures.length > 0;
-  if (isBroken || differences.some((one) => one.stable && isDisagreement(one))) return ExitStatus.FAILED;
+  if (isBroken || differences.some((one) => one.stable && changesVerdict(one))) return ExitStatus.FAILED;
   return verdict === 'error' ? ExitStatus.USAGE : ExitStatus.PASSED;
 }
 

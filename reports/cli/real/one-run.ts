@@ -32,7 +32,11 @@ const withRealRun = (
   );
 };
 
-function round(deps: CommandLineDeps, run: RunRequest, servers: RealServers): ReturnType<typeof makeRound> {
+export function roundWithProgress(
+  deps: CommandLineDeps,
+  run: RunRequest,
+  servers: RealServers,
+): ReturnType<typeof makeRound> {
   const signal = deps.interruptSignal();
   return withProgress(deps, run.scenario, (progress) => {
     const onProgress = (atMs: number): void =>
@@ -50,7 +54,7 @@ export function viewOnRealServers(
 ): Promise<ExitStatus> {
   if (scenario === undefined) throw new UsageError('no scenario is given; try `zabsim view first --real`');
   return withRealRun(deps, scenario, options, async (run, servers) => {
-    const { plan } = await round(deps, run, servers);
+    const { plan } = await roundWithProgress(deps, run, servers);
     const request = runRequest({ ...run, plan, real: { release: servers.release, number: 1 } });
     return showPage(deps, plan.name, pageWith(deps.pages.built(), [request]), options.open);
   });
@@ -73,11 +77,11 @@ export const doctorOnRealServers = (
 ): Promise<ExitStatus> =>
   withRealRun(deps, scenario, options, async (run, servers) => {
     const host = hostOf(servers, 'doctor');
-    const first = await round(deps, run, servers);
+    const first = await roundWithProgress(deps, run, servers);
     for (let number = 1; number <= options.runs; number++) {
       if (number === options.runs) for (const jvm of [host, run.plan.java]) jvm?.close();
-      else await round(deps, { ...run, seed: `${run.seed}/other ${number}` }, servers);
-      const again = await round(deps, run, servers);
+      else await roundWithProgress(deps, { ...run, seed: `${run.seed}/other ${number}` }, servers);
+      const again = await roundWithProgress(deps, run, servers);
       if (again.observed.result.fingerprint === first.observed.result.fingerprint) continue;
       const comparison = new RunComparison();
       await runToEnd({ ...run, plan: first.plan, options: comparison.first }, deps.interruptSignal());

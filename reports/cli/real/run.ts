@@ -1,7 +1,7 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
 import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
-import { findDefect, loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
+import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import { type Round, type RoundProgress, Rounds } from '../../../scenarios/apps/real/rounds.ts';
@@ -72,7 +72,7 @@ export async function defectOnRealServers(
   options: RealRunOptions,
 ): Promise<ExitStatus> {
   if (words.length === 0) throw new UsageError('--real needs an issue; try `zabsim history 4643 --real`');
-  const defect = findDefect(loadKnownDefects(), words.join(' '));
+  const defect = findDefect(loadCatalogue(), words.join(' '));
   const jsonReporter = (write: Write): Reporter => {
     const rounds: Round[] = [];
     return {

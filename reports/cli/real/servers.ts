@@ -6,11 +6,14 @@ import { loadPlanSources } from '../../../scenarios/apps/load/sources.ts';
 import { missingProperties } from '../../../scenarios/apps/real/properties.ts';
 import {
   isInLockstep,
+  otherReleasesIn,
   type RealServers,
   refusalsOf,
   type ServerOptions,
   withRealServers,
 } from '../../../scenarios/apps/real/servers.ts';
+import { GET_NEW_JDK } from '../../../sim/jvm/find-jdk.ts';
+import { jarFor } from '../../../sim/plan/real-refusals.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
 import { problemsText } from '../../text/problem-text.ts';
@@ -32,15 +35,18 @@ export async function withServers(
   options: ServerOptions,
   work: (servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> {
-  const status = await whilePreparing(deps, 'fitting the hooks to Java and ZooKeeper', (onReady) =>
-    withRealServers(options, deps.interruptSignal(), (servers) => {
-      onReady();
-      if (servers.noLockstep !== undefined)
-        deps.stderr.write(
-          `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With Java 25, a seed repeats a round, and failures are shrunk.\n`,
-        );
-      return work(servers);
-    }),
+  const status = await whilePreparing(
+    deps,
+    'getting the jars, and fitting the hooks to Java and ZooKeeper',
+    (onReady) =>
+      withRealServers(options, deps.interruptSignal(), (servers) => {
+        onReady();
+        if (servers.noLockstep !== undefined)
+          deps.stderr.write(
+            `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With a JDK 25 in JAVA_25_HOME, a seed repeats a round, and failures are shrunk.\n`,
+          );
+        return work(servers);
+      }),
   );
   if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
   return status ?? ExitStatus.INTERRUPTED;
@@ -50,7 +56,7 @@ export async function withServers(
 export function hostOf(servers: RealServers, what: string): LockstepHost {
   if (isInLockstep(servers)) return servers.runner;
   throw new UsageError(
-    `with --real, ${what} needs servers in lockstep, which need Java 25 or later in JAVA_HOME`,
+    `with --real, ${what} needs servers in lockstep, which need Java 25 or later; ${GET_NEW_JDK}`,
   );
 }
 
@@ -93,8 +99,12 @@ function checkRecordedProperties(deps: CommandLineDeps, run: RunRequest, options
   deps.stderr.write(`note: ${text}\n`);
 }
 
-export function releaseNote({ scenario, plan: { release } }: RunRequest, servers: RealServers): string {
-  if (release === undefined || exactName(release) === servers.simulatedRelease) return '';
-  const note = `note: ${scenario} names the release ${release}, but runs as ${servers.release}, which the real servers have`;
-  return `${printable(note)}\n`;
+export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
+  const { releases } = servers.runner;
+  const note = (named: string | undefined, real: string | undefined): string =>
+    named === undefined || real === undefined || exactName(named) === real
+      ? ''
+      : `${printable(`note: ${scenario} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
+  const ofRestarts = otherReleasesIn(plan).map((named) => note(named, releases[jarFor(named, releases)]));
+  return [note(plan.release, servers.release), ...ofRestarts].join('');
 }

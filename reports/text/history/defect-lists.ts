@@ -4,18 +4,34 @@ import { tableLines, tableRows, type TableStyle } from '../table.ts';
 import { type KnownDefect, isConfirmed, type DefectCheck } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
+import { versionIn } from '../../../protocol/release/release.ts';
+import { curatorRecords, effectOn, recordOf } from '../../../scenarios/history/catalogue/record.ts';
+import { harmsText } from './record-text.ts';
 import { releaseName } from './versions-text.ts';
 import { BROKEN, KEPT } from '../verdict-text.ts';
 import type { Trait, Upgrade } from '../../../scenarios/history/runs/compare-releases.ts';
 import type { ReleaseDefects } from '../../../scenarios/history/runs/load-defects.ts';
 
-const HEAD = ['issue', 'what went wrong', 'harm', 'versions', 'broken promise'];
+const HEAD = ['issue', 'what went wrong', 'harm', 'versions', 'broken promise', 'evidence'];
 const HINT =
-  'The harm is what the scenario of each defect shows. zabsim history ISSUE runs that scenario with the defect and without it. zabsim history "MESSAGE" finds a defect by a line of your log.';
+  'The harm is what the scenario of each defect shows. "shown" means shown on real servers, and "read" only read from the source. zabsim history ISSUE has the sign of a defect, the way around it, and its scenario. zabsim history "MESSAGE" finds a defect by a line of your log.';
 
 /** The output of `zabsim history`. */
-export const listText = (defects: readonly KnownDefect[], style: TableStyle): string =>
-  joinLines([...defectLines(defects, style), '', ...hintLines(style)]);
+export function listText(defects: readonly KnownDefect[], style: TableStyle): string {
+  const ofCurator = curatorRecords().map((record) => [record.id, harmsText(record), listed(record.versions)]);
+  const [head = '', ...lines] = tableLines(
+    [['defect of Curator', 'harm', 'known in'], ...ofCurator],
+    style.columns,
+  );
+  return joinLines([
+    ...defectLines(defects, style),
+    '',
+    style.palette.strong(head),
+    ...lines,
+    '',
+    ...hintLines(style),
+  ]);
+}
 
 /** The output of `zabsim history --release`. */
 export function releaseText(
@@ -27,13 +43,13 @@ export function releaseText(
   const count = present.length === 0 ? 'none.' : `${present.length}:`;
   return joinLines([
     ...text(`Of ${all}, ${releaseName(release)} has ${count}`).map(palette.strong),
-    ...(present.length === 0 ? [] : defectLines(present, { columns, palette })),
+    ...(present.length === 0 ? [] : defectLines(present, { columns, palette }, release)),
     ...(conditional.length === 0
       ? []
       : [
           '',
           ...text('With a certain setting, it also has:').map(palette.strong),
-          ...defectLines(conditional, { columns, palette }),
+          ...defectLines(conditional, { columns, palette }, release),
         ]),
     ...(others.length === 0 ? [] : ['', ...text('It also differs in behaviours that no scenario shows:')]),
     ...tableLines(others, columns),
@@ -49,26 +65,50 @@ export function releaseText(
 /** The output of `zabsim history --release OLD --to NEW`. */
 export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style: TableStyle): string {
   const strong = (text: string): string[] => wrap(text, style.columns ?? 100).map(style.palette.strong);
-  const row = ({ id, title, harm, onlyWith }: Trait): string[] => [
-    id,
-    onlyWith === undefined ? title : `${title} (only with ${onlyWith})`,
-    harm === undefined ? 'no scenario' : harmWords(harm),
-  ];
-  const part = (head: string, traits: readonly Trait[]): string[] =>
-    traits.length === 0 ? [] : ['', ...strong(head), ...tableLines(traits.map(row), style.columns)];
+  const part = (head: string, traits: readonly Trait[], other: string): string[] => {
+    const rows = traits.map((trait) => traitRow(trait, other));
+    return rows.length === 0 ? [] : ['', ...strong(head), ...tableLines(rows, style.columns)];
+  };
   const answer = `Of the defects and differences that Zabsim knows, a change from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
-  const parts = [part('It repairs:', repairs), part('It brings:', brings), part('Both have:', both)];
+  const parts = [
+    part('It repairs:', repairs, to),
+    part('It brings:', brings, from),
+    part('Both have:', both, from),
+  ];
   return joinLines([...strong(answer), ...parts.flat()]);
 }
 
-function defectLines(defects: readonly KnownDefect[], { columns, palette }: TableStyle): string[] {
-  const rows = defects.map(({ id, title, publishedAs, versions, onlyWith, promise, harm }) => [
+/** `other` is the release that may lack this defect. */
+function traitRow({ id, title, harm, formerHarm, onlyWith, sameHarmAs }: Trait, other: string): string[] {
+  const setting = onlyWith === undefined ? '' : ` (only with ${onlyWith})`;
+  const rest =
+    sameHarmAs === undefined ? '' : ` (${releaseName(other)} has this harm through ${listed(sameHarmAs)})`;
+  const former = formerHarm === undefined ? '' : `, before: ${harmWords(formerHarm)}`;
+  return [id, title + setting + rest, harm === undefined ? 'no scenario' : harmWords(harm) + former];
+}
+
+/** With a version, the harm, the promise and the evidence are those of that release. */
+function defectRow(defect: KnownDefect, version: string | undefined): string[] {
+  const { id, title, publishedAs, versions, onlyWith } = defect;
+  const record = recordOf(defect);
+  const { harm = 'unknown', promise = '' } = effectOn(record, version) ?? {};
+  const isShown = version === undefined ? record.shownOn.length > 0 : record.shownOn.includes(version);
+  return [
     id,
     publishedAs === undefined ? title : `${title} (${publishedAs})`,
-    harmWords(harm ?? 'unknown'),
+    version === undefined && record.effects.length > 1 ? 'differs by release' : harmWords(harm),
     onlyWith === undefined ? versionsText(versions) : `${versionsText(versions)}, not by default`,
     promise,
-  ]);
+    isShown ? 'shown' : 'read',
+  ];
+}
+
+function defectLines(
+  defects: readonly KnownDefect[],
+  { columns, palette }: TableStyle,
+  release?: string,
+): string[] {
+  const rows = defects.map((defect) => defectRow(defect, versionIn(release)));
   const [head = '', ...lines] = tableLines([HEAD, ...rows], columns);
   const conditions = defects.flatMap(({ id, onlyWith }) =>
     onlyWith === undefined ? [] : wrap(`${id} needs ${onlyWith}.`, columns ?? 120),

@@ -19,6 +19,8 @@ import {
 } from '../../../scenarios/history/known-defect.ts';
 import { releasesText } from '../../../scenarios/history/defect-releases.ts';
 import { meaningTexts } from '../harm-text.ts';
+import { recordOf } from '../../../scenarios/history/catalogue/record.ts';
+import { commandLines, factLines } from './record-text.ts';
 
 /**
  * The output of `zabsim history ISSUE`: the defect, where the runs with and without it diverge, and how each of
@@ -30,6 +32,7 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
   const { defect, seed, withDefect } = runs;
   const { id, title, does, plan } = defect;
   const broken = withDefect.promises.find(({ name }) => name === defect.promise) ?? {};
+  const record = recordOf(defect);
   const command = { scenario: id, seed };
   return joinLines([
     ...wrap(`${id}: ${title}`, width).map(palette.strong),
@@ -42,6 +45,8 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
     ...wrap(plan.description, width),
     ...originLines(defect, width),
     '',
+    ...factLines(record, width),
+    '',
     ...(divergence === undefined
       ? wrap(`With seed ${seed} the two runs are the same, event by event.`, width).map(palette.bad)
       : divergenceLines(runs, divergence, style)),
@@ -51,19 +56,16 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
     '',
     `${palette.strong(reproduceCommand({ ...command, release: withDefect.release }))}  ${palette.faint('# with the defect')}`,
     `${palette.strong(reproduceCommand(command))}  ${palette.faint('# without it')}`,
+    ...commandLines(record, style),
   ]);
 }
 
-function originLines(
-  { id, publishedAs, reproduced, notShown, report }: KnownDefect,
-  width: number,
-): string[] {
-  const shownBy = reproduced?.script ?? `\`zabsim history ${id} --real\``;
+function originLines({ publishedAs, reproduced, notShown, report }: KnownDefect, width: number): string[] {
   const texts = [
     ...(publishedAs === undefined ? [] : [`ZooKeeper's developers know it as ${publishedAs}.`]),
-    ...(reproduced === undefined
+    ...(reproduced?.script === undefined
       ? []
-      : [`Real servers of ${listed(reproduced.releases)} have it too: ${shownBy} shows it.`]),
+      : [`Real servers of ${listed(reproduced.releases)} have it too: ${reproduced.script} shows it.`]),
     ...(notShown === undefined ? [] : [`It was not shown on real servers. ${notShown}`]),
     ...(report === undefined ? [] : [`${report} describes it for ZooKeeper's developers.`]),
   ];

@@ -1,11 +1,11 @@
 import type { DefectMessage } from '../../../scenarios/history/defect-messages.ts';
-import { releasesText } from '../../../scenarios/history/defect-releases.ts';
-import type { DefectSearch, FoundDefect } from '../../../scenarios/history/search-defects.ts';
+import type { DefectRecord } from '../../../scenarios/history/catalogue/record.ts';
+import type { DefectSearch } from '../../../scenarios/history/search-defects.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, joinLines, wrap } from '../display-width.ts';
-import { harmWords } from '../harm-text.ts';
 import { usable } from '../layout.ts';
+import { harmsText, headingOf, releasesOf } from './record-text.ts';
 import { releaseName } from './versions-text.ts';
 
 /** The output of `zabsim history WORDS`. With `release`, the search has left out the defects that it does not have. */
@@ -24,7 +24,7 @@ export function searchText(
   const answer =
     found.length === 0
       ? `No known defect${of} ${one}.`
-      : `${counted(found.length, 'known defect')}${of} ${found.length === 1 ? one : many}: ${listed(found.map(({ issue }) => issue))}.`;
+      : `${counted(found.length, 'known defect')}${of} ${found.length === 1 ? one : many}: ${listed(found.map(({ id }) => id))}.`;
   const isAmbiguous = messages.some(({ also }) => also !== undefined);
   return joinLines([
     ...wrap(isAmbiguous ? `${answer} The message also has other causes.` : answer, columns).map(
@@ -42,17 +42,15 @@ const messageLines = ({ text, from, also }: DefectMessage, { columns }: TextStyl
 
 /** A defect in a few lines, without a run. */
 function foundLines(
-  { issue, does, defect }: FoundDefect,
+  record: DefectRecord,
   release: string | undefined,
   { columns, palette }: TextStyle,
 ): string[] {
-  const harm = defect?.harm === undefined ? [] : [`In its scenario: ${harmWords(defect.harm)}.`];
+  const harm = record.effects.length === 0 ? [] : [`In its scenario: ${harmsText(record)}.`];
   return [
-    ...wrap(defect === undefined ? issue : `${issue}: ${defect.title}`, columns).map(palette.strong),
-    ...hanging('  ', [...does, ...harm].join(' '), columns),
-    ...hanging('  ', releasesText(issue, release), columns),
-    ...(defect === undefined
-      ? []
-      : [`  npx zabsim history ${issue}${palette.faint('  # shows it in a run')}`]),
+    ...wrap(headingOf(record), columns).map(palette.strong),
+    ...hanging('  ', [...record.does, ...harm].join(' '), columns),
+    ...hanging('  ', releasesOf(record, release), columns),
+    `  npx zabsim history ${record.id}${palette.faint('  # says more')}`,
   ];
 }

@@ -2,14 +2,20 @@
 import { NeverTested, untestedIn } from '../../../sim/trace/outcome.ts';
 import { partText } from '../outcome-text.ts';
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
-import { type Fact, factsOf, NEVER_FIRED, NOT_JUDGED } from '../../../scenarios/apps/real/comparison.ts';
+import {
+  changesVerdict,
+  type Fact,
+  factsOf,
+  NEVER_FIRED,
+  NOT_JUDGED,
+} from '../../../scenarios/apps/real/comparison.ts';
 import { LOST_WRITES, type Observation } from '../../../scenarios/apps/real/observation.ts';
 import type { Round } from '../../../scenarios/apps/real/rounds.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { worstOf } from '../../../sim/trace/harm.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
-import { versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { fixedText, versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
 import { realServersText, suspectsText, unknownReleaseText, unrepeatableText } from './words.ts';
 
@@ -40,9 +46,10 @@ export function answerText(trial: Trial): string {
   const alike = `${happened}, as in the simulator${isAlways ? '' : ` with ${seeds}`}`;
   if (rounds.every(({ agrees }) => agrees)) return `${alike}.`;
   const isAlike = simulated > 0 && (real === rounds.length || !isAlways);
-  return isAlike
-    ? `${alike}, but other promises or expectations differ.`
-    : `${happened}, but in the simulator with ${seeds}.`;
+  const other = rounds.some(({ differences }) => differences.some(changesVerdict))
+    ? 'other promises or expectations differ'
+    : 'the outages are very different';
+  return isAlike ? `${alike}, but ${other}.` : `${happened}, but in the simulator with ${seeds}.`;
 }
 
 interface Outcome {
@@ -129,15 +136,26 @@ export function caveatsOf(trial: Trial): readonly string[] {
     return `In ${which} ${listed(numbers.map(({ number }) => String(number)))}, the trigger of \`${text}\` never fired, so that fault was not tested.`;
   });
   const isDefect = rounds.some(({ suspects }) => suspects.includes(plan.history?.issue ?? ''));
+  const suspects = rounds.flatMap((round) => (round.signs.length > 0 ? [] : round.suspects));
   const unjudged = subjects(NOT_JUDGED);
   return [
     ...askedText(trial),
+    ...signsText(trial),
     ...rounds.flatMap((round) => unrepeatableText(`Round ${round.number}`, round)),
-    ...(isDefect ? [] : suspectsText([...new Set(rounds.flatMap(({ suspects }) => suspects))])),
+    ...(isDefect ? [] : suspectsText([...new Set(suspects)])),
     ...untriggered,
     ...(unjudged.length === 0 ? [] : [`Not judged, and so neither kept nor broken: ${listed(unjudged)}.`]),
     ...unknownReleaseText(last),
   ];
+}
+
+/** One sentence for each known defect whose sign a round has shown. */
+function signsText({ plan, rounds, last }: Trial): readonly string[] {
+  const signs = rounds.flatMap((round) => round.signs).filter(({ defect }) => defect !== plan.history?.issue);
+  return [...new Set(signs.map(({ defect }) => defect))].map((defect) => {
+    const promises = new Set(signs.filter((sign) => sign.defect === defect).map(({ promise }) => promise));
+    return `The trace shows a known defect of this release, which breaks ${listed([...promises])}: ${defect} (${fixedText(defect, last.simulatedRelease)}).`;
+  });
 }
 
 /** Whether the recorded failure or the known defect has shown. */

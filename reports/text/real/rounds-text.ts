@@ -1,5 +1,6 @@
 /** The report about the rounds of a scenario on real servers. */
 import {
+  changesVerdict,
   type Fact,
   FACT_KINDS,
   type FactKind,
@@ -9,7 +10,7 @@ import {
 } from '../../../scenarios/apps/real/comparison.ts';
 import type { Observation } from '../../../scenarios/apps/real/observation.ts';
 import type { Round, RoundProgress } from '../../../scenarios/apps/real/rounds.ts';
-import { counted, duration } from '../../../sim/kernel/numbers.ts';
+import { counted, duration, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, joinLines, printable, wrap } from '../display-width.ts';
@@ -18,9 +19,10 @@ import type { Reporter, Write } from '../reporter.ts';
 import type { RunRecord } from '../run-record.ts';
 import { tableRows } from '../table.ts';
 import { commandText, runLines } from '../terminal.ts';
-import { BROKEN, KEPT, promisesText } from '../verdict-text.ts';
+import { resultText } from '../result-text.ts';
+import { BROKEN, KEPT, promisesText, WARNING } from '../verdict-text.ts';
 import { answerText, caveatsOf, type Trial } from './answer.ts';
-import { differenceText, partingText, subjectText, valuesText } from './words.ts';
+import { differenceText, partingText, realServersText, subjectText, valuesText } from './words.ts';
 import { clientLines } from './clients-text.ts';
 import { javaLines, uncontrolledLines } from './java-text.ts';
 
@@ -34,7 +36,7 @@ export function roundsReporter(write: Write, style: TextStyle, isBrief = false):
   let rounds: Round[] = [];
   /** The first of the rounds that need most attention. */
   let shown: RunRecord | undefined;
-  let isFirst = true;
+  const verdicts: Verdict[] = [];
   return {
     onRun(record) {
       if (record.real !== undefined) rounds.push(record.real);
@@ -43,25 +45,67 @@ export function roundsReporter(write: Write, style: TextStyle, isBrief = false):
     endScenario() {
       const last = rounds.at(-1);
       if (shown === undefined || last === undefined) return;
-      write(
-        (isFirst ? '' : '\n') + roundsText({ plan: shown.plan, rounds, last }, shown, usable(style), isBrief),
-      );
-      [rounds, shown, isFirst] = [[], undefined, false];
+      const trial = { plan: shown.plan, rounds, last };
+      write((verdicts.length === 0 ? '' : '\n') + roundsText(trial, shown, usable(style), isBrief));
+      verdicts.push(verdictOf(trial, shown));
+      [rounds, shown] = [[], undefined];
+    },
+    end() {
+      if (verdicts.length > 1) write(joinLines(['', summaryLine(verdicts, style)]));
     },
   };
 }
 
-const weightOf = ({ result, real }: RunRecord): number =>
-  2 * ['kept', 'failed', 'broken'].indexOf(result.verdict) + (real?.folder === undefined ? 0 : 1);
+/** The best is first. */
+const COLOURS = ['good', 'warning', 'bad'] as const;
+const MARKS = { good: KEPT, warning: WARNING, bad: BROKEN } as const;
+
+/** The verdict counts most, then harm, then a warning, and then a difference. */
+const weightOf = ({ result, plan, real }: RunRecord): number =>
+  8 * ['kept', 'failed', 'broken'].indexOf(result.verdict) +
+  4 * Number((result.harm ?? 'none') !== 'none') +
+  2 * Number(resultText(result, plan.clients.length).colour !== 'good') +
+  Number(real?.folder !== undefined);
+
+interface Verdict {
+  readonly scenario: string;
+  readonly colour: (typeof COLOURS)[number];
+  readonly text: string;
+}
+
+/** What the worst round did to its clients. Agreement with the simulator never makes that better. */
+function verdictOf({ plan, rounds, last }: Trial, { result, real }: RunRecord): Verdict {
+  const { colour, worst } = resultText(result, plan.clients.length);
+  const agrees = rounds.every((round) => round.agrees);
+  const which =
+    rounds.length > 1 && colour !== 'good' ? `, round ${real?.number ?? 1} of ${rounds.length}` : '';
+  return {
+    scenario: result.scenario,
+    colour: colour === 'good' && !agrees ? 'warning' : colour,
+    text: `${realServersText(last)}${which}: ${worst}${agrees ? '' : ' The simulator differs.'}`,
+  };
+}
+
+/** The verdict of the last scenario must not pass for that of all. */
+function summaryLine(verdicts: readonly Verdict[], { palette }: TextStyle): string {
+  const colour = COLOURS.findLast((one) => verdicts.some((verdict) => verdict.colour === one)) ?? 'good';
+  const names = verdicts
+    .filter((verdict) => verdict.colour === colour)
+    .map(({ scenario }) => printable(scenario));
+  const ending = {
+    good: 'passed',
+    warning: `passed with a warning: ${listed(names)}`,
+    bad: `failed: ${listed(names)}`,
+  }[colour];
+  return palette[colour](
+    `${MARKS[colour]} On real servers, ${names.length} of ${counted(verdicts.length, 'scenario')} ${ending}.`,
+  );
+}
 
 function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: boolean): string {
   const { columns, palette } = style;
   const { rounds } = trial;
-  const isGood = rounds.every(
-    ({ agrees, observed }) =>
-      agrees && observed.result.outcome === 'held' && observed.result.promises.every(({ kept }) => kept),
-  );
-  const colour = shown.result.verdict !== 'kept' ? 'bad' : isGood ? 'good' : 'warning';
+  const { colour, text: verdict } = verdictOf(trial, shown);
   const details = isBrief
     ? [
         ...promisesText(shown.result, style),
@@ -92,6 +136,8 @@ function roundsText(trial: Trial, shown: RunRecord, style: TextStyle, isBrief: b
         : `fingerprint ${shown.result.fingerprint}`,
       style,
     ),
+    // The verdict is not wrapped, so that the last line has its mark.
+    palette.strong(palette[colour](`${MARKS[colour]} ${verdict}`)),
   ]);
 }
 
@@ -194,6 +240,9 @@ function differencesText(
   const disagreeing = rounds.filter(({ agrees }) => !agrees).length;
   const hasOutage = differing.some(({ differences }) => differences.some(({ kind }) => kind === 'outage'));
   const tolerance = `Outages count as equal within ${duration(OUTAGE_TOLERANCE.ms)} or ${100 * OUTAGE_TOLERANCE.share} %.`;
+  const what = differing.some(({ differences }) => differences.some(changesVerdict))
+    ? 'in promises or expectations'
+    : 'widely in the time without writes';
   const where = `in ${disagreeing} of ${counted(rounds.length, 'round')}`;
   return [
     ...(verbose ? differing : differing.slice(0, MOST_ROUNDS)).flatMap(({ number, differences, parting }) => [
@@ -205,7 +254,7 @@ function differencesText(
     ]),
     ...(hasOutage ? [palette.faint(tolerance)] : []),
     disagreeing === 0
-      ? palette.good(`${KEPT} Real servers and the simulator agree in promises and expectations.`)
-      : palette.bad(`${BROKEN} Real servers and the simulator differ in promises or expectations, ${where}.`),
+      ? 'Real servers and the simulator agree in promises and expectations.'
+      : palette.warning(`${DIFFERS} Real servers and the simulator differ ${what}, ${where}.`),
   ];
 }

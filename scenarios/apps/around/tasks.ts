@@ -15,12 +15,13 @@ import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type * as jobs from '../../fuzz/campaign/worker-jobs.ts';
 import { unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
-import { brokenPromiseOf, type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
+import { type BrokenPromise, brokenPromiseOf, type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { addedFaultPasses } from '../../fuzz/shrink/added-faults.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
-import { simulatedCause } from '../real/attribution.ts';
+import { besideSimulator } from '../real/attribution.ts';
 import { uncaughtIn } from '../real/judge.ts';
+import { Signs } from '../real/signs.ts';
 import { addedKindsIn } from './added-kinds.ts';
 import { drawAround, ownFaultsOf } from './draw.ts';
 import { withFairLimits } from './fair-limits.ts';
@@ -80,10 +81,12 @@ export class AroundTasks {
     try {
       const ownFaults =
         'draws' in job ? ownFaultsOf(defined(job.draws.around, 'a scenario')) : this.#ownFaults;
-      const result = this.#run(plan, seed, { slices: false, sinks: [coverage] }, ownFaults);
+      const signs = this.#setup.servers && new Signs(plan);
+      const sinks = signs ? [coverage, signs] : [coverage];
+      const result = this.#run(plan, seed, { slices: false, sinks }, ownFaults);
       const faults = addedKindsIn(strikesIn(plan, result.faults, ownFaults));
       const { outcomes, uncontrolled = [], swallowed, unreachable, unshared } = result;
-      const broken = failuresIn(result).map(brokenPromiseOf);
+      const broken = this.#failuresOf(plan, result, signs);
       return {
         ...outcomeOf(index, seed, result, coverage),
         kind: broken.length > 0 ? 'broken' : 'kept',
@@ -157,21 +160,28 @@ export class AroundTasks {
     const failure = failureNamed(result, promise);
     if (failure === undefined) return { repeatable: false };
     const { harm, meaning, message } = failure;
+    // Only simulated servers can run without one of their defects.
+    const isSearched = isPromise(promise) && this.#setup.servers === undefined;
     return {
       ...(harm && meaning && { harm, meaning }),
       ...(message !== undefined && { message }),
-      ...(isPromise(promise) && { brokenBy: this.#causeOf(plan, result.seed, failure) }),
+      ...(isSearched && { brokenBy: responsibleFor(promise, attached(plan, this.#hosts), result.seed) }),
       ...(this.#hosts.length > 0 && { repeatable: this.#isRepeatable(plan, result) }),
       ...this.#describe({ plan, ownFaults: this.#ownFaults, result, failure }),
     };
   }
 
-  /** Only simulated servers can run without one of their defects. */
-  #causeOf(plan: RunPlan, seed: string, { name, rule }: PromiseResult): DefectExplanation['brokenBy'] {
-    const simulated = { ...attached(plan, this.#hosts), real: undefined };
-    return this.#setup.servers
-      ? simulatedCause(simulated, name, rule)
-      : responsibleFor(name, simulated, seed);
+  /** A defect of real servers explains only promises of ZooKeeper, and never a check of the user. */
+  #failuresOf(plan: RunPlan, result: RunResult, signs: Signs | undefined): readonly BrokenPromise[] {
+    const failures = failuresIn(result).map(brokenPromiseOf);
+    if (signs === undefined) return failures;
+    const promises = result.promises.filter(({ name }) => isPromise(name));
+    const judged = besideSimulator({
+      plan: attached(plan, this.#hosts),
+      result: { ...result, promises },
+      signs,
+    });
+    return failures.map((failure) => judged.find(({ promise }) => promise === failure.promise) ?? failure);
   }
 
   /** Clients and real servers both get a new JVM. */

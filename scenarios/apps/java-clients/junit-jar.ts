@@ -7,8 +7,8 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { Cache } from '../../../sim/jvm/cache.ts';
-import { findJdk } from '../../../sim/jvm/find-jdk.ts';
-import { javaFiles, jdkProgram, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
+import { findJdk, GET_NEW_JDK, jdkProgram } from '../../../sim/jvm/find-jdk.ts';
+import { javaFiles, JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { VERSION } from '../../../sim/run/version.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -124,18 +124,18 @@ async function buildJars(tools: JdkTools, work: string, prefix: string): Promise
 /** The programs of the JDK 25, or else those of the project's JDK. */
 class JdkTools {
   readonly folder: string;
-  readonly #newJdk = findJdk(process.env);
+  readonly #isNew = findJdk(process.env) !== undefined;
   readonly #signal: AbortSignal | undefined;
 
   constructor(signal: AbortSignal | undefined) {
-    const javac = this.#newJdk === undefined ? jdkProgram('javac') : join(this.#newJdk, 'bin', 'javac');
-    if (javac === undefined) throw new UsageError(`no JDK was found to build the jar; ${GET_JDK}`);
+    const javac = jdkProgram('javac');
+    if (javac === undefined) throw new UsageError(`no JDK was found to build the jar; ${GET_NEW_JDK}`);
     this.folder = dirname(javac);
     this.#signal = signal;
   }
 
   ifNew(option: string): readonly string[] {
-    return this.#newJdk === undefined ? [] : [option];
+    return this.#isNew ? [option] : [];
   }
 
   async run(cwd: string, name: string, words: readonly string[]): Promise<void> {
@@ -146,15 +146,13 @@ class JdkTools {
     } catch (error) {
       this.#signal?.throwIfAborted();
       const { stderr = '' } = error as { readonly stderr?: string };
-      const remedy = this.#newJdk === undefined ? `; ${GET_JDK}` : '';
+      const remedy = this.#isNew ? '' : `; ${GET_NEW_JDK}`;
       throw new UsageError(
         `${program} could not build the jar${remedy}\n${stderr.trim() || messageOf(error)}`,
       );
     }
   }
 }
-
-const GET_JDK = 'install a JDK 25, and set JAVA_25_HOME to its folder';
 
 const pomOf = (version: string): string => `<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

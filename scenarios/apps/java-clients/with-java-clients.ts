@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { ClassOptions } from '../../../sim/plan/java-clients.ts';
 import { findJdk } from '../../../sim/jvm/find-jdk.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
-import { jdkProgram } from '../../../sim/jvm/jdk.ts';
 import { MavenError, mavenJars } from '../../../sim/jvm/maven.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
@@ -23,16 +22,11 @@ export async function withJavaClients<Result>(
   work: (host: ClientHost) => Promise<Result>,
 ): Promise<Result | undefined> {
   const { classPath, maven }: ClassOptions = typeof given === 'string' ? { classPath: given } : given;
-  const jdk = jdkForClients();
-  // Maven keeps the JDK of the project, if there is one.
-  const env = { ...process.env, ...(jdkProgram('java') === undefined && { JAVA_HOME: jdk }) };
+  assertNewJdk();
   const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-clients-')));
-  const { JAVA_HOME: ofProject = '' } = process.env;
-  // Real servers and the processes of workers take their JDK from this variable too.
-  process.env.JAVA_HOME = jdk;
   let host: ClientHost | undefined;
   try {
-    const jars = maven && (await mavenJars(maven, { cache: new Cache(folder), env, signal }));
+    const jars = maven && (await mavenJars(maven, { cache: new Cache(folder), env: process.env, signal }));
     const classes = await clientClasses(classPath, folder, signal, jars);
     host = new ClientHost({ ...classes, maven }, folder);
     return await work(host);
@@ -43,16 +37,14 @@ export async function withJavaClients<Result>(
     throw error instanceof RealServersError ? new UsageError(error.message) : error;
   } finally {
     host?.close();
-    process.env.JAVA_HOME = ofProject;
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   }
 }
 
-function jdkForClients(): string {
+function assertNewJdk(): void {
   if (process.platform === 'win32')
     throw new UsageError('Java clients need the named pipes of Linux or macOS; on Windows, use WSL');
-  const jdk = findJdk(process.env);
-  if (jdk !== undefined) return jdk;
+  if (findJdk(process.env) !== undefined) return;
   const { JAVA_25_HOME: named = '' } = process.env;
   throw new UsageError(
     `Java clients need a JDK 25, and ${named === '' ? 'none was found' : `${named} is none`}; install one beside the JDK of your project, and set JAVA_25_HOME to its folder`,

@@ -5,6 +5,7 @@ import { type BrokenBy, type PromiseResult, type RunResult } from '../../../sim/
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { shortRuns } from '../../fuzz/shrink/attempts.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
+import { factsOf } from '../../history/catalogue/facts.ts';
 import { canBreak } from '../../history/possible-causes.ts';
 import { knownDefectsOf, responsibleFor, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
@@ -68,18 +69,12 @@ export function causeIn(
   return undefined;
 }
 
-export const simulatedCause = (
-  plan: RunPlan,
-  promise: string,
-  rule: string | undefined,
-): BrokenBy | undefined => causeIn(plan, OTHER_SEEDS, promise, (broken) => broken.rule === rule);
-
 /** A run of real servers. */
 interface RealRun {
   /** It is attached to the servers, so that smaller plans can run on them. */
   readonly plan: RunPlan;
   readonly result: RunResult;
-  readonly signs: Pick<Signs, 'defectsOf'>;
+  readonly signs: Pick<Signs, 'defectsOf' | 'isOwnBug'>;
 }
 
 /** A smaller plan that fails with the same shape. It leaves less to chance, so more simulated seeds meet its race. */
@@ -102,12 +97,9 @@ function simulatedDefects(run: RealRun, broken: PromiseResult, budget: typeof SE
   return (causeWith(run.plan) ?? causeWith(smallerPlan(run, broken)))?.defects ?? [];
 }
 
-/** These nearly always leave the data right, so they would hide whatever fails later. */
-const WITHOUT_CONSEQUENCES = ['ZABSIM-17', 'ZABSIM-27', 'ZABSIM-40', 'ZABSIM-41'];
-
 /** A server that gives a reason names its own defect. Trees differ only if their data are damaged. */
 function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): boolean {
-  if (WITHOUT_CONSEQUENCES.includes(defect)) return false;
+  if (factsOf(defect).hasNoConsequences) return false;
   if (shape.includes('reason=')) return false;
   return canBreak(defect, rule === 'trees-differ' ? 'committed-logs-agree' : name);
 }
@@ -121,6 +113,7 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
   const harmful = new Set<string>();
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
+    if (run.signs.isOwnBug(broken)) return [];
     const shown = run.signs.defectsOf(broken);
     if (shown.length > 0) return shown;
     const earlier = [...harmful].filter((defect) => canFollow(defect, broken));

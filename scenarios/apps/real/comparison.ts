@@ -47,7 +47,7 @@ export interface Parting {
 }
 
 export interface Comparison {
-  /** No promise and no expectation differs. What was not judged does not count. */
+  /** No promise or expectation differs, and no outage differs widely. What was not judged does not count. */
   readonly agrees: boolean;
   readonly differences: readonly Difference[];
   /** Only with differences: where the round parts from the simulated run that it follows longest. */
@@ -74,8 +74,19 @@ export function compare(plan: RunPlan, real: Observation, simulated: readonly Ob
   };
 }
 
-export const isDisagreement = ({ kind }: Pick<Fact, 'kind'>): boolean =>
+export const changesVerdict = ({ kind }: Pick<Fact, 'kind'>): boolean =>
   kind === 'promise' || kind === 'expectation';
+
+export const isDisagreement = ({ kind, real, simulated }: Difference): boolean =>
+  kind === 'outage'
+    ? simulated.every((ms) => areFarApart(Number(real), Number(ms)))
+    : changesVerdict({ kind });
+
+/** Outages are very different if the longer one exceeds the shorter one by more than twice the tolerance. */
+const areFarApart = (one: number, other: number): boolean =>
+  Math.abs(one - other) > 2 * slack(Math.min(one, other));
+
+const slack = (ms: number): number => Math.max(OUTAGE_TOLERANCE.ms, OUTAGE_TOLERANCE.share * ms);
 
 export const isSameSubject = (
   one: Pick<Fact, 'kind' | 'subject'>,
@@ -96,7 +107,6 @@ function counterpartsOf(fact: Fact, known: readonly Fact[]): readonly Fact[] {
 function fits({ kind, value }: Fact, values: readonly Fact['value'][]): boolean {
   if (value === NOT_JUDGED || (values.length === 1 && values[0] === NOT_JUDGED)) return true;
   if (kind !== 'outage') return values.includes(value);
-  const slack = (ms: number): number => Math.max(OUTAGE_TOLERANCE.ms, OUTAGE_TOLERANCE.share * ms);
   const [least, most] = [Math.min(...values.map(Number)), Math.max(...values.map(Number))];
   return Number(value) >= least - slack(least) && Number(value) <= most + slack(most);
 }

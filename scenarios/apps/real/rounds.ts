@@ -7,7 +7,8 @@ import { compare, type Comparison } from './comparison.ts';
 import { type Observation, observe } from './observation.ts';
 import { inRoundFolder, keepRoundFolder } from './round-folder.ts';
 import type { RealServers } from './servers.ts';
-import { suspectsOf } from './suspects.ts';
+import { Signs } from './signs.ts';
+import { brokenInOrder, suspectsOf } from './suspects.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { isRepeatable, repeatRound } from './repeat.ts';
 
@@ -20,6 +21,8 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   readonly simulated: readonly Observation[];
   /** Known defects of the release that violate the same rule as the first broken promise. */
   readonly suspects: readonly string[];
+  /** The broken promises for which the trace has the sign of a known defect of the release. */
+  readonly signs: readonly { readonly promise: string; readonly defect: string }[];
   /** The real time that the clock of the round did not count, because the machine was busy. */
   readonly lagMs: number;
   readonly wallMs: number;
@@ -102,7 +105,8 @@ export class Rounds {
     const { runner, release, simulatedRelease } = this.#servers;
     const signal = this.#signal;
     const { name } = this.#run.plan;
-    const run = { ...this.#run, options: { sinks } };
+    const signs = new Signs(this.#run.plan);
+    const run = { ...this.#run, options: { sinks: [signs, ...sinks] } };
     const number = ++this.#count;
     return inRoundFolder(name, signal, async (folder) => {
       const { plan, observed, wallMs } = await makeRound(run, this.#servers, {
@@ -125,6 +129,9 @@ export class Rounds {
         observed,
         repeatable,
         suspects,
+        signs: brokenInOrder(observed.result).flatMap((broken) =>
+          signs.defectsOf(broken).map((defect) => ({ promise: broken.name, defect })),
+        ),
         lagMs,
         wallMs,
       };

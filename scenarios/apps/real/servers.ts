@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defined } from '../../../protocol/assert.ts';
 import { exactName } from '../../../protocol/release/release.ts';
-import { nearestVersion, NEWEST, VERSIONS } from '../../../protocol/release/versions.ts';
+import { nearestVersion, NEWEST, versionNamed } from '../../../protocol/release/versions.ts';
+import { Cache } from '../../../sim/jvm/cache.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { realRefusals } from '../../../sim/plan/real-refusals.ts';
 import { explained, RealServersError } from '../../../sim/real/errors.ts';
@@ -22,7 +23,7 @@ import { checkFit } from './fit.ts';
 import { checkedProperties } from './properties.ts';
 
 export interface ServerOptions {
-  /** Where the releases are. The first is that of the ensemble. */
+  /** The numbers or paths of the releases. The first is that of the ensemble. */
   readonly zookeeper?: readonly string[] | undefined;
   /** System properties for each server, as `NAME=VALUE`. */
   readonly property?: readonly string[] | undefined;
@@ -59,7 +60,7 @@ export async function withRealServers<Result>(
   const folder = writing(tmpdir(), () => mkdtempSync(join(tmpdir(), 'zabsim-lockstep-')));
   let runner: RealServers['runner'] | undefined;
   try {
-    const jars = findJars(zookeeper);
+    const jars = await findJars(zookeeper, new Cache(folder), signal);
     const classes = realTime ? undefined : await lockstepClasses(jars, folder, signal);
     runner =
       typeof classes === 'object'
@@ -67,8 +68,9 @@ export async function withRealServers<Result>(
         : await Launcher.open(zookeeper, signal, properties);
     const servers = serversOf(runner, options);
     // Of several builds of one release, only the first ever runs.
-    for (const release of new Set(servers.simulatedReleases)) {
-      const first = defined(jars[servers.simulatedReleases.indexOf(release)], `the jars of ${release}`);
+    for (const number of new Set(runner.releases)) {
+      const first = defined(jars[runner.releases.indexOf(number)], `the jars of ${number}`);
+      const release = versionNamed(number) ?? nearestVersion(number) ?? NEWEST;
       await checkFit(runner, { jars: first, release }, folder, signal);
     }
     return await work({
@@ -101,12 +103,23 @@ export function serversOf(runner: RealServers['runner'], options: ServerOptions 
   return { runner, release, simulatedRelease, simulatedReleases };
 }
 
+/** The releases that single servers and restarts name. */
+export const otherReleasesIn = ({ serverReleases = [], timeline }: RunPlan): readonly string[] => [
+  ...new Set([
+    ...serverReleases.map(({ release }) => release),
+    ...timeline.flatMap(({ fault }) => (fault.kind === 'restart' ? (fault.release ?? []) : [])),
+  ]),
+];
+
 /**
  * Why real servers cannot carry out the scenario, with the places in its file. Without `servers`, only what none
  * can carry out is named, which needs no Java.
  */
 export function refusalsOf(scenario: string, plan: RunPlan, servers?: RealServers): readonly Problem[] {
-  const releases = servers?.simulatedReleases ?? [NEWEST, ...VERSIONS];
+  const releases =
+    servers === undefined
+      ? [NEWEST, ...otherReleasesIn(plan).flatMap((name) => versionNamed(name) ?? [])]
+      : [...new Set([...servers.simulatedReleases, ...servers.runner.releases])];
   const refusals = realRefusals(
     { ...plan, release: releases[0] },
     releases,

@@ -9,41 +9,26 @@ import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
-import type { PromiseResult } from '../../../sim/trace/result.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
-import { knownDefectsOf } from '../../history/responsible-defects.ts';
+import { defectsOfRealServers } from '../../history/responsible-defects.ts';
+import { type Failure, type Sign, SignScopes, UNSETTLED } from './sign-scopes.ts';
 import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
-
-/** The simulator lacks these defects. Every release that runs as real servers has their code. */
-const IN_EVERY_RELEASE = [
-  'ZABSIM-31',
-  'ZABSIM-37',
-  'ZABSIM-39',
-  'ZABSIM-40',
-  'ZABSIM-41',
-  'ZABSIM-42',
-  'ZABSIM-43',
-  'ZOOKEEPER-4689',
-];
 
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 const WRONG_TREE =
   /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
-const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 const HOLE = /cached out of order/;
-
-/** A defect has struck. It explains failures with such a shape at that moment, and later ones if its damage lasts. */
-type Sign = readonly [issue: string, shape: RegExp, damage?: 'lasts'];
-type Found = Readonly<{ sign: Sign; ms: number }>;
 
 /** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
 export class Signs implements TraceSink {
   readonly #plan: RunPlan;
-  readonly #found: Found[] = [];
+  readonly #scopes = new SignScopes();
   readonly #servers = new Map<Party, TracedServer>();
   /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
   readonly #appliedEarly = new Set<number>();
+  /** The times at which a CommitProcessor has applied its last txn once more. */
+  readonly #repeatedMs = new Set<number>();
   readonly #requests = new TracedRequests();
 
   constructor(plan: RunPlan) {
@@ -51,13 +36,18 @@ export class Signs implements TraceSink {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    const server = this.#server(party);
+    const [ms, server] = [toMs(at), this.#server(party)];
+    this.#scopes.follow(ms, party, event);
+    const carrier = event.type === 'delivered' ? event.packet : event;
+    if ('txn' in carrier)
+      for (const sign of signsOfTxn(carrier.txn, this.#plan)) this.#scopes.add(ms, party, sign);
     for (const sign of this.#signsOfAcks(event) ??
       this.#signsOfRefusal(event) ??
       this.#signsOfReply(event, party) ??
       this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
-      this.#found.push({ sign, ms: toMs(at) });
+      this.#scopes.add(ms, party, sign);
+    if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs.add(ms);
     this.#requests.follow(event, server);
     server.follow(event, at);
     if (event.type === 'syncDecision' && cutsProposals(event, server))
@@ -81,7 +71,9 @@ export class Signs implements TraceSink {
       unloggedSessions.some(
         ({ sessionId, zxid }) => sessionId === event.sessionId && replays(recovered, zxid),
       );
-    return [...this.#servers.values()].some(hasLostIt) ? [['ZABSIM-4', /\/false-expiry/, 'lasts']] : [];
+    return [...this.#servers.values()].some(hasLostIt)
+      ? [['ZABSIM-4', /\/false-expiry/, 'forThatSession', event.sessionId]]
+      : [];
   }
 
   #signsOfReply(event: TraceEvent, client: Party): readonly Sign[] | undefined {
@@ -101,17 +93,21 @@ export class Signs implements TraceSink {
     if (event.type !== 'delivered' || !('configVersion' in event.packet)) return undefined;
     const { configVersion = 0 } = event.packet;
     const isRefused =
-      configVersion > (members?.current.version ?? 0) && this.#appliedEarly.delete(configVersion);
-    return isRefused ? [['ZABSIM-14', /\/not-serving\(up/, 'lasts']] : [];
+      configVersion > (members?.current.version ?? 0) && this.#appliedEarly.has(configVersion);
+    return isRefused ? [['ZABSIM-14', /\/not-serving\(up/, 'untilServing', event.from]] : [];
+  }
+
+  /** A server that applies a commit twice has a bug of its own, whatever has damaged its data before. */
+  isOwnBug({ atMs = Infinity }: Failure): boolean {
+    return this.#repeatedMs.has(atMs);
   }
 
   /** The defects of the plan's releases that explain this failure. */
-  defectsOf({ shape = '', atMs = Infinity }: Pick<PromiseResult, 'shape' | 'atMs'>): readonly string[] {
-    const atEnd = [...this.#servers.values()].flatMap((server) => signsAtEnd(server, this.#plan));
-    const issues = [...this.#found, ...atEnd].flatMap(({ sign: [issue, explained, damage], ms }) =>
-      explained.test(shape) && (damage === 'lasts' ? ms <= atMs : ms === atMs) ? [issue] : [],
-    );
-    return [...knownDefectsOf(this.#plan), ...IN_EVERY_RELEASE].filter((issue) => issues.includes(issue));
+  defectsOf(failure: Failure): readonly string[] {
+    if (this.isOwnBug(failure)) return [];
+    const isStuck = [...this.#servers.values()].some((server) => cannotLoad(server, failure, this.#plan));
+    const issues = [...this.#scopes.issuesOf(failure), ...(isStuck ? ['ZOOKEEPER-4306'] : [])];
+    return defectsOfRealServers(this.#plan).filter((issue) => issues.includes(issue));
   }
 }
 
@@ -124,9 +120,9 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'applied':
       return server.isLate(event) ? APPLIED_LATE : [];
     case 'digestMismatch':
-      return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'lasts']] : [];
+      return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'untilSnap']] : [];
     case 'serving':
-      return server.role === 'OBSERVING' && server.isTreeFuzzy ? [['ZABSIM-40', /\/digests-differ/]] : [];
+      return signsOfServing(server, plan);
     case 'learnerDropped':
       return signsOfDrop(event, server);
     case 'truncated':
@@ -134,7 +130,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'recovered':
       return signsOfRecovery(event, server);
     case 'syncDecision':
-      return signsOfSynchronization(event, server);
+      return [...signsOfSynchronization(event, server), ...signsOfFirstSnap(event, server)];
     case 'epochFixed':
       return signsOfQuorum(event.connecting, server);
     case 'epochAcked':
@@ -145,7 +141,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'exited':
       return signsOfError(event.reason, server);
     case 'protocolError':
-      return signsOfError(event.what, server);
+      return [...signsOfError(event.what, server), ...signsOfLateCommit(server)];
     default:
       return [];
   }
@@ -155,31 +151,45 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
 const UNACCEPTED_EPOCH: Sign = [
   'ZABSIM-37',
   /current-above-accepted|step=acceptedEpoch|is less than the current epoch/,
-  'lasts',
+  'untilAcceptedEpoch',
 ];
+
+const CANNOT_LOG: Sign = ['ZABSIM-28', UNSETTLED, 'untilFlush'];
+
+function* signsOfServing({ role, isTreeFuzzy }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
+  if (role === 'OBSERVING' && isTreeFuzzy) yield ['ZABSIM-40', /\/digests-differ/];
+  if (ensemble.snapSizeLimit === 0) yield CANNOT_LOG;
+}
 
 const APPLIED_LATE: readonly Sign[] = [
   ['ZABSIM-31', /\/delivered-uncommitted/],
-  ['ZABSIM-31', WRONG_TREE, 'lasts'],
+  ['ZABSIM-31', WRONG_TREE, 'untilSnap'],
 ];
 
 const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
   txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * juteMaxBuffer;
 
 /** A leader that cannot read the rest of its log clears its tree, and then fails to load it again and again. */
-function signsAtEnd({ deposedAt, closes, logged }: TracedServer, { ensemble }: RunPlan): readonly Found[] {
-  const isStuck =
-    deposedAt !== undefined && closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble));
-  return isStuck ? [{ sign: ['ZOOKEEPER-4306', UNSETTLED, 'lasts'], ms: toMs(deposedAt) }] : [];
+function cannotLoad(
+  { deposedAt, closes, logged }: TracedServer,
+  { shape = '', atMs = Infinity }: Failure,
+  { ensemble }: RunPlan,
+): boolean {
+  if (deposedAt === undefined || toMs(deposedAt) > atMs || !UNSETTLED.test(shape)) return false;
+  return closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble));
+}
+
+/** These txns harm each server that proposes, receives or applies them. */
+function* signsOfTxn(txn: Txn, { ensemble }: RunPlan): Iterable<Sign> {
+  if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:?\)/, 'untilSnap'];
+  if (isTooLong(txn, ensemble)) yield ['ZOOKEEPER-4306', /Unreasonable length/, 'untilSnap'];
 }
 
 function* signsOfProposal(txn: Txn, { outstanding }: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
-  if (limitsRoot(txn.body)) yield ['ZABSIM-12', /Invalid path:?\)/, 'lasts'];
-  if (isTooLong(txn, ensemble)) yield ['ZOOKEEPER-4306', /Unreasonable length/, 'lasts'];
-  if (ensemble.snapSizeLimit === 0) yield ['ZABSIM-28', UNSETTLED, 'lasts'];
+  if (ensemble.snapSizeLimit === 0) yield CANNOT_LOG;
   const changes = changesOf([...outstanding, txn]);
   if (changes.some(setsRoot) && changes.some(changesChildOfRoot))
-    yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'lasts'];
+    yield ['ZABSIM-27', /\/txn-has-wrong-digest/, 'untilNewRole'];
 }
 
 /** The session has come back to the learner that has forwarded this request, after a later one had been proposed. */
@@ -187,7 +197,7 @@ function* signsOfOldRequest({ sessionId, cxid, body }: Txn, leader: TracedServer
   const { move, requests } = leader.session(sessionId);
   const request = requests.get(cxid);
   if (move === undefined || request?.from !== move.to || cxid >= move.lastXid || hasFailed(body)) return;
-  yield [request.move === move ? 'ZABSIM-8' : 'ZABSIM-5', /\/requests-reordered/, 'lasts'];
+  yield [request.move === move ? 'ZABSIM-8' : 'ZABSIM-5', /\/requests-reordered/, 'untilNewRole'];
 }
 
 const cutsProposals = ({ mode, peerLastZxid }: EventOf<'syncDecision'>, leader: TracedServer): boolean =>
@@ -211,9 +221,10 @@ function* signsOfTruncation(zxid: Zxid, server: TracedServer): Iterable<Sign> {
   if (recovered === undefined) return;
   const { snapshotZxid, lastZxid } = recovered;
   const keepsOne = lastZxid > zxid && (recovered.replayed === 1 || replayed.some((one) => one < zxid));
-  if (Math.max(snapshotZxid, snapshotEnds.get(snapshotZxid) ?? NO_TXNS) > zxid)
-    yield ['ZOOKEEPER-4837', WRONG_TREE, 'lasts'];
-  else if (keepsOne && (zxid === installed || isEpochStart(zxid))) yield ['ZABSIM-33', WRONG_TREE, 'lasts'];
+  if (snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'untilSnap'];
+  else if ((snapshotEnds.get(snapshotZxid) ?? NO_TXNS) > zxid) yield ['ZABSIM-7', WRONG_TREE, 'untilSnap'];
+  else if (keepsOne && (zxid === installed || isEpochStart(zxid)))
+    yield ['ZABSIM-33', WRONG_TREE, 'untilSnap'];
 }
 
 /** An ACK has counted for a txn that a TRUNC was to remove, or that was never synced after a failed write. */
@@ -227,7 +238,7 @@ function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
   if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
   return [
     ['ZABSIM-30', /\/too-few-disks/],
-    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'lasts'],
+    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'untilSnap'],
   ];
 }
 
@@ -235,12 +246,12 @@ function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer)
   const { unlogged, cutAtRoll, beforeSync, replaying } = server;
   const isSkipped = (zxid: Zxid): boolean =>
     replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
-  if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'lasts'];
+  if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'untilSnap'];
   // FileTxnIterator.goToNextLog deletes a file without a header, although FileTxnLog goes on writing to it.
   else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
-    yield ['ZABSIM-30', WRONG_TREE, 'lasts'];
-  if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'lasts'];
-  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'lasts'];
+    yield ['ZABSIM-30', WRONG_TREE, 'untilSnap'];
+  if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
+  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
   // FileTxnIterator.init begins at the empty file, so nothing is replayed.
   if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
     yield ['ZABSIM-39', /\/lost-in-recovery/];
@@ -269,9 +280,15 @@ function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedSe
   const isSkipped = (end: Zxid): boolean =>
     sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
   for (const shape of [WRONG_TREE, HOLE]) {
-    if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'lasts'];
-    if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'lasts'];
+    if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'untilSnap', serverParty(sync.learner)];
+    if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'untilSnap', serverParty(sync.learner)];
   }
+}
+
+/** After a SNAP, a leader of 3.4 does not send again the proposals that the learner had logged. */
+function* signsOfFirstSnap(sync: EventOf<'syncDecision'>, { outstanding }: TracedServer): Iterable<Sign> {
+  if (sync.mode === 'SNAP' && outstanding.some(({ zxid }) => zxid === sync.peerLastZxid))
+    yield ['ZABSIM-36', /\/commit-out-of-order/, 'untilNewRole'];
 }
 
 /** TxnLogProposalIterator.next gives an empty proposal for a damaged record, which ends LearnerHandler.syncFollower. */
@@ -282,7 +299,7 @@ function* signsOfDrop({ learner, reason }: EventOf<'learnerDropped'>, leader: Tr
     reason.includes('LearnerHandler') &&
     leader.phase === 'serving'
   )
-    yield ['ZABSIM-43', /\/not-serving\(up/, 'lasts'];
+    yield ['ZABSIM-43', /\/not-serving\(up/, 'untilServing', serverParty(learner)];
 }
 
 /** A leader that knows of proposed members has a quorum of the old ones. */
@@ -291,11 +308,17 @@ function* signsOfQuorum(sids: readonly Sid[], { members }: TracedServer): Iterab
     yield ['ZABSIM-17', /\/leader-without-quorum.*step=(connect|ackEpoch)/];
 }
 
+/** Learner.syncWithLeader has cleared its list of proposals at NEWLEADER, and finds none for a COMMIT. */
+function* signsOfLateCommit({ phase, hasCommitAcrossNewLeader }: TracedServer): Iterable<Sign> {
+  if (phase === 'acked' && hasCommitAcrossNewLeader) yield ['ZOOKEEPER-4394', /NullPointerException/];
+}
+
 /** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
 function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
   const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
-  if (server.hasRootQuota && /Invalid path:? *$/.test(message)) yield ['ZABSIM-12', UNSETTLED, 'lasts'];
-  if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than the last zxid/];
+  if (server.hasRootQuota && /Invalid path:? *$/.test(message))
+    yield ['ZABSIM-12', UNSETTLED, 'untilServing'];
+  if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than (the last )?zxid/];
   if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
   // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.
   if (server.truncatedTo !== undefined && server.truncatedTo < installed && server.logged === installed)

@@ -83,6 +83,10 @@ export class TracedServer {
   /** As a learner: the last TRUNC that was to remove outstanding proposals of its leader. */
   cut: EventOf<'syncDecision'> | undefined;
 
+  /** The proposals that it has got before NEWLEADER, until UPTODATE, and whether one was committed in between. */
+  #beforeNewLeader: readonly Zxid[] = [];
+  hasCommitAcrossNewLeader = false;
+
   session(id: SessionId): Session {
     return getOrAdd(this.#sessions, id, () => ({ lastXid: 0, requests: new Map() }));
   }
@@ -106,6 +110,10 @@ export class TracedServer {
   isLate({ txn: { zxid }, cause }: EventOf<'applied'>): boolean {
     if (cause !== 'commit' || zxid <= (this.endOfRole ?? Infinity) || zxid === this.delivered) return false;
     return zxid <= this.tree && (this.phase !== 'serving' || zxid <= this.fastForwarded);
+  }
+
+  isRepeated({ txn: { zxid }, cause }: EventOf<'applied'>): boolean {
+    return cause === 'commit' && zxid === this.delivered && zxid <= this.tree;
   }
 
   follow(event: TraceEvent, at: Micros): void {
@@ -135,6 +143,10 @@ export class TracedServer {
   }
 
   #onPacket({ from, packet }: EventOf<'delivered'>): void {
+    if (packet.type === 'NEWLEADER') this.#beforeNewLeader = [...this.#received];
+    if (packet.type === 'UPTODATE') this.#beforeNewLeader = [];
+    if (packet.type === 'COMMIT' && this.#beforeNewLeader.includes(packet.zxid))
+      this.hasCommitAcrossNewLeader = true;
     if (packet.type === 'ACKEPOCH') this.awaitingSync.add(from);
     if (packet.type !== 'REQUEST' && packet.type !== 'REVALIDATE') return;
     const session = this.session(packet.sessionId);
@@ -213,6 +225,8 @@ export class TracedServer {
     this.role = to;
     if (this.failed.has('log')) this.#afterFailedLog();
     this.#received = [];
+    this.#beforeNewLeader = [];
+    this.hasCommitAcrossNewLeader = false;
     this.#created = [];
     this.failed.clear();
     this.awaitingSync.clear();

@@ -5,6 +5,12 @@ description: >
   CommitProcessor has taken the first of several writes to /price. (2) zk1 loses its leader. CommitProcessor.shutdown
   does not wait for that thread. (3) ZooKeeperServer.shutdown applies the rest of the log to the tree. (4) The thread
   applies its write. zk1 joins again with the newest zxid, so the leader sends it nothing.
+history:
+  issue: ZABSIM-31
+  title: A server applies an old txn again after its role has ended
+  breaks: committed-logs-agree
+  harm: wrongAnswer
+  reproduced: { releases: [3.8.0] }
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms

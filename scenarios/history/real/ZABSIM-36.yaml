@@ -5,6 +5,11 @@ description: >
   is late. (2) The leader has committed nothing yet, so LearnerHandler.run sends zk1 a SNAP. It leaves `updates` at the
   last zxid of zk1, so Leader.startForwarding does not send that txn again. (3) Leader.processAck commits the next txn,
   and only warns that it is "not first". Release 3.5.0 has rewritten this code.
+history:
+  issue: ZABSIM-36
+  title: A leader skips its first txn
+  breaks: quorum-commits
+  harm: wrongAnswer
 ensemble:
   servers: [zk1, zk2, zk3]
 clients:

@@ -5,6 +5,11 @@ description: >
   a LearnerHandler writes acceptedEpoch. (2) Leader.getEpochToPropose has cleared waitingForNewEpoch before that write,
   so only this handler ends. (3) The leader goes on, and writes currentEpoch. (4) At its next start,
   QuorumPeer.loadDataBase finds that the accepted epoch is less than the current one.
+history:
+  issue: ZABSIM-37
+  title: A leader leads an epoch that it has not accepted
+  breaks: crash-recovery
+  harm: serviceDown
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 200ms

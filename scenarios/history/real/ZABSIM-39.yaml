@@ -4,8 +4,14 @@ description: >
   An empty log file hides synced txns. (1) zk1 rolls its log, which syncs nothing, and begins the next file. (2) It
   loses power. The end of the old file is lost, but the header of the new one has reached the disk. (3) zk1 logs the lost
   txns again, in a file whose name has a lower zxid than the empty one. (4) It starts from a later snapshot.
-  FileTxnIterator.init begins at the last file whose name is below that snapshot, which is the empty one.
+  FileTxnIterator.init begins at the last file whose name is below that snapshot, which is the empty one. Few seeds
+  show it, because a loss of power mostly takes a new log file as a whole. No such seed is known for this build.
 generated: true
+history:
+  issue: ZABSIM-39
+  title: An empty log file hides synced txns
+  breaks: nothing-committed-lost
+  reproduced: { releases: [3.9.4] }
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 1s

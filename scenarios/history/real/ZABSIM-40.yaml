@@ -4,6 +4,12 @@ description: >
   An observer serves a fuzzy tree. (1) zk4 takes a snapshot while it applies txns that it has not yet logged. (2) It
   crashes, and loads that snapshot. (3) It gets these txns in a DIFF. Learner.syncWithLeader starts to serve before it
   hands them to the CommitProcessor, so for a moment the tree has some of their effects, but an older zxid.
+history:
+  issue: ZABSIM-40
+  title: An observer serves a fuzzy tree
+  breaks: committed-logs-agree
+  harm: wrongAnswer
+  reproduced: { releases: [3.9.4] }
 ensemble:
   servers: [zk1, zk2, zk3, { name: zk4, role: observer }]
   tickTime: 500ms

@@ -5,6 +5,11 @@ description: >
   a global one. (2) She moves to the other follower before that is committed, and the leader says that her session is
   valid. (3) LearnerSessionTracker.touchSession does not know it yet, so ZooKeeperServer.submitRequestNow drops her
   request, and keeps the connection open.
+history:
+  issue: ZABSIM-41
+  title: A follower drops a request, and answers later ones
+  breaks: requests-answered
+  harm: wrongAnswer
 ensemble:
   servers: [zk1, zk2, zk3]
   localSessionsEnabled: true

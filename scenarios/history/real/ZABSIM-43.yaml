@@ -5,6 +5,11 @@ description: >
   bit flips in the leader's log. (3) The leader reads its log for a DIFF. TxnLogProposalIterator.next returns an empty
   proposal for the damaged record, so LearnerHandler ends with a NullPointerException. (4) zk1 tries again and again,
   and the leader never sends a SNAP.
+history:
+  issue: ZABSIM-43
+  title: A damaged old record keeps a follower out
+  breaks: servers-equal
+  harm: serviceDown
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 200ms

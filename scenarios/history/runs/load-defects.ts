@@ -2,7 +2,6 @@ import { behaviourOf } from '../../../protocol/release/behaviours.ts';
 import {
   behavioursOf,
   ISSUES,
-  releaseWithIssue,
   settingFor,
   versionIn,
   versionsWith,
@@ -10,10 +9,11 @@ import {
 import { UNSIMULATED_DEFECTS } from '../../../protocol/release/unsimulated-defects.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { toProblem } from '../../io/problem.ts';
+import { curatorRecords, type DefectRecord, recordOf, zooKeeperRecord } from '../catalogue/record.ts';
 import { type KnownDefect, knownDefectOf } from '../known-defect.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { existingRelease } from '../../format/existing-release.ts';
-import { defectNames } from '../../format/library.ts';
+import { defectNames, realDefectNames } from '../../format/library.ts';
 import { loadScenario } from '../../format/loader.ts';
 
 /** Loads known defects, in the order of the table of behaviours, which groups them by the part of ZooKeeper. */
@@ -31,34 +31,36 @@ export function loadKnownDefects(names: readonly string[] = defectNames()): read
     .toSorted((a, b) => ISSUES.indexOf(a.id) - ISSUES.indexOf(b.id));
 }
 
-/** Accepts `ZOOKEEPER-1419` in upper or lower case, and the number alone. */
-function issueNamed(issues: readonly string[], word: string): string | undefined {
-  const wanted = word.toUpperCase();
-  return issues.find((id) => id === wanted) ?? issues.find((id) => numberOf(id) === wanted);
+/** Every defect that a report can name. Those with a simulated scenario are first. */
+export function loadCatalogue(): readonly DefectRecord[] {
+  const shown = [...loadKnownDefects(), ...loadKnownDefects(realDefectNames())].map(recordOf);
+  const issues = new Set([...ISSUES, ...UNSIMULATED_DEFECTS.map(({ issue }) => issue)]);
+  for (const { id } of shown) issues.delete(id);
+  return [...shown, ...[...issues].map((issue) => zooKeeperRecord(issue)), ...curatorRecords()];
 }
 
-const UNSIMULATED = UNSIMULATED_DEFECTS.map(({ issue }) => issue);
-export const unsimulatedNamed = (word: string): string | undefined => issueNamed(UNSIMULATED, word);
+/** Accepts `ZOOKEEPER-1419` and `curator/null-path` in upper or lower case, and also without their prefixes. */
+export function recordNamed(catalogue: readonly DefectRecord[], word: string): DefectRecord | undefined {
+  const isMeant = (name: string): boolean =>
+    [name, name.replace(/^\w+[-/]/, '')].some((form) => form.toUpperCase() === word.toUpperCase());
+  return catalogue.find(({ id, scenario }) => isMeant(id) || isMeant(scenario?.publishedAs ?? id));
+}
 
-/** Throws a UsageError with a suggestion if `word` names no defect that has a scenario. */
-export function findDefect(defects: readonly KnownDefect[], word: string): KnownDefect {
-  const ids = defects.map(({ id }) => id);
-  const issue = issueNamed(ids, word);
-  const found = defects.find(({ id }) => id === issue);
-  if (found !== undefined) return found;
-  const wanted = issueNamed(ISSUES, word) ?? word;
-  const [withoutScenario] = behavioursOf(releaseWithIssue(wanted)).map(behaviourOf);
-  if (withoutScenario !== undefined)
-    throw new UsageError(
-      `${wanted} has no scenario, but \`--release ${wanted}\` simulates it. ${withoutScenario.does}`,
-    );
-  if (unsimulatedNamed(word) !== undefined) throw new UsageError(`Zabsim knows ${word}, but has no scenario`);
-  const nearest = nearestWord(word, ids);
+/** Throws a UsageError with a suggestion if `word` names no defect of ZooKeeper that has a scenario. */
+export function findDefect(catalogue: readonly DefectRecord[], word: string): KnownDefect {
+  const record = recordNamed(catalogue, word);
+  if (record?.scenario !== undefined) return record.scenario;
+  if (record !== undefined) {
+    const why = record.of === 'Curator' ? 'is a defect of Curator, and not of servers' : 'has no scenario';
+    throw new UsageError(`${record.id} ${why}; \`zabsim history ${record.id}\` describes it`);
+  }
+  const nearest = nearestWord(
+    word,
+    catalogue.map(({ id }) => id),
+  );
   const hint = nearest === undefined ? '`zabsim history` lists them all' : `did you mean ${nearest}?`;
   throw new UsageError(`${word} is not one of the known defects; ${hint}`);
 }
-
-const numberOf = (id: string): string => id.slice(id.indexOf('-') + 1);
 
 /** Which known defects a release has. */
 export interface ReleaseDefects {
@@ -70,7 +72,7 @@ export interface ReleaseDefects {
   readonly absent: readonly KnownDefect[];
   /** Behaviours of the release that no scenario shows, with their issues. */
   readonly others: readonly (readonly [issue: string, does: string])[];
-  /** Defects of the release that no simulated server has. */
+  /** Defects of the release that no simulated server has, and that no scenario shows. */
   readonly unsimulated: ReleaseDefects['others'];
 }
 
@@ -91,7 +93,9 @@ export function releaseHas(name: string, issue: string): boolean {
 export function defectsOfRelease(defects: readonly KnownDefect[], name: string): ReleaseDefects {
   const behaviours = behavioursOf(existingRelease(name)).map(behaviourOf);
   const isPresent = ({ id, onlyWith }: KnownDefect): boolean =>
-    behaviours.some((behaviour) => behaviour.issue === id && behaviour.onlyWith === onlyWith);
+    ISSUES.includes(id)
+      ? behaviours.some((behaviour) => behaviour.issue === id && behaviour.onlyWith === onlyWith)
+      : releaseHas(name, id);
   const isPossible = ({ id, onlyWith }: KnownDefect): boolean =>
     onlyWith !== undefined && releaseHas(name, id);
   const missing = defects.filter((defect) => !isPresent(defect));
@@ -102,9 +106,8 @@ export function defectsOfRelease(defects: readonly KnownDefect[], name: string):
     conditional: missing.filter(isPossible),
     absent: missing.filter((defect) => !isPossible(defect)),
     others: behaviours.flatMap(({ issue, does }) => (isShown(issue) ? [] : [[issue, does] as const])),
-    unsimulated: UNSIMULATED_DEFECTS.filter(({ issue }) => releaseHas(name, issue)).map(({ issue, does }) => [
-      issue,
-      does,
-    ]),
+    unsimulated: UNSIMULATED_DEFECTS.filter(({ issue }) => !isShown(issue) && releaseHas(name, issue)).map(
+      ({ issue, does }) => [issue, does],
+    ),
   };
 }

@@ -5,6 +5,7 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { CommittedState } from '../../plan/client-code.ts';
+import type { SwallowedError } from '../../trace/java-evidence.ts';
 import { type Party, processOf } from '../../trace/party.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 
@@ -46,23 +47,31 @@ export interface Process {
   readonly requests: Map<number, Request>;
   readonly statements: Statement[];
   readonly disconnectedAt: Micros[];
+  readonly resumedAt: Micros[];
   uncaught?: Uncaught;
 }
 
 /** The moment of a contradiction. */
 export interface Scene extends CommittedState {
   readonly history: History;
+  /** The errors that have left the code of this process, and that a library or an executor has kept to itself. */
+  swallowedBy(party: Party): readonly SwallowedError[];
 }
 
 export class History {
   readonly #processes = new Map<Party, Process>();
   readonly #txns = new Map<string, Txn>();
 
+  get processes(): readonly Process[] {
+    return [...this.#processes.values()];
+  }
+
   of(party: Party): Process {
     return getOrAdd(this.#processes, processOf(party), () => ({
       requests: new Map(),
       statements: [],
       disconnectedAt: [],
+      resumedAt: [],
     }));
   }
 
@@ -74,6 +83,7 @@ export class History {
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'keeperState' && event.state === 'Disconnected')
       this.of(party).disconnectedAt.push(at);
+    if (event.type === 'resumed') this.of(party).resumedAt.push(at);
     if (event.type === 'started') this.#processes.delete(party);
     if (event.type === 'proposed' && !hasFailed(event.txn.body))
       this.#txns.set(`${event.txn.sessionId} ${event.txn.cxid}`, event.txn);
@@ -88,7 +98,7 @@ export class History {
   }
 
   creatorOf(znode: string): Request | undefined {
-    const requests = [...this.#processes.values()].flatMap((process) => requestsOf(process));
+    const requests = this.processes.flatMap((process) => requestsOf(process));
     return requests.filter(isProtectedCreate).findLast((create) => {
       const change = this.txnOf(create)?.body;
       return change !== undefined && 'path' in change && change.path === znode;

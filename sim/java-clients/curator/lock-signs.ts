@@ -1,10 +1,11 @@
 /** The signs of defects in locks and semaphores. LeaderSelector uses a lock. */
 import { parentPath } from '../../../protocol/database/path.ts';
 import type { Micros } from '../../kernel/time.ts';
+import type { SwallowedError } from '../../trace/java-evidence.ts';
 import type { Party } from '../../trace/party.ts';
 import type { DefectId } from './defects.ts';
 import { around, inOneSession, isBy, isListing, isLost, isProtectedCreate, listed } from './history.ts';
-import { type Request, requestsOf, type Scene } from './history.ts';
+import { isOk, type Process, type Request, requestsOf, type Scene } from './history.ts';
 
 const LOCK = 'LockInternals.internalLockLoop';
 const LEASE = 'InterProcessSemaphoreV2.internalAcquire1Lease';
@@ -27,6 +28,19 @@ const releasesInnerLock = (request: Request | undefined): boolean =>
 export function threwForNullPath(ofThread: readonly Request[], trace: string): boolean {
   const hasSearched = ofThread.some((one) => isBy(one, SEARCH));
   return hasSearched && USES_NULL_PATH.some((pattern) => pattern.test(trace));
+}
+
+/** The task of the thread has ended with that exception, and the thread has asked for nothing since. */
+export function endedWithNullPath(
+  ofThread: readonly Request[],
+  swallowed: readonly SwallowedError[],
+): boolean {
+  const index = ofThread.findLastIndex(isProtectedCreate);
+  const [search, create] = [ofThread[index - 1], ofThread[index]];
+  if (create === undefined || !isLost(create) || !isBy(search, SEARCH)) return false;
+  if (!ofThread.slice(index).every((request) => isBy(request, 'LockInternals', LEASE))) return false;
+  const { error = '', place = '' } = swallowed.at(-1) ?? {};
+  return /NullPointerException$|Path cannot be null/.test(error) && place.endsWith(`(${create.place})`);
 }
 
 /** The defect for which the creator of a znode does not know it. */
@@ -106,6 +120,26 @@ export interface Grant {
   readonly listing: Request;
   readonly create: Request;
   readonly znode: string;
+}
+
+/**
+ * The process has stayed in the section for longer than `allowed` after the last connection of its session, without
+ * a pause. Such a program has two holders with any Curator, so a defect that has struck too does not excuse it.
+ */
+export function ignoresLostSession(process: Process, section: string, allowed: Micros): boolean {
+  const answered = requestsOf(process).filter(isOk);
+  const moves = process.statements.filter(
+    ({ name, event }) => name === section && (event === 'entered' || event === 'left'),
+  );
+  return process.disconnectedAt.some((lostAt) => {
+    if (moves.findLast(({ at }) => at < lostAt)?.event !== 'entered') return false;
+    const until = moves.find(({ at }) => at >= lostAt)?.at ?? answered.at(-1)?.at ?? lostAt;
+    const awakeAt = Math.max(lostAt, ...process.resumedAt.filter((at) => at <= until));
+    const next = answered.find(({ at }) => at > lostAt);
+    const isSessionLost =
+      next !== undefined && !answered.some((old) => old.at <= lostAt && inOneSession(old, next));
+    return isSessionLost && until - awakeAt > allowed;
+  });
 }
 
 /** Both hold one lock, and one of them got it only because the other's znode had ended with an earlier session. */

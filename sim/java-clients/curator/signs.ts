@@ -3,10 +3,17 @@ import { violates } from '../../checkers/rule.ts';
 import { codeFailed, type Deadline, deadlineMissed, sectionOverlap } from '../../checkers/user-code/rules.ts';
 import type { ClientThreads, LibraryDefect } from '../../trace/java-evidence.ts';
 import type { Party } from '../../trace/party.ts';
-import { type DefectId, DEFECTS } from './defects.ts';
+import { type DefectId, libraryDefect } from './defects.ts';
 import { isBy, isListing, type Process, requestsOf, type Scene } from './history.ts';
 import { whyTwoLeaders } from './latch-signs.ts';
-import { keepsTrying, threwForNullPath, whyBlocked, whyShared } from './lock-signs.ts';
+import {
+  endedWithNullPath,
+  ignoresLostSession,
+  keepsTrying,
+  threwForNullPath,
+  whyBlocked,
+  whyShared,
+} from './lock-signs.ts';
 import { countedTwice, leftEarly, whyWrongChildren } from './result-signs.ts';
 
 type Threads = ClientThreads['threads'];
@@ -23,10 +30,12 @@ export function curatorDefect(
   if (violates(violation, deadlineMissed))
     id = whyLate(violation.facts, threadsOf(violation.facts.party), scene);
   if (violates(violation, sectionOverlap)) {
-    const { section, first, second } = violation.facts;
+    const { section, first, second, allowed } = violation.facts;
+    if (scene.history.processes.some((process) => ignoresLostSession(process, section, allowed)))
+      return undefined;
     id = whyShared(section, [first, second], scene) ?? whyTwoLeaders(first, second, scene);
   }
-  return id && { id, ...DEFECTS[id] };
+  return id && libraryDefect(id);
 }
 
 /**
@@ -46,14 +55,16 @@ function whyThrown(process: Process, scene: Scene): DefectId | undefined {
   return last && whyWrongChildren(last, scene);
 }
 
-/** The thread that has to meet the deadline is stuck in a barrier or lock, or polls children that are wrong. */
+/** The thread that is due is stuck in a barrier or lock, has lost its task, or polls wrong children. */
 function whyLate(deadline: Deadline, threads: Threads, scene: Scene): DefectId | undefined {
   // One stuck thread does not explain why no other process has met a deadline for somebody.
   if (deadline.isShared) return undefined;
   const process = scene.history.of(deadline.party);
+  const swallowed = scene.swallowedBy(deadline.party);
   return dueThreads(deadline, process, threads).flatMap(({ name, state, stack }) => {
     if (ignoresTimeout(state, stack)) return 'curator/endless-enter' as const;
     const requests = requestsOf(process, name);
+    if (endedWithNullPath(requests, swallowed)) return 'curator/null-path' as const;
     if (stack.some((frame) => ACQUIRES.test(frame)) || keepsTrying(requests, deadline.since))
       return whyBlocked(requests, scene) ?? [];
     const [before, last] = requests.filter((one) => one.at >= deadline.since && isListing(one)).slice(-2);

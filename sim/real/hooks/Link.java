@@ -84,6 +84,7 @@ final class Link {
 
   static void fail(String what, Throwable cause) {
     cause.printStackTrace();
+    MissingJar.check(cause);
     report("failed: reason", what + " failed: " + cause);
     Runtime.getRuntime().halt(1);
   }

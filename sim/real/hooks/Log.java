@@ -73,6 +73,8 @@ final class Log {
     // The message is always made, because the code of ZooKeeper that it calls may wait for a lock.
     if (file != null) print(entry(logger, level, message, cause));
     if (cause != null) onException.run();
+    // A ZooKeeperThread only warns of the error that ends it.
+    if (logger.endsWith(".ZooKeeperThread")) MissingJar.check(cause);
     // ServiceUtils logs an error of its own just before the process ends.
     if (level.equals("ERROR") && !logger.endsWith(".ServiceUtils")) {
       Link.report("error: message", cause == null ? withoutFolder(message) : describe(cause));
@@ -137,10 +139,13 @@ final class Log {
     return text.replace(System.getProperty("user.dir") + "/", "");
   }
 
-  /** The message of the innermost cause, or its class if it is not an IOException or has no message. */
+  /**
+   * The message of the innermost cause, or its class if it is not an IOException or has no message. A missing class
+   * among the causes ends the round.
+   */
   static String describe(Throwable error) {
     Throwable cause = error;
-    while (cause.getCause() != null) cause = cause.getCause();
+    for (; cause.getCause() != null; cause = cause.getCause()) MissingJar.check(cause);
     boolean isPlain = cause instanceof IOException && cause.getMessage() != null;
     return withoutFolder(isPlain ? cause.getMessage() : cause.toString());
   }

@@ -36,7 +36,12 @@ public final class ServerHooks {
     System.setOut(System.err);
     Link.daemon("commands", Link::readCommands);
     VirtualSocket.install();
-    run(arguments);
+    try {
+      run(arguments);
+    } catch (NoClassDefFoundError e) {
+      MissingJar.check(e);
+      throw e;
+    }
   }
 
   static void run(String[] arguments) throws Throwable {
@@ -90,6 +95,7 @@ public final class ServerHooks {
   static synchronized void reportUncaught(String thread, Throwable error) {
     if (error == lastUncaught) return;
     lastUncaught = error;
+    MissingJar.check(error);
     String text = Log.withoutFolder(error.toString());
     Link.report("uncaught: thread, error, stack", thread, text, Log.framesOf(error.getStackTrace()));
   }

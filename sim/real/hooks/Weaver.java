@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * hooked method keeps its code under another name, and a new method with its old name calls Hooks.call.
  *
  * <p>The arguments are the folder of the compiled hooks, and the jar for them and the woven classes. The first line of
- * the output is the release; a second line says what is missing.
+ * the output is the release, if there is one; a second line says what is missing.
  */
 public final class Weaver {
 
@@ -38,16 +38,22 @@ public final class Weaver {
   public static void main(String[] arguments) throws IOException {
     try {
       System.out.println("release " + Members.RELEASE);
-      Hooks.register();
-    } catch (Members.Misfit e) {
-      System.out.println("misfit " + e.getMessage());
-      return;
-    } catch (NoClassDefFoundError e) {
-      System.out.println("missing " + e.getMessage().replace('/', '.'));
+    } catch (Members.Misfit | NoClassDefFoundError e) {
       return;
     }
-    try (JarOutputStream jar = new JarOutputStream(new BufferedOutputStream(new FileOutputStream(arguments[1])))) {
-      for (File hook : new File(arguments[0], "zabsim").listFiles(File::isFile)) {
+    try {
+      Hooks.register();
+      writeJar(arguments[0], arguments[1]);
+    } catch (Members.Misfit e) {
+      System.out.println("misfit " + e.getMessage());
+    } catch (NoClassDefFoundError e) {
+      System.out.println("missing " + MissingJar.describe(e));
+    }
+  }
+
+  private static void writeJar(String hooks, String woven) throws IOException {
+    try (JarOutputStream jar = new JarOutputStream(new BufferedOutputStream(new FileOutputStream(woven)))) {
+      for (File hook : new File(hooks, "zabsim").listFiles(File::isFile)) {
         jar.putNextEntry(new JarEntry("zabsim/" + hook.getName()));
         Files.copy(hook.toPath(), jar);
       }

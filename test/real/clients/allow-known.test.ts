@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
+import { CURATOR_DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
 import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
-const RECIPES = 'test/real/clients/recipes';
-const SCENARIO = readFileSync(`${RECIPES}/defects/counted-twice.yaml`, 'utf8');
-const { title, workaround } = DEFECTS['curator/counted-twice'];
+const RECIPES = 'scenarios/history/curator';
+const SCENARIO = readFileSync(`${RECIPES}/counted-twice.yaml`, 'utf8');
+const { title, workaround } = CURATOR_DEFECTS['curator/counted-twice'];
 const NAMED = `the known defect curator/counted-twice. ${title} ${workaround}`;
 
 describe('a campaign that meets a known defect of Curator', () => {

@@ -6,11 +6,11 @@ import { assert } from '../../../protocol/assert.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { clientFaults } from '../../../scenarios/fuzz/generator/client-faults.ts';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
-import { CURATOR, sparkJars } from './class-paths.ts';
+import { CURATOR, libraryJars } from './class-paths.ts';
 
 /** Returns the class path. */
 export function compileBilling(folder: string): string {
-  const jars = sparkJars(/^(jackson-(core|databind|annotations)|log4j-(api|core|slf4j2-impl))-2/);
+  const jars = libraryJars(/^(jackson-(core|databind|annotations)|log4j-(api|core|slf4j2-impl))-2/);
   const classPath = `${folder}:${CURATOR['5.9.0']}:${jars}`;
   const javac = join(process.env.JAVA_25_HOME ?? '', 'bin/javac');
   execFileSync(javac, ['-nowarn', '-cp', classPath, '-d', folder, 'test/real/clients/Billing.java']);

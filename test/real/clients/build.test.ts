@@ -35,7 +35,6 @@ const propertiesOf = (...given: Parameters<typeof settingsOf>): readonly string[
 
 beforeAll(async () => {
   const mockito = await jarsOf(MOCKITO);
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   ofTest = newFolder();
   const module = newFolder({
     'module-info.java': `import billing.Tariff;

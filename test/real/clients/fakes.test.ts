@@ -1,7 +1,7 @@
 /** Setups and their shared fakes. Each setup is a method of a class in fakes/. */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
@@ -10,7 +10,6 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { commandInFolder, newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { JAVA_25 } from '../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from './class-paths.ts';
 
 const API = ['Setup', 'Setups', 'Simulation', 'Description'].map(
@@ -22,16 +21,12 @@ const CLASS_PATH = `${classes}:${CURATOR['5.4.0']}:/usr/share/java/h2.jar`;
 
 let host: ClientHost;
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const sources = [SIM_SOURCE, ...API, ...javaFiles(new URL('fakes/', import.meta.url))];
   await compile(['-cp', CLASS_PATH, '-d', classes, ...sources]);
   await runJava(['-ea', '-cp', CLASS_PATH, 'zabsim.Prepare', prepared]);
   host = new ClientHost(await clientClasses(CLASS_PATH, newFolder()), newFolder());
 });
-afterAll(() => {
-  host.close();
-  vi.unstubAllEnvs();
-});
+afterAll(() => host.close());
 
 const answerTo = (setup: string): string => fs.readFileSync(join(prepared, setup, 'answer'), 'utf8');
 

@@ -7,12 +7,13 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { defined } from '../../../protocol/assert.ts';
 import { junitJar } from '../../../scenarios/apps/java-clients/junit-jar.ts';
-import { compile, jdkProgram, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
+import { jdkProgram } from '../../../sim/jvm/find-jdk.ts';
+import { compile, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
-import { CURATOR, JUNIT, sparkJars } from './class-paths.ts';
+import { CURATOR, JUNIT, libraryJars } from './class-paths.ts';
 
 const HERE = 'test/real/clients/jar';
-const JAVA = defined(jdkProgram('java'), 'java');
+const JAVA = defined(jdkProgram('java', 'own'), 'java');
 const [REPOSITORY, CLASSES] = [newFolder(), newFolder()];
 const LAUNCHER = [
   ...['console', 'engine', 'launcher', 'reporting'].map((name) => `junit-platform-${name}`),
@@ -186,7 +187,7 @@ describe('a check', () => {
     ['its scenario', { cwd: newFolder() }, /slots\.yaml/],
     [
       'a library',
-      { classPath: `${WITHOUT_ZOOKEEPER}:${sparkJars(/^zookeeper-/)}` },
+      { classPath: `${WITHOUT_ZOOKEEPER}:${libraryJars(/^zookeeper-/)}` },
       /is missing; add its jar/,
     ],
     ['time for faults', {}, /slots\.yaml lasts/],
@@ -301,6 +302,8 @@ describe('the copies of Sim.java and Zabsim.java that 0.3.0 wrote', () => {
     const copies = ['Sim', 'Zabsim'].map((name) => `test/testdata/version-1/e67cf68d/${name}.java`);
     const classPath = `${cwd}/classes:${CURATOR['5.9.0']}`;
     await compile([
+      '--release',
+      '17',
       '-cp',
       classPath,
       '-d',

@@ -1,30 +1,26 @@
 import fc from 'fast-check';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { JavaLogEntry } from '../../../sim/trace/java-evidence.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { JAVA_25, runJdk } from '../rounds/java-25.ts';
-import { sparkJars } from './class-paths.ts';
+import { runJdk } from '../rounds/java-25.ts';
+import { libraryJars } from './class-paths.ts';
 
 const LIBRARIES = ['slf4j-api', 'jul-to-slf4j', 'log4j-1.2', 'logback-classic', 'logback-core']
   .map((name) => `/usr/share/java/${name}.jar`)
-  .concat(sparkJars(/^log4j-(api|core)-/))
+  .concat(libraryJars(/^log4j-(api|core)-/))
   .join(':');
 
 let host: ClientHost;
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const folder = newFolder();
   runJdk('javac', '-nowarn', '-cp', LIBRARIES, '-d', folder, 'test/real/clients/Logs.java');
   host = new ClientHost(await clientClasses(`${folder}:${LIBRARIES}`, folder), newFolder());
 });
-afterAll(() => {
-  host.close();
-  vi.unstubAllEnvs();
-});
+afterAll(() => host.close());
 
 /** Leaves out the last entry, which is about the end of the process. */
 function logOf(...args: readonly string[]): readonly JavaLogEntry[] {

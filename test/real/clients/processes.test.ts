@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clientsWithLostSession } from '../../../reports/text/result-text.ts';
 import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
@@ -27,7 +27,6 @@ const lineOf = (comment: string): string =>
 
 let host: ClientHost;
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const folder = newFolder();
   const [libraries, jar] = [`${CURATOR['5.9.0']}:${JUNIT}`, join(newFolder(), 'library.jar')];
   const sources = ['Throwing', 'Library'].map((name) => `test/real/clients/${name}.java`);
@@ -37,10 +36,7 @@ beforeAll(async () => {
   rmSync(join(folder, 'Deleted.class'));
   host = new ClientHost(await clientClasses(`${folder}:${jar}:${libraries}`, folder), newFolder());
 });
-afterAll(() => {
-  host.close();
-  vi.unstubAllEnvs();
-});
+afterAll(() => host.close());
 
 /** The clients a and b start when the servers serve. */
 const scenario = (clients: readonly string[], more = ''): string => `ensemble: { servers: [zk1, zk2, zk3] }

@@ -109,8 +109,10 @@ describe.runIf(HAS_SHARED)('the project', () => {
     expect(output).not.toContain('✔ WorkerTest');
   });
 
-  it('debugger fails with the line of its bug', () => {
-    expectEnd(testWithoutTool(copyOf('debugger', 10), 'WorkerTest#oneWorkerAtATime'), 1, /Worker\.java:2\d/);
+  it('debugger fails with the line of its bug, which gets no name of a defect', () => {
+    const ended = testWithoutTool(copyOf('debugger', 10), 'WorkerTest#oneWorkerAtATime');
+    expectEnd(ended, 1, /Worker\.java:2\d/);
+    expect(ended.output).not.toContain('curator/lock-of-old-session');
   });
 
   it("test-property gets its property from Surefire, and none of Surefire's own", async () => {

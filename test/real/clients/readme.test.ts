@@ -1,13 +1,10 @@
 /** The commands of README.md that show a defect of ZooKeeper and one of Curator. */
-import { mkdirSync, symlinkSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { outputOf } from '../../support/manual/console-blocks.ts';
 import { blocksOf } from '../../support/manual/examples.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { JAVA_25 } from '../rounds/java-25.ts';
-import { CURATOR } from './class-paths.ts';
 
 const commandsWith = (word: string): string =>
   defined(
@@ -27,11 +24,9 @@ it('real servers lose an acknowledged write', () => {
 });
 
 it("Curator's mutex has two holders", () => {
-  const clone = newFolder();
-  for (const folder of ['sim', 'test']) symlinkSync(resolve(folder), join(clone, folder));
-  mkdirSync(join(clone, 'lib'));
-  for (const jar of CURATOR['5.9.0'].split(':')) symlinkSync(jar, join(clone, 'lib', basename(jar)));
-  expect(outputOf(commandsWith('RECIPES='), clone)).toMatch(
+  const record = outputOf(commandsWith('curator/lock-of-old-session'), newFolder());
+  const command = defined(/^npx zabsim run .*/m.exec(record)?.[0], 'a command');
+  expect(outputOf(`${command} --bail`, newFolder())).toMatch(
     /two clients into one critical section[^]*curator\/lock-of-old-session/,
   );
 });

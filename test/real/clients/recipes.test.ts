@@ -6,10 +6,11 @@ import type { JavaMain } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
-import { type DefectId, DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
+import { CURATOR_DEFECTS, type DefectId, libraryDefect } from '../../../sim/java-clients/curator/defects.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from '../rounds/command.ts';
 import { JAVA_25 } from '../rounds/java-25.ts';
@@ -34,8 +35,6 @@ afterAll(() => {
   vi.unstubAllEnvs();
 });
 
-const fileOf = (id: DefectId): string => `${RECIPES}/defects/${id.replace('curator/', '')}.yaml`;
-const scenarioOf = (id: DefectId): RunPlan => planOf(readFileSync(fileOf(id), 'utf8'));
 const workers = (more = ''): RunPlan => planOf(readFileSync(`${RECIPES}/workers.yaml`, 'utf8') + more);
 const running = (java: JavaMain, plan: RunPlan): RunPlan => ({
   ...plan,
@@ -135,7 +134,6 @@ describe.each(Object.entries(MISTAKES))('the program %s', (command, mistakes) =>
 });
 
 interface Case {
-  readonly check: string;
   readonly workaround: JavaMain;
   /** A mistake of the program that breaks the same check under the same faults. */
   readonly lookalike: Edit;
@@ -143,13 +141,11 @@ interface Case {
 
 const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
   'curator/null-path': {
-    check: THROWS,
     workaround: program('CarefulLock Mutex'),
     lookalike: ['lock.acquire();', 'try { $& } catch (RuntimeException e) { ((Object) null).toString(); }'],
   },
-  'curator/missed-create': { check: LATE, workaround: program('CarefulLock Mutex'), lookalike: NO_RELEASE },
+  'curator/missed-create': { workaround: program('CarefulLock Mutex'), lookalike: NO_RELEASE },
   'curator/lease-deadlock': {
-    check: LATE,
     workaround: variant('Leases', [
       'lock.acquire();',
       'if (!lock.acquire(10, java.util.concurrent.TimeUnit.SECONDS)) return;',
@@ -157,28 +153,23 @@ const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
     lookalike: NO_RELEASE,
   },
   'curator/leaked-lease': {
-    check: LATE,
     workaround: program('CarefulLock Leases'),
     lookalike: ['System.out.println(e);', 'Thread.currentThread().join();'],
   },
-  'curator/expired-lease': { check: OVERLAP, workaround: program('CarefulLock Leases'), lookalike: WORKS_ON },
+  'curator/expired-lease': { workaround: program('CarefulLock Leases'), lookalike: WORKS_ON },
   'curator/lock-of-old-session': {
-    check: OVERLAP,
     workaround: program('CarefulLock LongWork'),
     lookalike: WORKS_ON,
   },
   'curator/latch-of-old-session': {
-    check: LATE,
     workaround: program('CarefulLatch'),
     lookalike: ['latch.start();', '$& Thread.sleep(20_000); if (!latch.hasLeadership()) latch.close();'],
   },
   'curator/duplicate-node': {
-    check: LATE,
     workaround: variant('Member', [/_SEQUENTIAL,\s*true/g, ', false']),
     lookalike: TWO_NODES,
   },
   'curator/counted-twice': {
-    check: THROWS,
     workaround: variant('Counter', [
       'new ExponentialBackoffRetry(1000, 3)',
       'new org.apache.curator.retry.RetryNTimes(0, 0)',
@@ -189,7 +180,6 @@ const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
     ],
   },
   'curator/early-leave': {
-    check: THROWS,
     workaround: variant('DoubleBarrier', [
       '!leave(barrier)',
       '$& || !client.getChildren().forPath(round + "/barrier").isEmpty()',
@@ -197,7 +187,6 @@ const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
     lookalike: NO_LEAVE,
   },
   'curator/endless-enter': {
-    check: LATE,
     workaround: variant('DoubleBarrier', [
       ENTER,
       `false;
@@ -214,15 +203,16 @@ const OTHER_NAMES: readonly Edit[] = [
 ];
 
 describe.each(Object.keys(CASES) as (keyof typeof CASES)[])('the defect %s', (id) => {
-  const { check, workaround, lookalike } = CASES[id];
-  const plan = scenarioOf(id);
+  const { workaround, lookalike } = CASES[id];
+  const check = CURATOR_DEFECTS[id].promise;
+  const plan = libraryPlan(id);
   const { main } = defined(plan.clients[0]?.java, 'a program');
   const [renamed, wrong] = [variant(main, ...OTHER_NAMES), variant(main, lookalike)];
   let shown: ReturnType<typeof firstFailure>;
   beforeAll(() => void (shown = firstFailure(plan, check)));
 
   it('is named in its scenario', () => {
-    expect(shown.libraryDefect).toEqual({ id, ...DEFECTS[id] });
+    expect(shown.libraryDefect).toEqual(libraryDefect(id));
     expect(shown.shape).toContain(id);
   });
 
@@ -270,7 +260,7 @@ describe('a forgotten znode of a lock', () => {
     ],
     ['uses a LeaderSelector', 'curator/missed-create', program('Selector')],
   ] as const)('is named in a program that %s', (_, id, java) => {
-    const plan = running(java, scenarioOf(id));
+    const plan = running(java, libraryPlan(id));
     expect(
       SEEDS.some((seed) =>
         promisesOf(plan, seed).some(({ name, libraryDefect }) => name === LATE && libraryDefect?.id === id),
@@ -283,10 +273,33 @@ describe('a forgotten znode of a lock', () => {
     'zabsim.Sim.within(java.time.Duration.ofSeconds(35), "own bug"); $&',
   ]);
   it('does not excuse an older deadline of the thread that it blocks', () => {
-    const plan = scenarioOf('curator/missed-create');
+    const plan = libraryPlan('curator/missed-create');
     const late = promisesOf(running(forgetful, plan), firstFailure(plan, LATE).seed).find(isBroken);
     expect(late?.evidence?.join()).toContain('own bug');
     expect(late?.libraryDefect).toBeUndefined();
+  });
+});
+
+describe('an exception for the null path that an executor swallows', () => {
+  const inTask: Edit = [
+    /while \(true\) holder.takeTurn.*/g,
+    'java.util.concurrent.Executors.newSingleThreadExecutor().submit(() -> { $& });',
+  ];
+  // The second create never arrives either, so no znode is left.
+  const lost = (count: number): string =>
+    `{ when: { event: invoked, on: bob, with: { operation: create }, count: ${count} }, disconnect: [bob, all] }`;
+  const text = readFileSync('scenarios/history/curator/null-path.yaml', 'utf8');
+  const plan = planOf(text.replace(/timeline:[^]*(?=duration)/, `timeline: [${lost(1)}, ${lost(2)}]\n`));
+  const ownError: Edit = [
+    'lock.acquire();',
+    'try { $& } catch (RuntimeException e) {\n((Object) null).toString(); }',
+  ];
+
+  it.each([
+    ['explains the deadline that its task then misses', variant('Mutex', inTask), 'curator/null-path'],
+    ['does not excuse an exception of the program', variant('Mutex', inTask, ownError), undefined],
+  ])('%s', (_, java, id) => {
+    expect(firstFailure(running(java, plan), LATE).libraryDefect?.id).toBe(id);
   });
 });
 
@@ -319,20 +332,22 @@ describe('the bugs of Curator 5.4.0', () => {
   ]);
 
   it.each([
-    ['CURATOR-696', 'CURATOR-696', program('Latch'), 'timeline: [{ at: 6s, crash: all, restartAfter: 4s }]'],
-    ['CURATOR-621', undefined, downgrades, ''],
-  ])('get their own name or none: %s', (_, name, java, faults) => {
-    expect(firstFailure(running(java, workers(faults)), OVERLAP, old).libraryDefect?.id).toBe(name);
+    ['CURATOR-696', 'CURATOR-696', libraryPlan('CURATOR-696')],
+    ['CURATOR-621', undefined, running(downgrades, workers())],
+  ])('get their own name or none: %s', (_, name, plan) => {
+    expect(firstFailure(plan, OVERLAP, old).libraryDefect?.id).toBe(name);
   });
 });
 
 describe('the report of a run', () => {
   it('has the title of the defect, and the way around it', async () => {
     const id = 'curator/counted-twice';
-    const { seed } = firstFailure(scenarioOf(id), THROWS);
-    const words = `run ${fileOf(id)} --class-path ${classes}:${CURATOR['5.9.0']} --seed ${seed}`;
+    const { seed } = firstFailure(libraryPlan(id), THROWS);
+    const words = `run ${id} --class-path ${classes}:${CURATOR['5.9.0']} --seed ${seed}`;
     const { status, stdout } = await zabsimIn({ folder: '.', javaHome: JAVA_25 }, words);
     expect(status).toBe(1);
-    expect(stdout.replace(/\s+/g, ' ')).toContain(`${id}. ${DEFECTS[id].title} ${DEFECTS[id].workaround}`);
+    expect(stdout.replace(/\s+/g, ' ')).toContain(
+      `${id}. ${CURATOR_DEFECTS[id].title} ${CURATOR_DEFECTS[id].workaround}`,
+    );
   });
 });

@@ -1,7 +1,7 @@
 /** What a Java process has for itself: settings, defaults of the JDK, files and classes. */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { compile, javaFiles, runJava } from '../../../sim/jvm/jdk.ts';
@@ -9,7 +9,6 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { JAVA_25 } from '../rounds/java-25.ts';
 
 const SOURCES = new URL('state/', import.meta.url);
 const methodsOf = (type: string): string[] =>
@@ -18,7 +17,6 @@ const methodsOf = (type: string): string[] =>
 let classes: string;
 let host: ClientHost;
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   classes = newFolder();
   const services = join(classes, 'META-INF/services');
   fs.mkdirSync(services, { recursive: true });
@@ -26,10 +24,7 @@ beforeAll(async () => {
   await compile(['-d', classes, ...javaFiles(SOURCES)]);
   host = new ClientHost(await clientClasses(classes, newFolder()), newFolder());
 });
-afterAll(() => {
-  host.close();
-  vi.unstubAllEnvs();
-});
+afterAll(() => host.close());
 
 /** The fault strikes at 3 s. */
 function run(args: string, keys = 'count: 2', fault?: string): RunResult {

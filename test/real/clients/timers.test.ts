@@ -1,11 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { JavaRun, JavaRunInit } from '../../../sim/plan/java-clients.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { JAVA_25 } from '../rounds/java-25.ts';
 
 /** In its runs, something else always seems to happen at once. So each timer gets a turn of its own. */
 class BusyHost extends ClientHost {
@@ -17,14 +16,12 @@ class BusyHost extends ClientHost {
 let host: ClientHost;
 let busy: ClientHost;
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const classes = await clientClasses('test/real/clients/Metronome.java', newFolder());
   [host, busy] = [new ClientHost(classes, newFolder()), new BusyHost(classes, newFolder())];
 });
 afterAll(() => {
   host.close();
   busy.close();
-  vi.unstubAllEnvs();
 });
 
 describe('timers that touch nothing outside of their process', () => {

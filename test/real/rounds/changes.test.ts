@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { changesBetween } from '../../../sim/jvm/changes.ts';
@@ -7,7 +7,7 @@ import { prepareJdk, prepareProgram } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
 import { changeCoverage, type ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
-import { JAVA_25, runJdk } from './java-25.ts';
+import { runJdk } from './java-25.ts';
 
 /** Each `|` begins a line of a method, and `!` marks those that count as changed. */
 const CASES = [
@@ -38,7 +38,6 @@ const sourceOf = (side: 1 | 2): readonly string[] => [
 describe('the changed lines of a build', () => {
   let [lines, answer] = [[] as readonly ChangedLine[], ''];
   beforeAll(async () => {
-    vi.stubEnv('JAVA_HOME', JAVA_25);
     const jdk = await prepareJdk(new Cache(newFolder()));
     assert(typeof jdk === 'object', 'the JDK cannot be sealed');
     const programOf = (side: 1 | 2) => {

@@ -9,6 +9,7 @@ export const MAIN = resolve('dist/reports/cli/main.js');
 
 interface Options {
   readonly folder: string;
+  /** The command gets no other JDK, whichever this machine has. */
   readonly javaHome?: string;
   /** It can interrupt the command. */
   readonly onStderr?: (child: ChildProcess, text: string) => void;
@@ -17,8 +18,15 @@ interface Options {
 /** Also checks that the command leaves no temporary file. */
 export async function zabsimIn({ folder, javaHome, onStderr }: Options, words: string): Promise<Ended> {
   const temporary = newFolder();
-  const { PATH, XDG_CACHE_HOME } = process.env;
-  const env = { PATH, XDG_CACHE_HOME, TMPDIR: temporary, JAVA_HOME: javaHome };
+  const { PATH, MAVEN_OPTS, XDG_CACHE_HOME } = process.env;
+  const env = {
+    PATH,
+    MAVEN_OPTS,
+    XDG_CACHE_HOME,
+    TMPDIR: temporary,
+    JAVA_HOME: javaHome,
+    JAVA_25_HOME: javaHome,
+  };
   const child = spawn(process.execPath, [MAIN, ...words.split(' ')], { cwd: folder, env });
   let [stdout, stderr] = ['', ''];
   child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));

@@ -35,7 +35,7 @@ describe('on real servers in real time', () => {
     );
     expect(stdout).toMatch(/^Real servers, ZooKeeper 3.8.0: .* in 1 of 1\s+round/s);
     expect(stdout).not.toContain('--seed');
-    expect(stderr).toMatch(/^note: rounds take real time .* With Java 25/m);
+    expect(stderr).toMatch(/^note: rounds take real time .* With a JDK 25/m);
     expect(stderr).toContain('round 1 of 1 on ZooKeeper 3.8.0');
     const json = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')) as {
       fingerprint: string;

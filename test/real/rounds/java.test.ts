@@ -2,14 +2,14 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../support/reports/real-command-line.ts';
-import { CURATOR, jarsOf, MOCKITO, SIM_SOURCE, sparkJars } from '../clients/class-paths.ts';
+import { CURATOR, jarsOf, MOCKITO, SIM_SOURCE, libraryJars } from '../clients/class-paths.ts';
 import { DEBIANS_JAR, runJdk } from './java-25.ts';
 
 /**
  * The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. So are the
  * copies of released classes, which must not change.
  */
-const SOURCES = ['sim', 'test'].flatMap((folder) =>
+const SOURCES = ['sim', 'test', 'scenarios/history/curator'].flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.java') && !name.startsWith('testdata/version-1/'))
     .map((name) => join(folder, name)),
@@ -17,7 +17,7 @@ const SOURCES = ['sim', 'test'].flatMap((folder) =>
 const SCHEDULER = 'sim/jvm/scheduler';
 /** These are programs as users write them. */
 const isClient = (file: string): boolean =>
-  /^(test\/(real\/clients|conformance\/programs)|sim\/java-clients\/project)\//.test(file);
+  /^(test\/(real\/clients|conformance\/programs)|sim\/java-clients\/project|scenarios)\//.test(file);
 
 // The manifest of Debian's jar names a jar that its package does not install, which `path` would warn about.
 const compile = (...words: readonly string[]): string =>
@@ -39,7 +39,7 @@ it('our Java compiles without a warning', () => {
 it('the Java clients compile without a warning', async () => {
   const jars = [
     CURATOR['5.9.0'],
-    sparkJars(/^(jackson|log4j|metrics-core)-/),
+    libraryJars(/^(jackson|log4j|metrics-core)-/),
     await jarsOf(MOCKITO),
     ...['junit-jupiter-api', 'junit-jupiter-params', 'logback-classic', 'logback-core', 'jul-to-slf4j'].map(
       (name) => `/usr/share/java/${name}.jar`,

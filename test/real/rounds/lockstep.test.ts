@@ -1,9 +1,10 @@
 /** Debian's ZooKeeper 3.8.0 in virtual time. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { brokenInOrder } from '../../../scenarios/apps/real/suspects.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
+import { defectNames } from '../../../scenarios/format/library.ts';
+import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -11,7 +12,7 @@ import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { readResults } from '../../tools/real-defects/table.ts';
+import { measure, obstacleOn } from '../../tools/real-defects/measure.ts';
 import { planted } from './java-25.ts';
 import { shareHost, withHost } from './shared-host.ts';
 
@@ -21,12 +22,7 @@ const scenario = (rest: string, ensemble = THREE): RunPlan =>
   planOf(`name: test\ndescription: A test.\ngenerated: true\nensemble: { ${ensemble} }\n${rest}`);
 const CRASH = scenario(`${WRITER}\ntimeline: [{ at: 2s, crash: leader, restartAfter: 2s }]\nduration: 3s`);
 
-const ZABSIM_31 = {
-  plan: planOf(readFileSync('scenarios/history/real/ZABSIM-31.yaml', 'utf8')),
-  seed:
-    /ZABSIM-31\.yaml --real --seed (\d+)/.exec(readFileSync('scenarios/history/README.md', 'utf8'))?.[1] ??
-    '',
-};
+const ZABSIM_31 = { plan: libraryPlan('ZABSIM-31'), seed: '22' };
 
 const brokenIn = ({ promises }: RunResult): readonly string[] =>
   promises.filter(isBroken).map(({ name }) => name);
@@ -262,25 +258,25 @@ duration: 5s`,
     expect(runOn(host, plan)).toMatchObject({ verdict: 'kept', faults: [{ struck: ['zk3'] }, {}] });
   });
 
-  const stored = Object.entries(readResults()).flatMap(([id, result]) =>
-    'having' in result && result.having.release === '3.8.0' && result.having.seed !== undefined
-      ? [[id, result.having.seed] as const]
-      : [],
-  );
-
-  it('show ZABSIM-31, which the simulator lacks, with the seed that its README names', () => {
+  it('show ZABSIM-31, which the simulator lacks', () => {
     expect(brokenIn(runOn(host, ZABSIM_31.plan, ZABSIM_31.seed))).toContain('servers-equal');
   });
 
   it('show ZABSIM-37, which the simulator lacks', () => {
-    const plan = planOf(readFileSync('scenarios/history/real/ZABSIM-37.yaml', 'utf8'));
+    const plan = libraryPlan('ZABSIM-37');
     expect(brokenIn(runOn(host, plan))).toEqual(['one-leader-per-epoch', 'crash-recovery']);
   });
 
-  // After a change of the scheduler or the hooks, `npm run tool -- real-defects` finds new seeds.
-  it.each(stored)('show %s with its stored seed %s', (id, seed) => {
-    const plan = libraryPlan(id);
-    expect(brokenIn(runOn(host, plan, seed))).toContain(plan.history?.breaks);
+  // Debian has repaired ZOOKEEPER-4799 in its 3.8.0. In the scenario of ZABSIM-30, ZOOKEEPER-2332 strikes first.
+  const listed = loadCatalogue()
+    .filter(({ id, versions }) => defectNames().includes(id) && versions.includes('3.8.0'))
+    .filter(
+      (record) =>
+        !['ZOOKEEPER-4799', 'ZABSIM-30'].includes(record.id) && obstacleOn(record, '3.8.0') === undefined,
+    );
+
+  it.each(listed)('show $id, as the catalogue says', (record) => {
+    expect(measure(record, { host, release: '3.8.0' }, { first: 6301, last: 6320 }).result).toBe('shown');
   });
 });
 

@@ -1,8 +1,6 @@
-/** The released jars of ZooKeeper 3.9.4, which `.ci/run` installs with Spark. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+/** The released jars of ZooKeeper 3.9.4, which come through Maven. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { defined } from '../../../protocol/assert.ts';
 import { drawForLockstep } from '../../../scenarios/apps/real/draw.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
@@ -14,16 +12,8 @@ import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
 import { shareHost } from './shared-host.ts';
 
-const SPARK_JARS = defined(process.env.SPARK_JARS, 'SPARK_JARS, the folder with the jars of pyspark 4.1.2');
-const OF_ZOOKEEPER =
-  /^(zookeeper|commons-io|metrics-core|slf4j-api|snappy-java|netty-(buffer|codec|common|handler|resolver|transport))-/;
-const CLASS_PATH = readdirSync(SPARK_JARS)
-  .filter((name) => OF_ZOOKEEPER.test(name))
-  .map((name) => join(SPARK_JARS, name))
-  .join(delimiter);
-
 let host: LockstepHost;
-shareHost([CLASS_PATH], (opened) => (host = opened));
+shareHost(['3.9.4'], (opened) => (host = opened));
 
 const CRASH = `name: crash
 description: The leader crashes between two writes.
@@ -36,7 +26,7 @@ duration: 12s
 
 it('3.9.4 elects another leader after a crash, and keeps every promise', async () => {
   const where = { folder: newFolder({ 'crash.yaml': CRASH }), javaHome: JAVA_25 };
-  const { stdout, stderr } = await zabsimIn(where, `run crash.yaml --real --zookeeper ${CLASS_PATH} --json`);
+  const { stdout, stderr } = await zabsimIn(where, 'run crash.yaml --real --zookeeper 3.9.4 --json');
   expect(stderr).not.toContain('real time');
   expect(JSON.parse(stdout)).toMatchObject({
     verdict: 'kept',

@@ -1,15 +1,13 @@
-import { beforeAll, vi } from 'vitest';
+import { beforeAll } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
-import { JAVA_25 } from './java-25.ts';
 
 /** Opens these releases in lockstep for `work`. Without any, Zabsim finds Debian's. */
 export function withHost<Result>(
   zookeeper: readonly string[],
   work: (host: LockstepHost) => Result | Promise<Result>,
 ): Promise<Result | undefined> {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   return withRealServers({ zookeeper }, new AbortController().signal, async (servers) => {
     assert(isInLockstep(servers), servers.noLockstep ?? 'no lockstep');
     return work(servers.runner);

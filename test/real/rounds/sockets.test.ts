@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { compileFor, prepareJdk, prepareProgram } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
@@ -9,7 +9,7 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { DEBIANS_JAR, JAVA_25, runJdk } from './java-25.ts';
+import { DEBIANS_JAR, runJdk } from './java-25.ts';
 import { withHost } from './shared-host.ts';
 
 describe('the sockets of a real server in real time', () => {
@@ -46,7 +46,6 @@ describe('the sockets of a real server in real time', () => {
 describe('the sockets of a real server in lockstep', () => {
   const lines: string[] = [];
   beforeAll(async () => {
-    vi.stubEnv('JAVA_HOME', JAVA_25);
     const jdk = await prepareJdk(new Cache(newFolder()));
     if (typeof jdk === 'string') throw new Error(jdk);
     const cases = ['test/real/rounds/WireCases.java', 'test/sim/jvm/programs/Sealed.java'];

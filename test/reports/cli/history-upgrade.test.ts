@@ -18,7 +18,7 @@ describe('zabsim history --release OLD --to NEW', () => {
     expect(stdout.split('\n\n')[0]?.replaceAll('\n', ' ')).toContain(
       `from 3.5.9 to 3.5.10 repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`,
     );
-    expect(stdout).toMatch(/It repairs:[^]*-3642[^]*It brings:[^]*-4646[^]*Both have:[^]*-4643/);
+    expect(stdout).toMatch(/It repairs:[^]*-3642[^]*It brings:[^]*-4685[^]*Both have:[^]*-4643/);
   });
 
   it.each([
@@ -32,8 +32,23 @@ describe('zabsim history --release OLD --to NEW', () => {
     expect((await compare(to, from)).brings).toContain(issue);
   });
 
+  it('does not bring a loss that the old release had in another way, in either direction', async () => {
+    const { stdout } = await zabsim('history --release 3.5.9 --to 3.5.10');
+    expect(stdout).toMatch(
+      /-3911 .*\(3.5.10 has this harm through [^]*Both have:[^]*-4646 .*\(3.5.9 has this harm through ZOOKEEPER-3911/,
+    );
+    expect((await compare('3.5.9', '3.5.10')).brings).toEqual(['ZOOKEEPER-4394', 'ZOOKEEPER-4685']);
+    expect((await compare('3.5.10', '3.5.9')).both).toContain('ZOOKEEPER-3911');
+    expect((await compare('3.4.9', '3.5.10')).brings).toContain('ZOOKEEPER-4646');
+  });
+
+  it('names both harms of a defect whose harm changes', async () => {
+    const { stdout } = await zabsim('history --release 3.9.3 --to 3.9.4');
+    expect(stdout).toMatch(/^ZABSIM-3 .* service down, before: a wrong answer$/m);
+  });
+
   it('finds no difference between a release and itself', async () => {
-    expect(await compare('3.8', '3.8.6')).toMatchObject({ repairs: [], brings: [] });
+    expect(await compare('3.8', '3.8.7')).toMatchObject({ repairs: [], brings: [] });
   });
 
   it('does not call a defect repaired that only the upgrade shows', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { AssertionFailure } from '../../../protocol/assert.ts';
 import { ISSUES } from '../../../protocol/release/release.ts';
-import { defectNames } from '../../../scenarios/format/library.ts';
+import { defectNames, realDefectNames } from '../../../scenarios/format/library.ts';
 import { loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
 import {
@@ -22,9 +22,9 @@ describe('zabsim history', () => {
   it('prints a table of issues, titles, harms, versions and promises', async () => {
     const run = await zabsim('history');
     expect(run.status).toBe(0);
-    expect(run.stdout).toMatch(/^issue +what went wrong +harm +versions +broken promise\n/);
+    expect(run.stdout).toMatch(/^issue +what went wrong +harm +versions +broken promise +evidence\n/);
     expect(run.stdout).toMatch(
-      /^ZOOKEEPER-1419 +Two votes that each beat the other +service down +3\.4\.0–3\.4\.3 +liveness$/m,
+      /^ZOOKEEPER-1419 +Two votes that each beat the other +service down +3\.4\.0–3\.4\.3 +liveness +read$/m,
     );
   });
 
@@ -55,9 +55,27 @@ describe('zabsim history --release', () => {
   it('lists the known defects that the release has, and names the others', async () => {
     const run = await zabsim('history --release 3.5.3');
     expect(run.status).toBe(0);
-    expect(run.stdout).toContain(`Of ${defectNames().length} known defects, 3.5.3 has `);
+    expect(run.stdout).toContain(
+      `Of ${defectNames().length + realDefectNames().length} known defects, 3.5.3 has `,
+    );
     expect(run.stdout).toMatch(/^ZABSIM-3 /m);
     expect(run.stdout).toMatch(/It does not have [^]*ZOOKEEPER-1419/);
+  });
+
+  it('has the harm and the evidence of that release', async () => {
+    expect((await zabsim('history --release 3.9.4')).stdout).toMatch(
+      /^ZABSIM-3 .* service down .* crash-recovery/m,
+    );
+    expect((await zabsim('history --release 3.9.1')).stdout).toMatch(/^ZOOKEEPER-4643 .* shown$/m);
+    expect((await zabsim('history --release 3.8.2')).stdout).toMatch(/^ZOOKEEPER-4643 .* read$/m);
+  });
+
+  it('adds the defects without a simulated scenario to the JSON with --all', async () => {
+    const others = ['ZABSIM-36', 'ZABSIM-42', 'ZOOKEEPER-4689', 'curator/null-path'];
+    const listed = async (flags: string) =>
+      idsIn((await zabsim(`history --json ${flags}`)).stdout).filter((id) => others.includes(id));
+    expect(await listed('--all')).toEqual(others);
+    expect(await listed('--all --release 3.9.4')).toEqual(['ZABSIM-42', 'ZOOKEEPER-4689']);
   });
 
   it('finds none in the default release', async () => {
@@ -95,6 +113,7 @@ describe('zabsim history ISSUE', () => {
     ['14199', '`zabsim history` lists them all'],
     ['ZOOKEEPER-4647', '`zabsim history` lists them all'],
     ['zookeper-1277', 'did you mean ZOOKEEPER-1277?'],
+    ['curator/nul-path', 'did you mean curator/null-path?'],
     ['paxos', '`zabsim history` lists them all'],
   ])('refuses %s, and corrects the spelling but never the number', async (word, says) => {
     expect(await zabsim(`history ${word}`)).toMatchObject({
@@ -106,11 +125,26 @@ describe('zabsim history ISSUE', () => {
 
   it('says what a defect without a scenario does, and how to simulate it', async () => {
     const run = await zabsim('history zabsim-23');
-    expect(run).toMatchObject({ status: 2, stdout: '' });
-    expect(run.stderr).toBe(
-      'error: ZABSIM-23 has no scenario, but `--release ZABSIM-23` simulates it. ' +
-        'If a server begins to serve twice in the same millisecond, two sessions get the same id.\n',
-    );
+    expect(run).toMatchObject({ status: 0, stderr: '' });
+    expect(run.stdout).toMatch(/begins to serve twice[^]*`--release ZABSIM-23` simulates it/);
+  });
+
+  it.each([
+    ['ZABSIM-42', /^ZABSIM-42: .*Shown on real servers of .* Sign .* Way around .* --real --zookeeper 3/],
+    [
+      'curator/null-path',
+      /Shown with Curator 5.9.0.* Sign .* Way around .* run curator\/null-path .*Mutex.java/,
+    ],
+    ['Null-Path', /^curator\/null-path /],
+    ['696', /^CURATOR-696 .*5.4.0. The other releases were read from the source/],
+    ['4689', /Its releases were read from the source. Sign /],
+    ['ZABSIM-1', /In its scenario: data lost. In the run on real 3.4.14: no harm to clients/],
+    ['4882', /^ZABSIM-4: /],
+    ['ZABSIM-3', /a wrong answer \(up to 3.9.3\), service down \(3.9.4 and newer\)/],
+    ['ZABSIM-36 --release 3.9', /^No known defect of 3.9/],
+  ])('prints the record of %s', async (words, text) => {
+    const { status, stdout } = await zabsim(`history ${words}`);
+    expect([status, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringMatching(text)]);
   });
 
   it('takes the seed from --seed or from ZABSIM_SEED', async () => {
@@ -220,6 +254,9 @@ describe('zabsim history --check', () => {
 describe('the options of zabsim history', () => {
   it.each([
     ['history --seeds 1..3', '--seeds can only be used with --check'],
+    ['history --all', '--all needs --json'],
+    ['history ZABSIM-42 --check', 'needs an issue that has a simulated scenario'],
+    ['history curator/null-path --real', 'is a defect of Curator'],
     ['history --seed 3', '--seed can only be used with an issue or with --check'],
     ['history 1419 --release 3.4.3', '--release selects from all known defects'],
     ['history --check --seed 1 --seeds 1..2', 'cannot be used with'],

@@ -41,7 +41,7 @@ describe('zabsim run --release', () => {
 
   it.each([
     ['3.4.99', 'did you mean 3.4.14?'],
-    ['3.9.99-1', 'did you mean 3.9.5?'],
+    ['3.7.99-1', 'did you mean 3.7.2?'],
     ['ZOKEEPR-1419', 'did you mean ZOOKEEPER-1419?'],
     ['3.4.13,', 'not ``'],
   ])('refuses %j before anything runs, and suggests the nearest release', async (release, says) => {
@@ -60,7 +60,7 @@ describe('zabsim run --release', () => {
 
   it('is printed with the version that it was taken for, if that is not the same text', async () => {
     const run = await zabsim('run quiet.yaml --seed 1 --release 3.8');
-    expect(run.stdout).toMatch(/ · release 3\.8 \(3\.8\.6\)$/m);
+    expect(run.stdout).toMatch(/ · release 3\.8 \(3\.8\.7\)$/m);
     expect(lastLine(run.stdout)).toContain('--release 3.8 ');
   });
 
@@ -101,5 +101,36 @@ describe('a run with an older release', () => {
     const plan = libraryPlan('watches');
     const [today, byName] = [plan, { ...plan, release: 'default' }].map((each) => runSimulation(each, '1'));
     expect(byName?.fingerprint).toBe(today?.fingerprint);
+  });
+});
+
+describe('a release that is newer than Zabsim knows', () => {
+  const SAYS = 'Zabsim does not know 3.8.20 yet, and takes it for 3.8.7';
+
+  it('is named in the report, beside the one that ran', async () => {
+    const { status, stdout } = await zabsim('run quiet.yaml --seed 1 --release 3.8.20');
+    expect(status).toBe(0);
+    expect(stdout.replaceAll('\n', ' ')).toContain(SAYS);
+  });
+
+  it.each([
+    ['run mine.yaml --seeds 1..2 --release 3.8.20', QUIET],
+    ['history --release 3.8.4 --to 3.8.20 --json', ''],
+    ['check mine.yaml', `${QUIET}release: 3.8.20`],
+    [
+      'check mine.yaml',
+      '{ ensemble: { servers: 3 }, duration: 5s, timeline: [{ at: 2s, restart: zk1, release: 3.8.20 }] }',
+    ],
+    ['check mine.yaml', 'services:\n  zk:\n    image: zookeeper:3.8.20\n'],
+  ])('gets a note, unlike a known one: %s, case %#', async (words, text) => {
+    const outputWith = async (release: string): Promise<string> => {
+      const run = await zabsim(words.replace('3.8.20', release), {
+        disk: { 'mine.yaml': text.replace('3.8.20', release) },
+      });
+      expect(run.status).toBe(0);
+      return run.stdout + run.stderr;
+    };
+    expect(await outputWith('3.8.20')).toContain(SAYS);
+    expect(await outputWith('3.9.6')).not.toMatch(/does not (know|tell)/);
   });
 });

@@ -15,7 +15,9 @@ import {
   roundsOf,
   synchronization,
   UNKNOWN,
+  withOutage,
 } from '../../support/scenarios/observations.ts';
+import { lastLine } from '../../support/reports/small-scenarios.ts';
 import { fuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
 import type { RealReport } from '../../../scenarios/apps/real/judge.ts';
@@ -86,9 +88,10 @@ describe('the report about rounds on real servers', () => {
         ≠ synchronization of zk1 with zk3 in epoch 2: SNAP on real servers, but DIFF in the simulator
         The runs part at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed 1
         zk1 got a DIFF from zk3 in epoch 2 (4.100 s).
-      ✘ Real servers and the simulator differ in promises or expectations, in 1 of 2 rounds.
+      ≠ Real servers and the simulator differ in promises or expectations, in 1 of 2 rounds.
       The logs, data, trace and page of round 2 are in .zabsim/real/story-2
       npx zabsim run story --real  # new rounds; none repeats
+      ✘ Real servers, ZooKeeper 3.8.0, round 2 of 2: ZooKeeper broke the promise nothing-committed-lost. The simulator differs.
       "
     `);
   });
@@ -113,6 +116,15 @@ describe('the report about rounds on real servers', () => {
     expect(reported(rounds)).toContain('may be the cause: ZOOKEEPER-4643.');
   });
 
+  it('names the defect whose sign the trace has in its second line, and then no suspects', () => {
+    const signs = [{ promise: BROKEN.name, defect: 'ZOOKEEPER-4643' }];
+    const text = reported(
+      roundsOf([LOST], [QUIET]).map((round) => ({ ...round, signs, suspects: ['ZABSIM-1'] })),
+    );
+    expect(text.split('\n')[1]).toMatch(/a known defect of this release.* ZOOKEEPER-4643/);
+    expect(text).not.toContain('ZABSIM-1');
+  });
+
   it('says so if the simulator does not know the release', () => {
     const rounds = roundsOf([QUIET], [QUIET]).map((round) => ({
       ...round,
@@ -135,6 +147,41 @@ describe('the report about rounds on real servers', () => {
     expect(xml).toContain('<property name="real.agrees" value="false"/>');
     expect(xml).toContain(COMMAND);
     expect(xml).not.toContain('--seed');
+  });
+});
+
+describe('the last line about real servers', () => {
+  const harm = 'dataLost';
+  const lost = observationOf({ promises: [{ ...BROKEN, harm }], verdict: 'broken', harm });
+  const wiped = observationOf({ promises: [{ ...BROKEN, harm, voidedBy: 'wipe: zk1' }], harm });
+
+  it.each([
+    ['lost data, although the simulator agrees', [lost], [lost], /^✘ .* lost\.$/],
+    ['the worst round', [QUIET, lost, QUIET], [QUIET, lost], /^✘ .*round 2 of 3: .* lost\.$/],
+    ['a loss that no promise covers', [withOutage(20_000), wiped], [wiped], /^! .*round 2 of 2: .* lost\./],
+    ['very different outages', [withOutage(1000)], [withOutage(9000)], /^! .* The simulator differs\.$/],
+  ])('names %s, and no line has a tick', (_, real, simulated, line) => {
+    const text = reported(roundsOf(real, simulated));
+    expect(lastLine(text)).toMatch(line);
+    expect(text).not.toContain('✔');
+  });
+
+  it('has a tick if all went well', () => {
+    expect(lastLine(reported(roundsOf([QUIET], [QUIET])))).toMatch(/^✔ Real servers/);
+  });
+
+  it('covers all scenarios', () => {
+    const text = reported(roundsOf([lost, QUIET], [lost, QUIET]), PLAN, (write) => {
+      const reporter = roundsReporter(write, STYLE, true);
+      return {
+        ...reporter,
+        onRun(record) {
+          reporter.onRun(record);
+          reporter.endScenario?.();
+        },
+      };
+    });
+    expect(lastLine(text)).toMatch(/^✘ On real servers, 1 of 2 scenarios failed/);
   });
 });
 

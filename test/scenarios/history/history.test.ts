@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { behavioursOf, releaseWithIssue } from '../../../protocol/release/release.ts';
-import { libraryPath, defectNames } from '../../../scenarios/format/library.ts';
+import { libraryPath, defectNames, realDefectNames } from '../../../scenarios/format/library.ts';
 import { loadScenario, loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
@@ -23,10 +23,10 @@ const isOurs = (issue: string): boolean => issue.startsWith('ZABSIM-');
 const byNumber = (a: string, b: string): number => Number(a.split('-')[1]) - Number(b.split('-')[1]);
 
 function factsOf(issue: string): readonly string[] {
-  const { title = '', publishedAs, report, reproduced } = libraryPlan(issue).history ?? {};
+  const { title = '', publishedAs, report } = libraryPlan(issue).history ?? {};
   const id =
     report === undefined ? issue : `[${issue}](${report.replace('scenarios/history/README.md', '')})`;
-  return [id, title, publishedAs ?? '', reproduced?.releases.join(' and ') ?? 'no'];
+  return [id, title, publishedAs ?? ''];
 }
 
 const runsOf = (plan: RunPlan): readonly RunResult[] =>
@@ -62,10 +62,12 @@ describe('the library of known defects', () => {
   });
 
   it(`has the defects that were found with Zabsim in its README (otherwise run: ${UPDATE})`, async () => {
-    const head = ['issue', 'what goes wrong', "ZooKeeper's issue", 'shown on real servers'];
-    const rows = [head, head.map(() => '---'), ...ISSUES.filter(isOurs).toSorted(byNumber).map(factsOf)].map(
-      line,
-    );
+    const head = ['issue', 'what goes wrong', "ZooKeeper's issue"];
+    const rows = [
+      head,
+      head.map(() => '---'),
+      ...[...ISSUES.filter(isOurs), ...realDefectNames()].toSorted(byNumber).map(factsOf),
+    ].map(line);
     const expected = await withTables(README, [{ name: 'found', update: UPDATE, rows }]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), README));
   });
@@ -81,6 +83,9 @@ describe('the library of known defects', () => {
   it('has as many own defects as the manual says, and real servers have shown each', () => {
     const ours = ISSUES.filter(isOurs);
     expect(readFileSync('reports/manual/real-servers.md', 'utf8')).toContain(`[${ours.length} of these]`);
+    expect(readFileSync('reports/manual/real-servers.md', 'utf8')).toContain(
+      `[${realDefectNames().length} more]`,
+    );
     expect(ours.filter((issue) => libraryPlan(issue).history?.reproduced === undefined)).toEqual([]);
   });
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { behavioursWith } from '../../../protocol/release/release.ts';
 import { DEFECT_MESSAGES } from '../../../scenarios/history/defect-messages.ts';
-import { loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
+import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import { searchDefects } from '../../../scenarios/history/search-defects.ts';
 
-const DEFECTS = loadKnownDefects();
+const DEFECTS = loadCatalogue();
 const issuesFor = (query: string): readonly string[] =>
-  searchDefects(DEFECTS, query).found.map(({ issue }) => issue);
+  searchDefects(DEFECTS, query).found.map(({ id }) => id);
 
 describe('the search for a known defect', () => {
   it.each(DEFECT_MESSAGES)('finds the defects of the message $text in $from', ({ text, from, issues }) => {
@@ -27,6 +27,7 @@ describe('the search for a known defect', () => {
     ['java.io.IOException: Unreasonable length = 1860108', ['ZOOKEEPER-4306']],
     ['NullPointerException', ['ZOOKEEPER-4394', 'ZOOKEEPER-4409']],
     ['NullPointerException in syncWithLeader', ['ZOOKEEPER-4394']],
+    ['atomic counter', ['curator/counted-twice']],
     ['quota root', ['ZABSIM-12']],
   ])('finds by %j', (query, issues) => {
     expect(issuesFor(query)).toEqual(issues);

@@ -9,6 +9,7 @@ import { clientParty } from '../../../sim/trace/party.ts';
 import type { EventOf } from '../../../sim/trace/trace-events.ts';
 
 interface Step extends Pick<Request, 'op' | 'path'>, Partial<Pick<Request, 'methods' | 'thread' | 'waits'>> {
+  readonly at?: number;
   readonly err?: number;
   readonly session?: number;
   readonly children?: readonly string[];
@@ -25,6 +26,7 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
   let xid = 0;
   for (const [index, steps] of ofClients.entries())
     for (const {
+      at = 0,
       op,
       path,
       err = ErrorCode.OK,
@@ -35,7 +37,7 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
     } of steps) {
       const party = clientParty(index);
       const invoked = { op: ++xid, body: { op, path } } as EventOf<'invoked'>;
-      history.onInvoked(0, party, invoked, { methods: '', thread: 'main', waits: 0, ...origin });
+      history.onInvoked(at, party, invoked, { methods: '', thread: 'main', waits: 0, ...origin });
       const txn = { sessionId, cxid: xid, body: { type: op, path: changes } };
       if (changes !== undefined)
         history.onEvent(0, party, { type: 'proposed', txn } as unknown as EventOf<'proposed'>);
@@ -58,7 +60,11 @@ function nameOf(
   threads: ClientThreads['threads'] = [],
 ) {
   const childrenOf = (parent: string) => znodes.filter((znode) => znode.startsWith(`${parent}/`));
-  return curatorDefect(violation, { history, childrenOf, isCommitted: () => true }, () => threads)?.id;
+  return curatorDefect(
+    violation,
+    { history, childrenOf, isCommitted: () => true, swallowedBy: () => [] },
+    () => threads,
+  )?.id;
 }
 
 function thrown(steps: readonly Step[], error: Partial<Uncaught> = {}, znodes = ['/b/bob']) {
@@ -225,6 +231,34 @@ describe('an overlap', () => {
     ['the same session released it', undefined, [ask(A), RELEASE], ask(B)],
   ])('in which %s has the name %s', (_, id, first, second) => {
     expect(shared([create('a'), ...first], [create('b'), second])).toBe(id);
+  });
+});
+
+describe('an overlap with the lock of an old session, after a third process was in the section from 10 to 30', () => {
+  it.each([
+    ['and kept on working without its session', { lostAt: 15, at: 25, session: 2 }, undefined],
+    ['and got its session back', { lostAt: 15, at: 25, session: 1 }, 'curator/lock-of-old-session'],
+    ['and left late, but before its next session', { lostAt: 15, at: 35, session: 2 }, undefined],
+    [
+      'and left within the allowed overlap',
+      { lostAt: 20, at: 25, session: 2 },
+      'curator/lock-of-old-session',
+    ],
+    ['and had lost its session before', { lostAt: 5, at: 8, session: 2 }, 'curator/lock-of-old-session'],
+  ])('%s', (_, { lostAt, ...next }, id) => {
+    const history = historyOf(
+      [create('a'), { ...ask(A), session: 2 }],
+      [create('b'), ask(B)],
+      [READ, { ...READ, ...next }],
+    );
+    const move = (event: string, at: number) => ({ event, name: 's', thread: 'main', at });
+    for (const party of [ALICE, BOB]) history.of(party).statements.push(move('entered', 40));
+    history.of(clientParty(2)).statements.push(move('entered', 10), move('left', 30));
+    history.of(clientParty(2)).disconnectedAt.push(lostAt);
+    const [first, second] = [ALICE, BOB].map((party) => ({ party, since: 40 }));
+    expect(
+      nameOf(history, { rule: sectionOverlap, facts: { section: 's', first, second, allowed: 10 } }),
+    ).toBe(id);
   });
 });
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { loadPlanSources } from '../../../scenarios/apps/load/sources.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
-import { findJdk } from '../../../sim/jvm/find-jdk.ts';
+import { findJdk, jdkProgram, withJava } from '../../../sim/jvm/find-jdk.ts';
 import { entriesOf } from '../../../sim/java-clients/client-classes.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
@@ -86,7 +86,7 @@ describe('a class path', () => {
   });
 });
 
-describe('the JDK of Java clients', () => {
+describe('the JDK', () => {
   const jdks = {
     'all/old': '17.0.2',
     'all/a-newer': '26',
@@ -113,4 +113,21 @@ describe('the JDK of Java clients', () => {
     const found = findJdk(Object.fromEntries(env));
     expect(found && relative(folder, found)).toBe(expected);
   });
+
+  it.each([
+    ['all/old', 'all/new', ['all/new', 'all/old', 'all/old']],
+    ['all/old', 'nowhere', ['all/old', 'all/old', 'all/old']],
+    ['nowhere', 'all/new', ['all/new', 'all/new', 'all/new']],
+  ])(
+    'with JAVA_HOME %s and JAVA_25_HOME %s is %j for lockstep, real time and Maven',
+    (own, named, expected) => {
+      const folder = newFolder(Object.fromEntries(files));
+      const env = { JAVA_HOME: join(folder, own), JAVA_25_HOME: join(folder, named) };
+      expect([
+        jdkProgram('java', 'new', env),
+        jdkProgram('java', 'own', env),
+        `${withJava(env).JAVA_HOME}/bin/java`,
+      ]).toEqual(expected.map((jdk) => join(folder, jdk, 'bin/java')));
+    },
+  );
 });

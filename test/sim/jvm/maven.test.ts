@@ -71,7 +71,9 @@ describe('the jars of Maven', () => {
   });
 
   it("are refused with the words of Maven's start script", async () => {
-    await expect(jarsOf(['any'], { ...WITH_MIRROR, JAVA_HOME: HOME })).rejects.toThrow('JAVA_HOME');
+    await expect(jarsOf(['any'], { ...WITH_MIRROR, JAVA_HOME: HOME, JAVA_25_HOME: HOME })).rejects.toThrow(
+      'JAVA_HOME',
+    );
   });
 });
 

@@ -1,7 +1,7 @@
 /** Small Java programs in the sealed JVM, without ZooKeeper. */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Cache, REWRITTEN } from '../../../sim/jvm/cache.ts';
 import { javaFiles, runJava } from '../../../sim/jvm/jdk.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type SealedJdk,
 } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
-import { JAVA_25, runJdk } from '../../real/rounds/java-25.ts';
+import { runJdk } from '../../real/rounds/java-25.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 
 const SOURCES = new URL('programs/', import.meta.url);
@@ -36,7 +36,6 @@ function newJvm(of: Program): SealedJvm {
 }
 
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const prepared = await prepareJdk(new Cache(newFolder()));
   if (typeof prepared === 'string') throw new Error(prepared);
   jdk = prepared;
@@ -45,7 +44,6 @@ beforeAll(async () => {
   jvms = [newJvm(program), newJvm(program)];
   return () => jvms.forEach((jvm) => jvm.close());
 });
-afterAll(() => void vi.unstubAllEnvs());
 
 /** What each of two processes of one run says. They take turns, with the same seeds. */
 function run(jvm: SealedJvm, name: string, seed: number): string[] {

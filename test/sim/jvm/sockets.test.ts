@@ -4,12 +4,12 @@ import * as fs from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { javaFiles } from '../../../sim/jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram } from '../../../sim/jvm/prepare.ts';
 import { SealedJvm } from '../../../sim/jvm/sealed-jvm.ts';
-import { JAVA_25, runJdk } from '../../real/rounds/java-25.ts';
+import { runJdk } from '../../real/rounds/java-25.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { Mirror, type Report } from './sockets/mirror.ts';
 
@@ -35,7 +35,6 @@ function newKeys(): string {
 }
 
 beforeAll(async () => {
-  vi.stubEnv('JAVA_HOME', JAVA_25);
   const jdk = await prepareJdk(new Cache(newFolder()));
   if (typeof jdk === 'string') throw new Error(jdk);
   classes = await compileFor(jdk, SOURCES);
@@ -43,7 +42,6 @@ beforeAll(async () => {
   jvm = new SealedJvm(jdk.options, [await prepareProgram(jdk, [classes])], newFolder());
   return () => jvm.close();
 });
-afterAll(() => void vi.unstubAllEnvs());
 
 function run(name: string, host = 'mirror', seed = 1, port = 0): { answer: string; reports: Report[] } {
   const mirror = new Mirror();

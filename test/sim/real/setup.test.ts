@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { sid } from '../../../protocol/ids.ts';
-import { realRefusals } from '../../../sim/plan/real-refusals.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
+import { jarFor, realRefusals } from '../../../sim/plan/real-refusals.ts';
 import { Launcher } from '../../../sim/real/launcher.ts';
 import { hostsFile, systemProperties, zooCfg } from '../../../sim/real/server-files.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
@@ -85,6 +86,17 @@ describe('real servers', () => {
     ]);
   });
 
+  it.each([
+    ['3.19.0', ['3.18.0', '3.19.0'], 1],
+    [NEWEST, ['3.19.0', NEWEST], 1],
+    [NEWEST, ['3.19.0'], 0],
+    ['3.9.5', ['3.8.4', '3.9.6'], 1],
+    ['3.9.5', ['3.9.6'], -1],
+    ['3.9.4', ['3.8.4', '3.9.6'], -1],
+  ])('that restart as %s take from %j the jars at %i', (release, jars, index) => {
+    expect(jarFor(release, jars)).toBe(index);
+  });
+
   it('refuse a host that would add a line to their zoo.cfg', () => {
     const plan = planOf(scenario(THREE));
     const servers = plan.ensemble.servers.map((server) => ({
@@ -105,7 +117,8 @@ describe('real servers', () => {
 describe('the launcher', () => {
   afterEach(() => void vi.unstubAllEnvs());
 
-  it('says so if JAVA_HOME has no compiler', async () => {
+  it('says so if JAVA_HOME has no compiler, and there is no other JDK', async () => {
+    vi.stubEnv('JAVA_25_HOME', newFolder());
     vi.stubEnv('JAVA_HOME', newFolder({ 'bin/java': '' }));
     await expect(Launcher.open(['zookeeper.jar'])).rejects.toThrow(
       /^JAVA_HOME is .*, which has no bin\/javac/,

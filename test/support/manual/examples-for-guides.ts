@@ -60,7 +60,6 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
   blocks: [
-    { page: 'README.md', has: 'RECIPES=', ...WITH_JAVA },
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
     block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),

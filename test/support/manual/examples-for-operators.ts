@@ -14,12 +14,18 @@ export const FOR_OPERATORS: Expectations = {
     [`npx zabsim logs ${EXAMPLE_LOGS} --neutral for-the-issue`]: { prints: /^Wrote \d+ anonymized files/m },
     // real-servers.md
     'npx zabsim run first --real': ON_REAL_SERVERS,
+    'npx zabsim run first --real --zookeeper 3.4.13': { testedBy: 'test/real/rounds/numbers.test.ts' },
     'npx zabsim history 4643 --real --rounds 3': ON_REAL_SERVERS,
     'npx zabsim fuzz --real --runs 2 --seed 1': ON_REAL_SERVERS,
     'npx zabsim fuzz --real --zookeeper patched:released --baseline released --seed 1 --bail': {
       testedBy: 'test/real/rounds/lockstep-commands.test.ts',
     },
     'npx zabsim history --release 3.8.4': { prints: /^Of \d+ known defects, 3.8.4 has \d+/m },
+    'npx zabsim notes': { prints: /statements are confirmed, and 3 refuted/ },
+    'npx zabsim notes --real': { testedBy: 'test/real/rounds/notes.test.ts' },
+    'npx zabsim history ZABSIM-42': { prints: /Shown on real servers of/ },
+    'npx zabsim history curator/null-path': { prints: /Way around +If acquire throws/ },
+    'npx zabsim history curator/lock-of-old-session': { prints: /^npx zabsim run curator/m },
     'npx zabsim history 2845': { prints: /^Without it: ✔ every promise is kept/m },
     // scenarios/history/README.md
     'npx zabsim history ZABSIM-1': { prints: /^With the defect: ✘ nothing-committed-lost is broken/m },

@@ -75,6 +75,7 @@ export function roundsOf(
       observed,
       simulated,
       suspects: [],
+      signs: [],
       lagMs: 0,
       wallMs: 12_000,
       folder,

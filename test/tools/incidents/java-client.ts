@@ -6,7 +6,8 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import { JVM_ENVIRONMENT, JVM_OPTIONS, jdkProgram } from '../../../sim/jvm/jdk.ts';
+import { jdkProgram } from '../../../sim/jvm/find-jdk.ts';
+import { JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import type { Launcher } from '../../../sim/real/launcher.ts';
 import { hostsFile } from '../../../sim/real/server-files.ts';
 import type { ClientDraw } from './draw.ts';
@@ -29,7 +30,12 @@ export interface ClientState {
 /** Compiles the client into the folder, and returns its class path. */
 export async function compileClient({ hooked: [release] }: Launcher, folder: string): Promise<string> {
   const options = [...JVM_OPTIONS.map((option) => `-J${option}`), '-nowarn', '-proc:none', '-d', folder];
-  await promisify(execFile)(jdkProgram('javac') ?? 'javac', [...options, '-cp', release.classPath, SOURCE]);
+  await promisify(execFile)(jdkProgram('javac', 'own') ?? 'javac', [
+    ...options,
+    '-cp',
+    release.classPath,
+    SOURCE,
+  ]);
   return [release.classPath, folder].join(delimiter);
 }
 
@@ -130,11 +136,15 @@ export class JavaClient {
     const servers = this.#relays.map(({ port }, index) => `${hosts[index]}:${port}`).join();
     const words = ['-Djdk.net.hosts.file=hosts', '-cp', classPath, 'zabsim.JavaClient', servers];
     const log = openSync(join(folder, 'client.log'), 'w');
-    const jvm = spawn(jdkProgram('java') ?? 'java', [...JVM_OPTIONS, ...words, String(draw.sessionMs)], {
-      cwd: folder,
-      env: { ...JVM_ENVIRONMENT, TZ: 'UTC' },
-      stdio: ['pipe', 'pipe', log],
-    });
+    const jvm = spawn(
+      jdkProgram('java', 'own') ?? 'java',
+      [...JVM_OPTIONS, ...words, String(draw.sessionMs)],
+      {
+        cwd: folder,
+        env: { ...JVM_ENVIRONMENT, TZ: 'UTC' },
+        stdio: ['pipe', 'pipe', log],
+      },
+    );
     closeSync(log);
     this.#jvm = jvm;
     jvm.stdin?.on('error', () => undefined);

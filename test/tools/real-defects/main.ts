@@ -1,55 +1,99 @@
 /**
- * `npm run tool -- real-defects --zookeeper PATH… [ISSUE…]`: runs the scenario of each known defect on a real release
- * that has the defect, and on one that has repaired it.
+ * `npm run tool -- real-defects [ISSUE…]`: runs the scenario of each known defect on the releases at both sides of each
+ * of its boundaries, and on the newest of each line. It saves each result at once, and goes on where it has stopped.
  *
- * - `--zookeeper PATH`: one for each release. A defect runs on the first one with which the simulator shows it.
- * - `--seed 1`: the seed of the first round. Each further round has the next one.
- * - `--most 20`: how many seeds are tried for a defect that the first five do not show.
+ * - `--zookeeper 3.8.4`: only this release. Repeat it for several.
+ * - `--most 30`: how many seeds a release with the defect gets.
+ * - `--again`: forgets the results of these issues and releases first, as after a change of a scenario.
  *
- * Results are written to test/tools/real-defects/results.json, and from there to the table in its README.
+ * `npx vitest run test/tools/real-defects -u` then updates the picture and the figures in the manual.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { findDefect, loadKnownDefects } from '../../../scenarios/history/runs/load-defects.ts';
-import { type RealServers, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { assert } from '../../../protocol/assert.ts';
+import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { type Measurement, measuredFile } from '../../../scenarios/history/catalogue/measured.ts';
+import type { DefectRecord } from '../../../scenarios/history/catalogue/record.ts';
+import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
+import { writeWhole } from '../../../scenarios/io/whole-file.ts';
+import { messageOf } from '../../../sim/kernel/errors.ts';
 import { print } from '../print.ts';
-import { measure } from './measure.ts';
-import { PAGE, pageWith, readResults, RESULTS_FILE } from './table.ts';
+import { claimedReleases, isNewestOfLine, RUNNABLE, seedsForAbsence } from './claims.ts';
+import { measure, obstacleOn } from './measure.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    zookeeper: { type: 'string', multiple: true, default: [] },
-    seed: { type: 'string', default: '1' },
-    most: { type: 'string', default: '20' },
+    zookeeper: { type: 'string', multiple: true },
+    most: { type: 'string', default: '30' },
+    again: { type: 'boolean', default: false },
   },
 });
-const all = loadKnownDefects();
-const defects = positionals.length > 0 ? positionals.map((word) => findDefect(all, word)) : all;
-const { signal } = new AbortController();
+// The releases with the most claims come first, so that an interrupted measurement has the most results.
+const releases =
+  values.zookeeper ?? RUNNABLE.toSorted((a, b) => Number(isNewestOfLine(b)) - Number(isNewestOfLine(a)));
+assert(
+  releases.every((release) => RUNNABLE.includes(release)),
+  `--zookeeper takes ${RUNNABLE.join(', ')}`,
+);
+assert(/^[1-9]\d*$/.test(values.most), '--most takes a number of seeds');
 
-/** Opens one release after the other, and measures while all are open. */
-async function withReleases(paths: readonly string[], releases: readonly RealServers[]): Promise<void> {
-  const [path, ...others] = paths;
-  if (path === undefined) work(releases);
-  else
-    await withRealServers({ zookeeper: [path] }, signal, (one) => withReleases(others, [...releases, one]));
-}
+const catalogue = loadCatalogue();
+const issues = positionals.map((word) => findDefect(catalogue, word).id);
+const results = new Map(catalogue.map((record) => [record, new Map(Object.entries(record.measured))]));
+const records = catalogue.filter(({ id }) => issues.length === 0 || issues.includes(id));
 
-function work(releases: readonly RealServers[]): void {
-  for (const defect of defects) {
-    const result = measure(defect, releases, {
-      firstSeed: Number(values.seed),
-      mostSeeds: Number(values.most),
-      print,
-    });
-    if (result === undefined) continue;
-    writeFileSync(
-      RESULTS_FILE,
-      `${JSON.stringify({ ...readResults(), [defect.id]: result }, undefined, 2)}\n`,
+/** The file has one line for each result, so that a change is easy to read. */
+function save(record: DefectRecord, release: string, measurement: Measurement): void {
+  results.get(record)?.set(release, measurement);
+  const blocks = [...results].flatMap(([{ id }, measured]) => {
+    const lines = RUNNABLE.filter((version) => measured.has(version)).map(
+      (version) => `    "${version}": ${JSON.stringify(measured.get(version))}`,
     );
-  }
+    return lines.length === 0 ? [] : `  "${id}": {\n${lines.join(',\n')}\n  }`;
+  });
+  writeWhole(measuredFile(), `{\n${blocks.join(',\n')}\n}\n`);
+  print(`${release} ${record.id} ${JSON.stringify(measurement)}`);
 }
 
-await withReleases(values.zookeeper, []);
-writeFileSync(PAGE, await pageWith(readFileSync(PAGE, 'utf8'), readResults()));
+/** The seeds that this claim still needs. */
+function seedsLeft(record: DefectRecord, release: string): Record<'first' | 'last', number> | undefined {
+  const measured = results.get(record) ?? new Map<string, Measurement>();
+  const earlier = measured.get(release) ?? { result: 'notShown', seeds: 0 };
+  const last = record.versions.includes(release)
+    ? Number(values.most)
+    : seedsForAbsence([...measured.values()]);
+  return earlier.result === 'notShown' && earlier.seeds < last
+    ? { first: earlier.seeds + 1, last }
+    : undefined;
+}
+
+/** An error leaves its claims unmeasured, and the others go on. */
+function complain(subject: string, error: unknown): void {
+  print(`${subject} is not measured: ${messageOf(error)}`);
+  process.exitCode = 1;
+}
+
+async function measureOn(release: string): Promise<void> {
+  const open = records.flatMap((record) => {
+    const seeds = claimedReleases(record).includes(release) ? seedsLeft(record, release) : undefined;
+    return seeds === undefined ? [] : { record, seeds, why: obstacleOn(record, release) };
+  });
+  for (const { record, why } of open)
+    if (why !== undefined) save(record, release, { result: 'undecided', why });
+  const possible = open.filter(({ why }) => why === undefined);
+  if (possible.length === 0) return;
+  await withRealServers({ zookeeper: [release] }, new AbortController().signal, (servers) => {
+    assert(isInLockstep(servers), 'this tool needs Java 25');
+    for (const { record, seeds } of possible)
+      try {
+        save(record, release, measure(record, { host: servers.runner, release }, seeds));
+      } catch (error) {
+        complain(`${release} ${record.id}`, error);
+      }
+    return Promise.resolve();
+  });
+}
+
+if (values.again)
+  for (const record of records) for (const release of releases) results.get(record)?.delete(release);
+for (const release of releases) await measureOn(release).catch((error: unknown) => complain(release, error));

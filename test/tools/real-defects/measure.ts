@@ -1,85 +1,72 @@
-import { assert } from '../../../protocol/assert.ts';
-import { exactName } from '../../../protocol/release/release.ts';
-import { VERSIONS } from '../../../protocol/release/versions.ts';
-import type { KnownDefect } from '../../../scenarios/history/known-defect.ts';
-import { isInLockstep, type RealServers } from '../../../scenarios/apps/real/servers.ts';
+import { defined } from '../../../protocol/assert.ts';
+import { ISSUES } from '../../../protocol/release/release.ts';
+import { Signs } from '../../../scenarios/apps/real/signs.ts';
+import { factsOf } from '../../../scenarios/history/catalogue/facts.ts';
+import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
+import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
+import { knownDefectsOf } from '../../../scenarios/history/responsible-defects.ts';
+import { listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { realRefusals } from '../../../sim/plan/real-refusals.ts';
+import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
-import { type Count, type Result, ROUNDS } from './table.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
 
-interface Options {
-  readonly firstSeed: number;
-  readonly mostSeeds: number;
-  readonly print: (line: string) => void;
+const planOf = ({ scenario }: DefectRecord, release: string): RunPlan => ({
+  ...defined(scenario, 'a scenario').plan,
+  release,
+});
+
+/** Why no run of the scenario can tell whether the release has the defect. */
+export function obstacleOn(record: DefectRecord, release: string): string | undefined {
+  const plan = planOf(record, release);
+  if (record.onlyWith !== undefined) return 'A scenario cannot give real servers the setting that it needs.';
+  const script = record.scenario?.reproduced?.script;
+  if (script !== undefined) return `On real servers, it takes ${script} instead of the scenario.`;
+  if (plan.timeline.some(({ fault }) => fault.kind === 'restart' && fault.release === 'default'))
+    return 'The scenario upgrades to the default release, which exists only in the simulator.';
+  if (effectOn(record, release)?.promise === undefined) return 'The scenario needs an older release.';
+  return realRefusals(plan, [release], true)[0]?.reason;
 }
 
-/** Undefined if none of the releases has the defect. */
+function failuresOf(plan: RunPlan, seed: string) {
+  const signs = new Signs(plan);
+  const { promises } = runSimulation(plan, seed, { slices: false, sinks: [signs] });
+  return promises.filter(isBroken).map((broken) => ({ ...broken, defects: signs.defectsOf(broken) }));
+}
+
+/**
+ * Stops at the first seed that shows the defect: its promise is broken, or its sign explains another broken one. A
+ * failure that has only signs of other defects does not count, unless the simulated defect leaves these signs too.
+ */
 export function measure(
-  defect: KnownDefect,
-  releases: readonly RealServers[],
-  options: Options,
-): Result | undefined {
-  const has = ({ simulatedRelease }: RealServers): boolean => defect.versions.includes(simulatedRelease);
-  const seeds = Array.from({ length: ROUNDS }, (_, index) => String(options.firstSeed + index));
-  const rulesWith = (release: string): readonly string[] =>
-    seeds.flatMap((seed) => brokenIn(simulate(defect.plan, release, seed), defect)?.rule ?? []);
-  const rules = rulesWith(defect.id);
-  // Another defect of a release can get in the way, and a release may need another scenario for the same defect.
-  const shows = (one: RealServers): boolean =>
-    rulesWith(one.simulatedRelease).some((rule) => rules.includes(rule));
-  const having = releases.filter(has).find(shows) ?? releases.find(has);
-  if (having === undefined) return undefined;
-  const [refusal] = realRefusals(defect.plan, having.simulatedReleases, true);
-  if (refusal !== undefined) return { refused: refusal.reason };
-  if (defect.onlyWith !== undefined) return { refused: 'A scenario cannot set the property that it needs.' };
-  const repaired = releases
-    .filter((one) => !has(one) && ageOf(one) > ageOf(having))
-    .toSorted((a, b) => ageOf(a) - ageOf(b))
-    .at(-1);
-  const count = (servers: RealServers): Count => countRounds({ defect, rules, seeds, servers }, options);
-  const result = { having: count(having) };
-  // If the release with the defect does not show it, the repaired one can prove nothing.
-  return repaired === undefined || result.having.seed === undefined
-    ? result
-    : { ...result, repaired: count(repaired) };
+  record: DefectRecord,
+  { host, release }: { readonly host: Pick<LockstepHost, 'attach'>; readonly release: string },
+  { first, last }: Record<'first' | 'last', number>,
+): Measurement {
+  const { id, versions } = record;
+  const plan = planOf(record, release);
+  const promise = effectOn(record, release)?.promise;
+  const isOwn = (defects: readonly string[]): boolean =>
+    defects.includes(id) || defects.every((defect) => lookalikesOf(record, release).includes(defect));
+  for (let seed = first; seed <= last; seed++) {
+    const failures = failuresOf(host.attach(plan), String(seed));
+    const shown =
+      failures.find(({ name, defects }) => name === promise && isOwn(defects)) ??
+      failures.find(({ defects }) => defects.includes(id));
+    if (shown === undefined) continue;
+    const others = knownDefectsOf(plan).filter((issue) => factsOf(id).sameHarmAs?.includes(issue));
+    return versions.includes(release) || others.length === 0
+      ? { result: 'shown', seed: String(seed), harm: shown.harm ?? 'unknown' }
+      : { result: 'undecided', why: `The scenario fails there through ${listed(others)}.` };
+  }
+  return { result: 'notShown', seeds: last };
 }
 
-const ageOf = ({ simulatedRelease }: RealServers): number =>
-  VERSIONS.findIndex((version) => exactName(version) === exactName(simulatedRelease));
-
-const simulate = (plan: RunPlan, release: string, seed: string): RunResult =>
-  runSimulation({ ...plan, release }, seed, { slices: false });
-
-const brokenIn = ({ promises }: RunResult, { promise }: KnownDefect): PromiseResult | undefined =>
-  promises.find((one) => one.name === promise && isBroken(one));
-
-interface Series {
-  readonly defect: KnownDefect;
-  /** The rules that the defect violates in the simulator. */
-  readonly rules: readonly string[];
-  readonly seeds: readonly string[];
-  readonly servers: RealServers;
-}
-
-/** If none of the first seeds shows a defect that the release has, further ones are tried until one does. */
-function countRounds(
-  { defect, rules, seeds, servers }: Series,
-  { firstSeed, mostSeeds, print }: Options,
-): Count {
-  assert(isInLockstep(servers), 'this tool needs Java 25 in JAVA_HOME');
-  const plan = servers.runner.attach({ ...defect.plan, release: servers.simulatedRelease });
-  const ruleWith = (seed: string): string | undefined =>
-    brokenIn(runSimulation(plan, seed, { slices: false }), defect)?.rule;
-  const broken = seeds.map(ruleWith);
-  const shown = seeds.filter((_, index) => rules.includes(broken[index] ?? ''));
-  const other = seeds.filter((seed, index) => broken[index] !== undefined && !shown.includes(seed));
-  let [seed] = [...shown, ...other];
-  const end = defect.versions.includes(servers.simulatedRelease) ? firstSeed + mostSeeds : 0;
-  for (let next = firstSeed + ROUNDS; seed === undefined && next < end; next++)
-    if (rules.includes(ruleWith(String(next)) ?? '')) seed = String(next);
-  const count = { release: servers.release, shown: shown.length, otherRule: other.length, seed };
-  print(`${defect.id} ${JSON.stringify(count)}`);
-  return count;
+/** The defects of the release whose signs appear in a simulated run that has only this one. */
+function lookalikesOf(record: DefectRecord, release: string): readonly string[] {
+  if (!ISSUES.includes(record.id)) return [];
+  const signs = new Signs(planOf(record, release));
+  const { promises } = runSimulation(planOf(record, record.id), '1', { slices: false, sinks: [signs] });
+  return promises.filter(isBroken).flatMap((broken) => signs.defectsOf(broken));
 }

@@ -1,5 +1,6 @@
 /** Recognizes known defects of ZooKeeper, by their stack traces and by what happened. */
 import { behavioursWith, versionsWith } from '../../../../protocol/release/release.ts';
+import { knownVersion } from '../../../../protocol/release/versions.ts';
 import { releasesText } from '../../../history/defect-releases.ts';
 import type { LogFinding, LoggedOutage } from '../incident.ts';
 import { type FactOf, groupBy, named } from './fact-index.ts';
@@ -107,7 +108,7 @@ export function defectsOf(
   return [...groups.values()].flatMap((group): LogFinding[] => {
     const [{ issue, fact, sign }] = group;
     const release = releaseAt(fact);
-    if (release !== undefined && !versionsWith(issue).includes(release)) return [];
+    if (release !== undefined && !versionsWith(issue).includes(knownVersion(release))) return [];
     const does = behavioursWith(issue)[0]?.does ?? '';
     const text = sentence(
       `${server(fact.sid)} ${sign}${times(group.map((one) => one.fact))}, as in ${issue}`,

@@ -65,7 +65,7 @@ export function planOf(
   );
   const clients = clientsOf(workload, faultPhaseMs);
   const servers = serversOf(real, episode);
-  const release = versionNamed(incident.release ?? '') ?? nearestVersion(incident.release ?? '');
+  const release = nearestVersion(versionNamed(incident.release ?? '') ?? incident.release ?? '');
   const changed = SETTING_NAMES.filter((name) => settings[name] !== defaultOf(name, settings));
   const written = {
     name: 'outage',

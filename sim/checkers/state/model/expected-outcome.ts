@@ -31,7 +31,7 @@ import {
 import { isPerServer } from './config-node.ts';
 import type { WorkingTree } from './working-tree.ts';
 import { Change, type NodeState } from './node-history.ts';
-import { isQuotaStats, type Usage } from './quota-rules.ts';
+import { isInvalidQuota, isQuotaStats, type Usage } from './quota-rules.ts';
 import { SYSTEM_NODES, type ReferenceTree } from './reference-tree.ts';
 
 /**
@@ -178,6 +178,7 @@ function expectedCreate(op: AnyCreateRequest, told: number, context: RequestCont
   if (!isValidPath(path)) return failed(ErrorCode.BADARGUMENTS);
   if (working.get(path) !== undefined) return failed(ErrorCode.NODEEXISTS);
   if (isSession(parent.ephemeralOwner)) return failed(ErrorCode.NOCHILDRENFOREPHEMERALS);
+  if (told === ErrorCode.BADARGUMENTS && isInvalidQuota(path, op.data)) return failed(told);
   if (isOverQuota(path, { count: 1, bytes: op.data?.length ?? 0 }, told, context))
     return failed(ErrorCode.QUOTAEXCEEDED);
   const parentCVersion = (parent.cversion + 1) | 0;
@@ -216,6 +217,7 @@ function expectedSetData(
   const node = working.get(path);
   if (node === undefined) return failed(ErrorCode.NONODE);
   if (isForbidden(node, Perms.WRITE, told, context)) return failed(ErrorCode.NOAUTH);
+  if (told === ErrorCode.BADARGUMENTS && isInvalidQuota(path, data)) return failed(told);
   const bytes = (data?.length ?? 0) - (node.data?.length ?? 0);
   if (isOverQuota(path, { count: 0, bytes }, told, context)) return failed(ErrorCode.QUOTAEXCEEDED);
   if (!hasVersion(path, node, version, told)) return failed(ErrorCode.BADVERSION);

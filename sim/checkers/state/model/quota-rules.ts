@@ -28,6 +28,16 @@ export const isQuotaLimits = (path: string): boolean =>
 export const isQuotaStats = (path: string): boolean => path.startsWith(`${QUOTAS}/`) && path.endsWith(STATS);
 
 /**
+ * PrepRequestProcessor.validateQuotaData: from 3.9.7 on, a leader refuses a quota for the root, and data that are
+ * missing or are no list of numbers with names.
+ */
+export function isInvalidQuota(path: string, data: Uint8Array | null): boolean {
+  if (!isQuotaLimits(path) && !isQuotaStats(path)) return false;
+  if (parentOf(path) === QUOTAS || data === null) return true;
+  return !/^(?:[^=,;]+=[+-]?\d{1,18}=?(?:[,;]+|$))*$/.test(new TextDecoder().decode(data));
+}
+
+/**
  * The data of a stats node after the txn `zxid`. Undefined if they depend on the server: it counts again when it
  * restarts, and that makes a difference if
  * - the stats are older than the limits, so changes in between were missed

@@ -1,7 +1,7 @@
 /** The programs of this folder with small changes: planted mistakes, and ways around defects. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert } from '../../../../protocol/assert.ts';
+import { assert, defined } from '../../../../protocol/assert.ts';
 import type { JavaMain } from '../../../../sim/plan/client-plan.ts';
 import { runJdk } from '../../rounds/java-25.ts';
 import { CURATOR, SIM_SOURCE } from '../class-paths.ts';
@@ -10,7 +10,21 @@ export const RECIPES = 'test/real/clients/recipes';
 
 export type Edit = readonly [old: string | RegExp, replacement: string];
 
-const textOf = (name: string): string => readFileSync(join(RECIPES, `${name}.java`), 'utf8');
+/** The programs that show a defect are in the package. */
+const FILES = ['scenarios/history/curator', RECIPES].flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.java'))
+    .map((name) => join(folder, name)),
+);
+
+const textOf = (name: string): string =>
+  readFileSync(
+    defined(
+      FILES.find((file) => file.endsWith(`/${name}.java`)),
+      name,
+    ),
+    'utf8',
+  );
 const sources = new Map<string, string>();
 
 /** A copy of the program in a package of its own. It has to be made before `compile`. */
@@ -31,9 +45,7 @@ export function variant(command: string, ...edits: readonly Edit[]): JavaMain {
 
 /** The confirmations are compiled too, so that they keep compiling. */
 export function compile(folder: string): void {
-  const files = readdirSync(RECIPES, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.java'))
-    .map((name) => join(RECIPES, name));
+  const files = [...FILES];
   for (const [name, text] of sources) {
     mkdirSync(join(folder, name, '..'), { recursive: true });
     writeFileSync(join(folder, name), text);

@@ -11,6 +11,7 @@ import {
   knownDefectOf,
   passesWithout,
 } from '../../../../scenarios/history/known-defect.ts';
+import { recordOf } from '../../../../scenarios/history/catalogue/record.ts';
 import { defectsOfRelease } from '../../../../scenarios/history/runs/load-defects.ts';
 import { checkDefects } from '../../../../scenarios/history/runs/run-defects.ts';
 import { parseSeedRange } from '../../../../scenarios/io/seeds.ts';
@@ -64,10 +65,10 @@ function divergence(): Divergence | undefined {
 describe('the list of known defects', () => {
   it('is a table of issues, titles, versions and promises', () => {
     expect(listText(DEFECTS, PIPE).split('\n').slice(0, 4)).toEqual([
-      'issue           what went wrong        harm          versions                  broken promise',
-      'ZOOKEEPER-1419  two votes              harm unknown  3.4.0–3.4.3               liveness',
-      'ZOOKEEPER-1277  the counter runs over  harm unknown  up to 3.3.4, 3.4.0–3.4.3  quorum-commits',
-      'ZABSIM-3        a hole in the log      harm unknown  all                       committed-logs-agree',
+      'issue           what went wrong        harm                versions                  broken promise        evidence',
+      'ZOOKEEPER-1419  two votes              harm unknown        3.4.0–3.4.3               liveness              read',
+      'ZOOKEEPER-1277  the counter runs over  harm unknown        up to 3.3.4, 3.4.0–3.4.3  quorum-commits        read',
+      'ZABSIM-3        a hole in the log      differs by release  all                       committed-logs-agree  read',
     ]);
   });
 
@@ -110,14 +111,14 @@ describe('a defect that Zabsim has found', () => {
   });
 
   it('has the same facts as JSON', () => {
-    expect(JSON.parse(defectsJson([found]))).toMatchObject([{ id: 'ZABSIM-6', reproduced }]);
+    expect(JSON.parse(defectsJson([recordOf(found)]))).toMatchObject([{ id: 'ZABSIM-6', reproduced }]);
   });
 
-  it('names the command for real servers if it needs no script, and its scenario as the script in JSON', () => {
+  it('names the releases that have shown it, and its scenario as the script in JSON', () => {
     const shown = { ...found, reproduced: { releases: ['3.8.0'] } };
     const text = defectText({ ...RUNS, defect: shown }, undefined, STYLE).replaceAll(/\s+/g, ' ');
-    expect(text).toContain('Real servers of 3.8.0 have it too: `zabsim history ZABSIM-6 --real` shows it.');
-    expect(JSON.parse(defectsJson([shown]))).toMatchObject([
+    expect(text).toContain('Shown on real servers of 3.8.0. The other releases were read from the source.');
+    expect(JSON.parse(defectsJson([recordOf(shown)]))).toMatchObject([
       { reproduced: { releases: ['3.8.0'], script: 'scenarios/history/ZABSIM-6.yaml' } },
     ]);
   });
@@ -126,7 +127,7 @@ describe('a defect that Zabsim has found', () => {
     const unshown = { ...found, reproduced: undefined, notShown: 'It takes an hour.' };
     const text = defectText({ ...RUNS, defect: unshown }, undefined, STYLE).replaceAll(/\s+/g, ' ');
     expect(text).toContain('It was not shown on real servers. It takes an hour.');
-    expect(JSON.parse(defectsJson([unshown]))).toMatchObject([{ notShown: 'It takes an hour.' }]);
+    expect(JSON.parse(defectsJson([recordOf(unshown)]))).toMatchObject([{ notShown: 'It takes an hour.' }]);
   });
 });
 

@@ -5,7 +5,6 @@ import {
   besideSimulator,
   causeIn,
   failsAlike,
-  simulatedCause,
   smallerPlan,
 } from '../../../../scenarios/apps/real/attribution.ts';
 import { Signs } from '../../../../scenarios/apps/real/signs.ts';
@@ -94,7 +93,7 @@ describe('the failures of one run', () => {
       {
         plan,
         result: { ...RESULT, promises },
-        signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [] },
+        signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [], isOwnBug: ({ shape }) => shape === 'twice' },
       },
       FEW_SEEDS,
     ).map(({ defects }) => defects);
@@ -108,6 +107,10 @@ describe('the failures of one run', () => {
     ['ZABSIM-41', 'dataLost', undefined],
   ] as const)('after %s with the harm %s have the defects %j', (issue, harm, expected) => {
     expect(defectsOf([other(2), other(1, { harm })], { 1: [issue] })).toEqual([[issue], expected]);
+  });
+
+  it('do not include a commit that is applied twice', () => {
+    expect(defectsOf([other(1), other(2, { shape: 'twice' })], { 1: [ISSUE] })).toEqual([[ISSUE], undefined]);
   });
 
   it('include different trees after a defect that damages data', () => {
@@ -136,11 +139,6 @@ describe('the search in the simulator', () => {
     let tried = 0;
     expect(causeIn(PLAN, ['1', '1', '1'], LOST.name, () => ++tried < 0, budget)).toBeUndefined();
     expect(tried).toBe(expected);
-  });
-
-  it('names a defect only for the rule that it violates', () => {
-    expect(simulatedCause(PLAN, LOST.name, LOST.rule)).toEqual({ defects: [ISSUE] });
-    expect(simulatedCause(PLAN, LOST.name, 'another-rule')).toBeUndefined();
   });
 
   it('searches among all defects if no likely one fails alike on its own', () => {

@@ -54,6 +54,15 @@ describe('the comparison of a round with the simulator', () => {
     expect([agrees, differences.map(({ kind }) => kind)]).toEqual([true, differs ? ['outage'] : []]);
   });
 
+  it.each([
+    [4100, [2000], false],
+    [0, [20_000], false],
+    [31_000, [20_000], false],
+    [31_000, [2000, 24_000], true],
+  ])('agrees only without very different outages: %d ms and %j give %s', (real, simulated, agrees) => {
+    expect(compare(PLAN, withOutage(real), simulated.map(withOutage)).agrees).toBe(agrees);
+  });
+
   it('lists a trigger that never fired, and a session that expired', () => {
     const session = { sessionId: '0x1', atMs: 5000, timeoutMs: 4000, ephemerals: [], sections: [] };
     const real = observationOf({

@@ -174,7 +174,7 @@ const CASES: readonly Case[] = [
     [recovered(0, 1), at('truncated', 0), committed(1)], [recovered(0, 1), at('truncated', 0), committed(2)]],
   ['ZOOKEEPER-4837', 'a wrong TRUNC without a later snapshot', WRONG_TREE,
     [recovered(6, 6), at('truncated', 5)], [recovered(4, 6), at('truncated', 5)]],
-  ['ZOOKEEPER-4837', 'a wrong TRUNC with a fuzzy snapshot that ends before it', WRONG_TREE,
+  ['ZABSIM-7', 'a wrong TRUNC with a fuzzy snapshot that ends before it', WRONG_TREE,
     [applied(6), taken(4), recovered(4, 5), at('truncated', 5)],
     [applied(5), taken(4), applied(6), recovered(4, 5), at('truncated', 5)]],
   ['ZABSIM-4', 'a hole at another place', HOLE,
@@ -269,6 +269,8 @@ describe('the sign of a defect', () => {
   it('explains an ensemble that cannot write only with a snapSizeLimit of 0', () => {
     const plan = { ...PLAN, ensemble: { ...PLAN.ensemble, snapSizeLimit: 0 } };
     expect(defectsOf([proposed(1)], 'p/no-write', 2000, plan)).toEqual(['ZABSIM-28']);
+    expect(defectsOf([SERVING], 'p/no-write', 2000, plan)).toEqual(['ZABSIM-28']);
+    expect(defectsOf([SERVING, at('logFlushed', 1)], 'p/no-write', 2000, plan)).toEqual([]);
     expect(defectsOf([proposed(1)], 'p/no-write', 2000)).toEqual([]);
   });
 
@@ -277,7 +279,7 @@ describe('the sign of a defect', () => {
       type: 'applied',
       txn: txn(2, { type: 'createSession', timeOut: 1 }),
       digest: 0,
-      cause: 'commit',
+      cause: 'syncCommit',
     };
     const after = (snapshot: number, id: string) =>
       defectsOf(
@@ -339,6 +341,31 @@ describe('the sign of a defect', () => {
     expect(after(false, NEW_ROLE)).toEqual([]);
   });
 
+  it('explains a NullPointerException only if NEWLEADER lies between a proposal and its early COMMIT', () => {
+    const after = (types: string) => {
+      const packets = types
+        .split(' ')
+        .map((type) => (type === 'PROPOSAL' ? { type, txn: txn(1) } : { type, zxid: z(1) }));
+      const events = packets.map((packet) => ({ type: 'delivered', from: 2, packet }) as TraceEvent);
+      return defectsOf([...events, ACKED, error()], 'p/r(reason=NullPointerException)', 1000, {
+        ...PLAN,
+        release: '3.7.2',
+      });
+    };
+    expect(after('PROPOSAL NEWLEADER COMMIT')).toEqual(['ZOOKEEPER-4394']);
+    const misses = [
+      'PROPOSAL COMMIT NEWLEADER',
+      'NEWLEADER PROPOSAL COMMIT',
+      'PROPOSAL NEWLEADER UPTODATE COMMIT',
+    ];
+    expect(misses.flatMap(after)).toEqual([]);
+  });
+
+  it('does not explain a commit that its own server applies twice', () => {
+    expect(defectsOf([...APPLIED_LATE, applied(2)], WRONG_TREE)).toEqual(['ZABSIM-31']);
+    expect(defectsOf([...APPLIED_LATE, applied(2), applied(2)], WRONG_TREE)).toEqual([]);
+  });
+
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
     const to = (counter: number) =>
       defectsOf(
@@ -351,5 +378,63 @@ describe('the sign of a defect', () => {
   it('explains nothing on a release that has repaired the defect', () => {
     const [shape, plan] = [refused('#, is older than the last zxid'), { ...PLAN, release: '3.4.14' }];
     expect(defectsOf([SYNCHRONIZING, error()], shape, 1000, plan)).toEqual([]);
+  });
+});
+
+describe('the scope of a sign', () => {
+  type Step = readonly [server: number, event: TraceEvent];
+  const on = (server: number, ...events: readonly TraceEvent[]): Step[] =>
+    events.map((event) => [server, event]);
+  const snap = (leader: number, learner: number): Step[] => [
+    [leader, { ...syncFrom(1), mode: 'SNAP', learner: sid(learner) } as TraceEvent],
+    [learner, SNAP],
+  ];
+  const CLIENT = clientParty(0);
+  const CONNECT = { type: 'delivered', from: CLIENT, packet: { type: 'connectRequest' } } as TraceEvent;
+  const LATE = on(1, ...APPLIED_LATE);
+  const NO_EPOCH = on(1, { type: 'writeFailed', write: 'epoch' }, EPOCH_ACKED);
+  const KEPT_OUT = on(3, FLIPPED, ...JOINING, DROPPED);
+  const ROOT = on(1, SET_ROOT, proposed(2), applied(2));
+
+  /** Each step takes a millisecond. The failure comes after all, and is about this party and txn 7. */
+  function isExplained(
+    steps: readonly Step[],
+    shape: string,
+    party: number,
+    release = PLAN.release,
+  ): boolean {
+    const signs = new Signs({ ...PLAN, release });
+    for (const [index, [server, event]] of steps.entries()) signs.onEvent(fromMs(index), server, event);
+    return (
+      signs.defectsOf({ shape, atMs: steps.length, concerns: { parties: [party], zxids: [z(7)] } }).length > 0
+    );
+  }
+
+  // prettier-ignore
+  it.each<[string, string, number, Step[], Step[]]>([
+    ['is its own server', WRONG_TREE, 1, LATE, on(2, ...APPLIED_LATE)],
+    ['ends with the tree of a healthy leader', WRONG_TREE, 1, [...LATE, ...snap(3, 2)], [...LATE, ...snap(3, 1)]],
+    ['spreads with the tree of its server', WRONG_TREE, 2, [...LATE, ...snap(1, 2)], [...snap(1, 2), ...LATE]],
+    ['includes the present clients of its server', 'p/wrong-read', CLIENT,
+      [...LATE, [1, CONNECT]], [...LATE, [1, CONNECT], [2, CONNECT]]],
+    ['includes the txns that its server has proposed since', 'p/wrong-txn', CLIENT,
+      [...LATE, [1, proposed(7)]], [[1, proposed(7)], ...LATE]],
+    ['does not include a follower that applies such a txn twice', 'p/delivered-out-of-order', 2,
+      on(2, ...APPLIED_LATE), [...LATE, [1, proposed(7)]]],
+    ['is the learner that gets a log with a hole', WRONG_TREE, 1,
+      on(3, SNAP, syncFrom(4)), on(1, SNAP, { ...syncFrom(4), learner: sid(2) } as TraceEvent)],
+    ['ends when a refused learner serves', 'p/not-serving(up)', 1, KEPT_OUT, [...KEPT_OUT, [1, SERVING]]],
+    ['ends when the epoch is written', 'p/current-above-accepted', 1,
+      NO_EPOCH, [...NO_EPOCH, [1, { type: 'epochWritten', file: 'acceptedEpoch', epoch: 3 }]]],
+    ['ends with the role of a leader', 'p/txn-has-wrong-digest', 2,
+      [...ROOT, ...on(1, proposed(7), NEW_ROLE)], [...ROOT, ...on(1, NEW_ROLE, proposed(7))]],
+  ])('%s', (_, shape, party, inside, outside) => {
+    expect([inside, outside].map((steps) => isExplained(steps, shape, party))).toEqual([true, false]);
+  });
+
+  it('has only the releases with the defect, also if the simulator lacks it', () => {
+    const skips = (counter: number, release: string): boolean =>
+      isExplained([[3, proposed(counter)], ...snap(3, 1)], 'p/commit-out-of-order', 3, release);
+    expect([skips(1, '3.4.14'), skips(2, '3.4.14'), skips(1, '3.5.10')]).toEqual([true, false, false]);
   });
 });

@@ -10,7 +10,7 @@ import {
   EPHEMERAL,
   getDataRequest,
 } from '../../../support/sim/trace-builder.ts';
-import { DEFECTS } from '../../../../sim/java-clients/curator/defects.ts';
+import { libraryDefect } from '../../../../sim/java-clients/curator/defects.ts';
 import { APP, CodeTrace, type Steps } from './code-trace.ts';
 
 const throws =
@@ -68,7 +68,7 @@ it.each([
   [[undefined, 'curator/null-path'], undefined, 'error 1'],
   [[undefined, undefined], undefined, 'error 1'],
 ] as const)('failures with the known defects %j count as %s', (ids, expected, shown) => {
-  const defects = ids.map((id) => id && { id, ...DEFECTS[id] });
+  const defects = ids.map((id) => id && libraryDefect(id));
   const trace = new CodeTrace({}, { defectBehind: () => defects.shift() });
   expect(trace.with(throws('error 1')).with(throws('error 2')).evidence('code-survives')).toContain(shown);
   expect(trace.checker('code-survives').libraryDefect?.id).toBe(expected);

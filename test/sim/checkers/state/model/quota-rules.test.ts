@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { TxnBody } from '../../../../../protocol/database/txn.ts';
-import { exceedsQuota, quotaStats } from '../../../../../sim/checkers/state/model/quota-rules.ts';
+import {
+  exceedsQuota,
+  isInvalidQuota,
+  quotaStats,
+} from '../../../../../sim/checkers/state/model/quota-rules.ts';
 import { ReferenceTree } from '../../../../../sim/checkers/state/model/reference-tree.ts';
 import { create, remove, setData, txnOf, zxid } from '../../../../support/protocol/tree.ts';
 
@@ -69,4 +73,15 @@ describe('a quota', () => {
     expect(exceedsQuota(after(...SETUP, limits), '/a/b', more, NOW)).toBe(false);
     expect(exceedsQuota(after(...SETUP, stats, limits), '/a/b', more, NOW)).toBeUndefined();
   });
+});
+
+it.each([
+  ['/zookeeper/quota/zookeeper_limits', 'count=1,bytes=-1', true],
+  [LIMITS, 'count=many', true],
+  [STATS, null, true],
+  [STATS, '', false],
+  [LIMITS, 'count=1,bytes=-1=;countHardLimit=2', false],
+  ['/a/zookeeper_limits', null, false],
+])('a leader may refuse %s with the data %j as an invalid quota: %s', (path, text, isInvalid) => {
+  expect(isInvalidQuota(path, text === null ? null : new TextEncoder().encode(text))).toBe(isInvalid);
 });

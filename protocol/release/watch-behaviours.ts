@@ -1,0 +1,33 @@
+import { OLDEST } from './versions.ts';
+
+/** Which watches the servers of a release keep, and who gets their events. */
+export const WATCH_BEHAVIOURS = {
+  newWatchesReplaceOthers: {
+    issue: 'ZOOKEEPER-4466',
+    does: 'A client has only one kind of watch on a znode. A read with a watch replaces a persistent watch, which is then gone after one event.',
+    in: [{ first: '3.6.0', last: '3.8.7' }],
+  },
+  checkWatchesFindsOthers: {
+    issue: 'ZOOKEEPER-4466',
+    does: 'checkWatches succeeds if any client watches the znode.',
+    in: [{ first: '3.6.0', last: '3.8.7' }],
+  },
+  standardTypesIncludePersistent: {
+    issue: 'ZOOKEEPER-4471',
+    does: 'removeWatches for data or for children removes this half of a persistent watch too.',
+    in: [{ first: '3.6.0', last: '3.8.7' }],
+  },
+  persistentTypesAreUnknown: {
+    issue: 'ZOOKEEPER-4472',
+    does: 'A client can remove a persistent watch only together with all its other watches on the znode.',
+    in: [{ first: '3.6.0', last: '3.8.7' }],
+  },
+  watchEventsIgnoreAcl: {
+    issue: 'ZOOKEEPER-4799',
+    does: 'A client gets watch events of nodes that it is not allowed to read.',
+    in: [
+      { first: OLDEST, last: '3.8.3' },
+      { first: '3.9.0', last: '3.9.1' },
+    ],
+  },
+} as const;

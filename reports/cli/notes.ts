@@ -1,0 +1,60 @@
+/** `zabsim notes`, with and without `--real`. */
+import { defined } from '../../protocol/assert.ts';
+import { loadPlanSources } from '../../scenarios/apps/load/sources.ts';
+import {
+  findingOf,
+  NOTES_RELEASE,
+  scenarioOf,
+  shownBy,
+  STATEMENTS,
+  type TestedStatement,
+} from '../../scenarios/apps/notes/statements.ts';
+import type { RealServers, ServerOptions } from '../../scenarios/apps/real/servers.ts';
+import { runToEnd } from '../../scenarios/io/run-to-end.ts';
+import { notesText } from '../text/notes-text.ts';
+import { DEFAULT_REAL_SEED, realCommand, reproduceCommand } from '../text/reproduce.ts';
+import type { CommandLineDeps } from './deps.ts';
+import { ExitStatus } from './exit-status.ts';
+import { roundWithProgress } from './real/one-run.ts';
+import { withServers } from './real/servers.ts';
+import { givenSeed, type SeedOptions } from './seeds.ts';
+import { textStyle } from './terminal-output.ts';
+
+interface Options extends ServerOptions, Pick<SeedOptions, 'seed'> {
+  readonly json?: boolean;
+}
+
+export function showRealNotes(deps: CommandLineDeps, given: Options): Promise<ExitStatus> {
+  const options = { ...given, zookeeper: given.zookeeper ?? [NOTES_RELEASE] };
+  return withServers(deps, options, (servers) => showNotes(deps, options, servers));
+}
+
+export async function showNotes(
+  deps: CommandLineDeps,
+  options: Options,
+  servers?: RealServers,
+): Promise<ExitStatus> {
+  const seed = givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
+  const release = servers?.simulatedRelease ?? options.release ?? NOTES_RELEASE;
+  const statements: TestedStatement[] = [];
+  for (const statement of STATEMENTS) {
+    const scenario = scenarioOf(statement);
+    // The warnings are left out, because a scenario goes past a limit on purpose.
+    const [source] = loadPlanSources([scenario], { release }).sources;
+    const run = { scenario, seed, plan: defined(source, scenario).planOf(seed).plan };
+    const result = await runToEnd(run, deps.interruptSignal());
+    if (result === undefined) return ExitStatus.INTERRUPTED;
+    const round = servers && (await roundWithProgress(deps, run, servers));
+    const real = round && shownBy(statement, round.observed.result);
+    statements.push({ ...statement, scenario, simulated: shownBy(statement, result), real });
+  }
+  const report = { seed, release, realRelease: servers?.release, statements };
+  const commandOf = (scenario: string): string =>
+    servers === undefined
+      ? reproduceCommand({ scenario, seed, release: options.release })
+      : realCommand({ scenario, seed, zookeeper: options.zookeeper, property: options.property });
+  deps.stdout.write(
+    options.json === true ? `${JSON.stringify(report)}\n` : notesText(report, commandOf, textStyle(deps)),
+  );
+  return statements.map(findingOf).includes('not shown') ? ExitStatus.FAILED : ExitStatus.PASSED;
+}

@@ -1,0 +1,125 @@
+/** The record of a known defect in words, without a run. */
+import { ISSUES } from '../../../protocol/release/release.ts';
+import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
+import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
+import { releasesText, versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { counted, listed } from '../../../sim/kernel/numbers.ts';
+import type { TextStyle } from '../colours.ts';
+import { hanging, joinLines, wrap } from '../display-width.ts';
+import { harmWords } from '../harm-text.ts';
+import { usable } from '../layout.ts';
+import { zabsimCommand } from '../shell-words.ts';
+
+/** The output of `zabsim history ISSUE` for a defect that no simulated scenario shows. */
+export function recordText(record: DefectRecord, release: string | undefined, given: TextStyle): string {
+  const style = usable(given);
+  const { columns, palette } = style;
+  const { does, scenario } = record;
+  return joinLines([
+    ...wrap(headingOf(record), columns).map(palette.strong),
+    ...wrap(releasesOf(record, release), columns),
+    '',
+    ...wrap(`The defect: ${does.join(' ')}`, columns),
+    ...wrap(scenario?.plan.description ?? simulationText(record), columns),
+    '',
+    ...factLines(record, columns),
+    ...commandLines(record, style).flatMap((line) => ['', line]),
+  ]);
+}
+
+export const headingOf = ({ id, scenario }: DefectRecord): string =>
+  scenario === undefined ? id : `${id}: ${scenario.title}`;
+
+export const releasesOf = ({ id, of, versions }: DefectRecord, release?: string): string =>
+  of === 'ZooKeeper'
+    ? releasesText(id, release)
+    : `Releases of Curator that are known to have this defect: ${listed(versions)}.`;
+
+function simulationText({ id, of }: DefectRecord): string {
+  if (of === 'Curator') return "Its scenario runs a small Java program with Curator's own code.";
+  return ISSUES.includes(id)
+    ? `It has no scenario, but \`--release ${id}\` simulates it.`
+    : 'It has no scenario, and no simulated server has it.';
+}
+
+/** `a wrong answer (up to 3.9.3), service down (3.9.4 and newer)` */
+export const harmsText = ({ effects }: DefectRecord): string =>
+  effects
+    .map(({ harm, versions }) => harmWords(harm) + (effects.length > 1 ? ` (${versionsText(versions)})` : ''))
+    .join(', ');
+
+export function factLines(record: DefectRecord, columns: number): string[] {
+  const {
+    effects,
+    signs,
+    messages,
+    workaround = 'Zabsim knows none but a release without the defect.',
+  } = record;
+  const row = (label: string, texts: readonly string[]): string[] =>
+    texts.flatMap((text, index) => hanging(`  ${index === 0 ? label : ''}`.padEnd(14), text, columns));
+  return [
+    ...row(
+      'Harm',
+      effects.length === 0 ? [] : [`In its scenario: ${harmsText(record)}.`, ...otherHarms(record)],
+    ),
+    ...row('Evidence', evidenceTexts(record)),
+    ...row('Sign', signs),
+    ...row('In logs', messages),
+    ...row('Way around', [workaround]),
+  ];
+}
+
+/** Real servers may suffer more or less than the scenario states. */
+function otherHarms(record: DefectRecord): readonly string[] {
+  const byHarm = new Map<string, string[]>();
+  for (const [release, measurement] of Object.entries(record.measured))
+    if (measurement.result === 'shown' && measurement.harm !== effectOn(record, release)?.harm)
+      getOrAdd(byHarm, harmWords(measurement.harm), () => []).push(release);
+  return [...byHarm].map(([harm, releases]) => `In the run on real ${listed(releases)}: ${harm}.`);
+}
+
+function evidenceTexts({ of, versions, shownOn, measured }: DefectRecord): readonly string[] {
+  const unshown = new Map<string, string[]>();
+  for (const [release, measurement] of Object.entries(measured))
+    if (measurement.result !== 'shown' && !shownOn.includes(release))
+      getOrAdd(unshown, unshownText(measurement, versions.includes(release)), () => []).push(release);
+  const where = of === 'Curator' ? 'with Curator' : 'on real servers of';
+  const rest = versions.length > shownOn.length ? ' The other releases were read from the source.' : '';
+  return [
+    shownOn.length === 0
+      ? 'Its releases were read from the source.'
+      : `Shown ${where} ${listed(shownOn)}.${rest}`,
+    ...[...unshown].map(([text, releases]) => `${listed(releases)}: ${text}`),
+  ];
+}
+
+function unshownText(measurement: Exclude<Measurement, { result: 'shown' }>, isListed: boolean): string {
+  if (measurement.result === 'undecided') return `not tested. ${measurement.why}`;
+  const remark = isListed ? 'although the source has the defect' : 'as expected';
+  return `not shown with ${counted(measurement.seeds, 'seed')}, ${remark}.`;
+}
+
+/** The command that shows the defect in the code of a release: the newest on which it has done so. */
+export function commandLines(
+  { id, sources, shownOn, measured }: DefectRecord,
+  { palette }: TextStyle,
+): string[] {
+  if (sources !== undefined) {
+    const code = [
+      '--class-path',
+      sources.join(':'),
+      '--maven',
+      `org.apache.curator:curator-recipes:${shownOn[0]}`,
+    ];
+    return [palette.strong(zabsimCommand(['run', id, ...code, '--seeds', '1..20']))];
+  }
+  const commands = Object.entries(measured).flatMap(([release, measurement]) =>
+    measurement.result === 'shown'
+      ? zabsimCommand(['history', id, '--real', '--zookeeper', release, '--seed', measurement.seed])
+      : [],
+  );
+  return commands
+    .slice(-1)
+    .map((command) => `${palette.strong(command)}  ${palette.faint('# on real servers')}`);
+}

@@ -1,0 +1,31 @@
+/** What the scenarios of defects have done on released jars. `npm run tool -- real-defects` writes measured.json. */
+import { assert } from '../../../protocol/assert.ts';
+import type { Meaning } from '../../../sim/trace/harm.ts';
+import { DISK, joinPath, libraryFolder } from '../../io/files.ts';
+
+/**
+ * `shown`: this seed is the first with which the defect has struck. `notShown`: none of so many seeds has shown it.
+ * `undecided`: the scenario cannot tell on this release.
+ */
+export type Measurement =
+  | { readonly result: 'shown'; readonly seed: string; readonly harm: Meaning['harm'] }
+  | { readonly result: 'notShown'; readonly seeds: number }
+  | { readonly result: 'undecided'; readonly why: string };
+
+/** By release. */
+export type Measurements = Readonly<Record<string, Measurement>>;
+
+export const measuredFile = (): string => joinPath(libraryFolder(DISK), 'history/catalogue/measured.json');
+
+/** The file is read at its first use, because most commands do not need it. */
+const BY_ISSUE = new Map<string, Measurements>();
+
+export function measurementsOf(issue: string): Measurements {
+  if (BY_ISSUE.size === 0) {
+    const file = DISK.read(measuredFile());
+    assert(file.ok, 'the package lacks the measurements of defects');
+    for (const entry of Object.entries(JSON.parse(file.text) as Record<string, Measurements>))
+      BY_ISSUE.set(...entry);
+  }
+  return BY_ISSUE.get(issue) ?? {};
+}

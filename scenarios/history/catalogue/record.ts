@@ -1,0 +1,92 @@
+/** One record for each known defect: of the simulated servers, of real servers only, and of Curator. */
+import { behavioursWith, settingFor, versionsWith } from '../../../protocol/release/release.ts';
+import { isInRange, VERSIONS } from '../../../protocol/release/versions.ts';
+import { CURATOR_DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
+import type { Meaning } from '../../../sim/trace/harm.ts';
+import { curatorFolder } from '../../format/library.ts';
+import { DEFECT_MESSAGES } from '../defect-messages.ts';
+import type { KnownDefect } from '../known-defect.ts';
+import { factsOf } from './facts.ts';
+import { type Measurements, measurementsOf } from './measured.ts';
+
+/** What the scenario of a defect shows on these releases. */
+interface Effect {
+  readonly versions: readonly string[];
+  readonly harm: Meaning['harm'];
+  /** Missing if the scenario breaks no promise there. */
+  readonly promise?: string | undefined;
+}
+
+export interface DefectRecord extends Pick<KnownDefect, 'id' | 'does' | 'versions' | 'onlyWith'> {
+  /** Whose defect it is, and so whose releases the record names. */
+  readonly of: 'ZooKeeper' | 'Curator';
+  /** Empty without a scenario. */
+  readonly effects: readonly Effect[];
+  /** The scenario of a defect of Curator is not loaded, because it needs classes. */
+  readonly scenario?: KnownDefect | undefined;
+  /** The Java files of these classes. */
+  readonly sources?: readonly string[];
+  /** How a run recognizes it, and how a log does. */
+  readonly signs: readonly string[];
+  readonly messages: readonly string[];
+  readonly workaround?: string | undefined;
+  /** The releases whose own code has shown it. The other `versions` were read from the source. */
+  readonly shownOn: readonly string[];
+  readonly measured: Measurements;
+}
+
+export const recordOf = (scenario: KnownDefect): DefectRecord => zooKeeperRecord(scenario.id, scenario);
+
+export function zooKeeperRecord(id: string, scenario?: KnownDefect): DefectRecord {
+  const { signs = [], workaround } = factsOf(id);
+  const measured = measurementsOf(id);
+  const reproduced = scenario?.reproduced?.releases ?? [];
+  return {
+    id,
+    of: 'ZooKeeper',
+    does: behavioursWith(id).map(({ does }) => does),
+    versions: versionsWith(id),
+    onlyWith: settingFor(id),
+    effects: scenario === undefined ? [] : effectsOf(scenario),
+    scenario,
+    signs,
+    messages: DEFECT_MESSAGES.filter(({ issues }) => issues.includes(id)).map(({ text }) => text),
+    workaround,
+    shownOn: VERSIONS.filter(
+      (version) => measured[version]?.result === 'shown' || reproduced.includes(version),
+    ),
+    measured,
+  };
+}
+
+function effectsOf({ id, versions, harm, promise }: KnownDefect): readonly Effect[] {
+  const usual: Effect = { versions, harm: harm ?? 'unknown', promise };
+  const { otherwise } = factsOf(id);
+  if (otherwise === undefined) return [usual];
+  const others = versions.filter((version) => isInRange(version, otherwise.in));
+  return [
+    { ...usual, versions: versions.filter((version) => !others.includes(version)) },
+    { versions: others, harm: otherwise.harm, promise: otherwise.promise },
+  ];
+}
+
+/** Without a release that has the defect, this is the effect that its scenario states. */
+export const effectOn = ({ effects }: DefectRecord, version = ''): Effect | undefined =>
+  effects.find(({ versions }) => versions.includes(version)) ?? effects[0];
+
+export const curatorRecords = (): readonly DefectRecord[] =>
+  Object.entries(CURATOR_DEFECTS).map(
+    ([id, { title, versions, harm, promise, classes, sign, workaround }]) => ({
+      id,
+      of: 'Curator',
+      does: [title],
+      versions,
+      effects: [{ versions, harm, promise }],
+      sources: classes.map((name) => `${curatorFolder()}/${name}.java`),
+      signs: [sign],
+      messages: [],
+      workaround,
+      shownOn: versions.slice(0, 1),
+      measured: {},
+    }),
+  );

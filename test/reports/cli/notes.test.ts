@@ -1,0 +1,54 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { PLAIN } from '../../../reports/text/colours.ts';
+import { notesText } from '../../../reports/text/notes-text.ts';
+import { type NotesReport, shownBy } from '../../../scenarios/apps/notes/statements.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { lastLine, planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
+
+describe('zabsim notes', () => {
+  it.each(['--seed 2', '--seed 3 --release default'])(
+    'shows the statement of each scenario with %s',
+    async (words) => {
+      const { status, stdout, stderr } = await zabsim(`notes --json ${words}`);
+      const { statements } = JSON.parse(stdout) as NotesReport;
+      expect([status, stderr]).toEqual([0, '']);
+      expect(new Set(statements.map(({ name }) => `${name}.yaml`))).toEqual(
+        new Set(readdirSync('scenarios/notes')),
+      );
+      const refuted = statements.filter(({ simulated }) => simulated.finding === 'refuted');
+      expect(refuted.map(({ name }) => name)).toEqual(['lost-answer', 'stale-read', 'child-data']);
+    },
+  );
+
+  it('fails with a release that has no multi', async () => {
+    const { status, stdout } = await zabsim('notes --release 3.3.6');
+    expect(status).toBe(1);
+    expect(stdout).toContain('? A write takes effect completely');
+  });
+
+  it.each([
+    ['missed an expectation', '{ event: crashed }'],
+    ['did not test one', '{ watch: any, times: 0 }'],
+  ])('does not refute a statement if the real run %s', (_, expectation) => {
+    const statement = { name: 'a', scenario: 'a.yaml', says: 'Nobody leads.', instead: 'One server leads.' };
+    const shownWith = (one: string) =>
+      shownBy(
+        statement,
+        runSimulation(
+          planOfText(`{ ensemble: { servers: 3 }, clients: { a: {} }, duration: 3s, expect: [${one}] }`),
+          '1',
+        ),
+      );
+    const statements = [
+      { ...statement, simulated: shownWith('{ leader: any }'), real: shownWith(expectation) },
+    ];
+    const text = notesText({ seed: '1', release: '3.4.13', realRelease: '3.4.13', statements }, String, {
+      columns: 200,
+      palette: PLAIN,
+    });
+    expect(text).toMatch(/simulator: refuted +real servers: not shown/);
+    expect(text).not.toContain(statement.instead);
+    expect(lastLine(text)).toMatch(/^✘ .* 0 refuted. Not shown: 1.$/);
+  });
+});

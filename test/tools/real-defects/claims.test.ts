@@ -1,0 +1,96 @@
+import { resolve } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
+import {
+  loadCatalogue,
+  loadKnownDefects,
+  recordNamed,
+} from '../../../scenarios/history/runs/load-defects.ts';
+import { table, withTables } from '../../support/manual/readme-table.ts';
+import { claimedReleases, type Standing, standingOf } from './claims.ts';
+import { measure } from './measure.ts';
+import { pictureOf } from './picture.ts';
+
+const CATALOGUE = loadCatalogue();
+const named = (word: string) => defined(recordNamed(CATALOGUE, word), word);
+const CLAIMS = CATALOGUE.flatMap((record) =>
+  claimedReleases(record).map((release) => ({
+    id: record.id,
+    release,
+    standing: standingOf(record, release),
+  })),
+);
+
+describe('the claims of a defect', () => {
+  it('are about both sides of each boundary, and the newest release of each line', () => {
+    expect(claimedReleases(named('4925')).join(' ')).toMatch(
+      /^3.4.14 3.5.10 3.6.4 3.7.2 3.8.\d+ 3.9.2 3.9.3 3.9.4 3.9.\d+$/,
+    );
+    expect(claimedReleases(named('ZABSIM-3'))).toContain('3.9.3');
+    expect(claimedReleases(named('1419'))).toEqual([]);
+  });
+
+  const shown = (seed: string): Measurement => ({ result: 'shown', seed, harm: 'none' });
+  const notShown = (seeds: number): Measurement => ({ result: 'notShown', seeds });
+
+  it.each([
+    [shown('1'), notShown(3), 'present absent'],
+    [shown('9'), notShown(3), 'present undecided'],
+    [notShown(30), notShown(30), 'missed undecided'],
+    [shown('1'), shown('1'), 'present refuted'],
+  ])('with %j before its repair and %j after it are %s', (before, after, standings) => {
+    const record = { ...named('4925'), measured: { '3.9.3': before, '3.9.4': after } };
+    expect(['3.9.3', '3.9.4'].map((release) => standingOf(record, release)).join(' ')).toBe(standings);
+  });
+
+  it.each([
+    ['3.9.1', { result: 'shown', seed: '1', harm: 'dataLost' }],
+    ['3.9.4', { result: 'notShown', seeds: 2 }],
+    ['3.5.9', { result: 'undecided', why: 'The scenario fails there through ZOOKEEPER-3911.' }],
+  ])('are measured on a simulated %s as %j', (release, expected) => {
+    expect(
+      measure(named('4646'), { host: { attach: (plan) => plan }, release }, { first: 1, last: 2 }),
+    ).toEqual(expected);
+  });
+});
+
+const MEANINGS: Record<Standing, string> = {
+  present: 'confirmed: the release has the defect, and a seed shows it',
+  absent: 'confirmed: the release does not have it, and no seed shows it',
+  refuted: 'a seed shows a defect that the release should not have',
+  missed: 'no seed shows a defect that the source of the release has',
+  undecided: 'the scenario cannot run on the release, or cannot tell',
+  unmeasured: 'not measured',
+};
+const UPDATE = 'npx vitest run test/tools/real-defects -u';
+
+describe('the stored measurements', () => {
+  it('refute no claim', () => {
+    expect(CLAIMS.filter(({ standing }) => standing === 'refuted')).toEqual([]);
+  });
+
+  it('show each simulated defect whose scenario says that it does so without a script', () => {
+    const claiming = loadKnownDefects().filter(({ reproduced }) => reproduced && !reproduced.script);
+    const shown = CLAIMS.filter(({ standing }) => standing === 'present').map(({ id }) => id);
+    expect(claiming.length).toBeGreaterThan(0);
+    expect(claiming.map(({ id }) => id).filter((id) => !shown.includes(id))).toEqual([]);
+  });
+
+  it(`are in the picture of the manual (otherwise run: ${UPDATE})`, async () => {
+    const records = CATALOGUE.filter((record) => claimedReleases(record).length > 0);
+    await expect(pictureOf(records)).toMatchFileSnapshot(resolve('reports/manual/defects.svg'));
+  });
+
+  it(`are counted in the manual (otherwise run: ${UPDATE})`, async () => {
+    const counts = Object.entries(MEANINGS).map(([standing, meaning]) => [
+      meaning,
+      String(CLAIMS.filter((claim) => claim.standing === standing).length),
+    ]);
+    const page = resolve('reports/manual/measurements.md');
+    const rows = [table(['result', `of ${CLAIMS.length} claims`], counts)];
+    await expect(await withTables(page, [{ name: 'claims', update: UPDATE, rows }])).toMatchFileSnapshot(
+      page,
+    );
+  });
+});
