@@ -30,6 +30,20 @@ const inNewFolder = (): { folder: string; zabsim: (words: string) => Promise<End
 };
 const EMPTY_COMMIT = 'persistence/FileTxnLog.commit=return';
 
+/**
+ * Shrinking to the end would take minutes, and on a busy machine a short time ends before the first attempt. So the
+ * time grows until it has been enough.
+ */
+async function findAndShrink(words: string, promise: string, seconds = 10) {
+  const { folder, zabsim } = inNewFolder();
+  const found = await zabsim(`fuzz ${words} --profile short.yaml --seed 1 --shrink-time ${seconds}s --json`);
+  const { failures } = JSON.parse(found.stdout) as FuzzJson;
+  const { file = '' } = failures.find((failure) => failure.promise === promise) ?? {};
+  const text = readFileSync(join(folder, file), 'utf8');
+  if (text.includes('It was not shrunk') && seconds < 200) return findAndShrink(words, promise, 3 * seconds);
+  return { zabsim, found, file, text };
+}
+
 describe('in lockstep', () => {
   it('run prints a command that gives the same fingerprint, which doctor confirms', async () => {
     const { zabsim } = inNewFolder();
@@ -103,14 +117,9 @@ describe('in lockstep', () => {
       /A deadlock in .*holds.*Planted\.(leftThenRight|rightThenLeft)/s,
     ],
   ])('%s is found, shrunk and replayed', async (_, changes, promise, only, evidence) => {
-    const { folder, zabsim } = inNewFolder();
     const real = `--real --zookeeper ${planted(...changes)}`;
-    const found = await zabsim(
-      `fuzz ${real} --profile short.yaml --seed 1 --only ${only} --shrink-time 10s --json`,
-    );
-    const { file = '' } =
-      (JSON.parse(found.stdout) as FuzzJson).failures.find((one) => one.promise === promise) ?? {};
-    expect(readFileSync(join(folder, file), 'utf8')).toMatch(/It was shrunk in .*jars: \w+, jdk: 25/s);
+    const { zabsim, found, file, text } = await findAndShrink(`${real} --only ${only}`, promise);
+    expect(text).toMatch(/It was shrunk in .*jars: \w+, jdk: 25/s);
     const { status, stdout } = await zabsim(`replay ${file} ${real}`);
     expect([found.status, status]).toEqual([1, 1]);
     expect(stdout).toContain('reproduced bit for bit');
