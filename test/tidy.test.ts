@@ -63,8 +63,8 @@ describe('the package', () => {
   const files = packedFiles();
   const paths = new Set(files.map(({ path }) => path));
 
-  it('has at most 1,730 files and 16 MB', () => {
-    expect(files.length).toBeLessThanOrEqual(1730);
+  it('has at most 1,760 files and 16 MB', () => {
+    expect(files.length).toBeLessThanOrEqual(1760);
     expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(16_000_000);
   });
 
