@@ -137,6 +137,11 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.7.0', '3.9.2'],
   ),
   // ------------------------------------------------------------------------------------- storage
+  defect(
+    4311,
+    'A server ignores a failed fsync of an epoch file, and goes on. After a restart it has an older epoch, or does not start.',
+    ['3.5.0', '3.7.2'],
+  ),
   defect(367, 'A server does not start if its newest snapshot is damaged, although an older one is whole.', [
     OLDEST,
     '3.1.2',
@@ -242,10 +247,11 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     '3.5.10',
   ]),
   defect(3793, 'A server goes on reading requests above globalOutstandingLimit.', ['3.6.0', '3.6.0']),
-  defect(3863, 'A read-only server accepts a global session, which the leader may expire meanwhile.', [
-    '3.4.0',
-    '3.6.4',
-  ]),
+  defect(
+    3863,
+    'A read-only server accepts global sessions, and applies txns of its own for them. Its zxid then stands for txns that it lacks.',
+    ['3.4.0', '3.6.4'],
+  ),
   defect(
     3988,
     'With Netty, a server without a quorum throws a NullPointerException at each new connection without TLS, so `ruok` probes fail.',
@@ -283,7 +289,7 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   ),
   defect(
     'ZABSIM-36',
-    'After a SNAP, a leader does not send again the proposals that the learner had logged.',
+    'A leader forwards what follows the last zxid of a learner, whatever it has sent. So proposals are missing after a SNAP, and the last txn of a DIFF may come twice.',
     ['3.4.0', '3.4.14'],
   ),
   defect(
@@ -316,6 +322,6 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   defect(
     'ZABSIM-43',
     'A leader that reads a damaged record of its log for a DIFF drops the learner, and sends no SNAP.',
-    ['3.5.0', NEWEST],
+    ['3.9.2', NEWEST],
   ),
 ];
