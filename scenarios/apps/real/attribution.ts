@@ -74,7 +74,7 @@ interface RealRun {
   /** It is attached to the servers, so that smaller plans can run on them. */
   readonly plan: RunPlan;
   readonly result: RunResult;
-  readonly signs: Pick<Signs, 'defectsOf' | 'isOwnBug'>;
+  readonly signs: Pick<Signs, 'defectsOf' | 'isOwnBug' | 'reaches'>;
 }
 
 /** A smaller plan that fails with the same shape. It leaves less to chance, so more simulated seeds meet its race. */
@@ -105,19 +105,21 @@ function canFollow(defect: string, { name, rule, shape = '' }: PromiseResult): b
 }
 
 /**
- * A failure is known if the trace has the sign of a defect, if it can follow from a known failure that has done harm,
+ * A failure is known if the trace has the sign of a defect, if the harm of a known failure can have reached it,
  * or if known defects make the simulator fail in the same way. That search is not made after an unexplained failure,
  * which may have caused the later ones.
  */
 export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPromise[] {
-  const harmful = new Set<string>();
+  const harmful = new Map<PromiseResult, readonly string[]>();
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
     if (run.signs.isOwnBug(broken)) return [];
     const shown = run.signs.defectsOf(broken);
     if (shown.length > 0) return shown;
-    const earlier = [...harmful].filter((defect) => canFollow(defect, broken));
-    if (earlier.length > 0) return earlier;
+    const earlier = [...harmful]
+      .flatMap(([failure, defects]) => (run.signs.reaches(failure, defects, broken) ? defects : []))
+      .filter((defect) => canFollow(defect, broken));
+    if (earlier.length > 0) return [...new Set(earlier)];
     return areAllKnown ? simulatedDefects(run, broken, budget) : [];
   };
   return brokenInOrder(run.result).map((broken) => {
@@ -126,7 +128,7 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
       areAllKnown = false;
       return brokenPromiseOf(broken);
     }
-    if (broken.harm !== 'none') for (const defect of defects) harmful.add(defect);
+    if (broken.harm !== 'none') harmful.set(broken, defects);
     return { ...brokenPromiseOf(broken), origin: 'known', defects };
   });
 }

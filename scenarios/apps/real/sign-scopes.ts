@@ -2,7 +2,7 @@
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
-import { type Party, serverParty } from '../../../sim/trace/party.ts';
+import { isServer, type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { PromiseResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
 
@@ -22,6 +22,9 @@ export type Failure = Pick<PromiseResult, 'shape' | 'atMs' | 'concerns'>;
 
 /** A server that is stuck can keep all others from serving, so a sign with these shapes holds whoever is accused. */
 export const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
+/** The shapes of the failures by which a server with a wrong tree is first noticed. */
+export const WRONG_TREE =
+  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
 /** These failures are in a txn itself, so they also concern the leader at the time of its proposal. */
 const OF_TXN =
   /\/(impossible-txn|wrong-(reply|txn)|txn-has-wrong-digest|digest-unlike-txn|requests-reordered)/;
@@ -71,6 +74,16 @@ export class SignScopes {
   }
 
   issuesOf(failure: Failure): readonly string[] {
+    return this.#scopesOf(failure).map(({ issue }) => issue);
+  }
+
+  /** The servers that can have caused the failure. Of two that differ, it is the one with a sign of these defects. */
+  serversOf(failure: Failure, issues: readonly string[]): readonly Party[] {
+    const signed = serversIn(this.#scopesOf(failure).filter(({ issue }) => issues.includes(issue)));
+    return signed.length > 0 ? signed : serversIn(this.#momentsOf(failure));
+  }
+
+  #scopesOf(failure: Failure): readonly Scope[] {
     const { shape = '', atMs = Infinity } = failure;
     const moments = this.#momentsOf(failure);
     // A failure such as a missing quorum accuses nobody.
@@ -79,7 +92,7 @@ export class SignScopes {
       isOfAll || scope.shape === UNSETTLED
         ? covers(scope, atMs)
         : moments.some(({ holder, ms }) => holder === scope.holder && covers(scope, ms));
-    return this.#scopes.filter((scope) => scope.shape.test(shape) && holds(scope)).map(({ issue }) => issue);
+    return this.#scopes.filter((scope) => scope.shape.test(shape) && holds(scope));
   }
 
   /** Who can have caused the failure, and when. */
@@ -105,6 +118,9 @@ export class SignScopes {
     );
   }
 }
+
+const serversIn = (moments: readonly Moment[]): readonly Party[] =>
+  moments.flatMap(({ holder }) => (typeof holder === 'number' && isServer(holder) ? [holder] : []));
 
 const covers = (scope: Scope, ms: number): boolean => scope.ms <= ms && ms <= scope.untilMs;
 

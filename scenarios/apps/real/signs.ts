@@ -1,34 +1,43 @@
-import { parentPath } from '../../../protocol/database/path.ts';
 import { limitsRoot } from '../../../protocol/database/quotas.ts';
 import { hasFailed, type Txn, type TxnBody } from '../../../protocol/database/txn.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
-import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../history/responsible-defects.ts';
-import { type Failure, type Sign, SignScopes, UNSETTLED } from './sign-scopes.ts';
+import { DataFlow } from './data-flow.ts';
+import {
+  changesOf,
+  replays,
+  signsOfAck,
+  signsOfEarlyAck,
+  signsOfError,
+  signsOfExit,
+  signsOfRecovery,
+  signsOfSynchronization,
+  signsOfTruncation,
+} from './disk-signs.ts';
+import { type Failure, type Sign, SignScopes, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
 import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
 
-/** The shapes of the failures by which a server with a wrong tree is first noticed. */
-const WRONG_TREE =
-  /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
-const HOLE = /cached out of order/;
+/** After these failures, the ensemble has no single history, so the checkers may accuse any server. */
+const OF_ENSEMBLE = /^(one-leader-per-epoch|quorum-commits|nothing-committed-lost)\//;
 
 /** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
 export class Signs implements TraceSink {
   readonly #plan: RunPlan;
   readonly #scopes = new SignScopes();
+  readonly #flow = new DataFlow();
   readonly #servers = new Map<Party, TracedServer>();
   /** The versions of the members that a learner has applied at UPTODATE, while they were only proposed. */
   readonly #appliedEarly = new Set<number>();
-  /** The times at which a CommitProcessor has applied its last txn once more. */
-  readonly #repeatedMs = new Set<number>();
+  /** When a server has first applied a commit twice. */
+  #repeatedMs: number | undefined;
   readonly #requests = new TracedRequests();
 
   constructor(plan: RunPlan) {
@@ -38,20 +47,29 @@ export class Signs implements TraceSink {
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const [ms, server] = [toMs(at), this.#server(party)];
     this.#scopes.follow(ms, party, event);
+    this.#flow.follow(ms, party, event);
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier)
       for (const sign of signsOfTxn(carrier.txn, this.#plan)) this.#scopes.add(ms, party, sign);
     for (const sign of this.#signsOfAcks(event) ??
+      this.#signsOfFirstAck(event) ??
       this.#signsOfRefusal(event) ??
-      this.#signsOfReply(event, party) ??
+      this.#signsOfReply(party) ??
       this.#signsOfMembers(event, server) ??
       signsIn(event, server, this.#plan))
       this.#scopes.add(ms, party, sign);
-    if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs.add(ms);
-    this.#requests.follow(event, server);
+    if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs ??= ms;
+    if (event.type === 'proposed' && this.#requests.metStaleAcl(event.txn, server))
+      this.#scopes.add(ms, party, ['ZABSIM-11', /\/wrong-txn.*NOAUTH/]);
+    this.#requests.follow(party, event, server);
     server.follow(event, at);
-    if (event.type === 'syncDecision' && cutsProposals(event, server))
-      this.#server(serverParty(event.learner)).cut = event;
+    if (event.type === 'syncDecision') this.#onSync(event, server);
+  }
+
+  #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {
+    const learner = this.#server(serverParty(sync.learner));
+    learner.endOfDiff = sync.maxCommittedLog;
+    if (cutsProposals(sync, leader)) learner.cut = sync;
   }
 
   #server(party: Party): TracedServer {
@@ -61,7 +79,20 @@ export class Signs implements TraceSink {
   #signsOfAcks(event: TraceEvent): readonly Sign[] | undefined {
     if (event.type !== 'committed' && event.type !== 'established') return undefined;
     const zxid = event.type === 'committed' ? event.zxid : event.lastZxid;
-    return event.acks.flatMap((sid) => signsOfAck(zxid, this.#server(serverParty(sid))));
+    return event.acks
+      .map((sid) => this.#server(serverParty(sid)))
+      .flatMap((server) => [
+        ...signsOfAck(zxid, server),
+        ...(event.type === 'established' ? signsOfEarlyAck(zxid, server) : []),
+      ]);
+  }
+
+  /** The SyncThread of a learner has acknowledged a txn of its DIFF, while the leader waited for the ACK of NEWLEADER. */
+  #signsOfFirstAck(event: TraceEvent): readonly Sign[] | undefined {
+    const ack = event.type === 'protocolError' ? /ACK of (\w+) from (\d+), and not/.exec(event.what) : null;
+    if (ack === null) return undefined;
+    const isOfDiff = this.#server(Number(ack[2])).gotBeforeNewLeader(Number(ack[1]));
+    return isOfDiff ? [['ZOOKEEPER-4685', /and not of NEWLEADER/]] : [];
   }
 
   /** A server has loaded a log that lacks the txn which created this very session. */
@@ -76,9 +107,7 @@ export class Signs implements TraceSink {
       : [];
   }
 
-  #signsOfReply(event: TraceEvent, client: Party): readonly Sign[] | undefined {
-    if (event.type === 'answered' && this.#requests.metStaleAcl(client, event))
-      return [['ZABSIM-11', /\/wrong-txn.*NOAUTH/]];
+  #signsOfReply(client: Party): readonly Sign[] | undefined {
     // With local sessions, LearnerSessionTracker.touchSession knows a global one only once its creation is applied.
     const wasDropped = this.#plan.ensemble.localSessionsEnabled && this.#requests.wasEarly(client);
     return wasDropped ? [['ZABSIM-41', /\/request-skipped/]] : undefined;
@@ -97,16 +126,31 @@ export class Signs implements TraceSink {
     return isRefused ? [['ZABSIM-14', /\/not-serving\(up/, 'untilServing', event.from]] : [];
   }
 
-  /** A server that applies a commit twice has a bug of its own, whatever has damaged its data before. */
-  isOwnBug({ atMs = Infinity }: Failure): boolean {
-    return this.#repeatedMs.has(atMs);
+  /**
+   * A server that applies a commit twice has a bug of its own, which may cause any later failure. It breaks
+   * committed-logs-agree, even if the result only has an earlier contradiction of that promise.
+   */
+  isOwnBug({ shape = '', atMs = Infinity }: Failure): boolean {
+    if (this.#repeatedMs === undefined) return false;
+    return atMs >= this.#repeatedMs || shape.startsWith('committed-logs-agree/');
+  }
+
+  /** Whether the damage that these defects have done in the earlier failure can have reached the later one. */
+  reaches(earlier: Failure, defects: readonly string[], later: Failure): boolean {
+    const origins = this.#scopes.serversOf(earlier, defects);
+    const accused = [...(later.concerns?.parties ?? []), ...this.#scopes.serversOf(later, [])];
+    if (OF_ENSEMBLE.test(earlier.shape ?? '') || origins.length === 0 || accused.length === 0) return true;
+    const reached = this.#flow.reachedBy(origins, earlier.atMs ?? Infinity, later.atMs ?? Infinity);
+    return accused.some((party) => reached.has(party));
   }
 
   /** The defects of the plan's releases that explain this failure. */
   defectsOf(failure: Failure): readonly string[] {
     if (this.isOwnBug(failure)) return [];
-    const isStuck = [...this.#servers.values()].some((server) => cannotLoad(server, failure, this.#plan));
-    const issues = [...this.#scopes.issuesOf(failure), ...(isStuck ? ['ZOOKEEPER-4306'] : [])];
+    const stuck = [...this.#servers].flatMap(([party, server]) =>
+      keepsOut(party, failure) ? [...whyStuck(server, failure, this.#plan)] : [],
+    );
+    const issues = [...this.#scopes.issuesOf(failure), ...stuck];
     return defectsOfRealServers(this.#plan).filter((issue) => issues.includes(issue));
   }
 }
@@ -118,7 +162,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'logTruncated':
       return event.zxid === server.cut?.maxCommittedLog ? [['ZABSIM-1', /\/lost-in-truncation/]] : [];
     case 'applied':
-      return server.isLate(event) ? APPLIED_LATE : [];
+      return signsOfApplying(event, server);
     case 'digestMismatch':
       return event.zxid === server.appliedLate ? [['ZABSIM-31', /\/txn-has-wrong-digest/, 'untilSnap']] : [];
     case 'serving':
@@ -136,10 +180,10 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'epochAcked':
       return [
         ...signsOfQuorum(event.acks, server),
-        ...(server.failed.has('epoch') ? [UNACCEPTED_EPOCH] : []),
+        ...(server.files.hasEpochFailed ? [UNACCEPTED_EPOCH] : []),
       ];
     case 'exited':
-      return signsOfError(event.reason, server);
+      return [...signsOfError(event.reason, server), ...signsOfExit(server)];
     case 'protocolError':
       return [...signsOfError(event.what, server), ...signsOfLateCommit(server)];
     default:
@@ -161,22 +205,42 @@ function* signsOfServing({ role, isTreeFuzzy }: TracedServer, { ensemble }: RunP
   if (ensemble.snapSizeLimit === 0) yield CANNOT_LOG;
 }
 
-const APPLIED_LATE: readonly Sign[] = [
-  ['ZABSIM-31', /\/delivered-uncommitted/],
-  ['ZABSIM-31', WRONG_TREE, 'untilSnap'],
+const appliedAgain = (issue: string): readonly Sign[] => [
+  [issue, /\/delivered-uncommitted/],
+  [issue, WRONG_TREE, 'untilSnap'],
 ];
+
+/** The txn takes a zxid, and is in no log. A TRUNC fails if the server has no log at all. */
+const OWN_SESSION: readonly Sign[] = [
+  ['ZOOKEEPER-3863', /\/applied-(unproposed|other-txn)/],
+  ['ZOOKEEPER-3863', /Not able to truncate/, 'untilFlush'],
+];
+
+function signsOfApplying(event: EventOf<'applied'>, server: TracedServer): readonly Sign[] {
+  const { zxid, body } = event.txn;
+  if (server.isLate(event)) return appliedAgain('ZABSIM-31');
+  if (server.isReadOnly && event.cause === 'commit' && body.type.endsWith('Session')) return OWN_SESSION;
+  // A leader of 3.4 sends a txn from its committedLog, and once more if it is still in Leader.toBeApplied.
+  const cameTwice = zxid === server.endOfDiff && zxid === server.tree && server.timesGot(zxid) === 2;
+  return cameTwice ? appliedAgain('ZABSIM-36') : [];
+}
 
 const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
   txn.body.type === 'closeSession' && sizeOfTxn(txn) > 2 * juteMaxBuffer;
 
-/** A leader that cannot read the rest of its log clears its tree, and then fails to load it again and again. */
-function cannotLoad(
-  { deposedAt, closes, logged }: TracedServer,
-  { shape = '', atMs = Infinity }: Failure,
+/** The absence of this server can be the reason for the failure. */
+const keepsOut = (server: Party, { shape = '', concerns }: Failure): boolean =>
+  shape.includes('/not-serving') ? (concerns?.parties.includes(server) ?? true) : UNSETTLED.test(shape);
+
+/** A server that cannot read its log at the end of a role clears its tree, and then fails to load it again and again. */
+function* whyStuck(
+  { idleSince, closes, logged, files }: TracedServer,
+  { atMs = Infinity }: Failure,
   { ensemble }: RunPlan,
-): boolean {
-  if (deposedAt === undefined || toMs(deposedAt) > atMs || !UNSETTLED.test(shape)) return false;
-  return closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble));
+): Iterable<string> {
+  if (idleSince === undefined || toMs(idleSince) > atMs) return;
+  if (closes.some((txn) => txn.zxid <= logged && isTooLong(txn, ensemble))) yield 'ZOOKEEPER-4306';
+  if (files.mayHaveEmptyLog) yield 'ZOOKEEPER-2332';
 }
 
 /** These txns harm each server that proposes, receives or applies them. */
@@ -203,87 +267,11 @@ function* signsOfOldRequest({ sessionId, cxid, body }: Txn, leader: TracedServer
 const cutsProposals = ({ mode, peerLastZxid }: EventOf<'syncDecision'>, leader: TracedServer): boolean =>
   mode === 'TRUNC' && leader.outstanding.some(({ zxid }) => zxid === peerLastZxid);
 
-const changesOf = (txns: readonly Txn[]): readonly TxnBody[] =>
-  txns.flatMap(({ body }): readonly TxnBody[] => (body.type === 'multi' ? body.txns : [body]));
-
 const setsRoot = (body: TxnBody): boolean =>
   (body.type === 'setData' || body.type === 'setACL') && body.path === '/';
 
 const changesChildOfRoot = (body: TxnBody): boolean =>
   /^(create|delete)/.test(body.type) && 'path' in body && body.path.lastIndexOf('/') === 0;
-
-/**
- * A TRUNC keeps the snapshots that contain later txns, also a fuzzy one with an earlier name. FileTxnLog.truncate keeps
- * one txn too many if the log cannot contain `zxid`.
- */
-function* signsOfTruncation(zxid: Zxid, server: TracedServer): Iterable<Sign> {
-  const { installed, recovered, replayed, snapshotEnds } = server;
-  if (recovered === undefined) return;
-  const { snapshotZxid, lastZxid } = recovered;
-  const keepsOne = lastZxid > zxid && (recovered.replayed === 1 || replayed.some((one) => one < zxid));
-  if (snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'untilSnap'];
-  else if ((snapshotEnds.get(snapshotZxid) ?? NO_TXNS) > zxid) yield ['ZABSIM-7', WRONG_TREE, 'untilSnap'];
-  else if (keepsOne && (zxid === installed || isEpochStart(zxid)))
-    yield ['ZABSIM-33', WRONG_TREE, 'untilSnap'];
-}
-
-/** An ACK has counted for a txn that a TRUNC was to remove, or that was never synced after a failed write. */
-function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
-  const { hasLogFailed, logged, unlogged, cut, truncatedTo, recovered } = server;
-  if (truncatedTo !== undefined && truncatedTo < zxid && zxid === recovered?.lastZxid)
-    return [...signsOfTruncation(truncatedTo, server)].map(([issue]) => [issue, /\/too-few-disks/]);
-  if (cut !== undefined && cut.maxCommittedLog < zxid && zxid <= cut.peerLastZxid)
-    return [['ZABSIM-1', /\/too-few-disks/]];
-  if (!hasLogFailed || zxid <= logged) return [];
-  if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
-  return [
-    ['ZABSIM-30', /\/too-few-disks/],
-    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'untilSnap'],
-  ];
-}
-
-function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer): Iterable<Sign> {
-  const { unlogged, cutAtRoll, beforeSync, replaying } = server;
-  const isSkipped = (zxid: Zxid): boolean =>
-    replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
-  if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'untilSnap'];
-  // FileTxnIterator.goToNextLog deletes a file without a header, although FileTxnLog goes on writing to it.
-  else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
-    yield ['ZABSIM-30', WRONG_TREE, 'untilSnap'];
-  if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
-  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
-  // FileTxnIterator.init begins at the empty file, so nothing is replayed.
-  if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
-    yield ['ZABSIM-39', /\/lost-in-recovery/];
-}
-
-/** While the loaded snapshot was being taken, a znode was deleted, and then got a child again. */
-function refillsParent(
-  { snapshotZxid }: EventOf<'recovered'>,
-  { replaying, snapshotEnds }: TracedServer,
-): boolean {
-  const end = snapshotEnds.get(snapshotZxid) ?? snapshotZxid;
-  const deleted = new Set<string>();
-  for (const change of changesOf(replaying.filter(({ zxid }) => zxid <= end))) {
-    if (!('path' in change)) continue;
-    if (change.type.startsWith('delete')) deleted.add(change.path);
-    else if (change.type.startsWith('create') && deleted.has(parentPath(change.path))) return true;
-  }
-  return false;
-}
-
-const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid): boolean =>
-  recovered !== undefined && recovered.snapshotZxid < zxid && zxid < recovered.lastZxid;
-
-/** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
-function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedServer): Iterable<Sign> {
-  const isSkipped = (end: Zxid): boolean =>
-    sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
-  for (const shape of [WRONG_TREE, HOLE]) {
-    if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'untilSnap', serverParty(sync.learner)];
-    if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'untilSnap', serverParty(sync.learner)];
-  }
-}
 
 /** After a SNAP, a leader of 3.4 does not send again the proposals that the learner had logged. */
 function* signsOfFirstSnap(sync: EventOf<'syncDecision'>, { outstanding }: TracedServer): Iterable<Sign> {
@@ -311,23 +299,4 @@ function* signsOfQuorum(sids: readonly Sid[], { members }: TracedServer): Iterab
 /** Learner.syncWithLeader has cleared its list of proposals at NEWLEADER, and finds none for a COMMIT. */
 function* signsOfLateCommit({ phase, hasCommitAcrossNewLeader }: TracedServer): Iterable<Sign> {
   if (phase === 'acked' && hasCommitAcrossNewLeader) yield ['ZOOKEEPER-4394', /NullPointerException/];
-}
-
-/** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
-function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
-  const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
-  if (server.hasRootQuota && /Invalid path:? *$/.test(message))
-    yield ['ZABSIM-12', UNSETTLED, 'untilServing'];
-  if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than (the last )?zxid/];
-  if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
-  // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.
-  if (server.truncatedTo !== undefined && server.truncatedTo < installed && server.logged === installed)
-    yield ['ZOOKEEPER-4837', /Not able to truncate/];
-  // FileTxnLog.append has preallocated a file whose header was still in the buffer.
-  if (server.hasFailedSinceSync) yield ['ZABSIM-30', /invalid magic number/];
-  const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
-  if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
-  else if (server.mayBeUnsynced(missing)) yield ['ZABSIM-30', HOLE];
-  // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
-  else if (endOfRole !== undefined && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
 }

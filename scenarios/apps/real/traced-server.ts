@@ -7,6 +7,7 @@ import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../../sim/kernel/time.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
+import { TracedFiles } from './traced-files.ts';
 
 /** What a leader has seen of a session. */
 interface Session {
@@ -20,6 +21,7 @@ interface Session {
 
 /** What the trace has shown of a server before the present event. */
 export class TracedServer {
+  readonly files = new TracedFiles();
   /** The last txn in its tree, the last one in its log, and the last one that a CommitProcessor has applied. */
   tree = NO_TXNS;
   logged = NO_TXNS;
@@ -42,9 +44,8 @@ export class TracedServer {
   role: EventOf<'state'>['to'] | undefined;
   /** Whether it has proposed or received a quota for the root. */
   hasRootQuota = false;
-  /** The writes that have failed in its present role. */
-  readonly failed = new Set<EventOf<'writeFailed'>['write']>();
-  /** Whether a write of its log has failed in an earlier role of this process. */
+  /** Whether a write of its log has failed in its present role, and in an earlier role of this process. */
+  #isLogFailing = false;
   hasLogFailed = false;
   /** The same for any process, if the log has had no sync since. */
   hasFailedSinceSync = false;
@@ -75,8 +76,8 @@ export class TracedServer {
   outstanding: Txn[] = [];
   /** The closeSession txns that it has ever proposed. */
   readonly closes: Txn[] = [];
-  /** When it stopped leading, if it has begun no election since. */
-  deposedAt: Micros | undefined;
+  /** When its last role ended, if it has begun no election since. */
+  idleSince: Micros | undefined;
   /** The learners whose ACKEPOCH it has not answered. */
   readonly awaitingSync = new Set<Party>();
   readonly #sessions = new Map<SessionId, Session>();
@@ -86,6 +87,12 @@ export class TracedServer {
   /** The proposals that it has got before NEWLEADER, until UPTODATE, and whether one was committed in between. */
   #beforeNewLeader: readonly Zxid[] = [];
   hasCommitAcrossNewLeader = false;
+  /** As a learner: the last txn that its leader had applied when it last chose how to synchronize it. */
+  endOfDiff: Zxid | undefined;
+  /** It has served read-only since its last role. */
+  isReadOnly = false;
+  /** The last txn that it has applied to its tree in its present role. */
+  #lastApplied: EventOf<'applied'> | undefined;
 
   session(id: SessionId): Session {
     return getOrAdd(this.#sessions, id, () => ({ lastXid: 0, requests: new Map() }));
@@ -112,13 +119,27 @@ export class TracedServer {
     return zxid <= this.tree && (this.phase !== 'serving' || zxid <= this.fastForwarded);
   }
 
+  /** It applies a commit twice in a row, although its leader has not sent it twice. */
   isRepeated({ txn: { zxid }, cause }: EventOf<'applied'>): boolean {
-    return cause === 'commit' && zxid === this.delivered && zxid <= this.tree;
+    if (cause !== 'commit' && cause !== 'syncCommit') return false;
+    return (
+      this.#lastApplied?.txn.zxid === zxid && this.#lastApplied.cause === cause && this.timesGot(zxid) < 2
+    );
+  }
+
+  /** How often it has proposed or received this txn in its role. */
+  timesGot(zxid: Zxid): number {
+    return this.#received.filter((one) => one === zxid).length;
+  }
+
+  gotBeforeNewLeader(zxid: number): boolean {
+    return this.#beforeNewLeader.some((one) => one === zxid);
   }
 
   follow(event: TraceEvent, at: Micros): void {
-    if (event.type === 'state' && event.from === 'LEADING') this.deposedAt = at;
-    else if (event.type === 'roundStarted') this.deposedAt = undefined;
+    if (event.type === 'state' && event.to === 'LOOKING') this.idleSince = at;
+    else if (event.type === 'roundStarted') this.idleSince = undefined;
+    this.files.follow(event, (this.#received.at(-1) ?? NO_TXNS) > this.logged);
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier) this.#onTxn(carrier.txn, event.type !== 'applied');
     if (event.type === 'applied' && this.isLate(event)) this.appliedLate = event.txn.zxid;
@@ -131,6 +152,8 @@ export class TracedServer {
     if (event.type === 'delivered') this.#onPacket(event);
     else if (event.type === 'syncDecision') this.awaitingSync.delete(serverParty(event.learner));
     else if (event.type === 'dataDamaged') this.hasDamagedLog ||= event.what === 'flipBit log';
+    else if (event.type === 'applied') this.#lastApplied = event;
+    else if (event.type === 'servingReadOnly') this.isReadOnly = true;
     else if (event.type === 'snapshotTaken') this.snapshotEnds.set(event.zxid, this.tree);
   }
 
@@ -145,7 +168,7 @@ export class TracedServer {
   #onPacket({ from, packet }: EventOf<'delivered'>): void {
     if (packet.type === 'NEWLEADER') this.#beforeNewLeader = [...this.#received];
     if (packet.type === 'UPTODATE') this.#beforeNewLeader = [];
-    if (packet.type === 'COMMIT' && this.#beforeNewLeader.includes(packet.zxid))
+    if (packet.type === 'COMMIT' && this.gotBeforeNewLeader(packet.zxid))
       this.hasCommitAcrossNewLeader = true;
     if (packet.type === 'ACKEPOCH') this.awaitingSync.add(from);
     if (packet.type !== 'REQUEST' && packet.type !== 'REVALIDATE') return;
@@ -160,7 +183,7 @@ export class TracedServer {
     else if (event.type === 'snapshotStarted') this.hasFuzzySnapshot = this.#hasRolled = true;
     else if (event.type === 'crashed' && event.lost > 0 && this.#hasRolled)
       this.cutAtRoll = event.durableZxid;
-    else if (event.type === 'writeFailed') this.failed.add(event.write);
+    else if (event.type === 'writeFailed') this.#isLogFailing ||= event.write === 'log';
     else if (event.type === 'configurationWritten') this.members = event;
     else if (event.type === 'snapshotInstalled') this.tree = this.installed = this.logged = event.zxid;
     else if (event.type === 'truncated') this.truncatedTo = event.zxid;
@@ -216,19 +239,21 @@ export class TracedServer {
 
   #onStart(): void {
     this.replaying = [];
-    this.endOfRole = this.#awaitsSyncAfter = undefined;
-    this.hasLogFailed = false;
-    this.failed.clear();
+    this.endOfRole = this.#awaitsSyncAfter = this.#lastApplied = undefined;
+    this.hasLogFailed = this.#isLogFailing = false;
+    this.#received = [];
   }
 
   #onNewRole({ to }: EventOf<'state'>): void {
     this.role = to;
-    if (this.failed.has('log')) this.#afterFailedLog();
+    this.isReadOnly = false;
+    this.#lastApplied = undefined;
+    if (this.#isLogFailing) this.#afterFailedLog();
     this.#received = [];
     this.#beforeNewLeader = [];
     this.hasCommitAcrossNewLeader = false;
     this.#created = [];
-    this.failed.clear();
+    this.#isLogFailing = false;
     this.awaitingSync.clear();
     this.outstanding = [];
   }

@@ -38,6 +38,9 @@ const NO_LOCAL_SESSIONS = 'Leave localSessionsEnabled off.';
 const RESOLVE_FIRST = 'Start a server only when its own name resolves.';
 const NEW_CLIENT = 'After SESSIONMOVED, close the client, and go on with a new one.';
 
+const EARLY_ACK =
+  'A learner acknowledges NEWLEADER before it has synced the txns of its DIFF. That explains a leader that is established without a quorum of disks.';
+
 const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-1': {
     signs: [
@@ -171,6 +174,7 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZABSIM-36': {
     signs: [
       'A leader sends a SNAP to a learner that has logged one of its outstanding proposals. That explains a commit out of order.',
+      'A learner gets the last txn of its DIFF twice. That explains its second delivery, and a wrong tree.',
     ],
   },
   'ZABSIM-37': {
@@ -242,6 +246,10 @@ const FACTS: Readonly<Record<string, Facts>> = {
   },
   'ZOOKEEPER-2332': {
     reach: 'refusal',
+    signs: [
+      'The first write to a log file has failed, or a crash has come before its sync. That explains the EOFException of that server.',
+      'Such a server ends its role, and never votes again. That explains an ensemble that does not settle.',
+    ],
     workaround: 'Move the empty log file away, and start the server again.',
   },
   'ZOOKEEPER-2590': { reach: 'answers' },
@@ -257,6 +265,11 @@ const FACTS: Readonly<Record<string, Facts>> = {
     ],
     workaround: 'Set zookeeper.snapshotSizeFactor=-1, so that a leader never sends txns from its log.',
   },
+  'ZOOKEEPER-2872': {
+    signs: [
+      'The history of a server ends in a SNAP that it has not synced. That explains a leader that counts on it, and is established without a quorum of disks.',
+    ],
+  },
   'ZOOKEEPER-2886': { reach: 'answers', workaround: NEW_CLIENT },
   'ZOOKEEPER-3056': {
     workaround: 'Before the upgrade, run 3.4 with a small snapCount until each server has a snapshot.',
@@ -269,6 +282,13 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZOOKEEPER-3320': { reach: 'standstill', workaround: RESOLVE_FIRST },
   'ZOOKEEPER-3593': { reach: 'answers' },
   'ZOOKEEPER-3756': { reach: 'delay' },
+  'ZOOKEEPER-3863': {
+    signs: [
+      'A read-only server applies a txn for a session. That explains this txn, and its "Not able to truncate" until it logs again.',
+    ],
+    workaround: 'Leave readonlymode.enabled off.',
+  },
+  'ZOOKEEPER-3911': { signs: [EARLY_ACK] },
   'ZOOKEEPER-3991': { reach: 'standstill', workaround: RESOLVE_FIRST },
   'ZOOKEEPER-4269': { workaround: NEW_DATA },
   'ZOOKEEPER-4306': {
@@ -277,6 +297,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
       'A leader that has logged such a txn steps down, and never votes again. That explains an ensemble that does not settle.',
     ],
     workaround: 'Spread the ephemeral znodes over more sessions, or raise jute.maxbuffer on all servers.',
+  },
+  'ZOOKEEPER-4311': {
+    signs: [
+      'A server goes on after a failed sync of an epoch file, and starts before it has written that file again. That explains its older epoch, or its refusal of that epoch.',
+    ],
+    workaround: NEW_DATA,
   },
   'ZOOKEEPER-4394': {
     signs: [
@@ -289,7 +315,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZOOKEEPER-4472': { reach: 'answers' },
   'ZOOKEEPER-4508': { reach: 'answers' },
   'ZOOKEEPER-4541': { workaround: NEW_DATA },
-  'ZOOKEEPER-4646': { sameHarmAs: ['ZOOKEEPER-3911'] },
+  'ZOOKEEPER-4646': { signs: [EARLY_ACK], sameHarmAs: ['ZOOKEEPER-3911'] },
+  'ZOOKEEPER-4685': {
+    signs: [
+      'The first ACK of a learner is for a txn that it has got before NEWLEADER. That explains why its leader cannot handle that ACK.',
+    ],
+  },
   'ZOOKEEPER-4689': {
     signs: [
       'A server has taken a fuzzy snapshot, or has got a SNAP. That explains its "Failed to fetch acls".',

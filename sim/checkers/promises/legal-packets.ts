@@ -21,7 +21,7 @@ const PACKET_EXIT_CODES: readonly ExitCode[] = [12, 13];
  * Reads: protocol errors and exits. Synchronizations serve as evidence, and each successful one is counted.
  * Cost: a few map operations per synchronization.
  * Allowed: refusals (an old epoch, a learner that is ahead of its leader), silence, broken connections, and an exit
- * because the disk failed to truncate the log.
+ * because the disk failed to truncate the log, or because a fault has damaged the log that a TRUNC has to read.
  * Not looked at:
  * - Without step rules: packets that their receiver ignores or wrongly accepts; whether DIFF, TRUNC or SNAP was due.
  * - Whether a learner that is behind the leader's committed log gets the log on disk or a SNAP.
@@ -33,8 +33,14 @@ export class LegalPackets extends PromiseChecker {
   readonly handlers: EventHandlers = {
     protocolError: (party, { what }) => this.#onError(unhandledPacket, party, what),
     exited: (party, { code, reason }) => {
-      if (PACKET_EXIT_CODES.includes(code) && !this.#truncationFailed.has(party))
-        this.#onError(exitAfterPacket, party, reason);
+      const isOfDisk =
+        this.#truncationFailed.has(party) ||
+        (this.#damagedLogs.has(party) && /not able to truncate/i.test(reason));
+      if (PACKET_EXIT_CODES.includes(code) && !isOfDisk) this.#onError(exitAfterPacket, party, reason);
+    },
+    dataDamaged: (party, { what }) => {
+      if (what === 'flipBit log') this.#damagedLogs.add(party);
+      else if (what === 'wipe') this.#damagedLogs.delete(party);
     },
     writeFailed: (party, { write }) => {
       // FileTxnSnapLog.truncateLog first closes the log, which writes what is still buffered.
@@ -59,6 +65,7 @@ export class LegalPackets extends PromiseChecker {
   readonly #truncating = new Set<Party>();
   /** Servers whose disk failed to truncate the log. */
   readonly #truncationFailed = new Set<Party>();
+  readonly #damagedLogs = new Set<Party>();
 
   #onSuccess(party: Party): void {
     this.#truncationFailed.delete(party);

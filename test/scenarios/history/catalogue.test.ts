@@ -31,7 +31,9 @@ describe('the catalogue of defects', () => {
 
   it('describes a sign for just those defects of servers that have one', () => {
     const described = CATALOGUE.filter(({ of, signs }) => of === 'ZooKeeper' && signs.length > 0);
-    expect(new Set(described.map(({ id }) => id))).toEqual(new Set(namesIn('scenarios/apps/real/signs.ts')));
+    expect(new Set(described.map(({ id }) => id))).toEqual(
+      new Set(['signs', 'disk-signs'].flatMap((file) => namesIn(`scenarios/apps/real/${file}.ts`))),
+    );
   });
 
   it.each(CATALOGUE.filter(({ of }) => of === 'Curator'))(

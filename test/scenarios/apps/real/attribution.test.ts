@@ -93,7 +93,11 @@ describe('the failures of one run', () => {
       {
         plan,
         result: { ...RESULT, promises },
-        signs: { defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [], isOwnBug: ({ shape }) => shape === 'twice' },
+        signs: {
+          defectsOf: ({ atMs = 0 }) => shown[atMs] ?? [],
+          isOwnBug: ({ shape }) => shape === 'twice',
+          reaches: (_earlier, _defects, { shape }) => shape !== 'elsewhere',
+        },
       },
       FEW_SEEDS,
     ).map(({ defects }) => defects);
@@ -109,8 +113,11 @@ describe('the failures of one run', () => {
     expect(defectsOf([other(2), other(1, { harm })], { 1: [issue] })).toEqual([[issue], expected]);
   });
 
-  it('do not include a commit that is applied twice', () => {
-    expect(defectsOf([other(1), other(2, { shape: 'twice' })], { 1: [ISSUE] })).toEqual([[ISSUE], undefined]);
+  it.each([
+    ['a commit that is applied twice', 'twice'],
+    ['one that the damage has not reached', 'elsewhere'],
+  ])('do not include %s', (_, shape) => {
+    expect(defectsOf([other(1), other(2, { shape })], { 1: [ISSUE] })).toEqual([[ISSUE], undefined]);
   });
 
   it('include different trees after a defect that damages data', () => {

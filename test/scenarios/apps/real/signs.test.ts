@@ -125,9 +125,9 @@ const setAcl = (path: string) => proposed(1, { type: 'setACL', path, acl: [], ve
 /** The party is its own client here, whose request becomes txn 2. */
 const DELETE = [
   { type: 'delivered', from: 1, packet: { type: 'connectRequest' } },
+  { type: 'delivered', from: 1, packet: { type: 'connectResponse', sessionId: '0x1' } },
   { type: 'delivered', from: 1, packet: { type: 'request', xid: 2, body: { op: 'delete', path: '/p/c' } } },
   proposed(2),
-  { type: 'answered', xid: 2, zxid: z(2) },
 ] as TraceEvent[];
 const LONG_CLOSE = proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] });
 const DEPOSED: TraceEvent = { ...NEW_ROLE, from: 'LEADING', to: 'LOOKING' };
@@ -250,7 +250,77 @@ const CASES: readonly Case[] = [
     [SNAP, error()], [error()]],
 ];
 
+const got = (type: string, fields: object = {}, from = 2) =>
+  ({ type: 'delivered', from, packet: { type, ...fields } }) as TraceEvent;
+const proposal = (counter: number) => got('PROPOSAL', { txn: txn(counter) });
+const wrote = (file: 'acceptedEpoch' | 'currentEpoch'): TraceEvent => ({
+  type: 'epochWritten',
+  file,
+  epoch: 2,
+});
+const lostEpoch = (file: 'acceptedEpoch' | 'currentEpoch'): TraceEvent[] => [
+  { type: 'writeFailed', write: 'epoch' },
+  wrote(file),
+];
+const saved = (durable: boolean): TraceEvent => ({ type: 'snapshotWritten', zxid: z(5), durable });
+const LOG_FAILS: TraceEvent = { type: 'writeFailed', write: 'log' };
+const CRASH: TraceEvent = { type: 'crashed', lost: 1, durableZxid: z(1) };
+const EXIT: TraceEvent = { type: 'exited', code: 1, reason: '' };
+const ROLL: TraceEvent = { type: 'snapshotStarted', zxid: z(1) };
+const FLUSH = at('logFlushed', 1);
+const DIFF = [proposal(5), got('NEWLEADER')];
+const ESTABLISHED: TraceEvent = { type: 'established', epoch: 2, acks: [sid(1)], lastZxid: z(5), digest: 0 };
+const READ_ONLY = { type: 'servingReadOnly' } as TraceEvent;
+const OWN_SESSION = applied(1, 'commit', { type: 'createSession', timeOut: 1 });
+const sentTwice = (counter: number) => [
+  syncFrom(7),
+  proposal(counter),
+  proposal(counter),
+  applied(counter),
+  applied(counter),
+];
+const firstAck = (counter: number) => error(`ACK of 0x10000000${counter} from 1, and not of NEWLEADER`);
+const NO_DISKS = 'p/too-few-disks(newLeader)';
+
+// prettier-ignore
+const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
+  ['3.4.13', 'ZABSIM-36', 'a txn that came once and is applied twice', 'p/delivered-uncommitted',
+    sentTwice(9), [syncFrom(7), proposal(9), applied(9), applied(9)]],
+  ['3.4.13', 'ZABSIM-36', 'a leader that sends another txn twice', WRONG_TREE, sentTwice(9), sentTwice(8)],
+  ['3.4.13', 'ZOOKEEPER-3911', 'a history that the learner has never got', NO_DISKS,
+    [...DIFF, ESTABLISHED], [got('NEWLEADER'), ESTABLISHED]],
+  ['3.6.4', 'ZOOKEEPER-4646', 'too few disks although the DIFF is synced', NO_DISKS,
+    [...DIFF, ESTABLISHED], [...DIFF, at('logFlushed', 5), ESTABLISHED]],
+  ['3.4.13', 'ZOOKEEPER-2872', 'too few disks although the SNAP is synced', NO_DISKS,
+    [SNAP, saved(false), ESTABLISHED], [SNAP, saved(true), ESTABLISHED]],
+  ['3.6.4', 'ZOOKEEPER-4685', 'the ACK of a txn that was not sent', 'p/r(reason=and not of NEWLEADER)',
+    [...DIFF, firstAck(5)], [...DIFF, firstAck(6)]],
+  ['3.6.4', 'ZOOKEEPER-3863', 'a read-only server that creates a znode', 'p/applied-unproposed',
+    [READ_ONLY, OWN_SESSION], [READ_ONLY, applied(1)]],
+  ['3.6.4', 'ZOOKEEPER-3863', 'a follower that makes up a session', 'p/applied-unproposed',
+    [READ_ONLY, OWN_SESSION], [READ_ONLY, NEW_ROLE, OWN_SESSION]],
+  ['3.6.4', 'ZOOKEEPER-2332', 'a torn record in a file with a header', refused('EOFException'),
+    [FLUSH, ROLL, FLUSH, LOG_FAILS, EXIT], [ROLL, FLUSH, FLUSH, LOG_FAILS, EXIT]],
+  ['3.6.4', 'ZOOKEEPER-2332', 'its message after the crash of an idle server', refused('EOFException'),
+    [proposal(2), CRASH, EXIT], [CRASH, EXIT]],
+  ['3.6.4', 'ZOOKEEPER-2332', 'a server that stays away although it has read its log', 'p/no-write',
+    [LOG_FAILS, DEPOSED], [LOG_FAILS, DEPOSED, recovered(1, 1)]],
+  ['3.7.2', 'ZOOKEEPER-4311', 'an epoch that falls after a later write', 'p/epoch-fell(use=currentEpochAtStart)',
+    [...lostEpoch('currentEpoch'), recovered(1, 1)],
+    [...lostEpoch('currentEpoch'), wrote('currentEpoch'), recovered(1, 1)]],
+  ['3.7.2', 'ZOOKEEPER-4311', 'a wrong acceptedEpoch that was written', refused('is less than the current epoch'),
+    [...lostEpoch('acceptedEpoch'), EPOCH_ACKED, EXIT], [...lostEpoch('currentEpoch'), EXIT]],
+  ['3.7.2', 'ZOOKEEPER-4311', 'a wrong currentEpoch that was written', refused('is older than the last zxid'),
+    [...lostEpoch('currentEpoch'), EXIT], [...lostEpoch('acceptedEpoch'), EXIT]],
+];
+
 describe('the sign of a defect', () => {
+  it.each(OLD_CASES)('of %s explains %s, but not %s', (release, issue, _, shape, ofDefect, ofBug) => {
+    expect(defectsOf(ofDefect, shape, 1000, { ...PLAN, release })).toEqual([issue]);
+    expect(defectsOf(ofBug, shape, 1000, { ...PLAN, release })).toEqual([]);
+    expect(defectsOf(ofDefect, shape)).toEqual([]);
+  });
+
   it.each(CASES)('explains %s, but not %s', (issue, _, shape, ofDefect, ofBug) => {
     expect(defectsOf(ofDefect, shape)).toEqual([issue]);
     expect(defectsOf(ofBug, shape)).toEqual([]);
@@ -396,15 +466,21 @@ describe('the scope of a sign', () => {
   const KEPT_OUT = on(3, FLIPPED, ...JOINING, DROPPED);
   const ROOT = on(1, SET_ROOT, proposed(2), applied(2));
 
-  /** Each step takes a millisecond. The failure comes after all, and is about this party and txn 7. */
+  /** Each step takes a millisecond. */
+  function signsAfter(steps: readonly Step[], release = PLAN.release): Signs {
+    const signs = new Signs({ ...PLAN, release });
+    for (const [index, [server, event]] of steps.entries()) signs.onEvent(fromMs(index), server, event);
+    return signs;
+  }
+
+  /** The failure comes after all, and is about this party and txn 7. */
   function isExplained(
     steps: readonly Step[],
     shape: string,
     party: number,
     release = PLAN.release,
   ): boolean {
-    const signs = new Signs({ ...PLAN, release });
-    for (const [index, [server, event]] of steps.entries()) signs.onEvent(fromMs(index), server, event);
+    const signs = signsAfter(steps, release);
     return (
       signs.defectsOf({ shape, atMs: steps.length, concerns: { parties: [party], zxids: [z(7)] } }).length > 0
     );
@@ -430,6 +506,59 @@ describe('the scope of a sign', () => {
       [...ROOT, ...on(1, proposed(7), NEW_ROLE)], [...ROOT, ...on(1, NEW_ROLE, proposed(7))]],
   ])('%s', (_, shape, party, inside, outside) => {
     expect([inside, outside].map((steps) => isExplained(steps, shape, party))).toEqual([true, false]);
+  });
+
+  it('of a stuck server includes no other server that does not serve', () => {
+    const stuck = on(1, LOG_FAILS, DEPOSED);
+    expect([1, 2].map((party) => isExplained(stuck, 'p/not-serving(up)', party, '3.6.4'))).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  it.each(['commit', 'syncCommit'] as const)(
+    'hides no %s that another server applies twice later',
+    (cause) => {
+      const signs = signsAfter([...LATE, ...on(2, applied(5, cause), applied(5, cause))]);
+      const defects = (shape: string, atMs: number) => signs.defectsOf({ shape, atMs });
+      expect(defects('session-reads/wrong-read', 3)).toEqual(['ZABSIM-31']);
+      expect([
+        defects('session-reads/wrong-read', 9),
+        defects('committed-logs-agree/digests-differ', 3),
+      ]).toEqual([[], []]);
+    },
+  );
+
+  const follows = (learner: number, leader: number): Step => [learner, got('DIFF', {}, leader)];
+  const uses = (server: number): Step => [CLIENT, got('connectResponse', {}, server)];
+
+  /** Between these steps, the trees of the servers 1 and 3 differ, and server 1 has a sign. */
+  function isReached(
+    party: number,
+    before: readonly Step[],
+    after: readonly Step[],
+    shape = WRONG_TREE,
+  ): boolean {
+    const earlier = { shape, atMs: LATE.length + before.length - 1, concerns: { parties: [1, 3] } };
+    const later = { shape: 'p/r', atMs: 99, concerns: { parties: [party] } };
+    return signsAfter([...LATE, ...before, ...after]).reaches(earlier, ['ZABSIM-31'], later);
+  }
+
+  it.each<[string, number, Step[], Step[], boolean]>([
+    ['its own server', 1, [], [follows(1, 3)], true],
+    ['its server with the tree of a healthy leader', 1, [], [follows(1, 3), [1, SNAP]], false],
+    ['the leader that it was compared with', 3, [follows(1, 3)], [], false],
+    ['a present learner', 2, [follows(2, 1)], [[2, DEPOSED]], true],
+    ['a former learner', 2, [follows(2, 1), [2, DEPOSED]], [], false],
+    ['a learner that gets its tree', 2, [], [follows(2, 1), [2, SNAP]], true],
+    ['the client of a later learner', CLIENT, [uses(2)], [follows(2, 1), uses(3)], true],
+    ['the client of another server', CLIENT, [uses(1), uses(2)], [], false],
+  ])('and of its failure is right for %s', (_, party, before, after, expected) => {
+    expect(isReached(party, before, after)).toBe(expected);
+  });
+
+  it('of a lost commit is the whole ensemble', () => {
+    expect(isReached(2, [], [], 'nothing-committed-lost/leader-lacks-txn')).toBe(true);
   });
 
   it('has only the releases with the defect, also if the simulator lacks it', () => {

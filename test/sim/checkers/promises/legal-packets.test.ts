@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ExitCode } from '../../../../protocol/host.ts';
 import { sid } from '../../../../protocol/ids.ts';
-import { makeZxid } from '../../../../protocol/zxid.ts';
+import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import { TraceBuilder } from '../../../support/sim/trace-builder.ts';
 
 const NAME = 'legal-packets';
@@ -82,6 +82,26 @@ describe(NAME, () => {
       .emit(LEARNER, { type: 'writeFailed', write: 'truncation' })
       .emit(LEARNER, { type: 'newLeaderAcked', epoch: 1 });
     for (const trace of [onOther, earlier]) expect(trace.emit(LEARNER, exited(13)).broken).toEqual([NAME]);
+  });
+
+  it.each([
+    [['flipBit log'], LEARNER, 'Not able to truncate the log', []],
+    [['flipBit log'], LEARNER, 'unexpected NEWLEADER', [NAME]],
+    [['flipBit log'], LEADER, 'Not able to truncate the log', [NAME]],
+    [['flipBit snapshot'], LEARNER, 'Not able to truncate the log', [NAME]],
+    [['flipBit log', 'wipe'], LEARNER, 'Not able to truncate the log', [NAME]],
+  ])('after %j on server %i, the exit "%s" of the learner breaks %j', (faults, server, reason, expected) => {
+    const trace = synchronizing('TRUNC');
+    const data = {
+      before: NO_TXNS,
+      lastZxid: NO_TXNS,
+      beforeEpoch: 1,
+      epoch: 1,
+      refuses: true,
+      hasHole: false,
+    };
+    for (const what of faults) trace.emit(server, { type: 'dataDamaged', what, ...data });
+    expect(trace.emit(LEARNER, { ...exited(13), reason }).broken).toEqual(expected);
   });
 
   it('is kept when servers ignore a packet or drop a learner', () => {

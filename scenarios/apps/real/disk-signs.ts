@@ -1,0 +1,122 @@
+/** The signs of the defects in what a server writes to its disk, and reads from it. */
+import { parentPath } from '../../../protocol/database/path.ts';
+import type { Txn, TxnBody } from '../../../protocol/database/txn.ts';
+import { isEpochStart, NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { serverParty } from '../../../sim/trace/party.ts';
+import type { EventOf } from '../../../sim/trace/trace-events.ts';
+import { type Sign, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
+import type { TracedServer } from './traced-server.ts';
+
+const HOLE = /cached out of order/;
+
+export const changesOf = (txns: readonly Txn[]): readonly TxnBody[] =>
+  txns.flatMap(({ body }): readonly TxnBody[] => (body.type === 'multi' ? body.txns : [body]));
+
+/**
+ * A TRUNC keeps the snapshots that contain later txns, also a fuzzy one with an earlier name. FileTxnLog.truncate keeps
+ * one txn too many if the log cannot contain `zxid`.
+ */
+export function* signsOfTruncation(zxid: Zxid, server: TracedServer): Iterable<Sign> {
+  const { installed, recovered, replayed, snapshotEnds } = server;
+  if (recovered === undefined) return;
+  const { snapshotZxid, lastZxid } = recovered;
+  const keepsOne = lastZxid > zxid && (recovered.replayed === 1 || replayed.some((one) => one < zxid));
+  if (snapshotZxid > zxid) yield ['ZOOKEEPER-4837', WRONG_TREE, 'untilSnap'];
+  else if ((snapshotEnds.get(snapshotZxid) ?? NO_TXNS) > zxid) yield ['ZABSIM-7', WRONG_TREE, 'untilSnap'];
+  else if (keepsOne && (zxid === installed || isEpochStart(zxid)))
+    yield ['ZABSIM-33', WRONG_TREE, 'untilSnap'];
+}
+
+/** An ACK has counted for a txn that a TRUNC was to remove, or that was never synced after a failed write. */
+export function signsOfAck(zxid: Zxid, server: TracedServer): readonly Sign[] {
+  const { hasLogFailed, logged, unlogged, cut, truncatedTo, recovered } = server;
+  if (truncatedTo !== undefined && truncatedTo < zxid && zxid === recovered?.lastZxid)
+    return [...signsOfTruncation(truncatedTo, server)].map(([issue]) => [issue, /\/too-few-disks/]);
+  if (cut !== undefined && cut.maxCommittedLog < zxid && zxid <= cut.peerLastZxid)
+    return [['ZABSIM-1', /\/too-few-disks/]];
+  if (!hasLogFailed || zxid <= logged) return [];
+  if (unlogged.some((end) => zxid <= end)) return [['ZABSIM-4', /\/too-few-disks/]];
+  return [
+    ['ZABSIM-30', /\/too-few-disks/],
+    ['ZABSIM-30', /refused-to-start.*cached out of order/, 'untilSnap'],
+  ];
+}
+
+export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: TracedServer): Iterable<Sign> {
+  const { unlogged, cutAtRoll, beforeSync, replaying } = server;
+  const isSkipped = (zxid: Zxid): boolean =>
+    replays(recovered, zxid) && !replaying.some((txn) => txn.zxid === zxid);
+  if (unlogged.some((end) => replays(recovered, end))) yield ['ZABSIM-4', WRONG_TREE, 'untilSnap'];
+  // FileTxnIterator.goToNextLog deletes a file without a header, although FileTxnLog goes on writing to it.
+  else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
+    yield ['ZABSIM-30', WRONG_TREE, 'untilSnap'];
+  if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
+  if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
+  for (const file of server.files.staleEpochs)
+    yield ['ZOOKEEPER-4311', new RegExp(`/epoch-fell.*${file}AtStart`)];
+  // FileTxnIterator.init begins at the empty file, so nothing is replayed.
+  if (cutAtRoll !== undefined && cutAtRoll < recovered.snapshotZxid && recovered.replayed === 0)
+    yield ['ZABSIM-39', /\/lost-in-recovery/];
+}
+
+/** While the loaded snapshot was being taken, a znode was deleted, and then got a child again. */
+function refillsParent(
+  { snapshotZxid }: EventOf<'recovered'>,
+  { replaying, snapshotEnds }: TracedServer,
+): boolean {
+  const end = snapshotEnds.get(snapshotZxid) ?? snapshotZxid;
+  const deleted = new Set<string>();
+  for (const change of changesOf(replaying.filter(({ zxid }) => zxid <= end))) {
+    if (!('path' in change)) continue;
+    if (change.type.startsWith('delete')) deleted.add(change.path);
+    else if (change.type.startsWith('create') && deleted.has(parentPath(change.path))) return true;
+  }
+  return false;
+}
+
+export const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid): boolean =>
+  recovered !== undefined && recovered.snapshotZxid < zxid && zxid < recovered.lastZxid;
+
+/** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
+export function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedServer): Iterable<Sign> {
+  const isSkipped = (end: Zxid): boolean =>
+    sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
+  for (const shape of [WRONG_TREE, HOLE]) {
+    if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'untilSnap', serverParty(sync.learner)];
+    if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'untilSnap', serverParty(sync.learner)];
+  }
+}
+
+/** Each of these messages has other causes too, so it counts only in the state in which the defect gives it. */
+export function* signsOfError(message: string, server: TracedServer): Iterable<Sign> {
+  const { phase, installed, hasFuzzySnapshot, unlogged, endOfRole, delivered } = server;
+  if (server.hasRootQuota && /Invalid path:? *$/.test(message))
+    yield ['ZABSIM-12', UNSETTLED, 'untilServing'];
+  if (phase === 'synchronizing') yield ['ZOOKEEPER-1653', /is older than (the last )?zxid/];
+  if (installed > NO_TXNS || hasFuzzySnapshot) yield ['ZOOKEEPER-4689', /Failed to fetch acls/];
+  // A TRUNC to before a SNAP finds no log file if the server has logged nothing since.
+  if (server.truncatedTo !== undefined && server.truncatedTo < installed && server.logged === installed)
+    yield ['ZOOKEEPER-4837', /Not able to truncate/];
+  // FileTxnLog.append has preallocated a file whose header was still in the buffer.
+  if (server.hasFailedSinceSync) yield ['ZABSIM-30', /invalid magic number/];
+  const missing = Number(/out of order: (0x\w+)/.exec(message)?.[1]) - 1;
+  if (unlogged.some((end) => end === missing)) yield ['ZABSIM-4', HOLE];
+  else if (server.mayBeUnsynced(missing)) yield ['ZABSIM-30', HOLE];
+  // The CommitProcessor of the ended role has applied its txn, but has not yet added it to the committedLog.
+  else if (endOfRole !== undefined && phase === undefined && missing === delivered) yield ['ZABSIM-31', HOLE];
+}
+
+/** The server does not start with a file whose write has failed. */
+export function* signsOfExit({ files }: TracedServer): Iterable<Sign> {
+  if (files.mayHaveEmptyLog) yield ['ZOOKEEPER-2332', /EOFException/];
+  if (files.staleEpochs.has('acceptedEpoch')) yield ['ZOOKEEPER-4311', /is less than the current epoch/];
+  if (files.staleEpochs.has('currentEpoch')) yield ['ZOOKEEPER-4311', /is older than the last zxid/];
+}
+
+/** The server has acknowledged NEWLEADER for a history that it has just got, and has not synced. */
+export function* signsOfEarlyAck(zxid: Zxid, server: TracedServer): Iterable<Sign> {
+  const shape = /\/too-few-disks\(newLeader/;
+  if (server.files.isSnapUnsynced) yield ['ZOOKEEPER-2872', shape];
+  if (server.logged < zxid && server.gotBeforeNewLeader(zxid))
+    for (const issue of ['ZOOKEEPER-3911', 'ZOOKEEPER-4646']) yield [issue, shape];
+}
