@@ -17,6 +17,7 @@ import {
 } from '../../scenarios/history/runs/load-defects.ts';
 import { checkDefects, demonstrateDefect } from '../../scenarios/history/runs/run-defects.ts';
 import {
+  advisoriesIn,
   type DefectSearch,
   MAX_QUERY_LENGTH,
   searchDefects,
@@ -54,7 +55,7 @@ export async function showHistory(
   options: HistoryOptions,
 ): Promise<ExitStatus> {
   const catalogue = loadCatalogue();
-  if (options.to !== undefined && (options.release === undefined || words.length > 0))
+  if (options.to !== undefined && options.release === undefined)
     throw new UsageError('use --release OLD --to NEW');
   if (options.all === true && (options.json !== true || words.length > 0))
     throw new UsageError(
@@ -105,7 +106,13 @@ async function showNamed(
   options: HistoryOptions,
 ): Promise<ExitStatus> {
   const record = recordNamed(catalogue, text);
-  if (record !== undefined && !isSimulated(record))
+  if (options.to !== undefined && (record === undefined || options.json === true))
+    throw new UsageError('--to takes the name of one known defect or none, and with --json none');
+  if (record?.of === 'Curator' && options.release !== undefined)
+    throw new UsageError(
+      `--release is one of ZooKeeper, but ${record.id} is a defect of Curator; leave it out`,
+    );
+  if (record !== undefined && (!isSimulated(record) || options.release !== undefined))
     return showSearch(deps, { messages: [], found: [record] }, options, record);
   const search = record === undefined ? searchFor(catalogue, text) : undefined;
   if (search !== undefined) return showSearch(deps, search, options);
@@ -125,6 +132,10 @@ function searchFor(all: readonly DefectRecord[], text: string): DefectSearch | u
     );
   const search = searchDefects(all, text);
   if (search.found.length > 0) return search;
+  if (advisoriesIn(text).length > 0)
+    throw new UsageError(
+      "Zabsim does not know this CVE, so it cannot tell which releases have it; see ZooKeeper's security advisories",
+    );
   if (!/\s/.test(text)) return undefined;
   throw new UsageError(
     'no known defect has these words in its message or title. Try fewer words; `zabsim logs FILE` also explains errors that are no defects',
@@ -137,23 +148,29 @@ function showSearch(
   options: HistoryOptions,
   named?: DefectRecord,
 ): ExitStatus {
-  const { json = false, release } = options;
+  const { json = false, release, to } = options;
   const stray = ['check', 'seed', 'seeds'].find((name) => name in options);
-  if (stray !== undefined) throw new UsageError(`--${stray} needs an issue that has a simulated scenario`);
+  if (stray !== undefined)
+    throw new UsageError(`--${stray} needs an issue that has a simulated scenario, and no --release`);
+  if (to !== undefined) existingRelease(to, '--to');
   const found = ofRelease(search.found, release);
   if (json) deps.stdout.write(defectsJson(found));
-  else if (named !== undefined && found.length > 0)
-    deps.stdout.write(recordText(named, release, textStyle(deps)));
+  else if (named !== undefined)
+    deps.stdout.write(
+      recordText(
+        named,
+        [release, to].filter((name) => name !== undefined),
+        textStyle(deps),
+      ),
+    );
   else deps.stdout.write(searchText({ ...search, found }, release, textStyle(deps)));
   return ExitStatus.PASSED;
 }
 
-function checkOptions(issue: string | undefined, { check, seed, seeds, release }: HistoryOptions): void {
+function checkOptions(issue: string | undefined, { check, seed, seeds }: HistoryOptions): void {
   if (seeds !== undefined && check !== true) throw new UsageError('--seeds can only be used with --check');
   if (seed !== undefined && check !== true && issue === undefined)
     throw new UsageError('--seed can only be used with an issue or with --check');
-  if (release !== undefined && issue !== undefined)
-    throw new UsageError(`--release selects from all known defects and cannot be used with ${issue}`);
 }
 
 async function showDefect(deps: CommandLineDeps, defect: KnownDefect, seed: string): Promise<ExitStatus> {

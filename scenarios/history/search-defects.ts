@@ -26,7 +26,19 @@ const wordsOf = (text: string): readonly string[] =>
     .split(/[^\p{L}\d]+/u)
     .filter((word) => word !== '' && !/\d/.test(word));
 
+/** The number of an advisory is its whole meaning, unlike the numbers in a message. */
+export const advisoriesIn = (text: string): readonly string[] =>
+  text.toUpperCase().match(/CVE-\d+-\d+/g) ?? [];
+
+const advisoriesOf = ({ scenario, does }: DefectRecord): readonly string[] =>
+  advisoriesIn([scenario?.plan.description, ...does].join(' '));
+
 export function searchDefects(defects: readonly DefectRecord[], query: string): DefectSearch {
+  const advisories = advisoriesIn(query);
+  if (advisories.length > 0) {
+    const found = defects.filter((defect) => advisoriesOf(defect).some((name) => advisories.includes(name)));
+    return { messages: [], found };
+  }
   const words = wordsOf(query);
   const telling = words.filter((word) => !COMMON.has(word));
   if (telling.length === 0) return { messages: [], found: [] };
@@ -71,7 +83,7 @@ function hasRun(words: readonly string[], part: readonly string[], length: numbe
 }
 
 /** A word also fits its plural. */
-function describes({ scenario, does }: DefectRecord, telling: readonly string[]): boolean {
-  const own = new Set(wordsOf([scenario?.title ?? '', ...does].join(' ')));
+function describes({ id, scenario, does }: DefectRecord, telling: readonly string[]): boolean {
+  const own = new Set(wordsOf([id, scenario?.title ?? '', ...does].join(' ')));
   return telling.every((word) => own.has(word) || own.has(`${word}s`));
 }

@@ -30,6 +30,9 @@ export class ThreadNeverYields extends RealServersError {
 export function explained(error: unknown): unknown {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if (cause instanceof RealServersError) return cause;
+    // ClassPathHash.java names a damaged jar, which no other JDK would read either.
+    if (cause instanceof JavaFailed && cause.message.includes(' is no jar '))
+      return new RealServersError(cause.message);
     if (cause instanceof JavaFailed)
       return new RealServersError(
         `Java could not prepare the hooks: ${cause.message}\nReal servers need ${INSTALL_JDK}.`,

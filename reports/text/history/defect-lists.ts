@@ -4,7 +4,8 @@ import { tableLines, tableRows, type TableStyle } from '../table.ts';
 import { type KnownDefect, isConfirmed, type DefectCheck } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
-import { versionIn } from '../../../protocol/release/release.ts';
+import { SEVERITIES } from '../../../sim/trace/harm.ts';
+import { newerReleaseText, versionIn } from '../../../protocol/release/release.ts';
 import { curatorRecords, effectOn, recordOf } from '../../../scenarios/history/catalogue/record.ts';
 import { harmsText } from './record-text.ts';
 import { releaseName } from './versions-text.ts';
@@ -66,7 +67,7 @@ export function releaseText(
 export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style: TableStyle): string {
   const strong = (text: string): string[] => wrap(text, style.columns ?? 100).map(style.palette.strong);
   const part = (head: string, traits: readonly Trait[], other: string): string[] => {
-    const rows = traits.map((trait) => traitRow(trait, other));
+    const rows = traits.toSorted((a, b) => rankOf(a) - rankOf(b)).map((trait) => traitRow(trait, other));
     return rows.length === 0 ? [] : ['', ...strong(head), ...tableLines(rows, style.columns)];
   };
   const answer = `Of the defects and differences that Zabsim knows, a change from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
@@ -78,6 +79,10 @@ export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style:
   return joinLines([...strong(answer), ...parts.flat()]);
 }
 
+/** The worst harm is first, and what has no scenario is last. */
+const rankOf = ({ harm }: Trait): number =>
+  harm === undefined ? SEVERITIES.length : SEVERITIES.indexOf(harm);
+
 /** `other` is the release that may lack this defect. */
 function traitRow({ id, title, harm, formerHarm, onlyWith, sameHarmAs }: Trait, other: string): string[] {
   const setting = onlyWith === undefined ? '' : ` (only with ${onlyWith})`;
@@ -87,19 +92,21 @@ function traitRow({ id, title, harm, formerHarm, onlyWith, sameHarmAs }: Trait, 
   return [id, title + setting + rest, harm === undefined ? 'no scenario' : harmWords(harm) + former];
 }
 
-/** With a version, the harm, the promise and the evidence are those of that release. */
-function defectRow(defect: KnownDefect, version: string | undefined): string[] {
+/** With a release, the harm, the promise and the evidence are those of that release. */
+function defectRow(defect: KnownDefect, release: string | undefined): string[] {
+  const version = versionIn(release);
   const { id, title, publishedAs, versions, onlyWith } = defect;
   const record = recordOf(defect);
   const { harm = 'unknown', promise = '' } = effectOn(record, version) ?? {};
   const isShown = version === undefined ? record.shownOn.length > 0 : record.shownOn.includes(version);
+  const shown = newerReleaseText(release) === undefined ? 'shown' : `shown on ${version}`;
   return [
     id,
     publishedAs === undefined ? title : `${title} (${publishedAs})`,
     version === undefined && record.effects.length > 1 ? 'differs by release' : harmWords(harm),
     onlyWith === undefined ? versionsText(versions) : `${versionsText(versions)}, not by default`,
     promise,
-    isShown ? 'shown' : 'read',
+    isShown ? shown : 'read',
   ];
 }
 
@@ -108,7 +115,7 @@ function defectLines(
   { columns, palette }: TableStyle,
   release?: string,
 ): string[] {
-  const rows = defects.map((defect) => defectRow(defect, versionIn(release)));
+  const rows = defects.map((defect) => defectRow(defect, release));
   const [head = '', ...lines] = tableLines([HEAD, ...rows], columns);
   const conditions = defects.flatMap(({ id, onlyWith }) =>
     onlyWith === undefined ? [] : wrap(`${id} needs ${onlyWith}.`, columns ?? 120),

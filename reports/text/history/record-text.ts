@@ -1,8 +1,9 @@
 /** The record of a known defect in words, without a run. */
-import { ISSUES } from '../../../protocol/release/release.ts';
+import { exactName, ISSUES } from '../../../protocol/release/release.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
 import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
 import { releasesText, versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { releaseHas } from '../../../scenarios/history/runs/load-defects.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
@@ -10,15 +11,17 @@ import { hanging, joinLines, wrap } from '../display-width.ts';
 import { harmWords } from '../harm-text.ts';
 import { usable } from '../layout.ts';
 import { zabsimCommand } from '../shell-words.ts';
+import { releaseName } from './versions-text.ts';
 
-/** The output of `zabsim history ISSUE` for a defect that no simulated scenario shows. */
-export function recordText(record: DefectRecord, release: string | undefined, given: TextStyle): string {
+/** The output of `zabsim history ISSUE` without a run. It first says whether each of these releases has the defect. */
+export function recordText(record: DefectRecord, releases: readonly string[], given: TextStyle): string {
   const style = usable(given);
   const { columns, palette } = style;
   const { does, scenario } = record;
   return joinLines([
     ...wrap(headingOf(record), columns).map(palette.strong),
-    ...wrap(releasesOf(record, release), columns),
+    ...releases.flatMap((release) => wrap(answerFor(record, release), columns)).map(palette.strong),
+    ...wrap(releasesOf(record, releases[0]), columns),
     '',
     ...wrap(`The defect: ${does.join(' ')}`, columns),
     ...wrap(scenario?.plan.description ?? simulationText(record), columns),
@@ -26,6 +29,18 @@ export function recordText(record: DefectRecord, release: string | undefined, gi
     ...factLines(record, columns),
     ...commandLines(record, style).flatMap((line) => ['', line]),
   ]);
+}
+
+function answerFor(record: DefectRecord, release: string): string {
+  const { id, onlyWith, shownOn, measured } = record;
+  const [name, version] = [releaseName(release), exactName(release)];
+  if (releaseHas(release, id)) {
+    const setting = onlyWith === undefined ? '' : `, but only with ${onlyWith}`;
+    const evidence = shownOn.includes(version) ? 'shown on real servers' : 'read from the source';
+    return `${name} has it${setting} (${evidence}).`;
+  }
+  const isTried = shownOn.length > 0 && measured[version]?.result === 'notShown';
+  return `${name} does not have it (read from the source${isTried ? ', and not shown on real servers' : ''}).`;
 }
 
 export const headingOf = ({ id, scenario }: DefectRecord): string =>

@@ -34,6 +34,10 @@ const askedPromise = ({ recorded, history }: RunPlan): string | undefined =>
 export const breaks = ({ result }: Observation, promise: string | undefined): boolean =>
   result.promises.some((one) => one.name === promise && isBroken(one));
 
+/** On some releases, a defect breaks another promise than its scenario states. Its sign then tells. */
+export const shows = ({ observed, signs }: Round, promise: string, issue: string | undefined): boolean =>
+  breaks(observed, promise) || signs.some(({ defect }) => defect === issue);
+
 /** One sentence: what happened on the real servers, and whether the simulator says the same. */
 export function answerText(trial: Trial): string {
   const { rounds, last } = trial;
@@ -164,7 +168,7 @@ function askedText({ plan, rounds, last }: Trial): readonly string[] {
   if (promise === undefined) return [];
   const defect = plan.recorded?.promise === undefined ? knownDefectOf(plan) : undefined;
   const subject = defect === undefined ? `The recorded failure (${promise})` : `${defect.id} (${promise})`;
-  const shown = rounds.filter(({ observed }) => breaks(observed, promise)).length;
+  const shown = rounds.filter((round) => shows(round, promise, defect?.id)).length;
   const all = counted(rounds.length, 'round');
   const verdict =
     shown > 0

@@ -21,7 +21,7 @@ import { tableRows } from '../table.ts';
 import { commandText, runLines } from '../terminal.ts';
 import { resultText } from '../result-text.ts';
 import { BROKEN, KEPT, promisesText, WARNING } from '../verdict-text.ts';
-import { answerText, caveatsOf, type Trial } from './answer.ts';
+import { answerText, caveatsOf, shows, type Trial } from './answer.ts';
 import { differenceText, partingText, realServersText, subjectText, valuesText } from './words.ts';
 import { clientLines } from './clients-text.ts';
 import { javaLines, uncontrolledLines } from './java-text.ts';
@@ -82,8 +82,15 @@ function verdictOf({ plan, rounds, last }: Trial, { result, real }: RunRecord): 
   return {
     scenario: result.scenario,
     colour: colour === 'good' && !agrees ? 'warning' : colour,
-    text: `${realServersText(last)}${which}: ${worst}${agrees ? '' : ' The simulator differs.'}`,
+    text: `${realServersText(last)}${which}: ${worst}${shownText(plan, rounds)}${agrees ? '' : ' The simulator differs.'}`,
   };
+}
+
+/** In the scenario of a known defect, another failure must not pass for that defect. */
+function shownText({ history }: RunPlan, rounds: readonly Round[]): string {
+  if (history === undefined) return '';
+  const hasShown = rounds.some((round) => shows(round, history.breaks, history.issue));
+  return ` ${history.issue} ${hasShown ? 'showed' : 'did not show'}.`;
 }
 
 /** The verdict of the last scenario must not pass for that of all. */

@@ -8,8 +8,11 @@ import type { Round } from '../../../scenarios/apps/real/rounds.ts';
 
 type Releases = Pick<RealServers, 'release' | 'simulatedRelease'>;
 
-export const realServersText = ({ release }: Pick<Releases, 'release'>): string =>
-  `Real servers, ZooKeeper ${release}`;
+export const realServersText = ({
+  release,
+  otherReleases = [],
+}: Pick<Round, 'release'> & Partial<Pick<Round, 'otherReleases'>>): string =>
+  `Real servers, ZooKeeper ${listed([...new Set([release, ...otherReleases])])}`;
 
 export const unknownReleaseText = ({ release, simulatedRelease }: Releases): readonly string[] =>
   release === simulatedRelease

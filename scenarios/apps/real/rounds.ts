@@ -6,7 +6,8 @@ import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { compare, type Comparison } from './comparison.ts';
 import { type Observation, observe } from './observation.ts';
 import { inRoundFolder, keepRoundFolder } from './round-folder.ts';
-import type { RealServers } from './servers.ts';
+import { otherReleasesIn, type RealServers } from './servers.ts';
+import { jarFor } from '../../../sim/plan/real-refusals.ts';
 import { Signs } from './signs.ts';
 import { brokenInOrder, suspectsOf } from './suspects.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
@@ -19,6 +20,8 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   readonly observed: Observation;
   /** The simulated runs that the round was compared with. The first has the seed of the round. */
   readonly simulated: readonly Observation[];
+  /** The releases of the jars that single servers and restarts take. */
+  readonly otherReleases: readonly string[];
   /** Known defects of the release that violate the same rule as the first broken promise. */
   readonly suspects: readonly string[];
   /** The broken promises for which the trace has the sign of a known defect of the release. */
@@ -123,6 +126,9 @@ export class Rounds {
       const round = {
         ...comparison,
         release,
+        otherReleases: otherReleasesIn(run.plan).flatMap(
+          (other) => runner.releases[jarFor(other, runner.releases)] ?? [],
+        ),
         simulatedRelease,
         number,
         lockstep: runner instanceof LockstepHost ? runner.recorded : undefined,

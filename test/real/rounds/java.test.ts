@@ -41,9 +41,14 @@ it('the Java clients compile without a warning', async () => {
     CURATOR['5.9.0'],
     libraryJars(/^(jackson|log4j|metrics-core)-/),
     await jarsOf(MOCKITO),
-    ...['junit-jupiter-api', 'junit-jupiter-params', 'logback-classic', 'logback-core', 'jul-to-slf4j'].map(
-      (name) => `/usr/share/java/${name}.jar`,
-    ),
+    ...[
+      'junit-jupiter-api',
+      'junit-jupiter-params',
+      'logback-classic',
+      'logback-core',
+      'jul-to-slf4j',
+      'log4j-1.2',
+    ].map((name) => `/usr/share/java/${name}.jar`),
   ];
   // Curator's jars lack the classes of their annotations, and Uncontrolled.java uses Unsafe on purpose.
   const options = ['-Xlint:-classfile', '-XDignore.symbol.file', '-cp', jars.join(':'), '-d', newFolder()];

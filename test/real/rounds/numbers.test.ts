@@ -38,8 +38,8 @@ describe('the number of a release', () => {
     const refused = await zabsim('run upgrade.yaml --real');
     const [, more = ''] = /Add (--zookeeper 3\.9\.4)/.exec(refused.stderr) ?? [];
     expect(refused.status).toBe(2);
-    const { stdout } = await zabsim(`run upgrade.yaml --real --zookeeper ${DEBIANS_JAR} ${more} --json`);
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'kept', real: { release: '3.8.0' } });
+    const { stdout } = await zabsim(`run upgrade.yaml --real --zookeeper ${DEBIANS_JAR} ${more}`);
+    expect(stdout).toMatch(/^[✔!] Real servers, ZooKeeper 3.8.0 and 3.9.4: No acknowledged write was lost/m);
   });
 
   it('is the same build as its jars when it is the baseline', async () => {

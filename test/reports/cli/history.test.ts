@@ -68,6 +68,7 @@ describe('zabsim history --release', () => {
     );
     expect((await zabsim('history --release 3.9.1')).stdout).toMatch(/^ZOOKEEPER-4643 .* shown$/m);
     expect((await zabsim('history --release 3.8.2')).stdout).toMatch(/^ZOOKEEPER-4643 .* read$/m);
+    expect((await zabsim('history --release 3.9.50')).stdout).toMatch(/^ZABSIM-1 .* shown on 3.9.\d+$/m);
   });
 
   it('adds the defects without a simulated scenario to the JSON with --all', async () => {
@@ -141,7 +142,15 @@ describe('zabsim history ISSUE', () => {
     ['ZABSIM-1', /In its scenario: data lost. In the run on real 3.4.14: no harm to clients/],
     ['4882', /^ZABSIM-4: /],
     ['ZABSIM-3', /a wrong answer \(up to 3.9.3\), service down \(3.9.4 and newer\)/],
-    ['ZABSIM-36 --release 3.9', /^No known defect of 3.9/],
+    ['ZABSIM-36 --release 3.9', /3.9 \(3.9.\d+\) does not have it/],
+    [
+      '4643 --release 3.9.1 --to 3.9.2',
+      /3.9.1 has it \(shown on real servers\). 3.9.2 does not have it .*and not shown/,
+    ],
+    ['4643 --release 3.8.2', /3.8.2 has it \(read from the source\)/],
+    ['ZABSIM-6 --release 3.9.4', /3.9.4 has it, but only with/],
+    ['cve-2024-23944', /^1 known defect fits these words: ZOOKEEPER-4799/],
+    ['curator', /^12 known defects/],
   ])('prints the record of %s', async (words, text) => {
     const { status, stdout } = await zabsim(`history ${words}`);
     expect([status, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringMatching(text)]);
@@ -258,7 +267,9 @@ describe('the options of zabsim history', () => {
     ['history ZABSIM-42 --check', 'needs an issue that has a simulated scenario'],
     ['history curator/null-path --real', 'is a defect of Curator'],
     ['history --seed 3', '--seed can only be used with an issue or with --check'],
-    ['history 1419 --release 3.4.3', '--release selects from all known defects'],
+    ['history 1419 --release 3.4.3 --check', 'and no --release'],
+    ['history null-path --release 3.9.4', 'is a defect of Curator'],
+    ['history CVE-2023-44981', 'does not know this CVE'],
     ['history --check --seed 1 --seeds 1..2', 'cannot be used with'],
   ])('cannot be combined as in %s', async (words, says) => {
     const run = await zabsim(words);

@@ -170,6 +170,19 @@ describe('the last line about real servers', () => {
     expect(lastLine(reported(roundsOf([QUIET], [QUIET])))).toMatch(/^✔ Real servers/);
   });
 
+  it('names both releases of an upgrade', () => {
+    const rounds = roundsOf([QUIET], [QUIET]).map((round) => ({ ...round, otherReleases: ['3.9.6'] }));
+    expect(lastLine(reported(rounds))).toContain('ZooKeeper 3.8.0 and 3.9.6:');
+  });
+
+  it.each([
+    ['nothing-committed-lost', 'ZABSIM-1 showed.'],
+    ['liveness', 'ZABSIM-1 did not show.'],
+  ] as const)('says after lost data in the scenario of a defect that breaks %s: %s', (breaks, says) => {
+    const plan = { ...PLAN, history: { issue: 'ZABSIM-1', title: 'A title', breaks } };
+    expect(lastLine(reported(roundsOf([lost], [lost]), plan))).toContain(says);
+  });
+
   it('covers all scenarios', () => {
     const text = reported(roundsOf([lost, QUIET], [lost, QUIET]), PLAN, (write) => {
       const reporter = roundsReporter(write, STYLE, true);

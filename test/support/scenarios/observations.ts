@@ -76,6 +76,7 @@ export function roundsOf(
       simulated,
       suspects: [],
       signs: [],
+      otherReleases: [],
       lagMs: 0,
       wallMs: 12_000,
       folder,
