@@ -51,6 +51,8 @@ export function* signsOfRecovery(recovered: EventOf<'recovered'>, server: Traced
   else if ([...beforeSync].some((zxid) => server.mayBeUnsynced(zxid) && isSkipped(zxid)))
     yield ['ZABSIM-30', WRONG_TREE, 'untilSnap'];
   if (replaying.some(({ zxid }) => server.buffered.has(zxid))) yield ['ZABSIM-42', WRONG_TREE, 'untilSnap'];
+  for (const phase of server.strays.phasesIn(replaying))
+    yield [phase === 'acked' ? 'ZABSIM-10' : 'ZOOKEEPER-4712', WRONG_TREE, 'untilSnap'];
   if (refillsParent(recovered, server)) yield ['ZABSIM-13', WRONG_TREE, 'untilSnap'];
   for (const file of server.files.staleEpochs)
     yield ['ZOOKEEPER-4311', new RegExp(`/epoch-fell.*${file}AtStart`)];
@@ -79,8 +81,10 @@ export const replays = (recovered: EventOf<'recovered'> | undefined, zxid: Zxid)
 
 /** LearnerHandler.syncFollower sends the txns before minCommittedLog from the leader's log, with its holes. */
 export function* signsOfSynchronization(sync: EventOf<'syncDecision'>, leader: TracedServer): Iterable<Sign> {
+  // Just after a SNAP, the committedLog is empty.
+  const firstInMemory = sync.minCommittedLog === NO_TXNS ? Infinity : sync.minCommittedLog;
   const isSkipped = (end: Zxid): boolean =>
-    sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < sync.minCommittedLog;
+    sync.mode !== 'SNAP' && sync.peerLastZxid < end && end < firstInMemory;
   for (const shape of [WRONG_TREE, HOLE]) {
     if (isSkipped(leader.installed)) yield ['ZOOKEEPER-2846', shape, 'untilSnap', serverParty(sync.learner)];
     if (leader.unlogged.some(isSkipped)) yield ['ZABSIM-4', shape, 'untilSnap', serverParty(sync.learner)];
@@ -111,6 +115,19 @@ export function* signsOfExit({ files }: TracedServer): Iterable<Sign> {
   if (files.mayHaveEmptyLog) yield ['ZOOKEEPER-2332', /EOFException/];
   if (files.staleEpochs.has('acceptedEpoch')) yield ['ZOOKEEPER-4311', /is less than the current epoch/];
   if (files.staleEpochs.has('currentEpoch')) yield ['ZOOKEEPER-4311', /is older than the last zxid/];
+}
+
+/** The defects by which the vote of this server has not shown txns that its new leader lacks. */
+export function* defectsOfVote(
+  { claimed, logged, tree, strays }: TracedServer,
+  leader: TracedServer,
+): Iterable<string> {
+  if (tree > leader.tree) return;
+  if (claimed > leader.tree) yield 'ZOOKEEPER-4643';
+  if (logged <= leader.tree) return;
+  if (strays.phaseOf(logged) === 'acked') yield 'ZABSIM-10';
+  // ZKDatabase.fastForwardDataBase finds nothing if it begins at the wrong file.
+  else if (strays.hasLogGoneBack) yield 'ZOOKEEPER-4712';
 }
 
 /** The server has acknowledged NEWLEADER for a history that it has just got, and has not synced. */

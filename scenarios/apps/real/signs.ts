@@ -12,6 +12,7 @@ import { defectsOfRealServers } from '../../history/responsible-defects.ts';
 import { DataFlow } from './data-flow.ts';
 import {
   changesOf,
+  defectsOfVote,
   replays,
   signsOfAck,
   signsOfEarlyAck,
@@ -64,6 +65,10 @@ export class Signs implements TraceSink {
     this.#requests.follow(party, event, server);
     server.follow(event, at);
     if (event.type === 'syncDecision') this.#onSync(event, server);
+    else if (event.type === 'epochAcked')
+      server.wrongVotes = event.acks.flatMap((sid) => [
+        ...defectsOfVote(this.#server(serverParty(sid)), server),
+      ]);
   }
 
   #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {
@@ -174,7 +179,11 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'recovered':
       return signsOfRecovery(event, server);
     case 'syncDecision':
-      return [...signsOfSynchronization(event, server), ...signsOfFirstSnap(event, server)];
+      return [
+        ...signsOfSynchronization(event, server),
+        ...signsOfFirstSnap(event, server),
+        ...signsOfShortHistory(event, server),
+      ];
     case 'epochFixed':
       return signsOfQuorum(event.connecting, server);
     case 'epochAcked':
@@ -218,8 +227,8 @@ const OWN_SESSION: readonly Sign[] = [
 
 function signsOfApplying(event: EventOf<'applied'>, server: TracedServer): readonly Sign[] {
   const { zxid, body } = event.txn;
-  if (server.isLate(event)) return appliedAgain('ZABSIM-31');
   if (server.isReadOnly && event.cause === 'commit' && body.type.endsWith('Session')) return OWN_SESSION;
+  if (server.isLate(event)) return appliedAgain('ZABSIM-31');
   // A leader of 3.4 sends a txn from its committedLog, and once more if it is still in Leader.toBeApplied.
   const cameTwice = zxid === server.endOfDiff && zxid === server.tree && server.timesGot(zxid) === 2;
   return cameTwice ? appliedAgain('ZABSIM-36') : [];
@@ -272,6 +281,17 @@ const setsRoot = (body: TxnBody): boolean =>
 
 const changesChildOfRoot = (body: TxnBody): boolean =>
   /^(create|delete)/.test(body.type) && 'path' in body && body.path.lastIndexOf('/') === 0;
+
+/** A leader that wrong votes have elected hands its history to a learner. */
+function* signsOfShortHistory(
+  { learner, mode }: EventOf<'syncDecision'>,
+  leader: TracedServer,
+): Iterable<Sign> {
+  for (const issue of leader.wrongVotes) {
+    yield [issue, /\/leader-lacks-txn/, 'untilNewRole'];
+    if (mode === 'TRUNC') yield [issue, /\/lost-in-truncation/, 'untilNewRole', serverParty(learner)];
+  }
+}
 
 /** After a SNAP, a leader of 3.4 does not send again the proposals that the learner had logged. */
 function* signsOfFirstSnap(sync: EventOf<'syncDecision'>, { outstanding }: TracedServer): Iterable<Sign> {

@@ -7,6 +7,7 @@ import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Micros } from '../../../sim/kernel/time.ts';
 import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent } from '../../../sim/trace/trace-events.ts';
+import { StrayTxns } from './stray-txns.ts';
 import { TracedFiles } from './traced-files.ts';
 
 /** What a leader has seen of a session. */
@@ -22,6 +23,7 @@ interface Session {
 /** What the trace has shown of a server before the present event. */
 export class TracedServer {
   readonly files = new TracedFiles();
+  readonly strays = new StrayTxns();
   /** The last txn in its tree, the last one in its log, and the last one that a CommitProcessor has applied. */
   tree = NO_TXNS;
   logged = NO_TXNS;
@@ -89,6 +91,10 @@ export class TracedServer {
   hasCommitAcrossNewLeader = false;
   /** As a learner: the last txn that its leader had applied when it last chose how to synchronize it. */
   endOfDiff: Zxid | undefined;
+  /** The end of the DIFF for which it has last written currentEpoch, as long as it has not synced that txn. */
+  claimed = NO_TXNS;
+  /** As a leader: the defects by which a server of its quorum has voted without txns that this leader lacks. */
+  wrongVotes: readonly string[] = [];
   /** It has served read-only since its last role. */
   isReadOnly = false;
   /** The last txn that it has applied to its tree in its present role. */
@@ -153,8 +159,15 @@ export class TracedServer {
     else if (event.type === 'syncDecision') this.awaitingSync.delete(serverParty(event.learner));
     else if (event.type === 'dataDamaged') this.hasDamagedLog ||= event.what === 'flipBit log';
     else if (event.type === 'applied') this.#lastApplied = event;
+    else if (event.type === 'epochWritten' && event.file === 'currentEpoch') this.#onCurrentEpoch();
     else if (event.type === 'servingReadOnly') this.isReadOnly = true;
     else if (event.type === 'snapshotTaken') this.snapshotEnds.set(event.zxid, this.tree);
+  }
+
+  #onCurrentEpoch(): void {
+    const end = this.endOfDiff ?? NO_TXNS;
+    if (this.role !== 'LEADING')
+      this.claimed = end > this.logged && this.gotBeforeNewLeader(end) ? end : NO_TXNS;
   }
 
   #onTxn({ zxid, body }: Txn, isReceived: boolean): void {
@@ -163,6 +176,7 @@ export class TracedServer {
     if (!isReceived) return;
     this.#received.push(zxid);
     this.buffered.delete(zxid);
+    this.strays.onReceived(zxid);
   }
 
   #onPacket({ from, packet }: EventOf<'delivered'>): void {
@@ -227,6 +241,8 @@ export class TracedServer {
       this.#awaitsSyncAfter = undefined;
     }
     this.#hasRolled = this.hasFailedSinceSync = false;
+    this.strays.onFlushed(zxid, this.logged);
+    if (zxid >= this.claimed) this.claimed = NO_TXNS;
     this.logged = zxid;
   }
 
@@ -245,10 +261,15 @@ export class TracedServer {
   }
 
   #onNewRole({ to }: EventOf<'state'>): void {
-    this.role = to;
     this.isReadOnly = false;
     this.#lastApplied = undefined;
     if (this.#isLogFailing) this.#afterFailedLog();
+    else if (this.role !== 'LEADING' && this.phase !== 'synchronizing')
+      this.strays.add(
+        this.#received.filter((zxid) => zxid > this.tree),
+        this.phase ?? 'serving',
+      );
+    this.role = to;
     this.#received = [];
     this.#beforeNewLeader = [];
     this.hasCommitAcrossNewLeader = false;

@@ -84,7 +84,13 @@ const FACTS: Readonly<Record<string, Facts>> = {
     workaround: WITH_VERSION,
   },
   'ZABSIM-9': { workaround: AFTER_FAILED_WRITE },
-  'ZABSIM-10': { sameHarmAs: ['ZOOKEEPER-3911'] },
+  'ZABSIM-10': {
+    signs: [
+      'A learner has lost its leader before UPTODATE, and votes without the txns that it has logged. That explains what the elected leader lacks, or truncates.',
+      'It replays such a txn twice, or although no later leader has sent it. That explains a wrong tree.',
+    ],
+    sameHarmAs: ['ZOOKEEPER-3911'],
+  },
   'ZABSIM-11': {
     reach: 'answers',
     signs: [
@@ -315,6 +321,11 @@ const FACTS: Readonly<Record<string, Facts>> = {
   'ZOOKEEPER-4472': { reach: 'answers' },
   'ZOOKEEPER-4508': { reach: 'answers' },
   'ZOOKEEPER-4541': { workaround: NEW_DATA },
+  'ZOOKEEPER-4643': {
+    signs: [
+      'A learner has written currentEpoch, and votes without the txns of that DIFF. That explains what the elected leader lacks, or truncates.',
+    ],
+  },
   'ZOOKEEPER-4646': { signs: [EARLY_ACK], sameHarmAs: ['ZOOKEEPER-3911'] },
   'ZOOKEEPER-4685': {
     signs: [
@@ -326,7 +337,13 @@ const FACTS: Readonly<Record<string, Facts>> = {
       'A server has taken a fuzzy snapshot, or has got a SNAP. That explains its "Failed to fetch acls".',
     ],
   },
-  'ZOOKEEPER-4712': { workaround: NEW_DATA },
+  'ZOOKEEPER-4712': {
+    signs: [
+      'A learner has ended a role with a txn that its tree lacks, and replays it twice, or although no later leader has sent it. That explains a wrong tree.',
+      'It has logged such a txn behind later ones, and votes without the end of its log. That explains what the elected leader lacks, or truncates.',
+    ],
+    workaround: NEW_DATA,
+  },
   'ZOOKEEPER-4728': { reach: 'standstill', workaround: RESOLVE_FIRST },
   'ZOOKEEPER-4799': { reach: 'answers', workaround: 'Put no secret into the name of a znode.' },
   'ZOOKEEPER-4837': {

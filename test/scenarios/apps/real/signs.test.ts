@@ -93,6 +93,7 @@ const OLD_REQUEST: TraceEvent = {
     authInfo: [],
   },
 };
+const ONLY_FROM_LOG = { ...syncFrom(4), minCommittedLog: 0, maxCommittedLog: 0 } as TraceEvent;
 const CUT = [proposed(10), syncFrom(10, 'TRUNC')];
 const STOPPED: TraceEvent = { type: 'stoppedServing', reason: '' };
 const NEW_ROLE: TraceEvent = { type: 'state', from: 'LOOKING', to: 'FOLLOWING', reason: '' };
@@ -197,6 +198,8 @@ const CASES: readonly Case[] = [
     [applied(4), taken(1), ...refilled('/p/c')], [applied(4), taken(1), ...refilled('/q/c')]],
   ['ZOOKEEPER-2846', 'a wrong DIFF that begins behind the hole', WRONG_TREE,
     [SNAP, syncFrom(4)], [SNAP, syncFrom(5)]],
+  ['ZOOKEEPER-2846', 'a wrong DIFF from a log without a hole', WRONG_TREE,
+    [SNAP, ONLY_FROM_LOG], [ONLY_FROM_LOG]],
   ['ZABSIM-1', 'a TRUNC that also removes applied txns', 'p/lost-in-truncation',
     [...CUT, at('logTruncated', 9)], [...CUT, at('logTruncated', 8)]],
   ['ZABSIM-1', 'an early ACK of a later txn', 'p/too-few-disks',
@@ -280,6 +283,9 @@ const sentTwice = (counter: number) => [
   applied(counter),
 ];
 const firstAck = (counter: number) => error(`ACK of 0x10000000${counter} from 1, and not of NEWLEADER`);
+const ELECTED = [NEW_ROLE, EPOCH_ACKED, syncFrom(9, 'TRUNC')];
+const EARLY_EPOCH = [syncFrom(7), proposal(9), got('NEWLEADER'), wrote('currentEpoch')];
+const STRAY = [proposal(3), proposal(4), STOPPED, at('logFlushed', 4), NEW_ROLE];
 const NO_DISKS = 'p/too-few-disks(newLeader)';
 
 // prettier-ignore
@@ -293,6 +299,18 @@ const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
     [...DIFF, ESTABLISHED], [...DIFF, at('logFlushed', 5), ESTABLISHED]],
   ['3.4.13', 'ZOOKEEPER-2872', 'too few disks although the SNAP is synced', NO_DISKS,
     [SNAP, saved(false), ESTABLISHED], [SNAP, saved(true), ESTABLISHED]],
+  ['3.6.4', 'ZOOKEEPER-4643', 'the loss of a DIFF that was synced', 'p/lost-in-truncation',
+    [...EARLY_EPOCH, recovered(1, 7), ...ELECTED], [...EARLY_EPOCH, at('logFlushed', 9), recovered(1, 7), ...ELECTED]],
+  ['3.6.4', 'ZABSIM-10', 'an election that ignores a better vote', 'p/leader-lacks-txn',
+    [...DIFF, ACKED, at('logFlushed', 5), ...ELECTED], [...DIFF, ACKED, at('logFlushed', 5), applied(5), ...ELECTED]],
+  ['3.6.4', 'ZABSIM-10', 'a wrong replay of a DIFF that was applied', WRONG_TREE,
+    [proposal(3), ACKED, NEW_ROLE, ...REPLAYED], [proposal(3), ACKED, applied(3), NEW_ROLE, ...REPLAYED]],
+  ['3.6.4', 'ZOOKEEPER-4712', 'a wrong replay of a txn that is in the log once', WRONG_TREE,
+    [...STRAY, proposal(3), applied(3, 'replay'), ...REPLAYED], [...STRAY, proposal(3), ...REPLAYED]],
+  ['3.6.4', 'ZOOKEEPER-4712', 'a vote without the end of a log that is in order', 'p/leader-lacks-txn',
+    [...STRAY, at('logFlushed', 3), ...ELECTED], [...STRAY, ...ELECTED]],
+  ['3.6.4', 'ZOOKEEPER-3863', 'a session that nobody has proposed after the end of a role', 'p/applied-unproposed',
+    [STOPPED, applied(5, 'fastForward'), READ_ONLY, OWN_SESSION], [STOPPED, applied(5, 'fastForward'), OWN_SESSION]],
   ['3.6.4', 'ZOOKEEPER-4685', 'the ACK of a txn that was not sent', 'p/r(reason=and not of NEWLEADER)',
     [...DIFF, firstAck(5)], [...DIFF, firstAck(6)]],
   ['3.6.4', 'ZOOKEEPER-3863', 'a read-only server that creates a znode', 'p/applied-unproposed',
