@@ -105,6 +105,8 @@ async function showNamed(
   text: string,
   options: HistoryOptions,
 ): Promise<ExitStatus> {
+  if (/^v?\d+(\.\d+){1,2}$/.test(text))
+    throw new UsageError(`for the defects of a release, use --release ${text}`);
   const record = recordNamed(catalogue, text);
   if (options.to !== undefined && (record === undefined || options.json === true))
     throw new UsageError('--to takes the name of one known defect or none, and with --json none');

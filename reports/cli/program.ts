@@ -74,6 +74,8 @@ function loaderFor(
   if (loadReal === undefined) return load;
   if ('real' in options) return loadReal;
   const stray = ['zookeeper', 'property', 'rounds', 'baseline'].find((name) => name in options);
+  if (stray === 'zookeeper')
+    throw new UsageError('--zookeeper can only be used with --real; without it, --release names the release');
   if (stray !== undefined) throw new UsageError(`${flagOf(stray)} can only be used with --real`);
   return load;
 }

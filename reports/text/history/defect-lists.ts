@@ -4,6 +4,7 @@ import { tableLines, tableRows, type TableStyle } from '../table.ts';
 import { type KnownDefect, isConfirmed, type DefectCheck } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
+import { compareVersions } from '../../../protocol/release/versions.ts';
 import { SEVERITIES } from '../../../sim/trace/harm.ts';
 import { newerReleaseText, versionIn } from '../../../protocol/release/release.ts';
 import { curatorRecords, effectOn, recordOf } from '../../../scenarios/history/catalogue/record.ts';
@@ -70,7 +71,9 @@ export function upgradeText({ from, to, repairs, brings, both }: Upgrade, style:
     const rows = traits.toSorted((a, b) => rankOf(a) - rankOf(b)).map((trait) => traitRow(trait, other));
     return rows.length === 0 ? [] : ['', ...strong(head), ...tableLines(rows, style.columns)];
   };
-  const answer = `Of the defects and differences that Zabsim knows, a change from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
+  const [old, next] = [from, to].map((name) => versionIn(name));
+  const isDowngrade = old !== undefined && next !== undefined && compareVersions(next, old) < 0;
+  const answer = `Of the defects and differences that Zabsim knows, a ${isDowngrade ? 'downgrade' : 'change'} from ${releaseName(from)} to ${releaseName(to)} repairs ${repairs.length} and brings ${brings.length}. Both have ${both.length}.`;
   const parts = [
     part('It repairs:', repairs, to),
     part('It brings:', brings, from),

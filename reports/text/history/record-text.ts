@@ -1,8 +1,10 @@
 /** The record of a known defect in words, without a run. */
-import { exactName, ISSUES } from '../../../protocol/release/release.ts';
+import { behavioursWith, exactName, ISSUES } from '../../../protocol/release/release.ts';
+import { isInRange } from '../../../protocol/release/versions.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
 import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
 import { releasesText, versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { haveSameHarm } from '../../../scenarios/history/runs/compare-releases.ts';
 import { releaseHas } from '../../../scenarios/history/runs/load-defects.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { counted, listed } from '../../../sim/kernel/numbers.ts';
@@ -40,7 +42,14 @@ function answerFor(record: DefectRecord, release: string): string {
     return `${name} has it${setting} (${evidence}).`;
   }
   const isTried = shownOn.length > 0 && measured[version]?.result === 'notShown';
-  return `${name} does not have it (read from the source${isTried ? ', and not shown on real servers' : ''}).`;
+  const evidence = `read from the source${isTried ? ', and tried on real servers' : ''}`;
+  return `${name} does not have it (${evidence}).${sameHarmText(id, release)}`;
+}
+
+/** A repair must not pass for the end of a harm that other defects of the release still do. */
+export function sameHarmText(issue: string, release: string): string {
+  const others = ISSUES.filter((other) => haveSameHarm(issue, other) && releaseHas(release, other));
+  return others.length === 0 ? '' : ` But that release has this harm through ${listed(others)}.`;
 }
 
 export const headingOf = ({ id, scenario }: DefectRecord): string =>
@@ -49,7 +58,7 @@ export const headingOf = ({ id, scenario }: DefectRecord): string =>
 export const releasesOf = ({ id, of, versions }: DefectRecord, release?: string): string =>
   of === 'ZooKeeper'
     ? releasesText(id, release)
-    : `Releases of Curator that are known to have this defect: ${listed(versions)}.`;
+    : `Releases of Curator that are known to have this defect: ${listed(versions)}. Others were not examined.`;
 
 function simulationText({ id, of }: DefectRecord): string {
   if (of === 'Curator') return "Its scenario runs a small Java program with Curator's own code.";
@@ -78,11 +87,20 @@ export function factLines(record: DefectRecord, columns: number): string[] {
       'Harm',
       effects.length === 0 ? [] : [`In its scenario: ${harmsText(record)}.`, ...otherHarms(record)],
     ),
+    ...row('Parts', partTexts(record)),
     ...row('Evidence', evidenceTexts(record)),
     ...row('Sign', signs),
     ...row('In logs', messages),
     ...row('Way around', [workaround]),
   ];
+}
+
+/** A defect may consist of several mistakes, which not the same releases have. */
+function partTexts({ id, versions }: DefectRecord): readonly string[] {
+  return behavioursWith(id).flatMap(({ does, in: ranges }) => {
+    const own = versions.filter((version) => ranges.some((range) => isInRange(version, range)));
+    return own.length === versions.length ? [] : `Only ${versionsText(own)}: ${does}`;
+  });
 }
 
 /** Real servers may suffer more or less than the scenario states. */

@@ -17,6 +17,7 @@ import { worstOf } from '../../../sim/trace/harm.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { fixedText, versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';
+import { sameHarmText } from '../history/record-text.ts';
 import { realServersText, suspectsText, unknownReleaseText, unrepeatableText } from './words.ts';
 
 /** The rounds of one scenario. There is at least one. */
@@ -180,6 +181,6 @@ function askedText({ plan, rounds, last }: Trial): readonly string[] {
   return [
     defect.versions.includes(release)
       ? `${verdict} By Zabsim's list, ${release} has this defect${setting}.`
-      : `${verdict} By Zabsim's list, ${release} does not have this defect; it is in ${versionsText(defect.versions)}.`,
+      : `${verdict} By Zabsim's list, ${release} does not have this defect; it is in ${versionsText(defect.versions)}.${sameHarmText(defect.id, release)}`,
   ];
 }

@@ -314,7 +314,8 @@ const FACTS: Readonly<Record<string, Facts>> = {
     signs: [
       'A learner gets a proposal before NEWLEADER, and its COMMIT between that and UPTODATE. That explains its NullPointerException.',
     ],
-    workaround: 'None is needed: the learner joins again by itself.',
+    workaround:
+      'The learner tries again by itself. Wait until it serves before you stop another server, and reduce the writes if it keeps failing.',
   },
   'ZOOKEEPER-4466': { reach: 'answers', workaround: 'Give persistent watches a client of their own.' },
   'ZOOKEEPER-4471': { reach: 'answers' },

@@ -43,11 +43,12 @@ const onlyIn = (traits: readonly Trait[], others: readonly Trait[]): readonly Tr
   traits
     .filter((trait) => !others.some(({ title }) => title === trait.title))
     .map((trait) => {
-      const sameHarmAs = others
-        .map(({ id }) => id)
-        .filter((id) => replaces(id, trait.id) || replaces(trait.id, id));
+      const sameHarmAs = others.map(({ id }) => id).filter((id) => haveSameHarm(id, trait.id));
       return sameHarmAs.length === 0 ? trait : { ...trait, sameHarmAs };
     });
+
+export const haveSameHarm = (issue: string, other: string): boolean =>
+  replaces(issue, other) || replaces(other, issue);
 
 const replaces = (issue: string, other: string): boolean =>
   factsOf(issue).sameHarmAs?.includes(other) === true;

@@ -145,10 +145,13 @@ describe('zabsim history ISSUE', () => {
     ['ZABSIM-36 --release 3.9', /3.9 \(3.9.\d+\) does not have it/],
     [
       '4643 --release 3.9.1 --to 3.9.2',
-      /3.9.1 has it \(shown on real servers\). 3.9.2 does not have it .*and not shown/,
+      /3.9.1 has it \(shown on real servers\). 3.9.2 does not have it .*and tried/,
     ],
     ['4643 --release 3.8.2', /3.8.2 has it \(read from the source\)/],
     ['ZABSIM-6 --release 3.9.4', /3.9.4 has it, but only with/],
+    ['3911 --release 3.5.10', /does not have it .* has this harm through .*ZOOKEEPER-4646/],
+    ['ZABSIM-7 --release 3.5.3', /Parts Only 3.4.12/],
+    ['--release 3.9.6 --to 3.8.6', /a downgrade from 3.9.6/],
     ['cve-2024-23944', /^1 known defect fits these words: ZOOKEEPER-4799/],
     ['curator', /^12 known defects/],
   ])('prints the record of %s', async (words, text) => {
@@ -269,6 +272,8 @@ describe('the options of zabsim history', () => {
     ['history --seed 3', '--seed can only be used with an issue or with --check'],
     ['history 1419 --release 3.4.3 --check', 'and no --release'],
     ['history null-path --release 3.9.4', 'is a defect of Curator'],
+    ['history 3.8.4', 'use --release 3.8.4'],
+    ['history --zookeeper 3.8.4', '--release names the release'],
     ['history CVE-2023-44981', 'does not know this CVE'],
     ['history --check --seed 1 --seeds 1..2', 'cannot be used with'],
   ])('cannot be combined as in %s', async (words, says) => {
