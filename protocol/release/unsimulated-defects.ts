@@ -220,6 +220,7 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
   ),
   defect(433, 'getACL of the root fails.', [OLDEST, '3.1.2']),
   defect(1055, 'An ACL keeps duplicate entries.', [OLDEST, '3.3.6']),
+  defect(1628, 'A path may have some of the forbidden characters, such as U+001F.', ['3.1.0', '3.4.14']),
   defect(
     1751,
     'An idle client pings so late that there is no time for a second ping before it leaves its server.',

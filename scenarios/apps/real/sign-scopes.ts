@@ -27,7 +27,7 @@ export const WRONG_TREE =
   /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
 /** These failures are in a txn itself, so they also concern the leader at the time of its proposal. */
 const OF_TXN =
-  /\/(impossible-txn|wrong-(reply|txn)|txn-has-wrong-digest|digest-unlike-txn|requests-reordered)/;
+  /\/(impossible-txn|wrong-(reply|txn)|txn-has-wrong-digest|digest-unlike-txn|requests-reordered|unexplained-answer)/;
 
 interface Moment {
   readonly holder: Holder;

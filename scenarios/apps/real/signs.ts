@@ -29,6 +29,9 @@ import { TracedServer } from './traced-server.ts';
 /** After these failures, the ensemble has no single history, so the checkers may accuse any server. */
 const OF_ENSEMBLE = /^(one-leader-per-epoch|quorum-commits|nothing-committed-lost)\//;
 
+/** Before 3.5, PathUtils.validatePath leaves out the ends of the ranges of forbidden characters. */
+const EDGE_OF_FORBIDDEN = /[\u001f\u007f\u009f\uf8ff\ufff0\uffff]/;
+
 /** Finds the known defects whose preconditions the trace of real servers shows, so that no seed has to repeat them. */
 export class Signs implements TraceSink {
   readonly #plan: RunPlan;
@@ -60,8 +63,8 @@ export class Signs implements TraceSink {
       signsIn(event, server, this.#plan))
       this.#scopes.add(ms, party, sign);
     if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs ??= ms;
-    if (event.type === 'proposed' && this.#requests.metStaleAcl(event.txn, server))
-      this.#scopes.add(ms, party, ['ZABSIM-11', /\/wrong-txn.*NOAUTH/]);
+    if (event.type === 'proposed')
+      for (const sign of this.#signsOfRequest(event.txn, server)) this.#scopes.add(ms, party, sign);
     this.#requests.follow(party, event, server);
     server.follow(event, at);
     if (event.type === 'syncDecision') this.#onSync(event, server);
@@ -79,6 +82,12 @@ export class Signs implements TraceSink {
 
   #server(party: Party): TracedServer {
     return getOrAdd(this.#servers, party, () => new TracedServer());
+  }
+
+  *#signsOfRequest(txn: Txn, leader: TracedServer): Iterable<Sign> {
+    if (this.#requests.metStaleAcl(txn, leader)) yield ['ZABSIM-11', /\/wrong-txn.*NOAUTH/];
+    if (this.#requests.pathsOf(txn).some((path) => EDGE_OF_FORBIDDEN.test(path)))
+      yield ['ZOOKEEPER-1628', /\/unexplained-answer/];
   }
 
   #signsOfAcks(event: TraceEvent): readonly Sign[] | undefined {

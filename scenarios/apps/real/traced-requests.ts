@@ -28,13 +28,19 @@ export class TracedRequests {
   }
 
   /** The leader has prepared this txn while a setACL of one of its znodes, or of the parent, was outstanding. */
-  metStaleAcl({ sessionId, cxid }: Txn, { outstanding }: TracedServer): boolean {
-    const request = this.#sessions
-      .get(sessionId)
-      ?.findLast(({ requests }) => requests.has(cxid))
-      ?.requests.get(cxid);
-    if (request === undefined) return false;
-    return outstanding.some(({ body }) => body.type === 'setACL' && needsAclOf(body.path, request));
+  metStaleAcl(txn: Txn, { outstanding }: TracedServer): boolean {
+    const paths = this.pathsOf(txn).flatMap((path) => [path, watchedPath(parentPath(path))]);
+    return outstanding.some(({ body }) => body.type === 'setACL' && paths.includes(body.path));
+  }
+
+  /** The paths in the request of this txn. The txn of a refused request has none. */
+  pathsOf({ sessionId, cxid }: Txn): readonly string[] {
+    const connection = this.#sessions.get(sessionId)?.findLast(({ requests }) => requests.has(cxid));
+    const request = connection?.requests.get(cxid);
+    if (request === undefined) return [];
+    return (request.op === 'multi' ? request.ops : [request]).flatMap((op) =>
+      'path' in op ? [op.path] : [],
+    );
   }
 
   follow(party: Party, event: TraceEvent, server: TracedServer): void {
@@ -55,11 +61,4 @@ export class TracedRequests {
       connection.isEarly ||= role !== 'LEADING' && tree < connection.creation;
     }
   }
-}
-
-function needsAclOf(path: string, request: RequestBody): boolean {
-  const parts = request.op === 'multi' ? request.ops : [request];
-  return parts.some(
-    (part) => 'path' in part && [part.path, watchedPath(parentPath(part.path))].includes(path),
-  );
 }

@@ -234,6 +234,11 @@ const FACTS: Readonly<Record<string, Facts>> = {
     reach: 'standstill',
     workaround: 'Give the servers fixed addresses, or restart the others when one has got a new address.',
   },
+  'ZOOKEEPER-1628': {
+    reach: 'answers',
+    hasNoConsequences: true,
+    signs: ['A write has such a character in its path. That explains its answer.'],
+  },
   'ZOOKEEPER-1653': {
     reach: 'refusal',
     signs: [

@@ -124,12 +124,14 @@ const APPLIED_LATE = [STOPPED, applied(1, 'fastForward'), applied(1)];
 const REPLAYED = [applied(3, 'replay'), recovered(2, 3)];
 const setAcl = (path: string) => proposed(1, { type: 'setACL', path, acl: [], version: 1 });
 /** The party is its own client here, whose request becomes txn 2. */
-const DELETE = [
-  { type: 'delivered', from: 1, packet: { type: 'connectRequest' } },
-  { type: 'delivered', from: 1, packet: { type: 'connectResponse', sessionId: '0x1' } },
-  { type: 'delivered', from: 1, packet: { type: 'request', xid: 2, body: { op: 'delete', path: '/p/c' } } },
-  proposed(2),
-] as TraceEvent[];
+const deleting = (path: string) =>
+  [
+    { type: 'delivered', from: 1, packet: { type: 'connectRequest' } },
+    { type: 'delivered', from: 1, packet: { type: 'connectResponse', sessionId: '0x1' } },
+    { type: 'delivered', from: 1, packet: { type: 'request', xid: 2, body: { op: 'delete', path } } },
+    proposed(2),
+  ] as TraceEvent[];
+const DELETE = deleting('/p/c');
 const LONG_CLOSE = proposed(1, { type: 'closeSession', paths: ['/a'.repeat(2 ** 20)] });
 const DEPOSED: TraceEvent = { ...NEW_ROLE, from: 'LEADING', to: 'LOOKING' };
 const FLIPPED = { type: 'dataDamaged', what: 'flipBit log' } as TraceEvent;
@@ -293,6 +295,8 @@ const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
   ['3.4.13', 'ZABSIM-36', 'a txn that came once and is applied twice', 'p/delivered-uncommitted',
     sentTwice(9), [syncFrom(7), proposal(9), applied(9), applied(9)]],
   ['3.4.13', 'ZABSIM-36', 'a leader that sends another txn twice', WRONG_TREE, sentTwice(9), sentTwice(8)],
+  ['3.4.13', 'ZOOKEEPER-1628', 'the answer for another forbidden character', 'p/unexplained-answer',
+    deleting('/a\u001f'), deleting('/a\u001e')],
   ['3.4.13', 'ZOOKEEPER-3911', 'a history that the learner has never got', NO_DISKS,
     [...DIFF, ESTABLISHED], [got('NEWLEADER'), ESTABLISHED]],
   ['3.6.4', 'ZOOKEEPER-4646', 'too few disks although the DIFF is synced', NO_DISKS,
