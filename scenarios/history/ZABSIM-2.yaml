@@ -19,6 +19,7 @@ ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms
   initLimit: 4
+  cnxTimeout: 200ms # up to 3.4.14, votes wait while a server connects to one that is cut off
 processes:
   boot: 100ms
 timeline:

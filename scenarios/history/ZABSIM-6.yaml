@@ -5,7 +5,7 @@ history:
   title: The leader mistakes one committed request for another
   breaks: committed-logs-agree
   harm: wrongAnswer
-  reproduced: { releases: [3.8.0], script: test/real/zabsim-6-two-clients-of-a-session.py }
+  reproduced: { releases: [3.8.0] }
 description: >
   The leader finds the request that belongs to a commit by session and cxid, which need not be unique. This is safe
   unless forward_learner_requests_to_commit_processor_disabled is set, a property of 3.7.0 and later. (1)
@@ -18,12 +18,25 @@ description: >
 ensemble:
   servers: [zk1, zk2]
 network: { latency: 10ms }
-processes: { boot: 100ms, stage: 60ms }
+disks: { fsync: 100ms }
+processes: { boot: 100ms }
 clients:
   alice: { servers: [zk1, zk2], session: 10s }
+preempt: [PrepRequestProcessor.pRequest, PrepRequestProcessor.pRequest2Txn]
 timeline:
-  - { at: 3900ms, refuse: zk2, port: client, for: 130ms }
+  - { at: 3900ms, isolate: alice }
+  - { at: 3900ms, refuse: zk2, port: client, until: { event: sessionAttached, on: zk1 } }
   - { at: 4s, expire: alice }
-  - { at: 4035ms, refuse: zk1, port: client, for: 1s }
-  - { at: 4178ms, expire: alice }
+  # The first closeSession is held back, so that it reaches the leader just before the second one.
+  - { when: { event: sessionAttached, on: zk1, since: 4s }, hold: [zk1, zk2], oneWay: true }
+  - { then: 0s, refuse: zk1, port: client, for: 1s }
+  - { then: 50ms, expire: alice }
+  - {
+      when: { event: sessionAttached, on: zk2, since: 4s },
+      after: 10ms,
+      slowCpu: zk2,
+      stage: 60ms,
+      for: 200ms,
+    }
+  - { then: 5ms, release: [zk1, zk2] }
 duration: 6s

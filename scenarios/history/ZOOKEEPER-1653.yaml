@@ -16,6 +16,7 @@ history:
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms
+  cnxTimeout: 200ms # in old releases, votes wait while a server connects to one that is cut off
   snapshotSizeFactor: -1
 clients:
   alice:
@@ -24,7 +25,7 @@ clients:
       - { at: 1s, create: /app }
 timeline:
   - { at: 0s, isolate: zk3, until: 2s }
-  - when: { event: snapshotWritten, on: zk3, with: { durable: true }, since: 2s }
+  - when: { event: snapshotWritten, on: zk3, since: 2s }
     crash: zk3
     restartAfter: 500ms
 settling: 10s

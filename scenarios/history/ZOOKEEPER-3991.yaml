@@ -12,6 +12,8 @@ history:
 ensemble:
   servers: [zk1, zk2, zk3]
   electionPortBindRetry: 0
-dns: { publishAfter: 2s, ownNameInHostsFile: false }
+dns: { publishAfter: 1s, negativeCache: 0s, ownNameInHostsFile: false }
+timeline:
+  - { at: 2s, restart: zk3 } # it can then lead despite ZOOKEEPER-4728, if the others have their ports
 duration: 20s
 settling: 10s

@@ -14,6 +14,7 @@ history:
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms
+  cnxTimeout: 200ms # in old releases, votes wait while a server connects to one that is cut off
   snapshotSizeFactor: -1
 disks: { halfWrittenFiles: true }
 clients:

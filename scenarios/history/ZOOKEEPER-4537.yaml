@@ -12,13 +12,26 @@ history:
   breaks: servers-equal
   harm: wrongAnswer
 ensemble:
-  servers: [{ name: zk1, clientPort: 0 }, zk2, zk3]
+  servers:
+    - { name: zk1, clientPort: 0 }
+    - zk2
+    - zk3
+    # A real thread is seldom delayed at that very place. Each observer that has just started is one more chance.
+    - { name: zk4, role: observer, clientPort: 0 }
+    - { name: zk5, role: observer, clientPort: 0 }
+    - { name: zk6, role: observer, clientPort: 0 }
+processes: { boot: 100ms }
 clients:
   alice:
     does:
       - { at: 2s, create: /app }
       - { at: 2100ms, close: session }
+preempt: [CommitProcessor.run]
 timeline:
   - { at: 1900ms, slowCpu: zk1, stage: 1s }
+  - { at: 2800ms, restart: [zk4, zk5, zk6] }
+  - { when: { event: epochWritten, on: zk4, since: 2800ms }, slowCpu: zk4, stage: 1s }
+  - { when: { event: epochWritten, on: zk5, since: 2800ms }, slowCpu: zk5, stage: 1s }
+  - { when: { event: epochWritten, on: zk6, since: 2800ms }, slowCpu: zk6, stage: 1s }
 duration: 3500ms
 settling: 10s

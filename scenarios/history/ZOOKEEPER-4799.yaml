@@ -19,6 +19,7 @@ clients:
       - { at: 6s, create: /vault/bob-owes-100, acl: ['auth::cdrwa'] }
   mallory:
     does:
+      - { at: 4s, exists: /vault, watch: true } # releases before 3.6 have no addWatch
       - { at: 5s, addWatch: /, recursive: true }
 duration: 8s
 expect:

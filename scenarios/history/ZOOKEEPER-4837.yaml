@@ -29,5 +29,5 @@ timeline:
   - { when: { event: logFlushed, on: zk3, since: 2s }, crash: all, restartAfter: 100ms }
   - { when: { event: snapshotWritten, on: zk3, since: 2s }, crash: zk3 }
   - { when: { event: serving, on: zk1, since: 2s }, restart: zk3 }
-duration: 5s
+duration: 9s
 settling: 10s

@@ -2,7 +2,7 @@ import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId, Sid } from '../../protocol/ids.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { StatedDataPlan } from './environment-plan.ts';
+import type { DnsPlan, StatedDataPlan } from './environment-plan.ts';
 
 /**
  * Everything that the JVMs of real servers have reported in one round. The rest of such a run is simulated, so the
@@ -33,6 +33,7 @@ export type Lockstep = {
 export interface ServersPlan {
   readonly ensemble: EnsembleConfig;
   readonly data?: StatedDataPlan | undefined;
+  readonly dns?: DnsPlan | undefined;
   readonly preempt?: readonly string[] | undefined;
 }
 
@@ -67,6 +68,8 @@ export type Command =
   | readonly ['start' | 'threads' | 'dataDamaged']
   | readonly ['clock', nowMs: number, rate: number, limitMs: number]
   | readonly ['answer', question: number, succeeds: boolean]
+  /** The IP address is −1 if the name does not resolve. */
+  | readonly ['resolved', question: number, ip: number]
   | readonly ['diskFails' | 'slowCpu', boolean]
   | readonly ['accept', ConnectionId, Channel, remoteHost: string]
   /** A `reset` before `connected` is a refusal. */

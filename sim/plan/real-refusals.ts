@@ -68,14 +68,16 @@ export const unknownSettings = (ensemble: EnsembleConfig, release: string): read
     (name) => ensemble[name] !== defaultOf(name, ensemble) && compareVersions(release, sinceOf(name)) < 0,
   );
 
+export const dialWildcards = (releases: readonly string[]): boolean =>
+  releases.some((one) => versionsWith('ZOOKEEPER-2164').includes(exactName(one)));
+
 /** `releases` are those of the jars that are at hand, and the first is that of the ensemble. */
 export const realRefusals = (
   plan: RunPlan,
   releases: readonly string[],
   isInLockstep = false,
 ): readonly RealRefusal[] => [
-  ...refusalsOfEnsemble(plan, releases),
-  ...at(['dns'], plan.dns !== undefined && 'The names of real servers always resolve.'),
+  ...refusalsOfEnsemble(plan, releases, isInLockstep),
   ...(isInLockstep ? [] : refusalsInRealTime(plan)),
   ...at(
     ['healthy'],
@@ -97,10 +99,12 @@ const refusalsInRealTime = ({
   data,
   clients,
   clocks,
+  dns,
   durationMs,
   timeline,
 }: RunPlan): readonly RealRefusal[] => [
   ...at(['data'], ...reasonsOfData(data)),
+  ...at(['dns'], dns !== undefined && 'In real time, the names of servers always resolve. Use --real.'),
   ...at(['clocks'], clocks.length > 0 && ONE_CLOCK),
   ...at(['clients'], clients.some(({ java }) => java) && 'Java clients need virtual time. Use --real.'),
   ...at(['duration'], durationMs > HOUR_MS && 'A round in real time can last an hour at most.'),
@@ -113,6 +117,7 @@ const at = (path: RealRefusal['path'], ...reasons: readonly Reason[]): readonly 
 function refusalsOfEnsemble(
   { ensemble, serverReleases = [] }: RunPlan,
   releases: readonly string[],
+  isInLockstep: boolean,
 ): readonly RealRefusal[] {
   const [release = ''] = releases;
   const { servers, constants, purgeInterval } = ensemble;
@@ -122,8 +127,9 @@ function refusalsOfEnsemble(
       release.startsWith('3.4.') &&
       'Before 3.5, an ensemble needs two voters.',
     servers.some(({ wildcard }) => wildcard) &&
-      releases.some((one) => versionsWith('ZOOKEEPER-2164').includes(exactName(one))) &&
-      'Real servers get their names instead of 0.0.0.0, which would hide ZOOKEEPER-2164.',
+      dialWildcards(releases) &&
+      (!isInLockstep || ensemble.reconfigEnabled) &&
+      'In real time or with reconfigEnabled, real servers get their names instead of 0.0.0.0, which would hide ZOOKEEPER-2164.',
     ...servers.flatMap(({ host, clientAddress = host }) => [...new Set([host, clientAddress])].map(badHost)),
     ...serverReleases.map((own) => missingRelease(own.release, releases)),
   ];

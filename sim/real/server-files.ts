@@ -29,12 +29,14 @@ export class ServerFiles {
   #zooCfg = '';
   /** The folder as the JVM sees it from its working directory. */
   readonly #path: string;
+  readonly #hasWildcards: boolean;
 
-  constructor(round: string, ensemble: EnsembleConfig, sid: Sid, path = '.') {
+  constructor(round: string, ensemble: EnsembleConfig, sid: Sid, { path = '.', hasWildcards = false } = {}) {
     this.folder = join(round, folderName(sid));
     this.#ensemble = ensemble;
     this.#sid = sid;
     this.#path = path;
+    this.#hasWildcards = hasWildcards;
     this.#data = new DataFiles((of) => join(round, folderName(of), DATA_DIR, 'version-2'), sid);
     mkdirSync(join(this.folder, DATA_DIR, 'version-2'), { recursive: true });
     writeFileSync(join(this.folder, DATA_DIR, 'myid'), `${sid}\n`);
@@ -72,7 +74,10 @@ export class ServerFiles {
   }
 
   #zooCfgOf({ edition, config }: JvmSetup): string {
-    return `# Edition ${edition}\n${zooCfg(config, this.#sid, join(this.#path, DATA_DIR))}`;
+    const servers = config.servers.map((spec) =>
+      this.#hasWildcards && spec.wildcard && spec.sid === this.#sid ? { ...spec, host: '0.0.0.0' } : spec,
+    );
+    return `# Edition ${edition}\n${zooCfg({ ...config, servers }, this.#sid, join(this.#path, DATA_DIR))}`;
   }
 }
 

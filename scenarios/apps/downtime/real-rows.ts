@@ -29,7 +29,7 @@ export async function withRealRounds(
   { seeds, rounds }: { readonly seeds: Seeds; readonly rounds: number },
   { servers, signal, onProgress }: RoundsControl,
 ): Promise<Row> {
-  // Real servers keep their addresses, so they cannot repeat what happens to the name of a pod.
+  // In real time, servers keep their addresses. So these rows are only simulated, whichever JDK is at hand.
   if (row.plan.dns !== undefined) return row;
   checkRealPlan(row.plan, servers);
   const samples: Sample[] = [];

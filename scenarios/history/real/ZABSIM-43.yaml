@@ -4,7 +4,7 @@ description: >
   A damaged old record keeps a follower out. (1) zk1 is down, and misses more txns than the leader keeps in memory. (2) A
   bit flips in the leader's log. (3) The leader reads its log for a DIFF. TxnLogProposalIterator.next returns an empty
   proposal for the damaged record, so LearnerHandler ends with a NullPointerException. (4) zk1 tries again and again,
-  and the leader never sends a SNAP.
+  and the leader never sends a SNAP. Before 3.9.2, that method returns the last sound proposal instead.
 history:
   issue: ZABSIM-43
   title: A damaged old record keeps a follower out

@@ -23,6 +23,14 @@ public final class Hosts {
   /** The name is as the plan writes it, which may be an IP address. */
   private record Host(String name, InetAddress address) {}
 
+  public interface Resolver {
+    /** The address that the host has now, or null if its name does not resolve. */
+    InetAddress resolve(String host, InetAddress first) throws UnknownHostException;
+  }
+
+  /** Without one, each host keeps its first address. */
+  public Resolver resolver;
+
   private final Map<String, Host> byName = new HashMap<>();
   private final Map<InetAddress, Host> byAddress = new HashMap<>();
   private final Host own;
@@ -83,6 +91,11 @@ public final class Hosts {
     return byName.get((name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT));
   }
 
+  private InetAddress resolve(Host host) throws UnknownHostException {
+    if (resolver == null || fixedAddressOf(host.name) != null) return host.address;
+    return resolver.resolve(host.name, host.address);
+  }
+
   public InetAddress own() {
     return withoutName(own.address);
   }
@@ -124,7 +137,7 @@ public final class Hosts {
   public static InetAddress[] lookUp(String name) throws UnknownHostException {
     if (name.endsWith(UNRESOLVED)) return InetAddress.getAllByName(name.replace(UNRESOLVED, ""));
     Host host = Vm.isInProcess() ? Tcp.own().hosts.find(name) : null;
-    InetAddress address = host == null ? fixedAddressOf(name) : host.address;
+    InetAddress address = host == null ? fixedAddressOf(name) : Tcp.own().hosts.resolve(host);
     if (address != null) return new InetAddress[] { of(name, address.getAddress()) };
     if (Vm.isInProcess()) Tcp.own().unreachable("unknownHost", name);
     throw new UnknownHostException(name + ": Name or service not known");

@@ -121,6 +121,10 @@ type ProcessReport =
   | Question<'work', { ms: number }>
   /** The CPU time for the stated data in the SNAP that follows. */
   | ReportOf<'paceSnap', { ms: number }>
+  /** Only if the plan has `dns`. The thread waits for the command `resolved`. */
+  | ReportOf<'lookUp', { host: string; question: number }>
+  /** The next connection to this address goes to this one of the IP addresses that its host has had. */
+  | ReportOf<'aim', { address: string; ip: number }>
   /** The server has logged an error. */
   | ReportOf<'error', { message: string }>
   | ReportOf<'uncontrolled', { call: string; place: string }>

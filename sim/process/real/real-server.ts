@@ -65,6 +65,8 @@ export class RealServer extends Server {
   readonly uncontrolled: UncontrolledCall[] = [];
   readonly unreachable: UnreachableAddress[] = [];
   readonly #round: number;
+  /** By address. It is empty unless the plan has `dns`. */
+  readonly #ips = new Map<string, number>();
   #lastError = '';
   #hasExited = false;
   /** A fault has made the data unreadable while the last process ran. */
@@ -269,6 +271,13 @@ export class RealServer extends Server {
         return this.#answer(report.question, true, fromMs(this.#statedMs(report.ms, serializingMs)));
       case 'paceSnap':
         return this.init.statedData.setSnapMs(this.party, this.#statedMs(report.ms, snapMs));
+      case 'lookUp': {
+        const ip = this.context.network.lookUp(this, `${report.host}:0`, true);
+        return this.jvm.send('resolved', report.question, typeof ip === 'number' ? ip : -1);
+      }
+      case 'aim':
+        this.#ips.set(report.address, report.ip);
+        return;
       case 'error':
         this.#lastError = report.message;
         return;
@@ -331,6 +340,10 @@ export class RealServer extends Server {
     this.disk.onEvent(event);
     if (event.type === 'configurationWritten') this.configuration = event;
     super.record(event);
+  }
+
+  protected override resolve(address: string): number | undefined {
+    return this.#ips.get(address);
   }
 
   protected override applyServerEffect(effect: ServerEffect): void {

@@ -2,6 +2,7 @@ package zabsim;
 
 import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import zabsim.scheduler.Machine;
@@ -23,7 +24,15 @@ public final class ServerProcess implements Machine.Listener {
     String log = System.getProperty("zabsim.log");
     Log.file = log.isEmpty() ? null : new PrintStream(new FileOutputStream(log, true));
     Link.daemon("commands", () -> obey(machine));
-    ServerHooks.run(arguments);
+    if (arguments[0].equals("--dns")) runWithDns(machine, arguments);
+    else ServerHooks.run(arguments);
+  }
+
+  /** The hooks learn the addresses first, because their own lookups must not fail or fill a cache. */
+  private static void runWithDns(Machine machine, String[] arguments) throws Throwable {
+    VirtualSocket.knowHosts(Arrays.copyOfRange(arguments, 2, arguments.length));
+    machine.tcp.hosts.resolver = new PodNames();
+    ServerHooks.run(new String[] { arguments[1] });
   }
 
   private static void obey(Machine machine) {

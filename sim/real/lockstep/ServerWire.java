@@ -57,7 +57,9 @@ final class ServerWire implements Wire {
   @Override
   public void connect(TcpSocket socket, InetSocketAddress to, int timeoutMs) throws IOException {
     socket.attempt(new Remote(++lastId, socket));
-    Connection.reportAttempt(lastId, VirtualSocket.nameOf(to), VirtualSocket.channelOfCaller(), timeoutMs);
+    int id = lastId;
+    String address = tcp.hosts.resolver instanceof PodNames names ? names.aimAt(to) : VirtualSocket.nameOf(to);
+    Connection.reportAttempt(id, address, VirtualSocket.channelOfCaller(), timeoutMs);
     if (timeoutMs > 0 && !socket.awaitAnswer(-1)) throw new SocketTimeoutException("Connect timed out");
   }
 
@@ -71,6 +73,7 @@ final class ServerWire implements Wire {
   private void onCommand(String[] words) throws IOException {
     int id = Integer.parseInt(words[1]);
     if (words[0].equals("accept")) accept(id, words[2], words[3]);
+    else if (words[0].equals("resolved")) ((PodNames) tcp.hosts.resolver).onAnswer(id, Integer.parseInt(words[2]));
     else if (connections.get(id) instanceof Remote remote) {
       if (words[0].equals("writable")) remote.buffer.onWritable();
       remote.socket.obey(words);

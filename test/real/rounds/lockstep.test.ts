@@ -267,13 +267,11 @@ duration: 5s`,
     expect(brokenIn(runOn(host, plan))).toEqual(['one-leader-per-epoch', 'crash-recovery']);
   });
 
-  // Debian has repaired ZOOKEEPER-4799 in its 3.8.0. In the scenario of ZABSIM-30, ZOOKEEPER-2332 strikes first.
+  // Debian has repaired ZOOKEEPER-4799 in its 3.8.0.
   const listed = loadCatalogue()
+    .filter(({ onlyWith }) => onlyWith === undefined)
     .filter(({ id, versions }) => defectNames().includes(id) && versions.includes('3.8.0'))
-    .filter(
-      (record) =>
-        !['ZOOKEEPER-4799', 'ZABSIM-30'].includes(record.id) && obstacleOn(record, '3.8.0') === undefined,
-    );
+    .filter((record) => record.id !== 'ZOOKEEPER-4799' && obstacleOn(record, '3.8.0') === undefined);
 
   it.each(listed)('show $id, as the catalogue says', (record) => {
     expect(measure(record, { host, release: '3.8.0' }, { first: 6301, last: 6320 }).result).toBe('shown');

@@ -7,6 +7,7 @@ import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
@@ -33,6 +34,12 @@ it('3.9.4 elects another leader after a crash, and keeps every promise', async (
     leaders: [{ epoch: 1 }, { epoch: 2 }],
     real: { release: '3.9.4' },
   });
+});
+
+it('3.9.4 looks for a replaced pod at its old address until its cache expires', () => {
+  const plan = { ...libraryPlan('replaced-pod'), release: '3.9.4' };
+  const { verdict, expectations } = runSimulation(host.attach(plan), '1', { slices: false });
+  expect(verdict, JSON.stringify(expectations)).toBe('kept');
 });
 
 it('drawn runs on 3.9.4 are the same in another JVM and in the reverse order', () => {

@@ -9,7 +9,7 @@
  * `npx vitest run test/tools/real-defects -u` then updates the picture and the figures in the manual.
  */
 import { parseArgs } from 'node:util';
-import { assert } from '../../../protocol/assert.ts';
+import { assert, defined } from '../../../protocol/assert.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
 import { type Measurement, measuredFile } from '../../../scenarios/history/catalogue/measured.ts';
 import type { DefectRecord } from '../../../scenarios/history/catalogue/record.ts';
@@ -18,7 +18,7 @@ import { writeWhole } from '../../../scenarios/io/whole-file.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { print } from '../print.ts';
 import { claimedReleases, isNewestOfLine, RUNNABLE, seedsForAbsence } from './claims.ts';
-import { measure, obstacleOn } from './measure.ts';
+import { measure, obstacleOn, serversFor } from './measure.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -81,10 +81,24 @@ async function measureOn(release: string): Promise<void> {
   for (const { record, why } of open)
     if (why !== undefined) save(record, release, { result: 'undecided', why });
   const possible = open.filter(({ why }) => why === undefined);
-  if (possible.length === 0) return;
-  await withRealServers({ zookeeper: [release] }, new AbortController().signal, (servers) => {
+  const keyOf = ({ record }: OpenClaim): string => JSON.stringify(serversFor(record, release));
+  for (const key of new Set(possible.map(keyOf)))
+    await measureInOneJvm(
+      release,
+      possible.filter((claim) => keyOf(claim) === key),
+    );
+}
+
+interface OpenClaim {
+  readonly record: DefectRecord;
+  readonly seeds: Record<'first' | 'last', number>;
+}
+
+async function measureInOneJvm(release: string, claims: readonly OpenClaim[]): Promise<void> {
+  const options = serversFor(defined(claims[0], 'a claim').record, release);
+  await withRealServers(options, new AbortController().signal, (servers) => {
     assert(isInLockstep(servers), 'this tool needs Java 25');
-    for (const { record, seeds } of possible)
+    for (const { record, seeds } of claims)
       try {
         save(record, release, measure(record, { host: servers.runner, release }, seeds));
       } catch (error) {

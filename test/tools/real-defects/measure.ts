@@ -1,5 +1,8 @@
 import { defined } from '../../../protocol/assert.ts';
-import { ISSUES } from '../../../protocol/release/release.ts';
+import { ISSUES, versionsWith } from '../../../protocol/release/release.ts';
+import { NEWEST } from '../../../protocol/release/versions.ts';
+import { defaultOf, type SettingName } from '../../../protocol/settings.ts';
+import { otherReleasesIn } from '../../../scenarios/apps/real/servers.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import { factsOf } from '../../../scenarios/history/catalogue/facts.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
@@ -7,7 +10,7 @@ import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogu
 import { knownDefectsOf } from '../../../scenarios/history/responsible-defects.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { realRefusals } from '../../../sim/plan/real-refusals.ts';
+import { realRefusals, unknownSettings } from '../../../sim/plan/real-refusals.ts';
 import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
@@ -17,16 +20,52 @@ const planOf = ({ scenario }: DefectRecord, release: string): RunPlan => ({
   release,
 });
 
+/** The scenario with what the defect needs besides the release. Only the simulator has the release `default`. */
+export function realPlanOf(record: DefectRecord, release: string): RunPlan {
+  const plan = planOf(record, release);
+  const timeline = plan.timeline.map((entry) =>
+    entry.fault.kind === 'restart' && entry.fault.release === 'default'
+      ? { ...entry, fault: { ...entry.fault, release: NEWEST } }
+      : entry,
+  );
+  const servers = plan.ensemble.servers.map((spec) =>
+    record.onlyWith?.includes('0.0.0.0') ? { ...spec, wildcard: true as const } : spec,
+  );
+  const defaults = Object.fromEntries(
+    unknownSettings(plan.ensemble, release)
+      .filter((name) => record.versions.includes(release) || plan.ensemble[name] === BEFORE_THE_SETTING[name])
+      .map((name) => [name, defaultOf(name, plan.ensemble)]),
+  );
+  return { ...plan, timeline, ensemble: { ...plan.ensemble, ...defaults, servers } };
+}
+
+/**
+ * A release that should have the defect may show it without a setting that it lacks. For another release, a run without
+ * the setting would prove nothing, unless the scenario asks for what such a release always does.
+ */
+const BEFORE_THE_SETTING: Partial<Record<SettingName, number>> = { snapshotSizeFactor: -1 };
+
+export const serversFor = (record: DefectRecord, release: string) => ({
+  zookeeper: [...new Set([release, ...otherReleasesIn(realPlanOf(record, release))])],
+  property: record.onlyWith?.startsWith('zookeeper.') ? [record.onlyWith] : [],
+});
+
+/** The second defect strikes earlier in the scenario of the first. */
+const HIDDEN_BY: Readonly<Record<string, string>> = {
+  'ZOOKEEPER-4728': 'ZOOKEEPER-3991',
+  'ZABSIM-30': 'ZOOKEEPER-2332',
+  'ZABSIM-37': 'ZOOKEEPER-4311',
+};
+
 /** Why no run of the scenario can tell whether the release has the defect. */
 export function obstacleOn(record: DefectRecord, release: string): string | undefined {
-  const plan = planOf(record, release);
-  if (record.onlyWith !== undefined) return 'A scenario cannot give real servers the setting that it needs.';
   const script = record.scenario?.reproduced?.script;
   if (script !== undefined) return `On real servers, it takes ${script} instead of the scenario.`;
-  if (plan.timeline.some(({ fault }) => fault.kind === 'restart' && fault.release === 'default'))
-    return 'The scenario upgrades to the default release, which exists only in the simulator.';
+  const earlier = HIDDEN_BY[record.id];
+  if (earlier !== undefined && versionsWith(earlier).includes(release))
+    return `The scenario fails there through ${earlier}.`;
   if (effectOn(record, release)?.promise === undefined) return 'The scenario needs an older release.';
-  return realRefusals(plan, [release], true)[0]?.reason;
+  return realRefusals(realPlanOf(record, release), serversFor(record, release).zookeeper, true)[0]?.reason;
 }
 
 function failuresOf(plan: RunPlan, seed: string) {
@@ -45,12 +84,12 @@ export function measure(
   { first, last }: Record<'first' | 'last', number>,
 ): Measurement {
   const { id, versions } = record;
-  const plan = planOf(record, release);
+  const plan = realPlanOf(record, release);
   const promise = effectOn(record, release)?.promise;
   const isOwn = (defects: readonly string[]): boolean =>
     defects.includes(id) || defects.every((defect) => lookalikesOf(record, release).includes(defect));
   for (let seed = first; seed <= last; seed++) {
-    const failures = failuresOf(host.attach(plan), String(seed));
+    const failures = failuresOf(host.attach(plan, { hasWildcards: true }), String(seed));
     const shown =
       failures.find(({ name, defects }) => name === promise && isOwn(defects)) ??
       failures.find(({ defects }) => defects.includes(id));
