@@ -54,6 +54,10 @@ const DISKS: Fields<DiskPlan> = {
     'flag',
     'A crash or a failed write may leave a part of a snapshot, of an epoch file or of a new configuration.',
   ),
+  holesInLogs: optional(
+    'flag',
+    'A loss of power may leave a hole in the log of a real server, as it always may in a simulated one.',
+  ),
 };
 const PROCESSES: Fields<ProcessPlan> = {
   boot: withDefault('distribution', QUIET_PROCESSES.boot, 'From start-up to a server’s first step.'),

@@ -12,11 +12,12 @@ history:
   title: A server replays a log with a gap
   breaks: committed-logs-agree
   harm: wrongAnswer
-  reproduced: { releases: [3.8.0, 3.9.5], script: test/real/zabsim-3-hole-in-the-log.py }
+  reproduced: { releases: [3.8.0, 3.9.5] }
 ensemble:
   servers: [zk1, zk2, zk3]
   tickTime: 500ms
   snapCount: 4
+disks: { holesInLogs: true }
 processes:
   boot: 100ms
 clients:
@@ -24,10 +25,11 @@ clients:
     servers: [zk3]
     does:
       - { at: 2s, create: /app }
-      - { backToBack: 30, from: 3s, times: 30, create: /app/entry-, sequential: true }
+      - { at: 3s, set: /app } # the next writes pile up during its fsync
+      - { backToBack: 30, from: 3100ms, times: 30, create: /app/entry-, sequential: true }
 timeline:
-  - { at: 2500ms, slowCpu: zk1, stage: 100ms, for: 900ms }
-  - { at: 2900ms, stallDisk: zk1, for: 600ms }
+  - { at: 2900ms, slowDisk: zk1, fsync: 300ms, for: 600ms }
+  - { at: 2900ms, stallDisk: [zk2, zk3], for: 600ms } # nothing is committed, so no snapshot covers the gap
   - { at: 3500ms, crash: zk1, power: lost, lose: some, restartAfter: 500ms }
 duration: 6s
 settling: 10s

@@ -13,7 +13,10 @@ history:
   breaks: servers-equal
   harm: serviceDown
 ensemble:
-  servers: [zk1, zk2, zk3]
+  servers:
+    - { name: zk1, wildcard: true }
+    - { name: zk2, wildcard: true }
+    - { name: zk3, wildcard: true }
   tickTime: 500ms
 processes:
   boot: 100ms

@@ -20,5 +20,5 @@ clients:
       - { at: 2s, create: /app }
 timeline:
   - { at: 3s, crash: all }
-  - { at: 4s, restart: [zk1, zk2, zk3], release: default }
+  - { at: 4s, restart: [zk1, zk2, zk3], release: 3.9.7 }
 duration: 6s

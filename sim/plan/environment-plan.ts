@@ -47,6 +47,8 @@ export interface DiskPlan {
   readonly throughput: number | undefined;
   /** A crash or a failed write may leave a part of a file. Otherwise only log files can be incomplete. */
   readonly halfWrittenFiles?: boolean | undefined;
+  /** With `lose: some`, a real server keeps the log files after the one that is cut. A simulated one always may. */
+  readonly holesInLogs?: boolean | undefined;
 }
 
 /** Data that the ensemble has besides what its clients write. No client sees them, and they only cost time. */

@@ -2,7 +2,7 @@
 import { behavioursWith, exactName, ISSUES } from '../../../protocol/release/release.ts';
 import { isInRange } from '../../../protocol/release/versions.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
-import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
+import { type DefectRecord, effectOn, serversFor } from '../../../scenarios/history/catalogue/record.ts';
 import { releasesText, versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { haveSameHarm } from '../../../scenarios/history/runs/compare-releases.ts';
 import { releaseHas } from '../../../scenarios/history/runs/load-defects.ts';
@@ -133,11 +133,17 @@ function unshownText(measurement: Exclude<Measurement, { result: 'shown' }>, isL
   return `not shown with ${counted(measurement.seeds, 'seed')}, ${remark}.`;
 }
 
+function serverFlags(record: DefectRecord, release: string): readonly string[] {
+  const { zookeeper, property } = serversFor(record, release);
+  return [
+    ...zookeeper.flatMap((one) => ['--zookeeper', one]),
+    ...property.flatMap((one) => ['--property', one]),
+  ];
+}
+
 /** The command that shows the defect in the code of a release: the newest on which it has done so. */
-export function commandLines(
-  { id, sources, shownOn, measured }: DefectRecord,
-  { palette }: TextStyle,
-): string[] {
+export function commandLines(record: DefectRecord, { palette }: TextStyle): string[] {
+  const { id, sources, shownOn, measured } = record;
   if (sources !== undefined) {
     const code = [
       '--class-path',
@@ -149,7 +155,7 @@ export function commandLines(
   }
   const commands = Object.entries(measured).flatMap(([release, measurement]) =>
     measurement.result === 'shown'
-      ? zabsimCommand(['history', id, '--real', '--zookeeper', release, '--seed', measurement.seed])
+      ? zabsimCommand(['history', id, '--real', ...serverFlags(record, release), '--seed', measurement.seed])
       : [],
   );
   return commands

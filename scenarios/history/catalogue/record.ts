@@ -74,6 +74,17 @@ function effectsOf({ id, versions, harm, promise }: KnownDefect): readonly Effec
 export const effectOn = ({ effects }: DefectRecord, version = ''): Effect | undefined =>
   effects.find(({ versions }) => versions.includes(version)) ?? effects[0];
 
+/** The real servers that the scenario needs: the release, those to which it upgrades, and the property of the defect. */
+export function serversFor({ scenario, onlyWith }: DefectRecord, release: string) {
+  const upgrades = (scenario?.plan.timeline ?? []).flatMap(({ fault }) =>
+    fault.kind === 'restart' ? (fault.release ?? []) : [],
+  );
+  return {
+    zookeeper: [...new Set([release, ...upgrades])],
+    property: onlyWith?.startsWith('zookeeper.') ? [onlyWith] : [],
+  };
+}
+
 export const curatorRecords = (): readonly DefectRecord[] =>
   Object.entries(CURATOR_DEFECTS).map(
     ([id, { title, versions, harm, promise, classes, sign, workaround }]) => ({

@@ -15,11 +15,6 @@ ensemble:
   tickTime: 200ms
 timeline:
   - { at: 0s, link: [zk3, all], latency: 20ms }
-  - {
-      when: { event: snapshotWritten, on: zk3, count: 2 },
-      after: 5ms,
-      fullDisk: zk3,
-      until: { event: writeFailed, on: zk3 },
-    }
+  - { when: { event: elected, on: zk3 }, after: 10ms, fullDisk: zk3, until: { event: writeFailed, on: zk3 } }
   - { at: 5s, restart: zk3 }
 duration: 6s

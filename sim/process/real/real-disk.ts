@@ -37,6 +37,7 @@ type Cut = Extract<FileChange, { kind: 'cut' }>['files'][number];
  */
 export class RealDisk extends Device {
   readonly #jvm: Jvm;
+  readonly #hasHoles: boolean;
   readonly #proposals: Proposals;
   /** The log files that the running process has created: the end of the last record, and what the kernel has. */
   readonly #logFiles = new Map<string, { end: number; written: number }>();
@@ -66,6 +67,7 @@ export class RealDisk extends Device {
     // Each operation answers the question of its own thread.
     super({ ...init, client: { onWritten: () => undefined, onWriteFailed: () => undefined } });
     this.#jvm = jvm;
+    this.#hasHoles = init.plan.holesInLogs === true;
     this.#proposals = proposals;
   }
 
@@ -246,12 +248,16 @@ export class RealDisk extends Device {
     const written = this.#unflushed.filter((record) => this.#isWritten(record));
     const kept = lose === 'none' ? written.length : keptOf(written.length, lose, draw);
     const torn = lose === 'torn' ? written[kept] : undefined;
+    const hasHole = lose === 'some' && this.#hasHoles;
+    const surviving = written.filter(
+      ({ file }, at) => at < kept || (hasHole && file !== written[kept]?.file),
+    );
     const logs = [...this.#logFiles].map(([file, { end }]) =>
-      lose === 'none' ? { file, end } : this.#cutOf(file, end, written.slice(0, kept), torn),
+      lose === 'none' ? { file, end } : this.#cutOf(file, end, surviving, torn),
     );
     this.#jvm.changeFiles({ kind: 'cut', files: [...logs, ...this.#lostFiles(lose, draw)] });
     const result = {
-      lost: this.#unflushed.length - kept,
+      lost: this.#unflushed.length - surviving.length,
       durableZxid: Math.max(written[kept - 1]?.zxid ?? NO_TXNS, this.flushedZxid) as Zxid,
       ...(this.#cutAfterZxid !== undefined && { cutAfterZxid: this.#cutAfterZxid }),
     };

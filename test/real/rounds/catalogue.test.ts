@@ -33,6 +33,15 @@ it('the command in the record of a defect that the simulator lacks shows it', as
   expect(stdout.replace(/\s+/g, ' ')).toContain('ZABSIM-42 (committed-logs-agree) showed in 1 of 1 round');
 });
 
+it.each(['ZABSIM-6', 'ZOOKEEPER-3056'])(
+  'the command for %s has the property or the upgrade that it needs',
+  async (id) => {
+    const words = /npx zabsim (history .*?) +# on real/.exec((await zabsim(`history ${id}`)).stdout)?.[1];
+    const { stdout } = await zabsim(defined(words, 'a command'));
+    expect(stdout.replace(/\s+/g, ' ')).toContain('showed in 1 of 1 round');
+  },
+);
+
 it('a campaign around a scenario reads the signs of such a defect', async () => {
   const flags = '--allow-known --runs 2 --seed 1 --jobs 1 --calm 0s --json';
   const { status, stdout } = await zabsim(`fuzz ZABSIM-37 --real --zookeeper ${NEWEST} ${flags}`);

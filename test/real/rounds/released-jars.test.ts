@@ -42,6 +42,18 @@ it('3.9.4 looks for a replaced pod at its old address until its cache expires', 
   expect(verdict, JSON.stringify(expectations)).toBe('kept');
 });
 
+it.each([
+  [true, 'failed'],
+  [false, 'kept'],
+])(
+  'with holesInLogs: %s, the verdict of a loss of power in several log files is %s',
+  (holesInLogs, verdict) => {
+    const { disks, ...rest } = libraryPlan('ZABSIM-3');
+    const plan = { ...rest, disks: { ...disks, holesInLogs }, release: '3.9.4' };
+    expect(runSimulation(host.attach(plan), '1', { slices: false }).verdict).toBe(verdict);
+  },
+);
+
 it('drawn runs on 3.9.4 are the same in another JVM and in the reverse order', () => {
   const real = { paths: [], releases: host.releases };
   const draws = { profile: PROFILE.quick, strategy: 'random', seed: '1', real } as const;

@@ -44,6 +44,7 @@ function planOf(servers: readonly ServerSpec[], clients: readonly string[]): fc.
         fc.record({
           fsync: distribution,
           throughput: fc.option(bytes, { nil: undefined }),
+          holesInLogs: fc.option(fc.constant(true), { nil: undefined }),
           halfWrittenFiles: fc.option(fc.constant(true), { nil: undefined }),
         }),
       ),

@@ -12,13 +12,13 @@ import { parseArgs } from 'node:util';
 import { assert, defined } from '../../../protocol/assert.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
 import { type Measurement, measuredFile } from '../../../scenarios/history/catalogue/measured.ts';
-import type { DefectRecord } from '../../../scenarios/history/catalogue/record.ts';
+import { type DefectRecord, serversFor } from '../../../scenarios/history/catalogue/record.ts';
 import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import { writeWhole } from '../../../scenarios/io/whole-file.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { print } from '../print.ts';
 import { claimedReleases, isNewestOfLine, RUNNABLE, seedsForAbsence } from './claims.ts';
-import { measure, obstacleOn, serversFor } from './measure.ts';
+import { measure, obstacleOn } from './measure.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -1,12 +1,10 @@
 import { defined } from '../../../protocol/assert.ts';
 import { ISSUES, versionsWith } from '../../../protocol/release/release.ts';
-import { NEWEST } from '../../../protocol/release/versions.ts';
 import { defaultOf, type SettingName } from '../../../protocol/settings.ts';
-import { otherReleasesIn } from '../../../scenarios/apps/real/servers.ts';
 import { Signs } from '../../../scenarios/apps/real/signs.ts';
 import { factsOf } from '../../../scenarios/history/catalogue/facts.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
-import { type DefectRecord, effectOn } from '../../../scenarios/history/catalogue/record.ts';
+import { type DefectRecord, effectOn, serversFor } from '../../../scenarios/history/catalogue/record.ts';
 import { knownDefectsOf } from '../../../scenarios/history/responsible-defects.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
@@ -20,23 +18,15 @@ const planOf = ({ scenario }: DefectRecord, release: string): RunPlan => ({
   release,
 });
 
-/** The scenario with what the defect needs besides the release. Only the simulator has the release `default`. */
+/** The scenario without the settings that the release lacks, if it can then still tell. */
 export function realPlanOf(record: DefectRecord, release: string): RunPlan {
   const plan = planOf(record, release);
-  const timeline = plan.timeline.map((entry) =>
-    entry.fault.kind === 'restart' && entry.fault.release === 'default'
-      ? { ...entry, fault: { ...entry.fault, release: NEWEST } }
-      : entry,
-  );
-  const servers = plan.ensemble.servers.map((spec) =>
-    record.onlyWith?.includes('0.0.0.0') ? { ...spec, wildcard: true as const } : spec,
-  );
   const defaults = Object.fromEntries(
     unknownSettings(plan.ensemble, release)
       .filter((name) => record.versions.includes(release) || plan.ensemble[name] === BEFORE_THE_SETTING[name])
       .map((name) => [name, defaultOf(name, plan.ensemble)]),
   );
-  return { ...plan, timeline, ensemble: { ...plan.ensemble, ...defaults, servers } };
+  return { ...plan, ensemble: { ...plan.ensemble, ...defaults } };
 }
 
 /**
@@ -44,11 +34,6 @@ export function realPlanOf(record: DefectRecord, release: string): RunPlan {
  * the setting would prove nothing, unless the scenario asks for what such a release always does.
  */
 const BEFORE_THE_SETTING: Partial<Record<SettingName, number>> = { snapshotSizeFactor: -1 };
-
-export const serversFor = (record: DefectRecord, release: string) => ({
-  zookeeper: [...new Set([release, ...otherReleasesIn(realPlanOf(record, release))])],
-  property: record.onlyWith?.startsWith('zookeeper.') ? [record.onlyWith] : [],
-});
 
 /** The second defect strikes earlier in the scenario of the first. */
 const HIDDEN_BY: Readonly<Record<string, string>> = {
