@@ -8,8 +8,8 @@ from servers.ensemble import Ensemble, conclude
 
 FILE_HEADER = 16
 RECORD_HEADER = 12
-# The first releases that refuse to start on such a log.
-REFUSING = {(3, 8): (3, 8, 5), (3, 9): (3, 9, 4)}
+# The first release that refuses to start on such a log.
+REFUSING = (3, 9, 4)
 
 
 def records(path):
@@ -60,5 +60,5 @@ else:
     missing = ["everything"]
     outcome, result = "refuses", f"server {victim} refuses to start"
 text = ".".join(map(str, release))
-expected = "refuses" if release >= REFUSING.get(release[:2], release) else "joins"
+expected = "refuses" if release >= REFUSING else "joins"
 conclude(outcome == expected and len(missing) > 0, f"{text}: {result}")

@@ -74,7 +74,7 @@ function effectsOf({ id, versions, harm, promise }: KnownDefect): readonly Effec
 export const effectOn = ({ effects }: DefectRecord, version = ''): Effect | undefined =>
   effects.find(({ versions }) => versions.includes(version)) ?? effects[0];
 
-/** The real servers that the scenario needs: the release, those to which it upgrades, and the property of the defect. */
+/** The real servers that the scenario needs: the release, those to which it upgrades, and a property. */
 export function serversFor({ scenario, onlyWith }: DefectRecord, release: string) {
   const upgrades = (scenario?.plan.timeline ?? []).flatMap(({ fault }) =>
     fault.kind === 'restart' ? (fault.release ?? []) : [],

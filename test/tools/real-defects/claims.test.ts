@@ -9,7 +9,7 @@ import {
 } from '../../../scenarios/history/runs/load-defects.ts';
 import { table, withTables } from '../../support/manual/readme-table.ts';
 import { claimedReleases, type Standing, standingOf } from './claims.ts';
-import { measure } from './measure.ts';
+import { measure, obstacleOn } from './measure.ts';
 import { pictureOf } from './picture.ts';
 
 const CATALOGUE = loadCatalogue();
@@ -52,6 +52,16 @@ describe('the claims of a defect', () => {
     expect(
       measure(named('4646'), { host: { attach: (plan) => plan }, release }, { first: 1, last: 2 }),
     ).toEqual(expected);
+  });
+
+  it.each([
+    ['ZABSIM-14', '3.4.14', /lacks the setting reconfigEnabled/],
+    ['ZABSIM-29', '3.4.14', /^none$/],
+    ['1653', '3.4.14', /^none$/],
+    ['4728', '3.6.0', /through ZOOKEEPER-3991/],
+    ['4728', '3.6.4', /^none$/],
+  ])('%s on %s have the obstacle %s', (issue, release, why) => {
+    expect(obstacleOn(named(issue), release) ?? 'none').toMatch(why);
   });
 });
 

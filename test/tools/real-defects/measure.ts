@@ -19,7 +19,7 @@ const planOf = ({ scenario }: DefectRecord, release: string): RunPlan => ({
 });
 
 /** The scenario without the settings that the release lacks, if it can then still tell. */
-export function realPlanOf(record: DefectRecord, release: string): RunPlan {
+function realPlanOf(record: DefectRecord, release: string): RunPlan {
   const plan = planOf(record, release);
   const defaults = Object.fromEntries(
     unknownSettings(plan.ensemble, release)

@@ -68,7 +68,7 @@ describe('the list of known defects', () => {
       'issue           what went wrong        harm                versions                  broken promise        evidence',
       'ZOOKEEPER-1419  two votes              harm unknown        3.4.0–3.4.3               liveness              read',
       'ZOOKEEPER-1277  the counter runs over  harm unknown        up to 3.3.4, 3.4.0–3.4.3  quorum-commits        read',
-      'ZABSIM-3        a hole in the log      differs by release  all                       committed-logs-agree  read',
+      'ZABSIM-3        a hole in the log      differs by release  all                       committed-logs-agree  shown',
     ]);
   });
 
@@ -117,7 +117,9 @@ describe('a defect that Zabsim has found', () => {
   it('names the releases that have shown it, and its scenario as the script in JSON', () => {
     const shown = { ...found, reproduced: { releases: ['3.8.0'] } };
     const text = defectText({ ...RUNS, defect: shown }, undefined, STYLE).replaceAll(/\s+/g, ' ');
-    expect(text).toContain('Shown on real servers of 3.8.0. The other releases were read from the source.');
+    expect(text).toContain(
+      'Shown on real servers of 3.7.0, 3.7.2, 3.8.0, 3.8.6 and 3.9.7. The other releases were read from the source.',
+    );
     expect(JSON.parse(defectsJson([recordOf(shown)]))).toMatchObject([
       { reproduced: { releases: ['3.8.0'], script: 'scenarios/history/ZABSIM-6.yaml' } },
     ]);
