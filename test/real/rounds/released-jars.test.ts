@@ -43,7 +43,7 @@ it('3.9.4 looks for a replaced pod at its old address until its cache expires', 
 });
 
 it.each([
-  [true, 'failed'],
+  [true, 'broken'],
   [false, 'kept'],
 ])(
   'with holesInLogs: %s, the verdict of a loss of power in several log files is %s',
