@@ -75,7 +75,10 @@ export const effectOn = ({ effects }: DefectRecord, version = ''): Effect | unde
   effects.find(({ versions }) => versions.includes(version)) ?? effects[0];
 
 /** The real servers that the scenario needs: the release, those to which it upgrades, and a property. */
-export function serversFor({ scenario, onlyWith }: DefectRecord, release: string) {
+export function serversFor(
+  { scenario, onlyWith }: DefectRecord,
+  release: string,
+): Record<'zookeeper' | 'property', readonly string[]> {
   const upgrades = (scenario?.plan.timeline ?? []).flatMap(({ fault }) =>
     fault.kind === 'restart' ? (fault.release ?? []) : [],
   );
