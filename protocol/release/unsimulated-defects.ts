@@ -325,4 +325,9 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     'A leader that reads a damaged record of its log for a DIFF drops the learner, and sends no SNAP.',
     ['3.9.2', NEWEST],
   ),
+  defect(
+    'ZABSIM-44',
+    'While a rolling restart adds a server, a leader with the old zoo.cfg counts the acknowledgements of that server.',
+    ['3.4.0', '3.4.14'],
+  ),
 ];

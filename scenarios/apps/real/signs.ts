@@ -63,6 +63,7 @@ export class Signs implements TraceSink {
       signsIn(event, server, this.#plan))
       this.#scopes.add(ms, party, sign);
     if (event.type === 'applied' && server.isRepeated(event)) this.#repeatedMs ??= ms;
+    for (const sign of signsOfOwnStep(event, server, this.#plan)) this.#scopes.add(ms, party, sign);
     if (event.type === 'proposed')
       for (const sign of this.#signsOfRequest(event.txn, server)) this.#scopes.add(ms, party, sign);
     this.#requests.follow(party, event, server);
@@ -101,7 +102,7 @@ export class Signs implements TraceSink {
       ]);
   }
 
-  /** The SyncThread of a learner has acknowledged a txn of its DIFF, while the leader waited for the ACK of NEWLEADER. */
+  /** The SyncThread of a learner has acknowledged a txn of its DIFF, before its ACK of NEWLEADER. */
   #signsOfFirstAck(event: TraceEvent): readonly Sign[] | undefined {
     const ack = event.type === 'protocolError' ? /ACK of (\w+) from (\d+), and not/.exec(event.what) : null;
     if (ack === null) return undefined;
@@ -198,7 +199,7 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
     case 'epochAcked':
       return [
         ...signsOfQuorum(event.acks, server),
-        ...(server.files.hasEpochFailed ? [UNACCEPTED_EPOCH] : []),
+        ...(server.files.hasEpochFailed ? [unacceptedEpoch('ZABSIM-37')] : []),
       ];
     case 'exited':
       return [...signsOfError(event.reason, server), ...signsOfExit(server)];
@@ -209,12 +210,23 @@ function signsIn(event: TraceEvent, server: TracedServer, plan: RunPlan): Iterab
   }
 }
 
-/** A leader has gone on although it could not write acceptedEpoch (Leader.getEpochToPropose). */
-const UNACCEPTED_EPOCH: Sign = [
-  'ZABSIM-37',
+/** A server has gone on although it could not write acceptedEpoch. */
+const unacceptedEpoch = (issue: string): Sign => [
+  issue,
   /current-above-accepted|step=acceptedEpoch|is less than the current epoch/,
   'untilAcceptedEpoch',
 ];
+
+function* signsOfOwnStep(event: TraceEvent, server: TracedServer, { ensemble }: RunPlan): Iterable<Sign> {
+  // QuorumPeer.setAcceptedEpoch has changed its field before the failed write, so the next role does not try again.
+  if (event.type === 'epochWritten' && event.file === 'currentEpoch' && server.files.mayLackAcceptedEpoch)
+    yield unacceptedEpoch('ZOOKEEPER-2307');
+  // Leader.processAck of 3.4 only counts the ACKs. After a restart, the leader may know the further server.
+  if (event.type !== 'committed' || server.starts > 1) return;
+  const voters = ensemble.servers.filter(({ learnerType, joins }) => learnerType === 'PARTICIPANT' && !joins);
+  const hasNewcomer = ensemble.servers.some(({ sid, joins }) => joins === true && event.acks.includes(sid));
+  if (hasNewcomer && event.acks.length > voters.length / 2) yield ['ZABSIM-44', /\/too-few-acks/];
+}
 
 const CANNOT_LOG: Sign = ['ZABSIM-28', UNSETTLED, 'untilFlush'];
 
@@ -250,7 +262,7 @@ const isTooLong = (txn: Txn, { juteMaxBuffer }: RunPlan['ensemble']): boolean =>
 const keepsOut = (server: Party, { shape = '', concerns }: Failure): boolean =>
   shape.includes('/not-serving') ? (concerns?.parties.includes(server) ?? true) : UNSETTLED.test(shape);
 
-/** A server that cannot read its log at the end of a role clears its tree, and then fails to load it again and again. */
+/** A server that cannot read its log at the end of a role clears its tree, and never manages to load it. */
 function* whyStuck(
   { idleSince, closes, logged, files }: TracedServer,
   { atMs = Infinity }: Failure,

@@ -6,11 +6,13 @@ export class TracedFiles {
   readonly staleEpochs = new Set<EventOf<'epochWritten'>['file']>();
   /** A write of an epoch has failed in this role, and the server has reported no success since. */
   hasEpochFailed = false;
-  /** The first write to a new file of the log has failed, or a crash has come before its sync. */
+  /** Such a failure has ended a role of this process, which has not written acceptedEpoch since. */
+  mayLackAcceptedEpoch = false;
+  /** A write of the log has failed, or a crash has come before the first sync of a file. The trace lacks some rolls. */
   mayHaveEmptyLog = false;
   /** Its history ends in a SNAP that has had no sync. */
   isSnapUnsynced = false;
-  /** After so many further syncs, the present file of the log certainly has a header. */
+  /** After so many further syncs, the present file of the log has a header. */
   #syncsUntilHeader = 1;
 
   /** `isLogging`: the server has got txns that it has not synced. */
@@ -24,8 +26,12 @@ export class TracedFiles {
 
   #followEpochs(event: TraceEvent): void {
     if (event.type === 'writeFailed') this.hasEpochFailed ||= event.write === 'epoch';
-    else if (event.type === 'started' || event.type === 'state') this.hasEpochFailed = false;
-    else if (event.type === 'epochWritten') {
+    else if (event.type === 'started') this.hasEpochFailed = this.mayLackAcceptedEpoch = false;
+    else if (event.type === 'state') {
+      this.mayLackAcceptedEpoch ||= this.hasEpochFailed;
+      this.hasEpochFailed = false;
+    } else if (event.type === 'epochWritten') {
+      if (event.file === 'acceptedEpoch') this.mayLackAcceptedEpoch = false;
       if (this.hasEpochFailed) this.staleEpochs.add(event.file);
       else this.staleEpochs.delete(event.file);
       this.hasEpochFailed = false;
@@ -33,9 +39,8 @@ export class TracedFiles {
   }
 
   #followLog(event: TraceEvent, isLogging: boolean): void {
-    const isCut =
-      event.type === 'writeFailed' ? event.write === 'log' : event.type === 'crashed' && isLogging;
-    if (isCut) this.mayHaveEmptyLog ||= this.#syncsUntilHeader > 0;
+    if (event.type === 'writeFailed') this.mayHaveEmptyLog ||= event.write === 'log';
+    else if (event.type === 'crashed') this.mayHaveEmptyLog ||= isLogging && this.#syncsUntilHeader > 0;
     // The first sync after a roll may be for the old file only.
     else if (event.type === 'snapshotStarted') this.#syncsUntilHeader = 2;
     else if (event.type === 'recovered' || event.type === 'logFlushed') {

@@ -66,6 +66,7 @@ export class TracedServer {
   #received: Zxid[] = [];
   /** Those that a failed write may have left in the buffer of its log, and that it has not got again. */
   readonly buffered = new Set<Zxid>();
+  starts = 0;
   hasDamagedLog = false;
   hasFuzzySnapshot = false;
   /** The last txn that each snapshot may contain, by the zxid in its name. */
@@ -254,6 +255,7 @@ export class TracedServer {
   }
 
   #onStart(): void {
+    this.starts++;
     this.replaying = [];
     this.endOfRole = this.#awaitsSyncAfter = this.#lastApplied = undefined;
     this.hasLogFailed = this.#isLogFailing = false;

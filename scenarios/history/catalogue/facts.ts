@@ -222,6 +222,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
     ],
     workaround: 'Let another server lead, and then replace the damaged data.',
   },
+  'ZABSIM-44': {
+    signs: [
+      'A leader that has not been restarted commits with the ACK of a server that joins. That explains this commit.',
+    ],
+    workaround: 'Start the new server only when all others have the new zoo.cfg.',
+  },
   'ZOOKEEPER-710': { reach: 'answers', workaround: NEW_CLIENT },
   'ZOOKEEPER-1154': { workaround: NEW_DATA },
   'ZOOKEEPER-1277': { workaround: 'Restart the leader before the lower 32 bits of the zxid are used up.' },
@@ -255,10 +261,16 @@ const FACTS: Readonly<Record<string, Facts>> = {
     reach: 'standstill',
     workaround: 'Write the real address into the own line server.N, and set quorumListenOnAllIPs=true.',
   },
+  'ZOOKEEPER-2307': {
+    signs: [
+      'A failed write of an epoch ends a role, and the next role writes only currentEpoch. That explains an acceptedEpoch that is too old.',
+    ],
+    workaround: NEW_DATA,
+  },
   'ZOOKEEPER-2332': {
     reach: 'refusal',
     signs: [
-      'The first write to a log file has failed, or a crash has come before its sync. That explains the EOFException of that server.',
+      'A write of the log has failed, or a crash has come before the first sync of a file. That explains the EOFException of that server.',
       'Such a server ends its role, and never votes again. That explains an ensemble that does not settle.',
     ],
     workaround: 'Move the empty log file away, and start the server again.',

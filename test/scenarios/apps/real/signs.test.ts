@@ -322,7 +322,12 @@ const OLD_CASES: readonly (readonly [release: string, ...Case])[] = [
   ['3.6.4', 'ZOOKEEPER-3863', 'a follower that makes up a session', 'p/applied-unproposed',
     [READ_ONLY, OWN_SESSION], [READ_ONLY, NEW_ROLE, OWN_SESSION]],
   ['3.6.4', 'ZOOKEEPER-2332', 'a torn record in a file with a header', refused('EOFException'),
-    [FLUSH, ROLL, FLUSH, LOG_FAILS, EXIT], [ROLL, FLUSH, FLUSH, LOG_FAILS, EXIT]],
+    [FLUSH, ROLL, FLUSH, proposal(2), CRASH, EXIT], [ROLL, FLUSH, FLUSH, proposal(2), CRASH, EXIT]],
+  ['3.6.4', 'ZOOKEEPER-2332', 'its message after a later sync', refused('EOFException'),
+    [FLUSH, LOG_FAILS, EXIT], [LOG_FAILS, FLUSH, EXIT]],
+  ['3.4.13', 'ZOOKEEPER-2307', 'wrong epochs after a second write', 'p/current-above-accepted',
+    [{ type: 'writeFailed', write: 'epoch' }, DEPOSED, wrote('currentEpoch')],
+    [{ type: 'writeFailed', write: 'epoch' }, DEPOSED, wrote('acceptedEpoch'), wrote('currentEpoch')]],
   ['3.6.4', 'ZOOKEEPER-2332', 'its message after the crash of an idle server', refused('EOFException'),
     [proposal(2), CRASH, EXIT], [CRASH, EXIT]],
   ['3.6.4', 'ZOOKEEPER-2332', 'a server that stays away although it has read its log', 'p/no-write',
@@ -456,6 +461,16 @@ describe('the sign of a defect', () => {
   it('does not explain a commit that its own server applies twice', () => {
     expect(defectsOf([...APPLIED_LATE, applied(2)], WRONG_TREE)).toEqual(['ZABSIM-31']);
     expect(defectsOf([...APPLIED_LATE, applied(2), applied(2)], WRONG_TREE)).toEqual([]);
+  });
+
+  it('explains too few ACKs on 3.4 only if that of a joining server makes up the number', () => {
+    const servers = PLAN.ensemble.servers.flatMap((one) =>
+      one.sid === 1 ? [one, { ...one, sid: sid(4), joins: true as const }] : [one],
+    );
+    const plan = { ...PLAN, release: '3.4.13', ensemble: { ...PLAN.ensemble, servers } };
+    const from = (...acks: number[]) =>
+      defectsOf([{ ...committed(1), acks: acks.map(sid) } as TraceEvent], 'p/too-few-acks', 1000, plan);
+    expect([from(1, 4), from(4), from(1, 2)]).toEqual([['ZABSIM-44'], [], []]);
   });
 
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
