@@ -116,6 +116,13 @@ const clock = z.strictObject({
   drift: drift.optional().describe('How much too fast both clocks run.'),
 });
 
+const methodList = z.array(
+  z.string().regex(/^[^\s.,]+\.[^\s.,]+$/, { error: 'a class and a method, such as Leader.lead' }),
+  {
+    error: 'a list of methods',
+  },
+);
+
 export const environmentKeys = {
   network: z.strictObject(keysOf(NETWORK)).optional(),
   sites: sites.optional(),
@@ -126,12 +133,14 @@ export const environmentKeys = {
     .optional()
     .describe('Server → how its clocks are wrong from the start.'),
   processes: z.strictObject(keysOf(PROCESSES)).optional(),
-  preempt: z
-    .array(z.string().regex(/^[^\s.,]+\.[^\s.,]+$/, { error: 'a class and a method, such as Leader.lead' }), {
-      error: 'a list of methods',
-    })
+  preempt: methodList
     .optional()
     .describe('Only for real servers in lockstep: the methods in which their threads often lose time.'),
+  suspend: methodList
+    .optional()
+    .describe(
+      'Only for real servers in lockstep: the methods in which their threads now and then stop for 20 to 160 ms.',
+    ),
   startLater: serverList
     .optional()
     .describe(
@@ -159,6 +168,7 @@ export function readEnvironment(
     clocks,
     processes,
     preempt,
+    suspend,
     startLater,
     supervisor,
     dns,
@@ -175,6 +185,7 @@ export function readEnvironment(
     clocks: readClocks(clocks ?? {}, names, file.at('clocks')),
     processes: readFields(PROCESSES, processes, names, file),
     ...(preempt && { preempt }),
+    ...(suspend && { suspend }),
     ...(startLater && { startLater: readStartLater(startLater, names, file.at('startLater')) }),
     ...(supervisor && { supervisor: readFields(SUPERVISOR, supervisor, names, file) }),
     ...(dns && { dns: readFields(DNS, dns, names, file) }),
@@ -241,7 +252,7 @@ function readClocks(
 
 /** Writes the environment as far as it differs from the default. */
 export const environmentLines = (
-  { network, sites, disks, data, clocks, processes, preempt, startLater, supervisor, dns }: RunPlan,
+  { network, sites, disks, data, clocks, processes, preempt, suspend, startLater, supervisor, dns }: RunPlan,
   nameOf: NameOf,
 ): Lines => [
   ...block('network', pairs(writeFields(NETWORK, network, nameOf))),
@@ -258,7 +269,7 @@ export const environmentLines = (
     ),
   ),
   ...block('processes', pairs(writeFields(PROCESSES, processes, nameOf))),
-  ...pairs({ preempt, startLater: startLater?.map(nameOf) }),
+  ...pairs({ preempt, suspend, startLater: startLater?.map(nameOf) }),
   ...(supervisor === undefined ? [] : supervisorLines(supervisor, nameOf)),
   ...(dns === undefined ? [] : block('dns', pairs(writeFields(DNS, dns, nameOf)))),
 ];

@@ -10,6 +10,8 @@ export interface ChangedLine {
   readonly method: string;
   /** The line is the same in both builds. Its probe stands for deleted code, which can have none. */
   readonly isNeighbour?: true;
+  /** The baseline has no method of this name. */
+  readonly isInNewMethod?: true;
 }
 
 /** Each line of a list has so many numbers for probes: the first for itself, and the next ones for its branches. */

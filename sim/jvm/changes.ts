@@ -23,6 +23,7 @@ export async function changesBetween(
   const rowsOf = (name: string): string[] =>
     readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1);
   const neighbours = new Set(rowsOf('neighbours'));
+  const newMethods = new Set(rowsOf('new-methods'));
   const lines = rowsOf('changes').map((row): ChangedLine => {
     const [file = '', method = '', line, branches] = row.split('\t');
     return {
@@ -31,6 +32,7 @@ export async function changesBetween(
       branches: Number(branches),
       method,
       ...(neighbours.has(row) && { isNeighbour: true }),
+      ...(newMethods.has(method) && { isInNewMethod: true }),
     };
   });
   return { folder, lines };

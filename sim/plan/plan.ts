@@ -51,6 +51,8 @@ export interface RunPlan {
   readonly processes: ProcessPlan;
   /** The methods in which the threads of real servers in lockstep often lose time, such as `Leader.lead`. */
   readonly preempt?: readonly string[] | undefined;
+  /** In these methods they now and then stop for longer than a commit takes. */
+  readonly suspend?: readonly string[] | undefined;
   /** Undefined: a process that has ended stays down until something starts it. */
   readonly supervisor?: SupervisorPlan | undefined;
   /** Without it, names always resolve and addresses never change. */

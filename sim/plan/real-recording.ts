@@ -35,6 +35,7 @@ export interface ServersPlan {
   readonly data?: StatedDataPlan | undefined;
   readonly dns?: DnsPlan | undefined;
   readonly preempt?: readonly string[] | undefined;
+  readonly suspend?: readonly string[] | undefined;
 }
 
 /** Threads of a server have reached these probes of changed lines, since the last event that it has reported. */

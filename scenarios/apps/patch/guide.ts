@@ -3,13 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../protocol/assert.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { Random } from '../../../sim/kernel/random.ts';
-import { lineOfProbe } from '../../../sim/jvm/changed-lines.ts';
+import { type ChangedLine, lineOfProbe } from '../../../sim/jvm/changed-lines.ts';
 import type { Guide } from '../../fuzz/campaign/guide.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import { seedOfRun } from '../../fuzz/search/strategies.ts';
 import { settingsOf } from '../real/judge.ts';
+import { profileShares } from './profile-shares.ts';
 import { type Recipe, repairedDefects } from './recipe.ts';
 import type { Moment, Visit } from './visits.ts';
 
@@ -21,34 +22,33 @@ export interface Lesson {
   readonly cost: number;
 }
 
-/** Each run of `features` has only one of them. A run of `swarm` costs as much as several others. */
-const WEIGHTS: Readonly<Record<ProfileName, number>> = {
-  default: 10,
-  features: 14,
-  restarts: 18,
-  recovery: 4,
-  sessions: 3,
-  reconfig: 3,
-  elections: 2,
-  disk: 2,
-  quick: 2,
-  clocks: 1,
-  swarm: 1,
-};
-const PROFILES = Object.entries(WEIGHTS).flatMap(([name, weight]) =>
-  Array.from({ length: weight }, () => name as ProfileName),
-);
-
 const VARIED_SHARE = 0.6;
-/** Up to this share of variations gives way to random runs: if many lines are unreached, or if any run gets there. */
+/**
+ * At most this share of the variations is replaced by random runs. A variation helps little if most changed lines are
+ * still unreached, or if nearly every run reaches its line.
+ */
 const MOST_SEARCH = 0.5;
-/** A variation does not wait for so many runs before it, nor for a further eighth. Workers make those meanwhile. */
+/**
+ * A variation ignores the latest runs: this many, plus an eighth of all. So it can be chosen while workers are still
+ * making those.
+ */
 const WINDOW = 8;
 const MOST_FAULTS = 3;
+/** In this share of the random runs, threads lose time in changed methods. A race shows only after such a delay. */
+const PREEMPTED_SHARE = 0.5;
+/** Delays become rarer in the course of a run, so only a few methods share them. */
+const MOST_PREEMPTED = 2;
 
 /** Multiples of the golden ratio spread evenly over [0, 1), also among the numbers of one shard. */
 const spread = (index: number): number => (index * 0.6180339887498949) % 1;
 const horizonOf = (index: number): number => Math.max(0, index - WINDOW - Math.floor(index / 8));
+
+/**
+ * Only a method that both builds have is delayed. Otherwise a patch that moves an old race into a new method would be
+ * blamed for it.
+ */
+const preemptedAt = (line: ChangedLine | undefined): readonly string[] =>
+  line === undefined || line.isInNewMethod ? [] : [line.method];
 
 /** The runs that have reached one probe, by the phase in which they did. */
 interface Reached {
@@ -61,6 +61,8 @@ export class PatchGuide implements Guide {
   /** A user who gives a profile wants only runs of that kind. */
   readonly #hasOwnProfile: boolean;
   readonly #defects: readonly string[];
+  readonly #profiles: readonly ProfileName[];
+  readonly #changedMethods: readonly string[];
   readonly #lessons = new Map<number, Lesson>();
   /** The recipes are chosen in order. `#reached` has exactly the lessons below `#horizon`. */
   readonly #recipes: Recipe[] = [];
@@ -69,9 +71,12 @@ export class PatchGuide implements Guide {
   #taken = 0;
 
   constructor(draws: Draws) {
+    const { releases, changes = [] } = settingsOf(draws);
     this.#draws = draws;
     this.#hasOwnProfile = !isDeepStrictEqual(draws.profile, PROFILE.default);
-    this.#defects = this.#hasOwnProfile ? [] : repairedDefects(settingsOf(draws).releases);
+    this.#defects = this.#hasOwnProfile ? [] : repairedDefects(releases);
+    this.#profiles = profileShares(changes);
+    this.#changedMethods = [...new Set(changes.flatMap(preemptedAt))];
   }
 
   learn({ lesson }: { readonly lesson?: Lesson }): void {
@@ -93,14 +98,24 @@ export class PatchGuide implements Guide {
   }
 
   #fresh(index: number): Recipe {
-    return { seed: seedOfRun(this.#draws.seed, index), base: this.#defects[index] ?? this.#source(index) };
+    const seed = seedOfRun(this.#draws.seed, index);
+    const defect = this.#defects[index];
+    if (defect !== undefined) return { seed, base: defect };
+    return { seed, base: this.#source(index), ...this.#preemption(seed) };
+  }
+
+  #preemption(seed: string): Pick<Recipe, 'preempt' | 'suspend'> {
+    const random = new RandomSource(new Random(seed).stream('preempt'));
+    if (this.#changedMethods.length === 0 || !random.chance(PREEMPTED_SHARE)) return {};
+    const methods = Array.from({ length: MOST_PREEMPTED }, () => random.oneOf(this.#changedMethods));
+    return { [random.oneOf(['preempt', 'suspend', 'suspend'])]: [...new Set(methods)] };
   }
 
   #source(index: number) {
     const share = (spread(index) / (1 - VARIED_SHARE)) % 1;
     return {
       index,
-      profile: this.#hasOwnProfile ? undefined : PROFILES[Math.floor(share * PROFILES.length)],
+      profile: this.#hasOwnProfile ? undefined : this.#profiles[Math.floor(share * this.#profiles.length)],
     };
   }
 
@@ -134,15 +149,14 @@ export class PatchGuide implements Guide {
     const { lesson, moment } = leastOf(visits, (visit) => visit.peers * visit.peers * visit.lesson.cost);
     const parent = defined(this.#recipes[lesson.index], 'the recipe of an earlier run');
     const { base, mixes = [], faults = [] } = parent;
-    const method = lineOfProbe(changes, probe)?.method;
     const variations: (readonly [number, Recipe])[] = [
-      [2, { ...parent, seed, preempt: method ? [method] : [] }],
+      [2, { ...parent, seed, preempt: preemptedAt(lineOfProbe(changes, probe)) }],
     ];
     // With the seed of its parent, a run is the same up to the added fault.
     if (moment !== undefined && faults.length < MOST_FAULTS)
       variations.push([4, { ...parent, faults: [...faults, { moment, subSeed: random.int(0, 2 ** 31) }] }]);
     if (typeof base !== 'string')
-      variations.push([6, { seed, base, mixes: [...mixes, this.#source(index)] }]);
+      variations.push([6, { seed, base, mixes: [...mixes, this.#source(index)], ...this.#preemption(seed) }]);
     return random.weighted(variations);
   }
 }

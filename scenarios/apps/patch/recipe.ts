@@ -1,6 +1,7 @@
 /** A recipe says in a few words how to make the plan of a run, so that any worker can make it. */
 import { assert, defined } from '../../../protocol/assert.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
+import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
@@ -9,7 +10,9 @@ import { loadScenario } from '../../format/loader.ts';
 import type { Choice } from '../../fuzz/campaign/guide.ts';
 import type { Draws, NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import * as faults from '../../fuzz/generator/builders.ts';
+import { create } from '../../fuzz/generator/clients.ts';
 import type { RunDraft } from '../../fuzz/generator/draft.ts';
+import { extraClient } from '../../fuzz/generator/extra-clients.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
@@ -33,6 +36,7 @@ export interface Recipe extends Choice {
   readonly mixes?: readonly Source[];
   readonly faults?: readonly { readonly moment: Moment; readonly subSeed: number }[];
   readonly preempt?: readonly string[];
+  readonly suspend?: readonly string[];
 }
 
 const recipeOf = ({ choice }: Draws): Recipe => defined(choice, 'the recipe of the run') as Recipe;
@@ -56,7 +60,7 @@ function planOfDefect(issue: string, releases: readonly string[]): RunPlan | und
 }
 
 export function chosenRun({ draws }: NumberedRun): PlannedRun {
-  const { seed, base, mixes = [], faults: added = [], preempt } = recipeOf(draws);
+  const { seed, base, mixes = [], faults: added = [], preempt, suspend } = recipeOf(draws);
   const plan =
     typeof base === 'string'
       ? defined(planOfDefect(base, settingsOf(draws).releases), `the plan of ${base}`)
@@ -68,7 +72,28 @@ export function chosenRun({ draws }: NumberedRun): PlannedRun {
   const entries = added
     .flatMap(({ moment, subSeed }) => faultsAt(moment, randomFor('at change', subSeed), plan))
     .map((fault) => ({ ...fault, source: 'fuzz' }));
-  return { plan: { ...plan, timeline: [...plan.timeline, ...asTimeline(entries, names)], preempt }, seed };
+  const timeline = [...plan.timeline, ...asTimeline(entries, names)];
+  const clients = suspend === undefined ? plan.clients : [...plan.clients, ...steadyClients(plan)];
+  return { plan: { ...plan, clients, timeline, preempt: preempt ?? plan.preempt, suspend }, seed };
+}
+
+const STEADY_CLIENTS = 2;
+const WRITES_OF_EACH = 60;
+
+/** A suspended thread can lose a race only if something happens meanwhile, and most drawn clients are seldom busy. */
+function steadyClients({ ensemble, durationMs }: RunPlan): readonly ClientPlan[] {
+  const interval = {
+    kind: 'uniform',
+    minMs: 1,
+    maxMs: Math.ceil((2 * durationMs) / WRITES_OF_EACH),
+  } as const;
+  const repeat = { kind: 'every', interval, untilMs: durationMs, times: WRITES_OF_EACH } as const;
+  const writes = { startMs: 0, repeat, operation: create('/steady-', { sequential: true }) };
+  const reads = { ...writes, operation: { op: 'exists', path: '/', watch: false } } as const;
+  const outline = { servers: ensemble.servers, settings: ensemble, durationMs };
+  return Array.from({ length: STEADY_CLIENTS }, (_, at) =>
+    extraClient(`steady${at + 1}`, outline, [writes, reads]),
+  );
 }
 
 /** Most of a run stays, so it will probably reach the same code again. */
@@ -89,7 +114,10 @@ function mixedPlan(draws: Draws, base: Source, mixes: readonly Source[]): RunPla
   return plan;
 }
 
-/** The kind of the run or an optional part may be what has reached the change, so they mostly get only a new seed. */
+/**
+ * Replaces some parts of `draft` with those of `other`. It mostly keeps the kind of the schedule, and keeps a part that
+ * `other` lacks with a new seed, because either may be the reason why the run has reached the change.
+ */
 function mixOf(draft: RunDraft, other: RunDraft): RunDraft {
   const random = randomFor('mix', other.seed);
   const names = random.some(Object.keys(other) as (keyof RunDraft)[], SHARE_OF_MIX);

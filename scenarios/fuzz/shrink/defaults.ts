@@ -20,6 +20,7 @@ export function environment(plan: () => RunPlan, attempt: Attempt): void {
   for (const property of propertiesOf(processes, QUIET_PROCESSES))
     attemptChange(plan, attempt, { processes: { ...plan().processes, ...property } });
   if (plan().preempt !== undefined) attempt({ ...plan(), preempt: undefined });
+  if (plan().suspend !== undefined) attempt({ ...plan(), suspend: undefined });
   for (const { sid } of plan().clocks)
     attemptChange(plan, attempt, { clocks: plan().clocks.filter((clock) => clock.sid !== sid) });
 }

@@ -47,7 +47,9 @@ public final class Changes {
     Map<Method, List<Piece>> old = methodsIn(new Loader(result, before), differing);
     List<String> rows = new ArrayList<>();
     List<String> ofNeighbours = new ArrayList<>();
+    List<String> newMethods = new ArrayList<>();
     methodsIn(new Loader(result, now), differing).forEach((method, pieces) -> {
+      if (!old.containsKey(method)) newMethods.add(method.name);
       Difference difference = changedIn(pieces, old.getOrDefault(method, List.of()));
       List<Piece> changed = new ArrayList<>(difference.changed);
       changed.addAll(difference.neighbours);
@@ -63,6 +65,7 @@ public final class Changes {
     });
     Files.write(result, rows);
     Files.write(result.resolveSibling("neighbours"), ofNeighbours);
+    Files.write(result.resolveSibling("new-methods"), newMethods);
   }
 
   /** Leaves out the classes and methods that a compiler has added. */

@@ -41,6 +41,7 @@ const sourceOf = (side: 1 | 2): readonly string[] => [
   'static void g(String a) {} private static class Inner { private int x, y; }',
   'public static void main(String[] words) throws Exception { m0(1, 2); m1(1, 2); m5(1, 2); m5(2, 1); Thread.sleep(1); }',
   ...CASES.flatMap((one, at) => [`static void m${at}(int a, int b) {`, ...one[side].split('|'), '}']),
+  side === 2 ? 'static void more() { f(1); }' : '',
   '}',
   `class Library { int version() { return ${side}; } }`,
 ];
@@ -75,12 +76,18 @@ describe('the changed lines of a build', () => {
     expect(lines.filter(({ method }) => !method.startsWith('Main.m'))).toEqual([]);
   });
 
+  it('say which of them are in a new method', () => {
+    expect(lines.filter(({ isInNewMethod }) => isInNewMethod).map(({ method }) => method)).toEqual([
+      'Main.more',
+    ]);
+  });
+
   it('are reported with their branches when a thread reaches them', () => {
     const lineOf = (text: string): number => sourceOf(2).indexOf(text) + 1;
     const coverage = changeCoverage(lines, answer.split('~').slice(1, -1).map(Number));
     const partly = [`Main.java:${lineOf('!if (a <= b)')}`];
     expect(coverage).toMatchObject({
-      lines: 11,
+      lines: 12,
       neighbours: 2,
       reachedLines: 3,
       branches: 4,

@@ -47,9 +47,9 @@ describe('servers in lockstep', () => {
       .map(({ at }) => at);
   }
 
-  it('lose time in the methods of `preempt`', () => {
+  it.each(['preempt', 'suspend'])('lose time in the methods of `%s`', (key) => {
     const longestCommit = (method: string): number => {
-      const plan = scenario(`${WRITER}\npreempt: [${method}]\nduration: 3s`);
+      const plan = scenario(`${WRITER}\n${key}: [${method}]\nduration: 3s`);
       const [proposed, committed] = [timesOf('proposed', plan), timesOf('committed', plan)];
       return Math.max(...committed.map((at, index) => at - (proposed[index] ?? at)));
     };

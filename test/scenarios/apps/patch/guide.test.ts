@@ -36,6 +36,11 @@ const lessonOf = (index: number): Lesson => ({
 });
 const runOf = (choice: Recipe) => chosenRun({ draws: { ...DRAWS, choice }, index: 0 });
 
+function guideFor(lines: typeof changes): PatchGuide {
+  const settings = { ...real, changes: lines };
+  return new PatchGuide({ ...DRAWS, real: settings });
+}
+
 function allKnowing(): PatchGuide {
   const guide = new PatchGuide(DRAWS);
   for (const index of upTo(200).reverse()) guide.learn({ lesson: lessonOf(index) });
@@ -53,9 +58,42 @@ describe('the guide', () => {
   });
 
   it('then draws from all profiles, unless the user has given one', () => {
-    const profiles = recipes.flatMap(({ base }) => (typeof base === 'string' ? [] : [base.profile]));
+    const untaught = new PatchGuide(DRAWS);
+    const profiles = upTo(300)
+      .map((index) => untaught.choiceFor(index))
+      .flatMap(({ base }) => (typeof base === 'string' ? [] : [base.profile]));
     expect(new Set(profiles)).toEqual(new Set(PROFILES));
     expect(new PatchGuide({ ...DRAWS, profile: PROFILE.disk }).choiceFor(0).base).toEqual({ index: 0 });
+  });
+
+  it.each([
+    ['quorum/FastLeaderElection.java', 'elections'],
+    ['persistence/FileTxnLog.java', 'disk'],
+    ['quorum/CommitProcessor.java', 'sessions'],
+  ])('gives a change of %s many runs of the profile %s, and delays its method in some', (file, profile) => {
+    const change = { file, line: 1, branches: 0, method: 'Changed.method' };
+    const aimed = guideFor([change]);
+    const random = upTo(100).map((index) => aimed.choiceFor(DEFECTS.length + index));
+    const ofProfile = random.filter(({ base }) => typeof base !== 'string' && base.profile === profile);
+    expect(ofProfile.length).toBeGreaterThan(15);
+    expect(new Set(ofProfile.map(({ suspend }) => suspend?.join()))).toEqual(
+      new Set([change.method, undefined]),
+    );
+  });
+
+  it('keeps the delays that the scenario of a defect needs', () => {
+    expect(runOf({ seed: '1', base: 'ZOOKEEPER-4537' }).plan.preempt?.length).toBeGreaterThan(0);
+  });
+
+  it('delays no method that the baseline lacks', () => {
+    const added = changes.map((line) => ({ ...line, isInNewMethod: true }));
+    const aimed = guideFor(added);
+    for (const index of upTo(200)) aimed.learn({ lesson: lessonOf(index) });
+    expect(
+      upTo(200)
+        .map((index) => aimed.choiceFor(index))
+        .flatMap(({ preempt, suspend }) => suspend ?? preempt ?? []),
+    ).toEqual([]);
   });
 
   it('spends most variations on the run that has reached a rare line', () => {
@@ -81,6 +119,7 @@ describe('the guide', () => {
       const loaded = loadText('run.yaml', writeScenario(plan, ''));
       assert(loaded.ok, loaded.ok ? '' : JSON.stringify(loaded.problems));
       expect(loaded.plan.preempt).toEqual(plan.preempt);
+      expect(loaded.plan.suspend).toEqual(plan.suspend);
       expect(loaded.plan.timeline.map(({ trigger }) => trigger)).toEqual(
         plan.timeline.map(({ trigger }) => trigger),
       );
