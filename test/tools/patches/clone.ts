@@ -2,22 +2,17 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type Commit, ROOTS, sourcesOf } from './rule.ts';
 
-/** `range` has words for `git log`. */
-export function commitsIn(clone: string, ...range: readonly string[]): readonly Commit[] {
-  const words = ['log', '--no-merges', '--no-renames', '--name-only', '--format=%x00%H%n%s', ...range];
-  const log = execFileSync('git', ['-C', clone, ...words, '--', 'zookeeper-server/src', 'src/java'], {
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-  });
-  return log
-    .split('\0')
-    .slice(1)
-    .map((entry) => {
-      const [hash = '', subject = '', ...paths] = entry.split('\n').filter((line) => line !== '');
-      return { hash, subject, paths };
-    });
+/** The sources have moved in 2018. */
+const ROOTS = ['zookeeper-server/src/main/java/', 'src/java/main/'];
+
+/** Each path begins with the package. */
+function sourcesOf(clone: string, hash: string): readonly string[] {
+  const words = ['-C', clone, 'show', '--no-renames', '--name-only', '--format=', hash];
+  const paths = execFileSync('git', words, { encoding: 'utf8' }).split('\n');
+  return paths.flatMap((path) =>
+    ROOTS.flatMap((root) => (path.startsWith(root) ? path.slice(root.length) : [])),
+  );
 }
 
 function sourceAt(clone: string, revision: string, path: string): Buffer | undefined {
@@ -35,11 +30,11 @@ function sourceAt(clone: string, revision: string, path: string): Buffer | undef
 export function undo(
   clone: string,
   tag: string,
-  commit: Commit,
+  hash: string,
   folder: string,
 ): readonly string[] | undefined {
-  const revisions = { with: tag, without: tag, after: commit.hash, before: `${commit.hash}^` };
-  const sources = sourcesOf(commit);
+  const revisions = { with: tag, without: tag, after: hash, before: `${hash}^` };
+  const sources = sourcesOf(clone, hash);
   for (const path of sources) {
     const fileIn = (part: string): string => join(folder, part, basename(path));
     for (const [part, revision] of Object.entries(revisions)) {
