@@ -48,7 +48,7 @@ const horizonOf = (index: number): number => Math.max(0, index - WINDOW - Math.f
  * blamed for it.
  */
 const preemptedAt = (line: ChangedLine | undefined): readonly string[] =>
-  line === undefined || line.isInNewMethod ? [] : [line.method];
+  line && !line.isInNewMethod ? [line.method] : [];
 
 /** The runs that have reached one probe, by the phase in which they did. */
 interface Reached {
