@@ -32,15 +32,15 @@ const LAYERS = {
     ['metrics', 'evidence'],
     ['run'],
     ['jvm'],
-    ['gateway', 'user-code', 'real'],
+    ['gateway', 'user-code', 'java-servers'],
     ['java-clients'],
   ],
   scenarios: [['io'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
   'scenarios/apps': [
     ['load', 'notes'],
-    ['serve', 'logs', 'real', 'java-clients'],
+    ['serve', 'logs', 'real-servers', 'java-clients'],
     ['tour'],
-    ['hunt', 'downtime', 'around', 'patch'],
+    ['hunt', 'downtime', 'fuzz-scenario', 'patch'],
   ],
   reports: [['text'], ['page'], ['formats'], ['cli', 'api']],
 };
@@ -98,7 +98,9 @@ module.exports = {
       'fuzzer-knows-no-real-servers',
       'A campaign gets its workers and its judge as options.',
       { path: '^scenarios/fuzz/' },
-      { path: '^(sim/(real/|java-clients/|jvm/|process/real/|plan/real-)|scenarios/apps/real/)' },
+      {
+        path: '^(sim/(java-servers/|java-clients/|jvm/|process/jvm-proxy/|plan/real-)|scenarios/apps/real-servers/)',
+      },
     ),
     forbid(
       'jvm-knows-no-zookeeper',

@@ -23,7 +23,7 @@ import { filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { withProgress } from './progress.ts';
-import { type RealOptions, withServers } from './real/servers.ts';
+import { type RealOptions, withServers } from './java-commands/servers.ts';
 import { tableStyle } from './terminal-output.ts';
 
 export interface Options extends ChangeOptions, RealOptions {

@@ -40,7 +40,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'getting-started.md',
         addOptions: options.run,
         load: async () => (await import('./run.ts')).runScenarios,
-        loadReal: async () => (await import('./real/run.ts')).runOnRealServers,
+        loadReal: async () => (await import('./java-commands/run.ts')).runOnRealServers,
       },
       {
         name: 'fuzz',
@@ -50,7 +50,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'fuzzing.md',
         addOptions: campaignOptions.fuzz,
         load: async () => (await import('./fuzz/fuzz.ts')).fuzz,
-        loadReal: async () => (await import('./real/fuzz.ts')).fuzzOnRealServers,
+        loadReal: async () => (await import('./java-commands/fuzz.ts')).fuzzOnRealServers,
       },
       {
         name: 'replay',
@@ -60,7 +60,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'repeat-a-failure.md',
         addOptions: options.replay,
         load: async () => (await import('./replay.ts')).replayScenario,
-        loadReal: async () => (await import('./real/run.ts')).replayOnRealServers,
+        loadReal: async () => (await import('./java-commands/run.ts')).replayOnRealServers,
       },
       {
         name: 'view',
@@ -70,7 +70,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'output-formats.md',
         addOptions: options.view,
         load: async () => (await import('./view.ts')).viewRun,
-        loadReal: async () => (await import('./real/one-run.ts')).viewOnRealServers,
+        loadReal: async () => (await import('./java-commands/one-run.ts')).viewOnRealServers,
       },
       {
         name: 'check',
@@ -117,7 +117,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'repeat-a-failure.md',
         addOptions: options.why,
         load: async () => (await import('./why.ts')).showWhy,
-        loadReal: async () => (await import('./real/one-run.ts')).whyOnRealServers,
+        loadReal: async () => (await import('./java-commands/one-run.ts')).whyOnRealServers,
       },
       {
         name: 'doctor',
@@ -127,7 +127,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'concepts.md',
         addOptions: options.doctor,
         load: async () => (await import('./doctor.ts')).runDoctor,
-        loadReal: async () => (await import('./real/one-run.ts')).doctorOnRealServers,
+        loadReal: async () => (await import('./java-commands/one-run.ts')).doctorOnRealServers,
       },
     ],
   },
@@ -141,7 +141,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'fuzzing.md',
         addOptions: campaignOptions.merge,
         load: async () => (await import('./fuzz/merge.ts')).mergeReports,
-        loadReal: async () => (await import('./real/fuzz.ts')).mergeOnRealServers,
+        loadReal: async () => (await import('./java-commands/fuzz.ts')).mergeOnRealServers,
       },
       {
         name: 'worker',
@@ -151,7 +151,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'fuzzing.md',
         addOptions: campaignOptions.worker,
         load: async () => (await import('./fuzz/worker.ts')).work,
-        loadReal: async () => (await import('./real/fuzz.ts')).workOnRealServers,
+        loadReal: async () => (await import('./java-commands/fuzz.ts')).workOnRealServers,
       },
     ],
   },
@@ -217,7 +217,7 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
         page: 'real-servers.md',
         addOptions: options.history,
         load: async () => (await import('./history.ts')).showHistory,
-        loadReal: async () => (await import('./real/run.ts')).defectOnRealServers,
+        loadReal: async () => (await import('./java-commands/run.ts')).defectOnRealServers,
       },
       {
         name: 'notes',

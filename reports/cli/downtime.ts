@@ -16,7 +16,7 @@ import { filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { showProgress, withProgress } from './progress.ts';
-import { withServers } from './real/servers.ts';
+import { withServers } from './java-commands/servers.ts';
 import { tableStyle } from './terminal-output.ts';
 
 /** `zabsim downtime`: how long the clients of an ensemble wait after each of the usual failures. */

@@ -9,14 +9,14 @@ import {
   STATEMENTS,
   type TestedStatement,
 } from '../../scenarios/apps/notes/statements.ts';
-import type { RealServers, ServerOptions } from '../../scenarios/apps/real/servers.ts';
+import type { RealServers, ServerOptions } from '../../scenarios/apps/real-servers/servers.ts';
 import { runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { notesText } from '../text/notes-text.ts';
 import { DEFAULT_REAL_SEED, realCommand, reproduceCommand } from '../text/reproduce.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
-import { roundWithProgress } from './real/one-run.ts';
-import { withServers } from './real/servers.ts';
+import { roundWithProgress } from './java-commands/one-run.ts';
+import { withServers } from './java-commands/servers.ts';
 import { givenSeed, type SeedOptions } from './seeds.ts';
 import { textStyle } from './terminal-output.ts';
 

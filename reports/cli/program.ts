@@ -51,7 +51,7 @@ async function runCommand(
   await noteNewerReleases(deps, options);
   const run = async (all: object): Promise<ExitStatus> => code(deps, ...([...words, all] as never[]));
   if (options.classPath === undefined && options.maven === undefined) return run(options);
-  const { withClassPath } = await import('./real/class-path.ts');
+  const { withClassPath } = await import('./java-commands/class-path.ts');
   return withClassPath(deps, options, (java) => run({ ...options, java }));
 }
 

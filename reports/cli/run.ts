@@ -22,7 +22,7 @@ import { testStatements } from '../../scenarios/explain/remedies/test-statements
 import type { RunResult } from '../../sim/trace/result.ts';
 import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
-import { noCheckCanFail } from '../../scenarios/apps/around/controls.ts';
+import { noCheckCanFail } from '../../scenarios/apps/fuzz-scenario/controls.ts';
 import type { PlanSource, SourceOptions } from '../../scenarios/apps/load/sources.ts';
 import {
   checkDistinct,

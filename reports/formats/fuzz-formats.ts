@@ -12,10 +12,10 @@ import {
 } from '../text/fuzz-text.ts';
 import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
-import { coverageOf, realOf, type RealReport, releasesOf } from '../../scenarios/apps/real/judge.ts';
-import { type Standing, standingOf } from '../../scenarios/apps/real/standing.ts';
+import { coverageOf, realOf, type RealReport, releasesOf } from '../../scenarios/apps/real-servers/judge.ts';
+import { type Standing, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
 import { campaignOutcome } from '../text/campaign-verdict.ts';
-import { isDisagreement } from '../../scenarios/apps/real/comparison.ts';
+import { isDisagreement } from '../../scenarios/apps/real-servers/comparison.ts';
 import {
   addedKindsTexts,
   aroundNotes,
@@ -24,7 +24,7 @@ import {
   untestedText,
   witnessesOf,
 } from '../text/around-text.ts';
-import { tourTexts, tourWarnings } from '../text/real/tour-text.ts';
+import { tourTexts, tourWarnings } from '../text/java-reports/tour-text.ts';
 import { regressionNotes } from '../text/regression-notes.ts';
 import { fuzzCommand } from '../text/reproduce.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';

@@ -5,7 +5,7 @@ import { meaningTexts } from '../text/harm-text.ts';
 import { causeLines } from '../text/history/broken-by-text.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
-import { differenceText } from '../text/real/words.ts';
+import { differenceText } from '../text/java-reports/words.ts';
 import { nextCommands, reproduceCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';

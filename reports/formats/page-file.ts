@@ -1,6 +1,6 @@
 import { namedPath } from '../../scenarios/format/library.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
-import type { Round } from '../../scenarios/apps/real/rounds.ts';
+import type { Round } from '../../scenarios/apps/real-servers/rounds.ts';
 import { UNNAMED } from '../../sim/plan/plan.ts';
 import type { LogsPage } from '../page/logs-page.ts';
 import type { RunRequest } from '../page/run-request.ts';

@@ -1,11 +1,11 @@
-import type { Describe } from '../../scenarios/apps/around/tasks.ts';
+import type { Describe } from '../../scenarios/apps/fuzz-scenario/tasks.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { evidenceLines } from './evidence-text.ts';
 import { faultSentences } from './fault-sentences.ts';
-import { clientLines } from './real/clients-text.ts';
-import { javaLines } from './real/java-text.ts';
+import { clientLines } from './java-reports/clients-text.ts';
+import { javaLines } from './java-reports/java-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
-import { injectedIn } from '../../scenarios/apps/around/strikes.ts';
+import { injectedIn } from '../../scenarios/apps/fuzz-scenario/strikes.ts';
 
 /** Journals and reports store these lines, so they have neither colours nor the width of a terminal. */
 export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => {

@@ -1,5 +1,5 @@
 /** The parts of a campaign's report that only a campaign around a scenario has. */
-import { ADDED_KINDS } from '../../scenarios/apps/around/added-kinds.ts';
+import { ADDED_KINDS } from '../../scenarios/apps/fuzz-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
@@ -11,7 +11,7 @@ import { neverTestedIn } from './campaign-verdict.ts';
 import { printable } from './display-width.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
-import { cannotFailTexts, unsharedTexts } from './real/clients-text.ts';
+import { cannotFailTexts, unsharedTexts } from './java-reports/clients-text.ts';
 import { fuzzCommand, regressionCommand } from './reproduce.ts';
 
 export function addedFaultsTexts({ faults }: DefectExplanation): readonly string[] {

@@ -1,5 +1,5 @@
-import { coverageOf, realOf } from '../../scenarios/apps/real/judge.ts';
-import { failsCampaign, standingOf } from '../../scenarios/apps/real/standing.ts';
+import { coverageOf, realOf } from '../../scenarios/apps/real-servers/judge.ts';
+import { failsCampaign, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
 import { isUnreached } from '../../sim/jvm/changed-lines.ts';
 import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';

@@ -14,7 +14,7 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { formatTraceEvent } from '../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../sim/trace/trace.ts';
 import { joinLines, wrap } from './display-width.ts';
-import { uncontrolledLines } from './real/java-text.ts';
+import { uncontrolledLines } from './java-reports/java-text.ts';
 import { usable } from './layout.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';

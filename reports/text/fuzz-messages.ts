@@ -24,7 +24,7 @@ import {
   viewFileCommand,
 } from './reproduce.ts';
 import { option, zabsimCommand } from './shell-words.ts';
-import { scenarioTexts } from './real/patch-text.ts';
+import { scenarioTexts } from './java-reports/patch-text.ts';
 import { addedFaultsTexts } from './around-text.ts';
 
 /** `120 of 1,000 runs, 45 runs/s, 1 failure` */

@@ -1,5 +1,5 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
-import { exceptionLines, patchEvidenceTexts } from './real/patch-text.ts';
+import { exceptionLines, patchEvidenceTexts } from './java-reports/patch-text.ts';
 import type { RunError } from '../../scenarios/fuzz/campaign/campaign-totals.ts';
 import type {
   CampaignReport,
@@ -8,7 +8,7 @@ import type {
   ReportedError,
   ReportedFailure,
 } from '../../scenarios/fuzz/campaign/report.ts';
-import { buildWith } from '../../scenarios/apps/real/standing.ts';
+import { buildWith } from '../../scenarios/apps/real-servers/standing.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
 import type { TextStyle } from './colours.ts';
@@ -29,15 +29,20 @@ import {
 import { noteLines, regressionNotes } from './regression-notes.ts';
 import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
-import { swallowedLines } from './real/clients-text.ts';
-import { differencesLines, uncaughtLines } from './real/differences-text.ts';
+import { swallowedLines } from './java-reports/clients-text.ts';
+import { differencesLines, uncaughtLines } from './java-reports/differences-text.ts';
 import { secondRunLines, unrepeatableLines } from './second-run-text.ts';
-import { standingAnswerLines, standingTables, trialTexts, withoutKnown } from './real/standing-text.ts';
-import { tourLines, tourWarnings } from './real/tour-text.ts';
-import { suspectsText } from './real/words.ts';
+import {
+  standingAnswerLines,
+  standingTables,
+  trialTexts,
+  withoutKnown,
+} from './java-reports/standing-text.ts';
+import { tourLines, tourWarnings } from './java-reports/tour-text.ts';
+import { suspectsText } from './java-reports/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
-import { realOf } from '../../scenarios/apps/real/judge.ts';
+import { realOf } from '../../scenarios/apps/real-servers/judge.ts';
 import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
 import {
   addedFaultsTexts,
@@ -49,7 +54,7 @@ import {
 } from './around-text.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
-import { unreachableLines } from './real/unreachable-text.ts';
+import { unreachableLines } from './java-reports/unreachable-text.ts';
 
 /** The output of `zabsim fuzz`: the findings, notes on the other regressions, how much ran, and the verdict. */
 export function fuzzText(report: CampaignReport, given: TextStyle): string {

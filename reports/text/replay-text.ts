@@ -5,7 +5,7 @@ import type { RecordedClasses } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { buildText, doctorCommand, reproduceCommand, seedsCommand, serversText } from './reproduce.ts';
-import { unrepeatableText } from './real/words.ts';
+import { unrepeatableText } from './java-reports/words.ts';
 import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 
 /** `zabsim replay` prints this text below the report of the run. */

@@ -6,7 +6,7 @@ import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-wor
 import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
 import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { Target } from '../../scenarios/fuzz/campaign/judge.ts';
-import type { RealSettings } from '../../scenarios/apps/real/judge.ts';
+import type { RealSettings } from '../../scenarios/apps/real-servers/judge.ts';
 
 interface NamedRun extends ClassOptions {
   readonly scenario: string;

@@ -10,7 +10,7 @@ import {
   type RunResult,
 } from '../../sim/trace/result.ts';
 import { neverBack, serverNames } from './absent-servers-text.ts';
-import { cannotFailTexts, unsharedTexts } from './real/clients-text.ts';
+import { cannotFailTexts, unsharedTexts } from './java-reports/clients-text.ts';
 import { printable } from './display-width.ts';
 import { harmSentence } from './harm-text.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';

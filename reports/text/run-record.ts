@@ -1,4 +1,4 @@
-import type { Round } from '../../scenarios/apps/real/rounds.ts';
+import type { Round } from '../../scenarios/apps/real-servers/rounds.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult, StoryStep } from '../../sim/trace/result.ts';
 import type { Timeline } from './timeline-rows.ts';

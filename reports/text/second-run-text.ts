@@ -1,10 +1,10 @@
 /** What a campaign says if a new JVM has not made the same run. */
-import { realOf } from '../../scenarios/apps/real/judge.ts';
+import { realOf } from '../../scenarios/apps/real-servers/judge.ts';
 import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';
-import { uncontrolledLines } from './real/java-text.ts';
-import { unrepeatableText } from './real/words.ts';
+import { uncontrolledLines } from './java-reports/java-text.ts';
+import { unrepeatableText } from './java-reports/words.ts';
 import { UNKNOWN, WARNING } from './verdict-text.ts';
 
 export function unrepeatableLines(

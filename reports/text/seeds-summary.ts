@@ -10,7 +10,7 @@ import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
-import { secondRunText, swallowedText, unsharedTexts } from './real/clients-text.ts';
+import { secondRunText, swallowedText, unsharedTexts } from './java-reports/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
 import { seedsCommand, reproduceCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
@@ -25,7 +25,7 @@ import {
   untriggeredFaults,
 } from './summary-text.ts';
 import { BROKEN, KEPT, WARNING } from './verdict-text.ts';
-import { unreachableText } from './real/unreachable-text.ts';
+import { unreachableText } from './java-reports/unreachable-text.ts';
 
 const MAX_SEEDS = 10;
 /** If the runs have more different faults, these were drawn for each run, and the summary names none. */

@@ -17,8 +17,8 @@ import { resultText } from './result-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
-import { clientLines } from './real/clients-text.ts';
-import { areCallsTelling, javaLines, uncontrolledLines } from './real/java-text.ts';
+import { clientLines } from './java-reports/clients-text.ts';
+import { areCallsTelling, javaLines, uncontrolledLines } from './java-reports/java-text.ts';
 
 /** A terminal has about so many lines. */
 const SCREEN_LINES = 40;

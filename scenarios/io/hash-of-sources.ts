@@ -11,13 +11,13 @@ export const HASHED_FOLDERS = ['protocol', 'sim', 'scenarios', 'reports/api'];
  */
 const IO_THAT_DETERMINES_RUNS = [
   'sim/jvm/',
-  'sim/real/',
+  'sim/java-servers/',
   'sim/user-code/',
   'scenarios/apps/load/',
-  'scenarios/apps/real/',
+  'scenarios/apps/real-servers/',
   'scenarios/apps/patch/',
   'scenarios/apps/tour/',
-  'scenarios/apps/around/',
+  'scenarios/apps/fuzz-scenario/',
   'scenarios/apps/hunt/',
   'scenarios/apps/serve/',
 ];

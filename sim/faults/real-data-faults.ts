@@ -1,7 +1,7 @@
 import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { DataFaultKind } from '../plan/fault-kinds.ts';
 import type { Damage } from '../plan/real-recording.ts';
-import { RealServer } from '../process/real/real-server.ts';
+import { RealServer } from '../process/jvm-proxy/real-server.ts';
 import type { Server } from '../process/server.ts';
 import { type FaultHandlers, NO_TARGET, once, type PreparedFault } from './prepared-fault.ts';
 

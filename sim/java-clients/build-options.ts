@@ -1,5 +1,5 @@
 /** Reads what TestJvm.java has found in the JVM of a test. */
-import { JavaClientsError } from '../real/errors.ts';
+import { JavaClientsError } from '../java-servers/errors.ts';
 
 const PROPERTY = /^-D[^=]+=/;
 const ACCESS_TO_JDK = /^--add-(opens|exports)=(java|jdk)\.[\w.]+\/[\w.]+=ALL-UNNAMED$/;

@@ -7,8 +7,8 @@ import { compile, JavaFailed } from '../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program, type SealedJdk } from '../jvm/prepare.ts';
 import { LIBRARY_CLASS } from '../trace/java-evidence.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
-import { JavaClientsError } from '../real/errors.ts';
-import { javaSources } from '../real/installation.ts';
+import { JavaClientsError } from '../java-servers/errors.ts';
+import { javaSources } from '../java-servers/installation.ts';
 import { buildOptionsIn } from './build-options.ts';
 
 /** Mockito 5 would attach an agent, which cannot change the classes of only one process. These plugins need none. */

@@ -10,7 +10,7 @@ import {
   type UncontrolledCall,
 } from '../trace/java-evidence.ts';
 import type { CodeEvent, FakeEvent } from '../trace/trace-events.ts';
-import { JavaClientsError, stackText } from '../real/errors.ts';
+import { JavaClientsError, stackText } from '../java-servers/errors.ts';
 import type { Origin, Statement, Uncaught } from './curator/history.ts';
 import { isSocketReport, JavaSockets, type SocketReport } from './java-sockets.ts';
 import { missingClassText } from './client-classes.ts';

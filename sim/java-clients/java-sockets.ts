@@ -7,7 +7,7 @@ import type { CodeAction } from '../plan/client-plan.ts';
 import type { Command } from '../plan/real-recording.ts';
 import { ExternalConnection } from '../process/external/external-connection.ts';
 import { ServerStats } from '../process/external/server-stats.ts';
-import { commandLine } from '../real/server-files.ts';
+import { commandLine } from '../java-servers/server-files.ts';
 import type { Origin } from './curator/history.ts';
 import type { StreamAction, StreamNews } from '../plan/streams.ts';
 import { type Addresses, type Attempt, portIn } from './addresses.ts';

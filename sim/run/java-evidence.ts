@@ -1,6 +1,6 @@
 import { classOptionsOf, type JavaRun } from '../plan/java-clients.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import { RealServer } from '../process/real/real-server.ts';
+import { RealServer } from '../process/jvm-proxy/real-server.ts';
 import type { Server } from '../process/server.ts';
 import { distinctCalls, type JavaEvidence } from '../trace/java-evidence.ts';
 import type { RunResult } from '../trace/result.ts';

@@ -15,7 +15,7 @@ import type { JavaRun } from '../plan/java-clients.ts';
 import { ASKED_BY_CHECKERS } from '../plan/plan-release.ts';
 import type { EndCheckPlan, RunPlan } from '../plan/plan.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import type { Jvm } from '../process/real/jvm.ts';
+import type { Jvm } from '../process/jvm-proxy/jvm.ts';
 import { ENVIRONMENT } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 import { formatTraceEvent } from '../trace/trace-format.ts';

@@ -4,7 +4,7 @@ import { parseTraceFilter } from '../../reports/formats/trace/trace-filter.ts';
 import { traceText } from '../../reports/formats/trace/trace-formats.ts';
 import { RunRecorder } from '../../reports/page/engine/run-recorder.ts';
 import { MESSAGE_KINDS } from '../../reports/page/model/message-kinds.ts';
-import { unreachableLines } from '../../reports/text/real/unreachable-text.ts';
+import { unreachableLines } from '../../reports/text/java-reports/unreachable-text.ts';
 import { UNWRAPPED } from '../../reports/text/znode-history-text.ts';
 import { joinTested, type Tested } from '../../scenarios/fuzz/campaign/tested.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';

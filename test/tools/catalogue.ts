@@ -129,7 +129,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   patches: {
     does: 'counts the undone fixes of ZooKeeper that `fuzz --real --baseline` finds',
-    usage: 'choose|run CLONE [ISSUE…]',
+    usage: 'CLONE [ISSUE…]',
     command: script('tools/patches/main'),
   },
   'java-clients': {

@@ -12,12 +12,12 @@ import { parseArgs } from 'node:util';
 import { assert, defined } from '../../protocol/assert.ts';
 import type { FuzzJson } from '../../reports/formats/fuzz-formats.ts';
 import { readProfile } from '../../scenarios/fuzz/campaign/settings.ts';
-import { isInLockstep, withRealServers } from '../../scenarios/apps/real/servers.ts';
+import { isInLockstep, withRealServers } from '../../scenarios/apps/real-servers/servers.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
-import type { LockstepHost } from '../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../sim/java-servers/lockstep-host.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { print } from './print.ts';
-import { drawForLockstep } from '../../scenarios/apps/real/draw.ts';
+import { drawForLockstep } from '../../scenarios/apps/real-servers/draw.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -1,9 +1,9 @@
 /** `zabsim fuzz SCENARIO` is a campaign like any other, with other workers. */
-import { controlled } from '../../../scenarios/apps/around/controls.ts';
-import { drawAround } from '../../../scenarios/apps/around/draw.ts';
-import { prepareAround } from '../../../scenarios/apps/around/prepare.ts';
-import { withSecondRun } from '../../../scenarios/apps/around/second-run.ts';
-import { type AroundSetup, attached } from '../../../scenarios/apps/around/tasks.ts';
+import { controlled } from '../../../scenarios/apps/fuzz-scenario/controls.ts';
+import { drawAround } from '../../../scenarios/apps/fuzz-scenario/draw.ts';
+import { prepareAround } from '../../../scenarios/apps/fuzz-scenario/prepare.ts';
+import { withSecondRun } from '../../../scenarios/apps/fuzz-scenario/second-run.ts';
+import { type AroundSetup, attached } from '../../../scenarios/apps/fuzz-scenario/tasks.ts';
 import type { Around, AroundFlags } from '../../../scenarios/fuzz/campaign/around.ts';
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
@@ -12,7 +12,7 @@ import type { Tested } from '../../../scenarios/fuzz/campaign/tested.ts';
 import type { PlannedRun, WorkerLimits } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { workerLimits } from '../option-values.ts';

@@ -13,7 +13,7 @@ import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { AroundWorker } from './around.ts';
-import type { Builds } from '../real/builds.ts';
+import type { Builds } from '../java-commands/builds.ts';
 import { codeWith } from '../../../scenarios/fuzz/queue/messages.ts';
 
 export interface WorkerFlags {

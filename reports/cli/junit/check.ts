@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { defined } from '../../../protocol/assert.ts';
-import { drawAround } from '../../../scenarios/apps/around/draw.ts';
+import { drawAround } from '../../../scenarios/apps/fuzz-scenario/draw.ts';
 import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';

@@ -1,4 +1,4 @@
-import type { AroundSetup } from '../../../scenarios/apps/around/tasks.ts';
+import type { AroundSetup } from '../../../scenarios/apps/fuzz-scenario/tasks.ts';
 import { STOP_SIGNALS } from '../../../scenarios/io/signals.ts';
 import { nodeDeps } from '../node-deps.ts';
 import { runCommandLine } from '../program.ts';
@@ -12,7 +12,7 @@ export async function checkForJunit(): Promise<void> {
 
 /** Does the jobs of a campaign around a scenario. The worker words the evidence, because only it has the run. */
 export async function serveAroundJobs(): Promise<void> {
-  const { AroundTasks } = await import('../../../scenarios/apps/around/tasks.ts');
+  const { AroundTasks } = await import('../../../scenarios/apps/fuzz-scenario/tasks.ts');
   const { serveJobs } = await import('../../../scenarios/fuzz/campaign/serve-jobs.ts');
   const { describeFailure } = await import('../../text/around-evidence.ts');
   let tasks: InstanceType<typeof AroundTasks> | undefined;

@@ -7,7 +7,7 @@ import { Cache } from '../../../sim/jvm/cache.ts';
 import { MavenError, mavenJars } from '../../../sim/jvm/maven.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
-import { explained, RealServersError } from '../../../sim/real/errors.ts';
+import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
 import { UsageError } from '../../io/errors.ts';
 import { writing } from '../../io/whole-file.ts';
 

@@ -1,8 +1,8 @@
 /** What the patch has to do with a failure. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
-import { folderName, LOG_FILE } from '../../../sim/real/server-files.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import { folderName, LOG_FILE } from '../../../sim/java-servers/server-files.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/jvm/changed-lines.ts';
 import { loadScenario } from '../../format/loader.ts';

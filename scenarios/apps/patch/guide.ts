@@ -9,7 +9,7 @@ import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import { seedOfRun } from '../../fuzz/search/strategies.ts';
-import { settingsOf } from '../real/judge.ts';
+import { settingsOf } from '../real-servers/judge.ts';
 import { profileShares } from './profile-shares.ts';
 import { type Recipe, repairedDefects } from './recipe.ts';
 import type { Moment, Visit } from './visits.ts';

@@ -1,11 +1,11 @@
 /** The tour with which a campaign on a patch begins. */
 import { join } from 'node:path';
-import { explained, RealServersError } from '../../../sim/real/errors.ts';
-import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
-import type { TourReport } from '../real/judge.ts';
-import { SCENARIO_FILE } from '../real/round-folder.ts';
-import { serversOf } from '../real/servers.ts';
-import { keepScenario } from '../real/worker-tasks.ts';
+import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
+import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import type { TourReport } from '../real-servers/judge.ts';
+import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
+import { serversOf } from '../real-servers/servers.ts';
+import { keepScenario } from '../real-servers/worker-tasks.ts';
 import { makeTour, TOUR_SEED } from '../tour/tour.ts';
 import type { PatchSetup } from './worker.ts';
 

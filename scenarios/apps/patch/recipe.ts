@@ -18,9 +18,9 @@ import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
 import { drawRunSpec } from '../../fuzz/search/search.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
-import { drawForLockstep } from '../real/draw.ts';
-import { fitPlan } from '../real/fit-plan.ts';
-import { settingsOf } from '../real/judge.ts';
+import { drawForLockstep } from '../real-servers/draw.ts';
+import { fitPlan } from '../real-servers/fit-plan.ts';
+import { settingsOf } from '../real-servers/judge.ts';
 import type { Moment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */

@@ -2,8 +2,8 @@
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import type { Side, Trial } from '../../fuzz/campaign/judge.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
-import { failsOften, otherSide, standingOf } from '../real/standing.ts';
-import { brokenInOrder } from '../real/suspects.ts';
+import { failsOften, otherSide, standingOf } from '../real-servers/standing.ts';
+import { brokenInOrder } from '../real-servers/suspects.ts';
 
 /** Of the failures that only one build has, the first is enough. The others are mostly its consequences. */
 export function besideBaseline(patch: RunResult, baseline: RunResult): readonly BrokenPromise[] {

@@ -1,5 +1,5 @@
 /** The program of a worker in a campaign on a patch. It has a JVM for each build, which starts with its first run. */
-import { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { ChangedLine } from '../../../sim/jvm/changed-lines.ts';
@@ -12,9 +12,9 @@ import { shrinkRun, unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { writing } from '../../io/whole-file.ts';
-import { type RealTotals, uncaughtIn } from '../real/judge.ts';
-import { isRepeatable } from '../real/repeat.ts';
-import { keepScenario, outcomeOfError } from '../real/worker-tasks.ts';
+import { type RealTotals, uncaughtIn } from '../real-servers/judge.ts';
+import { isRepeatable } from '../real-servers/repeat.ts';
+import { keepScenario, outcomeOfError } from '../real-servers/worker-tasks.ts';
 import { patchEvidence } from './evidence.ts';
 import type { Lesson } from './guide.ts';
 import { chosenRun } from './recipe.ts';

@@ -2,14 +2,14 @@
 import { defined } from '../../../protocol/assert.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { changesBetween } from '../../../sim/jvm/changes.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import type { Side, Trial } from '../../fuzz/campaign/judge.ts';
 import type { CampaignOptions } from '../../fuzz/campaign/options.ts';
 import { ProcessWorker, type Violated } from '../../fuzz/campaign/process-worker.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { ExplainedFailure, ExplainJob, PlannedRun, ShrinkJob } from '../../fuzz/campaign/worker-jobs.ts';
-import { standingOf } from '../real/standing.ts';
+import { standingOf } from '../real-servers/standing.ts';
 import { defectBehind } from './evidence.ts';
 import { PatchGuide } from './guide.ts';
 import { chosenRun } from './recipe.ts';

@@ -8,8 +8,8 @@ import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/clie
 import { knownRelease } from '../../../sim/plan/plan-release.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
-import { withKnownSettings } from '../real/fit-plan.ts';
-import { requestId } from '../real/transcript.ts';
+import { withKnownSettings } from '../real-servers/fit-plan.ts';
+import { requestId } from '../real-servers/transcript.ts';
 import { operation, requestOf } from './forms.ts';
 import { type Actor, commonStops, CREDENTIALS, singleStops, type Step, type Stop } from './stops.ts';
 

@@ -12,15 +12,15 @@ import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { serverParty } from '../../../sim/trace/party.ts';
 import { operationWords } from '../../format/operations.ts';
-import type { TourReport } from '../real/judge.ts';
-import { SHORT_SLICE } from '../real/observation.ts';
+import type { TourReport } from '../real-servers/judge.ts';
+import { SHORT_SLICE } from '../real-servers/observation.ts';
 import {
   type Answer,
   type FieldDifference,
   type Fields,
   firstDifference,
   Transcript,
-} from '../real/transcript.ts';
+} from '../real-servers/transcript.ts';
 import {
   type Place,
   type PlacedStop,

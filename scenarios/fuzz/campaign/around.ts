@@ -1,4 +1,4 @@
-/** What the engine knows of a campaign that adds faults to a user's scenario. scenarios/apps/around makes its runs. */
+/** What the engine knows of a campaign that adds faults to a user's scenario. scenarios/apps/fuzz-scenario makes its runs. */
 import { join } from 'node:path';
 import type { RecordedClasses } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';

@@ -13,7 +13,7 @@ interface Facts {
   readonly reach?: Reach;
   /** It nearly always leaves the data right, so it explains no later failure of the same run. */
   readonly hasNoConsequences?: true;
-  /** The words for its signs in scenarios/apps/real/signs.ts. */
+  /** The words for its signs in scenarios/apps/real-servers/signs.ts. */
   readonly signs?: readonly string[];
   /** A release with one of these defects suffers the same harm in the scenario of this one. */
   readonly sameHarmAs?: readonly string[];

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
-import { drawAround } from '../../../scenarios/apps/around/draw.ts';
+import { drawAround } from '../../../scenarios/apps/fuzz-scenario/draw.ts';
 import { start } from '../../scenarios/fuzz/queue/commands.ts';
 import {
   commandInFolder,

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { mavenJars } from '../../../sim/jvm/maven.ts';
-import { artifactsOf } from '../../../sim/real/released-jars.ts';
+import { artifactsOf } from '../../../sim/java-servers/released-jars.ts';
 
 /** The class path of these artifacts of Maven, with all that they need. */
 export const jarsOf = async (...artifacts: readonly string[]): Promise<string> =>

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { NEWEST } from '../../../protocol/release/versions.ts';
 import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { measure } from '../../tools/real-defects/measure.ts';
 import { zabsimIn } from './command.ts';

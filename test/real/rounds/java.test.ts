@@ -57,6 +57,6 @@ it('the Java clients compile without a warning', async () => {
 });
 
 it('the hooks need no more than Java 11', () => {
-  const hooks = SOURCES.filter((file) => file.startsWith('sim/real/hooks'));
+  const hooks = SOURCES.filter((file) => file.startsWith('sim/java-servers/hooks'));
   expect(compile('--release', '11', '-d', newFolder(), ...hooks)).toBe('');
 });

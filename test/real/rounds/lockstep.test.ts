@@ -1,12 +1,12 @@
 /** Debian's ZooKeeper 3.8.0 in virtual time. */
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { brokenInOrder } from '../../../scenarios/apps/real/suspects.ts';
-import { Signs } from '../../../scenarios/apps/real/signs.ts';
+import { brokenInOrder } from '../../../scenarios/apps/real-servers/suspects.ts';
+import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
 import { defectNames } from '../../../scenarios/format/library.ts';
 import { loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';

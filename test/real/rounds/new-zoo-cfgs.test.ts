@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { shareHost } from './shared-host.ts';

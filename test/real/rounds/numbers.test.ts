@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Cache } from '../../../sim/jvm/cache.ts';
-import { findJars } from '../../../sim/real/installation.ts';
+import { findJars } from '../../../sim/java-servers/installation.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25 } from './java-25.ts';

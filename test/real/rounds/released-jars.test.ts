@@ -1,10 +1,10 @@
 /** The released jars of ZooKeeper 3.9.4, which come through Maven. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { drawForLockstep } from '../../../scenarios/apps/real/draw.ts';
-import { Signs } from '../../../scenarios/apps/real/signs.ts';
+import { drawForLockstep } from '../../../scenarios/apps/real-servers/draw.ts';
+import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
 import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';

@@ -1,7 +1,7 @@
 import { beforeAll } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import { isInLockstep, withRealServers } from '../../../scenarios/apps/real-servers/servers.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 
 /** Opens these releases in lockstep for `work`. Without any, Zabsim finds Debian's. */
 export function withHost<Result>(

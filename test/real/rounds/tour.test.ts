@@ -1,7 +1,7 @@
 /** The comparison of answers on real servers. */
 import { expect, it } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
-import { isInLockstep, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { isInLockstep, withRealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import { stopsFor } from '../../../scenarios/apps/tour/route.ts';
 import { makeTour } from '../../../scenarios/apps/tour/tour.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';

@@ -4,7 +4,7 @@ import { parseDynamicConfig } from '../../../protocol/dynamic-configuration.ts';
 import type { Configuration } from '../../../protocol/membership.ts';
 import type { DurableState } from '../../../protocol/storage/durable-state.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
-import { durableStateOf } from '../../../sim/real/data-files.ts';
+import { durableStateOf } from '../../../sim/java-servers/data-files.ts';
 
 /** The name of a log file or a snapshot (Util.makeLogName, Util.makeSnapshotName). */
 export const fileName = (kind: 'log' | 'snapshot', zxid: Zxid): string => `${kind}.${zxid.toString(16)}`;

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { junitReporter } from '../../../reports/formats/junit.ts';
 import { runJson } from '../../../reports/formats/json.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
-import { roundsReporter } from '../../../reports/text/real/rounds-text.ts';
+import { roundsReporter } from '../../../reports/text/java-reports/rounds-text.ts';
 import type { Reporter, Write } from '../../../reports/text/reporter.ts';
-import type { Round } from '../../../scenarios/apps/real/rounds.ts';
+import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { recordOf } from '../../support/reports/report-runs.ts';
 import {
@@ -20,7 +20,7 @@ import {
 import { lastLine } from '../../support/reports/small-scenarios.ts';
 import { fuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
-import type { RealReport } from '../../../scenarios/apps/real/judge.ts';
+import type { RealReport } from '../../../scenarios/apps/real-servers/judge.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 
 const QUIET = observationOf();

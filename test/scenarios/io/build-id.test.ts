@@ -23,9 +23,9 @@ describe('the id of the build', () => {
     ['sim/kernel/random.ts', '// changed\n'],
     ['sim/user-code/runtime/virtual-node.ts', '// changed\n'],
     ['sim/jvm/scheduler/Vm.java', '// changed\n'],
-    ['sim/real/hooks/Link.java', '// changed\n'],
-    ['sim/real/server-files.ts', '// changed\n'],
-    ['scenarios/apps/real/fit-plan.ts', '// changed\n'],
+    ['sim/java-servers/hooks/Link.java', '// changed\n'],
+    ['sim/java-servers/server-files.ts', '// changed\n'],
+    ['scenarios/apps/real-servers/fit-plan.ts', '// changed\n'],
     ['reports/api/simulate.ts', '// changed\n'],
     ['scenarios/first.yaml', '# changed\n'],
   ])('changes with %s', (path, line) => {

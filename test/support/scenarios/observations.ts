@@ -1,8 +1,8 @@
 /** Made-up runs for the comparison of real servers with the simulator. */
-import { CalmTranscript } from '../../../scenarios/apps/real/calm-answers.ts';
-import { compare } from '../../../scenarios/apps/real/comparison.ts';
-import type { Milestone, Observation } from '../../../scenarios/apps/real/observation.ts';
-import type { Round } from '../../../scenarios/apps/real/rounds.ts';
+import { CalmTranscript } from '../../../scenarios/apps/real-servers/calm-answers.ts';
+import { compare } from '../../../scenarios/apps/real-servers/comparison.ts';
+import type { Milestone, Observation } from '../../../scenarios/apps/real-servers/observation.ts';
+import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { resultOf } from '../reports/report-runs.ts';

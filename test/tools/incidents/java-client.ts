@@ -8,8 +8,8 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { jdkProgram } from '../../../sim/jvm/find-jdk.ts';
 import { JVM_ENVIRONMENT, JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
-import type { Launcher } from '../../../sim/real/launcher.ts';
-import { hostsFile } from '../../../sim/real/server-files.ts';
+import type { Launcher } from '../../../sim/java-servers/launcher.ts';
+import { hostsFile } from '../../../sim/java-servers/server-files.ts';
 import type { ClientDraw } from './draw.ts';
 
 const SOURCE = 'test/tools/incidents/JavaClient.java';

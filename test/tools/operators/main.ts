@@ -9,11 +9,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CalmTranscript } from '../../../scenarios/apps/real/calm-answers.ts';
-import { type Difference, isDisagreement } from '../../../scenarios/apps/real/comparison.ts';
-import { type Observation, observeAtOnce } from '../../../scenarios/apps/real/observation.ts';
-import { Rounds } from '../../../scenarios/apps/real/rounds.ts';
-import { isInLockstep, type RealServers, withRealServers } from '../../../scenarios/apps/real/servers.ts';
+import { CalmTranscript } from '../../../scenarios/apps/real-servers/calm-answers.ts';
+import { type Difference, isDisagreement } from '../../../scenarios/apps/real-servers/comparison.ts';
+import { type Observation, observeAtOnce } from '../../../scenarios/apps/real-servers/observation.ts';
+import { Rounds } from '../../../scenarios/apps/real-servers/rounds.ts';
+import {
+  isInLockstep,
+  type RealServers,
+  withRealServers,
+} from '../../../scenarios/apps/real-servers/servers.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { print } from '../print.ts';

@@ -15,7 +15,7 @@ import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { compile } from '../../../sim/jvm/jdk.ts';
 import { mavenJars } from '../../../sim/jvm/maven.ts';
-import { releasedJars } from '../../../sim/real/released-jars.ts';
+import { releasedJars } from '../../../sim/java-servers/released-jars.ts';
 import { print } from '../print.ts';
 import { undo } from './clone.ts';
 

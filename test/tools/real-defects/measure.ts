@@ -1,7 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import { ISSUES, versionsWith } from '../../../protocol/release/release.ts';
 import { defaultOf, type SettingName } from '../../../protocol/settings.ts';
-import { Signs } from '../../../scenarios/apps/real/signs.ts';
+import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
 import { factsOf } from '../../../scenarios/history/catalogue/facts.ts';
 import type { Measurement } from '../../../scenarios/history/catalogue/measured.ts';
 import { type DefectRecord, effectOn, serversFor } from '../../../scenarios/history/catalogue/record.ts';
@@ -9,7 +9,7 @@ import { knownDefectsOf } from '../../../scenarios/history/responsible-defects.t
 import { listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { realRefusals, unknownSettings } from '../../../sim/plan/real-refusals.ts';
-import type { LockstepHost } from '../../../sim/real/lockstep-host.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 

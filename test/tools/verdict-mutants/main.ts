@@ -39,8 +39,11 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
     ),
   },
   attribution: {
-    sources: ['scenarios/apps/real/attribution.ts', 'scenarios/apps/real/standing.ts'],
-    tests: ['test/scenarios/apps/real/standing.test.ts', 'test/scenarios/apps/real/attribution.test.ts'],
+    sources: ['scenarios/apps/real-servers/attribution.ts', 'scenarios/apps/real-servers/standing.ts'],
+    tests: [
+      'test/scenarios/apps/real-servers/standing.test.ts',
+      'test/scenarios/apps/real-servers/attribution.test.ts',
+    ],
   },
   controls: { sources: ['sim/run/controls.ts'], tests: ['test/sim/run/controls.test.ts'] },
   'user-code': {

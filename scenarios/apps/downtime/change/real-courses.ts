@@ -1,6 +1,6 @@
 /** Repeats the runs of a route on real servers. */
-import { inRoundFolder } from '../../real/round-folder.ts';
-import { makeRound } from '../../real/rounds.ts';
+import { inRoundFolder } from '../../real-servers/round-folder.ts';
+import { makeRound } from '../../real-servers/rounds.ts';
 import { checkRealPlan, type RoundsControl } from '../real-rows.ts';
 import type { Change } from './change.ts';
 import { byLeader, type Course, fixedPlan, runCourse, worstOf } from './course.ts';

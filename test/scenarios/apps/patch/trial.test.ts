@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { failsCampaign, standingOf } from '../../../../scenarios/apps/real/standing.ts';
+import { failsCampaign, standingOf } from '../../../../scenarios/apps/real-servers/standing.ts';
 import { besideBaseline, type Finding, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
 import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
-import { REAL_JUDGE } from '../../../../scenarios/apps/real/judge.ts';
+import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/judge.ts';
 import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { unshrunk } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';

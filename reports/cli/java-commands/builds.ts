@@ -1,0 +1,86 @@
+/** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
+import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
+import { patchWorkers, preparePatch } from '../../../scenarios/apps/patch/worker.ts';
+import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real-servers/judge.ts';
+import { lockstepWorkers } from '../../../scenarios/apps/real-servers/lockstep-worker.ts';
+import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
+import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import type { ExitStatus } from '../exit-status.ts';
+import { withProgress } from '../progress.ts';
+import { hostOf, type RealOptions, withServers } from './servers.ts';
+
+export interface BuildFlags extends RealOptions {
+  readonly baseline?: string;
+  readonly allowKnown?: boolean;
+}
+
+export interface Builds {
+  readonly host: LockstepHost;
+  readonly baseline?: LockstepHost;
+  /** The settings, the judge and the workers of a campaign on these builds. */
+  readonly campaign: Partial<CampaignOptions>;
+}
+
+interface BuildsRequest {
+  readonly servers: RealServers;
+  readonly neededBy: string;
+  /** Whether a patch and its baseline first make the tour. */
+  readonly hasTour?: boolean;
+}
+
+const DEFAULT_ROUNDS = 2;
+
+/** Opens the baseline beside `servers`, if there is one. Throws UsageError in real time, and names `neededBy`. */
+export function withBuilds(
+  deps: CommandLineDeps,
+  { servers, neededBy, hasTour = false }: BuildsRequest,
+  flags: BuildFlags,
+  work: (builds: Builds) => Promise<ExitStatus>,
+): Promise<ExitStatus> {
+  const host = hostOf(servers, neededBy);
+  if (flags.baseline === undefined) return work({ host, campaign: inLockstep(servers, flags, host) });
+  // The releases of restarts are the same for both builds.
+  const paths = [flags.baseline, ...(flags.zookeeper ?? []).slice(1)];
+  return withServers(deps, { zookeeper: paths, property: flags.property }, async (other) => {
+    const baseline = hostOf(other, '--baseline');
+    if (baseline.recorded.jars === host.recorded.jars)
+      throw new UsageError(
+        `--baseline: ${flags.baseline} has the same classes as the patched build; in a class path, the patched classes must come first`,
+      );
+    const setup = await preparePatch(host, baseline, deps.interruptSignal());
+    const tour = () => tourOfPatch(setup, deps.interruptSignal());
+    const recorded = {
+      ...(hasTour && { tour: await withProgress(deps, 'comparing the answers of both builds', tour) }),
+      servers: host.recorded,
+      changes: setup.changes,
+      baseline: { paths, servers: baseline.recorded },
+    };
+    const campaign = {
+      ...judgedOn(servers, flags, recorded),
+      ...patchWorkers(setup, { patch: host, baseline }),
+    };
+    return work({ host, baseline, campaign });
+  });
+}
+
+export const inLockstep = (
+  servers: RealServers,
+  flags: BuildFlags,
+  host: LockstepHost,
+): Partial<CampaignOptions> => ({
+  ...judgedOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),
+  ...lockstepWorkers(host),
+});
+
+export function judgedOn(
+  servers: RealServers,
+  options: RealOptions,
+  more: Partial<RealSettings>,
+): Partial<CampaignOptions> {
+  const { zookeeper: paths = [], rounds = DEFAULT_ROUNDS } = options;
+  const real: RealSettings = { paths, releases: servers.simulatedReleases, rounds, ...more };
+  return { real, judge: REAL_JUDGE, release: servers.simulatedRelease };
+}

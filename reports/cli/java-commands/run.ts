@@ -1,0 +1,232 @@
+/** `zabsim run`, `replay` and `history` with `--real`. */
+import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
+import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
+import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
+import { UsageError } from '../../../scenarios/io/errors.ts';
+import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
+import { type Round, type RoundProgress, Rounds } from '../../../scenarios/apps/real-servers/rounds.ts';
+import { isInLockstep, type RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { strictly } from '../../../sim/run/outcomes.ts';
+import { NeverTested } from '../../../sim/trace/outcome.ts';
+import { realDefectJson } from '../../formats/real-json.ts';
+import { printable } from '../../text/display-width.ts';
+import { roundProgressText, roundsReporter } from '../../text/java-reports/rounds-text.ts';
+import type { Reporter, Write } from '../../text/reporter.ts';
+import { realCommand } from '../../text/reproduce.ts';
+import { despiteErrors, filesOf } from '../created-files.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import { ExitStatus } from '../exit-status.ts';
+import { type DrawOptions, findAgain } from '../fuzz/find-again.ts';
+import { scenariosIn } from '../load.ts';
+import { type OpenReport, openOutputs, type TextReporter } from '../outputs.ts';
+import { showProgress } from '../progress.ts';
+import { campaignRunOf, judgeAndPrint } from '../replay.ts';
+import { openReports, type RunContext, runOnce, type RunOptions, withTestedCauses } from '../run.ts';
+import { openTraces, traceFilter } from '../traces.ts';
+import { inLockstep } from './builds.ts';
+import { fillKeptRound } from './kept-round.ts';
+import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
+import { TimelineRecorder } from '../../text/timeline-recorder.ts';
+import type { RunRecord } from '../../text/run-record.ts';
+import { isRepeatable } from '../../../scenarios/apps/real-servers/repeat.ts';
+
+type RealRunOptions = RunOptions & RealOptions;
+
+export async function runOnRealServers(
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: RealRunOptions,
+): Promise<ExitStatus> {
+  if (names.length === 0) throw new UsageError('no scenario is given; try `zabsim run first --real`');
+  return runAll(deps, scenariosIn(deps, names), options);
+}
+
+/**
+ * A failure of servers in lockstep has to give its fingerprint again. Of any other failure, the report says in how many
+ * rounds the recorded promise is broken.
+ */
+export async function replayOnRealServers(
+  deps: CommandLineDeps,
+  word: string,
+  options: RealRunOptions & DrawOptions,
+): Promise<ExitStatus> {
+  const run = campaignRunOf(word);
+  if (run !== undefined)
+    return withServers(deps, options, async (servers) => {
+      const host = hostOf(servers, `a run such as ${word}`);
+      const found = await findAgain(deps, run, options, inLockstep(servers, options, host));
+      return typeof found === 'string'
+        ? runOn(servers, deps, [found], { ...options, isReplay: true })
+        : found;
+    });
+  if ((options.profile ?? options.strategy) !== undefined)
+    throw new UsageError('--profile and --strategy can only be used with a run of a campaign, such as 75/3');
+  if (isCutShort(filesOf(deps), word)) throw new UsageError(`${word} is not whole: ${CUT_SHORT}`);
+  return runAll(deps, [word], { ...options, isReplay: true });
+}
+
+export async function defectOnRealServers(
+  deps: CommandLineDeps,
+  words: readonly string[],
+  options: RealRunOptions,
+): Promise<ExitStatus> {
+  if (words.length === 0) throw new UsageError('--real needs an issue; try `zabsim history 4643 --real`');
+  const defect = findDefect(loadCatalogue(), words.join(' '));
+  const jsonReporter = (write: Write): Reporter => {
+    const rounds: Round[] = [];
+    return {
+      onRun({ real }) {
+        if (real !== undefined) rounds.push(real);
+      },
+      endScenario: () => write(realDefectJson(defect, rounds)),
+    };
+  };
+  // The JSON of `history` is one array, so it takes the place of the text.
+  return runAll(deps, [defect.id], { ...options, json: false }, (write, style) =>
+    options.json === true ? jsonReporter(write) : roundsReporter(write, style, true),
+  );
+}
+
+/** Refused scenarios are reported first. The others are run, and the status is then 2. */
+async function runAll(
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: RealRunOptions,
+  text: TextReporter = roundsReporter,
+): Promise<ExitStatus> {
+  const possible = realRuns(deps, names, options);
+  if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
+  const reports = openReports(filesOf(deps), options);
+  const status = await withServers(deps, options, (servers) => {
+    for (const run of possible) deps.stderr.write(releaseNote(run, servers));
+    return runOn(
+      servers,
+      deps,
+      possible.map(({ scenario }) => scenario),
+      options,
+      { reports, text },
+    );
+  });
+  return status !== ExitStatus.INTERRUPTED && possible.length < names.length ? ExitStatus.USAGE : status;
+}
+
+async function runOn(
+  servers: RealServers,
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: RealRunOptions,
+  { reports, text }: { readonly reports: readonly OpenReport[]; readonly text: TextReporter } = {
+    reports: openReports(filesOf(deps), options),
+    text: roundsReporter,
+  },
+): Promise<ExitStatus> {
+  const runs = realRuns(deps, names, options, servers);
+  if (options.causes === true) hostOf(servers, '--causes');
+  const progress = showProgress(deps);
+  const write: Write = (piece) => {
+    progress.clear();
+    deps.stdout.write(piece);
+  };
+  const traces = openTraces(deps, options, reports, write);
+  const outputs = openOutputs(deps, options, reports, write, text);
+  const context = { deps, outputs, progress, traces, path: options.path };
+  const results: RunResult[] = [];
+  try {
+    for (const run of runs) results.push(...(await makeRounds(context, run, servers, options)));
+  } catch (error) {
+    // After an error, the reports would look whole, although rounds are missing.
+    if (!deps.interruptSignal().aborted) for (const { file } of reports) file.discard();
+    throw error;
+  } finally {
+    progress.clear();
+    despiteErrors([() => outputs.end(), () => traces.end()]);
+  }
+  const [{ plan, seed }, [result]] = [runs[0], results];
+  const { recorded } = plan;
+  if (
+    options.isReplay === true &&
+    isInLockstep(servers) &&
+    recorded?.real !== undefined &&
+    recorded.seed === seed &&
+    result
+  ) {
+    const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
+    const replay = { plan: servers.runner.attach(plan), result, recorded, release: undefined, real };
+    const repeats = (other: RunResult): boolean => isRepeatable(servers.runner, plan, other);
+    return judgeAndPrint(deps, { ...replay, isRepeatable: repeats }, options);
+  }
+  if (runs.length < names.length) return ExitStatus.USAGE;
+  return results.every(({ verdict }) => verdict === 'kept') ? ExitStatus.PASSED : ExitStatus.FAILED;
+}
+
+/** Rejects with the reason of the interrupt, after it has reported the rounds that had ended. */
+async function makeRounds(
+  context: Omit<RunContext, 'onRun'>,
+  run: RunRequest,
+  servers: RealServers,
+  options: RealRunOptions,
+): Promise<readonly RunResult[]> {
+  const { deps, outputs, progress } = context;
+  const { rounds: count = 1, zookeeper, property, config, realTime, strict = false } = options;
+  const { scenario, plan } = run;
+  const signal = deps.interruptSignal();
+  const rounds = new Rounds(run, servers, signal);
+  const seed = run.seed === plan.recorded?.seed ? undefined : run.seed;
+  const command = realCommand({
+    scenario,
+    seed,
+    config,
+    ...classOptionsOf(plan.java),
+    zookeeper,
+    property,
+    realTime,
+    rounds: options.rounds,
+    failsStrict: strict,
+  });
+  const neverTested = new NeverTested();
+  const results: RunResult[] = [];
+  try {
+    for (let number = 1; number <= count; number++) {
+      const title = `round ${number} of ${count} on ZooKeeper ${servers.release}`;
+      const { round, record } = await nextRound(context, rounds, run, { ...options, title });
+      const live = options.causes === true && hostOf(servers, '--causes').attach(plan, { round: number });
+      const tested = live
+        ? await withTestedCauses(context, scenario, { ...record, plan: live })
+        : record.result;
+      if (tested === undefined) throw signal.reason;
+      neverTested.add(tested.outcomes);
+      // The last round fails for what none of the rounds has tested.
+      const isOneOfMany = number < count || neverTested.parts.length === 0;
+      const result = strict ? strictly(tested, { isOneOfMany }) : tested;
+      outputs.onRun({ ...record, result: { ...result, wallMs: round.wallMs }, real: { ...round, command } });
+      results.push(result);
+    }
+  } finally {
+    progress.clear();
+    outputs.endScenario();
+  }
+  return results;
+}
+
+async function nextRound(
+  context: Omit<RunContext, 'onRun'>,
+  rounds: Rounds,
+  run: RunRequest,
+  { title, ...options }: RealOptions & { readonly title: string },
+): Promise<{ readonly round: Round; readonly record: RunRecord }> {
+  const { deps, progress, traces, path } = context;
+  const { scenario } = run;
+  const recorder = new TimelineRecorder(run.plan);
+  const onProgress = (reached: RoundProgress): void =>
+    progress.update(() => printable(`${scenario}  ${title}  ${roundProgressText(reached, run.plan)}`));
+  const { round, plan } = await rounds.next(onProgress, [recorder]);
+  if (round.folder !== undefined) await fillKeptRound(deps, { round, plan }, round.folder, options);
+  const { result } = round.observed;
+  // Only traces, the history of a znode and the slices of contradictions need the recording to run again.
+  if (!traces.areWanted && path === undefined && result.promises.every(({ kept }) => kept))
+    return { round, record: { plan, result: { ...result, scenario }, timeline: recorder.timeline() } };
+  const record = await runOnce(context, { ...run, plan }, () => `${title}  reporting`);
+  if (!('result' in record)) throw deps.interruptSignal().reason;
+  return { round, record };
+}

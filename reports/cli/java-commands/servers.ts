@@ -1,0 +1,110 @@
+/** What all commands with `--real` do first: they open the servers, and load the scenarios for them. */
+import { exactName } from '../../../protocol/release/release.ts';
+import { BadInput, UsageError } from '../../../scenarios/io/errors.ts';
+import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
+import { loadPlanSources } from '../../../scenarios/apps/load/sources.ts';
+import { missingProperties } from '../../../scenarios/apps/real-servers/properties.ts';
+import {
+  isInLockstep,
+  otherReleasesIn,
+  type RealServers,
+  refusalsOf,
+  type ServerOptions,
+  withRealServers,
+} from '../../../scenarios/apps/real-servers/servers.ts';
+import { GET_NEW_JDK } from '../../../sim/jvm/find-jdk.ts';
+import { jarFor } from '../../../sim/plan/real-refusals.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import { printable } from '../../text/display-width.ts';
+import { problemsText } from '../../text/problem-text.ts';
+import { DEFAULT_REAL_SEED, propertiesText } from '../../text/reproduce.ts';
+import type { CommandLineDeps } from '../deps.ts';
+import { ExitStatus } from '../exit-status.ts';
+import { loadSources, type OneRunOptions } from '../load.ts';
+import { whilePreparing } from '../progress.ts';
+import { givenSeed } from '../seeds.ts';
+
+/** The options that all commands have for real servers. */
+export interface RealOptions extends ServerOptions {
+  readonly rounds?: number;
+  readonly isReplay?: boolean;
+}
+
+export async function withServers(
+  deps: CommandLineDeps,
+  options: ServerOptions,
+  work: (servers: RealServers) => Promise<ExitStatus>,
+): Promise<ExitStatus> {
+  const status = await whilePreparing(
+    deps,
+    'getting the jars, and fitting the hooks to Java and ZooKeeper',
+    (onReady) =>
+      withRealServers(options, deps.interruptSignal(), (servers) => {
+        onReady();
+        if (servers.noLockstep !== undefined)
+          deps.stderr.write(
+            `note: rounds take real time and none repeats, because ${printable(servers.noLockstep)}. With a JDK 25 in JAVA_25_HOME, a seed repeats a round, and failures are shrunk.\n`,
+          );
+        return work(servers);
+      }),
+  );
+  if (status === undefined) deps.stderr.write('Interrupted: a round that had not ended proves nothing.\n');
+  return status ?? ExitStatus.INTERRUPTED;
+}
+
+/** Throws UsageError in real time. */
+export function hostOf(servers: RealServers, what: string): LockstepHost {
+  if (isInLockstep(servers)) return servers.runner;
+  throw new UsageError(
+    `with --real, ${what} needs servers in lockstep, which need Java 25 or later; ${GET_NEW_JDK}`,
+  );
+}
+
+/**
+ * Loads the scenarios, and prints why some are refused. Throws BadInput if all are. Without `servers`, that needs no
+ * Java. With them, the release of the jars decides how a zoo.cfg is read.
+ */
+export function realRuns(
+  deps: CommandLineDeps,
+  names: readonly string[],
+  options: OneRunOptions & RealOptions,
+  servers?: RealServers,
+): readonly [RunRequest, ...RunRequest[]] {
+  const { config, java } = options;
+  const sources =
+    servers === undefined
+      ? loadSources(deps, names, { config, java })
+      : loadPlanSources(names, { config, java, release: servers.simulatedRelease }).sources;
+  const runs = sources.map((source): RunRequest => {
+    const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
+    return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
+  });
+  if (servers !== undefined) for (const run of runs) checkRecordedProperties(deps, run, options);
+  const refusals = runs.map(({ scenario, plan }) => refusalsOf(scenario, plan, servers));
+  const [first, ...others] = runs.filter((_, index) => refusals[index]?.length === 0);
+  const last = first === undefined ? refusals.pop() : undefined;
+  for (const problems of refusals) deps.stderr.write(problemsText(problems));
+  if (first === undefined) throw new BadInput(last ?? []);
+  return [first, ...others];
+}
+
+/** A replay is refused, because it would call a failure fixed whose feature is only switched off. */
+function checkRecordedProperties(deps: CommandLineDeps, run: RunRequest, options: RealOptions): void {
+  const missing = missingProperties(run.plan, options.property);
+  if (missing.length === 0) return;
+  const text = printable(
+    `${run.scenario} was recorded with system properties, which a file never sets; if you trust them, add ${propertiesText(missing)}`,
+  );
+  if (options.isReplay === true) throw new UsageError(text);
+  deps.stderr.write(`note: ${text}\n`);
+}
+
+export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
+  const { releases } = servers.runner;
+  const note = (named: string | undefined, real: string | undefined): string =>
+    named === undefined || real === undefined || exactName(named) === real
+      ? ''
+      : `${printable(`note: ${scenario} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
+  const ofRestarts = otherReleasesIn(plan).map((named) => note(named, releases[jarFor(named, releases)]));
+  return [note(plan.release, servers.release), ...ofRestarts].join('');
+}

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { drawRealPlan } from '../../../../scenarios/apps/real-servers/draw.ts';
+import { realRefusals } from '../../../../sim/plan/real-refusals.ts';
+import { planOfText } from '../../../support/reports/small-scenarios.ts';
+
+it.each(['3.4.14', '3.9.4'])('draws a short run for %s whose file real servers accept', async (release) => {
+  const plan = await drawRealPlan('1', PROFILE.default, [release], new AbortController().signal);
+  const read = planOfText(writeScenario(plan));
+  expect(realRefusals(read, [release])).toEqual([]);
+  expect(read.release).toBe(release);
+  expect(read.durationMs).toBeLessThan(25_000);
+  expect(read.ensemble.tickTime).toBeGreaterThanOrEqual(200);
+});
