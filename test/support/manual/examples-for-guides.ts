@@ -31,7 +31,7 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim replay 20/3 --release 3.4.13': { prints: /^reproduced bit for bit/m, status: 1 },
     // getting-started.md
     'npm pack ../zabsim': INSTALLATION,
-    'npm install --save-dev ./zabsim-0.3.0.tgz': INSTALLATION,
+    'npm install --save-dev ./zabsim-0.4.0.tgz': INSTALLATION,
     'npx zabsim check typo.yaml': { prints: /did you mean any follower\?/, status: 2 },
     'npx zabsim run my-cluster.yaml --seed 1': { prints: /^Expectations +✔ 2 of 2 met/m },
     'npx zabsim run failover.yaml --seeds 1..20': { prints: /missed an expectation/, status: 1 },
