@@ -23,7 +23,9 @@ const LAYERS = {
   ],
   sim: [
     ['kernel'],
-    ['plan', 'trace'],
+    ['catalogues'],
+    ['trace'],
+    ['plan'],
     ['network', 'disk'],
     ['workload'],
     ['process'],

@@ -3,7 +3,7 @@ import { BadRequest, RecordedEnsemble } from '../../scenarios/apps/serve/recorde
 import { type AssertionKind, readAssertion } from '../../scenarios/apps/serve/request-bodies.ts';
 import { quickPlan } from '../../scenarios/apps/serve/served-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import type { PromiseResult } from '../../sim/trace/result.ts';
 import type { Time } from '../../sim/user-code/time.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';

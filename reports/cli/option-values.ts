@@ -3,7 +3,7 @@ import type { WorkerLimits } from '../../scenarios/fuzz/campaign/worker-jobs.ts'
 import { isValidPath } from '../../protocol/database/path.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import { parseSeedRange, type Seeds } from '../../scenarios/io/seeds.ts';
-import { parseAmount, TIME_UNITS } from '../../sim/plan/text/quantities.ts';
+import { parseAmount, TIME_UNITS } from '../../sim/kernel/quantities.ts';
 import type { AutoShard } from './fuzz/ci-shard.ts';
 
 /** The flag of an option that commander calls `allowKnown`. */

@@ -1,8 +1,8 @@
 /** The sentences about one outage that the report and the page share: its causes, its phases and its remedy. */
 import { counted, duration } from '../../sim/kernel/numbers.ts';
-import { causeClause } from '../../sim/trace/cause-clause.ts';
-import { type Cause, CAUSES } from '../../sim/trace/causes.ts';
-import { REMEDIES, remedyAction } from '../../sim/trace/remedies.ts';
+import { causeClause } from '../../sim/catalogues/cause-clause.ts';
+import { type Cause, CAUSES } from '../../sim/catalogues/causes.ts';
+import { REMEDIES, remedyAction } from '../../sim/catalogues/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
 

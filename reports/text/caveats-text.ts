@@ -1,7 +1,7 @@
 /** What a run seems to refute, but has not tested. */
 import { behavioursWith, versionIn, versionsWith } from '../../protocol/release/release.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { zooCfgChangeOf } from '../../sim/plan/zoo-cfg-change.ts';
+import { zooCfgChangeOf } from '../../sim/catalogues/zoo-cfg-change.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 
 /** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */

@@ -10,7 +10,7 @@ import {
 import { BY_HAND, type Pace } from '../../scenarios/apps/downtime/plans.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
-import { withServersOf } from '../../sim/plan/zoo-cfg-change.ts';
+import { withServersOf } from '../../sim/catalogues/zoo-cfg-change.ts';
 import { seconds } from './downtime-text.ts';
 
 export const namesIn = ({ before, after }: Change): ((sid: Sid) => string) =>

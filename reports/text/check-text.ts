@@ -27,7 +27,7 @@ import type { Survival } from '../../scenarios/format/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../scenarios/format/zoo-cfg/verdict.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { CAUSES } from '../../sim/trace/causes.ts';
+import { CAUSES } from '../../sim/catalogues/causes.ts';
 import { printable, shortened } from './display-width.ts';
 import { operationLines } from './operation-text.ts';
 import { tableLines } from './table.ts';

@@ -7,7 +7,8 @@ import {
   type RunDifference,
   type SeenDraw,
 } from '../../sim/run/run-comparison.ts';
-import { partyNames, type PartyNames } from '../../sim/trace/party-names.ts';
+import type { PartyNames } from '../../sim/trace/party.ts';
+import { partyNames } from '../../sim/plan/party-names.ts';
 import type { LineDifference } from '../../scenarios/explain/doctor/compare-runs.ts';
 import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 import type { RunResult } from '../../sim/trace/result.ts';

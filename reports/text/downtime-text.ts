@@ -12,7 +12,7 @@ import type { Row, WhatIf } from '../../scenarios/apps/downtime/table.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
-import { dataSizeText } from '../../sim/plan/text/quantities.ts';
+import { dataSizeText } from '../../sim/kernel/quantities.ts';
 import { waitText } from '../../sim/trace/supervision.ts';
 import { awayText } from './change-troubles.ts';
 import { joinLines, wrap } from './display-width.ts';

@@ -1,19 +1,18 @@
 /** The faults of a plan as sentences, for counterexamples and for the page. The words are those of the causes. */
 import { counted, listed } from '../../sim/kernel/numbers.ts';
-import { definitionOf } from '../../sim/plan/fault-kinds.ts';
+import { definitionOf, type FaultKind } from '../../sim/catalogues/fault-kinds.ts';
+import type { Target } from '../../sim/catalogues/targets.ts';
 import {
   isRestart,
   type Fault,
-  type FaultKind,
-  type Target,
   type TimelineEntry,
   type Trigger,
   type When,
 } from '../../sim/plan/fault-plan.ts';
 import { type NameOf, targetWord } from '../../sim/plan/text/names.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
-import { changesZooCfg } from '../../sim/plan/zoo-cfg-change.ts';
-import { causeClause } from '../../sim/trace/cause-clause.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
+import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
+import { causeClause } from '../../sim/catalogues/cause-clause.ts';
 
 /** One sentence for each fault, and one for the two entries that lose an answer. */
 export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>

@@ -10,7 +10,7 @@ import type {
 } from '../../scenarios/fuzz/campaign/report.ts';
 import { buildWith } from '../../scenarios/apps/real-servers/standing.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { bySeverity, type Meaning, worstOf } from '../../sim/trace/harm.ts';
+import { bySeverity, type Meaning, worstOf } from '../../sim/catalogues/harm.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, wrap } from './display-width.ts';
 import { findingWords, meaningTexts } from './harm-text.ts';

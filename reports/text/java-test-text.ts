@@ -2,7 +2,7 @@
 import { failureNamed, failuresIn } from '../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
 import { duration, listed } from '../../sim/kernel/numbers.ts';
-import { bySeverity } from '../../sim/trace/harm.ts';
+import { bySeverity } from '../../sim/catalogues/harm.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
 import { addedFaultsTexts, aroundNotes, doubtsOf, witnessesOf } from './around-text.ts';
 import { campaignOutcome, countedOf } from './campaign-verdict.ts';

@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../sim/plan/client-plan.ts';
-import { definitionOf } from '../../sim/plan/operations.ts';
+import { definitionOf } from '../../sim/catalogues/operations.ts';
 import type { Expectation, RunPlan } from '../../sim/plan/plan.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
 import type { Obstacle, Outage, RunResult } from '../../sim/trace/result.ts';

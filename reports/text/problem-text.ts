@@ -1,8 +1,8 @@
 import type { Problem } from '../../scenarios/io/problem.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
-import { CAUSES, type CauseId } from '../../sim/trace/causes.ts';
-import { HARMS } from '../../sim/trace/harm.ts';
-import { remedyAdvice } from '../../sim/trace/remedies.ts';
+import { CAUSES, type CauseId } from '../../sim/catalogues/causes.ts';
+import { HARMS } from '../../sim/catalogues/harm.ts';
+import { remedyAdvice } from '../../sim/catalogues/remedies.ts';
 import { printable, shortened } from './display-width.ts';
 
 type Kind = 'error' | 'warning';

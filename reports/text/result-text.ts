@@ -1,7 +1,7 @@
 /** The answer to "how did it go?" for one run: the worst thing that happened to its clients comes first. */
 import { isPromise } from '../../sim/checkers/promise-names.ts';
 import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { HARMS, type Meaning, worstOf } from '../../sim/trace/harm.ts';
+import { HARMS, type Meaning, worstOf } from '../../sim/catalogues/harm.ts';
 import {
   isBroken,
   stateOfPromise,

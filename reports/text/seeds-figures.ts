@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, duration, grouped, latencyText, sum } from '../../sim/kernel/numbers.ts';
 import { median, quantile } from '../../sim/kernel/quantile.ts';
-import { causeClause } from '../../sim/trace/cause-clause.ts';
+import { causeClause } from '../../sim/catalogues/cause-clause.ts';
 import type { Latency } from '../../sim/trace/load.ts';
 import type { Outage, RunResult } from '../../sim/trace/result.ts';
 import { isDecisive } from './cause-text.ts';

@@ -1,7 +1,7 @@
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { bySeverity, type Meaning } from '../../sim/trace/harm.ts';
+import { bySeverity, type Meaning } from '../../sim/catalogues/harm.ts';
 import { isBroken, type RunResult, type PromiseResult } from '../../sim/trace/result.ts';
 import { rolloutsText, supervisionTroubles, supervisorText } from './supervision-text.ts';
 import { absentServersText, neverBack } from './absent-servers-text.ts';

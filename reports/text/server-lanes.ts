@@ -8,7 +8,7 @@ import type { TraceEvent, TraceEventType, EnvironmentEvent } from '../../sim/tra
 import { firstStatus, type ServerStatus, statusAfter } from './server-status.ts';
 import type { LaneState, Remark } from './timeline-rows.ts';
 import type { Party } from '../../sim/trace/party.ts';
-import { definitionOf } from '../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 
 interface Server {
   readonly sid: Sid;

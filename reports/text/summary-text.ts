@@ -9,7 +9,7 @@ import { pad, printable, wrap } from './display-width.ts';
 import { brokenByLines } from './history/broken-by-text.ts';
 import { loadText } from './load-text.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
-import { changesZooCfg } from '../../sim/plan/zoo-cfg-change.ts';
+import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
 import { operationsText, outagesText } from './outages-text.ts';
 import { observersText } from './observers-text.ts';
 import { type Outcome, type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';

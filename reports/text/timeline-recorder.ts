@@ -1,8 +1,9 @@
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { clientParty, type Party, ENVIRONMENT } from '../../sim/trace/party.ts';
 import { fromMs, type Micros } from '../../sim/kernel/time.ts';
-import { partyNamesWithSids } from '../../sim/trace/party-names.ts';
-import type { Fault, Target } from '../../sim/plan/fault-plan.ts';
+import { partyNamesWithSids } from '../../sim/plan/party-names.ts';
+import type { Target } from '../../sim/catalogues/targets.ts';
+import type { Fault } from '../../sim/plan/fault-plan.ts';
 import type { EventOf, TraceEvent, TraceSink, EnvironmentEvent } from '../../sim/trace/trace-events.ts';
 import { type Column, columnsOf } from './timeline-columns.ts';
 import { cutList } from '../../sim/kernel/numbers.ts';

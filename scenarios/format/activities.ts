@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import type { Activity, ClientPlan, Repeat } from '../../sim/plan/client-plan.ts';
-import { definitionOf, OPERATION_KINDS } from '../../sim/plan/operations.ts';
+import { definitionOf, OPERATION_KINDS } from '../../sim/catalogues/operations.ts';
 import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import { distributionWords } from '../../sim/plan/text/distributions.ts';
 import type { FlowMap } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import { checkInterval, interval } from './distribution.ts';
 import { operationKeys, operationWords, readOperation } from './operations.ts';
 import { flag } from './parameters.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { Caption, CaptionEvent } from '../../sim/plan/plan.ts';
-import { withDefault } from '../../sim/plan/parameters.ts';
+import { withDefault } from '../../sim/catalogues/parameters.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import { afterTheEnd } from './clients.ts';
 import { eventPattern } from './events.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';

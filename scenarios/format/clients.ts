@@ -6,10 +6,10 @@ import { CLIENT_LIBRARIES, LIBRARY_NAMES } from '../../protocol/client/libraries
 import { clientAddress, type EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { ClientPlan, LibraryPlan } from '../../sim/plan/client-plan.ts';
-import { withDefault } from '../../sim/plan/parameters.ts';
+import { withDefault } from '../../sim/catalogues/parameters.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
-import { sizeText, timeText } from '../../sim/plan/text/quantities.ts';
+import { sizeText, timeText } from '../../sim/kernel/quantities.ts';
 import { activity, activityWords, MOST, readActivity } from './activities.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { JAVA_KEYS, javaLines, readJava } from './java-client.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Distribution } from '../../sim/kernel/distributions.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import type { SourceLocation } from './source-location.ts';
 import { delay, share, time, timeAboveZero } from './yaml/quantities.ts';
 

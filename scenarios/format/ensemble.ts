@@ -4,7 +4,7 @@ import { MOST_SERVERS, type Sid, sid as toSid } from '../../protocol/ids.ts';
 import { defaultOf, SETTING_NAMES, withDefaults } from '../../protocol/settings.ts';
 import type { ServerRelease } from '../../sim/plan/plan.ts';
 import type { Flow } from '../../sim/plan/text/flow.ts';
-import { fileKey } from '../../sim/plan/text/quantities.ts';
+import { fileKey } from '../../sim/kernel/quantities.ts';
 import { settingText } from '../../sim/plan/text/settings.ts';
 import { block, item, type Lines, pair, pairs } from './lines.ts';
 import { isReserved } from '../../sim/plan/new-client.ts';

@@ -6,17 +6,17 @@ import { toMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../sim/plan/plan-defaults.ts';
 import { PROBE_TIMEOUT_MS } from '../../sim/plan/probe-plan.ts';
-import { optional, required, withDefault } from '../../sim/plan/parameters.ts';
+import { optional, required, withDefault } from '../../sim/catalogues/parameters.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
-import { driftText, timeText } from '../../sim/plan/text/quantities.ts';
+import { driftText, timeText } from '../../sim/kernel/quantities.ts';
 import type {
   ClockPlan,
   DiskPlan,
   DnsPlan,
   NetworkPlan,
   ProcessPlan,
+  SupervisorPlan,
 } from '../../sim/plan/environment-plan.ts';
-import type { SupervisorPlan } from '../../sim/plan/supervisor-plan.ts';
 import { probeWords } from '../../sim/plan/text/health-probes.ts';
 import { healthProbes } from './health-probes.ts';
 import type { Distribution } from '../../sim/kernel/distributions.ts';

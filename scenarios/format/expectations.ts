@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { OpName } from '../../protocol/client-packets.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
-import { REQUESTS_OF } from '../../sim/plan/operations.ts';
-import { required, withDefault } from '../../sim/plan/parameters.ts';
+import { REQUESTS_OF } from '../../sim/catalogues/operations.ts';
+import { required, withDefault } from '../../sim/catalogues/parameters.ts';
 import type { Expectation } from '../../sim/plan/plan.ts';
 import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import {
@@ -14,7 +14,7 @@ import {
 } from '../../sim/plan/text/expectations.ts';
 import type { Flow, FlowMap } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { eventPattern, server } from './events.ts';
 import { type Context, type Field, type Fields, keysOf, readFields, writeFields } from './fields.ts';

@@ -1,15 +1,16 @@
 import type { Sid } from '../../protocol/ids.ts';
-import type { FaultDefinition } from '../../sim/plan/fault-definition.ts';
-import { FAULT_KINDS, definitionOf } from '../../sim/plan/fault-kinds.ts';
-import { defaultOf, type MemberLine, type Parameter } from '../../sim/plan/parameters.ts';
+import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
+import { FAULT_KINDS, definitionOf } from '../../sim/catalogues/fault-kinds.ts';
+import { defaultOf, type MemberLine, type Parameter } from '../../sim/catalogues/parameters.ts';
 import {
   changesZooCfg,
   isMeantFor,
   ZOO_CFG_CHANGE,
   type ZooCfgChange,
-} from '../../sim/plan/zoo-cfg-change.ts';
-import type { Fault, FaultOf, Target } from '../../sim/plan/fault-plan.ts';
-import { fileKey } from '../../sim/plan/text/quantities.ts';
+} from '../../sim/catalogues/zoo-cfg-change.ts';
+import type { Target } from '../../sim/catalogues/targets.ts';
+import type { Fault, FaultOf } from '../../sim/plan/fault-plan.ts';
+import { fileKey } from '../../sim/kernel/quantities.ts';
 import type { WrittenEntry, WrittenSides, WrittenTarget, WrittenTargets } from './timeline.ts';
 import {
   ANY_PROCESS,

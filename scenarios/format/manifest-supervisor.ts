@@ -1,6 +1,6 @@
 /** Gives a scenario the probes and the policies of the manifest that has its ensemble. */
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import type { SupervisorPlan } from '../../sim/plan/supervisor-plan.ts';
+import type { SupervisorPlan } from '../../sim/plan/environment-plan.ts';
 import type { Operation } from './deployment/operation.ts';
 import { withWhitelists } from './whitelists.ts';
 import { type OpenFile, reviewZooCfgs } from './zoo-cfg-files.ts';

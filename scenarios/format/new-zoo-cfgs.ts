@@ -8,7 +8,8 @@ import {
 } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { initialConfiguration } from '../../protocol/membership.ts';
-import { isRestart, type Target, type TimelineEntry } from '../../sim/plan/fault-plan.ts';
+import type { Target } from '../../sim/catalogues/targets.ts';
+import { isRestart, type TimelineEntry } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import {
   changesZooCfg,
@@ -17,7 +18,7 @@ import {
   withMembers,
   withSettings,
   type ZooCfgChange,
-} from '../../sim/plan/zoo-cfg-change.ts';
+} from '../../sim/catalogues/zoo-cfg-change.ts';
 import type { Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import type { DataPlan, OperationPlan } from '../../sim/plan/client-plan.ts';
-import { definitionOf, OPERATION_KINDS, type OperationKind, PARTS } from '../../sim/plan/operations.ts';
-import { defaultOf } from '../../sim/plan/parameters.ts';
+import type { OperationPlan } from '../../sim/plan/client-plan.ts';
+import { definitionOf, OPERATION_KINDS, type OperationKind, PARTS } from '../../sim/catalogues/operations.ts';
+import { defaultOf, type DataPlan } from '../../sim/catalogues/parameters.ts';
 import type { FlowMap } from '../../sim/plan/text/flow.ts';
 import type { NameOf } from '../../sim/plan/text/names.ts';
 import { parameterWords } from '../../sim/plan/text/parameters.ts';
-import { fileKey, sizeText } from '../../sim/plan/text/quantities.ts';
+import { fileKey, sizeText } from '../../sim/kernel/quantities.ts';
 import { parameterKeys, path, PATH_SHAPE, pathOrUnchecked } from './parameters.ts';
 import type { SourceLocation } from './source-location.ts';
 
-/** The operations of clients, as the catalogue in `sim/plan/operations.ts` describes them. */
+/** The operations of clients, as the catalogue in `sim/catalogues/operations.ts` describes them. */
 
 type Fields = Readonly<Record<string, unknown>>;
 type Keys = Record<string, z.ZodType>;

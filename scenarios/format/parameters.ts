@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import type { Parameter, ParameterValues } from '../../sim/plan/parameters.ts';
+import type { Parameter, ParameterValues } from '../../sim/catalogues/parameters.ts';
 import { ACL_ENTRY, parseAcl } from '../../sim/plan/text/acls.ts';
-import { fileKey } from '../../sim/plan/text/quantities.ts';
+import { fileKey } from '../../sim/kernel/quantities.ts';
 import { bursts, distribution } from './distribution.ts';
 import { healthProbes } from './health-probes.ts';
 import { drift, rate, share, signedTime, size, time, timeAboveZero, wholeMs } from './yaml/quantities.ts';
 import { release } from './release.ts';
 import { settingKeys, settingsIn } from './settings.ts';
 
-/** The parameters of faults and operations, whose types are in the catalogues of `sim/plan/`. */
+/** The parameters of faults and operations, whose types are in `sim/catalogues/`. */
 
 export const target = z
   .union([z.string(), z.int()], {

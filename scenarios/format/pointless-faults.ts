@@ -1,9 +1,10 @@
 import { listed } from '../../sim/kernel/numbers.ts';
 import { isChained } from '../../sim/plan/chain.ts';
-import { definitionOf } from '../../sim/plan/fault-kinds.ts';
-import type { Fault, Target, TimelineEntry, Trigger } from '../../sim/plan/fault-plan.ts';
+import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
+import type { Target } from '../../sim/catalogues/targets.ts';
+import type { Fault, TimelineEntry, Trigger } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { timeText } from '../../sim/plan/text/quantities.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import type { Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
 import { targetWord } from '../../sim/plan/text/names.ts';

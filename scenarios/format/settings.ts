@@ -8,7 +8,7 @@ import {
   type SettingDefinition,
   type SettingName,
 } from '../../protocol/settings.ts';
-import { fileKey, sizeText, timeText } from '../../sim/plan/text/quantities.ts';
+import { fileKey, sizeText, timeText } from '../../sim/kernel/quantities.ts';
 import { size, wholeMs, wholeMsOrNone } from './yaml/quantities.ts';
 
 /** The JSON Schema does not describe these: their names and types must do. reports/manual/settings.md has all. */

@@ -1,5 +1,5 @@
 /** Probes need the whitelist of each zoo.cfg that a scenario names. A scenario without probes stays as it is. */
-import { PROBE_KINDS } from '../../sim/plan/supervisor-plan.ts';
+import { PROBE_KINDS } from '../../sim/catalogues/health-probes.ts';
 import { versionIn } from '../../protocol/release/release.ts';
 import { type OpenFile, reviewZooCfgs } from './zoo-cfg-files.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';

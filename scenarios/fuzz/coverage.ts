@@ -1,7 +1,7 @@
 import { Reason } from '../../protocol/reasons.ts';
 import { counterOf, isEpochStart } from '../../protocol/zxid.ts';
 import type { Party } from '../../sim/trace/party.ts';
-import { FAULT_KINDS } from '../../sim/plan/fault-kinds.ts';
+import { FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
 import type { Micros } from '../../sim/kernel/time.ts';
 import { isResult, outcomeOfAnswer } from '../../sim/trace/answers.ts';
 import { SINGLE_FAULTS } from './generator/faults.ts';

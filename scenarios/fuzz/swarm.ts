@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../sim/catalogues/fault-kinds.ts';
 import { sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { drawDraft, type RunDraft } from './generator/draft.ts';

@@ -6,7 +6,7 @@ import type { EventQueue } from '../kernel/event-queue.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import type { DetailSink } from '../trace/detail-events.ts';
-import { reporterNames } from '../trace/party-names.ts';
+import { reporterNames } from '../plan/party-names.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import { eventOfProcess } from '../trace/trace.ts';

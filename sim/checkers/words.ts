@@ -4,8 +4,7 @@ import type { SessionId, Sid } from '../../protocol/ids.ts';
 import { formatZxid, type Zxid } from '../../protocol/zxid.ts';
 import { clockTime, type Micros, toMs } from '../kernel/time.ts';
 import { requestText } from '../trace/packet-kinds.ts';
-import type { PartyNames } from '../trace/party-names.ts';
-import { isClient, isServer, type Party } from '../trace/party.ts';
+import { isClient, isServer, type Party, type PartyNames } from '../trace/party.ts';
 import type { Operation } from './state/client-record.ts';
 
 /** How evidence names the things of one run, as they were when a contradiction was found. */

@@ -1,5 +1,5 @@
 import { NO_SESSION } from '../../protocol/ids.ts';
-import type { PartyNames } from '../trace/party-names.ts';
+import type { PartyNames } from '../trace/party.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
 import { formatEvent } from '../trace/trace-format.ts';
 import type { TraceRecord } from '../trace/trace.ts';

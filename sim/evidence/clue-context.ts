@@ -2,8 +2,7 @@
 import { errorName } from '../../protocol/errors.ts';
 import { when } from '../checkers/words.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { PartyNames } from '../trace/party-names.ts';
-import type { Party } from '../trace/party.ts';
+import type { Party, PartyNames } from '../trace/party.ts';
 import { errorOfAnswer } from '../trace/answers.ts';
 import type { ClientCall, ZnodeChange, HistoryFact, CallOutcome } from './znode-history.ts';
 import { callText } from './history-steps.ts';

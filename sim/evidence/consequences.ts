@@ -1,6 +1,6 @@
 /** The catalogue of what a violated rule means for the users of an ensemble. */
 import { type CodePromiseName, HEALTHY_PROMISE, type PromiseName } from '../checkers/promise-names.ts';
-import type { Harm } from '../trace/harm.ts';
+import type { Harm } from '../catalogues/harm.ts';
 
 export interface Consequence {
   /** A sentence for somebody who does not know the protocol. */

@@ -5,9 +5,9 @@ import { userMessage } from '../checkers/user-code/messages.ts';
 import { wordsFor } from '../checkers/words.ts';
 import { counted } from '../kernel/numbers.ts';
 import { toMs } from '../kernel/time.ts';
-import { CAUSES } from '../trace/causes.ts';
-import { REMEDIES } from '../trace/remedies.ts';
-import { type Meaning, worstOf } from '../trace/harm.ts';
+import { CAUSES } from '../catalogues/causes.ts';
+import { REMEDIES } from '../catalogues/remedies.ts';
+import { type Meaning, worstOf } from '../catalogues/harm.ts';
 import type { Outage, PromiseResult, RunResult } from '../trace/result.ts';
 import { type Consequence, consequenceOf, LOST_BY_LEADER, SEPARATE_QUORUMS } from './consequences.ts';
 

@@ -4,7 +4,7 @@ import { type ConnectionId, connectionId, NO_SESSION, type SessionId } from '../
 import { NO_TXNS } from '../../protocol/zxid.ts';
 import type { Endpoint } from '../network/machine.ts';
 import type { Network } from '../network/network.ts';
-import type { ClientFaultKind } from '../plan/fault-kinds.ts';
+import type { ClientFaultKind } from '../catalogues/fault-kinds.ts';
 import { FLOOD, processOf, SESSION_HIJACKER } from '../trace/party.ts';
 import { type FaultContext, type FaultHandlers, idleIf, once } from './prepared-fault.ts';
 import { sessionSlotsOf } from '../process/processes.ts';

@@ -13,7 +13,7 @@ import type { EventOf } from '../trace/trace-events.ts';
 import { LOST_DATA, NO_TXNS, type Zxid } from '../../protocol/zxid.ts';
 import type { DataDirectory } from '../disk/data-directory.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { DataFaultKind } from '../plan/fault-kinds.ts';
+import type { DataFaultKind } from '../catalogues/fault-kinds.ts';
 import { simulated, type SimulatedServer } from '../process/simulated-server.ts';
 import type { Party } from '../trace/party.ts';
 import {

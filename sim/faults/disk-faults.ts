@@ -1,7 +1,7 @@
 import type { Device, DiskSpeed } from '../disk/device.ts';
 import { sum } from '../kernel/numbers.ts';
-import type { DiskFaultKind } from '../plan/fault-kinds.ts';
-import type { Target } from '../plan/fault-plan.ts';
+import type { DiskFaultKind } from '../catalogues/fault-kinds.ts';
+import type { Target } from '../catalogues/targets.ts';
 import {
   type FaultContext,
   type FaultHandlers,

@@ -2,8 +2,8 @@ import { assert } from '../../protocol/assert.ts';
 import { MOST_SERVERS } from '../../protocol/ids.ts';
 import type { Server } from '../process/server.ts';
 import { ENVIRONMENT, type Party } from '../trace/party.ts';
-import { definitionOf } from '../plan/fault-kinds.ts';
-import { type FaultKind, type FaultOf, NO_FAULT, type TimelineEntry } from '../plan/fault-plan.ts';
+import { definitionOf, type FaultKind } from '../catalogues/fault-kinds.ts';
+import { type FaultOf, NO_FAULT, type TimelineEntry } from '../plan/fault-plan.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { KeyedDraws } from '../kernel/keyed-draws.ts';
 import {

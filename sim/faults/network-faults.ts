@@ -3,8 +3,8 @@ import { sum } from '../kernel/numbers.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { Network } from '../network/network.ts';
 import type { DialBlock } from '../network/ports.ts';
-import type { NetworkFaultKind } from '../plan/fault-kinds.ts';
-import type { Target } from '../plan/fault-plan.ts';
+import type { NetworkFaultKind } from '../catalogues/fault-kinds.ts';
+import type { Target } from '../catalogues/targets.ts';
 import { isServer, type Party } from '../trace/party.ts';
 import {
   type FaultContext,

@@ -1,7 +1,9 @@
 import type { EventQueue } from '../kernel/event-queue.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Network } from '../network/network.ts';
-import type { FaultKind, FaultOf, Target } from '../plan/fault-plan.ts';
+import type { Target } from '../catalogues/targets.ts';
+import type { FaultKind } from '../catalogues/fault-kinds.ts';
+import type { FaultOf } from '../plan/fault-plan.ts';
 import type { Server } from '../process/server.ts';
 import type { Supervisor } from '../process/supervisor/supervisor.ts';
 import type { Party } from '../trace/party.ts';

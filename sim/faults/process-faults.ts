@@ -1,11 +1,16 @@
 import { hasSameMembers, initialConfiguration } from '../../protocol/membership.ts';
 import { NO_TXNS } from '../../protocol/zxid.ts';
-import type { ProcessFaultKind } from '../plan/fault-kinds.ts';
+import type { ProcessFaultKind } from '../catalogues/fault-kinds.ts';
 import type { FaultOf } from '../plan/fault-plan.ts';
 import type { Distribution } from '../kernel/distributions.ts';
 import { sum } from '../kernel/numbers.ts';
 import { knownRelease } from '../plan/plan-release.ts';
-import { changesMembers, changesZooCfg, isMeantFor, type ZooCfgChange } from '../plan/zoo-cfg-change.ts';
+import {
+  changesMembers,
+  changesZooCfg,
+  isMeantFor,
+  type ZooCfgChange,
+} from '../catalogues/zoo-cfg-change.ts';
 import { Server } from '../process/server.ts';
 import type { Party } from '../trace/party.ts';
 import {

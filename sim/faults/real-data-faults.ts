@@ -1,5 +1,5 @@
 import { NO_TXNS } from '../../protocol/zxid.ts';
-import type { DataFaultKind } from '../plan/fault-kinds.ts';
+import type { DataFaultKind } from '../catalogues/fault-kinds.ts';
 import type { Damage } from '../plan/real-recording.ts';
 import { RealServer } from '../process/jvm-proxy/real-server.ts';
 import type { Server } from '../process/server.ts';

@@ -1,7 +1,7 @@
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { FaultOf } from '../plan/fault-plan.ts';
-import { changesMembers, isMeantFor } from '../plan/zoo-cfg-change.ts';
+import { changesMembers, isMeantFor } from '../catalogues/zoo-cfg-change.ts';
 import type { Server } from '../process/server.ts';
 import { whyNotServing } from '../process/supervisor/ask.ts';
 import { SYNC_PERIOD_MS } from '../process/supervisor/supervisor.ts';

@@ -1,7 +1,7 @@
 import { isSequential, sequenceOf } from '../../protocol/database/path.ts';
 import { NO_SESSION } from '../../protocol/ids.ts';
-import type { Role } from '../plan/text/names.ts';
-import type { Fault, Target } from '../plan/fault-plan.ts';
+import type { Target, Role } from '../catalogues/targets.ts';
+import type { Fault } from '../plan/fault-plan.ts';
 import type { Server } from '../process/server.ts';
 import { type Party, processOf } from '../trace/party.ts';
 import { type Client, type Processes, sessionSlotsOf } from '../process/processes.ts';

@@ -9,7 +9,7 @@ import { ExternalConnection } from '../process/external/external-connection.ts';
 import { ServerStats } from '../process/external/server-stats.ts';
 import { commandLine } from '../java-servers/server-files.ts';
 import type { Origin } from './curator/history.ts';
-import type { StreamAction, StreamNews } from '../plan/streams.ts';
+import type { StreamAction, StreamNews } from '../trace/streams.ts';
 import { type Addresses, type Attempt, portIn } from './addresses.ts';
 
 interface Connect {

@@ -4,8 +4,8 @@ import type { SessionId } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import { toMs, type Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import { partyNames, type PartyNames } from '../trace/party-names.ts';
-import type { Party } from '../trace/party.ts';
+import { partyNames } from '../plan/party-names.ts';
+import type { Party, PartyNames } from '../trace/party.ts';
 import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import type { ExpiredSession } from '../trace/result.ts';
 

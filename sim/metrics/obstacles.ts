@@ -1,5 +1,5 @@
 import { fromMs, type Micros } from '../kernel/time.ts';
-import type { Cause } from '../trace/causes.ts';
+import type { Cause } from '../catalogues/causes.ts';
 import type { Obstacle, Refusal } from '../trace/result.ts';
 import { distinct } from './causes/fault-log.ts';
 

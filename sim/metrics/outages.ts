@@ -2,7 +2,7 @@ import type { PacketType } from '../../protocol/packets.ts';
 import { fromMs, type Micros, toMs } from '../kernel/time.ts';
 import type { RequestKind } from '../plan/plan.ts';
 import type { Client } from '../process/processes.ts';
-import type { Cause } from '../trace/causes.ts';
+import type { Cause } from '../catalogues/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import { causesOf, type Obstacle, type Outage, type OutageCause } from '../trace/result.ts';

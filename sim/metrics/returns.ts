@@ -1,5 +1,5 @@
 /** After an outage of the ensemble, each client needs some more time to find a server. That time is its return. */
-import { CAUSES } from '../trace/causes.ts';
+import { CAUSES } from '../catalogues/causes.ts';
 import { causesOf, type Obstacle, type Outage } from '../trace/result.ts';
 import { distinct } from './causes/fault-log.ts';
 

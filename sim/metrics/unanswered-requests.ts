@@ -3,7 +3,7 @@ import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RequestKind } from '../plan/plan.ts';
 import { hasReply } from '../trace/answers.ts';
-import type { Cause } from '../trace/causes.ts';
+import type { Cause } from '../catalogues/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { kindOf } from './load/reply-times.ts';

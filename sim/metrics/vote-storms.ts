@@ -1,7 +1,7 @@
 import type { PacketType } from '../../protocol/packets.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import { partyNames } from '../trace/party-names.ts';
+import { partyNames } from '../plan/party-names.ts';
 import type { Party } from '../trace/party.ts';
 import type { VoteStorm } from '../trace/server-findings.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';

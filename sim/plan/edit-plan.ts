@@ -4,11 +4,11 @@ import { fieldsOfEvent } from '../trace/event-fields.ts';
 import { isServer, partySid } from '../trace/party.ts';
 import { asTimeline } from './chain.ts';
 import type { Activity, ClientPlan, OperationPlan } from './client-plan.ts';
+import type { Target } from '../catalogues/targets.ts';
 import {
   isRestart,
   type Ending,
   type Fault,
-  type Target,
   type TimelineEntry,
   type Trigger,
   type When,

@@ -1,5 +1,7 @@
 import type { Sid } from '../../protocol/ids.ts';
 import type { Distribution } from '../kernel/distributions.ts';
+import type { HealthProbes } from '../catalogues/health-probes.ts';
+import type { LossBursts } from '../catalogues/parameters.ts';
 
 /** The quality of one direction of a link. */
 export interface LinkQuality {
@@ -12,16 +14,6 @@ export interface LinkQuality {
   readonly bursts: LossBursts | undefined;
   /** Bytes per second; segments queue behind one another. Undefined: unlimited. */
   readonly bandwidth: number | undefined;
-}
-
-/**
- * In each period of `everyMs` there is one burst of `forMs`, at a drawn moment. During it, `loss` is the probability
- * of loss.
- */
-export interface LossBursts {
-  readonly everyMs: number;
-  readonly forMs: number;
-  readonly loss: number;
 }
 
 export interface NetworkPlan extends LinkQuality {
@@ -85,4 +77,18 @@ export interface ProcessPlan {
   readonly stage: Distribution;
   /** From the end of a server's role until it looks for a leader. Reading its newest log file is added. */
   readonly shutdown: Distribution;
+}
+
+/** What starts the processes of servers, as systemd and Kubernetes do. */
+export interface SupervisorPlan extends HealthProbes {
+  /** How long after a process has ended it is started again. Undefined: after the kubelet's back-off. */
+  readonly restartAfterMs?: number | undefined;
+  /** It starts a server again only if a probe has killed it. */
+  readonly onlyKilled?: boolean | undefined;
+  /** podManagementPolicy. Undefined is `parallel`. */
+  readonly start?: 'ordered' | 'parallel' | undefined;
+  /** minReadySeconds, for an ordered start. */
+  readonly minReadyMs?: number | undefined;
+  /** 4lw.commands.whitelist. Undefined allows all words, as `*` does. */
+  readonly whitelist?: readonly string[] | undefined;
 }

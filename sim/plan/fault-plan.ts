@@ -1,19 +1,9 @@
-import type { Role } from './text/names.ts';
+import type { Target } from '../catalogues/targets.ts';
 import type { Channel } from '../../protocol/host.ts';
-import type { Sid } from '../../protocol/ids.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
-import type { FaultCatalogue } from './fault-kinds.ts';
-import type { FieldsOf } from './parameters.ts';
+import type { FaultCatalogue, FaultKind } from '../catalogues/fault-kinds.ts';
+import type { FieldsOf } from '../catalogues/parameters.ts';
 import type { Distribution } from '../kernel/distributions.ts';
-
-/** The target of a fault. It is resolved when the fault is injected; the seed decides among several candidates. */
-export type Target =
-  | { readonly kind: 'server'; readonly sid: Sid }
-  | { readonly kind: 'client'; readonly name: string }
-  /** Its servers and its clients, as far as the fault can strike them. */
-  | { readonly kind: 'site'; readonly name: string }
-  /** The process that has this role at that moment. */
-  | { readonly kind: Role };
 
 export interface TimelineEntry {
   readonly trigger: Trigger;
@@ -66,8 +56,6 @@ export type Ending =
 export type Port = Channel | 'all';
 /** Which of the writes that no fsync covered are lost in a crash. */
 export type Loss = FaultOf<'crash'>['lose'];
-
-export type FaultKind = keyof FaultCatalogue;
 
 /** A fault of this kind. Its fields follow from the catalogue. */
 export type FaultOf<Kind extends FaultKind> = {

@@ -1,7 +1,7 @@
 /** The rules for a client that a scenario file or a test adds to a plan. */
 import type { ClientPlan } from './client-plan.ts';
 import type { RunPlan } from './plan.ts';
-import { ROLE_WORDS } from './text/names.ts';
+import { ROLE_WORDS } from '../catalogues/targets.ts';
 
 export const DEFAULT_SESSION_MS = 10_000;
 

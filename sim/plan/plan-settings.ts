@@ -1,6 +1,6 @@
 import type { ServerSettings, SettingName } from '../../protocol/settings.ts';
 import { allFaults, type RunPlan } from './plan.ts';
-import { withSettings, zooCfgChangeOf } from './zoo-cfg-change.ts';
+import { withSettings, zooCfgChangeOf } from '../catalogues/zoo-cfg-change.ts';
 
 type Plan = Pick<RunPlan, 'ensemble' | 'timeline' | 'tape'>;
 

@@ -19,9 +19,10 @@ import type {
   ProcessPlan,
   SitePlan,
   StatedDataPlan,
+  SupervisorPlan,
 } from './environment-plan.ts';
-import type { HealthProbes, SupervisorPlan } from './supervisor-plan.ts';
-import type { Harm } from '../trace/harm.ts';
+import type { HealthProbes } from '../catalogues/health-probes.ts';
+import type { Harm } from '../catalogues/harm.ts';
 
 /**
  * Everything about a run except its seed. The scenario loader makes it from a file, with every default filled in, and

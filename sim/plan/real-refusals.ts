@@ -15,7 +15,7 @@ import type { TraceEventType } from '../trace/trace-events.ts';
 import { type ClientPlan, hostOf } from './client-plan.ts';
 import { isRestart, type TimelineEntry } from './fault-plan.ts';
 import type { RunPlan } from './plan.ts';
-import { dataSizeText } from './text/quantities.ts';
+import { dataSizeText } from '../kernel/quantities.ts';
 
 /** A part of a scenario that real servers cannot carry out. */
 export interface RealRefusal {

@@ -12,7 +12,7 @@ import type { ConnectionId } from '../../protocol/ids.ts';
 import type { Packet } from '../../protocol/packets.ts';
 import type { DataAmount } from '../../protocol/storage/data-amount.ts';
 import type { TraceEvent } from '../trace/trace-events.ts';
-import type { StreamAction } from '../plan/streams.ts';
+import type { StreamAction } from '../trace/streams.ts';
 
 /**
  * A call that protocol code made to its host during a step, as data. PERF: all have the same properties, so V8 reads

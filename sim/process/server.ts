@@ -33,7 +33,7 @@ import {
   withMembers,
   withSettings,
   type ZooCfgChange,
-} from '../plan/zoo-cfg-change.ts';
+} from '../catalogues/zoo-cfg-change.ts';
 import { serverParty } from '../trace/party.ts';
 import { Clock } from './clock.ts';
 import { type ProcessContext, SimulatedProcess } from './simulated-process.ts';

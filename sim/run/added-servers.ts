@@ -1,7 +1,7 @@
 import type { Sid } from '../../protocol/ids.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
-import { changesMembers, changeTo, isMeantFor } from '../plan/zoo-cfg-change.ts';
+import { changesMembers, changeTo, isMeantFor } from '../catalogues/zoo-cfg-change.ts';
 import type { Processes } from '../process/processes.ts';
 import type { Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';

@@ -27,7 +27,7 @@ import type { ProcessContext } from '../process/simulated-process.ts';
 import { SimulatedServer } from '../process/simulated-server.ts';
 import { StatedData } from '../process/stated-data.ts';
 import { Supervisor } from '../process/supervisor/supervisor.ts';
-import { reporterParty } from '../trace/party-names.ts';
+import { reporterParty } from '../plan/party-names.ts';
 import { Trace } from '../trace/trace.ts';
 import { type ClientCode, recordedCode } from '../plan/client-code.ts';
 import { AddedServers } from './added-servers.ts';

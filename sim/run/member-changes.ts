@@ -5,7 +5,7 @@ import type { CheckerSuite } from '../checkers/index.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import { disagreementOf } from '../metrics/causes/disagreement.ts';
 import { allFaults, type RunPlan } from '../plan/plan.ts';
-import { changesMembers, isMeantFor, zooCfgChangeOf } from '../plan/zoo-cfg-change.ts';
+import { changesMembers, isMeantFor, zooCfgChangeOf } from '../catalogues/zoo-cfg-change.ts';
 import { type Party, partySid } from '../trace/party.ts';
 import { isBroken, type OutsideFault, type PromiseResult } from '../trace/result.ts';
 import type { SplitBrain } from '../trace/server-findings.ts';

@@ -5,9 +5,9 @@ import { counted, cutList, duration } from '../kernel/numbers.ts';
 import { clockTime, fromMs } from '../kernel/time.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import { hasJava } from '../plan/java-clients.ts';
-import { REQUESTS_OF } from '../plan/operations.ts';
+import { REQUESTS_OF } from '../catalogues/operations.ts';
 import type { Expectation, RunPlan } from '../plan/plan.ts';
-import { HARMS, worstOf } from '../trace/harm.ts';
+import { HARMS, worstOf } from '../catalogues/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
 import {

@@ -3,7 +3,7 @@ import { Queue } from '../../protocol/queue.ts';
 import type { DrawListener, RecordedDraw } from '../kernel/recording-random.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
 import { DivergenceFinder, type Divergence } from '../trace/divergence.ts';
-import type { PartyNames } from '../trace/party-names.ts';
+import type { PartyNames } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
 
 /** The listeners that must be attached to one of the two runs. */

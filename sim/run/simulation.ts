@@ -6,7 +6,7 @@ import { fromMs, toMs, type Micros } from '../kernel/time.ts';
 import type { ClientPlan, CodeAction } from '../plan/client-plan.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { SimulatedClient } from '../process/simulated-client.ts';
-import { partyNames } from '../trace/party-names.ts';
+import { partyNames } from '../plan/party-names.ts';
 import { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
 import { untestedExpectations, watchExpectations } from './expectations/expectations.ts';

@@ -1,9 +1,9 @@
 import type { ClientEvent } from '../../protocol/client-events.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { formatZxid } from '../../protocol/zxid.ts';
-import { FAULT_KINDS } from '../plan/fault-kinds.ts';
+import { FAULT_KINDS } from '../catalogues/fault-kinds.ts';
 import { counted, dataSize, grouped } from '../kernel/numbers.ts';
-import { timeText } from '../plan/text/quantities.ts';
+import { timeText } from '../kernel/quantities.ts';
 import { errorOfAnswer, outcomeOfAnswer } from './answers.ts';
 import {
   config,
@@ -20,7 +20,7 @@ import {
   words,
 } from './field-types.ts';
 import { packet, packetText, requestText } from './packet-kinds.ts';
-import type { PartyNames } from './party-names.ts';
+import type { PartyNames } from './party.ts';
 import type { CodeEvent, EventOf, EnvironmentEvent } from './trace-events.ts';
 import type { Definitions } from './event-definition.ts';
 

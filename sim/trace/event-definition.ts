@@ -2,8 +2,7 @@ import type { Member } from '../../protocol/union-member.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { FieldType, server } from './field-types.ts';
 import type { TraceKind } from './packet-kinds.ts';
-import type { PartyNames } from './party-names.ts';
-import type { Party } from './party.ts';
+import type { Party, PartyNames } from './party.ts';
 import type { TraceEvent } from './trace-events.ts';
 
 /**

@@ -1,5 +1,4 @@
-import type { PartyNames } from './party-names.ts';
-import type { Party } from './party.ts';
+import type { Party, PartyNames } from './party.ts';
 import type { TraceEvent, TraceEventType } from './trace-events.ts';
 import type { EventDefinition, Definitions } from './event-definition.ts';
 import { SERVER_EVENTS } from './server-events.ts';

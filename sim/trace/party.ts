@@ -33,3 +33,6 @@ const SLOT_STRIDE = 2 ** 21;
 export const slotParty = (process: Party, slot: number): Party => process - slot * SLOT_STRIDE;
 export const isExtraSlot = (party: Party): boolean => party < -SLOT_STRIDE;
 export const processOf = (party: Party): Party => (isExtraSlot(party) ? party % SLOT_STRIDE : party);
+
+/** Returns the name of a party in the scenario: the host of a server, or the name of a client. */
+export type PartyNames = (party: Party) => string;

@@ -1,5 +1,5 @@
 import type { RequestBody } from '../../protocol/client-packets.ts';
-import { REQUESTS_OF } from '../plan/operations.ts';
+import { REQUESTS_OF } from '../catalogues/operations.ts';
 import type { FieldKind } from './field-types.ts';
 
 /** The fields by which a scenario selects a request. Events do not store them, because they follow from the request. */

@@ -1,16 +1,16 @@
 import type { Lack, Outcome, PartOutcome } from './outcome.ts';
 import type { SessionId, Sid } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
-import type { FaultKind } from '../plan/fault-plan.ts';
-import type { Meaning } from './harm.ts';
-import type { Cause } from './causes.ts';
+import type { FaultKind } from '../catalogues/fault-kinds.ts';
+import type { Meaning } from '../catalogues/harm.ts';
+import type { Cause } from '../catalogues/causes.ts';
 import type { IdleFault } from './idle-fault.ts';
 import type { Latency, ObserverLag, Peak } from './load.ts';
 import type { Liveness } from './liveness.ts';
 import type { AbsentServer, LongAbsence, ServerResult, SplitBrain, VoteStorm } from './server-findings.ts';
 import type { ProbeKills, RolloutResult, Unfinished } from './supervision.ts';
 import type { Party } from './party.ts';
-import type { Remedy } from './remedies.ts';
+import type { Remedy } from '../catalogues/remedies.ts';
 import type { TraceRecord } from './trace.ts';
 import type {
   ClientEvidence,

@@ -1,7 +1,7 @@
 import type { ServerEvent } from '../../protocol/events.ts';
 import { formatZxid, NO_TXNS } from '../../protocol/zxid.ts';
 import { counted, grouped, listed } from '../kernel/numbers.ts';
-import { timeText } from '../plan/text/quantities.ts';
+import { timeText } from '../kernel/quantities.ts';
 import { derived, flag, ifTrue, list, number, server, text, txn, words } from './field-types.ts';
 import { txnText, voteValues } from './packet-kinds.ts';
 import { SESSION_STEP_NAMES, sessionStepText } from './session-steps.ts';

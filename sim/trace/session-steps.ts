@@ -1,5 +1,5 @@
 import type { SessionStep, SessionStepName } from '../../protocol/events.ts';
-import { timeText } from '../plan/text/quantities.ts';
+import { timeText } from '../kernel/quantities.ts';
 
 /** What a server does in each step of a session, for a sentence that begins with the server's name. */
 const SENTENCES: Readonly<Record<SessionStepName, (session: string, silentMs: number) => string>> = {

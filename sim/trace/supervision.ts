@@ -1,5 +1,5 @@
 import { cutList, duration } from '../kernel/numbers.ts';
-import { PROBE_KINDS, type ProbeKind } from '../plan/supervisor-plan.ts';
+import { PROBE_KINDS, type ProbeKind } from '../catalogues/health-probes.ts';
 import type { Definitions } from './event-definition.ts';
 import { text, words } from './field-types.ts';
 import type { SupervisorEvent } from './trace-events.ts';

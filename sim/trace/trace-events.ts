@@ -6,8 +6,8 @@ import type { ConfigurationFiles } from '../../protocol/membership.ts';
 import type { Packet, PacketType } from '../../protocol/packets.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
-import type { FaultKind } from '../plan/fault-plan.ts';
-import type { ProbeKind } from '../plan/supervisor-plan.ts';
+import type { FaultKind } from '../catalogues/fault-kinds.ts';
+import type { ProbeKind } from '../catalogues/health-probes.ts';
 import type { Party } from './party.ts';
 
 /**

@@ -1,7 +1,14 @@
 import { formatZxid, type Zxid } from '../../protocol/zxid.ts';
 import { type Micros, toMs } from '../kernel/time.ts';
-import type { PartyNames } from './party-names.ts';
-import { clientIndex, isClient, isOutsider, isServer, outsiderName, type Party } from './party.ts';
+import {
+  clientIndex,
+  isClient,
+  isOutsider,
+  isServer,
+  outsiderName,
+  type Party,
+  type PartyNames,
+} from './party.ts';
 import type { TraceEvent } from './trace-events.ts';
 
 /**

@@ -8,7 +8,7 @@ import { clockTime, fromMs, toMs } from '../kernel/time.ts';
 import type { RunPlan } from '../plan/plan.ts';
 import { WALL_START_MS } from '../process/simulated-process.ts';
 import { Simulation } from '../run/simulation.ts';
-import { partyNames } from '../trace/party-names.ts';
+import { partyNames } from '../plan/party-names.ts';
 import type { RunResult } from '../trace/result.ts';
 import type { CodeView } from '../plan/client-code.ts';
 import { refuseUnjudged } from './code-plan.ts';

@@ -2,9 +2,9 @@ import { assert } from '../../protocol/assert.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import type { Data } from '../../protocol/database/txn.ts';
 import { encodeUtf8, utf8Length } from '../../protocol/wire/utf8.ts';
-import type { DataPlan, OperationPlan } from '../plan/client-plan.ts';
-import { definitionOf, type OperationKind, PARTS } from '../plan/operations.ts';
-import type { Parameter } from '../plan/parameters.ts';
+import type { OperationPlan } from '../plan/client-plan.ts';
+import { definitionOf, type OperationKind, PARTS } from '../catalogues/operations.ts';
+import type { Parameter, DataPlan } from '../catalogues/parameters.ts';
 
 /** Returns the request of the n-th repetition, counted from 1. */
 export type RequestTemplate = (n: number) => RequestBody;

@@ -5,7 +5,7 @@ import { assert } from '../../protocol/assert.ts';
 import { DEFAULT_CONFIG } from '../../protocol/config.ts';
 import { definitionOf, SETTING_NAMES, type SettingName, zooCfgKey } from '../../protocol/settings.ts';
 import { settingText } from '../../sim/plan/text/settings.ts';
-import { fileKey, sizeText } from '../../sim/plan/text/quantities.ts';
+import { fileKey, sizeText } from '../../sim/kernel/quantities.ts';
 import { code, table, withTables } from '../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/settings.md';

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../protocol/assert.ts';
 import { libraryNames } from '../../scenarios/format/library.ts';
-import type { FaultDefinition } from '../../sim/plan/fault-definition.ts';
+import type { FaultDefinition } from '../../sim/catalogues/fault-definition.ts';
 import { UNREPORTED_EVENTS } from '../../sim/plan/real-refusals.ts';
-import { definitionOf, FAULT_KINDS } from '../../sim/plan/fault-kinds.ts';
-import type { Parameter } from '../../sim/plan/parameters.ts';
-import { fileKey } from '../../sim/plan/text/quantities.ts';
+import { definitionOf, FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
+import type { Parameter } from '../../sim/catalogues/parameters.ts';
+import { fileKey } from '../../sim/kernel/quantities.ts';
 import { libraryPlan } from '../support/scenarios/library-plan.ts';
 import { code, table, withTables } from '../support/manual/readme-table.ts';
 

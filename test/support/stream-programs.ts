@@ -4,7 +4,7 @@ import { toMs } from '../../sim/kernel/time.ts';
 import type { ClientCode, News } from '../../sim/plan/client-code.ts';
 import type { CodeAction } from '../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import type { StreamAction, StreamNews } from '../../sim/plan/streams.ts';
+import type { StreamAction, StreamNews } from '../../sim/trace/streams.ts';
 import { Simulation } from '../../sim/run/simulation.ts';
 import { clientParty } from '../../sim/trace/party.ts';
 

@@ -1,5 +1,5 @@
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
-import { worstOf } from '../../../sim/trace/harm.ts';
+import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { savedRunHeader, scenarioSeedNote } from '../../text/fuzz-messages.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';

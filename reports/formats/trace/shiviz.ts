@@ -1,5 +1,5 @@
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { partyNames } from '../../../sim/trace/party-names.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
 import type { Party } from '../../../sim/trace/party.ts';
 import { formatTime } from '../../../sim/trace/trace-format.ts';
 import type { Write } from '../../text/reporter.ts';

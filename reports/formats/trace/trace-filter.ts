@@ -1,9 +1,9 @@
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import type { Micros } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { parseAmount, TIME_UNITS } from '../../../sim/plan/text/quantities.ts';
+import { parseAmount, TIME_UNITS } from '../../../sim/kernel/quantities.ts';
 import { TRACE_KINDS, type TraceKind } from '../../../sim/trace/packet-kinds.ts';
-import { partyNames } from '../../../sim/trace/party-names.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
 import { clientParty, type Party, serverParty } from '../../../sim/trace/party.ts';
 import { kindOf, partiesOf, type TraceFilter } from './trace-entry.ts';
 

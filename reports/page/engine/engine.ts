@@ -4,7 +4,7 @@ import { defectNames, libraryNames } from '../../../scenarios/format/library.ts'
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
-import { partyNames, reporterParty, reporterNames } from '../../../sim/trace/party-names.ts';
+import { partyNames, reporterParty, reporterNames } from '../../../sim/plan/party-names.ts';
 import { clientParty, serverParty } from '../../../sim/trace/party.ts';
 import { type RunPlan, UNNAMED } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';

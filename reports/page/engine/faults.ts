@@ -1,7 +1,6 @@
 import type { Injection } from '../../../sim/faults/fault-runner.ts';
 import { eventText } from '../../../sim/trace/event-kinds.ts';
-import type { PartyNames } from '../../../sim/trace/party-names.ts';
-import { ENVIRONMENT, isServer, type Party } from '../../../sim/trace/party.ts';
+import { ENVIRONMENT, isServer, type Party, type PartyNames } from '../../../sim/trace/party.ts';
 import { faultWords } from '../../text/fault-sentences.ts';
 import type { RecordedRun } from '../model/recorded-run.ts';
 

@@ -1,7 +1,6 @@
 import type { Expectation } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import type { PartyNames } from '../../../sim/trace/party-names.ts';
-import type { Party } from '../../../sim/trace/party.ts';
+import type { Party, PartyNames } from '../../../sim/trace/party.ts';
 import { formatParty } from '../../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import type { LogsPage } from '../logs-page.ts';

@@ -1,10 +1,9 @@
 import { eventText, isNarrated } from '../../../sim/trace/event-kinds.ts';
-import { type Party, ENVIRONMENT } from '../../../sim/trace/party.ts';
+import { type Party, ENVIRONMENT, type PartyNames } from '../../../sim/trace/party.ts';
 import type { TraceEventType, EventOf } from '../../../sim/trace/trace-events.ts';
 import { namesOf, type RecordedRun, reworded } from './recorded-run.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import { formatZxid } from '../../../protocol/zxid.ts';
-import type { PartyNames } from '../../../sim/trace/party-names.ts';
 
 /** An event of the narration in one sentence: `slave01 votes for slave02`. */
 export interface Sentence {

@@ -2,7 +2,7 @@ import { labelledEvents, evidenceLines } from '../evidence-text.ts';
 import { clockTime } from '../../../sim/kernel/time.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import type { Divergence } from '../../../sim/trace/divergence.ts';
-import { partyNames } from '../../../sim/trace/party-names.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
 import { formatTraceEvent } from '../../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
 import type { TextStyle } from '../colours.ts';

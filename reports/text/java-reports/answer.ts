@@ -13,7 +13,7 @@ import { LOST_WRITES, type Observation } from '../../../scenarios/apps/real-serv
 import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { worstOf } from '../../../sim/trace/harm.ts';
+import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { fixedText, versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { harmWords } from '../harm-text.ts';

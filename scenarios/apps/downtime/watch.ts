@@ -4,7 +4,7 @@ import { sum } from '../../../sim/kernel/numbers.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import { amountOfStated, loadingMs } from '../../../sim/plan/data-times.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { HealthProbe, HealthProbes } from '../../../sim/plan/supervisor-plan.ts';
+import type { HealthProbe, HealthProbes } from '../../../sim/catalogues/health-probes.ts';
 import { whyNotServing } from '../../../sim/process/supervisor/ask.ts';
 import type { Cluster } from '../../../sim/run/cluster.ts';
 import type { Simulation } from '../../../sim/run/simulation.ts';

@@ -4,8 +4,8 @@
  * limit once for each fault that had a part in it. An outage that is longer still fails.
  */
 import { sum } from '../../../sim/kernel/numbers.ts';
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
-import type { Fault, FaultKind } from '../../../sim/plan/fault-plan.ts';
+import { definitionOf, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { Obstacle, Outage, RunResult } from '../../../sim/trace/result.ts';

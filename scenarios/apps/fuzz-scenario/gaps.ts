@@ -1,5 +1,5 @@
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Party } from '../../../sim/trace/party.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';

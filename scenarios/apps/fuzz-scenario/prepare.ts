@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { classOptionsOf, hasAtEnd } from '../../../sim/plan/java-clients.ts';
 import { JUDGED_BY } from '../../../sim/checkers/promise-names.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { timeText } from '../../../sim/plan/text/quantities.ts';
+import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { clientIndex, isClient } from '../../../sim/trace/party.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';

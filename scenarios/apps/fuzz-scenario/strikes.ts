@@ -1,4 +1,4 @@
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import type { Fault, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import { withAddresses } from '../../../sim/faults/timeline.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';

@@ -1,7 +1,8 @@
 import { isEphemeral } from '../../../protocol/create-mode.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
-import type { Target, When } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { When } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { clientIndex, type Party } from '../../../sim/trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';

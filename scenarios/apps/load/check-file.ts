@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { versionIn, versionsWith } from '../../../protocol/release/release.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
-import type { CauseId } from '../../../sim/trace/causes.ts';
+import type { CauseId } from '../../../sim/catalogues/causes.ts';
 import type { Deployment } from '../../format/deployment/deployment.ts';
 import {
   blocksStart,

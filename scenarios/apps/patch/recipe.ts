@@ -2,7 +2,8 @@
 import { assert, defined } from '../../../protocol/assert.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { defectNames } from '../../format/library.ts';

@@ -2,8 +2,8 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { definitionOf, type OperationKind } from '../../../sim/plan/operations.ts';
-import { defaultOf, type Parameter, type ParameterValues } from '../../../sim/plan/parameters.ts';
+import { definitionOf, type OperationKind } from '../../../sim/catalogues/operations.ts';
+import { defaultOf, type Parameter, type ParameterValues } from '../../../sim/catalogues/parameters.ts';
 import { parseAcl } from '../../../sim/plan/text/acls.ts';
 import { compileRequest } from '../../../sim/workload/requests.ts';
 

@@ -2,7 +2,12 @@
 import { generateDigest } from '../../../protocol/auth/digest-authentication-provider.ts';
 import { CONFIG_NODE } from '../../../protocol/database/path.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { definitionOf, OPERATION_KINDS, type OperationKind, PARTS } from '../../../sim/plan/operations.ts';
+import {
+  definitionOf,
+  OPERATION_KINDS,
+  type OperationKind,
+  PARTS,
+} from '../../../sim/catalogues/operations.ts';
 import { parseAcl } from '../../../sim/plan/text/acls.ts';
 import { formsOf, operation, TARGET } from './forms.ts';
 

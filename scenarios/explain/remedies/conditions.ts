@@ -2,7 +2,7 @@
 import { typicalMs } from '../../../sim/kernel/distributions.ts';
 import { grouped, latencyText } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { CauseId } from '../../../sim/trace/causes.ts';
+import type { CauseId } from '../../../sim/catalogues/causes.ts';
 import { withoutDelay } from './delays.ts';
 
 interface Condition {

@@ -1,5 +1,6 @@
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
-import { type FaultKind, NO_FAULT } from '../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { NO_FAULT } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Delay } from '../../../sim/trace/load.ts';
 

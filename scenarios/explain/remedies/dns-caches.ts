@@ -1,7 +1,7 @@
 /** Whether the DNS caches of the JVMs have prolonged an outage. The trace must show it, and a remedy must help. */
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { Cause } from '../../../sim/trace/causes.ts';
-import type { Remedy } from '../../../sim/trace/remedies.ts';
+import type { Cause } from '../../../sim/catalogues/causes.ts';
+import type { Remedy } from '../../../sim/catalogues/remedies.ts';
 import { isWorthIt } from './lost-time.ts';
 
 const CACHES = { oldAddress: 'cacheMs', unresolved: 'negativeCacheMs' } as const;

@@ -2,7 +2,7 @@
 import { returnsIn } from '../../../sim/metrics/returns.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Service } from '../../../sim/run/service-run.ts';
-import { type Cause, CAUSES } from '../../../sim/trace/causes.ts';
+import { type Cause, CAUSES } from '../../../sim/catalogues/causes.ts';
 import { causesOf, type Outage } from '../../../sim/trace/result.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import type { Finding } from './further-runs.ts';

@@ -1,7 +1,7 @@
 /** What the remedies for probes, ordered starts and rollouts change in a plan. */
 import type { FaultOf } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { HealthProbes } from '../../../sim/plan/supervisor-plan.ts';
+import type { HealthProbes } from '../../../sim/catalogues/health-probes.ts';
 
 type Rollout = FaultOf<'rollout'>;
 type Changes = (trouble: { readonly plan: RunPlan }) => readonly { readonly plan: RunPlan }[];

@@ -1,7 +1,7 @@
 /** Finds the probes and policies with which Kubernetes keeps an ensemble from starting, or stops it. */
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { duration } from '../../../sim/kernel/numbers.ts';
-import { PROBE_KINDS } from '../../../sim/plan/supervisor-plan.ts';
+import { PROBE_KINDS } from '../../../sim/catalogues/health-probes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { hazard } from '../zoo-cfg/hazards.ts';
 import { survivalOf } from '../zoo-cfg/survival.ts';

@@ -1,13 +1,13 @@
 /** Reads how Kubernetes starts, probes and replaces the servers of a manifest. */
 import { type EnsembleConfig, isStandalone } from '../../../protocol/config.ts';
+import type { SupervisorPlan } from '../../../sim/plan/environment-plan.ts';
 import {
   type HealthProbe,
   type HealthProbes,
   isAllowed,
   PROBE_KINDS,
   type ProbeKind,
-  type SupervisorPlan,
-} from '../../../sim/plan/supervisor-plan.ts';
+} from '../../../sim/catalogues/health-probes.ts';
 import type { Problem } from '../../io/problem.ts';
 import type { Pod } from './container.ts';
 import { idOf, listedServers } from './findings.ts';

@@ -1,6 +1,6 @@
 /** Reads a probe of a container as one of the questions that the simulation has. */
 import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
-import { type HealthProbe, PROBE_DEFAULTS } from '../../../sim/plan/supervisor-plan.ts';
+import { type HealthProbe, PROBE_DEFAULTS } from '../../../sim/catalogues/health-probes.ts';
 import type { Pod } from './container.ts';
 import type { ServerState } from './probe-answers.ts';
 import { type ProbedServer, tryCommand } from './probe-programs.ts';

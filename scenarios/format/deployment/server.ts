@@ -1,6 +1,6 @@
 /** Derives the settings with which the server in a container starts. Nothing is executed. */
 import { NEWEST } from '../../../protocol/release/versions.ts';
-import { PROBE_KINDS } from '../../../sim/plan/supervisor-plan.ts';
+import { PROBE_KINDS } from '../../../sim/catalogues/health-probes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { linesWithoutSecrets, withoutSecrets } from '../zoo-cfg/secrets.ts';

@@ -1,7 +1,6 @@
-import { definitionOf, FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
-import { ROLE_WORDS } from '../../../sim/plan/text/names.ts';
-import { timeText } from '../../../sim/plan/text/quantities.ts';
+import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { ROLE_WORDS } from '../../../sim/catalogues/targets.ts';
+import { timeText } from '../../../sim/kernel/quantities.ts';
 import { parameterKeys } from '../parameters.ts';
 import { type Guess, isMapping, itemsOf, mappingOf, msOf, renamed, take, withKey } from './guess.ts';
 import {

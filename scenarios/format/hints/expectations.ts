@@ -1,5 +1,5 @@
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { timeText } from '../../../sim/plan/text/quantities.ts';
+import { timeText } from '../../../sim/kernel/quantities.ts';
 import { type Guess, isMapping, itemsOf, mappingOf, msOf } from './guess.ts';
 import { partsOf, PROMISED, SUBJECTS } from './usual-words.ts';
 

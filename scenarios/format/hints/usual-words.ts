@@ -1,5 +1,5 @@
 import type { PromiseName } from '../../../sim/checkers/promise-names.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { FlowMap } from '../../../sim/plan/text/flow.ts';
 
 /**

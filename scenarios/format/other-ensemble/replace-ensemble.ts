@@ -10,7 +10,7 @@ import { withShortHosts } from '../names.ts';
 import { defaultSettlingMs } from '../scenario.ts';
 import { withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { withTimes } from '../distribution.ts';
 import { moved } from '../../../sim/plan/move-times.ts';
 

@@ -1,6 +1,6 @@
 /** The actions of a client's code in one turn, as a line for programs: `12 [{"do":"submit", … }]`. */
 import type { CodeAction, CodeTurn } from '../../../sim/plan/client-plan.ts';
-import type { StreamAction } from '../../../sim/plan/streams.ts';
+import type { StreamAction } from '../../../sim/trace/streams.ts';
 import { base64Of, bytesOf } from './tape-lines.ts';
 
 /** Java code takes two actions so often that they have short forms: an alarm is its time, and a call is a list. */

@@ -5,7 +5,7 @@ import {
   RATE_UNITS,
   SIZE_UNITS,
   shareText,
-} from '../../../sim/plan/text/quantities.ts';
+} from '../../../sim/kernel/quantities.ts';
 import {
   correctedQuantity,
   isWholeMicros,

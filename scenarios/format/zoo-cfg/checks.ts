@@ -1,5 +1,5 @@
 import { MOST_SERVERS } from '../../../protocol/ids.ts';
-import { PROCEDURES } from '../../../sim/trace/procedures.ts';
+import { PROCEDURES } from '../../../sim/catalogues/procedures.ts';
 import { addressOf, isWildcard } from './addresses.ts';
 import { mistakeInPath, numberError, parsePort } from './java-text.ts';
 import { type Complaints, FILE_START, type Refusal } from './problem.ts';

@@ -1,4 +1,4 @@
-import type { CauseId } from '../../../sim/trace/causes.ts';
+import type { CauseId } from '../../../sim/catalogues/causes.ts';
 import type { DecodedText } from '../../io/decode-text.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import { asJavaReads } from './java-text.ts';

@@ -1,5 +1,5 @@
 /** Checks of the JSON that `--resume` and `merge` read. On a million lines they are much quicker than a schema. */
-import { SEVERITIES } from '../../../sim/trace/harm.ts';
+import { SEVERITIES } from '../../../sim/catalogues/harm.ts';
 
 type JsonCheck = (value: unknown) => boolean;
 

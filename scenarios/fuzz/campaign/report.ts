@@ -1,6 +1,6 @@
 /** What a campaign has found. The names of the fields are those of `zabsim fuzz --json`, so they never change. */
 import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
-import type { Meaning } from '../../../sim/trace/harm.ts';
+import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../search/strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';

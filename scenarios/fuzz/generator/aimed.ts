@@ -1,6 +1,7 @@
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
-import { definitionOf, OPERATION_KINDS } from '../../../sim/plan/operations.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
+import { definitionOf, OPERATION_KINDS } from '../../../sim/catalogues/operations.ts';
 import { ALL_SERVERS, at, lasting, type TimedFault, when } from './builders.ts';
 import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';

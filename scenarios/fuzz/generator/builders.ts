@@ -1,6 +1,7 @@
 /** Short forms for the faults, triggers and endings that the generators put into timelines. */
 import type { Sid } from '../../../protocol/ids.ts';
-import type { Ending, Fault, FaultOf, Target, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Ending, Fault, FaultOf, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 
 /** A fault with the time or event that starts it and the one that ends it. */

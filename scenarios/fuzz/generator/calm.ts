@@ -1,7 +1,8 @@
 import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
 import { toleratedDelayMs } from '../../../sim/checkers/limits/health.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, once, remove } from './clients.ts';
 import type { TimedFault } from './builders.ts';

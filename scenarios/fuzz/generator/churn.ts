@@ -1,5 +1,6 @@
 import type { Activity, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, remove, TEXT } from './clients.ts';
 import { until, type TimedFault } from './builders.ts';

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { asTimeline } from '../../../sim/plan/chain.ts';
-import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
-import { timeText } from '../../../sim/plan/text/quantities.ts';
+import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { ScenarioRun } from './scenarios.ts';
 import { crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
@@ -11,7 +12,7 @@ import { beforeCalm, type ClientHabits, clientOf, type FaultPhase, timeOf } from
 import { firstSince } from './moments.ts';
 import { WithoutNeedlessFaults } from './needless-faults.ts';
 import { streamFault } from './stream-faults.ts';
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 
 /** More faults in one run hide each other more often than they add something. */

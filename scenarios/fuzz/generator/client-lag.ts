@@ -1,7 +1,8 @@
 /** Faults that break no server and no session, but make clients learn things late or never. */
 import fc from 'fast-check';
 import type { EnsembleConfig } from '../../../protocol/config.ts';
-import type { Fault, Target, Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger, When } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { ALL_SERVERS, disconnectOf, lasting, later, type TimedFault, when } from './builders.ts';
 import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';

@@ -1,6 +1,7 @@
 /** The time in which faults are drawn around the code of clients. */
 import fc from 'fast-check';
-import type { Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 
 /** What a Java client does. No fault is drawn that waits for, or aims at, something that the client does not do. */
 export interface ClientHabits {

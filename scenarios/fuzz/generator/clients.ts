@@ -1,5 +1,6 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
-import type { Activity, ClientPlan, DataPlan, OperationPlan, Repeat } from '../../../sim/plan/client-plan.ts';
+import type { DataPlan } from '../../../sim/catalogues/parameters.ts';
+import type { Activity, ClientPlan, OperationPlan, Repeat } from '../../../sim/plan/client-plan.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { ClientDraft } from './draft.ts';
 import { drawOperation } from './operations.ts';

@@ -1,6 +1,7 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import { at, crashOf, disconnectOf, lasting, later, LEADER, named, until, when } from './builders.ts';
 import type { TimedFault } from './builders.ts';
 import { create, once, TEXT } from './clients.ts';

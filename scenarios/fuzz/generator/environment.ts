@@ -6,7 +6,8 @@ import {
   QUIET_PROCESSES,
 } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { ClockPlan, DiskPlan, LossBursts, ProcessPlan } from '../../../sim/plan/environment-plan.ts';
+import type { LossBursts } from '../../../sim/catalogues/parameters.ts';
+import type { ClockPlan, DiskPlan, ProcessPlan } from '../../../sim/plan/environment-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import { type RandomSource, randomFor, type Weights } from './random-source.ts';
 import type { RunDraft } from './draft.ts';

@@ -1,4 +1,5 @@
-import type { Target, When } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource } from './random-source.ts';
 import { FAVOURED_SHARE, type FaultContext } from './faults.ts';

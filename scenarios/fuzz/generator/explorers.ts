@@ -4,7 +4,7 @@ import {
   OPERATION_KINDS,
   type OperationKind,
   WATCHER_TYPES,
-} from '../../../sim/plan/operations.ts';
+} from '../../../sim/catalogues/operations.ts';
 import { create, once, remove } from './clients.ts';
 import type { RunDraft } from './draft.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';

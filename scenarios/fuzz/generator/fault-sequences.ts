@@ -1,4 +1,5 @@
-import type { Ending, Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { ALL_SERVERS, crashOf, later, LEADER, type TimedFault, until, when } from './builders.ts';
 import type { RandomSource } from './random-source.ts';
 import type { FaultContext } from './faults.ts';

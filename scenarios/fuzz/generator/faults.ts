@@ -1,6 +1,8 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, FaultKind, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { LinkQuality } from '../../../sim/plan/environment-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import { ALL_SERVERS, crashOf } from './builders.ts';

@@ -1,6 +1,7 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, TEXT } from './clients.ts';
 import type { TimedFault } from './builders.ts';

@@ -1,6 +1,6 @@
 import { PROC_NODE, ROOT } from '../../../protocol/database/path.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { type OperationKind, WATCHER_TYPES } from '../../../sim/plan/operations.ts';
+import { type OperationKind, WATCHER_TYPES } from '../../../sim/catalogues/operations.ts';
 import { ALL_PERMS, anyone, type Values } from './values.ts';
 
 /** The same user with two passwords, another user, and the one whom `SUPER_DIGEST` exempts from all ACLs. */

@@ -3,7 +3,8 @@
  * every operation and fault meet every phase.
  */
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Fault, Target, When } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import { crashOf, cutOff, disconnectOf, dropOf, LEADER } from './builders.ts';
 import { create, remove } from './clients.ts';

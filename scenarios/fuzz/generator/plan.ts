@@ -1,7 +1,7 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
-import type { Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { defaultSettlingMs } from '../../format/scenario.ts';

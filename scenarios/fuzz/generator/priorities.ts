@@ -1,6 +1,7 @@
 import type { ServerSpec } from '../../../protocol/config.ts';
 import { exp, log } from '../../../sim/kernel/exact-math.ts';
-import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';

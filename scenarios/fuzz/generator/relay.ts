@@ -1,5 +1,6 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import type { Fault, FaultOf, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, FaultOf, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource } from './random-source.ts';
 import { create } from './clients.ts';

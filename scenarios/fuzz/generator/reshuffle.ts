@@ -1,5 +1,6 @@
 import type { Sid } from '../../../protocol/ids.ts';
-import type { Fault, Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import {
   ALL_SERVERS,
   at,

@@ -1,7 +1,8 @@
 /** The faults of `--one-at-a-time`. */
 import fc from 'fast-check';
 import { asTimeline } from '../../../sim/plan/chain.ts';
-import type { Target, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import type { TimedFault } from './builders.ts';

@@ -1,6 +1,7 @@
 /** Faults between Java processes that talk to each other. */
 import fc from 'fast-check';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import { ALL_SERVERS, crashOf } from './builders.ts';
 import type { ClientHabits } from './client-phase.ts';
 

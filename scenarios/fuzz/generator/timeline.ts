@@ -6,7 +6,7 @@ import type { TimedFault } from './builders.ts';
 import { drawFault, type FaultContext } from './faults.ts';
 import { timeOf, triggerOf } from './triggers.ts';
 import { exp, log } from '../../../sim/kernel/exact-math.ts';
-import { definitionOf } from '../../../sim/plan/fault-kinds.ts';
+import { definitionOf } from '../../../sim/catalogues/fault-kinds.ts';
 import { PROGRESS, drawEvent } from './events.ts';
 
 /** The faults that the actions of a draft stand for. */

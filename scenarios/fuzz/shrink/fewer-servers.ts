@@ -1,6 +1,7 @@
 import type { Sid } from '../../../protocol/ids.ts';
 import { Random } from '../../../sim/kernel/random.ts';
-import type { Fault, Target, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { RandomSource } from '../generator/random-source.ts';
 import { mapTargets, withServers, withSubstitutes, withTimeline } from '../../../sim/plan/edit-plan.ts';

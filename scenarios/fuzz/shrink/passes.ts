@@ -1,6 +1,7 @@
 import type { LearnerType } from '../../../protocol/packets.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import type { Target, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { constants, inspections, settings, majority, environment } from './defaults.ts';
 import {

@@ -1,6 +1,6 @@
 /** What is known of each defect of ZooKeeper, besides its releases (protocol/release) and its scenario. */
 import { NEWEST, type VersionRange } from '../../../protocol/release/versions.ts';
-import type { Meaning } from '../../../sim/trace/harm.ts';
+import type { Meaning } from '../../../sim/catalogues/harm.ts';
 
 /**
  * `delay`: something takes longer. `standstill`: servers may never find each other. `refusal`: a server does not start.

@@ -1,6 +1,6 @@
 /** What the scenarios of defects have done on released jars. `npm run tool -- real-defects` writes measured.json. */
 import { assert } from '../../../protocol/assert.ts';
-import type { Meaning } from '../../../sim/trace/harm.ts';
+import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import { DISK, joinPath, libraryFolder } from '../../io/files.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { behavioursWith, settingFor, versionsWith } from '../../../protocol/release/release.ts';
 import { isInRange, VERSIONS } from '../../../protocol/release/versions.ts';
 import { CURATOR_DEFECTS } from '../../../sim/java-clients/curator/defects.ts';
-import type { Meaning } from '../../../sim/trace/harm.ts';
+import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import { curatorFolder } from '../../format/library.ts';
 import { DEFECT_MESSAGES } from '../defect-messages.ts';
 import type { KnownDefect } from '../known-defect.ts';

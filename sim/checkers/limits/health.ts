@@ -2,7 +2,7 @@ import { counterOf, MAX_COUNTER } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import { allFaults, type HealthyPlan, type RunPlan } from '../../plan/plan.ts';
-import { changesZooCfg } from '../../plan/zoo-cfg-change.ts';
+import { changesZooCfg } from '../../catalogues/zoo-cfg-change.ts';
 import { serverParty, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import type { CheckerContext } from '../state/context.ts';

@@ -2,7 +2,7 @@ import type { Sid } from '../../../protocol/ids.ts';
 import type { Micros } from '../../kernel/time.ts';
 import { allFaults } from '../../plan/plan.ts';
 import { isWritten } from '../../plan/probe-plan.ts';
-import { isMeantFor } from '../../plan/zoo-cfg-change.ts';
+import { isMeantFor } from '../../catalogues/zoo-cfg-change.ts';
 import { type Party, partySid, serverParty } from '../../trace/party.ts';
 import { PromiseChecker, type TraceScope, type EventHandlers } from '../checker.ts';
 import type { Absence, FinalServer, FinalState } from '../state/final-state.ts';

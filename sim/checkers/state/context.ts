@@ -6,9 +6,17 @@ import type { Micros } from '../../kernel/time.ts';
 import type { ClientPlan } from '../../plan/client-plan.ts';
 import type { RunPlan } from '../../plan/plan.ts';
 import { probeParty, withProbe } from '../../plan/probe-plan.ts';
-import { clientIndex, clientParty, isClient, serverParty, type Party, processOf } from '../../trace/party.ts';
+import {
+  clientIndex,
+  clientParty,
+  isClient,
+  serverParty,
+  type Party,
+  processOf,
+  type PartyNames,
+} from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
-import { partyNames, type PartyNames } from '../../trace/party-names.ts';
+import { partyNames } from '../../plan/party-names.ts';
 import type { CodeView } from '../../plan/client-code.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { ClientRecord, type Operation } from './client-record.ts';

@@ -2,7 +2,7 @@ import { isSessionOver } from '../../../protocol/client-events.ts';
 import { clientAddress } from '../../../protocol/config.ts';
 import type { SessionId } from '../../../protocol/ids.ts';
 import type { Micros } from '../../kernel/time.ts';
-import { definitionOf } from '../../plan/fault-kinds.ts';
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import { clientIndex, isServer, type Party, serverParty } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import type { CheckerContext } from '../state/context.ts';

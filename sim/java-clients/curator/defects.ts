@@ -1,4 +1,4 @@
-import type { Harm } from '../../trace/harm.ts';
+import type { Harm } from '../../catalogues/harm.ts';
 import type { LibraryDefect } from '../../trace/java-evidence.ts';
 
 interface CuratorDefect extends Omit<LibraryDefect, 'id'> {

@@ -7,7 +7,7 @@ import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
 import type { ClientPlan } from '../../plan/client-plan.ts';
 import { longestReplyOf } from '../../plan/plan-release.ts';
 import type { RunPlan } from '../../plan/plan.ts';
-import type { Cause, CauseId } from '../../trace/causes.ts';
+import type { Cause, CauseId } from '../../catalogues/causes.ts';
 import { requestText } from '../../trace/packet-kinds.ts';
 import { clientIndex, clientParty, isClient, type Party, serverParty } from '../../trace/party.ts';
 import type { Obstacle, Refusal } from '../../trace/result.ts';

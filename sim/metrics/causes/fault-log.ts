@@ -1,9 +1,8 @@
 import type { Injection } from '../../faults/fault-runner.ts';
 import { type Micros, toMs } from '../../kernel/time.ts';
-import { definitionOf } from '../../plan/fault-kinds.ts';
-import type { Cause } from '../../trace/causes.ts';
-import type { PartyNames } from '../../trace/party-names.ts';
-import { isServer, type Party } from '../../trace/party.ts';
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
+import type { Cause } from '../../catalogues/causes.ts';
+import { isServer, type Party, type PartyNames } from '../../trace/party.ts';
 
 interface LoggedFault {
   readonly injection: Injection;

@@ -1,7 +1,7 @@
-import type { LossBursts } from '../environment-plan.ts';
+import type { LossBursts } from '../../catalogues/parameters.ts';
 import type { Distribution } from '../../kernel/distributions.ts';
 import type { Flow } from './flow.ts';
-import { shareText, timeText } from './quantities.ts';
+import { shareText, timeText } from '../../kernel/quantities.ts';
 
 export function distributionWords(distribution: Distribution): Flow {
   switch (distribution.kind) {

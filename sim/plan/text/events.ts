@@ -3,7 +3,7 @@ import type { When } from '../fault-plan.ts';
 import type { TraceEventType } from '../../trace/trace-events.ts';
 import type { FlowMap } from './flow.ts';
 import { type NameOf, targetWord } from './names.ts';
-import { timeText } from './quantities.ts';
+import { timeText } from '../../kernel/quantities.ts';
 
 export const whenWords = (
   { event, fields, on, count, afterMs, beforeMs }: When,

@@ -1,10 +1,10 @@
 import type { OpName } from '../../../protocol/client-packets.ts';
-import { definitionOf, OPERATION_KINDS, REQUESTS_OF } from '../operations.ts';
+import { definitionOf, OPERATION_KINDS, REQUESTS_OF } from '../../catalogues/operations.ts';
 import { FOR_EVER } from '../plan-defaults.ts';
 import { fieldWords } from './events.ts';
 import { flowText } from './flow.ts';
 import type { NameOf } from './names.ts';
-import { shareText, timeText } from './quantities.ts';
+import { shareText, timeText } from '../../kernel/quantities.ts';
 import type { Expectation } from '../plan.ts';
 
 /** An expectation before it has its text and source. */

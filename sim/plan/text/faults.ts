@@ -1,10 +1,10 @@
-import { definitionOf } from '../fault-kinds.ts';
+import { definitionOf } from '../../catalogues/fault-kinds.ts';
 import type { Ending, Fault } from '../fault-plan.ts';
 import { whenWords } from './events.ts';
 import { type Flow, type FlowMap, flowPairs } from './flow.ts';
 import { type NameOf, targetWords } from './names.ts';
 import { parameterWords } from './parameters.ts';
-import { timeText } from './quantities.ts';
+import { timeText } from '../../kernel/quantities.ts';
 
 /**
  * A fault as scenario files write it, without its trigger: `partition: [[zk1, zk2], rest], for: 4s`. Defaults are

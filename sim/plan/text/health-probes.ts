@@ -1,6 +1,6 @@
-import { type HealthProbe, type HealthProbes, PROBE_DEFAULTS } from '../supervisor-plan.ts';
+import { type HealthProbe, type HealthProbes, PROBE_DEFAULTS } from '../../catalogues/health-probes.ts';
 import type { FlowMap } from './flow.ts';
-import { timeText } from './quantities.ts';
+import { timeText } from '../../kernel/quantities.ts';
 
 /** A probe as scenario files write it. Defaults are left out. */
 export function probeWords(probe: HealthProbe): FlowMap {

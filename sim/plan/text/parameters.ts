@@ -1,11 +1,15 @@
-import type { DataPlan } from '../client-plan.ts';
-import { defaultOf, type Parameter, type ParameterValues } from '../parameters.ts';
+import {
+  defaultOf,
+  type Parameter,
+  type ParameterValues,
+  type DataPlan,
+} from '../../catalogues/parameters.ts';
 import { aclText } from './acls.ts';
 import { burstWords, distributionWords } from './distributions.ts';
 import type { Flow, FlowMap } from './flow.ts';
 import { probesWords } from './health-probes.ts';
 import { type NameOf, targetWord } from './names.ts';
-import { driftText, fileKey, rateText, shareText, sizeText, timeText } from './quantities.ts';
+import { driftText, fileKey, rateText, shareText, sizeText, timeText } from '../../kernel/quantities.ts';
 import { settingWords } from './settings.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

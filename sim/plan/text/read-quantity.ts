@@ -1,6 +1,6 @@
 /** Reads quantities with their unit. Scenario files and user code share these rules. */
 import { nearestWord } from '../../kernel/nearest-word.ts';
-import { parseAmount, TIME_UNITS, type Units } from './quantities.ts';
+import { parseAmount, TIME_UNITS, type Units } from '../../kernel/quantities.ts';
 
 /** A kind of quantity, such as a time or a size. */
 export interface Quantity {

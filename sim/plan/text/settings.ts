@@ -5,7 +5,7 @@ import {
   type SettingName,
 } from '../../../protocol/settings.ts';
 import type { Flow, FlowMap } from './flow.ts';
-import { fileKey, sizeText, timeText } from './quantities.ts';
+import { fileKey, sizeText, timeText } from '../../kernel/quantities.ts';
 
 /** The value of a setting as a scenario file has it. */
 export function settingText(name: SettingName, config: ServerSettings): Flow {

@@ -2,7 +2,7 @@ import { type ConnectionId, connectionId } from '../../../protocol/ids.ts';
 import type { Endpoint, StreamEndpoint, Upcall } from '../../network/machine.ts';
 import { MAX_SEGMENT } from '../../network/segments.ts';
 import type { Socket } from '../../network/socket.ts';
-import type { StreamAction, StreamEnding, StreamNews, StreamPacket } from '../../plan/streams.ts';
+import type { StreamAction, StreamEnding, StreamNews, StreamPacket } from '../../trace/streams.ts';
 import type { Party } from '../../trace/party.ts';
 import type { StreamEvent } from '../../trace/trace-events.ts';
 import { CONNECT_TIMEOUT_MS } from './code-sockets.ts';

@@ -1,5 +1,5 @@
 import type { Network } from '../../network/network.ts';
-import { type HealthProbe, isAllowed } from '../../plan/supervisor-plan.ts';
+import { type HealthProbe, isAllowed } from '../../catalogues/health-probes.ts';
 import type { ProbeFailure } from '../../trace/supervision.ts';
 import type { Server } from '../server.ts';
 

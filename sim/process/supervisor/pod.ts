@@ -1,6 +1,6 @@
 import type { Random } from '../../kernel/random.ts';
 import { fromMs, type Micros, toMs } from '../../kernel/time.ts';
-import { type HealthProbes, PROBE_KINDS, type ProbeKind } from '../../plan/supervisor-plan.ts';
+import { type HealthProbes, PROBE_KINDS, type ProbeKind } from '../../catalogues/health-probes.ts';
 import type { ProbeFailure, WaitReason } from '../../trace/supervision.ts';
 import type { SupervisorEvent } from '../../trace/trace-events.ts';
 import type { Server } from '../server.ts';

@@ -1,6 +1,6 @@
 import type { Scheduled } from '../../kernel/event-queue.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
-import type { HealthProbe, ProbeKind } from '../../plan/supervisor-plan.ts';
+import type { HealthProbe, ProbeKind } from '../../catalogues/health-probes.ts';
 import type { ProbeFailure } from '../../trace/supervision.ts';
 import type { Server } from '../server.ts';
 import type { ProcessContext } from '../simulated-process.ts';

@@ -6,7 +6,7 @@ import type { SessionId } from '../../../protocol/ids.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { duration } from '../../kernel/numbers.ts';
 import { FOR_EVER } from '../../plan/plan-defaults.ts';
-import { PROBE_KINDS, type ProbeKind } from '../../plan/supervisor-plan.ts';
+import { PROBE_KINDS, type ProbeKind } from '../../catalogues/health-probes.ts';
 import type { Window, WindowAndCount } from '../../plan/text/expectations.ts';
 import { matchesFields } from '../../trace/event-fields.ts';
 import { definitionOf } from '../../trace/event-kinds.ts';

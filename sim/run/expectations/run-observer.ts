@@ -5,7 +5,7 @@ import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../kernel/time.ts';
 import { kindOf } from '../../metrics/load/reply-times.ts';
 import { allProbes, type RunPlan } from '../../plan/plan.ts';
-import type { HealthProbes } from '../../plan/supervisor-plan.ts';
+import type { HealthProbes } from '../../catalogues/health-probes.ts';
 import type { Server } from '../../process/server.ts';
 import { clientParty, type Party } from '../../trace/party.ts';
 import type { Outage, RunResult } from '../../trace/result.ts';

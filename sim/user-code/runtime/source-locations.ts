@@ -7,8 +7,7 @@ import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { OperationLocations } from '../../plan/plan.ts';
-import type { PartyNames } from '../../trace/party-names.ts';
-import type { Party } from '../../trace/party.ts';
+import type { Party, PartyNames } from '../../trace/party.ts';
 import type { TraceEvent, TraceSink } from '../../trace/trace-events.ts';
 
 /** The root of the package, whether this module runs from the sources or from `dist`. */

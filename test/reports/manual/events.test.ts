@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { assert, defined } from '../../../protocol/assert.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
-import { FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
+import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { fieldsOfEvent } from '../../../sim/trace/event-fields.ts';
 import { definitionOf, EVENT_TYPES } from '../../../sim/trace/event-kinds.ts';

@@ -5,7 +5,7 @@ import { junitXml } from '../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
-import type { Harm } from '../../../sim/trace/harm.ts';
+import type { Harm } from '../../../sim/catalogues/harm.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 
 const text = (report: Partial<CampaignReport>, verbose = false): string =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Coverage, SITUATION_NAMES } from '../../../scenarios/fuzz/coverage.ts';
-import { FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
+import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import { ENVIRONMENT } from '../../../sim/trace/party.ts';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createVerifier } from '../../../protocol/quorum.ts';
 import { CLIENT_NAMES } from '../../../scenarios/fuzz/generator/clients.ts';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
-import { FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
+import { FAULT_KINDS } from '../../../sim/catalogues/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { resultText } from '../../../reports/text/result-text.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { definitionOf, FAULT_KINDS } from '../../../sim/plan/fault-kinds.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
-import { fileKey } from '../../../sim/plan/text/quantities.ts';
+import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
+import { fileKey } from '../../../sim/kernel/quantities.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { IdleReason } from '../../../sim/trace/idle-fault.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';

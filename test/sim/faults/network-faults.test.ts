@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isServer, type Party } from '../../../sim/trace/party.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { LinkQuality } from '../../../sim/plan/environment-plan.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import { Ensemble } from '../../support/sim/ensemble.ts';

@@ -4,7 +4,7 @@ import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { tapeEntryText } from '../../../scenarios/format/tape/tape-lines.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { partyNames } from '../../../sim/trace/party-names.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { resolveTargets } from '../../../sim/faults/targets.ts';
 import { clientParty } from '../../../sim/trace/party.ts';
-import type { Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
 import { Ensemble } from '../../support/sim/ensemble.ts';
 import {
   clientTarget,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Notification } from '../../../protocol/packets.ts';
 import type { Party } from '../../../sim/trace/party.ts';
-import type { Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
 import { PERFECT_NETWORK } from '../../../sim/plan/plan-defaults.ts';
 import { Ensemble } from '../../support/sim/ensemble.ts';
 import { disconnect, serverTarget } from '../../support/sim/faults.ts';

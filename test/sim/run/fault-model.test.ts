@@ -5,7 +5,7 @@ import type { Checker, Contradiction } from '../../../sim/checkers/checker.ts';
 import { rule } from '../../../sim/checkers/rule.ts';
 import { FaultModel } from '../../../sim/run/fault-model.ts';
 import { ENVIRONMENT } from '../../../sim/trace/party.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
 import type { EnvironmentEvent } from '../../../sim/trace/trace-events.ts';
 import { at, crash, LEADER, serverTarget } from '../../support/sim/faults.ts';

@@ -12,7 +12,8 @@ import {
 } from '../../../reports/api/index.ts';
 import { originOf } from '../../../reports/api/simulate.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
-import type { Fault, Target } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import { connected } from '../../reports/api/recipes/steady.ts';
 import { errorOf } from './plans.ts';
 

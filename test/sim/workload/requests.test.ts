@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestBody } from '../../../protocol/client-packets.ts';
 import { OPEN_ACL_UNSAFE } from '../../../protocol/database/txn.ts';
-import type { DataPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
+import type { DataPlan } from '../../../sim/catalogues/parameters.ts';
+import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { compileRequest } from '../../../sim/workload/requests.ts';
 
 const NONE: DataPlan = { kind: 'none' };

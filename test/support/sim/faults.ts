@@ -1,5 +1,6 @@
 import { sid } from '../../../protocol/ids.ts';
-import type { Fault, FaultOf, Target, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Fault, FaultOf, TimelineEntry, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 

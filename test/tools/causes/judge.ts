@@ -13,9 +13,9 @@ import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { ServiceRun, type WhatIf } from '../../../sim/run/service-run.ts';
 import { Simulation } from '../../../sim/run/simulation.ts';
-import type { Cause } from '../../../sim/trace/causes.ts';
-import { partyNames } from '../../../sim/trace/party-names.ts';
-import type { Remedy } from '../../../sim/trace/remedies.ts';
+import type { Cause } from '../../../sim/catalogues/causes.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
+import type { Remedy } from '../../../sim/catalogues/remedies.ts';
 import { causesOf, type Outage, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 

@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util';
 import { drawSwarm } from '../../../scenarios/fuzz/swarm.ts';
 import { withTestedStatements } from '../../../scenarios/explain/remedies/test-statements.ts';
-import { CAUSES } from '../../../sim/trace/causes.ts';
+import { CAUSES } from '../../../sim/catalogues/causes.ts';
 import type { Outage } from '../../../sim/trace/result.ts';
 import { print } from '../print.ts';
 import { judge, observe } from './judge.ts';

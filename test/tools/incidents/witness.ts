@@ -2,8 +2,8 @@
 import { defined } from '../../../protocol/assert.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { partyNames, type PartyNames } from '../../../sim/trace/party-names.ts';
-import type { Party } from '../../../sim/trace/party.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
+import type { Party, PartyNames } from '../../../sim/trace/party.ts';
 import { causesOf, type FaultResult, type Outage, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { Truth } from '../../scenarios/apps/logs/diagnose/truth.ts';

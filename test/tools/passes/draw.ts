@@ -1,7 +1,7 @@
 /** Draws short scenario files with steady writers and faults of every kind. */
 import { loadText } from '../../../scenarios/format/loader.ts';
 import type { RandomSource } from '../../../scenarios/fuzz/generator/random-source.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
 export type Mapping = Readonly<Record<string, unknown>>;

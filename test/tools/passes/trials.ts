@@ -4,7 +4,7 @@ import { simulate } from '../../../reports/api/simulate.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { defined } from '../../../protocol/assert.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
-import type { FaultKind } from '../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import type { ExpectationResult, RunResult } from '../../../sim/trace/result.ts';
 import { CLAIMS, type Truth } from './claims.ts';
 import { drawScenario, drawScenarioForCode, FAULT_KINDS, load, type Mapping, ms } from './draw.ts';

@@ -1,5 +1,5 @@
 /** Tells the warnings that a change brings from those that both files have. */
-import { CAUSES } from '../../../../sim/trace/causes.ts';
+import { CAUSES } from '../../../../sim/catalogues/causes.ts';
 import { isRoutine } from '../../../format/deployment/zoo-cfgs.ts';
 import type { Problem } from '../../../io/problem.ts';
 import type { Change } from './change.ts';

@@ -8,8 +8,8 @@ import type { Fault, FaultOf, TimelineEntry, Trigger, When } from '../../../../s
 import { newClient } from '../../../../sim/plan/new-client.ts';
 import { FOR_EVER } from '../../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import type { HealthProbes } from '../../../../sim/plan/supervisor-plan.ts';
-import { changeTo, withServersOf } from '../../../../sim/plan/zoo-cfg-change.ts';
+import type { HealthProbes } from '../../../../sim/catalogues/health-probes.ts';
+import { changeTo, withServersOf } from '../../../../sim/catalogues/zoo-cfg-change.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
 import { CALM_MS, clientsOf, crash, entry, NEW_POD_MS, podPlan, targetsOf, WRITE } from '../plans.ts';
 import { WILDCARD_DEFECT } from '../../../format/zoo-cfg/hazards.ts';

@@ -3,7 +3,7 @@ import { configText, type EnsembleConfig, type ServerSpec } from '../../../../pr
 import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
-import { changesMembers, changeTo, withMembers } from '../../../../sim/plan/zoo-cfg-change.ts';
+import { changesMembers, changeTo, withMembers } from '../../../../sim/catalogues/zoo-cfg-change.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import { BY_HAND, findingMs, type Pace, paceOf } from '../plans.ts';
 import { type Change, deployedAs, onlyIn, sidsOf } from './change.ts';

@@ -2,7 +2,7 @@
 import { fixedIn, versionIn, versionsWith } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
-import { PROBE_KINDS } from '../../../../sim/plan/supervisor-plan.ts';
+import { PROBE_KINDS } from '../../../../sim/catalogues/health-probes.ts';
 import type { Pod } from '../../../format/deployment/container.ts';
 import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
 import { adminPort } from '../../../format/zoo-cfg/own-ports.ts';

@@ -1,7 +1,7 @@
 /** Puts findings into words, and gives names and lengths to the clauses of causes. No code reads these words back. */
 import type { Sid } from '../../../../protocol/ids.ts';
 import { counted, cutList, duration, grouped } from '../../../../sim/kernel/numbers.ts';
-import { causeClause, type Occurrence } from '../../../../sim/trace/cause-clause.ts';
+import { causeClause, type Occurrence } from '../../../../sim/catalogues/cause-clause.ts';
 import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';
 import type { Cause, Leaderless, LogFinding } from '../incident.ts';
 import { distinct, type FactOf, groupBy, named } from './fact-index.ts';

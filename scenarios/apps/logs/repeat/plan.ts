@@ -17,7 +17,7 @@ import { settingText } from '../../../../sim/plan/text/settings.ts';
 import { loadText } from '../../../format/loader.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { duration } from '../../../../sim/kernel/numbers.ts';
-import { fileKey, timeText } from '../../../../sim/plan/text/quantities.ts';
+import { fileKey, timeText } from '../../../../sim/kernel/quantities.ts';
 import { byTimeout, type Workload } from '../data/workload.ts';
 import { type Fact, USUAL_SIZE } from '../facts.ts';
 import type { Incident } from '../incident.ts';

@@ -4,7 +4,7 @@ import { compareVersions } from '../../../../protocol/release/versions.ts';
 import { definitionOf, SETTING_NAMES } from '../../../../protocol/settings.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import { fileKey } from '../../../../sim/plan/text/quantities.ts';
+import { fileKey } from '../../../../sim/kernel/quantities.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';
 import { writeScenario } from '../../../format/scenario.ts';
 import { findResponsibleDefects } from '../../../history/runs/defect-finder.ts';

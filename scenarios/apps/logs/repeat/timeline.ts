@@ -1,6 +1,6 @@
 /** Turns the faults of an episode into the timeline of a scenario, in which they target servers with the same roles. */
 import type { Sid } from '../../../../protocol/ids.ts';
-import { timeText } from '../../../../sim/plan/text/quantities.ts';
+import { timeText } from '../../../../sim/kernel/quantities.ts';
 import type { Fact } from '../facts.ts';
 import type { Incident, Leadership, LoggedFault } from '../incident.ts';
 import type { Episode } from './episode.ts';

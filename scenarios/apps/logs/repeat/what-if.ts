@@ -12,7 +12,7 @@ import { settingSchema } from '../../../format/settings.ts';
 import { DEFAULT_CONFIG } from '../../../../protocol/config.ts';
 import { expectedRelease } from '../../../format/release.ts';
 import { nearestWord } from '../../../../sim/kernel/nearest-word.ts';
-import { fileKey } from '../../../../sim/plan/text/quantities.ts';
+import { fileKey } from '../../../../sim/kernel/quantities.ts';
 import { UsageError } from '../../../io/errors.ts';
 
 export interface WhatIf {

@@ -1,6 +1,6 @@
 /** What single entries of a log show, without any timeline. */
 import type { Sid } from '../../../../protocol/ids.ts';
-import type { CauseId } from '../../../../sim/trace/causes.ts';
+import type { CauseId } from '../../../../sim/catalogues/causes.ts';
 
 /**
  * From the worst to the mildest.

@@ -4,7 +4,7 @@ import { requestOf } from '../../../../scenarios/apps/tour/forms.ts';
 import { type PlacedStop, ROLES, routeOf, stopsFor } from '../../../../scenarios/apps/tour/route.ts';
 import { makeTour } from '../../../../scenarios/apps/tour/tour.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
-import { REQUESTS_OF } from '../../../../sim/plan/operations.ts';
+import { REQUESTS_OF } from '../../../../sim/catalogues/operations.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { planOfText } from '../../../support/reports/small-scenarios.ts';

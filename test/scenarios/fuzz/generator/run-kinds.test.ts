@@ -6,7 +6,7 @@ import { drawDraft } from '../../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE, RUN_KINDS, type Profile } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
-import { OPERATION_KINDS } from '../../../../sim/plan/operations.ts';
+import { OPERATION_KINDS } from '../../../../sim/catalogues/operations.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';

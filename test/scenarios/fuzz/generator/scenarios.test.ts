@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createVerifier } from '../../../../protocol/quorum.ts';
-import { FAULT_KINDS } from '../../../../sim/plan/fault-kinds.ts';
+import { FAULT_KINDS, type FaultKind } from '../../../../sim/catalogues/fault-kinds.ts';
 import { PROFILE, PROFILES } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { scenarios } from '../../../../scenarios/fuzz/generator/scenarios.ts';
-import type { Fault, FaultKind, Target } from '../../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';

@@ -6,7 +6,7 @@ import { sessionId, type SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import type { CodeView } from '../../../../sim/plan/client-code.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import type { FaultKind } from '../../../../sim/plan/fault-plan.ts';
+import type { FaultKind } from '../../../../sim/catalogues/fault-kinds.ts';
 import { clientIndex, clientParty, ENVIRONMENT, type Party } from '../../../../sim/trace/party.ts';
 import { ALICE, BOB, TraceBuilder } from '../../../support/sim/trace-builder.ts';
 

@@ -20,7 +20,8 @@ import { originOf } from '../../../../reports/api/simulate.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { asTimeline } from '../../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../../sim/plan/client-plan.ts';
-import type { Fault, Target } from '../../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../../sim/catalogues/targets.ts';
+import type { Fault } from '../../../../sim/plan/fault-plan.ts';
 import { service } from '../service.ts';
 
 const PLAN = planAt(new URL('../../../reports/api/recipes/ensemble.yaml', import.meta.url).pathname);

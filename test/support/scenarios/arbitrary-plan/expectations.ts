@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { ExpectationPlan } from '../../../../sim/plan/text/expectations.ts';
 import { PROMISES } from '../../../../sim/checkers/promise-names.ts';
-import { REQUESTS_OF } from '../../../../sim/plan/operations.ts';
+import { REQUESTS_OF } from '../../../../sim/catalogues/operations.ts';
 import { FOR_EVER } from '../../../../sim/plan/plan-defaults.ts';
 import { timeAbove } from './amounts.ts';
 import type { Roster } from './timeline.ts';

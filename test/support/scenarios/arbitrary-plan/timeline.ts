@@ -1,20 +1,13 @@
 import fc from 'fast-check';
 import type { Caption } from '../../../../sim/plan/plan.ts';
 import type { ServerSpec } from '../../../../protocol/config.ts';
-import type { FaultDefinition } from '../../../../sim/plan/fault-definition.ts';
-import { definitionOf, FAULT_KINDS } from '../../../../sim/plan/fault-kinds.ts';
+import type { FaultDefinition } from '../../../../sim/catalogues/fault-definition.ts';
+import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../../sim/catalogues/fault-kinds.ts';
 import { faultText } from '../../../../sim/plan/text/faults.ts';
 import { serverParty } from '../../../../sim/trace/party.ts';
 import type { NameOf } from '../../../../sim/plan/text/names.ts';
-import type {
-  Ending,
-  Fault,
-  FaultKind,
-  Target,
-  TimelineEntry,
-  Trigger,
-  When,
-} from '../../../../sim/plan/fault-plan.ts';
+import type { Target } from '../../../../sim/catalogues/targets.ts';
+import type { Ending, Fault, TimelineEntry, Trigger, When } from '../../../../sim/plan/fault-plan.ts';
 import { interval, time, timeAbove, timeBetween } from './amounts.ts';
 import { arbitraryFields } from './parameters.ts';
 import { times } from './workload.ts';

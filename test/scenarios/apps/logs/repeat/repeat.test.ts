@@ -15,7 +15,7 @@ import { settingText } from '../../../../../sim/plan/text/settings.ts';
 import { writeScenario } from '../../../../../scenarios/format/scenario.ts';
 import { loadText } from '../../../../../scenarios/format/loader.ts';
 import type { RunPlan } from '../../../../../sim/plan/plan.ts';
-import { fileKey } from '../../../../../sim/plan/text/quantities.ts';
+import { fileKey } from '../../../../../sim/kernel/quantities.ts';
 import { runSimulation } from '../../../../../sim/run/simulation.ts';
 import { repetitionLines } from '../../../../../reports/text/logs/repetition-text.ts';
 import { fault, incidentWith, outage } from '../made-up-incident.ts';

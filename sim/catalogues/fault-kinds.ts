@@ -405,15 +405,16 @@ const CATALOGUE = {
 } as const satisfies Record<string, Definition>;
 
 export type FaultCatalogue = typeof CATALOGUE;
+export type FaultKind = keyof FaultCatalogue;
 export type ProcessFaultKind = keyof typeof PROCESS_FAULTS;
 export type NetworkFaultKind = keyof typeof NETWORK_FAULTS;
 export type DiskFaultKind = keyof typeof DISK_FAULTS;
 export type DataFaultKind = keyof typeof DATA_FAULTS;
 export type ClientFaultKind = keyof typeof CLIENT_FAULTS;
 
-export const FAULT_KINDS = Object.keys(CATALOGUE) as readonly (keyof FaultCatalogue)[];
+export const FAULT_KINDS = Object.keys(CATALOGUE) as readonly FaultKind[];
 
-export const definitionOf = (kind: keyof FaultCatalogue): FaultDefinition => ({
+export const definitionOf = (kind: FaultKind): FaultDefinition => ({
   lasts: 'never',
   harm: 'none',
   ...CATALOGUE[kind],

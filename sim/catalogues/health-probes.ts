@@ -31,20 +31,6 @@ export interface HealthProbes {
   readonly unread?: readonly string[] | undefined;
 }
 
-/** What starts the processes of servers, as systemd and Kubernetes do. */
-export interface SupervisorPlan extends HealthProbes {
-  /** How long after a process has ended it is started again. Undefined: after the kubelet's back-off. */
-  readonly restartAfterMs?: number | undefined;
-  /** It starts a server again only if a probe has killed it. */
-  readonly onlyKilled?: boolean | undefined;
-  /** podManagementPolicy. Undefined is `parallel`. */
-  readonly start?: 'ordered' | 'parallel' | undefined;
-  /** minReadySeconds, for an ordered start. */
-  readonly minReadyMs?: number | undefined;
-  /** 4lw.commands.whitelist. Undefined allows all words, as `*` does. */
-  readonly whitelist?: readonly string[] | undefined;
-}
-
 /** FourLetterCommands.isEnabled. `srvr` is always allowed, because zkServer.sh needs it. */
 export function isAllowed(
   { ask, word = ask === 'ruok' ? 'ruok' : 'srvr' }: HealthProbe,

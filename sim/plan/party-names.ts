@@ -8,10 +8,8 @@ import {
   outsiderName,
   ENVIRONMENT,
   type Party,
-} from './party.ts';
-
-/** Returns the name of a party in the scenario: the host of a server, or the name of a client. */
-export type PartyNames = (party: Party) => string;
+  type PartyNames,
+} from '../trace/party.ts';
 
 /** The names under which real programs have made assertions, in the order of their first use. */
 export const reporterNames = ({ tape = [] }: RunPlan): readonly string[] => [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { driftText, rateText, shareText, sizeText, timeText } from '../../../../sim/plan/text/quantities.ts';
+import { driftText, rateText, shareText, sizeText, timeText } from '../../../sim/kernel/quantities.ts';
 
 describe('the text of a quantity', () => {
   it.each([

@@ -1,4 +1,4 @@
-import type { CauseId } from '../trace/causes.ts';
+import type { CauseId } from './causes.ts';
 import type { Parameter } from './parameters.ts';
 
 type ProcessTarget = 'servers' | 'runningServers' | 'clients' | 'processes' | 'runningProcesses';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { OPERATIONS, type OpName } from '../../../protocol/client-packets.ts';
-import { definitionOf, OPERATION_KINDS } from '../../../sim/plan/operations.ts';
+import { definitionOf, OPERATION_KINDS } from '../../../sim/catalogues/operations.ts';
 
 /** Client libraries and servers send these on their own. */
 const NOT_ASKED_FOR = ['ping', 'setWatches', 'setWatches2', 'createSession', 'deleteContainer'];

@@ -1,10 +1,8 @@
 import type { Acl } from '../../protocol/database/txn.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import type { ServerSettings } from '../../protocol/settings.ts';
-import type { DataPlan } from './client-plan.ts';
-import type { Target } from './fault-plan.ts';
-import type { LossBursts } from './environment-plan.ts';
-import type { HealthProbes } from './supervisor-plan.ts';
+import type { Target } from './targets.ts';
+import type { HealthProbes } from './health-probes.ts';
 import type { Distribution } from '../kernel/distributions.ts';
 
 /**
@@ -55,6 +53,21 @@ export interface ParameterValues {
   configVersion: string;
   acl: readonly Acl[];
   text: string;
+}
+
+export type DataPlan =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'size'; readonly bytes: number };
+
+/**
+ * In each period of `everyMs` there is one burst of `forMs`, at a drawn moment. During it, `loss` is the probability
+ * of loss.
+ */
+export interface LossBursts {
+  readonly everyMs: number;
+  readonly forMs: number;
+  readonly loss: number;
 }
 
 /** What a zoo.cfg says of a member besides its host and its role. */

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { causeClause } from '../../../sim/trace/cause-clause.ts';
-import { CAUSES } from '../../../sim/trace/causes.ts';
-import { HARMS } from '../../../sim/trace/harm.ts';
-import { REMEDIES, remedyAction, remedyAdvice, type RemedyId } from '../../../sim/trace/remedies.ts';
+import { causeClause } from '../../../sim/catalogues/cause-clause.ts';
+import { CAUSES } from '../../../sim/catalogues/causes.ts';
+import { HARMS } from '../../../sim/catalogues/harm.ts';
+import { REMEDIES, remedyAction, remedyAdvice, type RemedyId } from '../../../sim/catalogues/remedies.ts';
 import { code, table, withTables } from '../../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/causes.md';
-const UPDATE = 'npx vitest run test/sim/trace/causes.test.ts -u';
+const UPDATE = 'npx vitest run test/sim/catalogues/causes.test.ts -u';
 
 describe('the catalogues of causes and remedies', () => {
   it(`stand in the manual (otherwise run: ${UPDATE})`, async () => {

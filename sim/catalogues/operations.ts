@@ -1,8 +1,14 @@
 import type { OpName, RequestBody } from '../../protocol/client-packets.ts';
 import { type Data, OPEN_ACL_UNSAFE } from '../../protocol/database/txn.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
-import type { DataPlan } from './client-plan.ts';
-import { type FieldsOf, optional, type Parameter, required, withDefault } from './parameters.ts';
+import {
+  type FieldsOf,
+  optional,
+  type Parameter,
+  required,
+  withDefault,
+  type DataPlan,
+} from './parameters.ts';
 
 /**
  * The catalogue of what clients can ask for: everything that scenario files, workloads, expectations and reports need
