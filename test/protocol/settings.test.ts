@@ -19,13 +19,15 @@ const CODE = readdirSync('protocol', { recursive: true, encoding: 'utf8' })
   .map((path) => readFileSync(path, 'utf8').replaceAll(/\/\*[^]*?\*\/|\/\/.*/g, ''))
   .join('\n');
 
-function keyRow(name: SettingName): readonly string[] {
-  const { inZooKeeper } = definitionOf(name);
+function rowOf(name: SettingName): readonly string[] {
+  const { inZooKeeper, description } = definitionOf(name);
   const { property = '', since, unit, on, off } = inZooKeeper;
   const word = on ?? off;
   const key = `${zooCfgKey(inZooKeeper) ?? `-D${property}`}${word === undefined ? '' : `=${word}`}`;
   const inZooCfg = unit === undefined ? code(key) : `${code(key)} in ${unit}`;
-  return [code(fileKey(name)), inZooCfg, boundsText(name), since];
+  const setting = code(fileKey(name));
+  const names = inZooCfg === setting ? setting : `${setting} (${inZooCfg})`;
+  return [names, defaultText(name), boundsText(name), since, description];
 }
 
 function defaultText(name: SettingName): string {
@@ -51,16 +53,8 @@ describe('a setting of the catalogue', () => {
   });
 
   it(`stands in the documentation (otherwise run: ${UPDATE})`, async () => {
-    const meanings = SETTING_NAMES.map((name) => [
-      code(fileKey(name)),
-      defaultText(name),
-      definitionOf(name).description,
-    ]);
-    const keys = SETTING_NAMES.map(keyRow);
-    const expected = await withTables(PAGE, [
-      { name: 'settings', update: UPDATE, rows: [table(['setting', 'default', 'meaning'], meanings)] },
-      { name: 'keys', update: UPDATE, rows: [table(['setting', 'in a `zoo.cfg`', 'bounds', 'since'], keys)] },
-    ]);
+    const rows = [table(['setting', 'default', 'bounds', 'since', 'meaning'], SETTING_NAMES.map(rowOf))];
+    const expected = await withTables(PAGE, [{ name: 'settings', update: UPDATE, rows }]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), PAGE));
   });
 });

@@ -9,7 +9,7 @@ import { definitionOf, FAULT_KINDS } from '../../sim/catalogues/fault-kinds.ts';
 import type { Parameter } from '../../sim/catalogues/parameters.ts';
 import { fileKey } from '../../sim/kernel/quantities.ts';
 import { libraryPlan } from '../support/scenarios/library-plan.ts';
-import { code, table, withTables } from '../support/manual/readme-table.ts';
+import { code, merged, table, withTables } from '../support/manual/readme-table.ts';
 
 type Kind = (typeof FAULT_KINDS)[number];
 
@@ -78,7 +78,8 @@ function valueText({ type, is, default: usual }: Parameter): string {
 
 function faultRow(kind: Kind): readonly string[] {
   const { targetKind, lasts, description } = definitionOf(kind);
-  return [code(kind), TARGETS[targetKind], LASTS[lasts], description];
+  const examples = shownBy(kind).slice(0, 2).map(code).join(', ');
+  return [code(kind), TARGETS[targetKind], LASTS[lasts], description, examples];
 }
 
 const parameterRows = (kind: Kind): readonly (readonly string[])[] =>
@@ -87,11 +88,6 @@ const parameterRows = (kind: Kind): readonly (readonly string[])[] =>
     const meaning = defined(parameter.description ?? MEANINGS[key], `the meaning of ${kind}.${key}`);
     return [code(kind), code(key), valueText(parameter), meaning];
   });
-
-const scenarioRow = (kind: Kind): readonly string[] => [
-  code(kind),
-  shownBy(kind).slice(0, 3).map(code).join(', '),
-];
 
 describe('the library', () => {
   it.each(FAULT_KINDS)('has a scenario with the fault %s', (kind) => {
@@ -108,9 +104,11 @@ it('the manual lists the faults that set `last struck`', () => {
 
 it(`the catalogue of faults stands in the documentation (otherwise run: ${UPDATE})`, async () => {
   const tables = {
-    faults: table(['fault', 'targets', 'lasts', 'what it does'], FAULT_KINDS.map(faultRow)),
-    parameters: table(['fault', 'parameter', 'value', 'meaning'], FAULT_KINDS.flatMap(parameterRows)),
-    scenarios: table(['fault', 'scenarios'], FAULT_KINDS.map(scenarioRow)),
+    faults: table(['fault', 'targets', 'lasts', 'what it does', 'scenarios'], FAULT_KINDS.map(faultRow)),
+    parameters: table(
+      ['faults', 'parameter', 'value', 'meaning'],
+      merged(FAULT_KINDS.flatMap(parameterRows)),
+    ),
   };
   const expected = await withTables(
     PAGE,
@@ -121,16 +119,7 @@ it(`the catalogue of faults stands in the documentation (otherwise run: ${UPDATE
 
 it(`what faults do to real servers stands in the documentation (otherwise run: ${UPDATE})`, async () => {
   const page = 'reports/manual/real-servers.md';
-  const effectOf = (kind: Kind): string => {
-    const { real } = definitionOf(kind);
-    return real;
-  };
-  const rows = [...new Set(FAULT_KINDS.map(effectOf))].map((effect) => [
-    FAULT_KINDS.filter((kind) => effectOf(kind) === effect)
-      .map(code)
-      .join(', '),
-    effect,
-  ]);
+  const rows = merged(FAULT_KINDS.map((kind) => [code(kind), definitionOf(kind).real]));
   const expected = await withTables(page, [
     { name: 'faults', update: UPDATE, rows: [table(['faults', 'on real servers'], rows)] },
   ]);

@@ -33,18 +33,26 @@ function optionHelp({ description, defaultValue, defaultValueDescription, preset
 
 const rowOf = (option: Option): readonly string[] => [code(option.flags), optionHelp(option)];
 
-const OPTIONS_OF_RUN = COMMANDS.find(({ name }) => name === 'run')?.addOptions(new Command()).options ?? [];
-const isAsInRun = (option: Option): boolean =>
-  OPTIONS_OF_RUN.some((one) => rowOf(one).join() === rowOf(option).join());
+const OPTIONS = COMMANDS.flatMap(({ name, addOptions }) =>
+  addOptions(new Command()).options.map((option) => ({ name, row: rowOf(option).join() })),
+);
 
-/** Options that mean the same as in `run` share one row, so that a table shows what is special about its command. */
+const firstCommandWith = (option: Option): string | undefined =>
+  OPTIONS.find(({ row }) => row === rowOf(option).join())?.name;
+
+/** Only the first command with an option explains it, so that a table shows what is special about its command. */
 function optionRows(command: Command): readonly (readonly string[])[] {
-  const shared = command.options.filter(isAsInRun);
-  if (command.name() === 'run' || shared.length < 2) return command.options.map(rowOf);
-  return [
-    ...command.options.filter((one) => !shared.includes(one)).map(rowOf),
-    ['as for [`run`](#zabsim-run)', shared.map(({ flags }) => code(flags)).join(', ')],
-  ];
+  const explainedBy = (name: string): Option[] =>
+    command.options.filter((one) => firstCommandWith(one) === name);
+  const references = COMMANDS.filter(
+    ({ name }) => name !== command.name() && explainedBy(name).length > 0,
+  ).map(({ name }) => [
+    `as for [${code(name)}](#zabsim-${name})`,
+    explainedBy(name)
+      .map(({ long = '' }) => code(long))
+      .join(', '),
+  ]);
+  return [...explainedBy(command.name()).map(rowOf), ...references];
 }
 
 function commandSection({ name, description, page, addOptions }: CommandDefinition): readonly string[] {

@@ -17,7 +17,7 @@ import {
   EVENT_MEANINGS,
 } from '../../support/manual/event-meanings.ts';
 import { blocksOf } from '../../support/manual/examples.ts';
-import { code, withTables, wrapped } from '../../support/manual/readme-table.ts';
+import { code, table, withTables, wrapped } from '../../support/manual/readme-table.ts';
 import { loadFragment } from '../../support/manual/yaml-blocks.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
@@ -65,14 +65,36 @@ function valuesText(field: string, kind: FieldKind): string {
   return kind.length === FAULT_KINDS.length ? '[fault](faults.md#all-faults)' : kind.map(code).join(', ');
 }
 
+/** The fields of an event that have neither a meaning nor a list of values of their own. */
+const commonFieldsOf = (type: TraceEventType): readonly (readonly [string, FieldKind])[] =>
+  [...fieldsOfEvent(type)].filter(
+    ([field, kind]) => !(field in (EVENT_MEANINGS[type][2] ?? {})) && !Array.isArray(kind),
+  );
+
+function commonFields(): string {
+  const rows = [...new Map(EVENT_TYPES.flatMap(commonFieldsOf))].map(([field, kind]) => [
+    code(field),
+    valuesText(field, kind),
+    defined(COMMON_FIELDS[field], `the meaning of ${field}`),
+  ]);
+  return table(['field', 'type', 'meaning'], rows);
+}
+
 function linesOf(type: TraceEventType): readonly string[] {
   const [emitter, happens, own] = EVENT_MEANINGS[type];
   const meanings: Readonly<Record<string, string | undefined>> = { ...COMMON_FIELDS, ...own };
-  const fields = [...fieldsOfEvent(type)].map(([field, kind]) => {
-    const meaning = defined(meanings[field], `the meaning of ${type}.${field}`);
-    return wrapped(`  - ${code(field)} (${valuesText(field, kind)}): ${meaning}`, '    ');
-  });
-  return [wrapped(`- **${code(type)}** (${emitterText(emitter)}). ${happens}`, '  '), ...fields];
+  const common = commonFieldsOf(type).map(([field]) => field);
+  const others = [...fieldsOfEvent(type)]
+    .filter(([field]) => !common.includes(field))
+    .map(([field, kind]) => {
+      const meaning = defined(meanings[field], `the meaning of ${type}.${field}`);
+      return wrapped(`  - ${code(field)} (${valuesText(field, kind)}): ${meaning}`, '    ');
+    });
+  return [
+    wrapped(`- **${code(type)}** (${emitterText(emitter)}). ${happens}`, '  '),
+    ...(common.length === 0 ? [] : [`  - ${common.map(code).join(', ')}`]),
+    ...others,
+  ];
 }
 
 const allEvents = (): readonly string[] =>
@@ -85,7 +107,7 @@ describe('the page of events', () => {
   it(`has every event of the catalogue, with its fields (otherwise run: ${UPDATE})`, async () => {
     const expected = await withTables(PAGE, [
       { name: 'values', update: UPDATE, rows: [VALUES.join('\n\n')] },
-      { name: 'events', update: UPDATE, rows: [allEvents().join('\n\n')] },
+      { name: 'events', update: UPDATE, rows: [[commonFields(), ...allEvents()].join('\n\n')] },
     ]);
     await expect(expected).toMatchFileSnapshot(resolve(PAGE));
   });

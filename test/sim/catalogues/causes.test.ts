@@ -3,31 +3,40 @@ import { describe, expect, it } from 'vitest';
 import { causeClause } from '../../../sim/catalogues/cause-clause.ts';
 import { CAUSES } from '../../../sim/catalogues/causes.ts';
 import { HARMS } from '../../../sim/catalogues/harm.ts';
-import { REMEDIES, remedyAction, remedyAdvice, type RemedyId } from '../../../sim/catalogues/remedies.ts';
+import { PROCEDURES } from '../../../sim/catalogues/procedures.ts';
+import { REMEDIES, remedyAction } from '../../../sim/catalogues/remedies.ts';
 import { code, table, withTables } from '../../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/causes.md';
 const UPDATE = 'npx vitest run test/sim/catalogues/causes.test.ts -u';
 
+const CAUSES_BY_HARM = Object.entries(HARMS).flatMap(([harm, words]) => {
+  const rows = Object.entries(CAUSES)
+    .filter(([, cause]) => cause.harm === harm)
+    .map(([id, { meaning, helps }]) => [code(id), meaning, helps.map(code).join(', ')]);
+  return rows.length === 0
+    ? []
+    : [`### At worst: ${words}\n\n${table(['cause', 'meaning', 'what may help'], rows)}\n`];
+});
+
+const REMEDY_ROWS = Object.entries(REMEDIES).map(([id, { action, price, procedure }]) => {
+  const steps = procedure === undefined ? undefined : '**Follow [its procedure](#procedures).**';
+  return [code(id), [`${action}.`, price, steps].filter((sentence) => sentence !== undefined).join(' ')];
+});
+
+const PROCEDURE_ROWS = Object.entries(PROCEDURES).flatMap(([procedure, steps]) => {
+  const remedies = Object.entries(REMEDIES).filter(([, remedy]) => remedy.procedure === procedure);
+  return remedies.length === 0
+    ? []
+    : [[remedies.map(([id]) => code(id)).join(', '), steps.replaceAll('*', '\\*')]];
+});
+
 describe('the catalogues of causes and remedies', () => {
   it(`stand in the manual (otherwise run: ${UPDATE})`, async () => {
-    const causes = Object.entries(CAUSES).map(([id, { meaning, harm, helps }]) => [
-      code(id),
-      meaning,
-      HARMS[harm],
-      helps.map(code).join(', '),
-    ]);
-    const remedies = Object.entries(REMEDIES).map(([id, { price = '' }]) => [
-      code(id),
-      `${remedyAdvice(id as RemedyId).replaceAll('*', '\\*')} ${price}`,
-    ]);
     const expected = await withTables(PAGE, [
-      {
-        name: 'causes',
-        update: UPDATE,
-        rows: [table(['cause', 'meaning', 'harm', 'what may help'], causes)],
-      },
-      { name: 'remedies', update: UPDATE, rows: [table(['remedy', 'what to do'], remedies)] },
+      { name: 'causes', update: UPDATE, rows: CAUSES_BY_HARM },
+      { name: 'remedies', update: UPDATE, rows: [table(['remedy', 'what to do'], REMEDY_ROWS)] },
+      { name: 'procedures', update: UPDATE, rows: [table(['remedies', 'steps'], PROCEDURE_ROWS)] },
     ]);
     await expect(expected).toMatchFileSnapshot(join(process.cwd(), PAGE));
   });

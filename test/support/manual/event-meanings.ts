@@ -8,7 +8,7 @@ const EMITTERS = {
   process: 'a server or a client',
   code: 'a client that runs your code',
   java: 'a Java client',
-  simulator: 'the simulator, so it has no `on`',
+  simulator: 'the simulator',
 } as const;
 
 export type Emitter = keyof typeof EMITTERS;

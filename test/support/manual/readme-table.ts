@@ -15,6 +15,16 @@ export const code = (text: string): string => `\`${text}\``;
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [head, head.map(() => '---'), ...rows].map(line).join('\n');
 
+/** Makes one row of those that differ only in their first cell, which then lists all of them. */
+export function merged(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const byRest = new Map<string, readonly string[]>();
+  for (const [name = '', ...rest] of rows) {
+    const [earlier] = byRest.get(line(rest)) ?? [];
+    byRest.set(line(rest), [earlier === undefined ? name : `${earlier}, ${name}`, ...rest]);
+  }
+  return [...byRest.values()];
+}
+
 const PROSE_COLUMNS = 120;
 
 /** Breaks a paragraph into lines. All lines but the first begin with `indent`. */

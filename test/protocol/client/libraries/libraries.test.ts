@@ -5,7 +5,7 @@ import { CLIENT_LIBRARIES, type LibraryName } from '../../../../protocol/client/
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { releaseOf } from '../../../../protocol/release/release.ts';
 import { ClientDriver, SMALLEST_DRAWS } from '../../../support/protocol/client-driver.ts';
-import { table, withTables } from '../../../support/manual/readme-table.ts';
+import { merged, table, withTables } from '../../../support/manual/readme-table.ts';
 
 const PAGE = 'reports/manual/client-libraries.md';
 const UPDATE = 'npx vitest run test/protocol/client/libraries/libraries.test.ts -u';
@@ -72,12 +72,14 @@ describe('a session without any server', () => {
   });
 });
 
-it(`the documentation has a table for each library (otherwise run: ${UPDATE})`, async () => {
+it(`the documentation compares the libraries (otherwise run: ${UPDATE})`, async () => {
   const names = Object.keys(QUESTIONS) as (keyof LibraryFacts)[];
-  const sections = Object.values(CLIENT_LIBRARIES).map(({ title, facts }) => {
-    const rows = names.map((name) => [QUESTIONS[name], facts[name]]);
-    return `### ${title}\n\n${table(['topic', 'behaviour'], rows)}\n`;
+  const rows = names.flatMap((name) => {
+    const answers = merged(Object.values(CLIENT_LIBRARIES).map(({ title, facts }) => [title, facts[name]]));
+    return answers.map((answer, index) => [index === 0 ? QUESTIONS[name] : ''].concat(answer));
   });
-  const expected = await withTables(PAGE, [{ name: 'libraries', update: UPDATE, rows: sections }]);
+  const expected = await withTables(PAGE, [
+    { name: 'libraries', update: UPDATE, rows: [table(['topic', 'libraries', 'behaviour'], rows)] },
+  ]);
   await expect(expected).toMatchFileSnapshot(join(process.cwd(), PAGE));
 });

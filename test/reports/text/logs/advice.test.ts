@@ -37,6 +37,15 @@ const standaloneStart = (ms: number) =>
   line(ms + 5, 'binding to port 0.0.0.0/0.0.0.0:2181');
 const NO_SNAPSHOT = 'No snapshot found, but there are log entries. Something is broken!';
 
+it('a single entry gets the advice on its symptom, which the manual therefore leaves out', () => {
+  const unadvised = ROWS.filter(({ id }) => {
+    const analysis = analyze(EXAMPLES[id] ?? '');
+    const advice = analysis.incident.symptoms[0]?.advice ?? '';
+    return advice === '' || !linesOf(analysis).join('\n').includes(advice);
+  });
+  expect(unadvised.map(({ id }) => id)).toEqual([]);
+});
+
 it('a known defect is described in the text and the advice of the JSON, and once in the report', () => {
   const log =
     line(0, 'LEADING') +

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { logsOf } from '../../../../support/scenarios/logs-of.ts';
-import { fitted } from '../../../../../scenarios/apps/logs/symptoms/advice.ts';
 import { phrasesOf } from '../../../../../scenarios/apps/logs/symptoms/row.ts';
 import { ROWS } from '../../../../../scenarios/apps/logs/symptoms/table.ts';
 import { code, table, withTables } from '../../../../support/manual/readme-table.ts';
@@ -24,7 +23,7 @@ describe('the table of symptoms', () => {
   });
 
   it(`stands in the manual (otherwise run: ${UPDATE})`, async () => {
-    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''], predicate, advice, warning = '' }) => [
+    const rows = ROWS.map(({ id, severity, cause, signs: [sign = ''], predicate }) => [
       code(id),
       code(
         phrasesOf(sign)
@@ -32,14 +31,9 @@ describe('the table of symptoms', () => {
           .join(' … '),
       ),
       `${severity}, ${code(cause)}`,
-      `The server ${predicate.replace('{peers}', 'another server').replace('{value}', '…')}. ${fitted(
-        `${warning} ${advice}`,
-        { kinds: ['ensemble'] },
-      )
-        .trim()
-        .replaceAll('*', '\\*')}`,
+      predicate.replace('{peers}', 'another server').replace('{value}', '…'),
     ]);
-    const head = ['symptom', 'one of its signs', 'severity and cause', 'meaning, and what to check'];
+    const head = ['symptom', 'one of its signs', 'severity and cause', 'the server …'];
     const expected = await withTables(PAGE, [
       { name: 'symptoms', update: UPDATE, rows: [table(head, rows)] },
     ]);
