@@ -12,7 +12,12 @@ import {
 } from '../text/fuzz-text.ts';
 import { findingLines, type JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
-import { coverageOf, realOf, type RealReport, releasesOf } from '../../scenarios/apps/real-servers/judge.ts';
+import {
+  coverageOf,
+  realOf,
+  type RealReport,
+  releasesOf,
+} from '../../scenarios/apps/real-servers/summary.ts';
 import { type Standing, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
 import { campaignOutcome } from '../text/campaign-verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real-servers/comparison.ts';

@@ -4,7 +4,7 @@ import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
-import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
+import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { neverTestedIn } from './campaign-verdict.ts';

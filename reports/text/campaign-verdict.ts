@@ -1,4 +1,4 @@
-import { coverageOf, realOf } from '../../scenarios/apps/real-servers/judge.ts';
+import { coverageOf, realOf } from '../../scenarios/apps/real-servers/summary.ts';
 import { failsCampaign, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
 import { isUnreached } from '../../sim/jvm/changed-lines.ts';

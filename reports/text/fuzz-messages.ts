@@ -2,7 +2,7 @@
 import type { ObsoleteJournal } from '../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import type { FailureToSave, FileHeader } from '../../scenarios/fuzz/campaign/failure-files.ts';
 import type { CampaignNotice, CampaignProgress } from '../../scenarios/fuzz/campaign/options.ts';
-import { DEFAULT_STRATEGY } from '../../scenarios/fuzz/search/strategies.ts';
+import { DEFAULT_STRATEGY } from '../../scenarios/fuzz/strategies.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { counted, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';

@@ -42,8 +42,8 @@ import { tourLines, tourWarnings } from './java-reports/tour-text.ts';
 import { suspectsText } from './java-reports/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
-import { realOf } from '../../scenarios/apps/real-servers/judge.ts';
-import { seedOfRun } from '../../scenarios/fuzz/search/strategies.ts';
+import { realOf } from '../../scenarios/apps/real-servers/summary.ts';
+import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import {
   addedFaultsTexts,
   addedKindsTexts,

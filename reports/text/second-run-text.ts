@@ -1,5 +1,5 @@
 /** What a campaign says if a new JVM has not made the same run. */
-import { realOf } from '../../scenarios/apps/real-servers/judge.ts';
+import { realOf } from '../../scenarios/apps/real-servers/summary.ts';
 import type { CampaignReport } from '../../scenarios/fuzz/campaign/report.ts';
 import type { TextStyle } from './colours.ts';
 import { wrap } from './display-width.ts';

@@ -24,7 +24,7 @@ const BUILT = import.meta.url.endsWith('.ts') ? '../../../dist/reports/cli/fuzz'
 
 export class AroundWorker extends ProcessWorker {
   constructor(limits: WorkerLimits, setup: AroundSetup) {
-    super(limits, undefined, new URL(`${BUILT}/around-process.js`, import.meta.url), setup);
+    super(limits, undefined, new URL(`${BUILT}/campaign-process.js`, import.meta.url), setup);
   }
 
   /** Returns undefined if the job fails. It has no time limit, because its run rewrites each new class. */

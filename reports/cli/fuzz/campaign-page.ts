@@ -1,4 +1,4 @@
-import { chosenRun } from '../../../scenarios/apps/patch/recipe.ts';
+import { chosenRun } from '../../../scenarios/apps/patch/choice.ts';
 import type { Guide } from '../../../scenarios/fuzz/campaign/guide.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';

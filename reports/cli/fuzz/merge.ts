@@ -7,7 +7,7 @@ import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
-import { REAL_JUDGE } from '../../../scenarios/apps/real-servers/judge.ts';
+import { REAL_JUDGE } from '../../../scenarios/apps/real-servers/summary.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
 import { serversIn } from '../../../scenarios/fuzz/queue/messages.ts';
 import { buildWords } from '../../text/reproduce.ts';

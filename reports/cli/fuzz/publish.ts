@@ -13,7 +13,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
-import { realOf, type RealReport } from '../../../scenarios/apps/real-servers/judge.ts';
+import { realOf, type RealReport } from '../../../scenarios/apps/real-servers/summary.ts';
 import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
 import { changesVerdict } from '../../../scenarios/apps/real-servers/comparison.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';

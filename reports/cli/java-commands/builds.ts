@@ -1,7 +1,7 @@
 /** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
 import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
-import { patchWorkers, preparePatch } from '../../../scenarios/apps/patch/worker.ts';
-import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real-servers/judge.ts';
+import { patchWorkers, preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
+import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real-servers/summary.ts';
 import { lockstepWorkers } from '../../../scenarios/apps/real-servers/lockstep-worker.ts';
 import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';

@@ -1,5 +1,5 @@
 /** What a campaign on real servers also shows: differences from the simulator or baseline, and exceptions. */
-import { type RealReport, releasesOf } from '../../../scenarios/apps/real-servers/judge.ts';
+import { type RealReport, releasesOf } from '../../../scenarios/apps/real-servers/summary.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, wrap } from '../display-width.ts';

@@ -11,7 +11,7 @@ import type { Judged, Trial } from '../../../scenarios/fuzz/campaign/judge.ts';
 import { campaignOutcome } from '../campaign-verdict.ts';
 import { coverageText } from './patch-text.ts';
 import { tourWarnings } from './tour-text.ts';
-import { coverageOf, realOf, releasesOf } from '../../../scenarios/apps/real-servers/judge.ts';
+import { coverageOf, realOf, releasesOf } from '../../../scenarios/apps/real-servers/summary.ts';
 
 type Failure = Judged &
   Pick<ReportedFailure, 'promise' | 'rule' | 'shape' | 'file' | 'index'> & { readonly runs?: number };

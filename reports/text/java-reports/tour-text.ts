@@ -1,5 +1,5 @@
 /** What the tour has shown of a patch. */
-import { realOf, type TourDifference } from '../../../scenarios/apps/real-servers/judge.ts';
+import { realOf, type TourDifference } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';

@@ -7,7 +7,7 @@ import type { Draws, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { clientFaults } from '../../fuzz/generator/client-faults.ts';
 import { drawValue } from '../../fuzz/generator/draft.ts';
 import { singleFaults } from '../../fuzz/generator/single-faults.ts';
-import { seedOfRun } from '../../fuzz/search/strategies.ts';
+import { seedOfRun } from '../../fuzz/strategies.ts';
 import type { FileReader } from '../../io/files.ts';
 
 /** The text may come from a queue, so it must not make a worker read a file. */

@@ -20,7 +20,7 @@ import { addedFaultPasses } from '../../fuzz/shrink/added-faults.ts';
 import { shrinkPlan } from '../../fuzz/shrink/shrink.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
 import { besideSimulator } from '../real-servers/attribution.ts';
-import { uncaughtIn } from '../real-servers/judge.ts';
+import { uncaughtIn } from '../real-servers/summary.ts';
 import { Signs } from '../real-servers/signs.ts';
 import { addedKindsIn } from './added-kinds.ts';
 import { drawAround, ownFaultsOf } from './draw.ts';

@@ -31,7 +31,7 @@ const ENGINE_FILES = [
   'command-line.cjs',
   'page.html',
   'reports/cli/junit/main.js',
-  'reports/cli/fuzz/around-process.js',
+  'reports/cli/fuzz/campaign-process.js',
 ];
 
 const JARS = ['.jar', '-sources.jar', '-javadoc.jar'];

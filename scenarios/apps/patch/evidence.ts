@@ -8,10 +8,10 @@ import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/jvm/change
 import { loadScenario } from '../../format/loader.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
-import type { Recipe } from './recipe.ts';
+import type { PatchChoice } from './choice.ts';
 
 export function defectBehind({ draws }: NumberedRun): DefectExplanation['scenarioOf'] {
-  const { base } = draws.choice as Recipe;
+  const { base } = draws.choice as PatchChoice;
   const loaded = typeof base === 'string' ? loadScenario(base) : undefined;
   const history = loaded?.ok === true ? loaded.plan.history : undefined;
   return history && { issue: history.issue, title: history.title };

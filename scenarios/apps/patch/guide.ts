@@ -8,10 +8,10 @@ import type { Guide } from '../../fuzz/campaign/guide.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
-import { seedOfRun } from '../../fuzz/search/strategies.ts';
-import { settingsOf } from '../real-servers/judge.ts';
+import { seedOfRun } from '../../fuzz/strategies.ts';
+import { settingsOf } from '../real-servers/summary.ts';
 import { profileShares } from './profile-shares.ts';
-import { type Recipe, repairedDefects } from './recipe.ts';
+import { type PatchChoice, repairedDefects } from './choice.ts';
 import type { Moment, Visit } from './visits.ts';
 
 /** What a run tells the guide. */
@@ -64,8 +64,8 @@ export class PatchGuide implements Guide {
   readonly #profiles: readonly ProfileName[];
   readonly #changedMethods: readonly string[];
   readonly #lessons = new Map<number, Lesson>();
-  /** The recipes are chosen in order. `#reached` has exactly the lessons below `#horizon`. */
-  readonly #recipes: Recipe[] = [];
+  /** The choices are chosen in order. `#reached` has exactly the lessons below `#horizon`. */
+  readonly #choices: PatchChoice[] = [];
   readonly #reached = new Map<number, Reached>();
   #horizon = 0;
   #taken = 0;
@@ -87,24 +87,24 @@ export class PatchGuide implements Guide {
     return index >= this.#defects.length && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
   }
 
-  choiceFor(index: number): Recipe {
+  choiceFor(index: number): PatchChoice {
     if (this.needsBelow(index) === 0) return this.#fresh(index);
-    for (let next = this.#recipes.length; next <= index; next++) {
+    for (let next = this.#choices.length; next <= index; next++) {
       while (this.#horizon < this.needsBelow(next)) this.#take(this.#lessons.get(this.#horizon++));
       const isVaried = this.needsBelow(next) > 0 && this.#reached.size > 0;
-      this.#recipes.push(isVaried ? this.#varied(next) : this.#fresh(next));
+      this.#choices.push(isVaried ? this.#varied(next) : this.#fresh(next));
     }
-    return defined(this.#recipes[index], 'a recipe');
+    return defined(this.#choices[index], 'a choice');
   }
 
-  #fresh(index: number): Recipe {
+  #fresh(index: number): PatchChoice {
     const seed = seedOfRun(this.#draws.seed, index);
     const defect = this.#defects[index];
     if (defect !== undefined) return { seed, base: defect };
     return { seed, base: this.#source(index), ...this.#preemption(seed) };
   }
 
-  #preemption(seed: string): Pick<Recipe, 'preempt' | 'suspend'> {
+  #preemption(seed: string): Pick<PatchChoice, 'preempt' | 'suspend'> {
     const random = new RandomSource(new Random(seed).stream('preempt'));
     if (this.#changedMethods.length === 0 || !random.chance(PREEMPTED_SHARE)) return {};
     const methods = Array.from({ length: MOST_PREEMPTED }, () => random.oneOf(this.#changedMethods));
@@ -133,7 +133,7 @@ export class PatchGuide implements Guide {
   }
 
   /** Prefers a probe that few runs have reached, a phase in which few have, and a cheap run. */
-  #varied(index: number): Recipe {
+  #varied(index: number): PatchChoice {
     const seed = seedOfRun(this.#draws.seed, index);
     const random = new RandomSource(new Random(seed).stream('guide'));
     const { changes = [] } = settingsOf(this.#draws);
@@ -147,9 +147,9 @@ export class PatchGuide implements Guide {
       all.map((visit) => ({ ...visit, peers: all.length })),
     );
     const { lesson, moment } = leastOf(visits, (visit) => visit.peers * visit.peers * visit.lesson.cost);
-    const parent = defined(this.#recipes[lesson.index], 'the recipe of an earlier run');
+    const parent = defined(this.#choices[lesson.index], 'the choice of an earlier run');
     const { base, mixes = [], faults = [] } = parent;
-    const variations: (readonly [number, Recipe])[] = [
+    const variations: (readonly [number, PatchChoice])[] = [
       [2, { ...parent, seed, preempt: preemptedAt(lineOfProbe(changes, probe)) }],
     ];
     // With the seed of its parent, a run is the same up to the added fault.

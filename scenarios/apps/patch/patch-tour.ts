@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
-import type { TourReport } from '../real-servers/judge.ts';
+import type { TourReport } from '../real-servers/summary.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { serversOf } from '../real-servers/servers.ts';
 import { keepScenario } from '../real-servers/worker-tasks.ts';
 import { makeTour, TOUR_SEED } from '../tour/tour.ts';
-import type { PatchSetup } from './worker.ts';
+import type { PatchSetup } from './prepare.ts';
 
 /** If a build fails so that it cannot be compared, the tour is incomplete, and the campaign may still find out why. */
 export async function tourOfPatch({ builds, folder }: PatchSetup, signal: AbortSignal): Promise<TourReport> {

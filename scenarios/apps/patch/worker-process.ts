@@ -12,15 +12,15 @@ import { shrinkRun, unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
 import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { writing } from '../../io/whole-file.ts';
-import { type RealTotals, uncaughtIn } from '../real-servers/judge.ts';
+import { type RealTotals, uncaughtIn } from '../real-servers/summary.ts';
 import { isRepeatable } from '../real-servers/repeat.ts';
 import { keepScenario, outcomeOfError } from '../real-servers/worker-tasks.ts';
 import { patchEvidence } from './evidence.ts';
 import type { Lesson } from './guide.ts';
-import { chosenRun } from './recipe.ts';
+import { chosenRun } from './choice.ts';
 import { besideBaseline } from './trial.ts';
 import { Visits } from './visits.ts';
-import { type PatchSetup, sideOf } from './worker.ts';
+import { type PatchSetup, sideOf } from './prepare.ts';
 
 /** Of the runs that pass and reach the change, one in so many is also made on the baseline, so that repairs show. */
 const RUNS_PER_COMPARISON = 7;

@@ -6,9 +6,9 @@ import type { Profile } from '../../fuzz/generator/profiles.ts';
 import { UsageError } from '../../io/errors.ts';
 import { fitPlan, MOST_DRAWS } from './fit-plan.ts';
 import { observe } from './observation.ts';
-import { drawRunSpec } from '../../fuzz/search/search.ts';
+import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
 import type { NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
-import { settingsOf } from './judge.ts';
+import { settingsOf } from './summary.ts';
 
 export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun & { readonly draft: RunDraft } {
   const { profile, strategy, seed } = draws;

@@ -1,5 +1,5 @@
 /** Every release has known defects. So a campaign on real servers sorts its failures, and only some of them fail it. */
-import type { RealSettings } from './judge.ts';
+import type { RealSettings } from './summary.ts';
 import type { Attribution, Judged, Side, Trial } from '../../fuzz/campaign/judge.ts';
 
 export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained' | 'known';

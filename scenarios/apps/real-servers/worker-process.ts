@@ -25,7 +25,7 @@ import { Signs } from './signs.ts';
 import { suspectsOf } from './suspects.ts';
 import { alsoIn } from './comparison.ts';
 import { drawForLockstep } from './draw.ts';
-import { type RealDifference, type RealTotals, settingsOf, uncaughtIn } from './judge.ts';
+import { type RealDifference, type RealTotals, settingsOf, uncaughtIn } from './summary.ts';
 import { keepScenario, outcomeOfError } from './worker-tasks.ts';
 import { isRepeatable } from './repeat.ts';
 import { defined } from '../../../protocol/assert.ts';

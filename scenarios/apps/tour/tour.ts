@@ -12,7 +12,7 @@ import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { serverParty } from '../../../sim/trace/party.ts';
 import { operationWords } from '../../format/operations.ts';
-import type { TourReport } from '../real-servers/judge.ts';
+import type { TourReport } from '../real-servers/summary.ts';
 import { SHORT_SLICE } from '../real-servers/observation.ts';
 import {
   type Answer,

@@ -1,5 +1,5 @@
 /** How a campaign can learn from its runs, and still follow from its seed alone. */
-import { seedOfRun } from '../search/strategies.ts';
+import { seedOfRun } from '../strategies.ts';
 
 /** All that a worker needs to know of a guide's decision, as plain data. Its other fields are the guide's own. */
 export interface Choice {

@@ -7,7 +7,7 @@ import type { Files } from '../../io/node-files.ts';
 import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-totals.ts';
 import * as json from './json-checks.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
-import { roundOf, WHOLE } from './shard.ts';
+import { cycleOf, WHOLE } from './shard.ts';
 import { EVERY_FAILURE_COUNTS, type Judge } from './judge.ts';
 import { differenceOf } from './around.ts';
 import { joinTested } from './tested.ts';
@@ -145,7 +145,7 @@ function checkComplete(shards: readonly ShardFile[]): void {
 const MAX_NAMED_SHARDS = 20;
 
 function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
-  const other = others.find(({ report }) => roundOf(report) !== roundOf(first?.report ?? report));
+  const other = others.find(({ report }) => cycleOf(report) !== cycleOf(first?.report ?? report));
   if (other !== undefined)
     throw new UsageError(
       `${first?.path} and ${other.path} were started by builds that divide a campaign into three shards differently; run all three with the same build`,

@@ -2,7 +2,7 @@
 import { currentShape } from '../../../sim/evidence/stored-shapes.ts';
 import type { Meaning } from '../../../sim/catalogues/harm.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
-import type { StrategyName } from '../search/strategies.ts';
+import type { StrategyName } from '../strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
 import type { Around } from './around.ts';

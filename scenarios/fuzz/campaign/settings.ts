@@ -4,7 +4,7 @@ import { VERSION } from '../../../sim/run/version.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/profiles.ts';
-import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../search/strategies.ts';
+import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
 import type { Shard, Sharded } from './shard.ts';
 import type { Draws } from './worker-jobs.ts';
 import { EVERY_FAILURE_COUNTS, type Target } from './judge.ts';

@@ -15,23 +15,23 @@ export interface Sharded {
 }
 
 /**
- * The number of runs after which the first shard has its turn again. Earlier builds divided rounds of four runs among
+ * The number of runs after which the first shard has its turn again. Earlier builds divided cycles of four runs among
  * three shards, and gave two to the first. Their campaigns keep that, or a run would be in two shards or in none.
  */
-export const roundOf = ({ shard = WHOLE, shardsTakeTurns }: Sharded): number =>
+export const cycleOf = ({ shard = WHOLE, shardsTakeTurns }: Sharded): number =>
   shard.of === 3 && shardsTakeTurns !== true ? 4 : shard.of;
 
 /** The runs of a shard in ascending order, if the whole campaign has `runs`, which may be Infinity. */
 export function* indexesOf(sharded: Sharded, runs: number): Generator<number, undefined> {
   const { part, of } = sharded.shard ?? WHOLE;
-  const round = roundOf(sharded);
-  for (let first = 0; first < runs; first += round)
-    for (let index = first + part - 1; index < Math.min(first + round, runs); index += of) yield index;
+  const cycle = cycleOf(sharded);
+  for (let first = 0; first < runs; first += cycle)
+    for (let index = first + part - 1; index < Math.min(first + cycle, runs); index += of) yield index;
   return undefined;
 }
 
 export function runsOfShard(sharded: Sharded, runs: number): number {
-  const round = roundOf(sharded);
+  const cycle = cycleOf(sharded);
   const count = (until: number): number => [...indexesOf(sharded, until)].length;
-  return Math.floor(runs / round) * count(round) + count(runs % round);
+  return Math.floor(runs / cycle) * count(cycle) + count(runs % cycle);
 }

@@ -17,12 +17,12 @@ import { drawSubtree, plantingOf, type Subtree } from './subtree.ts';
 import { faultsOfAction } from './timeline.ts';
 import { Values } from './values.ts';
 
-/** The clients of a round connect this long before it. */
+/** The clients of a cycle connect this long before it. */
 const CONNECT_MS = 400;
-const FIRST_ROUND_MS = 1200;
+const FIRST_CYCLE_MS = 1200;
 /** After a fault, the servers need about this long to serve again. */
 const RECOVERY_MS = 1100;
-const QUIET_ROUND_MS = 500;
+const QUIET_CYCLE_MS = 500;
 
 const OPERATIONS = OPERATION_KINDS.filter((kind) => !definitionOf(kind).isPart);
 /** Most ensembles have no observer, so the faults that destroy data are drawn more often. */
@@ -30,7 +30,7 @@ const FAULTS = SINGLE_FAULTS.map((kind) => [kind in DATA_FAULTS ? 3 : 1, kind] a
 const THAT_PROCESS: Target = { kind: 'thatProcess' };
 
 /**
- * Each round brings a server into a phase of the catalogue. When the phase begins, drawn operations reach the ensemble,
+ * Each cycle brings a server into a phase of the catalogue. When the phase begins, drawn operations reach the ensemble,
  * and mostly a drawn fault strikes that server. Both are of any kind, so every pair has its turn.
  */
 export function aimed(random: RandomSource, setup: RunSetup): Schedule {
@@ -39,26 +39,26 @@ export function aimed(random: RandomSource, setup: RunSetup): Schedule {
   const settings = phases.reduce(withSettingsOf, { ...setup.settings, ...subtree.settings });
   const outline = { ...setup, settings };
   const planter = extraClient('xavier', outline, plantingOf(random, subtree));
-  const rounds: Round[] = [];
-  for (let atMs = FIRST_ROUND_MS; atMs < setup.durationMs - QUIET_ROUND_MS && rounds.length < MOST_ROUNDS;) {
-    const round = drawRound(random, outline, {
+  const cycles: Cycle[] = [];
+  for (let atMs = FIRST_CYCLE_MS; atMs < setup.durationMs - QUIET_CYCLE_MS && cycles.length < MOST_CYCLES;) {
+    const cycle = drawCycle(random, outline, {
       phase: random.oneOf(phases),
       subtree,
       atMs,
-      number: rounds.length + 1,
+      number: cycles.length + 1,
     });
-    rounds.push(round);
-    atMs += round.ms;
+    cycles.push(cycle);
+    atMs += cycle.ms;
   }
   return {
     ...outline,
-    clients: [...setup.clients, planter, ...rounds.flatMap(({ clients }) => clients)],
-    faults: rounds.flatMap(({ faults }) => faults),
+    clients: [...setup.clients, planter, ...cycles.flatMap(({ clients }) => clients)],
+    faults: cycles.flatMap(({ faults }) => faults),
   };
 }
 
 /** More would make these runs larger than the others. */
-const MOST_ROUNDS = 6;
+const MOST_CYCLES = 6;
 
 const withSettingsOf = (settings: EnsembleSettings, { settings: needed }: Phase): EnsembleSettings => ({
   ...settings,
@@ -73,7 +73,7 @@ interface Aim {
   readonly number: number;
 }
 
-interface Round {
+interface Cycle {
   readonly clients: readonly ClientPlan[];
   readonly faults: readonly TimedFault[];
   readonly ms: number;
@@ -81,7 +81,7 @@ interface Round {
 
 type Beginning = Extract<Trigger, { kind: 'when' }>;
 
-function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
+function drawCycle(random: RandomSource, setup: RunSetup, aim: Aim): Cycle {
   const { phase, subtree, atMs } = aim;
   const path = random.oneOf([subtree.favourite, `${subtree.favourite}/x`]);
   const values = new Values(random, { ...subtree, paths: [path, path, path, subtree.favourite] });
@@ -121,7 +121,7 @@ function drawRound(random: RandomSource, setup: RunSetup, aim: Aim): Round {
       ...(random.chance(0.5) ? [drawStretch(random, beginning)] : []),
       ...strike.map((one) => ({ ...one, trigger: { ...beginning, on: named, delayMs: drawDelay(random) } })),
     ],
-    ms: causes.length + strike.length > 0 ? RECOVERY_MS + downMs : QUIET_ROUND_MS,
+    ms: causes.length + strike.length > 0 ? RECOVERY_MS + downMs : QUIET_CYCLE_MS,
   };
 }
 
@@ -160,7 +160,7 @@ function drawStretch(random: RandomSource, beginning: Trigger): TimedFault {
 
 /**
  * A host sends the operations of the cause, and a guest those that should meet the phase. The guest waits until the
- * phase begins, or its requests are under way by then. Each round has new clients, because it may end their sessions.
+ * phase begins, or its requests are under way by then. Each cycle has new clients, because it may end their sessions.
  */
 function drawVisit(
   values: Values,
@@ -168,7 +168,7 @@ function drawVisit(
   aim: Aim,
   { operations: causes = [] }: Cause,
   { event, fields, on, count, afterMs }: Beginning,
-): Omit<Round, 'ms'> {
+): Omit<Cycle, 'ms'> {
   const { random } = values;
   const { phase, atMs } = aim;
   const visits = drawVisits(values);
@@ -211,7 +211,7 @@ function clientOf(
   };
 }
 
-/** Mostly the guest has a session before the round, with an ephemeral znode or watches. Otherwise it has none yet. */
+/** Mostly the guest has a session before the cycle, with an ephemeral znode or watches. Otherwise it has none yet. */
 function drawArrival(values: Values, guest: ClientPlan, atMs: number): ClientPlan {
   const { random } = values;
   if (random.chance(0.2)) return { ...guest, startMs: atMs + 1 };

@@ -102,7 +102,7 @@ export const leaf = (number: number): string => `${parentAt(LEVELS - 1)}/${numbe
 
 /** A client that comes before the first leader waits for up to two seconds. */
 const PLANTING_MS = 1200;
-export const FIRST_ROUND_MS = 2000;
+export const FIRST_CYCLE_MS = 2000;
 
 /** This client builds the tree as soon as it has a session. */
 export function planter(outline: RunOutline): ClientPlan {

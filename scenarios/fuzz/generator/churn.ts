@@ -17,7 +17,7 @@ const DURABLE_STEPS = moments(
   [3, 'snapshotWritten'],
 );
 
-const ROUNDS = 10;
+const CYCLES = 10;
 
 /**
  * Files come and go quickly: a snapshot after every few txns, short log files, and autopurge. One server has a slow
@@ -44,7 +44,7 @@ export function churn(random: RandomSource, setup: RunSetup): Schedule {
     ],
     0.7,
   );
-  const rounds = Array.from({ length: ROUNDS }, () => drawRound(random, victim));
+  const cycles = Array.from({ length: CYCLES }, () => drawCycle(random, victim));
   const writer = extraClient('walter', { ...setup, settings }, drawBursts(random, setup));
   return {
     ...setup,
@@ -53,7 +53,7 @@ export function churn(random: RandomSource, setup: RunSetup): Schedule {
     faults: [
       ...slow.map((fault) => at(500, fault)),
       at(1000, { kind: 'restart', target: [victim] }),
-      ...rounds.flat(),
+      ...cycles.flat(),
       ...breaksOf(random, victim),
     ],
   };
@@ -63,7 +63,7 @@ export function churn(random: RandomSource, setup: RunSetup): Schedule {
  * Mostly a power cut. Otherwise the server loses its role and keeps its memory, fails to write once, or has to lead
  * with what it has.
  */
-function drawRound(random: RandomSource, victim: Target): readonly TimedFault[] {
+function drawCycle(random: RandomSource, victim: Target): readonly TimedFault[] {
   const step = { ...after(random.weighted(DURABLE_STEPS), random.int(1, 5), drawDelay(random)), on: victim };
   const lose = random.oneOf(['some', 'some', 'some', 'all', 'torn', 'none'] as const);
   const cut = (target: Target): Fault => crashOf([target], { power: 'lost', lose, restartAfterMs: 0 });

@@ -4,7 +4,7 @@ import {
   type Burst,
   dealKinds,
   drawBurst,
-  FIRST_ROUND_MS,
+  FIRST_CYCLE_MS,
   leaf,
   planter,
   READING_MS,
@@ -16,25 +16,25 @@ import { after, firstSince } from './moments.ts';
 import type { RandomSource } from './random-source.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
 
-const ROUNDS = 4;
+const CYCLES = 4;
 const SNAP_COUNT = 6;
-/** The steps of a round, from its beginning. */
+/** The steps of a cycle, from its beginning. */
 const MS = { fill: 300, burst: 500, read: 2400 };
-const ROUND_MS = MS.read + READING_MS;
+const CYCLE_MS = MS.read + READING_MS;
 /** The snapshot stands still for this time, which covers the burst and the next search for unused containers. */
 const STOP_MS = 500;
 
 /**
- * A snapshot is fuzzy: it has some of the txns that were applied while it was written. In each round, the snapshot of
+ * A snapshot is fuzzy: it has some of the txns that were applied while it was written. In each cycle, the snapshot of
  * one server stops halfway, and txns of a few kinds change both halves. The server then starts from that snapshot, and
  * a client reads from it.
  */
 export function fuzzy(random: RandomSource, setup: RunSetup): Schedule {
-  const dealt = dealKinds(random, ROUNDS);
+  const dealt = dealKinds(random, CYCLES);
   const settings = { ...settingsForBursts(setup.settings, dealt.flat()), snapCount: SNAP_COUNT };
-  const outline = { ...setup, settings, durationMs: FIRST_ROUND_MS + ROUNDS * ROUND_MS };
+  const outline = { ...setup, settings, durationMs: FIRST_CYCLE_MS + CYCLES * CYCLE_MS };
   const bursts = dealt.map((kinds, index): Burst => {
-    const prepareMs = FIRST_ROUND_MS + index * ROUND_MS;
+    const prepareMs = FIRST_CYCLE_MS + index * CYCLE_MS;
     const times = { prepareMs, atMs: prepareMs + MS.burst, gapMs: 0, readMs: prepareMs + MS.read };
     return { number: index + 1, kinds, victim: random.oneOf(setup.servers).sid, ...times };
   });

@@ -17,7 +17,7 @@ import {
   type Burst,
   dealKinds,
   drawBurst,
-  FIRST_ROUND_MS,
+  FIRST_CYCLE_MS,
   planter,
   READING_MS,
   settingsForBursts,
@@ -37,16 +37,16 @@ const SNAP_COUNT = 20;
 const AWAY_MS = 3500;
 /** The victim leaves this long after the beginning of an absence, so that it can flush the txns for a TRUNC. */
 const LEAVING_MS = 100;
-/** The steps of a round, from its beginning. */
+/** The steps of a cycle, from its beginning. */
 const MS = { first: 300, second: 900 + AWAY_MS, restart: 1900 + 2 * AWAY_MS, read: 3100 + 2 * AWAY_MS };
-const ROUND_MS = MS.read + READING_MS;
+const CYCLE_MS = MS.read + READING_MS;
 
 type Part = Pick<Schedule, 'clients' | 'faults'>;
 
 /**
- * In each round, one server has to synchronize twice. The first time goes wrong, and the second time meets txns
+ * In each cycle, one server has to synchronize twice. The first time goes wrong, and the second time meets txns
  * of a few kinds. Then the server starts from what it has written, and a client reads from it. Each of DIFF, TRUNC and
- * SNAP is the first in one round.
+ * SNAP is the first in one cycle.
  */
 export function rejoin(random: RandomSource, setup: RunSetup): Schedule {
   if (setup.servers.length === 1) return { ...setup, faults: [] };
@@ -56,10 +56,10 @@ export function rejoin(random: RandomSource, setup: RunSetup): Schedule {
     snapCount: SNAP_COUNT,
     snapshotSizeFactor: -1,
   };
-  const outline = { ...setup, settings, durationMs: FIRST_ROUND_MS + MODES.length * ROUND_MS };
+  const outline = { ...setup, settings, durationMs: FIRST_CYCLE_MS + MODES.length * CYCLE_MS };
   const parts = random.shuffled(MODES).flatMap((mode, index) => {
-    const prepareMs = FIRST_ROUND_MS + index * ROUND_MS;
-    return drawRound(random, outline, mode, {
+    const prepareMs = FIRST_CYCLE_MS + index * CYCLE_MS;
+    return drawCycle(random, outline, mode, {
       number: index + 1,
       kinds: dealt[index] ?? [],
       victim: random.oneOf(setup.servers).sid,
@@ -76,7 +76,7 @@ export function rejoin(random: RandomSource, setup: RunSetup): Schedule {
   };
 }
 
-function drawRound(random: RandomSource, outline: RunOutline, first: Mode, burst: Burst): readonly Part[] {
+function drawCycle(random: RandomSource, outline: RunOutline, first: Mode, burst: Burst): readonly Part[] {
   const { victim, prepareMs, number } = burst;
   const target = named([victim]);
   const second = random.oneOf<Mode>(['SNAP', ...MODES]);

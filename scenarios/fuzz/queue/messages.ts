@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { SITUATION_NAMES } from '../coverage.ts';
 import type { Profile } from '../generator/profiles.ts';
 import type { FuzzOutcome } from '../run-one.ts';
-import { STRATEGIES } from '../search/strategies.ts';
+import { STRATEGIES } from '../strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';

@@ -43,7 +43,7 @@ class Shrinking implements Shrunk {
   attempts = 0;
   isMinimal = true;
   readonly #task: ShrinkTask;
-  /** Each round tries much of what the previous one tried. */
+  /** Each cycle of the passes tries much of what the previous one tried. */
   readonly #tried = new Set<string>();
   /** Clients that only hold a session from the beginning. They stay if the failure needs that. */
   readonly #idle: ReadonlySet<string>;
@@ -57,7 +57,7 @@ class Shrinking implements Shrunk {
     );
   }
 
-  /** Goes round until each pass has had its turn since the last progress. */
+  /** Repeats the passes until each has had its turn since the last progress. */
   untilNoneHelps(passes: readonly Pass[]): void {
     let left = passes.length;
     while (left > 0 && this.isMinimal)

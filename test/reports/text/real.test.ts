@@ -20,7 +20,7 @@ import {
 import { lastLine } from '../../support/reports/small-scenarios.ts';
 import { fuzzJson } from '../../../reports/formats/fuzz-formats.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
-import type { RealReport } from '../../../scenarios/apps/real-servers/judge.ts';
+import type { RealReport } from '../../../scenarios/apps/real-servers/summary.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 
 const QUIET = observationOf();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzJson, fuzzSuite } from '../../../reports/formats/fuzz-formats.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
-import type { RealReport } from '../../../scenarios/apps/real-servers/judge.ts';
+import type { RealReport } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
 import { campaignVerdict } from '../../../reports/text/campaign-verdict.ts';

@@ -1,7 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import { profileOf, DETECTION_TARGETS } from './detection-targets.ts';
 import type { Detection } from './results.ts';
-import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
+import type { StrategyName } from '../../../scenarios/fuzz/strategies.ts';
 import { firstFailure } from './first-failure.ts';
 
 /** A campaign that looks for one defect. */

@@ -1,4 +1,4 @@
-import { STRATEGIES, type StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
+import { STRATEGIES, type StrategyName } from '../../../scenarios/fuzz/strategies.ts';
 import { grouped } from '../../../sim/kernel/numbers.ts';
 import { markdownTable, replaceMarked } from '../../support/manual/markdown.ts';
 import { DETECTION_TARGETS, type DetectionTarget } from './detection-targets.ts';

@@ -1,8 +1,8 @@
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
-import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
-import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
+import { drawRunSpec } from '../../../scenarios/fuzz/generator/run-spec.ts';
+import type { StrategyName } from '../../../scenarios/fuzz/strategies.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
 /** A campaign that looks for one defect. */

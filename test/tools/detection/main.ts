@@ -17,7 +17,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { defined } from '../../../protocol/assert.ts';
-import { DEFAULT_STRATEGY, STRATEGIES } from '../../../scenarios/fuzz/search/strategies.ts';
+import { DEFAULT_STRATEGY, STRATEGIES } from '../../../scenarios/fuzz/strategies.ts';
 import { defectNames } from '../../../scenarios/format/library.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { withDetectionTables } from './detection-table.ts';

@@ -1,4 +1,4 @@
-import type { StrategyName } from '../../../scenarios/fuzz/search/strategies.ts';
+import type { StrategyName } from '../../../scenarios/fuzz/strategies.ts';
 
 export const RESULTS_FILE = 'test/tools/detection/results.json';
 

@@ -1,7 +1,7 @@
 import type { TextStyle } from '../../../reports/text/colours.ts';
 import { hanging, pad, padStart, printable, truncate } from '../../../reports/text/display-width.ts';
 import { tableLines } from '../../../reports/text/table.ts';
-import { seedOfRun } from '../../../scenarios/fuzz/search/strategies.ts';
+import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
 import { median } from '../../../sim/kernel/quantile.ts';
 import { changesOf, folderOf, type Mutant } from './catalogue.ts';

@@ -2,8 +2,8 @@
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE, withSteps } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
-import { drawRunSpec } from '../../../scenarios/fuzz/search/search.ts';
-import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/search/strategies.ts';
+import { drawRunSpec } from '../../../scenarios/fuzz/generator/run-spec.ts';
+import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunnerAnswer, RunnerMessage } from './runner.ts';

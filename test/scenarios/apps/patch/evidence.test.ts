@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defectBehind, exceptionIn } from '../../../../scenarios/apps/patch/evidence.ts';
-import { SERVER_CLASSES } from '../../../../scenarios/apps/patch/worker.ts';
+import { SERVER_CLASSES } from '../../../../scenarios/apps/patch/prepare.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 
 it.each([

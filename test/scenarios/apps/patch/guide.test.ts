@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { assert, defined } from '../../../../protocol/assert.ts';
 import { exceptionIn } from '../../../../scenarios/apps/patch/evidence.ts';
 import { type Lesson, PatchGuide } from '../../../../scenarios/apps/patch/guide.ts';
-import { chosenRun, type Recipe, repairedDefects } from '../../../../scenarios/apps/patch/recipe.ts';
+import { chosenRun, type PatchChoice, repairedDefects } from '../../../../scenarios/apps/patch/choice.ts';
 import { Visits } from '../../../../scenarios/apps/patch/visits.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -34,7 +34,7 @@ const lessonOf = (index: number): Lesson => ({
     },
   ],
 });
-const runOf = (choice: Recipe) => chosenRun({ draws: { ...DRAWS, choice }, index: 0 });
+const runOf = (choice: PatchChoice) => chosenRun({ draws: { ...DRAWS, choice }, index: 0 });
 
 function guideFor(lines: typeof changes): PatchGuide {
   const settings = { ...real, changes: lines };
@@ -49,10 +49,10 @@ function allKnowing(): PatchGuide {
 
 describe('the guide', () => {
   const guide = allKnowing();
-  const recipes = upTo(200).map((index) => guide.choiceFor(index));
+  const choices = upTo(200).map((index) => guide.choiceFor(index));
 
   it('begins with the scenarios of the defects that the release has repaired', () => {
-    expect(recipes.slice(0, DEFECTS.length).map(({ base }) => base)).toEqual(DEFECTS);
+    expect(choices.slice(0, DEFECTS.length).map(({ base }) => base)).toEqual(DEFECTS);
     expect(DEFECTS).toContain('ZOOKEEPER-4925');
     expect(DEFECTS).not.toContain('ZABSIM-1');
   });
@@ -97,7 +97,7 @@ describe('the guide', () => {
   });
 
   it('spends most variations on the run that has reached a rare line', () => {
-    const varied = recipes.filter((_, index) => guide.needsBelow(index) > 0);
+    const varied = choices.filter((_, index) => guide.needsBelow(index) > 0);
     const ofRare = varied.filter(({ base }) => base === DEFECTS[RARE]);
     expect(ofRare.length).toBeGreaterThan(varied.length / 2);
     expect(ofRare.flatMap(({ preempt = [] }) => preempt)).toContain('Learner.shutdown');
@@ -110,12 +110,12 @@ describe('the guide', () => {
       return late.choiceFor(index);
     });
     const other = allKnowing();
-    expect(chosen).toEqual(recipes);
-    expect(upTo(200).map((index) => other.choiceFor(199 - index))).toEqual(recipes.toReversed());
+    expect(chosen).toEqual(choices);
+    expect(upTo(200).map((index) => other.choiceFor(199 - index))).toEqual(choices.toReversed());
   });
 
   it('chooses runs that a failure file can hold', () => {
-    for (const { plan } of recipes.slice(0, 80).map(runOf)) {
+    for (const { plan } of choices.slice(0, 80).map(runOf)) {
       const loaded = loadText('run.yaml', writeScenario(plan, ''));
       assert(loaded.ok, loaded.ok ? '' : JSON.stringify(loaded.problems));
       expect(loaded.plan.preempt).toEqual(plan.preempt);

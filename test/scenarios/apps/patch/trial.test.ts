@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { failsCampaign, standingOf } from '../../../../scenarios/apps/real-servers/standing.ts';
 import { besideBaseline, type Finding, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
 import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
-import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/judge.ts';
+import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/summary.ts';
 import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { unshrunk } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
-import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/judge.ts';
+import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/summary.ts';
 import { runCampaign } from '../../../../scenarios/fuzz/campaign/campaign.ts';
 import { mergeShards } from '../../../../scenarios/fuzz/campaign/merge.ts';
 import { nodeFiles } from '../../../../scenarios/io/node-files.ts';

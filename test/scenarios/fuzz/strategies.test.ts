@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
-import { drawRunSpec, type RunSpec } from '../../../../scenarios/fuzz/search/search.ts';
-import { STRATEGIES, type StrategyName } from '../../../../scenarios/fuzz/search/strategies.ts';
+import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { drawRunSpec, type RunSpec } from '../../../scenarios/fuzz/generator/run-spec.ts';
+import { STRATEGIES, type StrategyName } from '../../../scenarios/fuzz/strategies.ts';
 
 const INDEXES = Array.from({ length: 20 }, (_, index) => index);
 const runsOf = (strategy: StrategyName, indexes = INDEXES): readonly RunSpec[] =>

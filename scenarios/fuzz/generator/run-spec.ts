@@ -1,6 +1,6 @@
 import { drawDraft, type RunDraft } from '../generator/draft.ts';
 import type { Profile } from '../generator/profiles.ts';
-import { seedOfRun, type StrategyName } from './strategies.ts';
+import { seedOfRun, type StrategyName } from '../strategies.ts';
 
 /** One run of a campaign, before it is made. */
 export interface RunSpec {

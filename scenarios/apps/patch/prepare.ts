@@ -12,7 +12,7 @@ import type { ExplainedFailure, ExplainJob, PlannedRun, ShrinkJob } from '../../
 import { standingOf } from '../real-servers/standing.ts';
 import { defectBehind } from './evidence.ts';
 import { PatchGuide } from './guide.ts';
-import { chosenRun } from './recipe.ts';
+import { chosenRun } from './choice.ts';
 import { makeTrial } from './trial.ts';
 
 export interface PatchSetup {

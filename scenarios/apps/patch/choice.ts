@@ -1,4 +1,4 @@
-/** A recipe says in a few words how to make the plan of a run, so that any worker can make it. */
+/** A choice says in a few words how to make the plan of a run, so that any worker can make it. */
 import { assert, defined } from '../../../protocol/assert.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
@@ -17,11 +17,11 @@ import { extraClient } from '../../fuzz/generator/extra-clients.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
-import { drawRunSpec } from '../../fuzz/search/search.ts';
+import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
-import { settingsOf } from '../real-servers/judge.ts';
+import { settingsOf } from '../real-servers/summary.ts';
 import type { Moment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
@@ -30,7 +30,7 @@ interface Source {
   readonly profile?: ProfileName | undefined;
 }
 
-export interface Recipe extends Choice {
+export interface PatchChoice extends Choice {
   /** The scenario of a repaired defect, or a random run. */
   readonly base: string | Source;
   /** Each of these replaces some parts of a random run, such as its clients or its settings. */
@@ -40,7 +40,7 @@ export interface Recipe extends Choice {
   readonly suspend?: readonly string[];
 }
 
-const recipeOf = ({ choice }: Draws): Recipe => defined(choice, 'the recipe of the run') as Recipe;
+const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice of the run') as PatchChoice;
 
 /** The defects that these releases do not have, and whose scenarios real servers can carry out. */
 export const repairedDefects = (releases: readonly string[]): readonly string[] =>
@@ -50,7 +50,7 @@ export const repairedDefects = (releases: readonly string[]): readonly string[] 
   });
 
 function planOfDefect(issue: string, releases: readonly string[]): RunPlan | undefined {
-  // A recipe may come from a queue, so it must not name a file.
+  // A choice may come from a queue, so it must not name a file.
   const loaded = defectNames().includes(issue) ? loadScenario(issue) : undefined;
   assert(loaded?.ok === true, `the scenario ${issue} cannot be read`);
   return fitPlan(
@@ -61,7 +61,7 @@ function planOfDefect(issue: string, releases: readonly string[]): RunPlan | und
 }
 
 export function chosenRun({ draws }: NumberedRun): PlannedRun {
-  const { seed, base, mixes = [], faults: added = [], preempt, suspend } = recipeOf(draws);
+  const { seed, base, mixes = [], faults: added = [], preempt, suspend } = choiceIn(draws);
   const plan =
     typeof base === 'string'
       ? defined(planOfDefect(base, settingsOf(draws).releases), `the plan of ${base}`)
