@@ -35,8 +35,8 @@ export function progressText(progress: CampaignProgress): string {
   const length =
     'runs' in planned ? `of ${counted(planned.runs, 'run')}` : `runs, ${duration(planned.timeMs)} in all`;
   const speed = `${runsPerSecond < 1 ? runsPerSecond : grouped(Math.round(runsPerSecond))} runs/s`;
-  const withoutVerdict = errors === 0 ? '' : `, ${counted(errors, 'run')} without a verdict`;
-  return `${grouped(runs)} ${length}, ${speed}, ${counted(failures, 'failure')}${withoutVerdict}`;
+  const withError = errors === 0 ? '' : `, ${counted(errors, 'run')} with an error`;
+  return `${grouped(runs)} ${length}, ${speed}, ${counted(failures, 'failure')}${withError}`;
 }
 
 /** One line for standard error. Paths, seeds and the answers of a server cannot control the terminal. */
@@ -75,7 +75,7 @@ function noticeText(notice: CampaignNotice, code: CampaignCode): string {
 const keptRunsText = (kept: number, discarded: number): string =>
   discarded === 0
     ? 'Its runs are kept'
-    : `${kept} of its ${kept + discarded} runs are kept; the others have no verdict or no failure file, and are made again`;
+    : `${kept} of its ${kept + discarded} runs are kept; the others have an error or no failure file, and are made again`;
 
 /**
  * A note for a seed such as `17/25`, which a report prints for run 25 of the campaign with the seed 17. As the seed of

@@ -318,7 +318,7 @@ export function errorText({ kind, error = 'no error message' }: Pick<RunError, '
   return kind === 'hung' ? `did not end: ${error}` : `used too much memory: ${error}`;
 }
 
-/** `2 failures, 1 run without a verdict: quorum-commits (ZOOKEEPER-3911), atomicity.` */
+/** `2 failures, 1 run with an error: quorum-commits (ZOOKEEPER-3911), atomicity.` */
 export function campaignVerdictText(report: CampaignReport): string {
   const { failures, remembered: regressions, runs } = countedOf(report);
   const findings = campaignFindings(report);
@@ -329,7 +329,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   const counts = [
     ...(failures.length === 0 ? [] : [counted(failures.length, 'failure')]),
     ...(notFixed === 0 ? [] : [`${counted(notFixed, 'earlier failure')} not fixed`]),
-    ...(errors === 0 ? [] : [`${counted(errors, 'run')} without a verdict`]),
+    ...(errors === 0 ? [] : [`${counted(errors, 'run')} with an error`]),
   ];
   if (counts.length > 0)
     return `${counts.join(', ')}${names.size === 0 ? '' : `: ${[...names].join(', ')}`}.`;

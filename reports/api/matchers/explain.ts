@@ -38,7 +38,7 @@ export function explain(result: RunResult, { test, folder = '', ...others }: Exp
   const { verdict, promises, waiting = [] } = resultOf(result);
   if (verdict === 'kept') {
     const voided = promises.flatMap(({ name, voidedBy }) =>
-      voidedBy === undefined ? [] : [`${promiseWords(name)} is void since ${voidedBy}`],
+      voidedBy === undefined ? [] : [`${promiseWords(name)} is not promised after ${voidedBy}`],
     );
     const gaps = promises.flatMap(({ name, knownGap }) =>
       knownGap === undefined ? [] : [`${name} is kept, but note:`, ...indented(knownGap, 2)],
@@ -96,8 +96,7 @@ export function promiseText(given: PromiseResult): string {
   const setting = givenUpBy === undefined ? '' : `, because ${givenUpBy} gives it up`;
   const name = promiseWords(promise.name);
   const { evidence = [], slice = [] } = plainEvidence(promise);
-  const head =
-    unknown === undefined ? `${name} is broken${setting}` : `the outcome of ${name} is unknown: ${unknown}`;
+  const head = unknown === undefined ? `${name} is broken${setting}` : `${name} is not judged: ${unknown}`;
   const events = slice.length === 0 ? [] : ['  what led to it:', ...indented(slice, 4)];
   return [
     head,

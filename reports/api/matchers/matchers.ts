@@ -108,8 +108,8 @@ function promiseOf({ promises }: RunResult, name: string): PromiseResult {
 
 /** Says why a promise does not count as broken. */
 function keptText({ checked, voidedBy, unknown }: PromiseResult): string {
-  if (unknown !== undefined) return `its outcome is unknown: ${unknown}`;
-  if (voidedBy !== undefined) return `it is void since ${voidedBy}`;
+  if (unknown !== undefined) return `it is not judged: ${unknown}`;
+  if (voidedBy !== undefined) return `it is not promised after ${voidedBy}`;
   return checked === 0 ? 'nothing in this run could have broken it' : `it was kept, in ${checked} checks`;
 }
 

@@ -115,13 +115,13 @@ function withDefectLines(runs: DefectRuns, style: TextStyle): string[] {
 
 function withoutLines(runs: DefectRuns, style: TextStyle): string[] {
   const { columns: width, palette } = style;
-  const { promises, expectations, verdict } = runs.without;
+  const { promises, expectations } = runs.without;
   if (passesWithout(runs)) {
     const checks = sum(promises, ({ checked }) => checked);
     return [palette.good(`Without it: ${KEPT} every promise is kept, in ${counted(checks, 'check')}`)];
   }
   return [
-    palette.bad(`Without it: ${BROKEN} the run should pass, but its verdict is ${verdict}`),
+    palette.bad(`Without it: ${BROKEN} the run should pass, but it fails`),
     ...promises
       .filter(isBroken)
       .flatMap((promise) => [`    ${promise.name}`, ...evidenceLines(promise, style)]),

@@ -109,7 +109,7 @@ function outcomeOf({ plan, rounds }: Trial): Outcome {
 
 /** A void promise has a harm if it was broken, and none if it could not be decided. */
 function voidOutcome({ name, harm }: PromiseResult): Outcome {
-  const what = harm === undefined ? 'was void' : `did not hold (${harmWords(harm)})`;
+  const what = harm === undefined ? 'was not judged' : `did not hold (${harmWords(harm)})`;
   return {
     text: `after a fault that ZooKeeper does not promise to survive, the promise ${name} ${what}`,
     holds: ({ result }) => result.promises.some((one) => one.name === name && one.voidedBy !== undefined),

@@ -200,7 +200,8 @@ function factRows({ plan, rounds, last }: Trial, kind: FactKind, verbose: boolea
   const rows = listedOnes.map((subject): Row => {
     const cell = (facts: readonly Fact[]): string => {
       const values = facts.filter((fact) => fact.subject === subject).map(({ value }) => value);
-      return typeof values[0] === 'number' ? valuesText(kind, values) : tally(values.map(String));
+      if (typeof values[0] === 'number') return valuesText(kind, values);
+      return tally(values.map((value) => valuesText(kind, [value])));
     };
     const differs = rounds.some(({ differences }) =>
       differences.some((one) => isSameSubject(one, { kind, subject })),

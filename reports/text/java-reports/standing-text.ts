@@ -18,7 +18,7 @@ type Failure = Judged &
 
 /** The failures of these standings get a row each, and no evidence. */
 const TITLES: readonly (readonly [Standing, string])[] = [
-  ['undecided', 'Undecided: only one build has failed, but chance may explain that'],
+  ['undecided', 'Not judged: only one build has failed, but chance may explain that'],
   ['repaired', 'Repaired: only the baseline fails'],
   ['both', 'Both builds fail'],
   ['known', 'Known defects of the release explain these'],
@@ -70,7 +70,7 @@ function patchText(report: CampaignReport, verbose: boolean | undefined): string
     ...(breaks.length > 0 ? breaks : withoutFailureTexts(report)),
     ...(coverage === undefined ? [] : [coverageText(coverage, verbose)]),
     ...naming('repaired', 'The patch repairs a failure of'),
-    ...naming('undecided', 'Undecided:'),
+    ...naming('undecided', 'Not judged:'),
     ...(errors === 0 || breaks.length === 0 ? [] : [`${counted(errors, 'run')} ended with an error.`]),
   ].join(' ');
 }

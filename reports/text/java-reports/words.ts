@@ -57,6 +57,7 @@ export const subjectText = ({ kind, subject }: Pick<Fact, 'kind' | 'subject'>): 
 export function valuesText(kind: FactKind, values: readonly Fact['value'][]): string {
   if (values.length === 0) return 'none';
   const numbers = values.filter((value) => typeof value === 'number');
+  if (kind === 'promise') return [...new Set(values)].join(' or ').replace('void', 'not promised');
   if (numbers.length === 0) return [...new Set(values)].join(' or ');
   const ends = [Math.min(...numbers), Math.max(...numbers)].map(kind === 'outage' ? duration : String);
   return [...new Set(ends)].join(' to ');

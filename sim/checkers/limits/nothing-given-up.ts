@@ -57,9 +57,10 @@ interface Connection {
  * that has seen a later zxid, or an operation that its release does not have. A delay that is shorter than all timeouts
  * permits only late answers. Without a stated time, a timeout may ring if work has gone on for that long without a
  * rest, but a follower that acknowledges in time is not dropped for its ACKs.
- * Not looked at: anything after such a timeout, a longer delay, a fault of another kind or a reconfiguration; how long
- * servers take to come back after a crash; servers that have served for less than `answersWithin`, or only since the
- * last rest; clients with code of their own; znodes with a TTL; the containers of a server that has no learners.
+ * Not looked at: anything after a timeout under too much work, a delay as long as a timeout, a reconfiguration, or a
+ * fault other than a delay, a crash or a dropped client; how long servers take to come back after a crash; servers that
+ * have served for less than `answersWithin`, or only since work last came to a rest; clients with code of their own;
+ * znodes with a TTL; the containers of a server that has no learners.
  * Planted defects: 'idle leader steps down', 'busy follower dropped', 'moved session refused', 'ping not answered',
  * 'commit waits for the next one'. They are in the test of this file.
  */

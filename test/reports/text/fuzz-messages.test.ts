@@ -16,7 +16,7 @@ describe('the progress of a campaign', () => {
     [{ ...progress, planned: { runs: 4000 } }, /^1,200 of 4,000 runs, 45 runs\/s, 1 failure$/],
     [
       { ...progress, planned: { timeMs: 30_000 }, errors: 2 },
-      /^1,200 runs, 30.* s in all, .*, 2 runs without a verdict$/,
+      /^1,200 runs, 30.* s in all, .*, 2 runs with an error$/,
     ],
     [{ phase: 'regressions', name: 'atomicity', seed: '3' }, /^earlier failures: atomicity with the seed 3$/],
   ] as const)('is one line (%#)', (state, line) => {

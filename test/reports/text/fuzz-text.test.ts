@@ -124,7 +124,7 @@ describe('the text of a campaign', () => {
     expect(printed).toContain(
       'run 7/4: failed an assertion of Zabsim: no such zxid\n    Without the file: npx zabsim replay 7/4\nnpx zabsim run threw.yaml --seed 7/4',
     );
-    expect(printed).toMatch(/\n✘ 1 failure, 3 runs without a verdict: nothing-committed-lost\.\n$/);
+    expect(printed).toMatch(/\n✘ 1 failure, 3 runs with an error: nothing-committed-lost\.\n$/);
   });
 
   it.each([
@@ -135,7 +135,7 @@ describe('the text of a campaign', () => {
       '✔ fixed: fixed/a.yaml no longer breaks atomicity',
     ],
     [{ state: 'troubled', ...HUNG }, `✘ ${FILE}: did not end: stopped after 60 s\nnpx zabsim replay ${FILE}`],
-    [{ state: 'troubled', ...HUNG }, '\n✘ 1 run without a verdict.\n'],
+    [{ state: 'troubled', ...HUNG }, '\n✘ 1 run with an error.\n'],
     [
       { state: 'otherRelease', release: '3.4.13' },
       '1 earlier failure of 3.4.13 was not run again, because this campaign tests the default release.\n',

@@ -111,6 +111,13 @@ describe('the report about rounds on real servers', () => {
     expect(text).not.toContain('every promise was kept');
   });
 
+  it('calls a promise not promised after a fault outside the model', () => {
+    const promises = [{ ...BROKEN, voidedBy: 'wipe: zk3' }];
+    expect(reported(roundsOf([observationOf({ promises })], [QUIET]))).toMatch(
+      /promise nothing-committed-lost +not promised +kept/,
+    );
+  });
+
   it('names the known defects that may be the cause', () => {
     const rounds = roundsOf([LOST], [QUIET]).map((round) => ({ ...round, suspects: ['ZOOKEEPER-4643'] }));
     expect(reported(rounds)).toContain('may be the cause: ZOOKEEPER-4643.');
@@ -259,7 +266,7 @@ describe('the report of a campaign in real time', () => {
       Commands make new rounds, and none repeats. Their seed only draws the same network and targets of faults.
 
       9 runs from the seed 1 in 2.0 s (4 runs/s): 8.0 s of virtual time, 1 of 2 situations reached (--verbose lists them).
-      ✘ 1 failure, 1 run without a verdict: liveness.
+      ✘ 1 failure, 1 run with an error: liveness.
       "
     `);
   });

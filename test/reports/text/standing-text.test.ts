@@ -57,7 +57,7 @@ describe('the report of a campaign with a baseline', () => {
 
   it('says first what the patch breaks and repairs, what the runs have reached, and what is undecided', () => {
     expect(textOf(report).split('\n\n')[0]?.replaceAll('\n', ' ')).toBe(
-      'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Undecided: session-reads.',
+      'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Not judged: session-reads.',
     );
   });
 

@@ -1,20 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { loadProfile } from '../../../scenarios/fuzz/profile-file.ts';
 import { drawDraft } from '../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
-import {
-  ACTION_KINDS,
-  PROFILE,
-  PROFILES,
-  type Profile,
-  type ProfileName,
-} from '../../../scenarios/fuzz/generator/profiles.ts';
+import { PROFILE, PROFILES, type Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { WORKLOAD_NAMES } from '../../../scenarios/fuzz/generator/clients.ts';
 import { memoryFiles } from '../../support/scenarios/scenario-text.ts';
-import { markdownTable, replaceMarked } from '../../support/manual/markdown.ts';
 
 const load = (text: string): ReturnType<typeof loadProfile> =>
   loadProfile('my.yaml', memoryFiles({ 'my.yaml': text }));
@@ -30,29 +22,7 @@ it('only a profile that asks for step rules has them, and its runs are the same 
   expect(drawn(profileOf('steps: judged'))).toEqual({ ...drawn(PROFILE.default), steps: 'judged' });
 });
 
-const PAGE = 'reports/manual/fuzzing.md';
-const MANUAL = readFileSync(PAGE, 'utf8');
-
-it('the manual has the sizes and the core faults of the built-in profiles', async () => {
-  const cellsOf = (name: ProfileName): readonly string[] => {
-    const { participants, duration, clients, requests, actions, core } = PROFILE[name];
-    const kinds = Object.keys(core);
-    const counts = participants.map(([, count]) => count);
-    return [
-      name,
-      `${Math.min(...counts)} to ${Math.max(...counts)}`,
-      `${duration.map((ms) => ms / 1000).join(' to ')} s`,
-      `1 to ${clients}`,
-      requests.join(' to '),
-      `up to ${actions}`,
-      kinds.length === ACTION_KINDS.length ? 'all' : kinds.join(', '),
-    ];
-  };
-  const head = ['profile', 'participants', 'duration', 'clients', 'requests', 'actions', 'core'];
-  const update = 'npx vitest run test/scenarios/fuzz/profile-file.test.ts -u';
-  const page = replaceMarked(MANUAL, 'profiles', update, markdownTable([head, ...PROFILES.map(cellsOf)]));
-  await expect(page).toMatchFileSnapshot(resolve(PAGE));
-});
+const MANUAL = readFileSync('reports/manual/fuzzing.md', 'utf8');
 
 describe('a profile file', () => {
   it.each(PROFILES)('that only extends %s is that profile', (name) => {

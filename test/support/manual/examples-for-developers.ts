@@ -59,7 +59,6 @@ export const FOR_DEVELOPERS: Expectations = {
       '// reopen.ts',
       '// real-client.test.mjs',
     ),
-    ...blocks('api.md', 'test/sim/checkers/user-code/code-progresses.test.ts', 'that could wake it'),
     ...blocks('other-languages.md', 'test/conformance/fixtures.ts', 'import pytest'),
     ...blocks('other-languages.md', 'test/conformance/hunt.ts', 'def test_one_holder'),
     ...blocks('fuzzing.md', 'test/scenarios/fuzz/queue/manifests.test.ts', '# .gitlab-ci.yml'),

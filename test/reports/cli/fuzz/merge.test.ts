@@ -44,7 +44,7 @@ describe('zabsim merge', () => {
       'all.xml',
     );
     expect(merged.stdout).toMatch(
-      /^12 runs from the seed 4 .*[^]*\n✘ 1 failure, 1 run without a verdict: legal-packets .*\n$/m,
+      /^12 runs from the seed 4 .*[^]*\n✘ 1 failure, 1 run with an error: legal-packets .*\n$/m,
     );
     expect(merged.files.get('all.xml')).toContain('failures="1" errors="1"');
     expect(merged.status).toBe(70);

@@ -168,7 +168,7 @@ describe('the text about the two runs of a defect', () => {
     const runs = { ...RUNS, without: RUNS.withDefect };
     expect(passesWithout(runs)).toBe(false);
     expect(defectText(runs, undefined, STYLE)).toMatch(
-      /Without it: ✘ the run should pass, but its verdict is broken\n +liveness/,
+      /Without it: ✘ the run should pass, but it fails\n +liveness/,
     );
   });
 

@@ -39,7 +39,7 @@ const byIssue = (a: string, b: string): number =>
   Number(a.startsWith('ZABSIM')) - Number(b.startsWith('ZABSIM')) || numberOf(a) - numberOf(b);
 const numberOf = (file: string): number => Number(/\d+/.exec(file)?.[0]);
 
-/** A part of the comment at the top of a checker, such as `Source`, as Markdown without references to code. */
+/** A part of the comment at the top of a checker, such as `Promise`, as Markdown without references to code. */
 function partOf(promise: string, label: string): string {
   const [, comment = ''] = /^ \* (Promise: [^]*?)\n \*\//m.exec(checkerSource(promise)) ?? [];
   const parts = comment
@@ -90,8 +90,6 @@ const promiseSection = (name: string): string =>
   [
     `### ${name}`,
     wrapped(capitalized(partOf(name, 'Promise'))),
-    labelled('Source', partOf(name, 'Source')),
-    labelled('Allowed', partOf(name, 'Allowed')),
     labelled('Not checked', partOf(name, 'Not looked at')),
     labelled('Rules', `${brokenRulesOf(name).map(code).join(', ')}.${stepRulesOf(name)}`),
   ].join('\n\n') + '\n';
@@ -158,12 +156,12 @@ describe("the checkers' README", () => {
     await expect(await withTables(MANUAL, [table])).toMatchFileSnapshot(join(process.cwd(), MANUAL));
   });
 
-  it('links to a page whose tables have every promise, every check of user code and its rules', () => {
+  it('links to a page whose tables have every check of user code and its rules', () => {
     const tables = readFileSync(MANUAL, 'utf8')
       .split('\n')
       .filter((one) => one.startsWith('| '))
       .join('\n');
-    const names = [...PROMISES, HEALTHY_PROMISE, ...CODE_PROMISES, ...USER_CODE_RULES.map(({ id }) => id)];
+    const names = [...CODE_PROMISES, ...USER_CODE_RULES.map(({ id }) => id)];
     expect(names.filter((name) => !tables.includes(code(name)))).toEqual([]);
   });
 

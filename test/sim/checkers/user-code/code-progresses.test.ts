@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   type ClientFunction,
@@ -609,10 +608,15 @@ describe('code-progresses', () => {
   const withFixedPlace = (text: string): string =>
     text.replaceAll(/LINE|\/\S*waiting-code\.ts:\d+:\d+/g, '/app/lock.ts:12:8');
 
-  it('has the text that the manual shows', async () => {
-    const manual = readFileSync(new URL('../../../../reports/manual/api.md', import.meta.url), 'utf8');
+  it('names the watch that was not set again, and what each client waits for', async () => {
     const broken = evidenceOf(await run({ alice: later(untilVersion3), bob: author }));
-    expect(manual).toContain(`\`\`\`text\n${withFixedPlace(broken)}\n\`\`\``);
+    expect(withFixedPlace(broken).split('\n')).toEqual([
+      'client alice waits at 3.029 s with no watch, request or timer that could wake it',
+      'but its watch on /config fired at 3.027 s, and was not set again',
+      "if that is intended, say so in its code: mayWait('/config')",
+      'alice has waited since 3.029 s for a promise of its own, with no watch set, at /app/lock.ts:12:8; nothing would end that',
+      'bob has waited since 3.027 s for a timer, at /app/lock.ts:12:8; its expiry at 5.027 s would end that',
+    ]);
   });
 
   it('explains each suspicion below the wait of its client', async () => {
