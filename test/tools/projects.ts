@@ -43,7 +43,3 @@ export const OTHER_PROJECTS = [
 export const SHARED = '../shared';
 /** The name is common, so the folder counts only if it has one of those files. */
 export const HAS_SHARED = existsSync(`${SHARED}/cases/zoo-cfg/expected.json`);
-
-/** The path of a case of a user. A case leaves the folder `open` once it is repaired. */
-export const sharedCase = (name: string): string =>
-  existsSync(`${SHARED}/cases/open/${name}`) ? `${SHARED}/cases/open/${name}` : `${SHARED}/cases/${name}`;

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { commandInFolder, filesIn, type InFolder } from '../../support/reports/real-command-line.ts';
-import { HAS_SHARED, sharedCase } from '../../tools/projects.ts';
 
 const WORKFLOW = '.github/workflows/zabsim-java.yml';
 const SCRIPT = `plugins { id 'java' }
@@ -15,20 +14,17 @@ java { toolchain { languageVersion = JavaLanguageVersion.of(21) } }
 const init = (options: InFolder, folder = '.') => commandInFolder(['init', '--java', folder], options);
 
 describe('zabsim init --java', () => {
-  it.skipIf(!HAS_SHARED).each(['.', 'app'])(
-    'in %j names the module, and puts the workflow at the root',
-    async (at) => {
-      const disk = Object.fromEntries(filesIn(sharedCase('java-projects/init-modules')));
-      const { stdout, files } = await init({ disk }, at);
-      expect(stdout).toMatch(
-        /^New in app\/pom.xml:\n\+ {5}<dependency>[^!]+The module app has the dependency/m,
-      );
-      expect(files.get('pom.xml')).toBe(disk['pom.xml']);
-      expect([...files.keys()]).toEqual(
-        expect.arrayContaining([WORKFLOW, 'app/src/test/java/example/BillingTest.java']),
-      );
-    },
-  );
+  it.each(['.', 'app'])('in %j names the module, and puts the workflow at the root', async (at) => {
+    const disk = Object.fromEntries(filesIn('test/testdata/cases/java-projects/init-modules'));
+    const { stdout, files } = await init({ disk }, at);
+    expect(stdout).toMatch(
+      /^New in app\/pom.xml:\n\+ {5}<dependency>[^!]+The module app has the dependency/m,
+    );
+    expect(files.get('pom.xml')).toBe(disk['pom.xml']);
+    expect([...files.keys()]).toEqual(
+      expect.arrayContaining([WORKFLOW, 'app/src/test/java/example/BillingTest.java']),
+    );
+  });
 
   it('writes a workflow with the JDK, the wrapper and the folder of the build, and without npm', async () => {
     const { files } = await init(

@@ -7,7 +7,6 @@ import { defined } from '../../../protocol/assert.ts';
 import { junitJar } from '../../../scenarios/apps/java-clients/junit-jar.ts';
 import { JVM_OPTIONS } from '../../../sim/jvm/jdk.ts';
 import { commandInFolder, filesIn, newFolder } from '../../support/reports/real-command-line.ts';
-import { HAS_SHARED, sharedCase } from '../../tools/projects.ts';
 import { CURATOR, jarsOf, JUNIT, MOCKITO } from './class-paths.ts';
 
 const SOURCES = resolve('test/real/clients/build');
@@ -48,7 +47,7 @@ beforeAll(async () => {
 
 /** A copy of a case, whose test makes so many runs. */
 function copyOf(name: string, runs = 1): string {
-  const files = [...filesIn(`${sharedCase('java-projects')}/${name}`)];
+  const files = [...filesIn(`test/testdata/cases/java-projects/${name}`)];
   return newFolder(
     Object.fromEntries(files.map(([path, text]) => [path, text.replace(/runs\(\d+\)/, `runs(${runs})`)])),
   );
@@ -86,7 +85,7 @@ const assertOnly = (name: string): string => `
 
 const PASSED = /Test\.\w+: Every promise was kept/;
 
-describe.runIf(HAS_SHARED)('the project', () => {
+describe('the project', () => {
   it('idle-http-client passes', () => {
     expectEnd(testWithoutTool(copyOf('idle-http-client'), 'WorkerTest#passes'), 0, PASSED);
   });

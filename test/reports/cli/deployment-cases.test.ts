@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { realCommandLine } from '../../support/reports/real-command-line.ts';
-import { HAS_SHARED, sharedCase } from '../../tools/projects.ts';
 
 interface Case {
   readonly file: string;
@@ -11,17 +10,16 @@ interface Case {
   readonly mustNotSay: readonly string[];
 }
 
-const CASES = HAS_SHARED
-  ? (JSON.parse(readFileSync(sharedCase('operators/expected.json'), 'utf8')) as Case[])
-  : [];
+const FOLDER = 'test/testdata/cases/operators';
+const CASES = JSON.parse(readFileSync(`${FOLDER}/expected.json`, 'utf8')) as Case[];
 
-describe.skipIf(!HAS_SHARED)('`zabsim check` with the deployments of operators', () => {
+describe('`zabsim check` with the deployments of operators', () => {
   it.each(CASES.filter(({ args, file }) => args[0] === 'check' && file !== 'volume-remedy.yaml'))(
     'gives the right result for $file',
     async ({ file, status, mustSay, mustNotSay }) => {
-      const path = sharedCase(`operators/${file}`);
+      const path = `${FOLDER}/${file}`;
       const ended = await realCommandLine(['check', path]);
-      // The path has words that the cases look for, such as "shared".
+      // The path of the clone may have words that the cases look for, such as "shared".
       const text = (ended.stderr + ended.stdout).replace(/\S*\/operators\//g, '').replace(/\s+/g, ' ');
       expect(status === undefined ? [0, 2] : [status]).toContain(ended.status);
       for (const words of mustSay) expect(text).toMatch(new RegExp(words, 'i'));

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { incidentJson } from '../../../../reports/formats/logs-json.ts';
 import { pageOf } from '../../../../reports/formats/logs-page.ts';
@@ -14,7 +14,7 @@ import { ROWS } from '../../../../scenarios/apps/logs/symptoms/table.ts';
 import { traceOf } from '../../../../scenarios/apps/logs/trace/trace.ts';
 import { line, NOON, timeText } from '../../../scenarios/apps/logs/read/samples.ts';
 import { EXAMPLES } from '../../../scenarios/apps/logs/symptoms/examples.ts';
-import { SHARED } from '../../../tools/projects.ts';
+import { HAS_SHARED, SHARED } from '../../../tools/projects.ts';
 
 function analyze(log: string, release?: string): Analysis {
   const logs = logsOf({ log });
@@ -305,15 +305,11 @@ describe('the lines of a client', () => {
   });
 });
 
-describe('the report of an operator', () => {
-  it.for([
+describe.runIf(HAS_SHARED)('the report of an operator', () => {
+  it.each([
     ['12-toolkit-advice.log', /^.*header of a transaction log[^]*refuses such a file[^]*from the leader/],
     ['13-defect-needs-release.log', /^.*could not lead.*ZOOKEEPER-4728[^]*3\.8\.4 and 3\.9\.2.*--release/],
-  ] as const)('%s gets its right result', ([name, words], { skip }) => {
-    const path = ['open/operators', 'operators']
-      .map((folder) => `${SHARED}/cases/${folder}/${name}`)
-      .find(existsSync);
-    if (path === undefined) return skip();
-    expect(textOf(readFileSync(path, 'utf8'))).toMatch(words);
+  ] as const)('%s gets its right result', (name, words) => {
+    expect(textOf(readFileSync(`${SHARED}/cases/operators/${name}`, 'utf8'))).toMatch(words);
   });
 });

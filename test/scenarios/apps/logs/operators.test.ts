@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { commandInFolder } from '../../../support/reports/real-command-line.ts';
-import { HAS_SHARED, sharedCase } from '../../../tools/projects.ts';
 
 interface Case {
   readonly file: string;
@@ -11,12 +10,12 @@ interface Case {
   readonly mustNotSay: readonly string[];
 }
 
-const read = (name: string) => readFileSync(sharedCase(`operators/${name}`), 'utf8');
-const CASES = (HAS_SHARED ? (JSON.parse(read('expected.json')) as Case[]) : []).filter(
+const read = (name: string) => readFileSync(`test/testdata/cases/operators/${name}`, 'utf8');
+const CASES = (JSON.parse(read('expected.json')) as Case[]).filter(
   ({ file, args }) => args[0] === 'logs' || file === 'volume-remedy.yaml',
 );
 
-describe.runIf(HAS_SHARED)('the case of an operator', () => {
+describe('the case of an operator', () => {
   it.each(CASES)('$file gives its right result', async ({ file, args, status, mustSay, mustNotSay }) => {
     const ended = await commandInFolder(args, { disk: { [file]: read(file) } });
     const output = `${ended.stdout} ${ended.stderr}`.replace(/\s+/g, ' ');

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formOf } from '../../../../scenarios/format/deployment/deployment.ts';
 import { zooCfgText } from '../../../../scenarios/format/deployment/zoo-cfgs.ts';
-import { HAS_SHARED, sharedCase } from '../../../tools/projects.ts';
+import { HAS_SHARED, SHARED } from '../../../tools/projects.ts';
 import { compose, findingsIn, manifest, read } from './files.ts';
 
 describe('a file that does not tell the settings', () => {
@@ -103,7 +103,7 @@ interface Labels {
 }
 
 describe.skipIf(!HAS_SHARED)('the files of users', () => {
-  const textOf = (name: string): string => readFileSync(sharedCase(name), 'utf8');
+  const textOf = (name: string): string => readFileSync(`${SHARED}/cases/${name}`, 'utf8');
   const causesIn = (name: string): readonly string[] =>
     findingsIn(textOf(name)).map(({ cause = 'declined' }) => cause);
 
@@ -144,9 +144,15 @@ describe.skipIf(!HAS_SHARED)('the files of users', () => {
     ],
     ['deployments/10-pravega-resource.yaml', ['declined']],
     ['deployments/12-stackable-resource.yaml', ['declined']],
-    ['operators/08-one-server-is-the-quorum.cfg', ['soleQuorum']],
-    ['operators/11-manifest-read-as-zoo-cfg.yaml', ['missingMembers', 'noPurge']],
   ])('%s gives %j', (name, causes) => {
     expect(causesIn(name)).toEqual(causes);
   });
+});
+
+it.each([
+  ['sole-quorum.cfg', ['soleQuorum']],
+  ['missing-members.yaml', ['missingMembers', 'noPurge']],
+])('the case %s gives %j', (name, causes) => {
+  const findings = findingsIn(readFileSync(`test/testdata/cases/operators/${name}`, 'utf8'));
+  expect(findings.map(({ cause }) => cause)).toEqual(causes);
 });

@@ -12,30 +12,29 @@ const PUBLIC = `${SHARED}/cases/zoo-cfg`;
 
 interface PublicFile {
   readonly file: string;
-  readonly kind: string;
   readonly zookeeper: object;
 }
 
 describe.runIf(HAS_SHARED)('a zoo.cfg from a public repository is read as ZooKeeper 3.8.0 does', () => {
-  // Vitest runs this function even if it skips the tests.
-  const files = HAS_SHARED ? (readJson(`${PUBLIC}/expected.json`) as readonly PublicFile[]) : [];
-  it.each(files.map(({ file, kind, zookeeper }) => [file, kind, zookeeper] as const))(
-    '%s: %s',
-    (file, _, zookeeper) => {
-      const dynamic = `${PUBLIC}/files/${file}.dynamic`;
-      const text = readFileSync(`${PUBLIC}/files/${file}`, 'utf8');
-      const read = parseZooCfg(
-        text,
-        () =>
-          existsSync(dynamic)
-            ? { ok: true, file: dynamic, text: readFileSync(dynamic, 'utf8') }
-            : { ok: false, reason: 'no such file' },
-        file,
-        { version: '3.8.0' },
-      );
-      expect(read.zookeeper).toEqual(zookeeper);
-    },
-  );
+  // The files have odd numbers. Their names stand here, so that the tests are counted without the folder too.
+  const names = Array.from({ length: 49 }, (_, index) => `${String(2 * index + 1).padStart(3, '0')}.cfg`);
+  it.each(names)('%s', (file) => {
+    const expected = (readJson(`${PUBLIC}/expected.json`) as readonly PublicFile[]).find(
+      (entry) => entry.file === file,
+    );
+    const dynamic = `${PUBLIC}/files/${file}.dynamic`;
+    const text = readFileSync(`${PUBLIC}/files/${file}`, 'utf8');
+    const read = parseZooCfg(
+      text,
+      () =>
+        existsSync(dynamic)
+          ? { ok: true, file: dynamic, text: readFileSync(dynamic, 'utf8') }
+          : { ok: false, reason: 'no such file' },
+      file,
+      { version: '3.8.0' },
+    );
+    expect(read.zookeeper).toEqual(expected?.zookeeper);
+  });
 });
 
 const THREE = `tickTime=2000

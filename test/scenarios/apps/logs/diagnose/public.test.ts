@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { spanMs } from '../../../../../scenarios/apps/logs/facts.ts';
@@ -43,20 +43,47 @@ describe.runIf(HAS_SHARED)('logs that people have posted', () => {
   });
 });
 
-/** Cases move out of `open` once they are repaired. */
-const CASES = ['cases/logs', 'cases/open/logs']
-  .map((folder) => resolve(SHARED, folder))
-  .flatMap((folder) =>
-    existsSync(folder) ? readdirSync(folder).map((name) => [name, join(folder, name)]) : [],
-  );
+/** The names stand here, so that the tests are counted without the folder too. */
+const POSTED = [
+  'accepted-epoch',
+  'client-ahead',
+  'commit-mismatch',
+  'compose-ellipsis',
+  'curator-too-new',
+  'disk-full-elected',
+  'dns-crashloop',
+  'dns-two-lines',
+  'follower-needs-ping',
+  'fsync-wrapped',
+  'kafka-client',
+  'kazoo-majority-down',
+  'leader-refuses',
+  'lnav-notes',
+  'loghub-2k',
+  'myid-not-in-list',
+  'namazu-2212',
+  'no-snapshot-3.5.6',
+  'old-client-new-java',
+  'probe-on-quorum-port',
+  'quorum-tls-quoted',
+  'same-volume-twice',
+  'stern-prefix',
+  'timeout-300-ms',
+  'txn-too-large-no-time',
+];
+const RECORDED = 'test/testdata/cases/logs';
 
-describe.runIf(HAS_SHARED)('the answer for a case', () => {
-  it.each(CASES)('%s says what its expected.json asks for', async (_, folder) => {
+describe.each([
+  { origin: 'recorded', parent: RECORDED, names: readdirSync(RECORDED), exists: true },
+  { origin: 'posted', parent: `${SHARED}/cases/logs`, names: POSTED, exists: HAS_SHARED },
+])('the answer for the $origin case', ({ parent, names, exists }) => {
+  it.runIf(exists).each(names)('%s says what its expected.json asks for', async (name) => {
+    const folder = resolve(parent, name);
     const { mustSay, mustNotSay } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Record<
       'mustSay' | 'mustNotSay',
       string[]
     >;
-    const logs = readdirSync(folder).filter((file) => file.endsWith('.log'));
+    const logs = readdirSync(folder).filter((file) => /\.log(\.gz)?$/.test(file));
     const { status, stdout } = await commandInFolder(['logs', ...logs.map((file) => join(folder, file))]);
     const answer = stdout.replace(/\s+/g, ' ');
     expect(status).toBe(0);

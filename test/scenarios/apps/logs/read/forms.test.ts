@@ -9,7 +9,6 @@ import { writeAnonymizedCopies } from '../../../../../scenarios/apps/logs/files/
 import { findSources, readLogs } from '../../../../../scenarios/apps/logs/files/sources.ts';
 import { FormReader } from '../../../../../scenarios/apps/logs/read/form.ts';
 import { logsOf } from '../../../../support/scenarios/logs-of.ts';
-import { HAS_SHARED, sharedCase } from '../../../../tools/projects.ts';
 import { essence, folderWith, line, shifted, timeOf, ZK1, ZK2, ZK3 } from './samples.ts';
 
 interface Row {
@@ -380,11 +379,11 @@ describe('an error without an id', () => {
   });
 });
 
-const CASES = sharedCase('log-forms');
+const CASES = 'test/testdata/cases/log-forms';
 
-describe.runIf(HAS_SHARED)('the shared case', () => {
+describe('a recording in the form', () => {
   const read = (name: string) => readLogs(findSources([join(CASES, name)]));
-  const names = HAS_SHARED ? readdirSync(CASES).filter((name) => !/^clean|\.md$/.test(name)) : [];
+  const names = readdirSync(CASES).filter((name) => !name.startsWith('clean'));
 
   it.each(names)('%s has the outage and the end of its clean form', async (name) => {
     const clean = /logcli|newest|json/.test(name) ? 'clean-cut-off' : 'clean-stopped';

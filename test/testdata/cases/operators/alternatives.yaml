@@ -1,0 +1,34 @@
+# Right: No error: the two services with the id 1 are in different profiles, and never run together.
+# Known: Compose Specification, profiles.
+services:
+  zk1:
+    image: zookeeper:3.9.3
+    profiles: [stable]
+    volumes: ['./zk1/d:/data', './zk1/l:/datalog']
+    environment:
+      ZOO_AUTOPURGE_PURGEINTERVAL: '1'
+      ZOO_MY_ID: '1'
+      ZOO_SERVERS: 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181'
+  zk2:
+    image: zookeeper:3.9.3
+    volumes: ['./zk2/d:/data', './zk2/l:/datalog']
+    environment:
+      ZOO_AUTOPURGE_PURGEINTERVAL: '1'
+      ZOO_MY_ID: '2'
+      ZOO_SERVERS: 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181'
+  zk3:
+    image: zookeeper:3.9.3
+    volumes: ['./zk3/d:/data', './zk3/l:/datalog']
+    environment:
+      ZOO_AUTOPURGE_PURGEINTERVAL: '1'
+      ZOO_MY_ID: '3'
+      ZOO_SERVERS: 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181'
+  zk1-next:
+    image: zookeeper:3.9.4
+    profiles: [next]
+    hostname: zk1
+    volumes: ['./zk1-next/d:/data', './zk1-next/l:/datalog']
+    environment:
+      ZOO_AUTOPURGE_PURGEINTERVAL: '1'
+      ZOO_MY_ID: '1'
+      ZOO_SERVERS: 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181'
