@@ -55,8 +55,47 @@ jobs:
           name: node-${{ matrix.node }}
           path: node-${{ matrix.node }}.txt
 
-  same-runs-on-every-node:
-    needs: fingerprints
+  # Many tests need a POSIX shell, signals or Debian's packages, so these systems run only a part of them.
+  other-systems:
+    runs-on: ${{ matrix.system }}-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos, windows]
+    defaults:
+      run:
+        # PowerShell would go on after a failed command.
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm ci && npm start
+      - run: npm run --silent tool -- fingerprints > node-24-${{ matrix.system }}.txt
+      - uses: actions/upload-artifact@v7
+        with:
+          name: node-24-${{ matrix.system }}
+          path: node-24-${{ matrix.system }}.txt
+      - run: npx vitest run --project node test/protocol test/sim/checkers test/sim/run
+      - name: Use the package in a new project
+        run: |
+          mkdir ../try-zabsim
+          npm pack --pack-destination ../try-zabsim
+          cd ../try-zabsim
+          npm init -y
+          npm install --save-dev ./zabsim-*.tgz vitest@4 @types/node
+          npx zabsim init
+          npx zabsim run scenarios --seeds 1..5 --strict
+          npx vitest run
+          npx zabsim fuzz --runs 20 --seed 1
+          npx zabsim logs node_modules/zabsim/test/testdata/logs/recorded/leader-paused
+
+  same-runs-everywhere:
+    needs: [fingerprints, other-systems]
+    # A failed test on one system must not hide whether the runs differ.
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     timeout-minutes: 5
     steps:
@@ -68,3 +107,5 @@ jobs:
           test -s node-20.txt
           diff node-20.txt node-22.txt
           diff node-20.txt node-24.txt
+          diff node-20.txt node-24-macos.txt
+          diff node-20.txt node-24-windows.txt

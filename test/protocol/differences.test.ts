@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const README = 'protocol/README.md';
@@ -7,9 +8,9 @@ const count = (text: string, pattern: RegExp): number => [...text.matchAll(patte
 
 describe('the table of differences from ZooKeeper', () => {
   const [, table = ''] = readFileSync(README, 'utf8').split('## Differences from ZooKeeper\n');
-  const files = readdirSync('protocol', { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.ts'),
-  );
+  const files = readdirSync('protocol', { recursive: true, encoding: 'utf8' })
+    .map((name) => name.replaceAll(sep, '/'))
+    .filter((name) => name.endsWith('.ts'));
 
   it('has a row for each comment that begins with "Differs:"', () => {
     const mismatches = files.flatMap((file) => {

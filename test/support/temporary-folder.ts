@@ -1,12 +1,15 @@
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, realpathSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** The tests and the programs that they start have one folder for temporary files, which is deleted at the end. */
 export function setup(): () => Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'zabsim-tests-'));
+  // On macOS the usual path leads through a link, and programs would print another one.
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'zabsim-tests-'));
   process.env.TMPDIR = folder;
+  // Windows reads this variable instead.
+  process.env.TEMP = folder;
   // Whether a command prints a line of progress would depend on the speed of the machine.
   process.env.ZABSIM_PROGRESS = '0';
   process.env.XDG_CACHE_HOME = folder;
