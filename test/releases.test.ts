@@ -39,7 +39,7 @@ const SETUP = [
 /** Two runs of each property are enough to show that it still works. */
 const briefly = (text: string): string => text.replace(/numRuns: \d+/, 'numRuns: 2');
 
-describe.each(['e4e61dac', 'c3c72a9d'])('the programs in the manual of %s', (release) => {
+describe.each(['e4e61dac', 'c3c72a9d', 'e67cf68d'])('the programs in the manual of %s', (release) => {
   const files = [...filesIn(`test/testdata/programs/${release}`)].map(
     ([name, text]) => [name.replace(/\.txt$/, ''), briefly(text)] as const,
   );

@@ -104,7 +104,7 @@ describe.each([
   });
 });
 
-describe.each(['e4e61dac', 'c3c72a9d/simulated'])('the files of 0.2.0 in %s', (release) => {
+describe.each(['e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated'])('the files in %s', (release) => {
   const copy = copies((text) => text);
   const at = (name: string): string => copy(`${release}/${name}`);
 
@@ -181,7 +181,7 @@ describe('a failure that 0.1.0 has stored is recognized when this release finds 
   });
 });
 
-it.each(['9105d272', 'e4e61dac', 'c3c72a9d/simulated'])(
+it.each(['9105d272', 'e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated'])(
   'the faults that `zabsim hunt` of %s has stored make its program fail again',
   async (release) => {
     const words = ['--failures', newFolder(), '--repeat', `${STORED}/${release}/hunt.yaml`];

@@ -1,0 +1,10 @@
+{"zabsimTape":1,"version":"0.3.0","build":"f21e875e","seed":"1","scenario":"name: hunt\ndescription: Faults around a real program.\ngenerated: true\nensemble:\n  servers: [zk1, zk2, zk3]\n  snapCount: 10000\n  purgeInterval: 10s\nnetwork:\n  latency: 100us\n  offset: 0s\ndisks:\n  fsync: 0s\nclocks:\n  zk1: { offset: 31491062209ms }\n  zk2: { offset: 31491062209ms }\n  zk3: { offset: 31491062209ms }\nprocesses:\n  boot: 0s\n  stage: 0s\nclients:\n  client:\n    count: 1000\n    address: 127.0.0.1\n    external: true\ntimeline:\n  - { when: { event: invoked, with: { body: create }, on: client-1 }, after: 150us, disconnect: [client-1, all] }\nduration: 87600h\nsettling: 210600ms\n"}
+[201501,"connect",1,3,"AAAAAAAAAAAAAAAAAAB1MAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAAAAAAA="]
+[209945,"send",1,"AAAAAAAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[230518,"connect",2,2,"AAAAAAAAAAAAAAAAAAB1MAMADh/QhgAAAAAAEJg3c/tFbbZwNlB1HZbzbUw="]
+[232438,"send",2,"AAAAAQAAAAEAAAAFL2xvY2v/////AAAAAQAAAB8AAAAFd29ybGQAAAAGYW55b25lAAAAAQ=="]
+[302934,"say","alice",{"type":"entered","section":"lock","overlapMs":0}]
+[347142,"say","bob",{"type":"entered","section":"lock","overlapMs":0}]
+[528886,"close",2]
+[530769,"advanced"]
+[530770,"end","3b1ff29633cecf55"]
