@@ -8,7 +8,7 @@ import { runSimulation } from '../sim/run/simulation.ts';
 import { VERSION } from '../sim/run/version.ts';
 import { JAVA_25 } from './real/rounds/java-25.ts';
 import { commandsToRun } from './support/manual/documented-commands.ts';
-import { exampleFiles, exampleFolder, USER_PAGES } from './support/manual/examples.ts';
+import { exampleCommands, exampleFiles, exampleFolder, USER_PAGES } from './support/manual/examples.ts';
 import { newFolder } from './support/reports/real-command-line.ts';
 import { libraryPlan } from './support/scenarios/library-plan.ts';
 import { startServer } from './support/scenarios/queue-servers.ts';
@@ -38,6 +38,13 @@ const EXAMPLE_TESTS = [...new Set(USER_PAGES.flatMap((page) => [...exampleFiles(
 const ALL_TESTS_PASSED = `${EXAMPLE_TESTS.length} passed (${EXAMPLE_TESTS.length})`;
 /** A busy machine needs more than Vitest's default of 5 s. */
 const PATIENT_VITEST = 'vitest run --testTimeout 600000';
+
+/** The commands of the README that show a failure, and what they say. */
+const README_FAILURES = [
+  ['run paused-leader.yaml', 'No write was committed for'],
+  ['zabsim fuzz', 'npx zabsim replay .zabsim/failures'],
+  ['zabsim replay', 'reproduced bit for bit'],
+] as const;
 
 const CODE_FOR_PACKAGE = `
   import type Package from 'zookeeper';
@@ -143,6 +150,21 @@ describe('the packed package', () => {
     await succeed(app, `cp -RP node_modules package.json package-lock.json ${TARBALL} ${folder}`);
     return folder;
   }
+
+  it('follows the README in order, with only the files and packages that it names', async () => {
+    const commands = exampleCommands('README.md');
+    const [makeProject = '', ...others] = commands.slice(commands.indexOf('npm cit') + 1);
+    const project = join(home, 'try-zabsim');
+    await succeed(clone, makeProject);
+    for (const [name, text] of exampleFiles('README.md')) writeFileSync(join(project, name), text);
+    // The project `real` runs the commands that need Maven.
+    for (const command of others.filter((line) => !/--maven|--zookeeper/.test(line))) {
+      const { status, output } = await shell(project, command);
+      const failure = README_FAILURES.find(([words]) => command.includes(words));
+      expect(status, `${command}\n${output}`).toBe(failure === undefined ? 0 : 1);
+      expect(output).toContain(failure?.[1] ?? '');
+    }
+  });
 
   describe('installed with npm', () => {
     let folder = '';

@@ -22,13 +22,10 @@ export const FOR_GUIDES: Expectations = {
     // README.md
     'npm ci && npm start': INSTALLATION,
     'npm cit': { notRunBecause: 'it runs these tests' },
-    'npx zabsim run paused-leader.yaml --seed 1': { prints: /No write was committed for/, status: 1 },
-    'npx zabsim run ZABSIM-1 --real --seed 1': WITH_JAVA,
-    'npx zabsim fuzz --runs 4 --seed 20 --release 3.4.13 --junit zabsim.xml': {
-      prints: /^npx zabsim replay .zabsim\/failures/m,
-      status: 1,
-    },
-    'npx zabsim replay 20/3 --release 3.4.13': { prints: /^reproduced bit for bit/m, status: 1 },
+    'mkdir ../try-zabsim && cd ../try-zabsim && npm init -y': INSTALLATION,
+    'npm install --save-dev ./zabsim-0.4.0.tgz vitest@4 @types/node': INSTALLATION,
+    'npx zabsim init': INSTALLATION,
+    'npx zabsim run ZABSIM-1 --real --zookeeper 3.9.4 --seed 1': WITH_JAVA,
     // getting-started.md
     'npm pack ../zabsim': INSTALLATION,
     'npm install --save-dev ./zabsim-0.4.0.tgz': INSTALLATION,
@@ -60,6 +57,7 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
   blocks: [
+    { page: 'README.md', has: 'shop-unfenced.yaml', testedBy: 'test/real/clients/services.test.ts' },
     block('properties.md', '// lock.ts', 'test/reports/manual/code-examples.test.ts'),
     block('properties.md', 'repeat this run (', 'test/reports/api/log-of-a-test.test.ts'),
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
