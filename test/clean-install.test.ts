@@ -42,6 +42,7 @@ const PATIENT_VITEST = 'vitest run --testTimeout 600000';
 /** The commands of the README that show a failure, and what they say. */
 const README_FAILURES = [
   ['run paused-leader.yaml', 'No write was committed for'],
+  ['--to new.cfg', 'is unsafe'],
   ['zabsim fuzz', 'npx zabsim replay .zabsim/failures'],
   ['zabsim replay', 'reproduced bit for bit'],
 ] as const;

@@ -122,9 +122,9 @@ it('a campaign says which duration the session of a program needs, and then draw
   ).toBe(true);
 });
 
-it('a stored failure of Java clients still fails', async () => {
+it.each(['.', 'e67cf68d'])('the stored failure of Java clients in %s still fails', async (folder) => {
   const { status, stdout } = await zabsim(
-    `replay ${resolve('test/testdata/version-1/failure-of-java.yaml')}`,
+    `replay ${resolve('test/testdata/version-1', folder, 'failure-of-java.yaml')}`,
   );
   expect([status, stdout]).toEqual([
     1,

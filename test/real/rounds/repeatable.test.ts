@@ -53,3 +53,11 @@ it('a failure file of c3c72a9d is fixed on servers without its defect', async ()
   const { status, stdout } = await zabsim('replay old/failure.yaml');
   expect([status, stdout]).toEqual([0, expect.stringMatching(/^fixed: .*no longer broken/m)]);
 });
+
+it('a failure file of e67cf68d still fails on servers with its defect', async () => {
+  const folder = newFolder({
+    'failure.yaml': readFileSync('test/testdata/version-1/e67cf68d/failure.yaml', 'utf8'),
+  });
+  const { status, stdout } = await zabsim(`replay failure.yaml --zookeeper ${planted(EMPTY_COMMIT)}`, folder);
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^not fixed: quorum-commits is still broken/m)]);
+});

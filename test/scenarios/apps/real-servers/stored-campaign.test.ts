@@ -8,14 +8,14 @@ import { mergeShards } from '../../../../scenarios/fuzz/campaign/merge.ts';
 import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
 import { newFolder } from '../../../support/reports/real-command-line.ts';
 
-const STORED = 'test/testdata/version-1/c3c72a9d';
-const read = (name: string): string => readFileSync(join(STORED, name), 'utf8');
+describe.each(['c3c72a9d', 'e67cf68d'])('a campaign of %s on real servers', (release) => {
+  const stored = join('test/testdata/version-1', release);
+  const read = (name: string): string => readFileSync(join(stored, name), 'utf8');
 
-describe('a campaign of c3c72a9d on real servers', () => {
   it('has a report that keeps all its fields when it is merged', () => {
     const merged = mergeShards(
       nodeFiles(() => undefined),
-      [join(STORED, 'report.json')],
+      [join(stored, 'report.json')],
       REAL_JUDGE,
     );
     expect(fuzzJson(merged)).toMatchObject(JSON.parse(read('report.json')) as object);
