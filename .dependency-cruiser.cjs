@@ -43,6 +43,7 @@ const LAYERS = {
     ['serve', 'logs', 'real-servers', 'java-clients'],
     ['tour'],
     ['hunt', 'downtime', 'fuzz-scenario', 'patch'],
+    ['campaigns'],
   ],
   reports: [['text'], ['page'], ['formats'], ['cli', 'api']],
 };

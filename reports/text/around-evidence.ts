@@ -1,4 +1,4 @@
-import type { Describe } from '../../scenarios/apps/fuzz-scenario/tasks.ts';
+import type { Describe } from '../../scenarios/apps/campaigns/around-scenario.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { evidenceLines } from './evidence-text.ts';
 import { faultSentences } from './fault-sentences.ts';

@@ -1,7 +1,7 @@
 /** The parts of a campaign's report that only a campaign around a scenario has. */
+import { isAllowed } from '../../scenarios/apps/campaigns/judge.ts';
 import { ADDED_KINDS } from '../../scenarios/apps/fuzz-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
-import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
 import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';

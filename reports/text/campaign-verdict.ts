@@ -1,9 +1,9 @@
-import { coverageOf, realOf } from '../../scenarios/apps/real-servers/summary.ts';
-import { failsCampaign, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
+import { JUDGE } from '../../scenarios/apps/campaigns/judge.ts';
+import { coverageOf } from '../../scenarios/apps/real-servers/summary.ts';
+import { standingOf } from '../../scenarios/apps/real-servers/standing.ts';
 import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
 import { isUnreached } from '../../sim/jvm/changed-lines.ts';
 import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
-import { isAllowed } from '../../scenarios/fuzz/campaign/around.ts';
 import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
 import type { Judged } from '../../scenarios/fuzz/campaign/judge.ts';
 
@@ -36,8 +36,7 @@ function openOfPatch(report: CampaignReport): readonly PartOutcome[] {
   return isUndecided ? open('the cause of an undecided failure', 'it is too rare, so read it') : [];
 }
 
-const counts = (failure: Judged, report: CampaignReport): boolean =>
-  !isAllowed(failure, report.around) && failsCampaign(failure, realOf(report));
+const counts = (failure: Judged, report: CampaignReport): boolean => JUDGE.fails(failure, report);
 
 /** The report without the failures that do not fail the campaign. */
 export const countedOf = (report: CampaignReport): CampaignReport => ({

@@ -136,7 +136,7 @@ function failureHeader(failure: FailureToSave, evidence: readonly string[], path
     ...scenarioTexts(failure),
     ...explanationLines(promise, failure, plan.release),
     '',
-    `Found by: ${fuzzCommand({ ...foundBy, real: failure.foundOn ?? foundBy.real })}`,
+    `Found by: ${fuzzCommand({ ...foundBy, ...failure.foundOn })}`,
     `The seed ${JSON.stringify(seed)} drew ${planSizeText(drawn)}.`,
     ...shrinkLines(failure),
     '',

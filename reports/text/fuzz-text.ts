@@ -1,4 +1,5 @@
 /** The report of a campaign in words: for the terminal, and in parts for JUnit and GitHub. */
+import type { Attribution } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { exceptionLines, patchEvidenceTexts } from './java-reports/patch-text.ts';
 import type { RunError } from '../../scenarios/fuzz/campaign/campaign-totals.ts';
 import type {
@@ -41,7 +42,6 @@ import {
 import { tourLines, tourWarnings } from './java-reports/tour-text.ts';
 import { suspectsText } from './java-reports/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
-import type { Attribution } from '../../scenarios/fuzz/campaign/judge.ts';
 import { realOf } from '../../scenarios/apps/real-servers/summary.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import {

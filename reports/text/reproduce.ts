@@ -1,11 +1,10 @@
+import type { Around, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
 import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
-import type { Around } from '../../scenarios/fuzz/campaign/around.ts';
 import type { RecordedServers } from '../../sim/plan/plan.ts';
-import type { Target } from '../../scenarios/fuzz/campaign/judge.ts';
 import type { RealSettings } from '../../scenarios/apps/real-servers/summary.ts';
 
 interface NamedRun extends ClassOptions {

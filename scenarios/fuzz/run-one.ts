@@ -9,6 +9,7 @@ import { assert } from '../../protocol/assert.ts';
 import { messageOf } from '../../sim/kernel/errors.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { JudgedRun, SimulationFailure } from '../../sim/run/judged-run.ts';
+import type { Noted } from './campaign/stored-fields.ts';
 import { Coverage } from './coverage.ts';
 import type { Judged } from './campaign/judge.ts';
 import type { SavedFailure } from './campaign/journal.ts';
@@ -29,7 +30,7 @@ export interface BrokenPromise extends Judged {
 }
 
 /** The outcome of one run of a campaign: plain data that a worker can send. */
-export interface FuzzOutcome {
+export interface FuzzOutcome extends Noted {
   /** The number of the run in the campaign, from 0. */
   readonly index: number;
   /** The seed of the simulation. */
@@ -48,10 +49,8 @@ export interface FuzzOutcome {
   readonly error?: string;
   /** The error says that the user's program cannot run in Zabsim. That ends the campaign. */
   readonly isRefused?: true;
-  /** Only around a scenario. */
+  /** Only for a user's scenario. */
   readonly tested?: Tested;
-  /** What the worker has noted for `Judge.summarize`. */
-  readonly real?: object;
 }
 
 /** Makes one run of a campaign. Never throws. The caller measures the time. */

@@ -10,6 +10,7 @@ import {
   type JavaRunInit,
 } from '../plan/java-clients.ts';
 import type { RecordedClasses, RunPlan } from '../plan/plan.ts';
+import { isRepeatable } from '../run/repeat.ts';
 import { Simulation } from '../run/simulation.ts';
 import type { ClientClasses } from './client-classes.ts';
 import { RunningClients } from './java-run.ts';
@@ -57,14 +58,12 @@ export class ClientHost implements JavaClients {
     return simulation.recordedPlan;
   }
 
-  isRepeatable(plan: RunPlan, { seed, fingerprint }: { seed: string; fingerprint: string }): boolean {
-    const fresh = new ClientHost(this.#classes, dirname(this.#folder));
-    try {
-      const simulation = new Simulation(fresh.attach(plan), seed, { slices: false });
-      return simulation.advance(Infinity)?.fingerprint === fingerprint;
-    } finally {
-      fresh.close();
-    }
+  inNewJvm(): ClientHost {
+    return new ClientHost(this.#classes, dirname(this.#folder));
+  }
+
+  isRepeatable(plan: RunPlan, run: { seed: string; fingerprint: string }): boolean {
+    return isRepeatable([this.inNewJvm()], plan, run);
   }
 
   close(): void {

@@ -1,3 +1,4 @@
+import { JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { savedRunHeader, scenarioSeedNote } from '../../text/fuzz-messages.ts';
@@ -34,7 +35,7 @@ export async function findAgain(
   const limits = { timeoutMs: runTimeoutMs(servers.real !== undefined), heapMb: runMemory };
   const files = filesOf(deps);
   const where = { failures: DEFAULT_FAILURES, files, shrinkMs: durationMs(shrinkTime), limits };
-  const options = { seed, only: index, profile, strategy, release, ...where, ...servers };
+  const options = { seed, only: index, profile, strategy, release, judge: JUDGE, ...where, ...servers };
   const { report } = await withProgress(deps, 'drawing the run again, and shrinking it', () =>
     runCampaign(options, deps.interruptSignal(), { fileHeader: savedRunHeader }),
   );

@@ -1,3 +1,4 @@
+import { JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import { ObsoleteJournal } from '../../../scenarios/fuzz/campaign/earlier-campaign.ts';
 import { journalPath } from '../../../scenarios/fuzz/campaign/journal.ts';
@@ -133,6 +134,7 @@ export function campaignOptions(deps: CommandLineDeps, flags: FuzzFlags, isReal:
     failures,
     resume,
     journal,
+    judge: JUDGE,
     bail: flags.bail,
     shard: shardOption(deps, flags),
     length: time !== undefined ? { timeMs: time } : runs !== undefined ? { runs } : undefined,

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { serversIn, JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
 import { findFailureFile, mergeShards } from '../../../scenarios/fuzz/campaign/merge.ts';
 import { readProfile } from '../../../scenarios/fuzz/campaign/settings.ts';
 import { printable } from '../../text/display-width.ts';
@@ -7,9 +8,7 @@ import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
-import { REAL_JUDGE } from '../../../scenarios/apps/real-servers/summary.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import { serversIn } from '../../../scenarios/fuzz/queue/messages.ts';
 import { buildWords } from '../../text/reproduce.ts';
 import { zabsimCommand } from '../../text/shell-words.ts';
 
@@ -20,7 +19,7 @@ export function mergeReports(
   options: PublishOptions,
 ): Promise<ExitStatus> {
   const files = filesOf(deps);
-  const report = mergeShards(files, paths, REAL_JUDGE);
+  const report = mergeShards(files, paths, JUDGE);
   const classes = report.around?.draws.java?.classes;
   if (options.report !== undefined && classes !== undefined && classes !== options.java?.recorded.classes)
     throw new UsageError(

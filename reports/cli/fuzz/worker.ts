@@ -1,3 +1,6 @@
+import { codeWith, JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
+import { KindWorker } from '../../../scenarios/apps/campaigns/worker.ts';
+import type { Draws } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { runQueueWorker } from '../../../scenarios/fuzz/queue/queue-worker.ts';
 import { BUILD_ID } from '../../../scenarios/io/build-id.ts';
 import { counted } from '../../../sim/kernel/numbers.ts';
@@ -12,9 +15,7 @@ import { queueAddress } from './queue-option.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { CreateWorker } from '../../../scenarios/fuzz/queue/worker-pool.ts';
 import { ProcessWorker } from '../../../scenarios/fuzz/campaign/process-worker.ts';
-import { AroundWorker } from './around.ts';
 import type { Builds } from '../java-commands/builds.ts';
-import { codeWith } from '../../../scenarios/fuzz/queue/messages.ts';
 
 export interface WorkerFlags {
   readonly queue?: string | true;
@@ -27,12 +28,12 @@ export async function work(deps: CommandLineDeps, flags: WorkerFlags, builds?: B
   const address = queueAddress(flags.queue ?? true, deps.env);
   const interrupt = lateInterrupt(deps);
   let status: ExitStatus = ExitStatus.INTERRUPTED;
-  const createWorker: CreateWorker = (limits, isAround) =>
-    isAround
-      ? new AroundWorker(limits, { clients: flags.java?.forWorkers, servers: builds?.host.forWorkers })
-      : (builds?.campaign.createWorker?.(limits) ?? new ProcessWorker(limits));
+  const around = { clients: flags.java?.forWorkers, servers: builds?.host.forWorkers };
+  const forScenarios: CreateWorker = (limits) => new KindWorker(limits, { around });
+  const forOthers: CreateWorker = builds?.campaign.createWorker ?? ((limits) => new ProcessWorker(limits));
+  const workersFor = (draws: Draws) => (draws.around === undefined ? forOthers : forScenarios);
   const code = codeWith(flags.java?.recorded, builds?.campaign.real);
-  const options = { address, jobs: flags.jobs, code, createWorker };
+  const options = { address, jobs: flags.jobs, code, judge: JUDGE, workersFor };
   const { runs } = await runQueueWorker(options, interrupt.signal, {
     onStart(jobs) {
       // Kubernetes and systemd end a service with SIGTERM, so that is a normal end.

@@ -1,8 +1,10 @@
 /** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
+import { patchWorkers } from '../../../scenarios/apps/campaigns/patch-worker.ts';
+import { KindWorker } from '../../../scenarios/apps/campaigns/worker.ts';
 import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
-import { patchWorkers, preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
-import { REAL_JUDGE, type RealSettings } from '../../../scenarios/apps/real-servers/summary.ts';
-import { lockstepWorkers } from '../../../scenarios/apps/real-servers/lockstep-worker.ts';
+import { preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
+import { drawForLockstep } from '../../../scenarios/apps/real-servers/draw.ts';
+import type { RealSettings } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
@@ -20,7 +22,7 @@ export interface BuildFlags extends RealOptions {
 export interface Builds {
   readonly host: LockstepHost;
   readonly baseline?: LockstepHost;
-  /** The settings, the judge and the workers of a campaign on these builds. */
+  /** The settings and the workers of a campaign on these builds. */
   readonly campaign: Partial<CampaignOptions>;
 }
 
@@ -59,7 +61,7 @@ export function withBuilds(
       baseline: { paths, servers: baseline.recorded },
     };
     const campaign = {
-      ...judgedOn(servers, flags, recorded),
+      ...settingsOn(servers, flags, recorded),
       ...patchWorkers(setup, { patch: host, baseline }),
     };
     return work({ host, baseline, campaign });
@@ -71,16 +73,17 @@ export const inLockstep = (
   flags: BuildFlags,
   host: LockstepHost,
 ): Partial<CampaignOptions> => ({
-  ...judgedOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),
-  ...lockstepWorkers(host),
+  ...settingsOn(servers, flags, { servers: host.recorded, allowsKnown: flags.allowKnown }),
+  createWorker: (limits) => new KindWorker(limits, { real: host.forWorkers }),
+  drawPlan: (run) => host.attach(drawForLockstep(run).plan),
 });
 
-export function judgedOn(
+export function settingsOn(
   servers: RealServers,
   options: RealOptions,
   more: Partial<RealSettings>,
 ): Partial<CampaignOptions> {
   const { zookeeper: paths = [], rounds = DEFAULT_ROUNDS } = options;
   const real: RealSettings = { paths, releases: servers.simulatedReleases, rounds, ...more };
-  return { real, judge: REAL_JUDGE, release: servers.simulatedRelease };
+  return { real, release: servers.simulatedRelease };
 }

@@ -13,7 +13,7 @@ import { withAround } from '../fuzz/around.ts';
 import { mergeReports } from '../fuzz/merge.ts';
 import type { PublishOptions } from '../fuzz/publish.ts';
 import { work, type WorkerFlags } from '../fuzz/worker.ts';
-import { type BuildFlags, type Builds, judgedOn, withBuilds } from './builds.ts';
+import { type BuildFlags, type Builds, settingsOn, withBuilds } from './builds.ts';
 
 type RealFuzzFlags = FuzzFlags & BuildFlags;
 
@@ -35,7 +35,7 @@ const ONLY_IN_LOCKSTEP = [
   'report',
 ] as const;
 
-/** `zabsim fuzz --real` is a campaign like any other, with other workers and another judge. */
+/** `zabsim fuzz --real` is a campaign like any other, with other workers. */
 export async function fuzzOnRealServers(
   deps: CommandLineDeps,
   scenario: string | undefined,
@@ -92,7 +92,7 @@ function inRealTime(
 ): Partial<CampaignOptions> {
   const fill = (recorded: RecordedRound, folder: string) => fillKeptRound(deps, recorded, folder, flags);
   return {
-    ...judgedOn(servers, flags, { realTime: { release: servers.release, properties: flags.property } }),
+    ...settingsOn(servers, flags, { realTime: { release: servers.release, properties: flags.property } }),
     ...realTimeWorkers({ servers, signal: deps.interruptSignal(), fill }, flags.jobs),
   };
 }

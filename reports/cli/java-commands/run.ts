@@ -1,4 +1,5 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
+import { inNewJvm } from '../../../scenarios/apps/real-servers/repeat.ts';
 import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
 import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
@@ -6,6 +7,7 @@ import { UsageError } from '../../../scenarios/io/errors.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
 import { type Round, type RoundProgress, Rounds } from '../../../scenarios/apps/real-servers/rounds.ts';
 import { isInLockstep, type RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
+import { isRepeatable } from '../../../sim/run/repeat.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { strictly } from '../../../sim/run/outcomes.ts';
 import { NeverTested } from '../../../sim/trace/outcome.ts';
@@ -29,7 +31,6 @@ import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../text/run-record.ts';
-import { isRepeatable } from '../../../scenarios/apps/real-servers/repeat.ts';
 
 type RealRunOptions = RunOptions & RealOptions;
 
@@ -153,7 +154,7 @@ async function runOn(
   ) {
     const real = { servers: servers.runner.recorded, paths: options.zookeeper ?? [] };
     const replay = { plan: servers.runner.attach(plan), result, recorded, release: undefined, real };
-    const repeats = (other: RunResult): boolean => isRepeatable(servers.runner, plan, other);
+    const repeats = (other: RunResult): boolean => isRepeatable([inNewJvm(servers.runner)], plan, other);
     return judgeAndPrint(deps, { ...replay, isRepeatable: repeats }, options);
   }
   if (runs.length < names.length) return ExitStatus.USAGE;

@@ -2,7 +2,6 @@
 import {
   changesVerdict,
   type Fact,
-  FACT_KINDS,
   type FactKind,
   factsOf,
   isSameSubject,
@@ -11,6 +10,7 @@ import {
 import { compareAnswers } from '../../../scenarios/apps/real-servers/calm-answers.ts';
 import type { Observation } from '../../../scenarios/apps/real-servers/observation.ts';
 import type { Round, RoundProgress } from '../../../scenarios/apps/real-servers/rounds.ts';
+import { FACT_KINDS } from '../../../scenarios/apps/real-servers/summary.ts';
 import { counted, duration, grouped, listed, sum } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { TextStyle } from '../colours.ts';

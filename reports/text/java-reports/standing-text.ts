@@ -2,12 +2,13 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { type Standing, standingOf } from '../../../scenarios/apps/real-servers/standing.ts';
+import type { Trial } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { isUnreached } from '../../../sim/jvm/changed-lines.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { printable, wrap } from '../display-width.ts';
 import { tableRows } from '../table.ts';
-import type { Judged, Trial } from '../../../scenarios/fuzz/campaign/judge.ts';
+import type { Judged } from '../../../scenarios/fuzz/campaign/judge.ts';
 import { campaignOutcome } from '../campaign-verdict.ts';
 import { coverageText } from './patch-text.ts';
 import { tourWarnings } from './tour-text.ts';

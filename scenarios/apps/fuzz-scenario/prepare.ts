@@ -11,7 +11,7 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
-import type { Around, AroundFlags } from '../../fuzz/campaign/around.ts';
+import type { Around } from '../../fuzz/campaign/stored-fields.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
 import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
 import { UsageError } from '../../io/errors.ts';
@@ -27,6 +27,10 @@ const CALM_BEFORE_END = 1 / 3;
 const MOST_CALM = 2 / 3;
 /** A fault takes at most two thirds of the time before the calm. With this much, it outlasts a session by a third. */
 const SESSIONS_BEFORE_CALM = 2;
+
+export type AroundFlags = Pick<Around, 'scenario' | 'config' | 'calmMs' | 'allowsKnown'> & {
+  readonly oneAtATime?: boolean | undefined;
+};
 
 /** What Java programs choose themselves. */
 interface Chosen {

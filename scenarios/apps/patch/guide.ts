@@ -64,7 +64,7 @@ export class PatchGuide implements Guide {
   readonly #profiles: readonly ProfileName[];
   readonly #changedMethods: readonly string[];
   readonly #lessons = new Map<number, Lesson>();
-  /** The choices are chosen in order. `#reached` has exactly the lessons below `#horizon`. */
+  /** The choices are made in order. `#reached` has exactly the lessons below `#horizon`. */
   readonly #choices: PatchChoice[] = [];
   readonly #reached = new Map<number, Reached>();
   #horizon = 0;

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { explained, RealServersError } from '../../../sim/java-servers/errors.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import { keepScenario } from '../real-servers/repeat.ts';
 import type { TourReport } from '../real-servers/summary.ts';
 import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { serversOf } from '../real-servers/servers.ts';
-import { keepScenario } from '../real-servers/worker-tasks.ts';
 import { makeTour, TOUR_SEED } from '../tour/tour.ts';
 import type { PatchSetup } from './prepare.ts';
 

@@ -1,9 +1,13 @@
 /** Decides whether a failure belongs to one of the two builds. */
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
-import type { Side, Trial } from '../../fuzz/campaign/judge.ts';
+import type { Side, Trial } from '../../fuzz/campaign/stored-fields.ts';
+import type { ShrinkJob } from '../../fuzz/campaign/worker-jobs.ts';
 import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
 import { failsOften, otherSide, standingOf } from '../real-servers/standing.ts';
 import { brokenInOrder } from '../real-servers/suspects.ts';
+
+export const sideOf = ({ origin }: Pick<ShrinkJob, 'origin'>): Side =>
+  origin === 'baseline' ? origin : 'patch';
 
 /** Of the failures that only one build has, the first is enough. The others are mostly its consequences. */
 export function besideBaseline(patch: RunResult, baseline: RunResult): readonly BrokenPromise[] {

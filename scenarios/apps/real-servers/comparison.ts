@@ -8,17 +8,8 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../sim/trace/result.ts';
 import { compareAnswers } from './calm-answers.ts';
 import type { Milestone, Observation } from './observation.ts';
+import { FACT_KINDS } from './summary.ts';
 
-/** The kinds of facts, the weightiest first. */
-export const FACT_KINDS = [
-  'promise',
-  'expectation',
-  'answer',
-  'trigger',
-  'outage',
-  'sessions',
-  'synchronization',
-] as const;
 export type FactKind = (typeof FACT_KINDS)[number];
 
 /** One thing that is compared. reports/manual/real-servers.md lists the subjects and values of each kind. */

@@ -1,11 +1,12 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
-import type { RunResult } from '../../../sim/trace/result.ts';
-import { Trace } from '../../../sim/trace/trace.ts';
-import { moveContent } from './round-folder.ts';
+import type { JvmHost } from '../../../sim/run/repeat.ts';
+import { writeScenario } from '../../format/scenario.ts';
+import { writing } from '../../io/whole-file.ts';
+import { moveContent, newKeptFolder, SCENARIO_FILE } from './round-folder.ts';
 
 interface Repetition {
   readonly round?: number;
@@ -13,30 +14,41 @@ interface Repetition {
   readonly folder?: string;
 }
 
-/** Makes a round in lockstep again, and returns its fingerprint. */
-export function repeatRound(host: LockstepHost, plan: RunPlan, seed: string, how: Repetition): string {
-  const [{ round = 1, folder }, trace] = [how, new Trace()];
-  const live = host.attach(plan, { round, hasLogs: folder !== undefined });
-  new JudgedRun(live, seed, { checkers: false }, trace).runToEnd();
-  if (folder !== undefined)
-    for (const ofServer of host.serverFolders) {
-      mkdirSync(join(folder, basename(ofServer)));
-      moveContent(ofServer, join(folder, basename(ofServer)));
-    }
-  return trace.fingerprint();
-}
-
-/** Whether a new JVM makes the same run. The JVM of `host` goes on, because its compiled code is warm. */
-export function isRepeatable(
+/** Makes a round in lockstep again, for the logs of its servers. */
+export function repeatRound(
   host: LockstepHost,
   plan: RunPlan,
-  { seed, fingerprint }: Pick<RunResult, 'seed' | 'fingerprint'>,
-  how: Repetition = {},
-): boolean {
+  seed: string,
+  { round, folder }: Required<Repetition>,
+): void {
+  new JudgedRun(host.attach(plan, { round, hasLogs: true }), seed, { checkers: false }).runToEnd();
+  moveFiles(host, folder);
+}
+
+/** The same servers for `isRepeatable`. The JVM of `host` goes on, because its compiled code is warm. */
+export function inNewJvm(host: LockstepHost, { round = 1, folder }: Repetition = {}): JvmHost {
   const fresh = new LockstepHost(host.classes, host.forWorkers.folder);
-  try {
-    return repeatRound(fresh, plan, seed, how) === fingerprint;
-  } finally {
-    fresh.close();
+  return {
+    attach: (plan) => fresh.attach(plan, { round, hasLogs: folder !== undefined }),
+    close() {
+      fresh.close();
+      if (folder !== undefined) writing(folder, () => moveFiles(fresh, folder));
+    },
+  };
+}
+
+function moveFiles(host: LockstepHost, folder: string): void {
+  for (const ofServer of host.serverFolders) {
+    mkdirSync(join(folder, basename(ofServer)));
+    moveContent(ofServer, join(folder, basename(ofServer)));
   }
+}
+
+/** Returns a new folder with the scenario, from which a user can repeat the run. */
+export function keepScenario(plan: RunPlan, seed: string): string {
+  const folder = newKeptFolder(plan.name);
+  writing(folder, () =>
+    writeFileSync(join(folder, SCENARIO_FILE), writeScenario(plan, `The run has the seed ${seed}.`)),
+  );
+  return folder;
 }

@@ -1,6 +1,7 @@
 import type { RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { runRound } from '../../../sim/java-servers/round.ts';
+import { isRepeatable } from '../../../sim/run/repeat.ts';
 import type { RunRequest } from '../../io/run-to-end.ts';
 import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import { compare, type Comparison } from './comparison.ts';
@@ -11,7 +12,7 @@ import { jarFor } from '../../../sim/plan/real-refusals.ts';
 import { Signs } from './signs.ts';
 import { brokenInOrder, suspectsOf } from './suspects.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
-import { isRepeatable, repeatRound } from './repeat.ts';
+import { repeatRound, inNewJvm } from './repeat.ts';
 
 /** A run on real servers that has ended, and how it compares with the simulator. */
 export interface Round extends Comparison, Pick<RealServers, 'release' | 'simulatedRelease'> {
@@ -156,7 +157,7 @@ export class Rounds {
   #repeat({ result }: Observation, round: number, folder: string): Round['repeatable'] {
     const [{ runner }, { plan }] = [this.#servers, this.#run];
     if (!(runner instanceof LockstepHost)) return undefined;
-    if (result.verdict !== 'kept') return isRepeatable(runner, plan, result, { round, folder });
+    if (result.verdict !== 'kept') return isRepeatable([inNewJvm(runner, { round, folder })], plan, result);
     repeatRound(runner, plan, result.seed, { round, folder });
     return undefined;
   }

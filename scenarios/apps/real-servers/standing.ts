@@ -1,6 +1,7 @@
 /** Every release has known defects. So a campaign on real servers sorts its failures, and only some of them fail it. */
+import type { Attribution, Side, Trial } from '../../fuzz/campaign/stored-fields.ts';
 import type { RealSettings } from './summary.ts';
-import type { Attribution, Judged, Side, Trial } from '../../fuzz/campaign/judge.ts';
+import type { Judged } from '../../fuzz/campaign/judge.ts';
 
 export type Standing = 'new' | 'repaired' | 'undecided' | 'both' | 'unexplained' | 'known';
 

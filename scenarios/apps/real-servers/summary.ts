@@ -1,10 +1,21 @@
-/** The judge of a campaign on real servers, and what it has besides the usual settings and results. */
+/** What a campaign on real servers stores besides the usual settings and results. */
 import { type ChangeCoverage, changeCoverage, type ChangedLine } from '../../../sim/jvm/changed-lines.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
-import type { Judge, Target } from '../../fuzz/campaign/judge.ts';
-import { isCount, isText, listOf, objectWith, optional } from '../../fuzz/campaign/json-checks.ts';
+import {
+  isCount,
+  isText,
+  listOf,
+  objectWith,
+  optional,
+  isDuration,
+  isFlag,
+  isNumber,
+  isObject,
+  type JsonCheck,
+  oneOf,
+} from '../../fuzz/campaign/json-checks.ts';
+import type { Target } from '../../fuzz/campaign/stored-fields.ts';
 import type { Difference, Parting } from './comparison.ts';
-import { buildWith, failsCampaign, isExcused } from './standing.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
@@ -35,16 +46,30 @@ export interface TourDifference extends FieldDifference {
   readonly count: number;
 }
 
-export interface TourReport {
+interface Reach {
+  /** The probes of `changes` that the tour or the runs have reached. */
+  readonly reached?: readonly number[];
+}
+
+export interface TourReport extends Reach {
   readonly requests: number;
   readonly differences: readonly TourDifference[];
   /** Why not everything was compared. */
   readonly incomplete?: string;
   /** A short scenario that shows the differences. */
   readonly file?: string;
-  /** The probes of `changes` that the tour has reached. */
-  readonly reached?: readonly number[];
 }
+
+/** The kinds of facts, the weightiest first. */
+export const FACT_KINDS = [
+  'promise',
+  'expectation',
+  'answer',
+  'trigger',
+  'outage',
+  'sessions',
+  'synchronization',
+] as const;
 
 /** `stable`: each of several rounds has this difference. `folder` has the scenario. */
 export interface RealDifference extends Difference {
@@ -70,22 +95,20 @@ export interface Uncaught {
 }
 
 /** Of one run, or of all. */
-export interface RealTotals {
+export interface RealTotals extends Reach {
   readonly rounds: number;
   readonly differences: readonly RealDifference[];
   /** How many runs were also made on the baseline, and how many of these had another fingerprint there. */
   readonly compared?: number;
   readonly changed?: number;
-  /** The probes of `changes` that the runs have reached. */
-  readonly reached?: readonly number[];
   readonly uncaught?: readonly Uncaught[];
   readonly uncontrolled?: readonly UncontrolledCall[];
 }
 
-type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
+export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
 export type RealReport = Reported & RealTotals;
 
-/** The engine carries the settings and the summary of this judge without knowing their fields. */
+/** The engine carries the settings and the summary without knowing their fields. */
 export const realOf = (report: CampaignReport): RealReport | undefined =>
   report.real as RealReport | undefined;
 export const settingsOf = (draws: Draws): RealSettings => draws.real as RealSettings;
@@ -103,6 +126,8 @@ const BUILD = {
   servers: objectWith({ zookeeper: isText, jars: isText, properties: optional(listOf(isText)) }),
 };
 
+const REACH = { reached: optional(listOf(isCount)) };
+
 const isTour = objectWith({
   requests: isCount,
   differences: listOf(
@@ -110,36 +135,47 @@ const isTour = objectWith({
   ),
   incomplete: optional(isText),
   file: optional(isText),
-  reached: optional(listOf(isCount)),
+  ...REACH,
 });
 
-export const REAL_JUDGE: Judge = {
-  isExcused: (failure, real?: Reported) => isExcused(failure, real),
-  fails: (failure, real?: Reported) => failsCampaign(failure, real),
-  targetWith: buildWith<Reported>,
-  identityOf,
-  summarize,
-  isSummary: objectWith({
-    ...BUILD,
-    baseline: optional(objectWith(BUILD)),
-    changes: optional(listOf(objectWith({ file: isText, line: isCount, branches: isCount }))),
-    reached: optional(listOf(isCount)),
-    tour: optional(isTour),
-    compared: optional(isCount),
-    changed: optional(isCount),
-    uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
-    uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
-    rounds: isCount,
-    differences: listOf(objectWith({ index: isCount, seed: isText, file: optional(isText) })),
-  }),
+const isFactValue: JsonCheck = (value) => isText(value) || isNumber(value);
+
+const isDifference = objectWith({
+  kind: oneOf(FACT_KINDS),
+  subject: isText,
+  server: optional(isText),
+  real: isFactValue,
+  simulated: listOf(isFactValue),
+  stable: isFlag,
+  index: isCount,
+  seed: isText,
+  file: optional(isText),
+  rounds: isCount,
+  parting: optional(isObject),
+  lagMs: isDuration,
+});
+
+const TOTALS = {
+  ...REACH,
+  rounds: isCount,
+  differences: listOf(isDifference),
+  compared: optional(isCount),
+  changed: optional(isCount),
+  uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
+  uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
 };
 
-function identityOf(real?: Reported, acrossBuilds = false): object | undefined {
-  const of = ({ servers, paths }: Target) => (acrossBuilds ? { ...servers, jars: paths } : servers);
-  return real && { ...of(real), baseline: real.baseline && of(real.baseline), allowsKnown: real.allowsKnown };
-}
+export const areRealTotals = objectWith(TOTALS);
 
-function summarize(real: Reported, all: readonly RealTotals[]): RealReport {
+export const isRealReport = objectWith({
+  ...BUILD,
+  ...TOTALS,
+  baseline: optional(objectWith(BUILD)),
+  changes: optional(listOf(objectWith({ file: isText, line: isCount, branches: isCount }))),
+  tour: optional(isTour),
+});
+
+export function summarize(real: Reported, all: readonly RealTotals[]): RealReport {
   const { paths, servers, realTime, baseline, allowsKnown, tour } = real;
   return {
     paths,
@@ -169,6 +205,14 @@ function joinUncaught(all: readonly Uncaught[]): readonly Uncaught[] {
   }
   return [...byFrame.values()];
 }
+
+/** The totals of one round that is compared with nothing. */
+export const totalsOf = (result: RunResult, index: number): RealTotals => ({
+  rounds: 1,
+  differences: [],
+  uncontrolled: result.uncontrolled ?? [],
+  uncaught: uncaughtIn(result, index),
+});
 
 export function uncaughtIn({ java = [] }: RunResult, index: number): readonly Uncaught[] {
   const threads = java.flatMap(({ kind, threads: ended }) => (kind === 'uncaught' ? ended : []));

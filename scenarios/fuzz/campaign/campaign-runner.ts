@@ -17,7 +17,7 @@ import {
 } from './campaign-totals.ts';
 import { isCutShort, saveFailure, saveRunError } from './failure-files.ts';
 import { savedFailure, type SavedFailure } from './journal.ts';
-import type { CampaignProgress } from './options.ts';
+import { type CampaignProgress, failuresFolder } from './options.ts';
 import {
   runsPerSecond,
   toTenths,
@@ -28,15 +28,16 @@ import {
 } from './report.ts';
 import { drawsOf } from './settings.ts';
 import { indexesOf, runsOfShard } from './shard.ts';
+import { type Attribution, notesOf, subjectOf } from './stored-fields.ts';
 import type { Draws, ExplainedFailure, CampaignWorker } from './worker-jobs.ts';
-import { type Attribution, EVERY_FAILURE_COUNTS, type Judge, type Judged } from './judge.ts';
-import { failuresFolder, isAllowed } from './around.ts';
+import type { Judge, Judged } from './judge.ts';
 import { UsageError } from '../../io/errors.ts';
 
 /** The part of a campaign that a queue needs to have its runs made on other machines. */
 export interface RemoteRuns {
   readonly drawsFor: (indexes: readonly number[]) => Draws;
   readonly batches: Batches;
+  readonly judge: Judge;
   /** Must receive the outcome of each run exactly once. */
   readonly onOutcomes: (outcomes: readonly FuzzOutcome[]) => Promise<void>;
 }
@@ -47,7 +48,7 @@ export interface RemoteRuns {
  */
 const BATCH_MS = 500;
 
-/** The failures for which a trial has not blamed the patch are in this subfolder, so no campaign runs them again. */
+/** The failures that a trial has acquitted are in this subfolder, so no campaign runs them again. */
 const ACQUITTED_FOLDER = 'not-new';
 
 /** Makes the runs of a campaign, shrinks every new failure, and writes it to a file. */
@@ -81,11 +82,11 @@ export class CampaignRunner {
     this.#context = context;
     this.#regressions = regressions;
     this.#draws = drawsOf(settings);
-    this.#judge = context.options.judge ?? EVERY_FAILURE_COUNTS;
+    this.#judge = context.options.judge;
     this.#startedMs = performance.now() - (earlier?.spentMs ?? 0);
-    this.#totals = earlier?.totals ?? new CampaignTotals();
+    this.#totals = earlier?.totals ?? new CampaignTotals(this.#judge);
     this.#guide = context.options.createGuide?.(this.#draws);
-    for (const real of this.#totals.forJudge) this.#guide?.learn(real);
+    for (const notes of this.#totals.notes) this.#guide?.learn(notes);
     this.#batches = new Batches(this.#plannedRuns(), earlier?.ended);
     const saved = [
       ...regressions.flatMap((one) =>
@@ -146,7 +147,7 @@ export class CampaignRunner {
       planned: 'runs' in length ? { runs: runsOfShard(settings, length.runs) } : length,
       runs,
       runsPerSecond: runsPerSecond(runs, this.#elapsedMs / 1000),
-      failures: this.#groups.filter((one) => !this.#judge.isExcused(one, settings.real)).length,
+      failures: this.#groups.filter((one) => !this.#judge.isExcused(one, settings)).length,
       errors: errors.length,
     };
   }
@@ -163,8 +164,7 @@ export class CampaignRunner {
       profile,
       strategy,
       ...(release !== undefined && { release }),
-      ...(settings.real && { real: this.#judge.summarize(settings.real, this.#totals.forJudge) }),
-      ...(settings.around && { around: settings.around }),
+      ...this.#judge.summarize(settings, this.#totals.notes),
       ...(tested && { tested }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),
@@ -204,7 +204,7 @@ export class CampaignRunner {
   }
 
   #fails(failure: Judged): boolean {
-    return !isAllowed(failure, this.#context.settings.around) && this.#judge.fails(failure, this.#draws.real);
+    return this.#judge.fails(failure, this.#context.settings);
   }
 
   #isAcquitted(failure: Judged): boolean {
@@ -221,9 +221,9 @@ export class CampaignRunner {
   }
 
   get #failuresToSave(): readonly FailureGroup[] {
-    const { around, real } = this.#context.settings;
+    const { settings } = this.#context;
     return this.#failures.filter(
-      (group) => group.file === undefined && !isAllowed(group, around) && !this.#judge.isExcused(group, real),
+      (group) => group.file === undefined && !this.#judge.isExcused(group, settings),
     );
   }
 
@@ -263,7 +263,7 @@ export class CampaignRunner {
       for (const outcome of outcomes) if (!this.#isStopped) await this.#runEnded(outcome);
       this.#wake();
     };
-    return { drawsFor: this.#drawsFor, batches: this.#batches, onOutcomes };
+    return { drawsFor: this.#drawsFor, batches: this.#batches, judge: this.#judge, onOutcomes };
   }
 
   async #runEnded(outcome: FuzzOutcome): Promise<void> {
@@ -272,7 +272,7 @@ export class CampaignRunner {
       return;
     }
     this.#batches.ended(outcome);
-    this.#guide?.learn(outcome.real ?? {});
+    this.#guide?.learn(notesOf(outcome) ?? {});
     // With `only`, the other runs are made only for the guide.
     if (outcome.index !== (this.#context.options.only ?? outcome.index)) return;
     this.#context.journal?.runEnded(outcome, this.#elapsedMs);
@@ -317,8 +317,8 @@ export class CampaignRunner {
     if (saved === undefined) return;
     // The journal omits a failure that could not be shrunk, so a resumed campaign tries again.
     if ('plan' in shrunk) journal?.failureSaved(group, saved, this.#elapsedMs);
-    const real = this.#judge.targetWith(group, this.#draws.real);
-    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file: saved.file, real });
+    const subject = this.#judge.subjectWith(group, this.#context.settings);
+    callbacks.onNotice?.({ kind: 'failureSaved', promise, seed, file: saved.file, ...subject });
   }
 
   async #saveFailure(
@@ -334,8 +334,8 @@ export class CampaignRunner {
         ...plans,
         seed,
         promise,
-        foundOn: settings.real,
-        foundBy: { ...settings, real: this.#judge.targetWith(group, settings.real), index },
+        foundOn: subjectOf(settings),
+        foundBy: { ...settings, ...this.#judge.subjectWith(group, settings), index },
       };
       const subfolder = this.#isAcquitted({ ...group, ...shrunk }) ? ACQUITTED_FOLDER : '';
       return saveFailure(

@@ -1,6 +1,7 @@
 import type { FuzzOutcome } from '../run-one.ts';
 import { NEVER_DRAWN, SITUATION_NAMES } from '../coverage.ts';
-import type { Attribution } from './judge.ts';
+import type { Judge } from './judge.ts';
+import { type Attribution, notesOf } from './stored-fields.ts';
 import { joinTested, type Tested } from './tested.ts';
 
 /** Runs that probably show the same defect: they break the same promise, and their failures have one shape. */
@@ -17,7 +18,7 @@ export interface FailureGroup extends Attribution {
   readonly file?: string;
   /** The number of runs in the group. */
   readonly runs: number;
-  /** So many earlier runs of a patch had this shape, and their trials did not blame the patch. */
+  /** So many earlier runs had this shape, and were acquitted by their trials. */
   readonly retrial?: number | undefined;
 }
 
@@ -50,13 +51,15 @@ export class CampaignTotals {
   readonly #coverage = new Map<string, number>(
     SITUATION_NAMES.filter((name) => !NEVER_DRAWN.has(name)).map((name) => [name, 0]),
   );
-  /** A run in which only the patch has failed stays alone here: see `withRetrials`. */
-  readonly #groups = new FailureGroups<FailureGroup>((group) => group.origin === 'patch' && group.index);
+  readonly #groups: FailureGroups<FailureGroup>;
   readonly #errors: RunError[] = [];
-  /** The field `real` of each outcome. */
-  readonly forJudge: object[] = [];
+  readonly notes: object[] = [];
   notJudged: NotJudgedRuns | undefined;
   tested: Tested | undefined;
+
+  constructor(judge?: Judge) {
+    this.#groups = new FailureGroups(judge);
+  }
 
   get runs(): number {
     return this.#runs;
@@ -85,7 +88,8 @@ export class CampaignTotals {
 
   add(outcome: FuzzOutcome): void {
     this.#runs++;
-    if (outcome.real !== undefined) this.forJudge.push(outcome.real);
+    const notes = notesOf(outcome);
+    if (notes !== undefined) this.notes.push(notes);
     this.tested = joinTested(this.tested, outcome.tested);
     this.#events += outcome.events;
     this.#virtualMs += outcome.virtualMs;
@@ -134,7 +138,7 @@ export const groupKey = ({ promise, shape, origin, retrial }: GroupName): string
   JSON.stringify([promise, shape, origin, retrial]);
 
 /**
- * A trial that does not blame the patch says nothing about another run of that shape, whose cause may be another. So
+ * A trial that acquits a failure says nothing about another run of that shape, whose cause may be another. So
  * the next such run begins a new group, with a trial of its own. `failures` are in the order of their runs.
  */
 export function withRetrials(
@@ -154,16 +158,16 @@ export function withRetrials(
 /** Joins the groups that have the same key. */
 export class FailureGroups<Group extends FailureGroup> {
   readonly #byKey = new Map<string, Group>();
-  readonly #partOf: (group: Group) => number | boolean;
+  readonly #judge: Judge | undefined;
 
-  /** Groups also stay apart if `partOf` gives them different values. */
-  constructor(partOf: (group: Group) => number | boolean = () => false) {
-    this.#partOf = partOf;
+  /** With a judge, a run that needs its own trial stays alone: see `withRetrials`. */
+  constructor(judge?: Judge) {
+    this.#judge = judge;
   }
 
   /** The joined group keeps the seed and the evidence of the run with the lower number, and the defects of both. */
   add(group: Group): void {
-    const key = `${groupKey(group)} ${this.#partOf(group)}`;
+    const key = this.#judge?.needsOwnTrial(group) ? `${groupKey(group)} ${group.index}` : groupKey(group);
     const before = this.#byKey.get(key);
     const first = before !== undefined && before.index <= group.index ? before : group;
     const defects = [...new Set([...(before?.defects ?? []), ...(group.defects ?? [])])].sort((a, b) =>

@@ -12,13 +12,18 @@ import type { CampaignQueue } from '../queue/campaign-queue.ts';
 import { CampaignRunner, isCausedByAbort } from './campaign-runner.ts';
 import { readEarlierCampaign, type EarlierCampaign } from './earlier-campaign.ts';
 import { journalPath, openJournal, type Journal } from './journal.ts';
-import { type CampaignCallbacks, type CampaignOptions, type CampaignProgress, isOneOff } from './options.ts';
+import {
+  type CampaignCallbacks,
+  type CampaignOptions,
+  type CampaignProgress,
+  isOneOff,
+  failuresFolder,
+} from './options.ts';
 import { ProcessWorker } from './process-worker.ts';
 import { runRegressions } from './regressions.ts';
 import type { CampaignReport, Regression } from './report.ts';
 import { checkSettings, drawsOf, newSettings, resumedSettings, type CampaignSettings } from './settings.ts';
 import type { CampaignWorker } from './worker-jobs.ts';
-import { failuresFolder } from './around.ts';
 
 export interface CampaignResult {
   readonly report: CampaignReport;
@@ -41,19 +46,19 @@ export async function runCampaign(
   signal: AbortSignal,
   callbacks: CampaignCallbacks = {},
 ): Promise<CampaignResult> {
-  const { files = nodeFiles(() => undefined), only, limits } = options;
+  const { files = nodeFiles(() => undefined), only, limits, judge } = options;
   const { onNotice = () => undefined } = callbacks;
   const earlier =
-    options.resume === true ? readEarlierCampaign(files, journalPath(options), onNotice) : undefined;
+    options.resume === true ? readEarlierCampaign(files, journalPath(options), judge, onNotice) : undefined;
   const given = await checkSettings(only === undefined ? options : { ...options, length: { runs: 1 } });
   const settings = earlier
-    ? resumedSettings(earlier.settings, given, earlier.isOfOtherBuild, options.judge)
+    ? resumedSettings(earlier.settings, given, judge, earlier.isOfOtherBuild)
     : newSettings(given, callbacks.chooseSeed);
   const queue =
     options.queue &&
     (await (
       await import('../queue/campaign-queue.ts')
-    ).CampaignQueue.open(options.queue, drawsOf(settings), limits, onNotice));
+    ).CampaignQueue.open(options.queue, judge.codeOf(drawsOf(settings)), limits, onNotice));
   try {
     callbacks.onStart?.(settings);
     const journal = isOneOff(options) ? undefined : openJournal(files, options, onNotice);
@@ -129,13 +134,18 @@ class Campaign {
     if (earlier?.regressions !== undefined) return earlier.regressions;
     if (isOneOff(options) || worker === undefined) return [];
     const folder = failuresFolder(options);
-    const regressions = await runRegressions(files, folder, settings, async (plan, seed) => {
-      this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
-      const outcome = await unlessAborted(signal, async () =>
-        worker.replay?.({ kind: 'replay', plan, seed }),
-      );
-      return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
-    });
+    const regressions = await runRegressions(
+      files,
+      folder,
+      { ...settings, judge: options.judge },
+      async (plan, seed) => {
+        this.#progress = () => ({ phase: 'regressions', name: plan.name, seed });
+        const outcome = await unlessAborted(signal, async () =>
+          worker.replay?.({ kind: 'replay', plan, seed }),
+        );
+        return outcome === undefined || (await isCausedByAbort(outcome, signal)) ? undefined : outcome;
+      },
+    );
     if (!signal.aborted) journal?.regressionsEnded(regressions);
     return regressions;
   }

@@ -6,9 +6,11 @@ import type { FuzzOutcome } from '../run-one.ts';
 import { EndedRuns } from './batches.ts';
 import { CampaignTotals, groupKey, runErrorOf } from './campaign-totals.ts';
 import { entryIn, savedFailure, type SavedFailure } from './journal.ts';
+import type { Judge } from './judge.ts';
 import type { CampaignNotice } from './options.ts';
 import type { Regression } from './report.ts';
 import { settingsForThisBuild, type CampaignLength, type CampaignSettings } from './settings.ts';
+import { subjectOf } from './stored-fields.ts';
 
 /** The content of a journal, as far as this build can use it. */
 export interface EarlierCampaign {
@@ -29,6 +31,7 @@ export interface EarlierCampaign {
 export function readEarlierCampaign(
   files: Files,
   path: string,
+  judge: Judge,
   onNotice: (notice: CampaignNotice) => void,
 ): EarlierCampaign {
   const lines = (): Iterable<string> => {
@@ -36,12 +39,12 @@ export function readEarlierCampaign(
     if (pieces === undefined) throw new UsageError(`--resume: there is no journal ${path}`);
     return linesOf(pieces);
   };
-  const started = startedSettings(path, lines());
+  const started = startedSettings(path, lines(), judge);
   // The campaign would add lines in UTF-8.
   if (files.beginningOf(path).includes('\0'))
     throw new UsageError(`--resume: ${path} is in UTF-16 or UTF-32: save it in UTF-8`);
-  const { settings, buildChanges, ...outline } = readOutline(started, lines());
-  const { discarded, ...runs } = readRuns(lines(), buildChanges);
+  const { settings, buildChanges, ...outline } = readOutline(started, lines(), judge);
+  const { discarded, ...runs } = readRuns(lines(), buildChanges, judge);
   const { version, build } = settings;
   if (build !== BUILD_ID)
     onNotice({
@@ -76,10 +79,10 @@ function* linesOf(pieces: Iterable<string>): Generator<string, undefined> {
   yield line;
 }
 
-function startedSettings(path: string, lines: Iterable<string>): CampaignSettings {
+function startedSettings(path: string, lines: Iterable<string>, judge: Judge): CampaignSettings {
   let first = '';
   for (first of lines) if (first.trim() !== '') break;
-  const entry = entryIn(first);
+  const entry = entryIn(first, judge);
   if (entry?.kind !== 'started') throw unreadableJournal(path, first);
   return entry.settings;
 }
@@ -96,7 +99,7 @@ type JournalOutline = Pick<EarlierCampaign, 'settings' | 'regressions' | 'saved'
 };
 
 /** The first pass reads everything except the runs, because a later line decides whether a run counts. */
-function readOutline(started: CampaignSettings, lines: Iterable<string>): JournalOutline {
+function readOutline(started: CampaignSettings, lines: Iterable<string>, judge: Judge): JournalOutline {
   let settings = started;
   let regressions: EarlierCampaign['regressions'];
   let isTorn = false;
@@ -109,13 +112,13 @@ function readOutline(started: CampaignSettings, lines: Iterable<string>): Journa
   for (const text of lines) {
     line++;
     isTorn = text !== '';
-    const entry = text.startsWith('{"kind":"run",') ? undefined : entryIn(text);
+    const entry = text.startsWith('{"kind":"run",') ? undefined : entryIn(text, judge);
     if (entry?.kind === 'retried') regressions = entry.failures;
     if (entry?.kind === 'saved') saved.set(groupKey(entry), savedFailure(entry.file, entry));
     if (entry?.kind === 'resumed') {
-      const { length, version = settings.version, build, real } = entry;
+      const { length, version = settings.version, build } = entry;
       goOnWith(build);
-      settings = { ...settings, length, version, build, ...(real && { real }) };
+      settings = { ...settings, length, version, build, ...subjectOf(entry) };
     }
   }
   goOnWith(BUILD_ID);
@@ -128,12 +131,12 @@ type JournalRuns = Pick<EarlierCampaign, 'ended' | 'totals' | 'spentMs'> & {
 };
 
 /** The second pass adds up the runs. A line that cannot be read is left out, so that its run is made again. */
-function readRuns(lines: Iterable<string>, buildChanges: readonly BuildChange[]): JournalRuns {
-  const [ended, totals] = [new EndedRuns(), new CampaignTotals()];
+function readRuns(lines: Iterable<string>, buildChanges: readonly BuildChange[], judge: Judge): JournalRuns {
+  const [ended, totals] = [new EndedRuns(), new CampaignTotals(judge)];
   let [line, spentMs, discarded] = [0, 0, 0];
   for (const text of lines) {
     line++;
-    const entry = entryIn(text);
+    const entry = entryIn(text, judge);
     if (entry?.kind === 'run' || entry?.kind === 'saved') spentMs = entry.ms;
     if (entry?.kind !== 'run' || ended.has(entry.outcome.index)) continue;
     const change = buildChanges.find((one) => one.line >= line);

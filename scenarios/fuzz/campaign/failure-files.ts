@@ -7,9 +7,9 @@ import type { Files } from '../../io/node-files.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
 import type { RunError } from './campaign-totals.ts';
 import type { DefectExplanation } from './report.ts';
-import type { CampaignSettings, GivenSettings } from './settings.ts';
+import type { CampaignSettings } from './settings.ts';
+import { needsJava, recordedCodeOf, type Subject, subjectOf } from './stored-fields.ts';
 import type { RecordedResult } from './worker-jobs.ts';
-import type { Target } from './judge.ts';
 import { failuresIn } from '../../explain/replay/failures.ts';
 
 /** A run that breaks a promise, after its plan was shrunk. */
@@ -27,11 +27,10 @@ export interface FailureToSave extends DefectExplanation {
   readonly keepsShape: boolean;
   /** The result of `plan`. Without it, the plan is run once more. */
   readonly result?: RecordedResult;
+  /** The subject of the campaign. That of `foundBy` is the one that fails. */
+  readonly foundOn?: Subject;
   /** The campaign, and the number of the run in it. */
-  /** The target of the campaign. That of `foundBy` is the build that fails, which may be the baseline. */
-  readonly foundOn?: GivenSettings['real'];
-  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | 'around'> & {
-    readonly real?: Target | undefined;
+  readonly foundBy: Pick<CampaignSettings, 'seed' | 'profile' | 'strategy' | 'release' | keyof Subject> & {
     readonly index: number;
   };
 }
@@ -39,9 +38,7 @@ export interface FailureToSave extends DefectExplanation {
 /** The run that a file holds. `evidence` is that of the shrunk plan. */
 type SavedRun =
   | { readonly failure: FailureToSave; readonly evidence: readonly string[] }
-  | ({ readonly error: RunError; readonly description: string } & Code);
-
-type Code = Pick<GivenSettings, 'real' | 'around'>;
+  | ({ readonly error: RunError; readonly description: string } & Subject);
 
 /** Returns the lines of the comment at the top of the file at `path`. */
 export type FileHeader = (run: SavedRun, path: string) => readonly string[];
@@ -62,7 +59,6 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
   const broken = promises.find((each) => each.name === promise && isBroken(each));
   assert(broken !== undefined, `the failure that is saved does not break ${promise} with seed ${seed}`);
   const { evidence = [] } = broken;
-  const { real, around } = failure.foundBy;
   const plan: RunPlan = {
     ...failure.plan,
     // A check such as atEnd has a name that no scenario may have.
@@ -74,7 +70,7 @@ export async function saveFailure(folder: RunFolder, failure: FailureToSave): Pr
     // A file does not tell the written faults from the added ones, which need not have an effect.
     idleFaults: undefined,
     description: `Breaks ${promise}: ${evidence[0] ?? 'without evidence'}.`,
-    recorded: { seed, promise, version, build, fingerprint, real: real?.servers, java: around?.draws.java },
+    recorded: { seed, promise, version, build, fingerprint, ...recordedCodeOf(failure.foundBy) },
   };
   return writePlan(folder, plan, { failure, evidence });
 }
@@ -98,11 +94,11 @@ export function saveRunError(
   folder: RunFolder,
   error: RunError,
   drawn: RunPlan,
-  { real, around }: Code = {},
+  subject: Subject = {},
 ): Promise<string> {
   const { name, description: simulated } = ERROR_PLANS[error.kind];
-  const description = real === undefined ? simulated : 'A generated run that ended with an error.';
-  return writePlan(folder, { ...drawn, name, description }, { error, description, real, around });
+  const description = needsJava(subject) ? 'A generated run that ended with an error.' : simulated;
+  return writePlan(folder, { ...drawn, name, description }, { error, description, ...subjectOf(subject) });
 }
 
 /** The name of a file has eight digits of its hash, and more only if another file has that name. */

@@ -8,8 +8,8 @@ export interface Choice {
 }
 
 export interface Guide {
-  /** Gets the field `real` of each outcome, in any order. */
-  learn(real: object): void;
+  /** Gets the notes of each outcome, in any order. */
+  learn(notes: object): void;
   /** The choice for a run depends only on the runs below this number. It waits until they have all ended. */
   needsBelow(index: number): number;
   choiceFor(index: number): Choice;

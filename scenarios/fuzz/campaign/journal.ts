@@ -4,15 +4,27 @@ import type { Files } from '../../io/node-files.ts';
 import { CannotWrite, type OutputFile } from '../../io/whole-file.ts';
 import type { BrokenPromise, FuzzOutcome } from '../run-one.ts';
 import type { GroupName } from './campaign-totals.ts';
-import * as json from './json-checks.ts';
+import {
+  isLength,
+  isNumber,
+  isObject,
+  isShard,
+  isText,
+  listOf,
+  objectWith,
+  optional,
+} from './json-checks.ts';
+import type { Judge } from './judge.ts';
 import type { CampaignNotice, CampaignOptions } from './options.ts';
+import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
 import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
+import { type Subject, SUBJECT, subjectOf } from './stored-fields.ts';
 
 /** A line of the journal. `ms` is how long the campaign had been running. */
 type JournalEntry =
   | { readonly kind: 'started'; readonly settings: CampaignSettings }
-  | ({ readonly kind: 'resumed' } & Pick<CampaignSettings, 'length' | 'build' | 'real'> &
+  | ({ readonly kind: 'resumed' } & Pick<CampaignSettings, 'length' | 'build' | keyof Subject> &
       Partial<Pick<CampaignSettings, 'version'>>)
   | { readonly kind: 'retried'; readonly failures: readonly Regression[] }
   | { readonly kind: 'run'; readonly ms: number; readonly outcome: FuzzOutcome }
@@ -76,15 +88,10 @@ export class Journal {
   }
 
   /** `isTorn`: the last line of the file has no line break. */
-  resumed({ length, version, build, real }: CampaignSettings, isTorn: boolean): void {
+  resumed(settings: CampaignSettings, isTorn: boolean): void {
+    const { length, version, build } = settings;
     if (isTorn) this.#attempt(() => this.#file.write('\n'));
-    this.#append({
-      kind: 'resumed',
-      length,
-      version,
-      ...(build !== undefined && { build }),
-      ...(real && { real }),
-    });
+    this.#append({ kind: 'resumed', length, version, build, ...subjectOf(settings) });
   }
 
   regressionsEnded(failures: readonly Regression[]): void {
@@ -150,8 +157,6 @@ export function openJournal(
   }
 }
 
-const { isCount, isNumber, isText, listOf, objectWith, optional } = json;
-
 const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
   Object.entries({
     started: objectWith({
@@ -159,48 +164,35 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
         version: isText,
         seed: isText,
         profile: isText,
-        profileContent: json.isObject,
+        profileContent: isObject,
         strategy: isText,
         release: optional(isText),
-        around: optional(json.isAround),
-        shard: optional(json.isShard),
-        length: json.isLength,
+        ...SUBJECT,
+        shard: optional(isShard),
+        length: isLength,
       }),
     }),
-    resumed: objectWith({ length: json.isLength }),
-    retried: objectWith({ failures: listOf(json.isRegression) }),
-    run: objectWith({
-      ms: isNumber,
-      outcome: objectWith({
-        index: isCount,
-        seed: isText,
-        kind: isText,
-        broken: listOf(json.isBrokenPromise),
-        coverage: json.isCoverage,
-        notJudged: json.optional(json.isText),
-        tested: optional(json.isTested),
-        events: isNumber,
-        virtualMs: isNumber,
-        wallMs: isNumber,
-      }),
-    }),
+    resumed: objectWith({ ...SUBJECT, length: isLength }),
+    retried: objectWith({ failures: listOf(isRegression) }),
+    run: objectWith({ ms: isNumber }),
     saved: objectWith({
       ms: isNumber,
       promise: isText,
       shape: isText,
       file: isText,
-      ...json.EXPLANATION,
+      ...EXPLANATION,
     }),
   }),
 );
 
 /** Reads a line of any release. Returns undefined if the line is cut off or damaged. */
-export function entryIn(line: string): JournalEntry | undefined {
+export function entryIn(line: string, judge: Judge): JournalEntry | undefined {
   if (!line.includes('}')) return undefined;
   try {
     const entry: unknown = JSON.parse(line);
-    const isEntry = json.isObject(entry) && ENTRY_CHECKS.get(entry.kind)?.(entry) === true;
-    return isEntry ? withCurrentShapes(entry as JournalEntry) : undefined;
+    if (!isObject(entry) || ENTRY_CHECKS.get(entry.kind)?.(entry) !== true) return undefined;
+    if (entry.kind === 'run' && !isOutcome(entry.outcome, judge)) return undefined;
+    return withCurrentShapes(entry as JournalEntry);
   } catch {
     return undefined;
   }

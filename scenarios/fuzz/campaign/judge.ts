@@ -1,31 +1,10 @@
-/** What the engine asks of its caller if the runs are not made on the simulator. */
-import type { RecordedServers } from '../../../sim/plan/plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { BrokenBy } from '../../../sim/trace/result.ts';
-import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
-
-/** What the runs are made on. Journals and reports store it as `real`, with further fields that the judge reads. */
-export interface Target {
-  /** Where its code is, for the commands that a report prints. */
-  readonly paths: readonly string[];
-  /** A failure file records these. They are missing if no run can be repeated. */
-  readonly servers?: RecordedServers | undefined;
-}
-
-/** The two builds in a campaign with a baseline. */
-export type Side = 'patch' | 'baseline';
-
-/** What one run tells about a failure. */
-export interface Attribution {
-  /** The builds that had it in this run. Without a baseline: `known` if known defects of the release explain it. */
-  readonly origin?: Side | 'both' | 'known';
-  /** The known defects that explain it. */
-  readonly defects?: readonly string[];
-  /** The same for the library of Java clients. */
-  readonly libraryDefect?: LibraryDefect;
-}
-
-/** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */
-export type Trial = Readonly<Record<Side, { readonly seeds: number; readonly failed: number }>>;
+import type { Code } from '../queue/messages.ts';
+import type { JsonCheck } from './json-checks.ts';
+import type { NotRun } from './report.ts';
+import type { GivenSettings } from './settings.ts';
+import type { Attribution, Subject, SubjectDraws, Trial } from './stored-fields.ts';
 
 export interface Judged extends Attribution {
   readonly trial?: Trial | undefined;
@@ -33,27 +12,33 @@ export interface Judged extends Attribution {
   readonly brokenBy?: BrokenBy | undefined;
 }
 
+/** Answers each question of the engine that depends on what a campaign tests. */
 export interface Judge {
   /** Such a failure is neither shrunk nor saved. */
-  isExcused(failure: Attribution, target?: Target): boolean;
+  isExcused(failure: Attribution, subject: Subject): boolean;
   /** Whether it is certain by now that the failure fails the campaign. */
-  fails(failure: Judged, target?: Target): boolean;
-  /** The target that the file of this failure names. */
-  targetWith(failure: Attribution, target?: Target): Target | undefined;
-  /** What must be the same in all shards, and on resuming. `acrossBuilds`: without hashes, which builds may change. */
-  identityOf(target?: Target, acrossBuilds?: boolean): unknown;
-  /** The target in a report, with the sum of what the runs or the shards have in their field `real`. */
-  summarize(target: Target, parts: readonly object[]): Target;
-  /** Checks such a summary in the report of a shard. */
-  readonly isSummary: (value: unknown) => boolean;
-}
+  fails(failure: Judged, subject: Subject): boolean;
+  /** Whether the trial of another run with the same shape says nothing about this failure. */
+  needsOwnTrial(failure: Attribution): boolean;
+  /** The subject on which the file of this failure repeats it. */
+  subjectWith(failure: Attribution, subject: Subject): Subject;
 
-/** The judge of simulated runs. */
-export const EVERY_FAILURE_COUNTS: Judge = {
-  isExcused: () => false,
-  fails: () => true,
-  targetWith: (_, target) => target,
-  identityOf: (target) => target?.servers,
-  summarize: (target) => target,
-  isSummary: () => false,
-};
+  /** Undefined if the plan of a failure file belongs to a campaign with these settings. */
+  whyNotRun(plan: RunPlan, settings: GivenSettings): NotRun | undefined;
+  /** Whether such a plan needs the code of a test, which the campaign does not have. */
+  lacksCode(plan: RunPlan, subject: Subject): boolean;
+  /** Whether such a plan must run with further seeds after this failure, because it may not be the recorded one. */
+  mayHideAnother(failure: Attribution, subject: Subject): boolean;
+
+  /** The subject with which a campaign goes on. Throws UsageError if it was started with another one. */
+  resumed(started: Subject, given: Subject, isOfOtherBuild: boolean): Subject;
+  /** Says why two shards are not of one campaign. */
+  differenceOf(one: Subject, other: Subject): string | undefined;
+  /** What the workers of a queue must have to make these runs. */
+  codeOf(draws: SubjectDraws): Code;
+  /** The subject in a report, with the sum of the notes of runs or shards. */
+  summarize(subject: Subject, notes: readonly object[]): Subject;
+  /** These check the stored notes of a run, and their sum in a report. */
+  readonly areNotes: JsonCheck;
+  readonly isSummary: JsonCheck;
+}

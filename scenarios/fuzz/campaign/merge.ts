@@ -5,12 +5,23 @@ import { listed, sum } from '../../../sim/kernel/numbers.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { Files } from '../../io/node-files.ts';
 import { FailureGroups, joinNotJudged, type NotJudgedRuns } from './campaign-totals.ts';
-import * as json from './json-checks.ts';
+import {
+  isCount,
+  isCoverage,
+  isLength,
+  isNumber,
+  isShard,
+  isText,
+  listOf,
+  objectWith,
+  optional,
+} from './json-checks.ts';
+import { isBrokenPromise, isRegression } from './outcome-schema.ts';
 import { runsPerSecond, withCurrentShape, type CampaignReport, type ReportedFailure } from './report.ts';
 import { cycleOf, WHOLE } from './shard.ts';
-import { EVERY_FAILURE_COUNTS, type Judge } from './judge.ts';
-import { differenceOf } from './around.ts';
-import { joinTested } from './tested.ts';
+import type { Judge } from './judge.ts';
+import { type Noted, notesOf, SUBJECT } from './stored-fields.ts';
+import { joinTested, isTested } from './tested.ts';
 
 interface ShardFile {
   readonly path: string;
@@ -21,11 +32,7 @@ interface ShardFile {
  * Combines the JSON reports of all shards into the report that the whole campaign would have given. Throws UsageError
  * if a file is not a report, or if the files are not exactly the shards of one campaign.
  */
-export function mergeShards(
-  files: Files,
-  paths: readonly string[],
-  judge = EVERY_FAILURE_COUNTS,
-): CampaignReport {
+export function mergeShards(files: Files, paths: readonly string[], judge: Judge): CampaignReport {
   const shards = paths.map((path) => ({ path, report: readReport(files, path, judge) }));
   for (const shard of shards) checkSameCampaign(shards, shard, judge);
   checkComplete(shards);
@@ -51,7 +58,7 @@ function readReport(files: Files, path: string, judge: Judge): CampaignReport {
   if (text === '') throw new UsageError(`${path} is empty: ${again}`);
   try {
     const report: unknown = JSON.parse(text);
-    if (isReport(report) && objectWith({ real: optional(judge.isSummary) })(report))
+    if (isReport(report) && optional(judge.isSummary)(notesOf(report as Noted)))
       return report as CampaignReport;
   } catch {
     if (text.startsWith('{"version":') && !text.endsWith(']}'))
@@ -77,7 +84,6 @@ function readText(files: Files, path: string): string {
   return text;
 }
 
-const { isCount, isNumber, isText, listOf, objectWith, optional } = json;
 const isRun = objectWith({ index: isCount, seed: isText, reproduce: isText, file: optional(isText) });
 const isGroup = objectWith({ shape: isText, runs: isCount });
 
@@ -89,36 +95,32 @@ const isReport = objectWith({
   release: optional(isText),
   build: optional(isText),
   builds: optional(listOf(isText)),
-  around: optional(json.isAround),
-  tested: optional(json.isTested),
-  asked: json.isLength,
-  shard: optional(json.isShard),
-  coverage: json.isCoverage,
+  ...SUBJECT,
+  tested: optional(isTested),
+  asked: isLength,
+  shard: optional(isShard),
+  coverage: isCoverage,
   notJudged: optional(objectWith({ runs: isCount, index: isCount, seed: isText, why: isText })),
   runs: isCount,
   seconds: isNumber,
   events: isNumber,
   virtualMs: isNumber,
-  failures: listOf((failure) => isRun(failure) && isGroup(failure) && json.isBrokenPromise(failure)),
+  failures: listOf((failure) => isRun(failure) && isGroup(failure) && isBrokenPromise(failure)),
   troubles: listOf(isRun),
-  remembered: listOf(json.isRegression),
+  remembered: listOf(isRegression),
 });
 
 /** These fields must be the same in all shards. Version and build may differ, and `builds` then says so. */
-const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'real', 'only'] as const;
+const SAME_IN_ALL_SHARDS = ['seed', 'asked', 'profile', 'strategy', 'release', 'only'] as const;
 
 function checkSameCampaign([first]: readonly ShardFile[], { path, report }: ShardFile, judge: Judge): void {
-  const valueOf = (of: CampaignReport | undefined, key: (typeof SAME_IN_ALL_SHARDS)[number]): string =>
-    valueText(key === 'real' ? judge.identityOf(of?.real) : of?.[key]);
-  const difference = differenceOf(first?.report.around, report.around);
-  if (difference !== undefined)
-    throw new UsageError(`${first?.path} and ${path} are of different campaigns: one has ${difference}`);
+  const different = (why: string) =>
+    new UsageError(`${first?.path} and ${path} are of different campaigns: ${why}`);
+  const difference = judge.differenceOf(first?.report ?? report, report);
+  if (difference !== undefined) throw different(difference);
   for (const key of SAME_IN_ALL_SHARDS) {
-    const [one, other] = [valueOf(first?.report, key), valueOf(report, key)];
-    if (one !== other)
-      throw new UsageError(
-        `${first?.path} and ${path} are of different campaigns: ${key} ${one} and ${other}`,
-      );
+    const [one, other] = [valueText(first?.report[key]), valueText(report[key])];
+    if (one !== other) throw different(`${key} ${one} and ${other}`);
   }
 }
 
@@ -153,8 +155,9 @@ function checkSameTurns([first, ...others]: readonly ShardFile[]): void {
 }
 
 function mergedReport(reports: readonly CampaignReport[], judge: Judge): CampaignReport {
-  const { version, seed, profile, strategy, release, real, asked, only } = defined(reports[0], 'a report');
-  const { build, around } = reports[0] ?? {};
+  const first = defined(reports[0], 'a report');
+  const { version, build, seed, profile, strategy, release, asked, only } = first;
+  const notes = reports.flatMap((report) => notesOf(report) ?? []);
   const tested = reports.map((report) => report.tested).reduce(joinTested);
   const builds = [...new Set(reports.flatMap((report) => report.builds ?? report.build ?? 'older'))];
   const total = (field: 'runs' | 'events' | 'virtualMs'): number => sum(reports, (report) => report[field]);
@@ -171,14 +174,8 @@ function mergedReport(reports: readonly CampaignReport[], judge: Judge): Campaig
     profile,
     strategy,
     ...(release !== undefined && { release }),
-    ...(real && {
-      shards: reports[0]?.shard?.of ?? reports[0]?.shards,
-      real: judge.summarize(
-        real,
-        reports.flatMap((report) => report.real ?? []),
-      ),
-    }),
-    ...(around && { around }),
+    ...(notes.length > 0 && { shards: first.shard?.of ?? first.shards }),
+    ...judge.summarize(first, notes),
     ...(tested && { tested }),
     asked,
     ...(only !== undefined && { only }),
@@ -191,7 +188,7 @@ function mergedReport(reports: readonly CampaignReport[], judge: Judge): Campaig
     virtualMs: total('virtualMs'),
     coverage: mergedCoverage(reports),
     ...(notJudged && { notJudged }),
-    failures: mergedFailures(reports),
+    failures: mergedFailures(reports, judge),
     troubles: reports.flatMap(({ troubles }) => troubles).sort((a, b) => a.index - b.index),
     // Every shard has run the same regressions.
     remembered: [
@@ -209,9 +206,9 @@ function mergedCoverage(reports: readonly CampaignReport[]): CampaignReport['cov
   return Object.fromEntries(total);
 }
 
-function mergedFailures(reports: readonly CampaignReport[]): CampaignReport['failures'] {
+function mergedFailures(reports: readonly CampaignReport[], judge: Judge): CampaignReport['failures'] {
   // A trial is about its own run, so it must not replace that of another shard.
-  const groups = new FailureGroups<ReportedFailure>(({ origin, index }) => origin === 'patch' && index);
+  const groups = new FailureGroups<ReportedFailure>(judge);
   for (const failure of reports.flatMap(({ failures }) => failures))
     groups.add({ ...failure, shape: currentShape(failure.shape) });
   return groups.sorted();

@@ -1,4 +1,5 @@
 /** What a caller gives to `runCampaign`, and what the callbacks receive while the campaign runs. */
+import { join } from 'node:path';
 import type { Guide } from './guide.ts';
 import type { Files } from '../../io/node-files.ts';
 import type { CannotWrite } from '../../io/whole-file.ts';
@@ -6,8 +7,9 @@ import type { QueueAddress } from '../queue/address.ts';
 import type { QueueNotice } from '../queue/queue-server.ts';
 import type { FileHeader } from './failure-files.ts';
 import type { CampaignSettings, GivenSettings } from './settings.ts';
+import type { Attribution, Subject } from './stored-fields.ts';
 import type { CampaignWorker, Draws, NumberedRun, WorkerLimits } from './worker-jobs.ts';
-import type { Attribution, Judge } from './judge.ts';
+import type { Judge } from './judge.ts';
 import type { CampaignReport } from './report.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 
@@ -20,6 +22,8 @@ export interface CampaignOptions extends GivenSettings {
   readonly bail?: boolean | undefined;
   /** The folder of the failure files. Runs without a verdict are saved beside it, in `troubles`. */
   readonly failures: string;
+  /** The campaign reads and writes only the failure files in this subfolder. */
+  readonly subfolder?: string;
   /** The path of the journal, by default that of `journalPath`. A new campaign replaces the file. */
   readonly journal?: string | undefined;
   /** Continues the campaign of the journal. */
@@ -31,7 +35,7 @@ export interface CampaignOptions extends GivenSettings {
   readonly shrinkMs: number;
   /** Lets the workers of a queue make the runs. The workers on this machine then only replay and shrink. */
   readonly queue?: QueueOptions | undefined;
-  /** By default the real disk. */
+  /** By default the disk. */
   readonly files?: Files;
   /** By default each worker is a `ProcessWorker`. */
   readonly createWorker?: (limits: WorkerLimits) => CampaignWorker;
@@ -41,11 +45,13 @@ export interface CampaignOptions extends GivenSettings {
   readonly conclude?: (report: CampaignReport) => Promise<CampaignReport>;
   /** By default each run follows from its number alone. */
   readonly createGuide?: (draws: Draws) => Guide;
-  /** By default every failure counts. */
-  readonly judge?: Judge;
+  readonly judge: Judge;
 }
 
 export const isOneOff = (options: CampaignOptions): boolean => options.isOneOff ?? options.only !== undefined;
+
+export const failuresFolder = ({ failures, subfolder = '' }: CampaignOptions): string =>
+  join(failures, subfolder);
 
 export interface QueueOptions {
   readonly address: QueueAddress;
@@ -94,12 +100,11 @@ export type CampaignNotice =
   /** The journal does not record the rest of the campaign. */
   | { readonly kind: 'journalFailed'; readonly error: CannotWrite }
   /** A new failure has been written to its file. */
-  | {
+  | ({
       readonly kind: 'failureSaved';
       readonly promise: string;
       readonly seed: string;
       readonly file: string;
-      readonly real?: GivenSettings['real'];
-    }
+    } & Subject)
   | { readonly kind: 'runNotSaved'; readonly seed: string; readonly error: Error }
   | QueueNotice;

@@ -51,7 +51,7 @@ const workerFlags = (): readonly string[] => (triedFlags ??= supportedFlags());
 
 /** Does jobs in another process. The process starts with the first job, and is replaced only if it fails. */
 export class ProcessWorker implements FuzzWorker {
-  readonly #limits: WorkerLimits;
+  protected readonly limits: WorkerLimits;
   readonly #flags: readonly string[];
   readonly #entry: URL;
   readonly #setup: unknown;
@@ -60,7 +60,7 @@ export class ProcessWorker implements FuzzWorker {
 
   /** The program at `entry` gets `setup` with each job. */
   constructor(limits: WorkerLimits, flags = workerFlags(), entry = builtEntry(), setup?: unknown) {
-    this.#limits = limits;
+    this.limits = limits;
     this.#flags = flags;
     this.#entry = entry;
     this.#setup = setup;
@@ -68,7 +68,7 @@ export class ProcessWorker implements FuzzWorker {
 
   async *run(job: RunJob): AsyncGenerator<FuzzOutcome, undefined> {
     for (const [at, index] of job.indexes.entries()) {
-      const { timeoutMs } = this.#limits;
+      const { timeoutMs } = this.limits;
       const startedMs = performance.now();
       let reply = await this.reply<FuzzOutcome>(at === 0 ? job : undefined, timeoutMs);
       // A signal from outside says nothing about the run, so the run gets one more attempt.
@@ -95,8 +95,11 @@ export class ProcessWorker implements FuzzWorker {
   async shrink(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
     const { draws, index } = job;
     const explanation = await this.explain({ draws, index }, job);
-    const shrunk = await this.shrinkAlone({ ...job, defects: explanation.brokenBy?.defects ?? [] });
-    return { ...shrunk, ...explanation };
+    // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
+    const timeoutMs = job.timeMs + 2 * this.limits.timeoutMs;
+    const defects = explanation.brokenBy?.defects ?? [];
+    const reply = await this.reply<ExplainedFailure>({ ...job, defects }, timeoutMs);
+    return 'error' in reply ? explanation : { ...reply.result, ...explanation };
   }
 
   async close(): Promise<void> {
@@ -104,21 +107,14 @@ export class ProcessWorker implements FuzzWorker {
     await this.#process?.end();
   }
 
-  /** Undefined if one of the runs had no verdict. */
-  protected async shrinkAlone(job: ShrinkJob): Promise<ExplainedFailure | undefined> {
-    // The last attempt may begin just before the time is over, and then the shrunk plan runs once more.
-    const reply = await this.reply<ExplainedFailure>(job, job.timeMs + 2 * this.#limits.timeoutMs);
-    return 'error' in reply ? undefined : reply.result;
-  }
-
   protected async runPlan(job: ReplayJob): Promise<FuzzOutcome> {
     const startedMs = performance.now();
-    return outcomeIn(await this.reply(job, this.#limits.timeoutMs), 0, job.seed, startedMs);
+    return outcomeIn(await this.reply(job, this.limits.timeoutMs), 0, job.seed, startedMs);
   }
 
-  protected async explain(run: ExplainJob['run'], { promise, origin }: Violated): Promise<DefectExplanation> {
-    const job = { kind: 'explain', run, promise, origin } as const;
-    const reply = await this.reply<DefectExplanation>(job, this.#limits.timeoutMs);
+  protected async explain(run: ExplainJob['run'], { promise }: Violated): Promise<DefectExplanation> {
+    const job = { kind: 'explain', run, promise } as const;
+    const reply = await this.reply<DefectExplanation>(job, this.limits.timeoutMs);
     return 'error' in reply ? { unexplained: whyUnexplained(reply) } : reply.result;
   }
 
@@ -128,7 +124,7 @@ export class ProcessWorker implements FuzzWorker {
     timeoutMs: number,
   ): Promise<ProcessReply<Result>> {
     if (this.#isClosed) return { kind: 'threw', error: 'the worker was closed' };
-    const child = (this.#process ??= new JobProcess(this.#entry, this.#flags, this.#limits.heapMb));
+    const child = (this.#process ??= new JobProcess(this.#entry, this.#flags, this.limits.heapMb));
     const reply = await child.reply<Result>(job && { ...job, setup: this.#setup }, timeoutMs);
     if ('result' in reply) return reply;
     await child.end();

@@ -4,26 +4,23 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import type { Files } from '../../io/node-files.ts';
-import { OTHER_SEEDS, repeatsCode } from '../../explain/replay/other-seeds.ts';
+import { OTHER_SEEDS } from '../../explain/replay/other-seeds.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { runErrorOf } from './campaign-totals.ts';
 import { CUT_SHORT, isCutShort } from './failure-files.ts';
+import type { Judge } from './judge.ts';
 import type { Regression } from './report.ts';
 import type { GivenSettings } from './settings.ts';
-import { isAllowed } from './around.ts';
+import { recordedCodeOf } from './stored-fields.ts';
 import { joinTested, type Tested } from './tested.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
-import { EXPECTATION } from '../../explain/replay/failures.ts';
 import { UsageError } from '../../io/errors.ts';
 
 /** Runs a plan where it can do no harm. Returns undefined if the campaign is aborted. */
 export type PlanRunner = (plan: RunPlan, seed: string) => Promise<FuzzOutcome | undefined>;
 
-type Servers = Pick<GivenSettings, 'release' | 'real' | 'around'>;
+type Campaign = GivenSettings & { readonly judge: Judge };
 
-/** A failure of real servers means nothing for the simulator, and the other way round. */
-const releaseText = (release = 'default', real?: object): string =>
-  real === undefined ? release : `${release} on real servers`;
 /** The folder for fixed failures, inside the folder of failures. */
 const FIXED_FOLDER = 'fixed';
 
@@ -35,12 +32,12 @@ const FIXED_FOLDER = 'fixed';
 export async function runRegressions(
   files: Files,
   folder: string,
-  servers: Servers,
+  campaign: Campaign,
   run: PlanRunner,
 ): Promise<readonly Regression[]> {
   const regressions: Regression[] = [];
   for (const name of files.list(folder).filter((file) => file.endsWith('.yaml'))) {
-    const regression = await runRegression(files, folder, name, servers, run);
+    const regression = await runRegression(files, folder, name, campaign, run);
     if (regression === undefined) break;
     regressions.push(regression);
   }
@@ -51,7 +48,7 @@ async function runRegression(
   files: Files,
   folder: string,
   name: string,
-  { release, real, around }: Servers,
+  campaign: Campaign,
   run: PlanRunner,
 ): Promise<Regression | undefined> {
   const file = join(folder, name);
@@ -65,25 +62,14 @@ async function runRegression(
   const { recorded } = plan;
   if (recorded?.promise === undefined)
     return { file, state: 'unusable', why: 'it records no run, so it is not a failure file' };
-  const failedRelease = releaseText(plan.release, recorded.real);
-  if (failedRelease !== releaseText(around ? plan.release : release, real))
-    return { file, state: 'otherRelease', release: failedRelease };
   const { promise } = recorded;
-  if (around === undefined && (recorded.java !== undefined || promise === EXPECTATION))
-    return { file, state: 'unusable', why: 'it belongs to a campaign around a scenario' };
-  // A failure is not fixed if other properties only keep the servers away from its code.
-  const properties = recorded.real?.properties;
-  if (!isDeepStrictEqual(properties, real?.servers?.properties))
-    return {
-      file,
-      state: 'unusable',
-      why: `its values of --property were ${properties?.join(', ') ?? 'none'}`,
-    };
-  const isSameBuild =
-    recorded.build === BUILD_ID &&
-    isDeepStrictEqual(recorded.real, real?.servers) &&
-    isDeepStrictEqual(recorded.java, around?.draws.java);
-  const lacksCode = around === undefined && repeatsCode(plan);
+  const { judge } = campaign;
+  const notRun = judge.whyNotRun(plan, campaign);
+  if (notRun !== undefined) return { file, ...notRun };
+  const isSameBuild = Object.entries({ build: BUILD_ID, ...recordedCodeOf(campaign) }).every(([key, value]) =>
+    isDeepStrictEqual(Reflect.get(recorded, key), value),
+  );
+  const lacksCode = judge.lacksCode(plan, campaign);
   const others = isSameBuild || lacksCode ? [] : OTHER_SEEDS;
   let allowed: Regression | undefined;
   let tested: Tested | undefined;
@@ -93,8 +79,7 @@ async function runRegression(
     if (outcome.isRefused) throw new UsageError(`in the run of ${file}, ${outcome.error}`);
     tested = joinTested(tested, outcome.tested);
     const failed = failureIn(outcome, file, promise);
-    // An allowed failure must not hide that a later seed still has the recorded one.
-    if (!isSameBuild && failed?.state === 'failing' && isAllowed(failed, around))
+    if (!isSameBuild && failed?.state === 'failing' && judge.mayHideAnother(failed, campaign))
       allowed ??= { ...failed, seed };
     else if (failed !== undefined) return { ...failed, ...(seed !== recorded.seed && { seed }) };
   }

@@ -5,12 +5,11 @@ import type { BrokenBy } from '../../../sim/trace/result.ts';
 import type { StrategyName } from '../strategies.ts';
 import type { FailureGroup, NotJudgedRuns, RunError } from './campaign-totals.ts';
 import type { CampaignLength } from './settings.ts';
-import type { Around } from './around.ts';
+import type { Attribution, Trial, Subject } from './stored-fields.ts';
 import type { Tested } from './tested.ts';
 import type { Shard } from './shard.ts';
-import type { Attribution, Target, Trial } from './judge.ts';
 
-export interface CampaignReport {
+export interface CampaignReport extends Subject {
   readonly version: string;
   /** The build of Zabsim. Missing in older reports, and if the shards of the campaign had several builds. */
   readonly build?: string;
@@ -21,12 +20,9 @@ export interface CampaignReport {
   readonly strategy: StrategyName;
   /** The release that servers and clients ran, if it was not the default. */
   readonly release?: string;
-  /** Only if the runs were not made on the simulator: the summary of the judge. */
-  readonly real?: Target;
-  /** These two are only in a campaign around a scenario. */
-  readonly around?: Around;
+  /** Only for a user's scenario. */
   readonly tested?: Tested;
-  /** Only if shards on real servers were merged: their number. */
+  /** Only if shards with notes were merged: their number. */
   readonly shards?: number | undefined;
   /** The length of the campaign, all shards together. */
   readonly asked: CampaignLength;
@@ -71,19 +67,19 @@ export interface DefectExplanation extends Partial<Meaning> {
   readonly brokenBy?: BrokenBy | undefined;
   /** Why the search for the defects has no result. */
   readonly unexplained?: string | undefined;
-  /** Only with a target: the known defects that violate the same rule, and the folder with the logs and data. */
+  /** Only for servers in Java: the known defects that violate the same rule, and the folder with the logs and data. */
   readonly suspects?: readonly string[] | undefined;
   readonly folder?: string | undefined;
   /** Only with Java: whether a new process has made the same run of the failure. */
   readonly repeatable?: boolean | undefined;
-  /** Only around a scenario: the added faults of the shrunk run as sentences, and the lines of its evidence. */
+  /** Only for a user's scenario: the added faults of the shrunk run as sentences, and the lines of its evidence. */
   readonly faults?: readonly string[] | undefined;
   readonly details?: readonly string[] | undefined;
-  /** Only with a baseline. */
+  /** Only if two builds are compared. */
   readonly trial?: Trial | undefined;
   /** The repaired defect whose scenario the run is, or varies. */
   readonly scenarioOf?: { readonly issue: string; readonly title: string } | undefined;
-  /** The lines of the patch that ran before the failure, and an exception that a server logged before it. */
+  /** The changed lines that ran before the failure, and an exception that a server logged before it. */
   readonly changedLines?: readonly string[] | undefined;
   readonly exception?: { readonly server: string; readonly stack: readonly string[] } | undefined;
 }
@@ -114,11 +110,14 @@ export type Regression = { readonly file: string } & (
       readonly error?: string;
       readonly seed?: string;
     }
+  | NotRun
+);
+
+export type NotRun =
   /** The failure was found with another release than that of the campaign, so it was not run. */
   | { readonly state: 'otherRelease'; readonly release: string }
   /** The file cannot be read, or is not a failure file. This does not make the campaign fail. */
-  | { readonly state: 'unusable'; readonly why: string }
-);
+  | { readonly state: 'unusable'; readonly why: string };
 
 /** A regression from a journal or a report, with the shape that this build gives to its failure. */
 export const withCurrentShape = (stored: Regression): Regression =>

@@ -13,7 +13,7 @@ type Tasks = {
   readonly [Name in 'makeRun' | 'explainRun' | 'shrinkRun']: (
     job: Parameters<(typeof simulated)[Name]>[0],
   ) => Result<Name> | Promise<Result<Name>>;
-} & { readonly prepare?: (job: PrepareJob) => Promise<unknown> };
+} & { readonly prepare?: (job: PrepareJob) => unknown };
 /** A run that does not repeat cannot be shrunk, and has only an explanation. */
 type Result<Name> = Name extends 'makeRun' ? FuzzOutcome : DefectExplanation;
 

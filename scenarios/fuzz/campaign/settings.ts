@@ -5,10 +5,10 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { BadInput, UsageError } from '../../io/errors.ts';
 import { NO_ADDITIONS, PROFILE, PROFILES, type Profile } from '../generator/profiles.ts';
 import { DEFAULT_STRATEGY, STRATEGIES, type StrategyName } from '../strategies.ts';
+import type { Judge } from './judge.ts';
 import type { Shard, Sharded } from './shard.ts';
+import { type Subject, subjectDrawsOf, subjectOf } from './stored-fields.ts';
 import type { Draws } from './worker-jobs.ts';
-import { EVERY_FAILURE_COUNTS, type Target } from './judge.ts';
-import { type Around, differenceOf } from './around.ts';
 
 /** The length of a campaign, all shards together. */
 export type CampaignLength = { readonly runs: number } | { readonly timeMs: number };
@@ -17,7 +17,7 @@ export type CampaignLength = { readonly runs: number } | { readonly timeMs: numb
  * The settings decide which runs a campaign makes, and its journal stores them. A campaign can be resumed only with the
  * same settings, except for a greater length.
  */
-export interface CampaignSettings extends Sharded {
+export interface CampaignSettings extends Sharded, Subject {
   /** The version of Zabsim. A resumed campaign has the version and the build that resumed it. */
   readonly version: string;
   /** Undefined in the journals of older builds. */
@@ -29,23 +29,17 @@ export interface CampaignSettings extends Sharded {
   readonly profileContent: Profile;
   readonly strategy: StrategyName;
   readonly release?: string;
-  /** Only if the runs are not made on the simulator. */
-  readonly real?: Target;
-  /** The scenario to which the runs add faults. Profile and strategy then mean nothing. */
-  readonly around?: Around;
   readonly shard?: Shard;
   readonly length: CampaignLength;
 }
 
 /** The settings as a user names them. A missing one has its default, or its value in the journal that is resumed. */
-export interface GivenSettings {
+export interface GivenSettings extends Subject {
   readonly seed?: string | undefined;
   /** The name of a built-in profile, or the path of a file. */
   readonly profile?: string | undefined;
   readonly strategy?: string | undefined;
   readonly release?: string | undefined;
-  readonly real?: Target | undefined;
-  readonly around?: Around | undefined;
   readonly shard?: Shard | undefined;
   readonly length?: CampaignLength | undefined;
 }
@@ -54,15 +48,14 @@ export type CheckedSettings = Partial<Omit<CampaignSettings, 'version' | 'build'
 
 /** Looks the names up and reads the profile. Throws UsageError for an unknown name, and BadInput for a bad profile. */
 export async function checkSettings(given: GivenSettings): Promise<CheckedSettings> {
-  const { seed, profile, strategy, release, real, around, shard, length } = given;
+  const { seed, profile, strategy, release, shard, length } = given;
   if (release !== undefined) (await import('../../format/existing-release.ts')).existingRelease(release);
   return {
     ...(seed !== undefined && { seed }),
     ...(profile !== undefined && { profile, profileContent: await readProfile(profile) }),
     ...(strategy !== undefined && { strategy: strategyNamed(strategy) }),
     ...(release !== undefined && { release }),
-    ...(real !== undefined && { real }),
-    ...(around !== undefined && { around }),
+    ...subjectOf(given),
     ...(shard !== undefined && { shard }),
     ...(length !== undefined && { length }),
   };
@@ -131,32 +124,20 @@ const SAME_WHEN_RESUMED = ['seed', 'profile', 'strategy', 'release', 'shard'] as
 export function resumedSettings(
   started: CampaignSettings,
   given: CheckedSettings,
+  judge: Judge,
   isOfOtherBuild = false,
-  judge = EVERY_FAILURE_COUNTS,
 ): CampaignSettings {
-  const { profileContent = started.profileContent, around } = given;
-  const difference = differenceOf(started.around, around);
-  if (difference !== undefined) throw new UsageError(`--resume: the campaign was started with ${difference}`);
+  const { profileContent = started.profileContent } = given;
+  const subject = judge.resumed(started, given, isOfOtherBuild);
   for (const key of SAME_WHEN_RESUMED)
     if (given[key] !== undefined && !isSame(given[key], started[key]))
       throw differentSetting(key, started[key], given[key]);
-  const isSameTarget = (acrossBuilds: boolean): boolean =>
-    isSame(judge.identityOf(given.real, acrossBuilds), judge.identityOf(started.real, acrossBuilds));
-  const hasOtherHash = !isSameTarget(false);
-  if (hasOtherHash && !isSameTarget(isOfOtherBuild))
-    throw differentSetting('--real', judge.identityOf(started.real), judge.identityOf(given.real));
   if (!isOfOtherBuild && !isSame(profileContent, started.profileContent))
     throw new UsageError(`--resume: the profile ${started.profile} has changed since the campaign started`);
   const { length = started.length } = given;
   if (!isAtLeast(length, started.length))
     throw differentSetting('length', lengthOption(started.length), lengthOption(length));
-  return {
-    ...started,
-    profileContent,
-    length,
-    ...(around && { around }),
-    ...(hasOtherHash && given.real && { real: given.real }),
-  };
+  return { ...started, ...subject, profileContent, length };
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
@@ -169,7 +150,7 @@ const isAtLeast = (length: CampaignLength, before: CampaignLength): boolean =>
 const lengthOption = (length: CampaignLength): string =>
   'runs' in length ? `--runs ${length.runs}` : `--time ${length.timeMs}ms`;
 
-function differentSetting(name: string, started: unknown, given: unknown): UsageError {
+export function differentSetting(name: string, started: unknown, given: unknown): UsageError {
   const shown = (value: unknown): string =>
     value === undefined ? 'none' : typeof value === 'string' ? value : JSON.stringify(value);
   return new UsageError(
@@ -177,18 +158,7 @@ function differentSetting(name: string, started: unknown, given: unknown): Usage
   );
 }
 
-export const drawsOf = ({
-  profileContent,
-  strategy,
-  seed,
-  release,
-  real,
-  around,
-}: CampaignSettings): Draws => ({
-  profile: profileContent,
-  strategy,
-  seed,
-  ...(release !== undefined && { release }),
-  ...(real !== undefined && { real }),
-  ...(around !== undefined && { around: around.draws }),
-});
+export function drawsOf(settings: CampaignSettings): Draws {
+  const { profileContent: profile, strategy, seed, release } = settings;
+  return { profile, strategy, seed, ...(release !== undefined && { release }), ...subjectDrawsOf(settings) };
+}

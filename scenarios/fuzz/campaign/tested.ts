@@ -1,4 +1,4 @@
-/** Adds up what the runs around a scenario have tested. The sum does not depend on the order in which they end. */
+/** Adds up what the runs of a user's scenario have tested. The sum does not depend on the order in which they end. */
 import {
   distinctCalls,
   distinctErrors,
@@ -7,6 +7,7 @@ import {
 } from '../../../sim/trace/java-evidence.ts';
 import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
 import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
+import { isCount, isCoverage, isNumber, isText, listOf, objectWith, optional } from './json-checks.ts';
 
 /**
  * A part as it was in the run `index`. Of the `runs` with this outcome, that is the first, or for a limit the one that
@@ -37,6 +38,31 @@ export interface Tested {
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
   readonly faults?: Readonly<Record<string, number>>;
 }
+
+export const areParts = listOf(
+  objectWith({
+    kind: isText,
+    name: isText,
+    outcome: isText,
+    why: optional(isText),
+    witness: optional(isText),
+    controls: optional(objectWith({ rankBefore: isCount })),
+    measured: optional(objectWith({ ms: optional(isNumber) })),
+    index: optional(isCount),
+    runs: optional(isCount),
+  }),
+);
+
+export const isTested = objectWith({
+  index: isCount,
+  parts: areParts,
+  faults: optional(isCoverage),
+  unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
+  unshared: optional(listOf(isText)),
+  swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
+  leastControlled: optional(objectWith({ index: isCount, calls: isCount, fingerprint: isText })),
+  uncontrolled: listOf(objectWith({ call: isText, place: isText })),
+});
 
 export function joinTested(sum: Tested | undefined, more: Tested | undefined): Tested | undefined {
   const both = [sum ?? [], more ?? []].flat().sort((a, b) => a.index - b.index);

@@ -8,20 +8,17 @@ import type { ShrunkFailure } from '../shrink/failure.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
-import type { Attribution, Target } from './judge.ts';
-import type { AroundDraws, AroundFlags } from './around.ts';
+import type { Attribution, SubjectDraws } from './stored-fields.ts';
 
 /** The jobs that a worker can do. They are plain data, because they are sent to another process. */
 export type WorkerJob = RunJob | ReplayJob | ExplainJob | ShrinkJob | PrepareJob;
 
 /** Everything that a worker needs to draw each run of a campaign from its number. */
-export interface Draws {
+export interface Draws extends SubjectDraws {
   readonly profile: Profile;
   readonly strategy: StrategyName;
   readonly seed: string;
   readonly release?: string | undefined;
-  readonly real?: Target | undefined;
-  readonly around?: AroundDraws | undefined;
   /** Only with a guide. A batch then has one run. */
   readonly choice?: Choice | undefined;
 }
@@ -61,23 +58,18 @@ export interface ExplainJob {
   readonly kind: 'explain';
   readonly run: NumberedRun | PlannedRun;
   readonly promise: string;
-  readonly origin?: Attribution['origin'];
 }
 
 /** Runs the plan of a failure file. */
 export interface ReplayJob extends PlannedRun {
   readonly kind: 'replay';
-  /** Only in a trial: the build that makes the run, its round, and the promise at whose failure it ends. */
-  readonly origin?: Attribution['origin'];
-  readonly round?: number;
-  readonly until?: string;
 }
 
-/** Decides how faults are drawn around a scenario. That takes a run, which warms the worker up for the campaign. */
+/** Decides how runs are drawn from a plan. That takes a run, which warms the worker up for the campaign. */
 export interface PrepareJob {
   readonly kind: 'prepare';
   readonly plan: RunPlan;
-  readonly given: AroundFlags;
+  readonly given: object;
 }
 
 /** The part of a result that a failure file records. */
@@ -93,7 +85,7 @@ export interface ExplainedFailure extends ShrunkFailure, DefectExplanation {
 }
 
 export interface WorkerLimits {
-  /** A run counts as hung after this real time. */
+  /** A run counts as hung after this time on the wall clock. */
   readonly timeoutMs: number;
   /** A run counts as out of memory with a larger heap. */
   readonly heapMb: number;

@@ -1,7 +1,6 @@
 /** The work behind each job of a worker. These functions simulate in the calling process, without any limit. */
-import { defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { runSimulation, Simulation } from '../../../sim/run/simulation.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
@@ -35,18 +34,11 @@ export function explainRun({ run, promise }: ExplainJob): DefectExplanation {
   return { ...(harm && meaning && { harm, meaning }), ...(brokenBy && { brokenBy }) };
 }
 
-export function shrinkRun(
-  job: ShrinkJob,
-  { plan: drawn, seed } = drawnRun(job),
-  mostAttempts = Infinity,
-): ExplainedFailure {
-  const { promise, defects = [], timeMs } = job;
+export function shrinkRun(job: ShrinkJob): ExplainedFailure {
+  const [{ promise, defects = [], timeMs }, { plan, seed }] = [job, drawnRun(job)];
   const endMs = performance.now() + timeMs;
-  let attempts = 0;
-  const hasTime = (): boolean => attempts++ < mostAttempts && performance.now() < endMs;
-  const shrunk = shrinkFailure({ plan: drawn, seed, promise, defects, hasTime });
-  const result = new Simulation(shrunk.plan, seed, { slices: false }).advance(Infinity);
-  return { ...unshrunk(drawn, defined(result, 'the result of the shrunk run'), promise), ...shrunk };
+  const shrunk = shrinkFailure({ plan, seed, promise, defects, hasTime: () => performance.now() < endMs });
+  return { ...unshrunk(plan, runSimulation(shrunk.plan, seed, { slices: false }), promise), ...shrunk };
 }
 
 /** The failure of a run as it was drawn. */

@@ -100,13 +100,13 @@ export class Values {
     const { random } = this;
     const { longestPacket } = this.#ground;
     if (longestPacket !== undefined && random.chance(long)) {
-      const around = random.oneOf([
+      const overhead = random.oneOf([
         SET_BYTES + path.length,
         CREATE_BYTES + path.length,
         REPLY_BYTES,
         REPLY_BYTES,
       ]);
-      return { kind: 'size', bytes: longestPacket - around + random.oneOf([-1, 0, 0, 1]) };
+      return { kind: 'size', bytes: longestPacket - overhead + random.oneOf([-1, 0, 0, 1]) };
     }
     if (this.#isEdge())
       return random.oneOf<DataPlan>([

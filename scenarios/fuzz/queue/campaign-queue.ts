@@ -4,7 +4,7 @@ import { BUILD_ID } from '../../io/build-id.ts';
 import { UsageError } from '../../io/errors.ts';
 import type { RemoteRuns } from '../campaign/campaign-runner.ts';
 import type { QueueOptions } from '../campaign/options.ts';
-import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
+import type { WorkerLimits } from '../campaign/worker-jobs.ts';
 import { Dispatcher } from './dispatcher.ts';
 import {
   ANSWER_MS,
@@ -16,7 +16,7 @@ import {
   type Connected,
   type QueueNotice,
 } from './queue-server.ts';
-import { codeOf, isBuild, workerKind } from './messages.ts';
+import { isBuild, workerKind, type Code } from './messages.ts';
 
 /** The pause between two reconciliations. A batch takes much longer, so workers do not run out of batches. */
 const POLL_MS = 100;
@@ -63,11 +63,11 @@ export class CampaignQueue {
   /** Throws UsageError if the queue cannot be used. */
   static async open(
     { address, timeoutMs }: QueueOptions,
-    draws: Draws,
+    code: Code,
     limits: WorkerLimits,
     onNotice: (notice: QueueNotice) => void,
   ): Promise<CampaignQueue> {
-    const server = new QueueServer(address, codeOf(draws));
+    const server = new QueueServer(address, code);
     return new CampaignQueue(server, await server.firstQueue(), { timeoutMs, limits, onNotice });
   }
 

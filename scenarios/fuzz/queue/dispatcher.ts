@@ -99,7 +99,7 @@ export class Dispatcher {
 
   async #takeResult(queue: BatchQueue, sent: SentBatch): Promise<void> {
     const job = await jobIn(queue, sent.id);
-    const outcomes = outcomesIn(job?.returnvalue, sent.batch);
+    const outcomes = outcomesIn(job?.returnvalue, sent.batch, this.#runs.judge);
     if (outcomes === undefined) this.#takeBack(sent, job?.failedReason ?? 'its result is malformed');
     else {
       this.#sent.delete(sent.id);

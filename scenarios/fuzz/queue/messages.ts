@@ -1,16 +1,23 @@
 import { createHash } from 'node:crypto';
-import { z } from 'zod';
+import {
+  isCount,
+  isObject,
+  isPositive,
+  isText,
+  objectWith,
+  oneOf,
+  optional,
+} from '../campaign/json-checks.ts';
+import type { Judge } from '../campaign/judge.ts';
+import { isOutcome } from '../campaign/outcome-schema.ts';
+import { SUBJECT_DRAWS } from '../campaign/stored-fields.ts';
 import { SITUATION_NAMES } from '../coverage.ts';
-import type { Profile } from '../generator/profiles.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import { STRATEGIES } from '../strategies.ts';
 import { BUILD_ID } from '../../io/build-id.ts';
 import { MAX_BATCH } from '../campaign/batches.ts';
 import type { Draws, WorkerLimits } from '../campaign/worker-jobs.ts';
-import type { Tested } from '../campaign/tested.ts';
-import { isTested } from '../campaign/json-checks.ts';
 import { seedIn } from '../campaign/guide.ts';
-import type { Target } from '../campaign/judge.ts';
 
 /**
  * The messages between campaigns and workers: a job and its result. Both are strings of JSON, because PostgreSQL's
@@ -18,7 +25,7 @@ import type { Target } from '../campaign/judge.ts';
  */
 
 /** Raise this number when a message changes, because the id of the build does not cover this folder. */
-const FORMAT = 7;
+const FORMAT = 8;
 
 /**
  * Each build has its own queue, because another build makes other runs from the same seed. The name is a part of the
@@ -37,15 +44,6 @@ export const workerKind = (code: Code): string =>
   code === undefined ? BUILD_ID : `x${hashOf(JSON.stringify([BUILD_ID, code])).slice(0, 8)}`;
 
 export const isBuild = (kind: string): boolean => !kind.startsWith('x');
-
-/** The real servers of a campaign without their paths, which differ between machines. */
-export const serversIn = (real: (Target & { readonly baseline?: Target | undefined }) | undefined): Code =>
-  real && [real.servers, real.baseline?.servers];
-
-export const codeWith = (java: Code, real: Target | undefined): Code =>
-  real === undefined ? java : [java, serversIn(real)];
-
-export const codeOf = ({ around, real }: Draws): Code => codeWith(around?.java, real);
 
 export interface Batch {
   readonly draws: Draws;
@@ -67,124 +65,55 @@ export function batchJob(name: string, batch: Batch): BatchJob {
   return { id: `${name}-${hashOf(data)}`, data };
 }
 
-const count = z.int().nonnegative();
-const ms = z.number().nonnegative();
-
-const batchSchema = z.object({
-  draws: z.object({
+const isBatch = objectWith({
+  draws: objectWith({
     // The campaign has checked the profile, and the hash shows that it has not changed.
-    profile: z.custom<Profile>((value) => typeof value === 'object' && value !== null),
-    strategy: z.enum(STRATEGIES),
-    seed: z.string(),
-    release: z.string().exactOptional(),
-    // A worker only compares the servers with its own, and opens none of the paths.
-    real: z
-      .looseObject({ paths: z.array(z.string()), releases: z.array(z.string()), rounds: count })
-      .exactOptional(),
-    choice: z.looseObject({ seed: z.string() }).exactOptional(),
-    around: z
-      .object({
-        text: z.string(),
-        calmMs: count,
-        sessionsMs: z.array(ms),
-        java: z.object({ classes: z.string(), jdk: z.string() }).exactOptional(),
-        habits: z
-          .array(
-            z.object({
-              name: z.string(),
-              usesZooKeeper: z.boolean(),
-              entersSections: z.boolean(),
-              partners: z.array(z.string()),
-              fakeCalls: z.record(z.string(), z.int().positive()).exactOptional(),
-            }),
-          )
-          .exactOptional(),
-        gaps: z.array(z.object({ fromMs: count, toMs: count })).exactOptional(),
-      })
-      .exactOptional(),
+    profile: isObject,
+    strategy: oneOf(STRATEGIES),
+    seed: isText,
+    release: optional(isText),
+    choice: optional(objectWith({ seed: isText })),
+    // A worker only compares the code with its own, and opens none of the paths.
+    ...SUBJECT_DRAWS,
   }),
-  indexes: z.array(count).max(MAX_BATCH),
-  limits: z.object({ timeoutMs: z.number().positive(), heapMb: z.int().positive() }),
+  indexes: (indexes) => Array.isArray(indexes) && indexes.length <= MAX_BATCH && indexes.every(isCount),
+  limits: objectWith({ timeoutMs: isPositive, heapMb: (mb) => isCount(mb) && isPositive(mb) }),
 });
 
 /** Undefined if the job is not as a campaign has written it. */
-export const batchIn = (id: string, data: unknown): Batch | undefined =>
-  typeof data === 'string' && id.endsWith(`-${hashOf(data)}`) ? parsed(data, batchSchema) : undefined;
-
-const brokenPromiseSchema = z.object({
-  // The name of a promise becomes a part of the name of a file.
-  promise: z.string().regex(/^[\w-]+$/),
-  evidence: z.array(z.string()),
-  rule: z.string().exactOptional(),
-  shape: z.string(),
-  origin: z.enum(['patch', 'baseline', 'both', 'known']).exactOptional(),
-  defects: z.array(z.string()).exactOptional(),
-  libraryDefect: z.object({ id: z.string(), title: z.string(), workaround: z.string() }).exactOptional(),
-});
-
-const factValue = z.union([z.string(), z.number()]);
-
-/** This schema drops `file` and `folder`, because they are on the machine of the worker. */
-const differenceSchema = z.object({
-  kind: z.enum(['promise', 'expectation', 'trigger', 'outage', 'sessions', 'synchronization']),
-  subject: z.string(),
-  server: z.string().exactOptional(),
-  real: factValue,
-  simulated: z.array(factValue),
-  stable: z.boolean(),
-  index: count,
-  seed: z.string(),
-  rounds: count,
-  parting: z.looseObject({}).exactOptional(),
-  lagMs: ms,
-});
-
-/** Further fields reach the judge as they are. */
-const realTotalsSchema = z.looseObject({
-  rounds: count,
-  differences: z.array(differenceSchema),
-  uncaught: z
-    .array(z.object({ frame: z.string(), state: z.string(), index: count, runs: count }))
-    .exactOptional(),
-  uncontrolled: z.array(z.object({ call: z.string(), place: z.string() })).exactOptional(),
-});
-
-const outcomesSchema = z.array(
-  z
-    .object({
-      index: count,
-      seed: z.string(),
-      kind: z.enum(['kept', 'broken', 'threw', 'hung', 'outOfMemory']),
-      broken: z.array(brokenPromiseSchema),
-      coverage: z.record(
-        z.string().refine((name) => SITUATION_NAMES.includes(name)),
-        count,
-      ),
-      notJudged: z.string().exactOptional(),
-      events: count,
-      virtualMs: ms,
-      wallMs: ms,
-      error: z.string().exactOptional(),
-      isRefused: z.literal(true).exactOptional(),
-      real: realTotalsSchema.exactOptional(),
-      tested: z.custom<Tested>(isTested).exactOptional(),
-    })
-    .refine(({ kind, broken }) => (kind === 'broken') === broken.length > 0),
-);
+export function batchIn(id: string, data: unknown): Batch | undefined {
+  if (typeof data !== 'string' || !id.endsWith(`-${hashOf(data)}`)) return undefined;
+  const batch = parsed(data);
+  return isBatch(batch) ? (batch as Batch) : undefined;
+}
 
 export const resultMessage = (outcomes: readonly FuzzOutcome[]): string => JSON.stringify(outcomes);
 
+/** These fields of a result are dropped at any depth, because they have paths on the machine of the worker. */
+const PATHS = ['file', 'folder', 'saved'];
+
 /** Undefined unless the result has one outcome for each run of the batch. */
-export function outcomesIn(result: unknown, { draws, indexes }: Batch): readonly FuzzOutcome[] | undefined {
-  const outcomes = typeof result === 'string' ? parsed(result, outcomesSchema) : undefined;
+export function outcomesIn(
+  result: unknown,
+  { draws, indexes }: Batch,
+  judge: Judge,
+): readonly FuzzOutcome[] | undefined {
+  const outcomes = typeof result === 'string' ? parsed(result, PATHS) : undefined;
+  if (!Array.isArray(outcomes) || !outcomes.every((outcome) => isOutcome(outcome, judge))) return undefined;
+  if (outcomes.length !== indexes.length || !outcomes.every(isOfThisBuild)) return undefined;
   const isOfRun = ({ index, seed }: FuzzOutcome, at: number): boolean =>
     index === indexes[at] && seed === seedIn(draws, index);
-  return outcomes?.length === indexes.length && outcomes.every(isOfRun) ? outcomes : undefined;
+  return outcomes.every(isOfRun) ? outcomes : undefined;
 }
 
-function parsed<Value>(text: string, schema: z.ZodType<Value>): Value | undefined {
+/** Only the journals of earlier builds may have other situations, or failures without a shape. */
+const isOfThisBuild = ({ coverage, broken }: FuzzOutcome): boolean =>
+  Object.keys(coverage).every((name) => SITUATION_NAMES.includes(name)) &&
+  broken.every(({ shape }) => isText(shape));
+
+function parsed(text: string, dropped: readonly string[] = []): unknown {
   try {
-    return schema.parse(JSON.parse(text));
+    return JSON.parse(text, (key, value: unknown) => (dropped.includes(key) ? undefined : value));
   } catch {
     return undefined;
   }

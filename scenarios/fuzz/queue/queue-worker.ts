@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
+import type { Judge } from '../campaign/judge.ts';
+import type { Draws } from '../campaign/worker-jobs.ts';
 import type { QueueAddress } from './address.ts';
-import { batchIn, type Code, codeOf, resultMessage, workerKind } from './messages.ts';
+import { batchIn, type Code, resultMessage, workerKind } from './messages.ts';
 import {
   GIVE_BACK_MS,
   QueueServer,
@@ -18,7 +20,9 @@ interface QueueWorkerOptions {
   readonly jobs?: number | undefined;
   /** The worker gets only the batches that need exactly this code. */
   readonly code?: Code;
-  readonly createWorker: CreateWorker;
+  readonly judge: Judge;
+  /** Batches for which this gives the same function share their warm processes. */
+  readonly workersFor: (draws: Draws) => CreateWorker;
 }
 
 interface QueueWorkerCallbacks {
@@ -32,14 +36,15 @@ interface QueueWorkerCallbacks {
  * UsageError if the first connection fails. Later it connects again by itself.
  */
 export async function runQueueWorker(
-  { address, code, createWorker, jobs = availableParallelism() }: QueueWorkerOptions,
+  options: QueueWorkerOptions,
   signal: AbortSignal,
   { onStart, onNotice = () => undefined }: QueueWorkerCallbacks = {},
 ): Promise<{ readonly runs: number }> {
+  const { address, code, jobs = availableParallelism() } = options;
   const server = new QueueServer(address, code);
   await (await server.firstQueue()).close();
   onStart?.(jobs);
-  const worker = new QueueWorker(server, new WorkerPool(jobs, createWorker), onNotice);
+  const worker = new QueueWorker(server, new WorkerPool(jobs), options, onNotice);
   const stop = (): void => worker.stop();
   signal.addEventListener('abort', stop);
   try {
@@ -62,15 +67,22 @@ class QueueWorker {
   readonly #server: QueueServer;
   readonly #onNotice: (notice: QueueNotice) => void;
   readonly #pool: WorkerPool;
+  readonly #options: QueueWorkerOptions;
   readonly #underWay = new Set<Promise<unknown>>();
   #isStopped = false;
   /** Ends the present connection. */
   #leave: (error?: unknown) => void = () => undefined;
 
-  constructor(server: QueueServer, pool: WorkerPool, onNotice: (notice: QueueNotice) => void) {
+  constructor(
+    server: QueueServer,
+    pool: WorkerPool,
+    options: QueueWorkerOptions,
+    onNotice: (notice: QueueNotice) => void,
+  ) {
     this.#server = server;
     this.#onNotice = onNotice;
     this.#pool = pool;
+    this.#options = options;
   }
 
   /** Returns after `stop`. */
@@ -126,12 +138,13 @@ class QueueWorker {
 
   async #runBatch(...[job, token]: Parameters<BatchProcessor>): Promise<string> {
     const { UnrecoverableError, WaitingError } = this.#server.bull;
+    const { judge, workersFor } = this.#options;
     const batch = batchIn(job.id ?? '', job.data);
-    if (batch === undefined || workerKind(codeOf(batch.draws)) !== workerKind(this.#server.code)) {
+    if (batch === undefined || workerKind(judge.codeOf(batch.draws)) !== workerKind(this.#server.code)) {
       this.#onNotice({ kind: 'jobRefused' });
       throw new UnrecoverableError('a worker has found it malformed');
     }
-    const outcomes = this.#isStopped ? undefined : await this.#pool.run(batch);
+    const outcomes = this.#isStopped ? undefined : await this.#pool.run(batch, workersFor(batch.draws));
     if (outcomes === undefined) {
       // If giving it back fails, the batch goes to another worker when its lock has expired.
       await within(GIVE_BACK_MS, job.moveToWait(token)).catch(() => undefined);

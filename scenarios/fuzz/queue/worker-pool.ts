@@ -1,27 +1,28 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { CampaignWorker, WorkerLimits } from '../campaign/worker-jobs.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import type { Batch } from './messages.ts';
 
-/** `isAround`: the worker is for campaigns around a scenario. */
-export type CreateWorker = (limits: WorkerLimits, isAround: boolean) => CampaignWorker;
+export type CreateWorker = (limits: WorkerLimits) => CampaignWorker;
 
 /** The processes that make the runs of a queue. They stay warm from batch to batch, and from campaign to campaign. */
 export class WorkerPool {
   readonly size: number;
-  readonly #create: CreateWorker;
-  /** Each worker, with the arguments of its creation as JSON. */
-  readonly #all = new Map<CampaignWorker, string>();
+  /** Each worker, with the function and the limits that it was created with. */
+  readonly #all = new Map<CampaignWorker, readonly [CreateWorker, WorkerLimits]>();
   readonly #idle = new Set<CampaignWorker>();
   #isClosed = false;
 
-  constructor(size: number, create: CreateWorker) {
+  constructor(size: number) {
     this.size = size;
-    this.#create = create;
   }
 
   /** Returns undefined if the pool is closed before the batch has ended. */
-  async run({ draws, indexes, limits }: Batch): Promise<readonly FuzzOutcome[] | undefined> {
-    const worker = await this.#take(limits, draws.around !== undefined);
+  async run(
+    { draws, indexes, limits }: Batch,
+    create: CreateWorker,
+  ): Promise<readonly FuzzOutcome[] | undefined> {
+    const worker = await this.#take(limits, create);
     const outcomes: FuzzOutcome[] = [];
     while (outcomes.length < indexes.length && !this.#isClosed)
       for await (const outcome of worker.run({ kind: 'run', draws, indexes: indexes.slice(outcomes.length) }))
@@ -36,9 +37,9 @@ export class WorkerPool {
   }
 
   /** The worker has the limits of the campaign, so that a run ends in the same way on every machine. */
-  async #take(limits: WorkerLimits, isAround: boolean): Promise<CampaignWorker> {
-    const wanted = JSON.stringify([limits, isAround]);
-    const warm = [...this.#idle].findLast((worker) => this.#all.get(worker) === wanted);
+  async #take(limits: WorkerLimits, create: CreateWorker): Promise<CampaignWorker> {
+    const wanted = [create, limits] as const;
+    const warm = [...this.#idle].findLast((worker) => isDeepStrictEqual(this.#all.get(worker), wanted));
     if (warm !== undefined && this.#idle.delete(warm)) return warm;
     const [other] = this.#idle;
     if (other !== undefined && this.#all.size >= this.size) {
@@ -46,7 +47,7 @@ export class WorkerPool {
       this.#all.delete(other);
       await other.close();
     }
-    const worker = this.#create(limits, isAround);
+    const worker = create(limits);
     this.#all.set(worker, wanted);
     return worker;
   }

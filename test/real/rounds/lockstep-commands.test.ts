@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FuzzJson } from '../../../reports/formats/fuzz-formats.ts';
+import { JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
 import { seedCount } from '../../support/further-seeds.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { entryIn } from '../../../scenarios/fuzz/campaign/journal.ts';
@@ -199,7 +200,9 @@ describe('a campaign on a patched ZooKeeper', () => {
     const builds = `--real --zookeeper ${planted('quorum/QuorumPeer.run=once')} --baseline ${DEBIANS_JAR}`;
     const runsOf = async (words: string): Promise<readonly string[]> => {
       await zabsim(`fuzz --profile short.yaml --seed 1 --journal j.jsonl ${builds} ${words}`);
-      const lines = readFileSync(join(folder, 'j.jsonl'), 'utf8').split('\n').map(entryIn);
+      const lines = readFileSync(join(folder, 'j.jsonl'), 'utf8')
+        .split('\n')
+        .map((line) => entryIn(line, JUDGE));
       return lines
         .flatMap((one) =>
           one?.kind === 'run' ? [[one.outcome.index, one.outcome.seed, one.outcome.events].join()] : [],

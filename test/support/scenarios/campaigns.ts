@@ -4,6 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { assert, defined } from '../../../protocol/assert.ts';
+import { JUDGE } from '../../../scenarios/apps/campaigns/judge.ts';
 import { runCampaign, type CampaignResult } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type {
   CampaignCallbacks,
@@ -188,6 +189,7 @@ const NO_LIMIT_MS = 600_000;
 export const OPTIONS = {
   failures: FAILURES,
   jobs: 2,
+  judge: JUDGE,
   shrinkMs: NO_LIMIT_MS,
   limits: { timeoutMs: NO_LIMIT_MS, heapMb: 1024 },
 } as const satisfies CampaignOptions;

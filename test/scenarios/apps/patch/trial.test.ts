@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { failsCampaign, standingOf } from '../../../../scenarios/apps/real-servers/standing.ts';
 import { besideBaseline, type Finding, makeTrial } from '../../../../scenarios/apps/patch/trial.ts';
+import type { Side } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { BROKEN, observationOf } from '../../../support/scenarios/observations.ts';
-import { REAL_JUDGE } from '../../../../scenarios/apps/real-servers/summary.ts';
 import { type CampaignWorker, drawnRun } from '../../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { unshrunk } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
@@ -16,7 +16,7 @@ import {
   outcomeOf,
   RUNS,
 } from '../../../support/scenarios/campaigns.ts';
-import type { Judged, Side } from '../../../../scenarios/fuzz/campaign/judge.ts';
+import type { Judged } from '../../../../scenarios/fuzz/campaign/judge.ts';
 
 type Fails = (seed: number) => boolean | Finding;
 const [always, never]: readonly [Fails, Fails] = [() => true, () => false];
@@ -139,7 +139,7 @@ it.each([1, 3])(
         }),
       close: () => Promise.resolve(),
     };
-    const { report } = await campaign({ ...FAILING, jobs, judge: REAL_JUDGE, createWorker: () => worker });
+    const { report } = await campaign({ ...FAILING, jobs, createWorker: () => worker });
     expect(
       report.failures.map((one) => [standingOf(one), one.runs, one.file?.includes('/not-new/')]),
     ).toEqual([

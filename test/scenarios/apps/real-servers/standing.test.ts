@@ -6,7 +6,8 @@ import {
   type Standing,
   standingOf,
 } from '../../../../scenarios/apps/real-servers/standing.ts';
-import type { Judged, Side } from '../../../../scenarios/fuzz/campaign/judge.ts';
+import type { Judged } from '../../../../scenarios/fuzz/campaign/judge.ts';
+import type { Side } from '../../../../scenarios/fuzz/campaign/stored-fields.ts';
 
 type Tally = readonly [failed: number, seeds: number];
 const tally = ([failed, seeds]: Tally) => ({ failed, seeds });

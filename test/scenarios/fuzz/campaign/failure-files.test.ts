@@ -7,6 +7,7 @@ import {
   saveFailure,
   type FailureToSave,
   type RunFolder,
+  saveRunError,
 } from '../../../../scenarios/fuzz/campaign/failure-files.ts';
 import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
@@ -80,4 +81,20 @@ describe('a saved failure', () => {
     const kept = { ...withoutResult, plan: { ...broken, release: 'default' } };
     await expect(saveFailure(emptyFolder(), kept)).rejects.toThrow('does not break liveness');
   });
+});
+
+it.each([
+  ['simulated clients', true, undefined],
+  ['Java clients', false, { classes: 'a', jdk: '25' }],
+])('whether the file of an error with %s blames Zabsim: %s', async (_, isBlamed, java) => {
+  const around = {
+    draws: { text: '', calmMs: 0, sessionsMs: [], java },
+    hash: '',
+    scenario: '',
+    outOfReach: [],
+  };
+  const path = await saveRunError(emptyFolder(), { kind: 'threw', index: 0, seed: '7/0' }, failure.plan, {
+    around,
+  });
+  expect(readFileSync(path, 'utf8').includes('assertion of Zabsim')).toBe(isBlamed);
 });

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
 import { UsageError } from '../../../../scenarios/io/errors.ts';
 import { readEarlierCampaign } from '../../../../scenarios/fuzz/campaign/earlier-campaign.ts';
@@ -41,7 +42,7 @@ const ignore = (): void => undefined;
 /** The campaign in the text of a journal, with the numbers of the runs that have ended. */
 function readJournal(text: string) {
   writeFileSync(PATH, text);
-  const { ended, totals, ...earlier } = readEarlierCampaign(files, PATH, ignore);
+  const { ended, totals, ...earlier } = readEarlierCampaign(files, PATH, JUDGE, ignore);
   const { runs, events, coverage, failures } = totals;
   const indexes = [0, 1, 2, 3].filter((index) => ended.has(index));
   return { ...earlier, indexes, runs, events, truncs: coverage.TRUNC, failures };

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fuzzJson } from '../../../../reports/formats/fuzz-formats.ts';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
 import { mergeShards } from '../../../../scenarios/fuzz/campaign/merge.ts';
 import type { CampaignReport } from '../../../../scenarios/fuzz/campaign/report.ts';
 import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
@@ -31,6 +32,7 @@ function merge(reports: Readonly<Record<string, CampaignReport>>): CampaignRepor
   return mergeShards(
     nodeFiles(() => undefined),
     texts.map(([name]) => join(folder, name)),
+    JUDGE,
   );
 }
 

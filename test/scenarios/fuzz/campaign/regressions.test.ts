@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
 import { runRegressions, type PlanRunner } from '../../../../scenarios/fuzz/campaign/regressions.ts';
 import { makeRun } from '../../../../scenarios/fuzz/campaign/worker-tasks.ts';
 import { nodeFiles } from '../../../../scenarios/io/node-files.ts';
@@ -21,7 +22,7 @@ async function regressionsIn(disk: Readonly<Record<string, string>>, run = simul
   const regressions = await runRegressions(
     nodeFiles(() => undefined),
     folder,
-    { release },
+    { release, judge: JUDGE },
     run,
   );
   return { regressions, files: filesIn(folder), at: (name: string) => join(folder, name) };
@@ -114,7 +115,7 @@ describe('the failure files of earlier campaigns', () => {
       await runRegressions(
         nodeFiles(() => undefined),
         join(newFolder(), 'none'),
-        { release: DEFECT },
+        { release: DEFECT, judge: JUDGE },
         simulate,
       ),
     ).toEqual([]);

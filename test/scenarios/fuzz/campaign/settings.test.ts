@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
 import {
   resumedSettings,
   type CampaignSettings,
@@ -22,18 +23,18 @@ describe('a resumed campaign', () => {
     { seed: '7', profile: 'mine.yaml', profileContent: PROFILE.disk, strategy: 'random' },
     { shard: { part: 2, of: 4 }, length: { runs: 400 } },
   ])('accepts %j, with which it was started', (given) => {
-    expect(resumedSettings(STARTED, given)).toEqual(STARTED);
+    expect(resumedSettings(STARTED, given, JUDGE)).toEqual(STARTED);
   });
 
   it('takes its profile file as this build reads it, if another build has started it', () => {
     const given = { profile: 'mine.yaml', profileContent: PROFILE.clocks };
-    expect(resumedSettings(STARTED, given, true)).toEqual({ ...STARTED, ...given });
+    expect(resumedSettings(STARTED, given, JUDGE, true)).toEqual({ ...STARTED, ...given });
   });
 
   it('accepts more runs or more time', () => {
-    expect(resumedSettings(STARTED, { length: { runs: 401 } }).length).toEqual({ runs: 401 });
+    expect(resumedSettings(STARTED, { length: { runs: 401 } }, JUDGE).length).toEqual({ runs: 401 });
     const timed = { ...STARTED, length: { timeMs: 1000 } };
-    expect(resumedSettings(timed, { length: { timeMs: 2000 } }).length).toEqual({ timeMs: 2000 });
+    expect(resumedSettings(timed, { length: { timeMs: 2000 } }, JUDGE).length).toEqual({ timeMs: 2000 });
   });
 
   it.each<[CheckedSettings, string]>([
@@ -46,6 +47,6 @@ describe('a resumed campaign', () => {
     [{ length: { runs: 399 } }, 'another length: --runs 400, not --runs 399'],
     [{ length: { timeMs: 60_000 } }, 'another length: --runs 400, not --time 60000ms'],
   ])('refuses %j', (given, message) => {
-    expect(() => resumedSettings(STARTED, given)).toThrow(message);
+    expect(() => resumedSettings(STARTED, given, JUDGE)).toThrow(message);
   });
 });

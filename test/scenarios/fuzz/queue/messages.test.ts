@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
+import { FACT_KINDS } from '../../../../scenarios/apps/real-servers/summary.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import {
   batchIn,
   batchJob,
-  codeOf,
   queueName,
   outcomesIn,
   resultMessage,
@@ -55,7 +56,7 @@ describe('a job', () => {
 describe('the queue of a campaign on real servers', () => {
   const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
   const queueOf = (changed: object): string =>
-    queueName(codeOf({ ...BATCH.draws, real: { paths: ['here'], servers, ...changed } }));
+    queueName(JUDGE.codeOf({ ...BATCH.draws, real: { paths: ['here'], servers, ...changed } }));
 
   it('does not depend on where the jars are', () => {
     expect(queueOf({ paths: ['there'] })).toBe(queueOf({}));
@@ -71,9 +72,9 @@ describe('the queue of a campaign on real servers', () => {
 });
 
 describe('a result', () => {
-  it('brings what real servers have shown, but no path of the worker', () => {
+  it.each(FACT_KINDS)('brings a difference of the kind %s, but no path of the worker', (kind) => {
     const difference = {
-      kind: 'outage',
+      kind,
       subject: 'writes',
       real: 1,
       simulated: [2],
@@ -93,11 +94,13 @@ describe('a result', () => {
           real: { rounds: 2, changed: 1, differences: [{ ...difference, ...paths }] },
         }),
       );
-    expect(outcomesIn(resultMessage(outcomes({ file: 'a/b', folder: 'a' })), BATCH)).toEqual(outcomes({}));
+    expect(outcomesIn(resultMessage(outcomes({ file: 'a/b', folder: 'a' })), BATCH, JUDGE)).toEqual(
+      outcomes({}),
+    );
   });
 
   it('brings the outcomes to the campaign', () => {
-    expect(outcomesIn(resultMessage(OUTCOMES), BATCH)).toEqual(OUTCOMES);
+    expect(outcomesIn(resultMessage(OUTCOMES), BATCH, JUDGE)).toEqual(OUTCOMES);
   });
 
   it.each<[string, object | undefined]>([
@@ -111,12 +114,15 @@ describe('a result', () => {
     ['a failure without a shape', { kind: 'broken', broken: [{ promise: 'x', evidence: [] }] }],
   ])('is refused with %s', (_, changed) => {
     const outcomes = [OUTCOMES[0], ...(changed === undefined ? [] : [{ ...OUTCOMES[1], ...changed }])];
-    expect(outcomesIn(JSON.stringify(outcomes), BATCH)).toBeUndefined();
+    expect(outcomesIn(JSON.stringify(outcomes), BATCH, JUDGE)).toBeUndefined();
   });
 
   it('is refused if it is anything else', () => {
     fc.assert(
-      fc.property(fc.oneof(fc.json(), fc.jsonValue()), (other) => outcomesIn(other, BATCH) === undefined),
+      fc.property(
+        fc.oneof(fc.json(), fc.jsonValue()),
+        (other) => outcomesIn(other, BATCH, JUDGE) === undefined,
+      ),
     );
   });
 });

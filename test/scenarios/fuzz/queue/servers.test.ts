@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
 import { sum } from '../../../../sim/kernel/numbers.ts';
 import { BUILD_ID } from '../../../../scenarios/io/build-id.ts';
 import { queueAddress } from '../../../../reports/cli/fuzz/queue-option.ts';
@@ -115,7 +116,10 @@ describe.each(['redis', 'postgres'] as const)('a queue in %s', (kind) => {
     const url = await proxyFor(server.url, (bytes) => bytes.includes('heapMb') && stop.abort());
     const createWorker: CreateWorker = (limits) => new ProcessWorker(limits);
     expect(
-      await runQueueWorker({ address: queueAddress(url, {}), jobs: 1, createWorker }, stop.signal),
+      await runQueueWorker(
+        { address: queueAddress(url, {}), jobs: 1, judge: JUDGE, workersFor: () => createWorker },
+        stop.signal,
+      ),
     ).toEqual({
       runs: 0,
     });

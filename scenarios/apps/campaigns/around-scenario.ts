@@ -1,0 +1,151 @@
+import { defined } from '../../../protocol/assert.ts';
+import { isPromise } from '../../../sim/checkers/promise-names.ts';
+import { ClientHost } from '../../../sim/java-clients/client-host.ts';
+import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { attached } from '../../../sim/run/repeat.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
+import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import type { Around, AroundDraws } from '../../fuzz/campaign/stored-fields.ts';
+import type { NumberedRun, PlannedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
+import type { Coverage } from '../../fuzz/coverage.ts';
+import { type BrokenPromise, brokenPromiseOf } from '../../fuzz/run-one.ts';
+import { addedFaultPasses } from '../../fuzz/shrink/added-faults.ts';
+import { shrinkPlan, type Shrunk } from '../../fuzz/shrink/shrink.ts';
+import { responsibleFor } from '../../history/responsible-defects.ts';
+import { addedKindsIn } from '../fuzz-scenario/added-kinds.ts';
+import { drawAround, ownFaultsOf } from '../fuzz-scenario/draw.ts';
+import { withFairLimits } from '../fuzz-scenario/fair-limits.ts';
+import { type AroundFlags, prepareAround } from '../fuzz-scenario/prepare.ts';
+import { strikesIn } from '../fuzz-scenario/strikes.ts';
+import { besideSimulator } from '../real-servers/attribution.ts';
+import { Signs } from '../real-servers/signs.ts';
+import { totalsOf } from '../real-servers/summary.ts';
+import type { CampaignKind, CampaignRun, FailedRun, Findings, Hosts } from './kind.ts';
+
+/** The process that starts a worker gives it the code. No job does. */
+export interface AroundSetup {
+  readonly clients?: ClientHost['forWorkers'] | undefined;
+  readonly servers?: LockstepHost['forWorkers'] | undefined;
+  /** Missing until the campaign is prepared, and in the workers of a queue, which neither shrink nor explain. */
+  readonly around?: AroundDraws;
+}
+
+/** Puts a failed run into words. The timeline begins with `ownFaults` entries that were not added. */
+export type Describe = (
+  run: Omit<FailedRun, 'seed'> & { readonly ownFaults: number },
+) => Pick<DefectExplanation, 'faults' | 'details'>;
+
+/** `fuzz SCENARIO`: the runs add faults to a user's scenario, whose clients and servers may run in Java. */
+export class AroundScenario implements CampaignKind {
+  readonly #hosts: Hosts;
+  readonly #describe: Describe;
+  #around: AroundDraws | undefined;
+
+  constructor({ clients, servers, around }: AroundSetup, describe: Describe) {
+    this.#hosts = {
+      clients: clients && new ClientHost(clients.classes, clients.folder),
+      servers: servers && new LockstepHost(servers.classes, servers.folder),
+    };
+    this.#describe = describe;
+    this.#around = around;
+  }
+
+  hostsOf(): Hosts {
+    return this.#hosts;
+  }
+
+  /** The servers of this run are always simulated, because it only has to show what the clients do. */
+  async prepare({ plan, given }: PrepareJob & { readonly given: AroundFlags }): Promise<Around> {
+    const live = attached(plan, [this.#hosts.clients]);
+    const around = await prepareAround(live, given, new AbortController().signal);
+    this.#around = around.draws;
+    return around;
+  }
+
+  draw({ draws, index }: NumberedRun): PlannedRun {
+    // The worker of a queue makes runs of many scenarios.
+    this.#around = draws.around;
+    return drawAround(draws, index);
+  }
+
+  run({ plan, seed, index }: CampaignRun, coverage: Coverage): Findings {
+    const signs = this.#hosts.servers && new Signs(plan);
+    const result = this.runAgain(
+      { plan, seed },
+      { slices: false, sinks: signs ? [coverage, signs] : [coverage] },
+    );
+    const faults = addedKindsIn(strikesIn(plan, result.faults, this.#ownFaults));
+    const { outcomes, uncontrolled = [], swallowed, unreachable, unshared } = result;
+    return {
+      result,
+      broken: this.#failuresOf(plan, result, signs),
+      tested: {
+        index,
+        parts: outcomes.filter(({ remark }) => remark === undefined),
+        uncontrolled,
+        ...(uncontrolled.length > 0 && {
+          leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },
+        }),
+        faults,
+        ...(unshared && { unshared }),
+        ...(swallowed && { swallowed }),
+        ...(unreachable && { unreachable }),
+      },
+      ...(this.#hosts.servers && { real: totalsOf(result, index) }),
+    };
+  }
+
+  runAgain({ plan, seed }: PlannedRun, options?: Parameters<typeof runSimulation>[2]): RunResult {
+    return withFairLimits(plan, this.#ownFaults, runSimulation(this.#attached(plan), seed, options));
+  }
+
+  /** Only the added faults shrink. */
+  shrink({ plan, seed, failure }: FailedRun, hasTime: () => boolean): Shrunk {
+    const whole = ({ timeline }: RunPlan): RunPlan => ({ ...plan, timeline });
+    const fails = (smaller: RunPlan) => this.#shapeOf(whole(smaller), seed, failure.name) === failure.shape;
+    const shrunk = shrinkPlan({ plan, passes: addedFaultPasses(this.#ownFaults), fails, hasTime });
+    return { ...shrunk, plan: whole(shrunk.plan) };
+  }
+
+  /** The harm is that of the shrunk run, which still has all clients. */
+  explain(run: FailedRun): DefectExplanation {
+    const { name, harm, meaning, message } = run.failure;
+    // Only simulated servers can run without one of their defects.
+    const isSearched = isPromise(name) && this.#hosts.servers === undefined;
+    return {
+      ...(harm && meaning && { harm, meaning }),
+      ...(message !== undefined && { message }),
+      ...(isSearched && { brokenBy: responsibleFor(name, this.#attached(run.plan), run.seed) }),
+      ...this.#describe({ ...run, ownFaults: this.#ownFaults }),
+    };
+  }
+
+  get #ownFaults(): number {
+    return ownFaultsOf(defined(this.#around, 'a scenario'));
+  }
+
+  #attached(plan: RunPlan): RunPlan {
+    return attached(plan, [this.#hosts.clients, this.#hosts.servers]);
+  }
+
+  /** Each attempt runs to its end, because a known defect is a part of the shape only if it explains the whole run. */
+  #shapeOf(plan: RunPlan, seed: string, promise: string): string | undefined {
+    try {
+      return failureNamed(this.runAgain({ plan, seed }, { slices: false }), promise)?.shape;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** A defect of real servers explains only promises of ZooKeeper, and never a check of the user. */
+  #failuresOf(plan: RunPlan, result: RunResult, signs: Signs | undefined): readonly BrokenPromise[] {
+    const failures = failuresIn(result).map(brokenPromiseOf);
+    if (signs === undefined) return failures;
+    const promises = result.promises.filter(({ name }) => isPromise(name));
+    const judged = besideSimulator({ plan: this.#attached(plan), result: { ...result, promises }, signs });
+    return failures.map((failure) => judged.find(({ promise }) => promise === failure.promise) ?? failure);
+  }
+}

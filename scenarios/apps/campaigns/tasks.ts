@@ -1,0 +1,159 @@
+import { defined } from '../../../protocol/assert.ts';
+import { explained, JavaClientsError, ThreadNeverYields } from '../../../sim/java-servers/errors.ts';
+import { messageOf } from '../../../sim/kernel/errors.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { JudgedRun } from '../../../sim/run/judged-run.ts';
+import { attached, isRepeatable } from '../../../sim/run/repeat.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
+import { withoutVerdict } from '../../fuzz/campaign/campaign-totals.ts';
+import type { Violated } from '../../fuzz/campaign/process-worker.ts';
+import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
+import type { Attribution, Side } from '../../fuzz/campaign/stored-fields.ts';
+import type {
+  ExplainedFailure,
+  ExplainJob,
+  NumberedRun,
+  PlannedRun,
+  PrepareJob,
+  ReplayJob,
+  ShrinkJob,
+} from '../../fuzz/campaign/worker-jobs.ts';
+import { unshrunk } from '../../fuzz/campaign/worker-tasks.ts';
+import { Coverage } from '../../fuzz/coverage.ts';
+import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
+import { shrinkFailure } from '../../fuzz/shrink/failure.ts';
+import type { Shrunk } from '../../fuzz/shrink/shrink.ts';
+import { inNewJvm, keepScenario } from '../real-servers/repeat.ts';
+import type { CampaignKind, CampaignRun, FailedRun } from './kind.ts';
+
+/**
+ * Shrinking a run and keeping its logs takes at least five further runs. So a run that has taken longer than this, and
+ * longer than the time for shrinking, is saved as it is. That changes only its file: its standing is already decided.
+ */
+const SLOW_RUN_MS = 10_000;
+/** The file of a known failure is only one more example of its defect, so few runs are spent on shrinking it. */
+const ATTEMPTS_IF_KNOWN = 10;
+
+/** One run of a trial: its build, its round, and the promise at whose failure it ends. */
+export interface TryJob extends ReplayJob {
+  readonly origin: Side;
+  readonly round: number;
+  readonly until: string;
+}
+
+/** The work behind each job of a worker, for every kind of campaign in this folder. */
+export class Tasks {
+  readonly #kind: CampaignKind;
+  /** The last drawn run. Its failures are shrunk next, mostly by this worker. */
+  #last: { readonly index: number; readonly result: RunResult; readonly ms: number } | undefined;
+
+  constructor(kind: CampaignKind) {
+    this.#kind = kind;
+  }
+
+  prepare(job: PrepareJob): unknown {
+    return this.#kind.prepare?.(job);
+  }
+
+  async makeRun(job: NumberedRun | PlannedRun | TryJob): Promise<FuzzOutcome> {
+    const startedMs = performance.now();
+    const run = 'plan' in job ? { ...job, index: 0 } : { ...job, ...this.#kind.draw(job) };
+    try {
+      const outcome = 'until' in job ? this.#try(job) : await this.#outcomeOf(run);
+      return { ...outcome, wallMs: performance.now() - startedMs };
+    } catch (thrown) {
+      const [error, { index, seed }] = [explained(thrown), run];
+      const kind = error instanceof ThreadNeverYields ? 'hung' : 'threw';
+      const outcome = withoutVerdict({ index, seed, kind, error: messageOf(error) }, startedMs);
+      return error instanceof JavaClientsError ? { ...outcome, isRefused: true } : outcome;
+    }
+  }
+
+  async explainRun({ run, promise }: ExplainJob): Promise<DefectExplanation> {
+    const failed = this.#runAgain('plan' in run ? run : this.#kind.draw(run), { promise });
+    if (failed === undefined) return { repeatable: false };
+    return this.#explain(failed, failed, this.#kind.keepsLogsIn === 'explain');
+  }
+
+  /** Without time, the run stays as it is. */
+  async shrinkRun(job: ShrinkJob): Promise<ExplainedFailure | DefectExplanation> {
+    const { index, origin, promise, timeMs } = job;
+    const last = index === this.#last?.index ? this.#last : undefined;
+    const drawn = this.#kind.draw(job);
+    const whole = last ? failedRun(drawn, last.result, promise) : this.#runAgain(drawn, job, timeMs === 0);
+    if (whole === undefined) return { repeatable: false };
+    const isSlow = (last?.ms ?? 0) > Math.max(origin === 'known' ? 0 : timeMs, SLOW_RUN_MS);
+    const shrunk = isSlow || timeMs === 0 ? undefined : this.#shrink(whole, job);
+    const small = shrunk === undefined ? whole : this.#runAgain({ ...whole, plan: shrunk.plan }, job);
+    if (small === undefined) return { repeatable: false };
+    const result = { ...small.result, promises: failuresIn(small.result) };
+    const failure = { ...unshrunk(whole.plan, result, promise), ...shrunk };
+    if (this.#kind.hasTrials === true) return failure;
+    const hasLogs = this.#kind.keepsLogsIn === 'shrink' && !isSlow;
+    return { ...failure, ...(await this.#explain(small, whole, hasLogs)) };
+  }
+
+  async #outcomeOf(run: CampaignRun): Promise<Omit<FuzzOutcome, 'wallMs'>> {
+    const coverage = new Coverage();
+    const { result, ms, ...found } = await this.#kind.run(run, coverage);
+    if (run.draws !== undefined && ms !== undefined) this.#last = { index: run.index, result, ms };
+    const kind = found.broken.length > 0 ? 'broken' : 'kept';
+    return { ...outcomeOf(run.index, run.seed, result, coverage), ...found, kind };
+  }
+
+  #try({ plan, seed, origin, round, until }: TryJob): Omit<FuzzOutcome, 'wallMs'> {
+    const servers = defined(this.#kind.hostsOf(origin).servers, 'the servers of a trial');
+    const broken = new JudgedRun(servers.attach(plan, { round }), seed).runUntilBroken(until);
+    return outcomeOf(0, seed, { promises: broken ? [broken] : [], events: 0, virtualMs: 0 }, new Coverage());
+  }
+
+  /** Undefined if the run does not have the failure again. Only a run that is explained needs `slices`. */
+  #runAgain(run: PlannedRun, { promise, origin }: Violated, slices = true): FailedRun | undefined {
+    const result =
+      this.#kind.runAgain?.(run, { slices }) ??
+      runSimulation(this.#attached(run.plan, origin), run.seed, { slices: false });
+    return failedRun(run, result, promise);
+  }
+
+  #shrink(run: FailedRun, { promise, origin, timeMs }: ShrinkJob): Shrunk {
+    const endMs = performance.now() + timeMs;
+    const isInTime = (): boolean => performance.now() < endMs;
+    if (this.#kind.shrink !== undefined) return this.#kind.shrink(run, isInTime);
+    let attemptsLeft = origin === 'known' ? ATTEMPTS_IF_KNOWN : Infinity;
+    const hasTime = (): boolean => attemptsLeft-- > 0 && isInTime();
+    const shrunk = shrinkFailure({
+      plan: this.#attached(run.plan, origin),
+      seed: run.seed,
+      promise,
+      hasTime,
+    });
+    return { ...shrunk, plan: { ...shrunk.plan, real: undefined } };
+  }
+
+  /** The harm is that of the whole run, because shrinking removes the clients that the failure does not need. */
+  async #explain(run: FailedRun, whole: FailedRun, hasLogs: boolean): Promise<DefectExplanation> {
+    const { plan, seed, result, failure } = run;
+    const { harm, meaning } = whole.failure;
+    const { clients, servers } = this.#kind.hostsOf();
+    const kept = hasLogs ? { folder: keepScenario({ ...plan, name: failure.name }, seed) } : {};
+    const newHosts = [clients?.inNewJvm() ?? [], servers ? inNewJvm(servers, kept) : []].flat();
+    return {
+      ...(harm && meaning && { harm, meaning }),
+      ...(await this.#kind.explain(run, whole)),
+      ...kept,
+      ...(newHosts.length > 0 && { repeatable: isRepeatable(newHosts, plan, result) }),
+    };
+  }
+
+  #attached(plan: RunPlan, origin: Attribution['origin']): RunPlan {
+    const { clients, servers } = this.#kind.hostsOf(origin);
+    return attached(plan, [clients, servers]);
+  }
+}
+
+function failedRun({ plan, seed }: PlannedRun, result: RunResult, promise: string): FailedRun | undefined {
+  const failure = failureNamed(result, promise);
+  return failure && { plan, seed, result, failure };
+}

@@ -1,0 +1,71 @@
+/** Describes the outcome of a run and its failures, as journals, reports and queues of all releases store them. */
+import { SEVERITIES } from '../../../sim/catalogues/harm.ts';
+import type { FuzzOutcome } from '../run-one.ts';
+import {
+  isCount,
+  isCoverage,
+  isDuration,
+  isObject,
+  isText,
+  type JsonCheck,
+  listOf,
+  objectWith,
+  oneOf,
+  optional,
+} from './json-checks.ts';
+import type { Judge } from './judge.ts';
+import { isOrigin, isTrial, notesOf } from './stored-fields.ts';
+import { isTested } from './tested.ts';
+
+export const EXPLANATION = {
+  harm: optional(oneOf(SEVERITIES)),
+  meaning: optional(isText),
+  message: optional(isText),
+  brokenBy: optional(objectWith({ defects: listOf(isText) })),
+  origin: optional(isOrigin),
+  defects: optional(listOf(isText)),
+  libraryDefect: optional(objectWith({ id: isText, title: isText, workaround: isText })),
+  faults: optional(listOf(isText)),
+  details: optional(listOf(isText)),
+  scenarioOf: optional(objectWith({ issue: isText, title: isText })),
+  changedLines: optional(listOf(isText)),
+  exception: optional(objectWith({ server: isText, stack: listOf(isText) })),
+  trial: optional(isTrial),
+};
+
+export const isBrokenPromise = objectWith({
+  promise: isText,
+  evidence: listOf(isText),
+  rule: optional(isText),
+  shape: optional(isText),
+  ...EXPLANATION,
+});
+
+export const isRegression: JsonCheck = (value) =>
+  isObject(value) &&
+  isText(value.file) &&
+  (value.state === 'failing' ? isBrokenPromise(value) && isText(value.shape) : isText(value.state));
+
+const hasFieldsOfOutcome = objectWith({
+  index: isCount,
+  seed: isText,
+  kind: oneOf(['kept', 'broken', 'threw', 'hung', 'outOfMemory']),
+  broken: listOf(isBrokenPromise),
+  coverage: isCoverage,
+  notJudged: optional(isText),
+  tested: optional(isTested),
+  events: isCount,
+  virtualMs: isDuration,
+  wallMs: isDuration,
+  error: optional(isText),
+  isRefused: optional(oneOf([true])),
+});
+
+export function isOutcome(value: unknown, judge: Judge): value is FuzzOutcome {
+  if (!hasFieldsOfOutcome(value)) return false;
+  const outcome = value as FuzzOutcome;
+  if ((outcome.kind === 'broken') !== outcome.broken.length > 0) return false;
+  // The name of a promise becomes a part of the name of a file.
+  if (!outcome.broken.every(({ promise }) => /^[\w-]+$/.test(promise))) return false;
+  return optional(judge.areNotes)(notesOf(outcome));
+}

@@ -1,0 +1,149 @@
+/**
+ * The fields that journals, reports and messages have for campaigns on real servers, on a patch, or around a scenario.
+ * Their names are released. No other file of the engine names them: it carries them along, and a `Judge` reads them.
+ */
+import type { RecordedClasses, RecordedServers } from '../../../sim/plan/plan.ts';
+import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
+import type { ClientHabits } from '../generator/client-phase.ts';
+import type { Period } from '../generator/single-faults.ts';
+import {
+  isCount,
+  isDuration,
+  isText,
+  listOf,
+  objectWith,
+  oneOf,
+  optional,
+  isCoverage,
+  isFlag,
+} from './json-checks.ts';
+import { areParts } from './tested.ts';
+
+/** What a campaign tests. Both fields are missing if it simulates generated plans. */
+export interface Subject {
+  readonly real?: Target | undefined;
+  /** The scenario to which the runs add faults. Profile and strategy then mean nothing. */
+  readonly around?: Around | undefined;
+}
+
+/** The part of a subject that decides the runs. */
+export type SubjectDraws = Pick<Subject, 'real'> & { readonly around?: AroundDraws | undefined };
+
+/** What a worker has noted about a run for the judge and the guide. A report has the sum in the same field. */
+export interface Noted {
+  readonly real?: object | undefined;
+}
+
+export const subjectOf = ({ real, around }: Subject): Subject => ({
+  ...(real && { real }),
+  ...(around && { around }),
+});
+
+export const subjectDrawsOf = ({ real, around }: Subject): SubjectDraws => ({
+  ...(real && { real }),
+  ...(around && { around: around.draws }),
+});
+
+export const notesOf = ({ real }: Noted): object | undefined => real;
+
+/** The hashes and versions that a failure file records. */
+export const recordedCodeOf = ({ real, around }: Subject) => ({
+  real: real?.servers,
+  java: around?.draws.java,
+});
+
+export const needsJava = ({ real, around }: Subject): boolean => (real ?? around?.draws.java) !== undefined;
+
+/** The real servers. The judge knows further fields. */
+export interface Target {
+  /** Where its code is, for the commands that a report prints. */
+  readonly paths: readonly string[];
+  /** A failure file records these. They are missing if no run can be repeated. */
+  readonly servers?: RecordedServers | undefined;
+}
+
+/** All that decides the runs, besides the seed. It has no path, so a worker of a queue can take it from anybody. */
+export interface AroundDraws {
+  /** The scenario as a file that needs no other file. */
+  readonly text: string;
+  /** So much time at the end has no added faults. */
+  readonly calmMs: number;
+  /** The session timeout of each client. */
+  readonly sessionsMs: readonly number[];
+  readonly java?: RecordedClasses | undefined;
+  /** Only with Java clients. */
+  readonly habits?: readonly ClientHabits[] | undefined;
+  /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */
+  readonly gaps?: readonly Period[] | undefined;
+}
+
+export interface Around {
+  readonly draws: AroundDraws;
+  /** The hash of the scenario's text. */
+  readonly hash: string;
+  /** This field and the next five are as the user has given them. */
+  readonly scenario: string;
+  readonly config?: string | undefined;
+  readonly classPath?: string | undefined;
+  readonly maven?: readonly string[] | undefined;
+  readonly calmMs?: number | undefined;
+  readonly allowsKnown?: boolean | undefined;
+  /** What no run can test, because the scenario is too short. */
+  readonly outOfReach: readonly PartOutcome[];
+}
+
+/** The two builds in a campaign with a baseline. */
+export type Side = 'patch' | 'baseline';
+
+/** What one run tells about a failure. */
+export interface Attribution {
+  /** The builds that had it in this run. Without a baseline: `known` if known defects of the release explain it. */
+  readonly origin?: Side | 'both' | 'known';
+  /** The known defects that explain it. */
+  readonly defects?: readonly string[];
+  /** The same for the library of Java clients. */
+  readonly libraryDefect?: LibraryDefect;
+}
+
+/** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */
+export type Trial = Readonly<Record<Side, { readonly seeds: number; readonly failed: number }>>;
+
+const areHabits = objectWith({
+  name: isText,
+  usesZooKeeper: isFlag,
+  entersSections: isFlag,
+  partners: listOf(isText),
+  fakeCalls: optional(isCoverage),
+});
+
+const isAroundDraws = objectWith({
+  text: isText,
+  calmMs: isCount,
+  sessionsMs: listOf(isDuration),
+  java: optional(objectWith({ classes: isText, jdk: isText })),
+  habits: optional(listOf(areHabits)),
+  gaps: optional(listOf(objectWith({ fromMs: isCount, toMs: isCount }))),
+});
+
+const isAround = objectWith({
+  draws: isAroundDraws,
+  hash: isText,
+  scenario: isText,
+  config: optional(isText),
+  classPath: optional(isText),
+  maven: optional(listOf(isText)),
+  calmMs: optional(isCount),
+  outOfReach: areParts,
+});
+
+export const SUBJECT = { around: optional(isAround) };
+
+export const SUBJECT_DRAWS = {
+  real: optional(objectWith({ paths: listOf(isText), releases: listOf(isText), rounds: isCount })),
+  around: optional(isAroundDraws),
+};
+
+const isTally = objectWith({ seeds: isCount, failed: isCount });
+export const isTrial = objectWith({ patch: isTally, baseline: isTally });
+export const isOrigin = oneOf(['patch', 'baseline', 'both', 'known']);

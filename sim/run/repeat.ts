@@ -1,0 +1,28 @@
+import type { RunPlan } from '../plan/plan.ts';
+import type { RunResult } from '../trace/result.ts';
+import { Trace } from '../trace/trace.ts';
+import { JudgedRun } from './judged-run.ts';
+
+/** A JVM that runs the servers or the clients of a plan. */
+export interface JvmHost {
+  attach(plan: RunPlan): RunPlan;
+  close(): void;
+}
+
+export const attached = (plan: RunPlan, hosts: readonly (JvmHost | undefined)[]): RunPlan =>
+  hosts.reduce((live, host) => host?.attach(live) ?? live, plan);
+
+/** Whether these new JVMs make the same run as others have made. They are closed afterwards. */
+export function isRepeatable(
+  newHosts: readonly JvmHost[],
+  plan: RunPlan,
+  { seed, fingerprint }: Pick<RunResult, 'seed' | 'fingerprint'>,
+): boolean {
+  const trace = new Trace();
+  try {
+    new JudgedRun(attached(plan, newHosts), seed, {}, trace).runToEnd();
+    return trace.fingerprint() === fingerprint;
+  } finally {
+    for (const host of newHosts) host.close();
+  }
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { JUDGE } from '../../../../scenarios/apps/campaigns/judge.ts';
+import { entryIn } from '../../../../scenarios/fuzz/campaign/journal.ts';
+import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
+import { type Batch, outcomesIn } from '../../../../scenarios/fuzz/queue/messages.ts';
+import { outcomeOf } from '../../../support/scenarios/campaigns.ts';
+
+const BATCH: Batch = {
+  draws: { profile: PROFILE.quick, strategy: 'random', seed: '7' },
+  indexes: [0],
+  limits: { timeoutMs: 1, heapMb: 1 },
+};
+
+it.each<[string, boolean, object]>([
+  ['no notes', true, {}],
+  ['the notes of real servers', true, { real: { rounds: 1, differences: [] } }],
+  ['notes that cannot be added up', false, { real: { rounds: 1 } }],
+  ['an unknown kind', false, { kind: 'kepd' }],
+  ['a failure without a promise', false, { kind: 'broken' }],
+  ['an error that is no text', false, { kind: 'threw', error: 1 }],
+])('whether a journal and a queue accept an outcome with %s: %s', (_, isAccepted, changed) => {
+  const outcome = outcomeOf(0, changed);
+  const inJournal = entryIn(JSON.stringify({ kind: 'run', ms: 1, outcome }), JUDGE);
+  const inQueue = outcomesIn(JSON.stringify([outcome]), BATCH, JUDGE);
+  expect([inJournal !== undefined, inQueue !== undefined]).toEqual([isAccepted, isAccepted]);
+});
