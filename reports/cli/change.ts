@@ -18,7 +18,7 @@ import { namesIn, ROUTE_WORDS } from '../text/change-routes.ts';
 import { type ChangeReport, changeText } from '../text/change-text.ts';
 import { printable } from '../text/display-width.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { reproduceCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import { filesOf, saveScenario } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -110,5 +110,5 @@ function saveWorstRun(deps: CommandLineDeps, { route, courses }: Tried, path: st
     path,
     writeScenario({ ...withOperatorClosing(fixedPlan(worst), worst.result), description }),
   );
-  deps.stderr.write(`saved: ${reproduceCommand({ scenario: path, seed: worst.seed })}\n`);
+  deps.stderr.write(`saved: ${repeatCommand('run', { scenario: path, seed: worst.seed })}\n`);
 }

@@ -15,7 +15,7 @@ import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { huntOutcome, huntReport, huntText, noSessionText, roundLine } from '../text/hunt-text.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { replayCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import { checkFolder, filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -78,7 +78,7 @@ function huntOptions(deps: CommandLineDeps, command: readonly string[], flags: H
   const plan = planToServe(deps, repeat, flags);
   if (repeat !== undefined && plan.tape !== undefined)
     throw new UsageError(
-      `--repeat needs the .yaml file; a tape runs without the program: ${replayCommand(repeat)}`,
+      `--repeat needs the .yaml file; a tape runs without the program: ${repeatCommand('replay', { scenario: repeat })}`,
     );
   return {
     command,

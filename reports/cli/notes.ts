@@ -12,7 +12,7 @@ import {
 import type { RealServers, ServerOptions } from '../../scenarios/apps/real-servers/servers.ts';
 import { runToEnd } from '../../scenarios/io/run-to-end.ts';
 import { notesText } from '../text/notes-text.ts';
-import { DEFAULT_REAL_SEED, realCommand, reproduceCommand } from '../text/reproduce.ts';
+import { DEFAULT_REAL_SEED, repeatCommand } from '../text/reproduce.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { roundWithProgress } from './java-commands/one-run.ts';
@@ -50,9 +50,7 @@ export async function showNotes(
   }
   const report = { seed, release, realRelease: servers?.release, statements };
   const commandOf = (scenario: string): string =>
-    servers === undefined
-      ? reproduceCommand({ scenario, seed, release: options.release })
-      : realCommand({ scenario, seed, zookeeper: options.zookeeper, property: options.property });
+    repeatCommand('run', { scenario, seed, release: options.release, real: servers && options });
   deps.stdout.write(
     options.json === true ? `${JSON.stringify(report)}\n` : notesText(report, commandOf, textStyle(deps)),
   );

@@ -23,6 +23,7 @@ import type { DrawOptions } from './fuzz/find-again.ts';
 import { withProgress } from './progress.ts';
 import { runScenarios, type RunOptions } from './run.ts';
 import { givenSeed } from './seeds.ts';
+import { option } from '../text/shell-words.ts';
 
 /**
  * `zabsim replay FAILURE-FILE` runs a failure file or a tape, and compares the run with the one that the file recorded.
@@ -100,7 +101,7 @@ export async function judgeAndPrint(
 function checkReplayable(scenario: string, plan: RunPlan, seed: string | undefined): void {
   if (needsProgram(plan))
     throw new UsageError(
-      `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand(scenario, ['COMMAND'])}`,
+      `${scenario} has the faults for a real program; replay the tape beside it, or name the program: ${repeatCommand('hunt', { program: ['COMMAND'] }, option('--repeat', scenario))}`,
     );
   if (plan.recorded?.real !== undefined)
     throw new UsageError(

@@ -7,7 +7,7 @@ import { strictly } from '../../sim/run/outcomes.ts';
 import { NeverTested } from '../../sim/trace/outcome.ts';
 import { printable } from '../text/display-width.ts';
 import { runSeedNote } from '../text/fuzz-messages.ts';
-import { reproduceCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import { MAX_REPORTS, type Reporter, scenariosReporter, textReporter, type Write } from '../text/reporter.ts';
 import type { RunRecord, UnfinishedRun } from '../text/run-record.ts';
 import { counted, duration, grouped } from '../../sim/kernel/numbers.ts';
@@ -141,7 +141,7 @@ function checkOptions(names: readonly string[], { swarm = false, save, seeds, co
 
 /** Writes the plan that a seed draws as a scenario file. With the same seed the file gives the same run. */
 function savePlan(deps: CommandLineDeps, source: PlanSource, seed: string, path: string): void {
-  const header = `A random run. The same run: ${reproduceCommand({ scenario: path, seed })}`;
+  const header = `A random run. The same run: ${repeatCommand('run', { scenario: path, seed })}`;
   saveScenario(filesOf(deps), path, writeScenario(source.planOf(seed).plan, header));
   deps.stderr.write(`saved as ${printable(path)}\n`);
 }

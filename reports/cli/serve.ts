@@ -12,7 +12,7 @@ import { allowedFourLetterWords, quickPlan } from '../../scenarios/apps/serve/se
 import { fileTape } from '../../scenarios/apps/serve/tape.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { replayCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import { checkReplaceable, filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -64,7 +64,9 @@ export async function serve(
     throw new UsageError(`${error.message}; give another one with ${flag}, or 0 for any free one`);
   }
   if (path !== undefined)
-    deps.stderr.write(`${replayCommand(path)}  # the same run, with every promise checked\n`);
+    deps.stderr.write(
+      `${repeatCommand('replay', { scenario: path })}  # the same run, with every promise checked\n`,
+    );
   return ExitStatus.PASSED;
 }
 

@@ -5,7 +5,7 @@ import type { RunRequest } from '../../scenarios/io/run-to-end.ts';
 import { counted, grouped } from '../../sim/kernel/numbers.ts';
 import { whyJson } from '../formats/command-json.ts';
 import { printable } from '../text/display-width.ts';
-import { reproduceCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import { whyText } from '../text/why-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -61,7 +61,7 @@ export async function explainAndPrint(
 function needsCode(check: string, { scenario, seed, plan: { recorded } }: RunRequest): UsageError {
   const lines = [
     `${CANNOT_RUN_CODE}, and \`${check}\` depends on what they would do in others`,
-    `  the operations that led to it: ${reproduceCommand({ scenario, seed })}`,
+    `  the operations that led to it: ${repeatCommand('run', { scenario, seed })}`,
     ...(recorded?.test === undefined ? [] : [`  the code itself: ${recorded.test}`]),
   ];
   return new UsageError(lines.map(printable).join('\n'));

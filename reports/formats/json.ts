@@ -1,5 +1,5 @@
 import type { RunResult } from '../../sim/trace/result.ts';
-import { reproduceCommand } from '../text/reproduce.ts';
+import { repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 
 /** The fields of an object, in this order. */
@@ -73,7 +73,7 @@ export function runJson(
     ),
     ...fields(result, 'unreachable', 'rollouts', 'blockedStart', 'probeKills'),
     ...fields(result, 'longAbsences', 'nothingWritten'),
-    reproduce: result.outcome === 'held' ? undefined : (real?.command ?? reproduceCommand(result)),
+    reproduce: result.outcome === 'held' ? undefined : (real?.command ?? repeatCommand('run', result)),
     drawn: drawn && Object.fromEntries(drawn),
     znode,
     real: real && {

@@ -6,7 +6,7 @@ import { causeLines } from '../text/history/broken-by-text.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/java-reports/words.ts';
-import { nextCommands, reproduceCommand } from '../text/reproduce.ts';
+import { nextCommands, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
@@ -167,7 +167,7 @@ export function junitReporter(write: Write): Reporter {
     },
     onRun({ result, real }) {
       strict?.neverTested.add(result.outcomes);
-      if (strict) strict.command ??= real?.command ?? reproduceCommand({ ...result, failsStrict: true });
+      if (strict) strict.command ??= real?.command ?? repeatCommand('run', { ...result, failsStrict: true });
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(result, real)));
     },
     endScenario() {

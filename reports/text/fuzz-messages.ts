@@ -10,20 +10,17 @@ import { printable } from './display-width.ts';
 import { explanationLines } from './fuzz-text.ts';
 import {
   buildText,
-  buildWords,
   type CampaignCode,
   campaignCommand,
   campaignRunIn,
   type CampaignWords,
   fuzzCommand,
-  replayCommand,
   replayRunCommand,
-  reproduceCommand,
   runOfFile,
   serversText,
-  viewFileCommand,
+  codeOf,
+  repeatCommand,
 } from './reproduce.ts';
-import { option, zabsimCommand } from './shell-words.ts';
 import { scenarioTexts } from './java-reports/patch-text.ts';
 import { addedFaultsTexts } from './around-text.ts';
 
@@ -50,7 +47,7 @@ function noticeText(notice: CampaignNotice, code: CampaignCode): string {
     case 'journalFailed':
       return `cannot write the journal, so --resume will not know what follows: ${notice.error.message}`;
     case 'failureSaved':
-      return `Run ${notice.seed} breaks ${notice.promise}: ${replayCommand(notice.file, { ...code, real: notice.real })}`;
+      return `Run ${notice.seed} breaks ${notice.promise}: ${repeatCommand('replay', runOfFile(notice.file, { ...code, real: notice.real }))}`;
     case 'runNotSaved':
       return `cannot save the run ${notice.seed}: ${notice.error.message}`;
     case 'queueLost':
@@ -64,7 +61,7 @@ function noticeText(notice: CampaignNotice, code: CampaignCode): string {
       return `Waiting for a worker of build ${BUILD_ID} at ${queue}.${others} Start one with: npx zabsim worker --queue URL`;
     }
     case 'noWorkerWithCode':
-      return `Waiting for a worker of build ${BUILD_ID} with the same classes and JDK at ${notice.queue}.${code.real ? ` The campaign runs${serversText(code.real.servers)}.` : ''} Start one with: ${zabsimCommand(['worker', '--queue', 'URL', ...buildWords(code)])}`;
+      return `Waiting for a worker of build ${BUILD_ID} with the same classes and JDK at ${notice.queue}.${code.real ? ` The campaign runs${serversText(code.real.servers)}.` : ''} Start one with: ${repeatCommand('worker', codeOf(code), ['--queue', 'URL'])}`;
     case 'batchDamaged':
       return `A batch is dispatched again: ${notice.reason}.`;
     case 'jobRefused':
@@ -98,7 +95,7 @@ export function runSeedNote(
 
 /** A seed such as `17/25` does not tell whether its campaign had a scenario. */
 export function scenarioSeedNote(scenario: string, { seed, index }: { seed: string; index: number }): string {
-  const command = zabsimCommand(['fuzz', scenario, ...option('--seed', seed), '--only', String(index)]);
+  const command = repeatCommand('fuzz', { scenario, seed }, ['--only', String(index)]);
   return `note: if ${printable(seed)}/${index} is from \`fuzz SCENARIO\`, this is another run. That one needs the scenario and the options of its campaign: ${command}\n`;
 }
 
@@ -121,7 +118,7 @@ export const savedRunHeader: FileHeader = (run, path) => {
       : run.description,
     ...error.split('\n').map((line) => `  ${line}`),
     '',
-    `To repeat this run:    ${reproduceCommand(runOfFile(path, seed, run))}`,
+    `To repeat this run:    ${repeatCommand('run', runOfFile(path, run, seed))}`,
   ];
 };
 
@@ -140,9 +137,9 @@ function failureHeader(failure: FailureToSave, evidence: readonly string[], path
     `The seed ${JSON.stringify(seed)} drew ${planSizeText(drawn)}.`,
     ...shrinkLines(failure),
     '',
-    `To repeat this run:    ${replayCommand(path, foundBy)}`,
-    `To see it as a page:   ${viewFileCommand(path, foundBy)}`,
-    `To see all its events: ${reproduceCommand(runOfFile(path, seed, foundBy))} --trace`,
+    `To repeat this run:    ${repeatCommand('replay', runOfFile(path, foundBy))}`,
+    `To see it as a page:   ${repeatCommand('view', runOfFile(path, foundBy))}`,
+    `To see all its events: ${repeatCommand('run', runOfFile(path, foundBy, seed))} --trace`,
   ];
 }
 

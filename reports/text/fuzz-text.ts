@@ -17,16 +17,7 @@ import { printable, wrap } from './display-width.ts';
 import { findingWords, meaningTexts } from './harm-text.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { usable } from './layout.ts';
-import {
-  fuzzCommand,
-  regressionCommand,
-  replayCommand,
-  replayRunCommand,
-  reproduceCommand,
-  runOfFile,
-  viewCommand,
-  viewFileCommand,
-} from './reproduce.ts';
+import { fuzzCommand, regressionCommand, replayRunCommand, runOfFile, repeatCommand } from './reproduce.ts';
 import { noteLines, regressionNotes } from './regression-notes.ts';
 import { tableLines } from './table.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
@@ -180,13 +171,15 @@ export function failureCommand(
   const { file, index } = failure;
   const real = buildWith(failure, realOf(report));
   if (file === undefined) return fuzzCommand({ ...report, index });
-  if (real?.realTime === undefined) return replayCommand(file, { ...report, real });
-  return reproduceCommand({ scenario: file, seed: seedOfRun(report.seed, index), real });
+  if (real?.realTime === undefined) return repeatCommand('replay', runOfFile(file, { ...report, real }));
+  return repeatCommand('run', runOfFile(file, { real }, seedOfRun(report.seed, index)));
 }
 
 /** The command that repeats a run without a verdict. */
 export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
-  file === undefined ? fuzzCommand({ ...report, index }) : reproduceCommand(runOfFile(file, seed, report));
+  file === undefined
+    ? fuzzCommand({ ...report, index })
+    : repeatCommand('run', runOfFile(file, report, seed));
 
 /** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
 const withoutFileLines = (
@@ -231,7 +224,7 @@ export function campaignFindings(report: CampaignReport, width?: number): readon
       ],
       reproduce: failureCommand(report, failure),
       ...(failure.file !== undefined &&
-        !realOf(report)?.realTime && { view: viewFileCommand(failure.file, report) }),
+        !realOf(report)?.realTime && { view: repeatCommand('view', runOfFile(failure.file, report)) }),
       ...briefly(report, failure),
     })),
     ...regressions.flatMap((regression) => regressionFinding(report, regression, width) ?? []),
@@ -284,7 +277,6 @@ function regressionFinding(
 ): FuzzFinding | undefined {
   if (regression.state !== 'troubled' && regression.state !== 'failing') return undefined;
   const { file, seed } = regression;
-  const run = seed === undefined ? undefined : runOfFile(file, seed, report);
   const reproduce = regressionCommand(report, regression);
   if (regression.state === 'troubled')
     return { kind: 'error', subject: file, summary: errorText(regression), evidence: [], reproduce };
@@ -296,7 +288,7 @@ function regressionFinding(
     ...detailLines(regression),
     ...explanationLines(regression.promise, regression, report.release, width),
   ];
-  const view = run === undefined ? viewFileCommand(file, report) : viewCommand(run);
+  const view = repeatCommand('view', runOfFile(file, report, seed));
   const otherSeed =
     seed === undefined ? '' : `: kept with the recorded seed, but broken with the seed ${seed}`;
   return {

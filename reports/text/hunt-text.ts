@@ -23,8 +23,9 @@ import type { TraceRecord } from '../../sim/trace/trace.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, joinLines } from './display-width.ts';
 import { indented } from './evidence-text.ts';
-import { faultsCommand, type HuntWords, repeatCommand, viewFileCommand } from './reproduce.ts';
+import { faultsCommand, type HuntWords, repeatCommand } from './reproduce.ts';
 import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
+import { option } from './shell-words.ts';
 
 /** What `zabsim hunt --json` prints. reports/manual/other-languages.md describes the fields. */
 export interface HuntReport {
@@ -94,7 +95,10 @@ function reportedFailure(finding: HuntFinding, { files, ...words }: HuntContext)
     shrunk: isShrunk,
     tried,
     failed,
-    ...(files && { ...files, reproduce: repeatCommand(files.file, command) }),
+    ...(files && {
+      ...files,
+      reproduce: repeatCommand('hunt', { program: command }, option('--repeat', files.file)),
+    }),
     withoutFile: faultsCommand(words, { ...round, faults }),
   };
 }
@@ -181,6 +185,8 @@ function failureLines(failure: ReportedFailure, { palette, columns }: TextStyle)
     '',
     `Without the file: ${withoutFile}`,
     ...(reproduce === undefined ? [] : [`${reproduce}  # the same faults again`]),
-    ...(tape === undefined ? [] : [`${viewFileCommand(tape)}  # exactly this round, without the program`]),
+    ...(tape === undefined
+      ? []
+      : [`${repeatCommand('view', { scenario: tape })}  # exactly this round, without the program`]),
   ];
 }

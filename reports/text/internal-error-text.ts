@@ -4,7 +4,7 @@ import { messageOf } from '../../sim/kernel/errors.ts';
 import { toMs } from '../../sim/kernel/time.ts';
 import type { SimulationFailure } from '../../sim/run/simulation.ts';
 import { joinLines } from './display-width.ts';
-import { reproduceCommand } from './reproduce.ts';
+import { repeatCommand } from './reproduce.ts';
 
 /**
  * All that a report of a defect of Zabsim needs. `program` names the versions; `run` is the run that crashed, if any.
@@ -41,7 +41,7 @@ function stackLines(error: unknown): readonly string[] {
 }
 
 function reproduceLine({ scenario, plan, seed, options }: RunRequest): string {
-  const command = reproduceCommand({
+  const command = repeatCommand('run', {
     config: plan.config,
     release: plan.release,
     ...classOptionsOf(plan.java),

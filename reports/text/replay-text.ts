@@ -4,7 +4,7 @@ import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
 import type { RecordedClasses } from '../../sim/plan/plan.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
-import { buildText, doctorCommand, reproduceCommand, seedsCommand, serversText } from './reproduce.ts';
+import { buildText, serversText, codeOf, repeatCommand } from './reproduce.ts';
 import { unrepeatableText } from './java-reports/words.ts';
 import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
 
@@ -20,9 +20,15 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
 
 const failureWords = (name: string): string => (name === EXPECTATION ? 'an expectation' : promiseWords(name));
 
+/** The file with the options of this replay. */
+function fileOf({ result, release, real }: Replay) {
+  const { scenario, config, classPath, maven } = result;
+  return { ...codeOf({ real }), scenario, config, classPath, maven, release };
+}
+
 function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[] {
-  const { scenario, config, classPath, maven, seed, fingerprint } = replay.result;
-  const run = { scenario, config, classPath, maven, release: replay.release, real: replay.real };
+  const { seed, fingerprint } = replay.result;
+  const run = fileOf(replay);
   const count = OTHER_SEEDS.length;
   const promise = 'promise' in outcome ? failureWords(outcome.promise) : '';
   switch (outcome.kind) {
@@ -41,7 +47,7 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
         ...unrepeatableText('that run', outcome),
         ...otherSeedCauseLines(replay, outcome),
         ...differenceLines(replay),
-        reproduceCommand({ ...run, seed: outcome.seed }),
+        repeatCommand('run', { ...run, seed: outcome.seed }),
       ];
     case 'needsCode':
       return [
@@ -53,7 +59,7 @@ function outcomeLines(replay: Replay, outcome: ReplayOutcome): readonly string[]
         `fixed: ${promise} is no longer broken, neither with the recorded seed ${seed} nor with the seeds 1 to ${count}`,
         ...differenceLines(replay),
         ...(replay.real === undefined
-          ? [`to try more seeds: ${seedsCommand(run, `${count + 1}..${10 * count}`)}`]
+          ? [`to try more seeds: ${repeatCommand('run', run, ['--seeds', `${count + 1}..${10 * count}`])}`]
           : []),
       ];
     case 'interrupted':
@@ -87,7 +93,7 @@ const notReproducedLines = (replay: Replay, ...details: readonly string[]): read
   ...details,
   fingerprintLine(replay),
   'either the file has been changed, or this is a defect of Zabsim; this looks for its cause:',
-  doctorCommand(replay.result.scenario, replay.real, replay.result),
+  repeatCommand('doctor', fileOf(replay)),
 ];
 
 function differenceLines(replay: Replay): readonly string[] {

@@ -4,7 +4,7 @@ import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import type { TextStyle } from './colours.ts';
 import { joinLines } from './display-width.ts';
 import { usable } from './layout.ts';
-import { reproduceCommand } from './reproduce.ts';
+import { repeatCommand } from './reproduce.ts';
 import { countEach } from './seeds-figures.ts';
 import { SeedsSummary } from './seeds-summary.ts';
 import { interruptedText, runText } from './terminal.ts';
@@ -137,7 +137,7 @@ class SeedsReport {
       this.#reports.set(way, runText(record, this.#style));
     else
       this.#others.push(
-        `${this.#style.palette.bad(`${BROKEN} ${result.verdict}`)}  ${reproduceCommand(result)}`,
+        `${this.#style.palette.bad(`${BROKEN} ${result.verdict}`)}  ${repeatCommand('run', result)}`,
       );
   }
 

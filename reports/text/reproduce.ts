@@ -1,88 +1,74 @@
 import type { Around, Target } from '../../scenarios/fuzz/campaign/stored-fields.ts';
 import { type ClassOptions, classOptionsOf } from '../../sim/plan/java-clients.ts';
-import { DEFAULT_STRATEGY, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
+import { DEFAULT_STRATEGY, seedOfRun, type StrategyName } from '../../scenarios/fuzz/strategies.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
 import type { RunRecord } from './run-record.ts';
 import { option, otherCommand, unicodeEscapes, zabsimCommand } from './shell-words.ts';
 import type { RecordedServers } from '../../sim/plan/plan.ts';
 import type { RealSettings } from '../../scenarios/apps/real-servers/summary.ts';
 
+/** What decides a run, by the names of the options. A RunResult has these fields. */
 interface NamedRun extends ClassOptions {
-  readonly scenario: string;
+  /** A scenario, a failure file or a tape. */
+  readonly scenario?: string | undefined;
   readonly config?: string | undefined;
+  /** It is left out only where the file has it. Any default would give way to a recorded seed or to ZABSIM_SEED. */
+  readonly seed?: string | undefined;
   readonly release?: string | undefined;
-  readonly real?: OnRealServers;
+  readonly real?: RealWords | undefined;
   readonly failsStrict?: boolean | undefined;
+  /** The command that `hunt` starts. */
+  readonly program?: readonly string[];
 }
 
-/** Given for a run on real servers. `paths` are the values of `--zookeeper`. */
-type OnRealServers = (Target & Pick<RealSettings, 'realTime' | 'baseline'>) | undefined;
+interface RealWords {
+  readonly realTime?: boolean | undefined;
+  readonly zookeeper?: readonly string[] | undefined;
+  readonly property?: readonly string[] | undefined;
+  readonly baseline?: string | undefined;
+}
 
-const classWords = ({ classPath, maven = [] }: ClassOptions = {}): readonly string[] => [
-  ...option('--class-path', classPath),
-  ...maven.flatMap((artifact) => option('--maven', artifact)),
+type Verb = 'run' | 'view' | 'replay' | 'doctor' | 'hunt' | 'fuzz' | 'merge' | 'worker';
+
+const TAKES_BASELINE: readonly Verb[] = ['fuzz', 'merge', 'worker'];
+const TAKES_STRICT: readonly Verb[] = ['run', 'fuzz'];
+
+/**
+ * The shell command that does `verb` with the same run. Every such command is built here, so that none forgets an
+ * option that decides the run. `own` are the words that only this verb takes.
+ */
+export function repeatCommand(verb: Verb, run: NamedRun, own: readonly string[] = []): string {
+  const { scenario, real, program } = run;
+  return zabsimCommand([
+    verb,
+    ...(scenario === undefined ? [] : [scenario]),
+    ...option('--config', run.config),
+    ...option('--class-path', run.classPath),
+    ...repeated('--maven', run.maven),
+    ...option('--seed', run.seed),
+    ...own,
+    // The jars decide the release of real servers.
+    ...(real === undefined ? option('--release', run.release) : realWords(real)),
+    ...(TAKES_BASELINE.includes(verb) ? option('--baseline', real?.baseline) : []),
+    ...(TAKES_STRICT.includes(verb) && run.failsStrict === true ? ['--strict'] : []),
+    ...(program === undefined ? [] : ['--', ...program]),
+  ]);
+}
+
+const realWords = ({ realTime, zookeeper, property }: RealWords): readonly string[] => [
+  realTime === true ? '--real-time' : '--real',
+  ...repeated('--zookeeper', zookeeper),
+  ...repeated('--property', property),
 ];
 
-const propertyWords = (properties: readonly string[] = []): readonly string[] =>
-  properties.flatMap((property) => option('--property', property));
+const repeated = (name: string, values: readonly string[] = []): readonly string[] =>
+  values.flatMap((value) => option(name, value));
 
 export const propertiesText = (properties: readonly string[]): string =>
-  otherCommand(propertyWords(properties));
-
-/** The jars decide the release of real servers. */
-const serverWords = ({ real, release }: Pick<NamedRun, 'real' | 'release'>): readonly string[] =>
-  real === undefined
-    ? option('--release', release)
-    : [
-        real.realTime ? '--real-time' : '--real',
-        ...real.paths.flatMap((path) => option('--zookeeper', path)),
-        ...propertyWords((real.servers ?? real.realTime)?.properties),
-      ];
-
-/** The shell command that reproduces a run. */
-export const reproduceCommand = (run: NamedRun & { readonly seed: string }): string =>
-  command(run, '--seed', run.seed);
-
-/** The shell command that opens a run in the browser. */
-export const viewCommand = (run: NamedRun & { readonly seed: string }): string =>
-  command(run, '--seed', run.seed, 'view');
+  otherCommand(repeated('--property', properties));
 
 /** No seed is drawn for real servers, because in real time their rounds differ anyway. */
 export const DEFAULT_REAL_SEED = '1';
-
-interface RealRun extends Omit<NamedRun, 'release' | 'real'> {
-  readonly realTime?: boolean | undefined;
-  readonly seed: string | undefined;
-  readonly zookeeper: readonly string[] | undefined;
-  readonly property: readonly string[] | undefined;
-  readonly rounds?: number | undefined;
-}
-
-/** The shell command that makes rounds on real servers. In real time, the seed only fixes the network. */
-export const realCommand = ({
-  scenario,
-  config,
-  classPath,
-  maven,
-  seed,
-  zookeeper = [],
-  property,
-  rounds,
-  realTime,
-  failsStrict,
-}: RealRun): string =>
-  zabsimCommand([
-    'run',
-    scenario,
-    realTime === true ? '--real-time' : '--real',
-    ...zookeeper.flatMap((path) => option('--zookeeper', path)),
-    ...propertyWords(property),
-    ...option('--rounds', rounds?.toString()),
-    ...option('--config', config),
-    ...classWords({ classPath, maven }),
-    ...option('--seed', seed === DEFAULT_REAL_SEED ? undefined : seed),
-    ...(failsStrict === true ? ['--strict'] : []),
-  ]);
 
 /** The commands to go on with after a run. No command repeats a round in real time. */
 export const nextCommands = ({
@@ -90,7 +76,7 @@ export const nextCommands = ({
   real,
 }: Pick<RunRecord, 'result' | 'real'>): { view?: string; reproduce: string } =>
   real === undefined
-    ? { view: viewCommand(result), reproduce: reproduceCommand(result) }
+    ? { view: repeatCommand('view', result), reproduce: repeatCommand('run', result) }
     : {
         reproduce: real.lockstep === undefined ? `${real.command}  # new rounds; none repeats` : real.command,
       };
@@ -98,45 +84,32 @@ export const nextCommands = ({
 /** The code that the files of a campaign need. */
 export type CampaignCode = Pick<CampaignWords, 'real' | 'around'>;
 
-const codeWords = ({ real, around }: CampaignCode): readonly string[] => [
-  ...classWords(around),
-  ...serverWords({ real }),
-];
+/** The classes and the servers of a campaign. */
+export const codeOf = ({ real, around }: CampaignCode): NamedRun => ({
+  ...classOptionsOf(around),
+  real: real && {
+    realTime: real.realTime !== undefined,
+    zookeeper: real.paths,
+    property: (real.servers ?? real.realTime)?.properties,
+    baseline: real.baseline?.paths[0],
+  },
+});
 
-/** The options that give `worker` and `merge` all code of a campaign. */
-export const buildWords = (code: CampaignCode): readonly string[] => [
-  ...codeWords(code),
-  ...option('--baseline', code.real?.baseline?.paths[0]),
-];
-
-/** A file of a campaign with this seed. The file has the release and the ensemble. */
-export const runOfFile = (file: string, seed: string, { real, around }: CampaignCode) =>
-  ({ scenario: file, seed, real, ...classOptionsOf(around) }) as const;
+/** A file of a campaign has the release and the ensemble. Without `seed`, the run is the recorded one. */
+export const runOfFile = (file: string, code: CampaignCode, seed?: string): NamedRun => ({
+  ...codeOf(code),
+  scenario: file,
+  seed,
+});
 
 /** `seed` is missing if the recorded one fails. */
 export const regressionCommand = (
   code: CampaignCode,
   { file, seed }: { file: string; seed?: string },
-): string => (seed === undefined ? replayCommand(file, code) : reproduceCommand(runOfFile(file, seed, code)));
-
-/** The shell command that opens a failure file in the browser, at the moment of the broken promise. */
-export const viewFileCommand = (file: string, code: CampaignCode = {}): string =>
-  zabsimCommand(['view', file, ...codeWords(code)]);
-
-/** The shell command that replays a failure file. */
-export const replayCommand = (file: string, code: CampaignCode = {}): string =>
-  zabsimCommand(['replay', file, ...codeWords(code)]);
-
-/** The shell command that checks whether the run of a failure file is the same every time. */
-export const doctorCommand = (file: string, real?: OnRealServers, classes?: ClassOptions): string =>
-  zabsimCommand(['doctor', file, ...classWords(classes), ...serverWords({ real })]);
-
-/** The shell command that runs a program with the faults of a file. */
-export const repeatCommand = (file: string, program: readonly string[]): string =>
-  zabsimCommand(['hunt', ...option('--repeat', file), '--', ...program]);
+): string => repeatCommand(seed === undefined ? 'replay' : 'run', runOfFile(file, code, seed));
 
 /** The options that determine the ensemble of a hunt. With `repeat`, that file has it. */
-export interface HuntWords extends Omit<NamedRun, 'scenario' | 'real'> {
+export interface HuntWords extends Pick<NamedRun, 'config' | 'release'> {
   readonly seed: string;
   readonly servers?: number | undefined;
   readonly repeat?: string | undefined;
@@ -151,16 +124,10 @@ export const faultsCommand = (
     readonly command: readonly string[];
   },
 ): string =>
-  zabsimCommand([
-    'hunt',
+  repeatCommand('hunt', { seed, config, release, program: round.command }, [
     ...(repeat === undefined ? ['--faults', `[${round.faults.join(', ')}]`] : option('--repeat', repeat)),
-    ...option('--seed', seed),
     ...option('--round-timeout', `${Math.ceil(round.timeoutMs)}ms`),
     ...option('--servers', servers?.toString()),
-    ...option('--config', config),
-    ...option('--release', release),
-    '--',
-    ...round.command,
   ]);
 
 /** The options that determine a campaign. */
@@ -169,7 +136,7 @@ export interface CampaignWords {
   readonly profile: string;
   readonly strategy: StrategyName;
   readonly release?: string | undefined;
-  readonly real?: OnRealServers;
+  readonly real?: (Target & Pick<RealSettings, 'realTime' | 'baseline'>) | undefined;
   readonly around?: Around | undefined;
   readonly shard?: Shard | undefined;
   readonly length: { readonly runs: number } | { readonly timeMs: number };
@@ -182,7 +149,7 @@ export function fuzzCommand(run: Draws & Sharded & { readonly index: number }, i
     real?.baseline === undefined || shards === undefined
       ? ['--only', String(index)]
       : ['--runs', String(index + 1), '--shard', `${(index % shards) + 1}/${shards}`];
-  return zabsimCommand([...fuzzWords(run, which), ...(isStrict ? ['--strict'] : [])]);
+  return repeatCommand('fuzz', { ...runsOf(run), failsStrict: isStrict }, [...which, ...drawWords(run)]);
 }
 
 type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undefined };
@@ -191,7 +158,8 @@ type Sharded = Pick<CampaignWords, 'shard'> & { readonly shards?: number | undef
 export function replayRunCommand(run: Draws & { readonly index: number }): string {
   if ((run.around ?? run.real?.realTime ?? run.real?.baseline) !== undefined || !/^\w/.test(run.seed))
     return fuzzCommand(run);
-  return zabsimCommand(['replay', `${run.seed}/${run.index}`, ...drawWords(run)]);
+  const scenario = seedOfRun(run.seed, run.index);
+  return repeatCommand('replay', { ...codeOf(run), scenario, release: run.release }, drawWords(run));
 }
 
 /** The run that a word such as `75/3` names: run 3 of the campaign with the seed 75. Undefined for other words. */
@@ -205,32 +173,26 @@ export function campaignCommand(campaign: CampaignWords, journal: string): strin
   const { length, shard } = campaign;
   const which = 'runs' in length ? ['--runs', String(length.runs)] : ['--time', `${length.timeMs}ms`];
   const part = option('--shard', shard && `${shard.part}/${shard.of}`);
-  return zabsimCommand([...fuzzWords(campaign, [...which, ...part]), ...option('--journal', journal)]);
+  const own = [...which, ...part, ...drawWords(campaign), ...option('--journal', journal)];
+  return repeatCommand('fuzz', runsOf(campaign), own);
 }
 
 type Draws = Omit<CampaignWords, 'length' | 'shard'>;
 
-const fuzzWords = (draws: Draws, which: readonly string[]): readonly string[] => [
-  'fuzz',
-  ...(draws.around === undefined ? [] : aroundWords(draws.around)),
-  ...option('--seed', draws.seed),
-  ...which,
-  ...drawWords(draws),
-  ...option('--baseline', draws.real?.baseline?.paths[0]),
-];
+const runsOf = ({ seed, release, real, around }: Draws): NamedRun => ({
+  ...codeOf({ real, around }),
+  scenario: around?.scenario,
+  config: around?.config,
+  seed,
+  release,
+});
 
-const aroundWords = ({ scenario, config, classPath, maven, calmMs, draws }: Around): readonly string[] => [
-  scenario,
-  ...option('--config', config),
-  ...classWords({ classPath, maven }),
-  ...option('--calm', calmMs === undefined ? undefined : `${calmMs}ms`),
-  ...(draws.gaps === undefined ? [] : ['--one-at-a-time']),
-];
-
-const drawWords = ({ profile, strategy, ...servers }: Draws): readonly string[] => [
+/** The options that decide which plans a campaign draws. */
+const drawWords = ({ profile, strategy, around }: Draws): readonly string[] => [
   ...option('--strategy', strategy === DEFAULT_STRATEGY ? undefined : strategy),
   ...option('--profile', profile === 'default' ? undefined : profile),
-  ...serverWords(servers),
+  ...option('--calm', around?.calmMs === undefined ? undefined : `${around.calmMs}ms`),
+  ...(around?.draws.gaps === undefined ? [] : ['--one-at-a-time']),
 ];
 
 /** Only sh can set a variable in front of a command, so npx sets NODE_OPTIONS for Jest. */
@@ -262,25 +224,6 @@ function patternOf(name: string): string {
 }
 
 export const nodeCommand = (words: readonly string[]): string => otherCommand(['node', ...words]);
-
-export const seedsCommand = (run: NamedRun, seeds: string): string => command(run, '--seeds', seeds);
-
-function command(
-  { scenario, config, classPath, maven, ...servers }: NamedRun,
-  name: string,
-  value: string,
-  verb: 'run' | 'view' = 'run',
-): string {
-  return zabsimCommand([
-    verb,
-    scenario,
-    ...option('--config', config),
-    ...classWords({ classPath, maven }),
-    ...option(name, value),
-    ...serverWords(servers),
-    ...(servers.failsStrict === true && verb === 'run' ? ['--strict'] : []),
-  ]);
-}
 
 /** `Zabsim 0.3.0, build 3f2a9c1d` */
 export const buildText = ({ version, build }: Built): string =>

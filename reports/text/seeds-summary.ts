@@ -12,7 +12,7 @@ import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedList } from './outcome-text.ts';
 import { secondRunText, swallowedText, unsharedTexts } from './java-reports/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
-import { seedsCommand, reproduceCommand } from './reproduce.ts';
+import { repeatCommand } from './reproduce.ts';
 import type { RunRecord } from './run-record.ts';
 import { countEach, SeedsFigures } from './seeds-figures.ts';
 import { splitBrainText } from './split-brain-text.ts';
@@ -339,7 +339,9 @@ export class SeedsSummary {
   get command(): string {
     const [seed] = Object.values(this.#failures).flat();
     const run = { ...this.#options, scenario: this.#scenario, failsStrict: this.isStrict };
-    return seed === undefined ? seedsCommand(run, this.#seeds) : reproduceCommand({ ...run, seed });
+    return seed === undefined
+      ? repeatCommand('run', run, ['--seeds', this.#seeds])
+      : repeatCommand('run', { ...run, seed });
   }
 }
 

@@ -12,7 +12,7 @@ import type { TextStyle } from './colours.ts';
 import { displayWidth, printable, joinLines, truncate, wrap } from './display-width.ts';
 import { usable } from './layout.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
-import { reproduceCommand, viewCommand } from './reproduce.ts';
+import { repeatCommand } from './reproduce.ts';
 import { resultText } from './result-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
@@ -37,8 +37,8 @@ export function runText(record: RunRecord, given: TextStyle): string {
   return joinLines([
     ...lines,
     ...reminder.map(style.palette[colour]),
-    commandText(viewCommand(result), 'the run in the browser', style),
-    commandText(reproduceCommand(result), `fingerprint ${result.fingerprint}`, style),
+    commandText(repeatCommand('view', result), 'the run in the browser', style),
+    commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style),
   ]);
 }
 
@@ -73,7 +73,7 @@ export function interruptedText(run: UnfinishedRun, style: TextStyle): string {
     ...titleLines(run.scenario, run.plan, usable(style)),
     ...setupAndTimeline(run, usable(style)),
     warning(`Interrupted after ${at} of virtual time: nothing is proven.`),
-    strong(reproduceCommand({ ...run.plan, ...run, real: undefined, ...classOptionsOf(run.plan.java) })),
+    strong(repeatCommand('run', { ...run.plan, ...run, real: undefined, ...classOptionsOf(run.plan.java) })),
   ]);
 }
 

@@ -1,13 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
-import {
-  nodeCommand,
-  reproduceCommand,
-  testCommand,
-  viewCommand,
-  viewFileCommand,
-} from '../../text/reproduce.ts';
+import { nodeCommand, testCommand, repeatCommand } from '../../text/reproduce.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -50,15 +44,15 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
   noteTimeLimit(test.task);
   const origin = originOf(result);
   const { seed, scenario, config, version, build, fingerprint, failsStrict } = result;
-  if (origin === undefined) return againLines(reproduceCommand(result), result);
+  if (origin === undefined) return againLines(repeatCommand('run', result), result);
   if (origin.isFile && !origin.hasCode) {
     const files = { scenario: inProject(scenario), config: config && inProject(config) };
-    return againLines(reproduceCommand({ ...files, seed, release: origin.release, failsStrict }), result);
+    return againLines(repeatCommand('run', { ...files, seed, release: origin.release, failsStrict }), result);
   }
   // The file repeats what the code of the test did. Only the test itself can run the code again.
   const file = { scenario: failureFilePath(fingerprint, test, promise), seed };
   const draw = drawOf(origin.plan);
-  const command = repeatCommand(test, draw);
+  const command = commandWithDraw(test, draw);
   const recorded =
     promise === undefined
       ? undefined
@@ -66,14 +60,14 @@ export function reproduction(result: RunResult, test: RunningTest, promise?: str
   return [
     savedLines({ ...origin.plan, ...(recorded && { recorded }) }, file, test),
     command === undefined
-      ? `  again  ${reproduceCommand(file)}  ${NEEDS_FILE}`
+      ? `  again  ${repeatCommand('run', file)}  ${NEEDS_FILE}`
       : againLines(command, result, draw),
   ].join('\n');
 }
 
 /** The same for a drawn run whose property has failed over something else, such as an assertion of the test. */
 export function repetition(draw: Draw, test: RunningTest): readonly string[] {
-  const command = repeatCommand(test, draw);
+  const command = commandWithDraw(test, draw);
   return command === undefined ? [] : [againLines(command, draw.attempt.result, draw)];
 }
 
@@ -92,7 +86,7 @@ function againLines(command: string, result: RunResult | undefined, draw?: Draw)
 
 /** A folder that cannot be written must not hide the evidence. */
 function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
-  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${reproduceCommand(file)}`;
+  const header = `From the test: ${test.currentTestName ?? plan.name}\nThe same run: ${repeatCommand('run', file)}`;
   try {
     writing(file.scenario, () => mkdirSync(dirname(file.scenario), { recursive: true }));
     writeWhole(file.scenario, writeScenario(plan, header));
@@ -100,7 +94,7 @@ function savedLines(plan: RunPlan, file: SavedRun, test: RunningTest): string {
     if (!(error instanceof CannotWrite || error instanceof UsageError)) throw error;
     return `  the run was not saved: ${error.message}`;
   }
-  const view = plan.recorded?.seed === file.seed ? viewFileCommand(file.scenario) : viewCommand(file);
+  const view = repeatCommand('view', plan.recorded?.seed === file.seed ? { scenario: file.scenario } : file);
   return `  saved  ${file.scenario}\n  view   ${view}  ${NEEDS_FILE}`;
 }
 
@@ -111,7 +105,7 @@ function inProject(path: string): string {
 }
 
 /** The command that runs the test again, with the variables that make it the same run. */
-function repeatCommand(test: RunningTest, draw: Draw | undefined): string | undefined {
+function commandWithDraw(test: RunningTest, draw: Draw | undefined): string | undefined {
   const command = commandOfTest(test);
   if (draw !== undefined) draw.attempt.isExplained = true;
   const { ZABSIM_SEED = '' } = process.env;

@@ -9,8 +9,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { openReports, publish, type PublishOptions } from './publish.ts';
 import { UsageError } from '../../../scenarios/io/errors.ts';
-import { buildWords } from '../../text/reproduce.ts';
-import { zabsimCommand } from '../../text/shell-words.ts';
+import { codeOf, repeatCommand } from '../../text/reproduce.ts';
 
 /** `zabsim merge`: combines the reports of all shards into the report that the whole campaign would have given. */
 export function mergeReports(
@@ -30,13 +29,7 @@ export function mergeReports(
     !isDeepStrictEqual(serversIn(report.real), serversIn(options.builds?.campaign.real))
   ) {
     if (report.real === undefined) throw new UsageError('the shards are simulated; leave --real out');
-    const command = zabsimCommand([
-      'merge',
-      ...paths,
-      '--report',
-      `html=${options.report}`,
-      ...buildWords(report),
-    ]);
+    const command = repeatCommand('merge', codeOf(report), [...paths, '--report', `html=${options.report}`]);
     const remedy = `the real runs need the jars, JDK and properties of the shards: ${command}`;
     if (options.builds !== undefined) throw new UsageError(`--report: ${remedy}`);
     deps.stderr.write(`warning: the page shows simulated runs, because ${printable(remedy)}\n`);

@@ -14,7 +14,7 @@ import { pageWith, runRequest } from '../../formats/page-file.ts';
 import { TraceReader } from '../../formats/trace/trace-entry.ts';
 import { traceText } from '../../formats/trace/trace-formats.ts';
 import { printable } from '../../text/display-width.ts';
-import { realCommand } from '../../text/reproduce.ts';
+import { repeatCommand } from '../../text/reproduce.ts';
 import { filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { runTimeoutMs } from '../option-values.ts';
@@ -26,12 +26,12 @@ export async function fillKeptRound(
   deps: CommandLineDeps,
   { plan, round }: RecordedRound,
   folder: string,
-  { zookeeper, property, realTime }: RealOptions,
+  real: RealOptions,
 ): Promise<void> {
   const files = filesOf(deps);
   const { seed } = round.observed.result;
   const scenario = join(folder, SCENARIO_FILE);
-  const header = `On real servers: ${realCommand({ scenario, seed, zookeeper, property, realTime, ...classOptionsOf(plan.java) })}`;
+  const header = `On real servers: ${repeatCommand('run', { scenario, seed, real, ...classOptionsOf(plan.java) })}`;
   files.write(scenario, writeScenario(plan, header));
   await writePageAndTrace(deps, { scenario, seed, plan }, round, folder);
 }

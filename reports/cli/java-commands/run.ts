@@ -1,5 +1,4 @@
 /** `zabsim run`, `replay` and `history` with `--real`. */
-import { inNewJvm } from '../../../scenarios/apps/real-servers/repeat.ts';
 import { classOptionsOf } from '../../../sim/plan/java-clients.ts';
 import { CUT_SHORT, isCutShort } from '../../../scenarios/fuzz/campaign/failure-files.ts';
 import { findDefect, loadCatalogue } from '../../../scenarios/history/runs/load-defects.ts';
@@ -15,7 +14,7 @@ import { realDefectJson } from '../../formats/real-json.ts';
 import { printable } from '../../text/display-width.ts';
 import { roundProgressText, roundsReporter } from '../../text/java-reports/rounds-text.ts';
 import type { Reporter, Write } from '../../text/reporter.ts';
-import { realCommand } from '../../text/reproduce.ts';
+import { repeatCommand } from '../../text/reproduce.ts';
 import { despiteErrors, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
@@ -31,6 +30,8 @@ import { fillKeptRound } from './kept-round.ts';
 import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../text/run-record.ts';
+import { inNewJvm } from '../../../scenarios/apps/real-servers/repeat.ts';
+import { option } from '../../text/shell-words.ts';
 
 type RealRunOptions = RunOptions & RealOptions;
 
@@ -169,22 +170,12 @@ async function makeRounds(
   options: RealRunOptions,
 ): Promise<readonly RunResult[]> {
   const { deps, outputs, progress } = context;
-  const { rounds: count = 1, zookeeper, property, config, realTime, strict = false } = options;
-  const { scenario, plan } = run;
+  const { rounds: count = 1, config, strict = false } = options;
+  const { scenario, seed, plan } = run;
   const signal = deps.interruptSignal();
   const rounds = new Rounds(run, servers, signal);
-  const seed = run.seed === plan.recorded?.seed ? undefined : run.seed;
-  const command = realCommand({
-    scenario,
-    seed,
-    config,
-    ...classOptionsOf(plan.java),
-    zookeeper,
-    property,
-    realTime,
-    rounds: options.rounds,
-    failsStrict: strict,
-  });
+  const named = { scenario, seed, config, ...classOptionsOf(plan.java), real: options, failsStrict: strict };
+  const command = repeatCommand('run', named, option('--rounds', options.rounds?.toString()));
   const neverTested = new NeverTested();
   const results: RunResult[] = [];
   try {

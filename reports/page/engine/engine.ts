@@ -12,7 +12,7 @@ import { withTestedStatements } from '../../../scenarios/explain/remedies/test-s
 import { drive } from '../../../scenarios/io/drive-search.ts';
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
-import { reproduceCommand } from '../../text/reproduce.ts';
+import { repeatCommand } from '../../text/reproduce.ts';
 import type { Chance, RecordedParty, RecordedRun, ShownDefect } from '../model/recorded-run.ts';
 import { faultWords } from '../../text/fault-sentences.ts';
 import { recordedFaults } from './faults.ts';
@@ -100,7 +100,7 @@ export class Engine {
     const promise = promises.find(isBroken)?.name;
     const isRecording = promise !== undefined || plan.tape !== undefined;
     const recorded = isRecording ? { seed, promise, version, build: BUILD_ID, fingerprint } : undefined;
-    const command = reproduceCommand({ scenario: `${plan.name}.yaml`, seed });
+    const command = repeatCommand('run', { scenario: `${plan.name}.yaml`, seed });
     const header = `Saved from a page of Zabsim ${version}. The same run: ${command}`;
     return writeScenario({ ...plan, recorded }, header);
   }

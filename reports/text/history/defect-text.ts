@@ -9,7 +9,7 @@ import type { TextStyle } from '../colours.ts';
 import { joinLines, wrap } from '../display-width.ts';
 import { usable } from '../layout.ts';
 import { counted, listed, sum } from '../../../sim/kernel/numbers.ts';
-import { reproduceCommand } from '../reproduce.ts';
+import { repeatCommand } from '../reproduce.ts';
 import { BROKEN, KEPT } from '../verdict-text.ts';
 import {
   breaksPromise,
@@ -54,8 +54,8 @@ export function defectText(runs: DefectRuns, divergence: Divergence | undefined,
     ...withDefectLines(runs, style),
     ...withoutLines(runs, style),
     '',
-    `${palette.strong(reproduceCommand({ ...command, release: withDefect.release }))}  ${palette.faint('# with the defect')}`,
-    `${palette.strong(reproduceCommand(command))}  ${palette.faint('# without it')}`,
+    `${palette.strong(repeatCommand('run', { ...command, release: withDefect.release }))}  ${palette.faint('# with the defect')}`,
+    `${palette.strong(repeatCommand('run', command))}  ${palette.faint('# without it')}`,
     ...commandLines(record, style),
   ]);
 }

@@ -14,6 +14,7 @@ import { harmWords } from '../harm-text.ts';
 import { usable } from '../layout.ts';
 import { zabsimCommand } from '../shell-words.ts';
 import { releaseName } from './versions-text.ts';
+import { repeatCommand } from '../reproduce.ts';
 
 /** The output of `zabsim history ISSUE` without a run. It first says whether each of these releases has the defect. */
 export function recordText(record: DefectRecord, releases: readonly string[], given: TextStyle): string {
@@ -145,13 +146,9 @@ function serverFlags(record: DefectRecord, release: string): readonly string[] {
 export function commandLines(record: DefectRecord, { palette }: TextStyle): string[] {
   const { id, sources, shownOn, measured } = record;
   if (sources !== undefined) {
-    const code = [
-      '--class-path',
-      sources.join(':'),
-      '--maven',
-      `org.apache.curator:curator-recipes:${shownOn[0]}`,
-    ];
-    return [palette.strong(zabsimCommand(['run', id, ...code, '--seeds', '1..20']))];
+    const maven = [`org.apache.curator:curator-recipes:${shownOn[0]}`];
+    const run = { scenario: id, classPath: sources.join(':'), maven };
+    return [palette.strong(repeatCommand('run', run, ['--seeds', '1..20']))];
   }
   const commands = Object.entries(measured).flatMap(([release, measurement]) =>
     measurement.result === 'shown'

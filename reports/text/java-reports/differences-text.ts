@@ -3,7 +3,7 @@ import { type RealReport, releasesOf } from '../../../scenarios/apps/real-server
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, wrap } from '../display-width.ts';
-import { fuzzCommand, reproduceCommand } from '../reproduce.ts';
+import { fuzzCommand, repeatCommand, runOfFile } from '../reproduce.ts';
 import { differenceText, realServersText, unknownReleaseText } from './words.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 
@@ -44,7 +44,7 @@ export function differencesLines(
       const command =
         first?.file === undefined
           ? fuzzCommand({ ...report, index })
-          : reproduceCommand({ scenario: first.file, seed: first.seed, real });
+          : repeatCommand('run', runOfFile(first.file, report, first.seed));
       return [
         ...hanging(`  run ${index}: `, own.map(differenceText).join('; '), columns),
         `    ${palette.strong(command)}`,

@@ -4,7 +4,7 @@ import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts'
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
 import { hanging, printable, wrap } from '../display-width.ts';
-import { realCommand } from '../reproduce.ts';
+import { repeatCommand, runOfFile, DEFAULT_REAL_SEED } from '../reproduce.ts';
 
 const MOST_DIFFERENCES = 8;
 const SIDES = ['with the patch', 'without it'] as const;
@@ -54,16 +54,7 @@ export function tourLines(
     ...wrap(`The builds differ in ${tour}. Check that you intend this:`, columns),
     ...shown.flatMap((one) => hanging('  ≠ ', tourDifferenceText(one), columns)),
     ...(hidden > 0 ? [`  and ${grouped(hidden)} more (--verbose lists them)`] : []),
-    ...(file === undefined
-      ? []
-      : [
-          realCommand({
-            scenario: file,
-            seed: undefined,
-            zookeeper: real.paths,
-            property: real.servers?.properties,
-          }),
-        ]),
+    ...(file === undefined ? [] : [repeatCommand('run', runOfFile(file, { real }, DEFAULT_REAL_SEED))]),
     ...gap,
   ];
 }

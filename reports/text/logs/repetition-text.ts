@@ -2,7 +2,7 @@ import { counted, duration, listed } from '../../../sim/kernel/numbers.ts';
 import { causeLines } from '../history/broken-by-text.ts';
 import type { TextStyle } from '../colours.ts';
 import { printable, wrap } from '../display-width.ts';
-import { reproduceCommand } from '../reproduce.ts';
+import { repeatCommand } from '../reproduce.ts';
 import { tableLines } from '../table.ts';
 import {
   type Outcome,
@@ -24,7 +24,7 @@ export function repetitionProgressText(progress: RepetitionProgress): string {
 
 /** The command that shows one run of a repetition. `saved` is the path of the scenario, if it was saved. */
 export const repetitionCommand = (saved: string | undefined, seed: string): string =>
-  reproduceCommand({ scenario: saved ?? DEFAULT_SCENARIO_FILE, seed });
+  repeatCommand('run', { scenario: saved ?? DEFAULT_SCENARIO_FILE, seed });
 
 /** `clock` writes a time of day as the rest of the report does. */
 export function repetitionLines(

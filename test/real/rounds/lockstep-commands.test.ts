@@ -50,7 +50,7 @@ describe('in lockstep', () => {
     const { zabsim } = inNewFolder();
     const { status, stdout, stderr } = await zabsim('run power.yaml --real --seed 7');
     const [, fingerprint] =
-      /npx zabsim run power.yaml --real --seed 7 +# fingerprint (\w+)/.exec(stdout) ?? [];
+      /npx zabsim run power.yaml --seed 7 --real +# fingerprint (\w+)/.exec(stdout) ?? [];
     expect([status, fingerprint?.length, stderr.includes('note:')]).toEqual([0, 16, false]);
     const doctor = await zabsim('doctor power.yaml --real --seed 7 --runs 2');
     expect(doctor.stdout).toContain(fingerprint);

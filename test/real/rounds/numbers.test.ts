@@ -30,7 +30,7 @@ describe('the number of a release', () => {
   it('runs the first example on 3.4.13, and stays in the printed command', async () => {
     const { status, stdout } = await zabsim('run first --real --zookeeper 3.4.13');
     expect(stdout).toMatch(/^Real servers, ZooKeeper 3\.4\.13/);
-    expect(stdout).toContain('zabsim run first --real --zookeeper 3.4.13 ');
+    expect(stdout).toContain('zabsim run first --seed 1 --real --zookeeper 3.4.13 ');
     expect(status).toBe(0);
   });
 

@@ -59,7 +59,7 @@ describe('zabsim hunt around a program that mishandles a lost answer', () => {
 
   it('prints a command that repeats the fault without a file', async () => {
     const words = failure.withoutFile.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', '')) ?? [];
-    expect(words.slice(0, 4)).toEqual(['npx', 'zabsim', 'hunt', '--faults']);
+    expect(words.slice(0, 6)).toEqual(['npx', 'zabsim', 'hunt', '--seed', expect.any(String), '--faults']);
     const { status, stdout } = await zabsim(...HUNT, ...words.slice(3));
     expect(stdout).toContain('mutual-exclusion is broken with 1 fault');
     expect(stdout).toContain(`Without the file: ${failure.withoutFile}\n`);

@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
-import { reproduceCommand } from '../../../reports/text/reproduce.ts';
+import { repeatCommand } from '../../../reports/text/reproduce.ts';
 import { JobProcess } from '../../../scenarios/fuzz/campaign/job-process.ts';
 import { supportedFlags } from '../../../scenarios/fuzz/campaign/process-worker.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
@@ -33,7 +33,7 @@ function report({ source, seed }: Job, what: string, lines: readonly string[]): 
   const scenario = `${FOLDER}/${source}-${seed}.yaml`;
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(scenario, SOURCES[source](seed).text());
-  print([what, ...lines, reproduceCommand({ scenario, seed: String(seed) })].join('\n    '));
+  print([what, ...lines, repeatCommand('run', { scenario, seed: String(seed) })].join('\n    '));
 }
 
 function count(job: Job, { broken: [broken], error, notJudged, events }: Answer): void {

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { ExitStatus } from '../../../reports/cli/exit-status.ts';
-import { reproduceCommand } from '../../../reports/text/reproduce.ts';
+import { repeatCommand } from '../../../reports/text/reproduce.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { print, rowPrinter } from '../print.ts';
 import { CLAIMS } from './claims.ts';
@@ -52,7 +52,7 @@ function save(seed: number, { scenario, fault }: Trial): void {
   const path = `${FOLDER}/passes-${seed}${fault === undefined ? '' : '-code'}.yaml`;
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(path, textOf(scenario));
-  if (fault === undefined) print(`    ${reproduceCommand({ scenario: path, seed: String(seed) })}`);
+  if (fault === undefined) print(`    ${repeatCommand('run', { scenario: path, seed: String(seed) })}`);
   else print(`    ${toolCommand(seed)}  # ${path}`);
 }
 

@@ -221,7 +221,7 @@ describe('zabsim fuzz --resume', () => {
     const run = await fuzz('--resume', { disk });
     expect(run.stderr).toContain(`${JOURNAL} was written by Zabsim 0.1.0, an older build`);
     expect(run.stderr).toContain(
-      'npx zabsim fuzz --seed 7 --runs 200 --strategy guided --profile disk --release 3.4.13 --journal .zabsim/campaign-again.jsonl',
+      'npx zabsim fuzz --seed 7 --runs 200 --strategy guided --profile disk --journal .zabsim/campaign-again.jsonl --release 3.4.13',
     );
     expect([run.status, Object.fromEntries(run.files)]).toEqual([2, disk]);
   });
