@@ -33,3 +33,6 @@ export interface FaultDefinition {
 /** What most faults have in common is left out: they are over at once, and do no harm. */
 export type Definition = Partial<FaultDefinition> &
   Pick<FaultDefinition, 'description' | 'targetKind' | 'cause' | 'real'>;
+
+/** Real servers are machines on the simulated network, and their threads wait for the simulated disk. */
+export const AS_SIMULATED = 'The same as to simulated servers.';

@@ -3,24 +3,17 @@
  * each kind of fault. What a fault does is in `sim/faults/`. The types of plans follow from the catalogue, see
  * `fault-plan.ts`.
  */
-import type { Definition, FaultDefinition } from './fault-definition.ts';
+import { type Definition, type FaultDefinition, AS_SIMULATED } from './fault-definition.ts';
 import { change, optional, required, withDefault } from './parameters.ts';
 import { ZOO_CFG_CHANGE } from './zoo-cfg-change.ts';
+import { NETWORK_FAULTS } from './network-faults.ts';
 
-/** Real servers are machines on the simulated network, and their threads wait for the simulated disk. */
-const AS_SIMULATED = 'The same as to simulated servers.';
 const ON_FILES = 'The same, to the real files in the data directory.';
 
 const restartAfterMs = optional(
   'time',
   'The process starts again after this time. If absent, it stays down until a `restart`.',
 );
-const oneWay = withDefault(
-  'flag',
-  false,
-  'Only the direction from the first side to the second is affected.',
-);
-const port = withDefault(['election', 'quorum', 'client', 'all'], 'all');
 
 /** What a server can get for its next start. */
 const CHANGES = {
@@ -119,127 +112,6 @@ const PROCESS_FAULTS = {
     targetKind: 'runningServers',
     lasts: 'always',
     parameters: { stage: required('distribution') },
-  },
-} as const satisfies Record<string, Definition>;
-
-const NETWORK_FAULTS = {
-  partition: {
-    description: 'Nothing passes between groups. With `oneWay` only what the first group sends is stopped.',
-    real: AS_SIMULATED,
-    cause: 'partition',
-    targetKind: 'groups',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { oneWay: withDefault('flag', false) },
-  },
-  bridge: {
-    description:
-      'The other servers fall into two halves that cannot reach each other; the target reaches both.',
-    real: AS_SIMULATED,
-    cause: 'partition',
-    targetKind: 'servers',
-    lasts: 'always',
-    harm: 'disables',
-  },
-  ring: {
-    description: 'In the order of their numbers, each target hears only the one before and the one after it.',
-    real: AS_SIMULATED,
-    cause: 'partition',
-    targetKind: 'servers',
-    lasts: 'always',
-    harm: 'disables',
-  },
-  isolate: {
-    description: 'Each target is cut off from every other server and client.',
-    real: AS_SIMULATED,
-    cause: 'isolate',
-    targetKind: 'processes',
-    lasts: 'always',
-    harm: 'disables',
-  },
-  flap: {
-    description: 'Links are cut and restored in turn.',
-    real: AS_SIMULATED,
-    cause: 'partition',
-    targetKind: 'links',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { downMs: required('timeAboveZero'), upMs: required('timeAboveZero') },
-  },
-  hold: {
-    description: 'Packets on these links are held back and arrive all at once when the fault ends.',
-    real: AS_SIMULATED,
-    cause: 'heldPackets',
-    targetKind: 'links',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { oneWay },
-  },
-  release: {
-    description: 'Ends a `hold` of these links.',
-    real: AS_SIMULATED,
-    cause: undefined,
-    targetKind: 'links',
-    needsEarlier: 'hold',
-  },
-  clog: {
-    description: 'Holds every link from and to each target.',
-    real: AS_SIMULATED,
-    cause: 'heldPackets',
-    targetKind: 'processes',
-    lasts: 'always',
-    harm: 'disables',
-  },
-  swizzle: {
-    description: 'Clogs the targets one by one and, when it ends, frees them in another order.',
-    real: AS_SIMULATED,
-    cause: 'heldPackets',
-    targetKind: 'processes',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { withinMs: required('time', 'The time between the first target and the last.') },
-  },
-  link: {
-    description: 'Changes the quality of links. What is absent stays as it was.',
-    real: AS_SIMULATED,
-    cause: 'slowLink',
-    targetKind: 'links',
-    lasts: 'always',
-    parameters: {
-      oneWay,
-      latency: change('distribution', 'The time of a packet, one way.'),
-      jitter: change('distribution', 'Drawn for each segment and added to its latency.'),
-      loss: change('share', 'Share of transmissions that are lost and sent again.'),
-      bursts: change('bursts'),
-      bandwidth: change('rate', 'The rate of the link, which its connections share.'),
-    },
-  },
-  disconnect: {
-    description:
-      'Resets the connections between two sides. The side that gets no reset keeps a half-open connection.',
-    real: AS_SIMULATED,
-    cause: 'brokenConnection',
-    targetKind: 'links',
-    lasts: 'sometimes',
-    parameters: { told: withDefault(['both', 'first', 'nobody'], 'both', 'Who gets a reset.') },
-  },
-  refuse: {
-    description: 'New connections to the target are refused.',
-    real: AS_SIMULATED,
-    cause: 'closedPort',
-    targetKind: 'processes',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { port },
-  },
-  fullBacklog: {
-    description: 'New connections to the target get no answer, as from a full backlog.',
-    real: AS_SIMULATED,
-    cause: 'closedPort',
-    targetKind: 'processes',
-    lasts: 'always',
-    harm: 'disables',
-    parameters: { port },
   },
 } as const satisfies Record<string, Definition>;
 
