@@ -14,31 +14,46 @@ const MAX_ATTEMPTS = 5;
 /** The pause between two attempts in releases before 3.6. */
 const OLD_RETRY_DELAY_MS = 1000;
 
-/** Judges what a learner tells its leader about itself, and when it gives that leader up (Learner). */
+/** The write to the txn log that has failed while the learner served. */
+interface LogFailure {
+  /** On the clock of the server. */
+  readonly time: Micros;
+  /** In the time of the run. */
+  readonly at: Micros;
+  /** Whether the learner has read a packet since, so that it must have noticed. */
+  isNoticed: boolean;
+}
+
+/**
+ * Judges what a learner tells its leader about itself, and when it gives that leader up (Learner). A learner waits for
+ * the `connection`, then for each packet of the `synchronization`, and then for each packet of its `leader`. It must
+ * give up when a wait reaches its limit, and no earlier unless it has another reason.
+ */
 export class LearnerRole implements Role, End {
   readonly leader: Party;
   readonly #server: Server;
   readonly #history: History | undefined;
   #wait: Extract<Wait, 'connection' | 'synchronization' | 'leader'> = 'connection';
-  #since: Micros;
-  /** Undefined if its clock has changed since. */
+  #waitingSince: Micros;
+  /** When the role began, in the time of the run. Undefined if the clock of the server has changed since. */
   #beganAt: Micros | undefined;
   #failedAttempts = 0;
-  /** Its thread may wait for the disk, and then has no read timeout. */
-  #mayBeBlocked = false;
+  /** No limit applies while the learner writes an epoch or its history, because it is not reading its socket. */
+  #mayWaitForDisk = false;
   /** Something other than a timeout may end the role. */
-  #hasReason = false;
-  /** Its log may not reach back to the TRUNC. */
+  #mayEndEarly = false;
+  /** A TRUNC may end the role too, because the log may not reach back to its zxid. */
   #isTruncating = false;
   #leaderEpoch = 0;
-  #hadAccepted = false;
-  #logFailure: { readonly time: Micros; readonly at: Micros; hasRead: boolean } | undefined;
+  /** A learner that had already accepted the leader's epoch reports −1 as its own (Learner.registerWithLeader). */
+  #knewLeaderEpoch = false;
+  #logFailure: LogFailure | undefined;
 
   constructor(server: Server, leader: Party, history: History | undefined) {
     this.#server = server;
     this.leader = leader;
     this.#history = history;
-    this.#since = server.now;
+    this.#waitingSince = server.now;
     this.#beganAt = server.context.now;
   }
 
@@ -58,13 +73,13 @@ export class LearnerRole implements Role, End {
 
   onNewLeaderAcked(): void {
     this.#begin('leader');
-    this.#mayBeBlocked = this.#isTruncating = false;
+    this.#mayWaitForDisk = this.#isTruncating = false;
   }
 
   #begin(wait: 'synchronization' | 'leader'): void {
     this.checkDeadlines();
     this.#wait = wait;
-    this.#since = this.#server.now;
+    this.#waitingSince = this.#server.now;
   }
 
   // ---------------------------------------------------------------------------------------- packets
@@ -75,20 +90,20 @@ export class LearnerRole implements Role, End {
     if (this.#wait === 'leader') return;
     if (packet.type === 'LEADERINFO') this.#onLeaderInfo(epochOf(packet.zxid));
     this.#isTruncating ||= packet.type === 'TRUNC';
-    this.#mayBeBlocked ||=
+    this.#mayWaitForDisk ||=
       packet.type === 'LEADERINFO' || packet.type === 'TRUNC' || packet.type === 'NEWLEADER';
   }
 
   onPartRead(): void {
     this.checkDeadlines();
-    this.#since = this.#server.now;
+    this.#waitingSince = this.#server.now;
   }
 
   #onLeaderInfo(epoch: number): void {
     const { acceptedEpoch } = this.#server.epochs;
     this.#leaderEpoch = epoch;
-    this.#hadAccepted = epoch === acceptedEpoch;
-    this.#hasReason ||= epoch < acceptedEpoch;
+    this.#knewLeaderEpoch = epoch === acceptedEpoch;
+    this.#mayEndEarly ||= epoch < acceptedEpoch;
   }
 
   onSent(packet: Packet): void {
@@ -98,10 +113,10 @@ export class LearnerRole implements Role, End {
       this.#checkReportedEpoch('acceptedEpoch', epochOf(packet.zxid), acceptedEpoch);
     if (packet.type !== 'ACKEPOCH') return;
     this.#checkReportedEpoch('acceptedEpoch', this.#leaderEpoch, acceptedEpoch);
-    this.#checkReportedEpoch('currentEpoch', packet.currentEpoch, this.#hadAccepted ? -1 : currentEpoch);
+    this.#checkReportedEpoch('currentEpoch', packet.currentEpoch, this.#knewLeaderEpoch ? -1 : currentEpoch);
     this.#checkReportedHistory(packet.zxid);
-    this.#mayBeBlocked = false;
-    this.#since = this.#server.now;
+    this.#mayWaitForDisk = false;
+    this.#waitingSince = this.#server.now;
   }
 
   #checkReportedEpoch(field: 'acceptedEpoch' | 'currentEpoch', sent: number, due: number): void {
@@ -130,53 +145,55 @@ export class LearnerRole implements Role, End {
 
   onWriteFailed(write: DiskWrite): void {
     const { now, context, party } = this.#server;
-    this.#hasReason = true;
+    this.#mayEndEarly = true;
     if (write === 'log' && context.servers.isServing(party))
-      this.#logFailure ??= { time: now, at: context.now, hasRead: false };
+      this.#logFailure ??= { time: now, at: context.now, isNoticed: false };
   }
 
   /** The learner's thread notices after its next packet that the thread of the log has died. */
-  #checkReadWithoutLog(failure: { readonly time: Micros; readonly at: Micros; hasRead: boolean }): void {
+  #checkReadWithoutLog(failure: LogFailure): void {
     const server = this.#server;
-    if (failure.hasRead && !server.mayHave('logOutlivesItsRole'))
+    if (failure.isNoticed && !server.mayHave('logOutlivesItsRole'))
       server.fail(
         'liveness',
         roleOutlivesLog.with({ server: server.party, role: 'learner', failedAt: failure.at }),
       );
-    failure.hasRead = server.isOverdue(failure.time, 0);
+    failure.isNoticed = server.isOverdue(failure.time, 0);
   }
 
   onProtocolError(): void {
-    this.#hasReason = true;
+    this.#mayEndEarly = true;
   }
 
-  /** It may have another role or leader now. */
+  /** The learner may have another role or leader now. */
   onReconfigured(): void {
-    this.#hasReason = true;
+    this.#mayEndEarly = true;
   }
 
   onClosed(isOwn: boolean): void {
-    this.#hasReason ||= !isOwn;
+    this.#mayEndEarly ||= !isOwn;
   }
 
+  /** Fails if the learner waits longer than its limit. */
   checkDeadlines(): void {
-    if (this.#mayBeBlocked) return;
+    if (this.#mayWaitForDisk) return;
     const server = this.#server;
     // The timeout of a single attempt is the kernel's, which does not follow a wrong clock of the process.
     // Learner.LeaderConnector gives an attempt the time that is left, in whole milliseconds.
     const isConnecting = this.#wait === 'connection';
     if (isConnecting && server.context.now - (this.#beganAt ?? Infinity) <= this.#limit + ROUNDING) return;
-    server.checkInTime(this.#wait, this.#since, this.#limit, this.leader);
+    server.checkInTime(this.#wait, this.#waitingSince, this.#limit, this.leader);
   }
 
+  /** Fails if the learner has given up before its limit, and nothing else explains that. */
   onEnded(reason: string): void {
     const server = this.#server;
     this.checkDeadlines();
-    if (this.#hasReason || this.#isTruncating) return;
+    if (this.#mayEndEarly || this.#isTruncating) return;
     if (this.#wait === 'connection' && this.#failedAttempts >= MAX_ATTEMPTS) return;
     if (server.mayLoseThread || server.mayHave('epochsComeFromTheLog')) return;
     const limit = this.#limit - (this.#wait === 'connection' ? this.#retryDelay : 0);
-    server.checkWaited(this.#wait, this.#since, limit, reason, this.leader);
+    server.checkWaited(this.#wait, this.#waitingSince, limit, reason, this.leader);
   }
 
   get #limit(): Micros {
@@ -186,7 +203,7 @@ export class LearnerRole implements Role, End {
     return own > 0 ? own * tick : initLimit;
   }
 
-  /** It makes no further attempt if its limit would end during the pause before it. */
+  /** The learner makes no further attempt if its limit would end during the pause before it. */
   get #retryDelay(): Micros {
     const server = this.#server;
     const old = server.mayHave('learnersRetryAfterASecond') ? OLD_RETRY_DELAY_MS : 0;

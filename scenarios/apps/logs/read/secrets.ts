@@ -3,12 +3,18 @@ import { LineParser, TRACE, withoutColours } from './collectors.ts';
 import { fieldsIn, objectIn } from './fields.ts';
 
 const HIDDEN = 'hidden';
+/** These words in the name of a key make its value a secret. */
 const WORD = String.raw`(?:passw(?:or)?d|passphrase|(?:store|key|[_.])(?:pass|pwd)\b|secret|superDigest|credential|token\b|(?:api|access)[_.-]?key)`;
-/** A secret follows each of these. */
+/** `/run/secrets:` and `BadCredentialsException:` are no keys. */
+const NO_FOLDER_OR_EXCEPTION = String.raw`(?<!/[\w.-]{1,80}(?=:)|Exception)`;
+/** Nor is the server in `SendThread(secret1:2181)`. */
+const NO_PORT = String.raw`(?!\d{4,5}\))`;
+/** JSON inside of JSON has backslashes before the quotation mark that ends a key. */
+const SEPARATOR = String.raw`\\{0,3}["']?\s{0,40}[=:]`;
+/** A secret follows each of these. Every repetition has a bound, so that no line makes a search slow. */
 const KEYS = [
-  // The name of a folder, an exception or a client's server is no key.
-  String.raw`${WORD}\w{0,40}(?<!/[\w.-]{1,80}(?=:)|Exception)\\{0,3}["']?\s{0,40}[=:](?!\d{4,5}\))`,
-  // A zoo.cfg and a command line may have a blank in place of `=`.
+  String.raw`${WORD}\w{0,40}${NO_FOLDER_OR_EXCEPTION}${SEPARATOR}${NO_PORT}`,
+  // A zoo.cfg and a command line may have a blank in place of `=`: `ssl.keyStore.password x`, `-storepass x`.
   String.raw`${WORD}(?<=(?:^\s{0,40}\w{1,40}\.|\s-)[\w.-]{1,80})s?\s`,
   // JAAS has the password of each user in `user_NAME`.
   String.raw`\buser_(?!(?:id|name|agent)=\w)[^\s=]{1,80}\s{0,40}=`,
@@ -40,20 +46,46 @@ export function withoutSecrets(line: string): string {
 /** A value goes on in the next line, in all indented lines and items of a list, or up to a closing character. */
 type Rest = 'line' | 'block' | '"' | "'" | ']';
 
+/** How a value goes on after this line. Undefined if it ends here. */
 function restAfter(value: string): Rest | undefined {
   const unclosed = value.replace(/\\./g, '').replace(/"[^"]*"|'[^']*'/g, '');
   if (unclosed.lastIndexOf('[') > unclosed.lastIndexOf(']')) return ']';
   const quote = /(?:^|=)\s?(["'])/.exec(unclosed)?.[1];
   if (quote === '"' || quote === "'") return quote;
   if (unclosed.endsWith('\\')) return 'line';
+  // In YAML, a block follows an empty value, `|` or `>`. A comma or `=` at the end also announces more.
   return /^(?:[|>][+-]?)?$|[,=]$/.test(value) ? 'block' : undefined;
 }
 
+/** The same after a further line, which is read as if the bracket or quotation mark opened there. */
 function restAfterMore(rest: Rest, text: string): Rest | undefined {
   if (rest === 'block') return rest;
-  return restAfter(rest === 'line' ? text : (rest === ']' ? '[' : rest) + text);
+  if (rest === 'line') return restAfter(text);
+  return restAfter((rest === ']' ? '[' : rest) + text);
 }
 
+interface LineParts {
+  /** The container or host that has written the line. */
+  readonly writer: string;
+  /** What stands before the body: the words of a collector, and the indentation. */
+  readonly prefix: string;
+  readonly body: string;
+  /** Whether a time or a level begins a new entry of the log. */
+  readonly hasHead: boolean;
+}
+
+/** Whether the line belongs to the open value. Entries and stack traces do not, so a stray quote cannot hide a log. */
+function continues(open: Rest, { prefix, body, hasHead }: LineParts): boolean {
+  if (hasHead) return false;
+  if (open === 'line') return true;
+  if (TRACE.test(body)) return false;
+  if (open !== 'block') return true;
+  const isIndented = /^\s|\s\s$/.test(prefix);
+  const isItemOfList = /^["'[-]/.test(body);
+  return isIndented || isItemOfList;
+}
+
+/** Filters the lines of one file in their order, and so also hides a value that takes several lines. */
 export class SecretFilter {
   readonly #parser = new LineParser();
   /** The values that go on, by their container or host, because lines of others may stand between their parts. */
@@ -78,7 +110,7 @@ export class SecretFilter {
     return prefix + JSON.stringify(fields);
   }
 
-  #partsOf(text: string, outer: string): { writer: string; prefix: string; body: string; hasHead: boolean } {
+  #partsOf(text: string, outer: string): LineParts {
     const line = this.#parser.parse(text);
     const hasHead = (line.head?.stamp ?? line.head?.level) !== undefined;
     // If a value began without a prefix, what looks like one is a part of it.
@@ -86,21 +118,15 @@ export class SecretFilter {
     const { origin, body } = isPlain ? { origin: '', body: text.trim() } : line;
     // A line without an origin continues the last one, because journald writes its prefix only once for a message.
     if (hasHead || isPlain || outer + origin !== '') this.#writer = outer + origin;
-    return {
-      writer: this.#writer,
-      prefix: text.slice(0, Math.max(0, text.lastIndexOf(body))),
-      body,
-      hasHead,
-    };
+    const prefix = text.slice(0, Math.max(0, text.lastIndexOf(body)));
+    return { writer: this.#writer, prefix, body, hasHead };
   }
 
   #filterText(text: string, outer: string): string {
-    const { writer, prefix, body, hasHead } = this.#partsOf(text, outer);
+    const parts = this.#partsOf(text, outer);
+    const { writer, prefix, body } = parts;
     const open = this.#open.get(writer);
-    const isInBlock = /^\s|\s\s$/.test(prefix) || /^["'[-]/.test(body);
-    // An entry or a stack trace ends every value, so that a stray quotation mark cannot hide the rest of a log.
-    const isNew = hasHead || (open !== 'line' && TRACE.test(body));
-    const goesOn = open !== undefined && !isNew && (open !== 'block' || isInBlock);
+    const goesOn = open !== undefined && continues(open, parts);
     const value = valueIn(text)?.trim();
     const own = value === undefined ? undefined : restAfter(value);
     const rest = goesOn ? (restAfterMore(open, body) ?? own) : own;
