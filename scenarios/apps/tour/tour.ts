@@ -98,16 +98,14 @@ interface Travel {
   readonly trees: readonly (Place & { readonly znodes: Fields })[];
 }
 
-/** Sound servers need only a small part of this. Those of a bad patch may elect without end. */
-const mostEvents = ({ requests }: Route): number => 100_000 + 300 * requests.length;
-
+/** The servers of a bad patch may elect without end. `TurnLimit` then ends the run. */
 async function travel(route: Route, side: TourSide, seed: string, signal: AbortSignal): Promise<Travel> {
   const transcript = new Transcript(route.plan);
   const run = new JudgedRun(side(route.plan), seed, { checkers: false, sinks: [transcript] });
   const { queue, processes } = run.cluster;
   const trees: Travel['trees'][number][] = [];
   for (const [rest, ms] of route.restsMs.entries()) {
-    const goesOn = (): boolean => queue.now < fromMs(ms) && queue.processed < mostEvents(route);
+    const goesOn = (): boolean => queue.now < fromMs(ms);
     while (!run.settling.isOver && goesOn()) {
       const end = queue.processed + SHORT_SLICE;
       run.runWhile(() => queue.processed < end && goesOn());

@@ -5,7 +5,7 @@ import { hazard } from '../zoo-cfg/hazards.ts';
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
-import { followScript } from './script.ts';
+import { followScript } from './start-script.ts';
 import { type Server, settingOf } from './server.ts';
 
 export const mebibytes = (bytes: number): number => Math.round(bytes / 2 ** 20);

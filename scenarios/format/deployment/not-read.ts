@@ -5,7 +5,7 @@ import { withoutSecrets } from '../zoo-cfg/secrets.ts';
 import { isIn } from './container.ts';
 import { idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
-import { followScript } from './script.ts';
+import { followScript } from './start-script.ts';
 import { copyText, type Server, settingOf } from './server.ts';
 import type { Word } from './value.ts';
 

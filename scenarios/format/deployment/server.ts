@@ -7,7 +7,7 @@ import { linesWithoutSecrets, withoutSecrets } from '../zoo-cfg/secrets.ts';
 import { CONFIG_FILE, type Container, isIn, JVM_FILES, memoryLimitOf, normalPath } from './container.ts';
 import { type Env, type Image, imageNamed, type Line, scriptFlags } from './images.ts';
 import { HARMLESS_VARIABLE, KNOWN_FLAG, SETTING_VARIABLE, START_VARIABLE } from './known.ts';
-import { followScript, OWN_NAME_REPLACED } from './script.ts';
+import { followScript, OWN_NAME_REPLACED } from './start-script.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
 export interface Server {

@@ -67,9 +67,11 @@ function socketsOf(file: OwnFile, owner: Member): readonly OwnSocket[] {
 
 /** It is 0 without an AdminServer (AdminServerFactory, JettyAdminServer). */
 export const adminPort = (file: OwnFile): number =>
-  compareVersions(file.version, '3.5.0') < 0 || propertyOf(file, 'admin.enableServer') === 'false'
+  !hasAdminServer(file) || propertyOf(file, 'admin.enableServer') === 'false'
     ? 0
     : Number(propertyOf(file, 'admin.serverPort') ?? 8080);
+
+export const hasAdminServer = ({ version }: OwnFile): boolean => compareVersions(version, '3.5.0') >= 0;
 
 function collision(file: OwnFile, first: OwnSocket, later: OwnSocket): Problem {
   const isSetting = file.lines.has(later.key) && !later.key.startsWith('server.');

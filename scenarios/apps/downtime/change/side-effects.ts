@@ -1,11 +1,12 @@
 /** The catalogue of what a change does beside the runs, such as the other defaults and formats of a release. */
-import { fixedIn, versionIn, versionsWith } from '../../../../protocol/release/release.ts';
+import type { BehaviourName } from '../../../../protocol/release/behaviours.ts';
+import { fixedIn, versionIn, versionsWith, releaseOf } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf } from '../../../../protocol/release/versions.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
 import { PROBE_KINDS } from '../../../../sim/catalogues/health-probes.ts';
 import type { Pod } from '../../../format/deployment/container.ts';
 import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
-import { adminPort } from '../../../format/zoo-cfg/own-ports.ts';
+import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { type Change, imageOf, onlyIn, type Version } from './change.ts';
 
@@ -17,18 +18,22 @@ export interface SideEffect {
 }
 
 interface Difference extends SideEffect {
-  /** The first release on the newer side, for each line that has one of its own, oldest first. */
-  readonly since: readonly string[];
+  /** Whether a release is on the newer side of the difference. */
+  readonly isNewer: (file: OwnFile) => boolean;
   readonly on: 'upgrade' | 'downgrade';
   readonly when?: (old: OwnFile, next: OwnFile) => boolean;
 }
 
 const lacks = (file: OwnFile, key: string): boolean => propertyOf(file, key) === undefined;
 
+/** The catalogue of releases has the boundary of what is simulated. Only other differences name a version. */
+const without = (behaviour: BehaviourName) => (file: OwnFile) => !releaseOf(file.version)[behaviour];
+const since = (first: string) => (file: OwnFile) => compareVersions(file.version, first) >= 0;
+
 const DIFFERENCES: readonly Difference[] = [
   {
     // ZooKeeperServerMain.runFromConfig and QuorumPeer.start.
-    since: ['3.5.0'],
+    isNewer: hasAdminServer,
     on: 'upgrade',
     when: (_, next) => adminPort(next) > 0 && lacks(next, 'admin.serverPort'),
     text: 'The AdminServer opens port 8080. If another program has it, a standalone server exits, and a member runs without the AdminServer. admin.enableServer=false keeps it closed, and admin.serverPort moves it.',
@@ -36,7 +41,7 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     // PrepRequestProcessor.pRequest2Txn.
-    since: ['3.5.3'],
+    isNewer: since('3.5.3'),
     on: 'upgrade',
     when: (old, next) =>
       lineOf(old.version) === '3.5' && next.isDistributed && !next.lines.has('reconfigEnabled'),
@@ -45,7 +50,7 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     // EphemeralType.get.
-    since: ['3.5.4'],
+    isNewer: since('3.5.4'),
     on: 'upgrade',
     when: (old, next) => old.version === '3.5.3' && lacks(next, 'emulate353TTLNodes'),
     text: 'The TTL znodes of 3.5.3 need extendedTypesEnabled=true and emulate353TTLNodes=true.',
@@ -53,25 +58,25 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     // ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT.
-    since: ['3.6.0'],
+    isNewer: without('clientsAcceptLongReplies'),
     on: 'upgrade',
     text: 'Java clients that are upgraded too, such as zkCli.sh, accept replies of 1 MB instead of 4 MB. -Djute.maxbuffer=4194304 on the client keeps the old limit.',
   },
   {
-    since: ['3.8.0'],
+    isNewer: since('3.8.0'),
     on: 'upgrade',
     text: "Apache's distribution logs with Logback, and ignores log4j.properties. Move its settings to logback.xml.",
   },
   {
     // FinalRequestProcessor.processRequest.
-    since: ['3.8.4', '3.9.2'],
+    isNewer: without('existsIgnoresAcl'),
     on: 'upgrade',
     when: (_, next) => propertyOf(next, 'skipACL') !== 'yes',
     text: '`exists` fails with NOAUTH unless the ACL of the znode lets the client read it.',
   },
   {
     // X509Util.createTrustManager.
-    since: ['3.9.0'],
+    isNewer: since('3.9.0'),
     on: 'upgrade',
     when: (_, next) =>
       (next.lines.has('secureClientPort') || propertyOf(next, 'sslQuorum') === 'true') &&
@@ -81,26 +86,30 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     // SerializeUtils.deserializeTxn.
-    since: ['3.5.0'],
+    isNewer: without('reconfigIsUnknown'),
     on: 'downgrade',
     text: 'A server cannot read the txns of create2, containers, TTL znodes and `reconfig`: with one in the log that it replays, it exits with "Unsupported Txn". No setting helps, so try the old release on a copy of the data.',
     doubt: 'whether the logs and the clients have operations of 3.5',
   },
   {
-    since: ['3.5.0'],
+    isNewer: hasAdminServer,
     on: 'downgrade',
     when: (old) => adminPort(old) > 0,
     text: 'There is no AdminServer any more. Monitoring needs the four-letter words instead.',
   },
   {
     // SnapStream.
-    since: ['3.6.0'],
+    isNewer: since('3.6.0'),
     on: 'downgrade',
     when: (old) => Boolean(propertyOf(old, 'snapshot.compression.method')),
     text: 'A server cannot read compressed snapshots. First remove snapshot.compression.method, and wait until each server has written a new snapshot.',
     doubt: 'the start from compressed snapshots',
   },
-  { since: ['3.6.0'], on: 'downgrade', text: 'Clients can no longer add persistent watches.' },
+  {
+    isNewer: without('addWatchIsUnknown'),
+    on: 'downgrade',
+    text: 'Clients can no longer add persistent watches.',
+  },
 ];
 
 export function sideEffectsOf(change: Change): readonly SideEffect[] {
@@ -120,9 +129,7 @@ export function sideEffectsOf(change: Change): readonly SideEffect[] {
 }
 
 function differences(old: OwnFile, next: OwnFile): readonly SideEffect[] {
-  return DIFFERENCES.filter(({ since, on, when }) => {
-    const isNewer = ({ version }: OwnFile): boolean =>
-      compareVersions(version, since.find((one) => lineOf(one) === lineOf(version)) ?? since[0] ?? '') >= 0;
+  return DIFFERENCES.filter(({ isNewer, on, when }) => {
     const [older, newer] = on === 'upgrade' ? [old, next] : [next, old];
     return !isNewer(older) && isNewer(newer) && (when?.(old, next) ?? true);
   });

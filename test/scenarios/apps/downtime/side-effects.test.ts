@@ -49,6 +49,15 @@ describe('another release', () => {
     expect(reviewOf(to, from, lines).notRehearsed.join()).not.toContain(doubt);
   });
 
+  it.each([
+    ['3.5.10', '3.6.0', 'replies of 1 MB'],
+    ['3.6.0', '3.5.10', 'persistent watches'],
+    ['3.7.2', '3.8.99', 'NOAUTH'],
+  ])('from %s to %s mentions %s, and the way back does not', (from, to, words) => {
+    expect(reviewOf(from, to, '').sideEffects.join()).toContain(words);
+    expect(reviewOf(to, from, '').sideEffects.join()).not.toContain(words);
+  });
+
   it('has no difference that both lines have got', () => {
     expect(reviewOf('3.8.4', '3.9.2', '').sideEffects).toEqual([]);
     expect(reviewOf('3.9.1', '3.9.2', '').sideEffects.join()).toContain('NOAUTH');
@@ -92,6 +101,22 @@ it.each([
 ])('does not know whether clients still work after a change from "%s" to "%s"', (wide, narrow) => {
   expect(reviewOf('3.9.3', '3.9.3', wide, narrow).notRehearsed.join()).toContain('whether your clients need');
   expect(reviewOf('3.9.3', '3.9.3', narrow, wide).notRehearsed).toEqual([]);
+});
+
+const SUPER = '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:';
+const withFlags = (JVMFLAGS: string): string =>
+  compose({ JVMFLAGS, ZOO_CFG_EXTRA: 'localSessionsEnabled=true' });
+
+it.each([
+  ['-Djute.maxbuffer=2000000', '-Djute.maxbuffer=1999999', 'beyond jute.maxbuffer=1999999'],
+  ['-Dreadonlymode.enabled=true', '', 'reads without a quorum'],
+  [`${SUPER}old`, '', 'the rights of the old super user'],
+])('doubts a change of the flags from "%s" to "%s", and not the way back', (wide, narrow, refused) => {
+  const doubts = (before: string, after: string): string =>
+    reviewFiles(withFlags(before), withFlags(after)).notRehearsed.join();
+  expect(doubts(wide, narrow)).toContain(refused);
+  expect(doubts(narrow, wide)).not.toContain('whether your clients need');
+  expect(doubts(wide, `${wide} -Xmx2g`)).not.toContain('whether your clients need');
 });
 
 it('advises a whitelist with the old words and the new ones, each once', () => {

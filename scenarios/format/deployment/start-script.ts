@@ -1,4 +1,7 @@
-/** Follows the few shell commands with which containers compute their id and start a server. Nothing is executed. */
+/**
+ * Follows the few shell commands with which containers compute their id and start a server. Nothing is executed.
+ * Unlike `probe-shell.ts`, it decides no condition and reads on after an unknown command, because the id may follow.
+ */
 import type { Container } from './container.ts';
 import { HARMLESS_COMMAND } from './known.ts';
 import { boundedValues } from './value.ts';
