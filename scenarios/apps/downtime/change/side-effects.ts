@@ -170,7 +170,6 @@ function newRefusals({ before: { config: old }, after: { config: next } }: Chang
     old.skipACL && !next.skipACL && 'requests that an ACL forbids',
     !old.enforceQuota && next.enforceQuota && 'writes beyond a hard quota',
     old.extendedTypesEnabled && !next.extendedTypesEnabled && 'TTL znodes',
-    old.readOnlyModeEnabled && !next.readOnlyModeEnabled && 'reads without a quorum',
     old.reconfigEnabled && !next.reconfigEnabled && '`reconfig`',
     old.superDigest !== '' && old.superDigest !== next.superDigest && 'the rights of the old super user',
   ];

@@ -98,25 +98,21 @@ it.each([
   ['', 'enforceQuota=true'],
   ['extendedTypesEnabled=true', ''],
   ['reconfigEnabled=true', ''],
+  ['DigestAuthenticationProvider.superDigest=super:old', ''],
 ])('does not know whether clients still work after a change from "%s" to "%s"', (wide, narrow) => {
   expect(reviewOf('3.9.3', '3.9.3', wide, narrow).notRehearsed.join()).toContain('whether your clients need');
   expect(reviewOf('3.9.3', '3.9.3', narrow, wide).notRehearsed).toEqual([]);
 });
 
-const SUPER = '-Dzookeeper.DigestAuthenticationProvider.superDigest=super:';
-const withFlags = (JVMFLAGS: string): string =>
-  compose({ JVMFLAGS, ZOO_CFG_EXTRA: 'localSessionsEnabled=true' });
+it('doubts a lower jute.maxbuffer, and no higher one', () => {
+  const limited = (bytes: number): string => compose({ JVMFLAGS: `-Djute.maxbuffer=${bytes}` });
+  expect(reviewFiles(limited(9000), limited(8999)).notRehearsed.join()).toContain('jute.maxbuffer=8999');
+  expect(reviewFiles(limited(8999), limited(9000)).notRehearsed).toEqual([]);
+});
 
-it.each([
-  ['-Djute.maxbuffer=2000000', '-Djute.maxbuffer=1999999', 'beyond jute.maxbuffer=1999999'],
-  ['-Dreadonlymode.enabled=true', '', 'reads without a quorum'],
-  [`${SUPER}old`, '', 'the rights of the old super user'],
-])('doubts a change of the flags from "%s" to "%s", and not the way back', (wide, narrow, refused) => {
-  const doubts = (before: string, after: string): string =>
-    reviewFiles(withFlags(before), withFlags(after)).notRehearsed.join();
-  expect(doubts(wide, narrow)).toContain(refused);
-  expect(doubts(narrow, wide)).not.toContain('whether your clients need');
-  expect(doubts(wide, `${wide} -Xmx2g`)).not.toContain('whether your clients need');
+it('doubts the end of read-only mode, whose option it does not read in a deployment', () => {
+  const { notRehearsed } = reviewFiles(compose({ JVMFLAGS: '-Dreadonlymode.enabled=true' }), compose());
+  expect(notRehearsed).toContain('the change of the variable JVMFLAGS');
 });
 
 it('advises a whitelist with the old words and the new ones, each once', () => {
