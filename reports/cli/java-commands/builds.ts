@@ -1,6 +1,7 @@
 /** `fuzz`, `worker` and `merge` open the builds of a campaign in the same way, so that they make the same runs. */
-import { patchWorkers } from '../../../scenarios/apps/campaigns/patch-worker.ts';
-import { KindWorker } from '../../../scenarios/apps/campaigns/worker.ts';
+import { KindWorker, PatchWorker } from '../../../scenarios/apps/campaigns/worker.ts';
+import { chosenRun } from '../../../scenarios/apps/patch/choice.ts';
+import { PatchGuide } from '../../../scenarios/apps/patch/guide.ts';
 import { tourOfPatch } from '../../../scenarios/apps/patch/patch-tour.ts';
 import { preparePatch } from '../../../scenarios/apps/patch/prepare.ts';
 import { drawForLockstep } from '../../../scenarios/apps/real-servers/draw.ts';
@@ -60,9 +61,11 @@ export function withBuilds(
       changes: setup.changes,
       baseline: { paths, servers: baseline.recorded },
     };
-    const campaign = {
+    const campaign: Partial<CampaignOptions> = {
       ...settingsOn(servers, flags, recorded),
-      ...patchWorkers(setup, { patch: host, baseline }),
+      createWorker: (limits) => new PatchWorker(limits, { patch: setup }),
+      createGuide: (draws) => new PatchGuide(draws),
+      drawPlan: (run, { origin }) => (origin === 'baseline' ? baseline : host).attach(chosenRun(run).plan),
     };
     return work({ host, baseline, campaign });
   });

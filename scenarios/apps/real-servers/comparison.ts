@@ -8,7 +8,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../sim/trace/result.ts';
 import { compareAnswers } from './calm-answers.ts';
 import type { Milestone, Observation } from './observation.ts';
-import { FACT_KINDS } from './summary.ts';
+import type { FACT_KINDS } from './summary.ts';
 
 export type FactKind = (typeof FACT_KINDS)[number];
 

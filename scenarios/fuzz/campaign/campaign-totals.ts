@@ -45,9 +45,9 @@ export const joinNotJudged = (before: NotJudgedRuns | undefined, more: NotJudged
 
 /** Adds up the outcomes of a campaign. The totals do not depend on the order in which runs end. */
 export class CampaignTotals {
-  #runs = 0;
-  #events = 0;
-  #virtualMs = 0;
+  runs = 0;
+  events = 0;
+  virtualMs = 0;
   readonly #coverage = new Map<string, number>(
     SITUATION_NAMES.filter((name) => !NEVER_DRAWN.has(name)).map((name) => [name, 0]),
   );
@@ -59,18 +59,6 @@ export class CampaignTotals {
 
   constructor(judge?: Judge) {
     this.#groups = new FailureGroups(judge);
-  }
-
-  get runs(): number {
-    return this.#runs;
-  }
-
-  get events(): number {
-    return this.#events;
-  }
-
-  get virtualMs(): number {
-    return this.#virtualMs;
   }
 
   /** Every situation in a fixed order, zeros included. */
@@ -87,12 +75,12 @@ export class CampaignTotals {
   }
 
   add(outcome: FuzzOutcome): void {
-    this.#runs++;
+    this.runs++;
     const notes = notesOf(outcome);
     if (notes !== undefined) this.notes.push(notes);
     this.tested = joinTested(this.tested, outcome.tested);
-    this.#events += outcome.events;
-    this.#virtualMs += outcome.virtualMs;
+    this.events += outcome.events;
+    this.virtualMs += outcome.virtualMs;
     for (const [name, times] of Object.entries(outcome.coverage))
       this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + times);
     const error = runErrorOf(outcome);

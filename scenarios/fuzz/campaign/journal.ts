@@ -19,7 +19,7 @@ import type { CampaignNotice, CampaignOptions } from './options.ts';
 import { EXPLANATION, isOutcome, isRegression } from './outcome-schema.ts';
 import { withCurrentShape, type DefectExplanation, type Regression } from './report.ts';
 import type { CampaignSettings } from './settings.ts';
-import { type Subject, SUBJECT, subjectOf } from './stored-fields.ts';
+import { type Subject, SUBJECT, subjectOf, isOrigin } from './stored-fields.ts';
 
 /** A line of the journal. `ms` is how long the campaign had been running. */
 type JournalEntry =
@@ -35,36 +35,13 @@ export interface SavedFailure extends DefectExplanation {
   readonly file: string;
 }
 
-export const savedFailure = (
-  file: string,
-  {
-    harm,
-    meaning,
-    message,
-    brokenBy,
-    unexplained,
-    suspects,
-    folder,
-    trial,
-    scenarioOf,
-    changedLines,
-    exception,
-    repeatable,
-    faults,
-    details,
-  }: DefectExplanation = {},
-): SavedFailure => ({
-  file,
-  ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
-  ...(message !== undefined && { message }),
-  ...(brokenBy !== undefined && { brokenBy }),
-  ...(unexplained !== undefined && { unexplained }),
-  ...(suspects !== undefined && { suspects, folder }),
-  ...(trial !== undefined && { trial }),
-  ...(changedLines !== undefined && { scenarioOf, changedLines, exception }),
-  ...(repeatable !== undefined && { repeatable }),
-  ...(faults !== undefined && { faults, details }),
-});
+/** Takes only the fields of an explanation, and leaves out the plans and results beside them. */
+export function savedFailure(file: string, failure: DefectExplanation = {}): SavedFailure {
+  const fields = Object.entries(failure).filter(
+    ([name, value]) => Object.hasOwn(EXPLANATION, name) && value !== undefined,
+  );
+  return { file, ...Object.fromEntries(fields) };
+}
 
 /**
  * Records what a campaign finds as soon as it is found, so that the campaign can be resumed after it was killed. If the
@@ -180,6 +157,7 @@ const ENTRY_CHECKS = new Map<unknown, (entry: unknown) => boolean>(
       promise: isText,
       shape: isText,
       file: isText,
+      origin: optional(isOrigin),
       ...EXPLANATION,
     }),
   }),

@@ -12,8 +12,10 @@ import {
   objectWith,
   oneOf,
   optional,
+  isFlag,
 } from './json-checks.ts';
 import type { Judge } from './judge.ts';
+import type { DefectExplanation } from './report.ts';
 import { isOrigin, isTrial, notesOf } from './stored-fields.ts';
 import { isTested } from './tested.ts';
 
@@ -22,22 +24,26 @@ export const EXPLANATION = {
   meaning: optional(isText),
   message: optional(isText),
   brokenBy: optional(objectWith({ defects: listOf(isText) })),
-  origin: optional(isOrigin),
-  defects: optional(listOf(isText)),
-  libraryDefect: optional(objectWith({ id: isText, title: isText, workaround: isText })),
   faults: optional(listOf(isText)),
   details: optional(listOf(isText)),
   scenarioOf: optional(objectWith({ issue: isText, title: isText })),
   changedLines: optional(listOf(isText)),
   exception: optional(objectWith({ server: isText, stack: listOf(isText) })),
   trial: optional(isTrial),
-};
+  unexplained: optional(isText),
+  suspects: optional(listOf(isText)),
+  folder: optional(isText),
+  repeatable: optional(isFlag),
+} satisfies Record<keyof DefectExplanation, JsonCheck>;
 
 export const isBrokenPromise = objectWith({
   promise: isText,
   evidence: listOf(isText),
   rule: optional(isText),
   shape: optional(isText),
+  origin: optional(isOrigin),
+  defects: optional(listOf(isText)),
+  libraryDefect: optional(objectWith({ id: isText, title: isText, workaround: isText })),
   ...EXPLANATION,
 });
 

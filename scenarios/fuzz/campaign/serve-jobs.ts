@@ -4,18 +4,16 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { STOP_SIGNALS } from '../../io/signals.ts';
-import type { PrepareJob, WorkerJob } from './worker-jobs.ts';
-import type * as simulated from './worker-tasks.ts';
+import type { PrepareJob, WorkerJob, ExplainJob, NumberedRun, PlannedRun, ShrinkJob } from './worker-jobs.ts';
 import type { FuzzOutcome } from '../run-one.ts';
 import type { DefectExplanation } from './report.ts';
 
-type Tasks = {
-  readonly [Name in 'makeRun' | 'explainRun' | 'shrinkRun']: (
-    job: Parameters<(typeof simulated)[Name]>[0],
-  ) => Result<Name> | Promise<Result<Name>>;
-} & { readonly prepare?: (job: PrepareJob) => unknown };
-/** A run that does not repeat cannot be shrunk, and has only an explanation. */
-type Result<Name> = Name extends 'makeRun' ? FuzzOutcome : DefectExplanation;
+interface Tasks {
+  makeRun(run: NumberedRun | PlannedRun): FuzzOutcome | Promise<FuzzOutcome>;
+  explainRun(job: ExplainJob): DefectExplanation | Promise<DefectExplanation>;
+  shrinkRun(job: ShrinkJob): DefectExplanation | Promise<DefectExplanation>;
+  prepare?(job: PrepareJob): unknown;
+}
 
 export async function serveJobs(
   tasksFor: (job: WorkerJob & { readonly setup?: unknown }) => Tasks,

@@ -2,7 +2,7 @@
  * The fields that journals, reports and messages have for campaigns on real servers, on a patch, or around a scenario.
  * Their names are released. No other file of the engine names them: it carries them along, and a `Judge` reads them.
  */
-import type { RecordedClasses, RecordedServers } from '../../../sim/plan/plan.ts';
+import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { ClientHabits } from '../generator/client-phase.ts';
@@ -48,7 +48,10 @@ export const subjectDrawsOf = ({ real, around }: Subject): SubjectDraws => ({
 export const notesOf = ({ real }: Noted): object | undefined => real;
 
 /** The hashes and versions that a failure file records. */
-export const recordedCodeOf = ({ real, around }: Subject) => ({
+export const recordedCodeOf = ({
+  real,
+  around,
+}: Subject): Pick<NonNullable<RunPlan['recorded']>, 'real' | 'java'> => ({
   real: real?.servers,
   java: around?.draws.java,
 });
