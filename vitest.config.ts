@@ -25,8 +25,8 @@ const builtSimulator: Plugin = {
   },
 };
 
-/** The longest files of `npm run test:others` and of `npm test`. If one began late, the other workers would be idle. */
-const LONGEST = /\/(clean-install|rounds\/[\w-]+|queue\/servers|fuzz\/swarm)\.test\.ts$/;
+/** The longest files of `npm run test:others`. If one began late, the other workers would be idle. */
+const LONGEST = /\/(clean-install|rounds\/[\w-]+|queue\/servers)\.test\.ts$/;
 
 /** In a fresh clone, Vitest knows no durations. */
 class LongestFirst extends BaseSequencer {

@@ -9,7 +9,7 @@ const SLOW = [
   'test/sim/run/!(outcomes*).test.ts',
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
   'test/protocol/client/libraries/real-clients.test.ts',
-  'test/scenarios/{fuzz/saved-swarm,io/build-id}.test.ts',
+  'test/scenarios/{apps/patch/guide,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
   'test/scenarios/format/{loader,other-ensemble/*,write}.test.ts',
 ];
 
