@@ -1,7 +1,6 @@
 import type { ZnodeView } from './database/data-tree.ts';
 import type { WatchView } from './database/watch-manager.ts';
-import type { ElectionView } from './election/vote.ts';
-import type { Vote } from './election/vote.ts';
+import type { ElectionView, Vote } from './election/vote.ts';
 import type { SessionId } from './ids.ts';
 import type { LeaderView } from './leader/leader-view.ts';
 import type { ServerState, ZabState } from './packets.ts';

@@ -9,6 +9,7 @@ import type { Reporter } from '../text/reporter.ts';
 import { nextCommands } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
 import { SeedsSummary } from '../text/seeds-summary.ts';
+import { getOrAdd } from '../../sim/kernel/get-or-add.ts';
 
 /** Reports all runs at the end. Each broken promise and each missed expectation of a scenario is one finding. */
 export function githubReporter(write: (report: JobReport) => void): Reporter {
@@ -25,9 +26,7 @@ export function githubReporter(write: (report: JobReport) => void): Reporter {
       if (result.verdict === 'kept') passed++;
       for (const finding of findingsIn(record)) {
         const key = `${result.scenario} ${finding.subject}`;
-        const failure = failures.get(key) ?? { finding, runs: 0 };
-        failure.runs++;
-        failures.set(key, failure);
+        getOrAdd(failures, key, () => ({ finding, runs: 0 })).runs++;
       }
     },
     end() {

@@ -1,7 +1,7 @@
 /** The sentences about one outage that the report and the page share: its causes, its phases and its remedy. */
 import { counted, duration } from '../../sim/kernel/numbers.ts';
 import { causeClause } from '../../sim/catalogues/cause-clause.ts';
-import { type Cause, CAUSES } from '../../sim/catalogues/causes.ts';
+import { type Cause, CAUSES, isDecisive } from '../../sim/catalogues/causes.ts';
 import { REMEDIES, remedyAction } from '../../sim/catalogues/remedies.ts';
 import type { Obstacle, Outage } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
@@ -35,8 +35,6 @@ const WITHOUT: Readonly<Record<NonNullable<Outage['tested']>, string>> = {
   together: ' Without just one of these faults, it can last about as long.',
   replaced: ' Without this fault, a later one can cause an outage at the same time.',
 };
-
-export const isDecisive = ({ id }: Cause): boolean => CAUSES[id].weight === 'decisive';
 
 /** A fault is named with its time. A limit is met again and again, so it has none. */
 function clauseOf(cause: Cause): string {

@@ -5,8 +5,9 @@ import { definitionOf } from '../../sim/catalogues/operations.ts';
 import type { Expectation, RunPlan } from '../../sim/plan/plan.ts';
 import { returnsIn } from '../../sim/metrics/returns.ts';
 import type { Obstacle, Outage, RunResult } from '../../sim/trace/result.ts';
-import { becauseText, isDecisive, phasesText, remedyText } from './cause-text.ts';
+import { becauseText, phasesText, remedyText } from './cause-text.ts';
 import { printable } from './display-width.ts';
+import { isDecisive } from '../../sim/catalogues/causes.ts';
 
 /** How many statements about the ensemble, and how many about single clients, a report has. */
 const MAX_STATEMENTS = 5;

@@ -28,7 +28,7 @@ interface RealWords {
   readonly baseline?: string | undefined;
 }
 
-type Verb = 'run' | 'view' | 'replay' | 'doctor' | 'hunt' | 'fuzz' | 'merge' | 'worker';
+type Verb = 'run' | 'view' | 'replay' | 'doctor' | 'history' | 'serve' | 'hunt' | 'fuzz' | 'merge' | 'worker';
 
 const TAKES_BASELINE: readonly Verb[] = ['fuzz', 'merge', 'worker'];
 const TAKES_STRICT: readonly Verb[] = ['run', 'fuzz'];

@@ -4,7 +4,6 @@ import { median, quantile } from '../../sim/kernel/quantile.ts';
 import { causeClause } from '../../sim/catalogues/cause-clause.ts';
 import type { Latency } from '../../sim/trace/load.ts';
 import type { Outage, RunResult } from '../../sim/trace/result.ts';
-import { isDecisive } from './cause-text.ts';
 import { printable } from './display-width.ts';
 import { endedWithoutService } from './outages-text.ts';
 import {
@@ -14,6 +13,7 @@ import {
   longOutageOf,
   NOTHING_WRITTEN,
 } from './result-text.ts';
+import { isDecisive } from '../../sim/catalogues/causes.ts';
 
 /** With fewer runs, the value that 95 % of them stay below is the worst one. */
 const RUNS_FOR_PERCENTILE = 20;

@@ -190,10 +190,9 @@ export class SeedsSummary {
   }
 
   #addBroken({ name, brokenBy }: PromiseResult): void {
-    const count = this.#broken.get(name) ?? { runs: 0, defects: new Map<string, number>() };
+    const count = getOrAdd(this.#broken, name, () => ({ runs: 0, defects: new Map<string, number>() }));
     count.runs += 1;
     countEach(count.defects, brokenBy?.defects ?? []);
-    this.#broken.set(name, count);
   }
 
   /** The verdict, then what happened to clients, and what was tested. */

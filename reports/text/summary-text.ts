@@ -1,15 +1,14 @@
 import { clockTime, fromMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
-import { stateOfPromise, type PromiseResult, type RunResult } from '../../sim/trace/result.ts';
+import { type PromiseResult, type RunResult, stateOfPromise } from '../../sim/trace/result.ts';
 import { absentServersText } from './absent-servers-text.ts';
 import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/liveness.ts';
-import { luckyProbeTexts, unsimulatedTexts } from './caveats-text.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
 import { brokenByLines } from './history/broken-by-text.ts';
 import { loadText } from './load-text.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
-import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
+import { changesZooCfg, zooCfgChangeOf } from '../../sim/catalogues/zoo-cfg-change.ts';
 import { operationsText, outagesText } from './outages-text.ts';
 import { observersText } from './observers-text.ts';
 import { type Outcome, type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
@@ -19,6 +18,7 @@ import type { RunRecord } from './run-record.ts';
 import { sessionsText } from './sessions-text.ts';
 import { rolloutsText, supervisorText } from './supervision-text.ts';
 import { expectationLines, KEPT } from './verdict-text.ts';
+import { behavioursWith, versionIn, versionsWith } from '../../protocol/release/release.ts';
 
 const LABEL_WIDTH = 14;
 /** How many faults are named. */
@@ -202,3 +202,26 @@ function expectationsSummary({ outcomes }: RunResult, style: TextStyle): string[
     ...linesOf(held.slice(0, MAX_HELD)),
   ];
 }
+
+// What a run seems to refute, but has not tested.
+
+/** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */
+function unsimulatedTexts({ ensemble, release, timeline, real }: RunPlan): readonly string[] {
+  const has = (issue: string, name: string | undefined): boolean =>
+    versionsWith(issue).includes(versionIn(name) ?? '');
+  const values = timeline.map(({ fault }) => zooCfgChangeOf(fault).settings?.trustEmptySnapshot);
+  const isTrusted = ensemble.trustEmptySnapshot || values.includes(true);
+  if (real !== undefined || !isTrusted || !has('ZOOKEEPER-3056', release)) return [];
+  const followersLoseTrust = values.includes(false) && ensemble.servers.length > 1;
+  return ['ZOOKEEPER-3644', ...(followersLoseTrust ? ['ZOOKEEPER-3781'] : [])]
+    .filter((issue) => timeline.some(({ fault }) => 'release' in fault && has(issue, fault.release)))
+    .flatMap(behavioursWith)
+    .map(({ issue, does }) => `Real servers may fail here: ${issue} is not simulated. ${does}`);
+}
+
+const luckyProbeTexts = ({ supervisor, ensemble }: RunPlan, { probeKills }: RunResult): readonly string[] =>
+  supervisor?.liveness?.ask === 'serving' && ensemble.servers.length > 1 && probeKills === undefined
+    ? [
+        'The liveness probe fails while a server has no leader. It killed none in this run, but a longer election or synchronization was not tested.',
+      ]
+    : [];

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import { sample } from '../../sim/kernel/distributions.ts';
+import { type Distribution, sample } from '../../sim/kernel/distributions.ts';
 import { toMs } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../sim/plan/plan-defaults.ts';
@@ -19,7 +19,6 @@ import type {
 } from '../../sim/plan/environment-plan.ts';
 import { probeWords } from '../../sim/plan/text/health-probes.ts';
 import { healthProbes } from './health-probes.ts';
-import type { Distribution } from '../../sim/kernel/distributions.ts';
 import { nearestWord } from '../../sim/kernel/nearest-word.ts';
 import { type Fields, keysOf, readFields, writeFields } from './fields.ts';
 import { block, type Lines, pair, pairs } from './lines.ts';

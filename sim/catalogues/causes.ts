@@ -401,3 +401,5 @@ const CATALOGUE = {
 export type CauseId = keyof typeof CATALOGUE;
 
 export const CAUSES: Readonly<Record<CauseId, CauseDefinition>> = CATALOGUE;
+
+export const isDecisive = ({ id }: Cause): boolean => CAUSES[id].weight === 'decisive';

@@ -1,16 +1,16 @@
 import { DEFAULT_CONFIG } from '../../protocol/config.ts';
 import type { EpochFile } from '../../protocol/host.ts';
 import type { Configuration, ConfigurationFiles } from '../../protocol/membership.ts';
-import { DEFAULT_RELEASE, type Release } from '../../protocol/release/release.ts';
 import type { DurableState } from '../../protocol/storage/durable-state.ts';
 import type { HistoryConfig } from '../../protocol/storage/history.ts';
-import { stateAfterRestart } from '../../protocol/storage/recovery.ts';
 import { type Snapshot, validSnapshots } from '../../protocol/storage/snapshot.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { Loss } from '../plan/fault-plan.ts';
 import type { EnvironmentEvent } from '../trace/trace-events.ts';
 import { type CrashDraw, LogFiles, RENAME_DRAWS } from './log-files.ts';
+import { DEFAULT_RELEASE } from '../../protocol/release/release.ts';
+import { stateAfterRestart } from '../../protocol/storage/recovery.ts';
 
 /** An epoch file that is being written, in place or to another file that is then renamed. */
 export interface EpochWrite {
@@ -116,14 +116,9 @@ export class DataDirectory {
       this.configuration = { ...this.configuration, next: this.#committedNext.next };
   }
 
-  /** How far the history reaches that a server of this release would recover, or why it would refuse to start. */
-  recoverable(now: Micros, release: Release = DEFAULT_RELEASE): ReturnType<typeof stateAfterRestart> {
-    return stateAfterRestart(this.durableState(now), this.config, release);
-  }
-
   /** The last txn that a restart would recover. If the server would refuse to start, the last one in the log. */
   lastZxid(now: Micros): Zxid {
-    const found = this.recoverable(now);
+    const found = stateAfterRestart(this.durableState(now), this.config, DEFAULT_RELEASE);
     return 'refusal' in found ? this.logs.lastFlushed : found.lastZxid;
   }
 

@@ -2,7 +2,6 @@ import type { ServerSettings } from '../../protocol/settings.ts';
 import type { Txn } from '../../protocol/database/txn.ts';
 import type { EpochFile, ServerDisk } from '../../protocol/host.ts';
 import type { ConfigurationFiles } from '../../protocol/membership.ts';
-import type { Release } from '../../protocol/release/release.ts';
 import { amountOfSnapshot, type DataAmount, NO_DATA, together } from '../../protocol/storage/data-amount.ts';
 import type { DurableState } from '../../protocol/storage/durable-state.ts';
 import type { HistoryConfig } from '../../protocol/storage/history.ts';
@@ -279,11 +278,6 @@ export class Disk extends Device implements ServerDisk {
   /** What a restart would find if the process died now. */
   durableState(): DurableState {
     return this.files.durableState(this.now);
-  }
-
-  /** How far the history reaches that a server of this release would recover, or why it would refuse to start. */
-  recoverable(release: Release): ReturnType<DataDirectory['recoverable']> {
-    return this.files.recoverable(this.now, release);
   }
 }
 

@@ -21,7 +21,6 @@ import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
 import { ClientWork } from './client-work.ts';
 import { History } from './curator/history.ts';
 import { curatorDefect } from './curator/signs.ts';
-import { blockedHints, linkageHint, swallowedHint } from './hints.ts';
 import { type Finding, inOneLine, JavaCode } from './java-code.ts';
 import type { Turns } from './turns.ts';
 import { Addresses } from './addresses.ts';
@@ -255,3 +254,20 @@ export class RunningClients implements JavaRun {
     this.droppedEntries += (this.#hasFailed ? this.log.splice(-1) : this.log.splice(0, KEPT_ENTRIES)).length;
   }
 }
+
+// The causes of a failure that only running Java code shows. They are evidence, and decide no verdict.
+
+const linkageHint = ({ error, place }: SwallowedError): string =>
+  `before that, a library logged ${error}, at ${place}. Such an error usually means that the jars do not fit each other or the JDK`;
+
+const swallowedHint = (client: string, { error, place }: SwallowedError): string =>
+  `before that, ${client} threw ${error}, at ${place}, and nothing handled it`;
+
+/** Computing takes no virtual time, so an event thread that is inside of a callback between two turns is blocked. */
+const blockedHints = (client: string, threads: ClientThreads['threads']): readonly string[] =>
+  threads
+    .filter(({ stack }) => stack.some((frame) => frame.includes('.ClientCnxn$EventThread.processEvent(')))
+    .map(({ name, state, stack }) => {
+      const place = stack.find((frame) => !frame.startsWith('java.base/'));
+      return `the thread "${name}" of ${client} ${state}, at ${place}. Until it goes on, its session delivers no watch event and no callback`;
+    });

@@ -53,7 +53,7 @@ function hashOf(seed: number, a: number, b: number, c: number, d: number): numbe
 }
 
 const unitOf = (hash: number, salt: number, seed: number): number =>
-  (finish(mix(hash, salt) ^ seed) >>> 0) / WORDS;
+  (scramble(mix(hash, salt) ^ seed) >>> 0) / WORDS;
 
 function mix(h: number, word: number): number {
   let k = Math.imul(word, 0xcc9e2d51);
@@ -63,7 +63,8 @@ function mix(h: number, word: number): number {
   return (Math.imul(h, 5) + 0xe6546b64) | 0;
 }
 
-function finish(h: number): number {
+/** Lets each bit of the word change all bits of the result. */
+export function scramble(h: number): number {
   h ^= h >>> 16;
   h = Math.imul(h, 0x85ebca6b);
   h ^= h >>> 13;

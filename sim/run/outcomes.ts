@@ -6,7 +6,7 @@ import { clockTime, fromMs } from '../kernel/time.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
 import { hasJava } from '../plan/java-clients.ts';
 import { REQUESTS_OF } from '../catalogues/operations.ts';
-import type { Expectation, RunPlan } from '../plan/plan.ts';
+import { allProbes, type Expectation, type RunPlan } from '../plan/plan.ts';
 import { HARMS, worstOf } from '../catalogues/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
@@ -20,7 +20,8 @@ import {
   worstOutcome,
 } from '../trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
-import { unfinishedParts, unreadProbeParts } from './supervision-outcomes.ts';
+import { type Unfinished, waitText } from '../trace/supervision.ts';
+import type { TraceEventType } from '../trace/trace-events.ts';
 
 /** What a run knows besides its result. */
 export interface RunFacts {
@@ -260,4 +261,27 @@ function harmParts({ expectations }: RunPlan, { promises, splitBrains }: Judged)
   if (harm === 'none') return parts;
   const name = harm === 'unknown' ? 'possible harm' : HARMS[harm];
   return [...parts, part(name, `ZooKeeper does not promise to survive ${voidedBy}`)];
+}
+
+/** A rollout or a start that has not ended is harm, unless the scenario expects its event. */
+function unfinishedParts(
+  { expectations }: RunPlan,
+  { rollouts = [], blockedStart }: Pick<RunResult, 'rollouts' | 'blockedStart'>,
+): readonly PartOutcome[] {
+  const parts = (name: string, event: TraceEventType, unfinished: Unfinished | undefined): PartOutcome[] => {
+    const isExpected = expectations.some((one) => one.kind === 'event' && one.event === event && one.min > 0);
+    return unfinished === undefined || isExpected
+      ? []
+      : [{ kind: 'harm', name, ...notTested(waitText(unfinished)) }];
+  };
+  return [
+    ...parts('an unfinished start', 'startUnfinished', blockedStart),
+    ...rollouts.flatMap(({ unfinished }) => parts('an unfinished rollout', 'rolloutUnfinished', unfinished)),
+  ];
+}
+
+/** A probe that is not simulated might have killed a server or held one back. */
+function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
+  const names = new Set(allProbes(plan).flatMap(({ unread = [] }) => unread));
+  return [...names].map((name) => ({ kind: 'probe', name, ...notTested('Zabsim has not read it') }));
 }

@@ -1,10 +1,11 @@
 import { defined } from '../../protocol/assert.ts';
 import { Queue } from '../../protocol/queue.ts';
 import type { DrawListener, RecordedDraw } from '../kernel/recording-random.ts';
-import { type Micros, toMs } from '../kernel/time.ts';
+import type { Micros } from '../kernel/time.ts';
 import { DivergenceFinder, type Divergence } from '../trace/divergence.ts';
 import type { PartyNames } from '../trace/party.ts';
 import type { TraceSink } from '../trace/trace-events.ts';
+import { formatTime } from '../trace/trace-format.ts';
 
 /** The listeners that must be attached to one of the two runs. */
 export interface RunObserver {
@@ -112,11 +113,11 @@ export function drawText({ kind, name, key }: RecordedDraw, nameOf: PartyNames):
   const [a = 0, b = 0, c = 0] = key;
   switch (name) {
     case 'network':
-      return `the link ${nameOf(a)}→${nameOf(b)}, for what was sent at ${seconds(c)}`;
+      return `the link ${nameOf(a)}→${nameOf(b)}, for what was sent at ${formatTime(c)}`;
     case 'stage':
-      return `a thread of ${nameOf(a)} that was woken at ${seconds(c)}`;
+      return `a thread of ${nameOf(a)} that was woken at ${formatTime(c)}`;
     case 'disk':
-      return `the disk of ${nameOf(a)} at ${seconds(c)}`;
+      return `the disk of ${nameOf(a)} at ${formatTime(c)}`;
     case 'uptime':
       return `the uptime of the machine of ${nameOf(a)}`;
     case 'faults':
@@ -127,5 +128,3 @@ export function drawText({ kind, name, key }: RecordedDraw, nameOf: PartyNames):
       return `${name}, key ${key.join(' ')}`;
   }
 }
-
-const seconds = (at: number): string => `${(toMs(at) / 1000).toFixed(6)}s`;

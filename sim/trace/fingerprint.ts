@@ -1,4 +1,5 @@
 import type { Data } from '../../protocol/database/txn.ts';
+import { scramble } from '../kernel/keyed-draws.ts';
 
 const FIRST_LOW = 0x243f6a88;
 const FIRST_HIGH = 0x85a308d3 | 0;
@@ -146,11 +147,3 @@ function stepHigh(high: number, word: number, low: number): number {
 }
 
 const hex32 = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
-
-function scramble(word: number): number {
-  let h = word ^ (word >>> 16);
-  h = Math.imul(h, 0x85ebca6b);
-  h ^= h >>> 13;
-  h = Math.imul(h, 0xc2b2ae35);
-  return h ^ (h >>> 16);
-}

@@ -2,11 +2,10 @@ import { unreachable } from '../../protocol/assert.ts';
 import type { ClientEvent } from '../../protocol/client-events.ts';
 import type { RequestBody } from '../../protocol/client-packets.ts';
 import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts';
-import { sample } from '../kernel/distributions.ts';
+import { type Distribution, sample } from '../kernel/distributions.ts';
 import type { Random } from '../kernel/random.ts';
 import { fromMs, type Micros } from '../kernel/time.ts';
 import type { Activity, ClientPlan } from '../plan/client-plan.ts';
-import type { Distribution } from '../kernel/distributions.ts';
 import type { EventOf } from '../trace/trace-events.ts';
 import {
   type ActivityHost,

@@ -114,9 +114,7 @@ class MessageRecorder {
   #add(at: Micros, from: Party, to: Party, packet: AnyPacket): void {
     const conversation = conversationOf(from, to, packet);
     if (conversation !== undefined) {
-      const messages = this.#conversations.get(conversation) ?? [];
-      messages.push(this.#sentAt.length);
-      this.#conversations.set(conversation, messages);
+      getOrAdd(this.#conversations, conversation, () => []).push(this.#sentAt.length);
     }
     this.#sentAt.push(at);
     this.#endedAt.push(NaN);

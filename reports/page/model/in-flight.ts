@@ -1,6 +1,7 @@
 import { MESSAGE_KINDS, type MessageKind } from './message-kinds.ts';
 import type { RecordedRun, MessageColumns } from './recorded-run.ts';
 import type { Party } from '../../../sim/trace/party.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 
 /** Messages of one kind on their way between two parties. */
 export interface Flight {
@@ -27,9 +28,7 @@ export function flightsAt(
   const groups = new Map<string, number[]>();
   for (const message of messages) {
     const key = [columns.from, columns.to, columns.kind].map((column) => column[message]).join(' ');
-    const group = groups.get(key) ?? [];
-    group.push(message);
-    groups.set(key, group);
+    getOrAdd(groups, key, () => []).push(message);
   }
   return [...groups.values()].map((group) => {
     const [first = 0] = group;

@@ -12,7 +12,6 @@ import type { TextStyle } from '../colours.ts';
 import { hanging, joinLines, wrap } from '../display-width.ts';
 import { harmWords } from '../harm-text.ts';
 import { usable } from '../layout.ts';
-import { zabsimCommand } from '../shell-words.ts';
 import { releaseName } from './versions-text.ts';
 import { repeatCommand } from '../reproduce.ts';
 
@@ -134,14 +133,6 @@ function unshownText(measurement: Exclude<Measurement, { result: 'shown' }>, isL
   return `not shown with ${counted(measurement.seeds, 'seed')}, ${remark}.`;
 }
 
-function serverFlags(record: DefectRecord, release: string): readonly string[] {
-  const { zookeeper, property } = serversFor(record, release);
-  return [
-    ...zookeeper.flatMap((one) => ['--zookeeper', one]),
-    ...property.flatMap((one) => ['--property', one]),
-  ];
-}
-
 /** The command that shows the defect in the code of a release: the newest on which it has done so. */
 export function commandLines(record: DefectRecord, { palette }: TextStyle): string[] {
   const { id, sources, shownOn, measured } = record;
@@ -152,7 +143,7 @@ export function commandLines(record: DefectRecord, { palette }: TextStyle): stri
   }
   const commands = Object.entries(measured).flatMap(([release, measurement]) =>
     measurement.result === 'shown'
-      ? zabsimCommand(['history', id, '--real', ...serverFlags(record, release), '--seed', measurement.seed])
+      ? repeatCommand('history', { scenario: id, seed: measurement.seed, real: serversFor(record, release) })
       : [],
   );
   return commands

@@ -9,10 +9,10 @@ import { type ClientLogs, fatalFailureOf } from '../../../scenarios/apps/logs/cl
 import { lengthText, sentence, servers } from '../../../scenarios/apps/logs/diagnose/words.ts';
 import type { Analysis } from '../../../scenarios/apps/logs/incident.ts';
 import { printable, wrap } from '../display-width.ts';
-import { zabsimCommand } from '../shell-words.ts';
 import type { Section } from './answer.ts';
 import { timeOfDay, timeText } from './times.ts';
 import type { Words } from './verdict-text.ts';
+import { repeatCommand } from '../reproduce.ts';
 
 const CLIENTS: Readonly<Record<Library, string>> = {
   java: 'the Java client',
@@ -281,9 +281,7 @@ export function repeatedSessionText(
   const check = `A simulated client of the same library met the fate of the real one in ${alike} of ${runs} runs.`;
   return [
     ...wrap(`Wrote ${path}, in which ${story}. ${check} To try your program:`, columns),
-    ...[
-      ['serve', path],
-      ['hunt', '--repeat', path, '--', 'COMMAND'],
-    ].map((words) => printable(`  ${zabsimCommand(words)}`)),
+    printable(`  ${repeatCommand('serve', { scenario: path })}`),
+    printable(`  ${repeatCommand('hunt', { program: ['COMMAND'] }, ['--repeat', path])}`),
   ];
 }

@@ -6,6 +6,7 @@ import type { Report } from '../../../sim/process/jvm-proxy/jvm.ts';
 import { Proposals } from '../../../sim/process/jvm-proxy/proposals.ts';
 import { LOG_HEADER } from '../../../sim/process/jvm-proxy/real-disk.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 
 /** A server with all facts of `shown` must have the fact `reported`. The first of `shown` is for the message. */
 type Duty = readonly [method: string, reported: string, ...shown: readonly string[]];
@@ -63,9 +64,7 @@ export class HookDuties implements TraceSink {
   }
 
   #factsOf(party: number): Set<string> {
-    const facts = this.#facts.get(party) ?? new Set();
-    this.#facts.set(party, facts);
-    return facts;
+    return getOrAdd(this.#facts, party, () => new Set());
   }
 }
 

@@ -5,7 +5,7 @@ import { Reason } from '../../../protocol/reasons.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import { type ClientPlan, hostOf } from '../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
-import { isRestart, type TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import { type FaultOf, isRestart, type TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Cause } from '../../../sim/catalogues/causes.ts';
 import type { Remedy, RemedyId } from '../../../sim/catalogues/remedies.ts';
@@ -13,7 +13,7 @@ import type { Obstacle, Outage } from '../../../sim/trace/result.ts';
 import { withoutFaults } from './delays.ts';
 import { withShortCaches } from './dns-caches.ts';
 import { grantedMs, OTHER_SETTINGS } from './other-settings.ts';
-import { SUPERVISION_CHANGES } from './supervision.ts';
+import type { HealthProbes } from '../../../sim/catalogues/health-probes.ts';
 
 /** A remedy with its values, and the plan that has it. */
 export interface Change extends Pick<Remedy, 'from' | 'to'> {
@@ -103,7 +103,18 @@ export const CHANGES: Readonly<Partial<Record<RemedyId, (trouble: Trouble) => re
     { plan: { ...plan, timeline: [...plan.timeline, restartOf(who, atMs + RESTART_MS)] } },
   ],
   newSession: ({ plan }) => [{ plan, ofClients: () => ({ afterExpiry: undefined }) }],
-  ...SUPERVISION_CHANGES,
+  parallelStart: ({ plan }) => [{ plan: { ...plan, supervisor: { ...plan.supervisor, start: 'parallel' } } }],
+  publishNames: ({ plan }) => [{ plan: { ...plan, dns: plan.dns && { ...plan.dns, onlyReady: false } } }],
+  probePortOnly: ({ plan }) => {
+    const changed = withRollouts(plan, ({ probes }) => ({ probes: probes && askingThePort(probes) }));
+    return [{ plan: { ...changed, supervisor: plan.supervisor && askingThePort(plan.supervisor) } }];
+  },
+  waitForServing: ({ plan }) => {
+    const isHasty = ({ atOnce, waitFor, probes = plan.supervisor }: Rollout): boolean =>
+      atOnce > 1 || (waitFor === 'ready' ? probes?.readiness?.ask : waitFor) !== 'serving';
+    if (!plan.timeline.some(({ fault }) => fault.kind === 'rollout' && isHasty(fault))) return [];
+    return [{ plan: withRollouts(plan, () => ({ atOnce: 1, waitFor: 'serving' })) }];
+  },
   lowerDnsCache: withShortCaches('oldAddress'),
   lowerNegativeDnsCache: withShortCaches('unresolved'),
   lowerDnsCaches: withShortCaches('oldAddress', 'unresolved'),
@@ -240,4 +251,19 @@ const restartOf = (clients: readonly string[], atMs: number): TimelineEntry => (
   ending: undefined,
   text: 'the remedy: restart the client',
   source: 'remedy',
+});
+
+type Rollout = FaultOf<'rollout'>;
+
+const askingThePort = <Probes extends HealthProbes>(probes: Probes): Probes => ({
+  ...probes,
+  startup: probes.startup && { ...probes.startup, ask: 'tcp', word: undefined },
+  liveness: probes.liveness && { ...probes.liveness, ask: 'tcp', word: undefined },
+});
+
+const withRollouts = (plan: RunPlan, change: (rollout: Rollout) => Partial<Rollout>): RunPlan => ({
+  ...plan,
+  timeline: plan.timeline.map((entry) =>
+    entry.fault.kind === 'rollout' ? { ...entry, fault: { ...entry.fault, ...change(entry.fault) } } : entry,
+  ),
 });

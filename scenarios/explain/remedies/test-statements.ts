@@ -9,7 +9,7 @@ import { merged } from '../../../sim/metrics/causes/fault-log.ts';
 import { returnsIn } from '../../../sim/metrics/returns.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { type Service, ServiceRun } from '../../../sim/run/service-run.ts';
-import { type Cause, type CauseId, CAUSES } from '../../../sim/catalogues/causes.ts';
+import { type Cause, type CauseId, CAUSES, isDecisive } from '../../../sim/catalogues/causes.ts';
 import type { Remedy, RemedyId } from '../../../sim/catalogues/remedies.ts';
 import { causesOf, type Outage, type RunResult } from '../../../sim/trace/result.ts';
 import { drive } from '../../io/drive-search.ts';
@@ -408,8 +408,6 @@ const isMostlyGone = (run: Service, { outage, kind }: Case): boolean =>
   outage.ms - leftIn(run, outage, kind) >= MOST * (timeIn(outage, ...WORK, 'disk') || outage.ms);
 
 const isLoss = ({ id }: Cause): boolean => id === 'packetLoss';
-
-const isDecisive = ({ id }: Cause): boolean => CAUSES[id].weight === 'decisive';
 
 /** Whether a run can do without this cause. The others are limits that the trace shows. */
 const isFault = (cause: Cause): boolean => cause.fault !== undefined || isLoss(cause);

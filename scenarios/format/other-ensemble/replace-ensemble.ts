@@ -1,7 +1,6 @@
 import { type EnsembleConfig, isStandalone, type ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
-import { duration } from '../../../sim/kernel/numbers.ts';
-import { counted } from '../../../sim/kernel/numbers.ts';
+import { counted, duration } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';

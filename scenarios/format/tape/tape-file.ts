@@ -2,12 +2,11 @@ import type { Sid } from '../../../protocol/ids.ts';
 import type { ExternalInput, TapeEntry } from '../../../sim/plan/tape.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
-import { bytesOf } from './tape-lines.ts';
+import { bytesOf, parsed, tapeHead, type TapeHead, tapeLine, type TapeLine } from './tape-lines.ts';
 import { drive } from '../../io/drive-search.ts';
 import type { LoadResult } from '../loader.ts';
 import { toProblem } from '../../io/problem.ts';
 import { compileRequestedFaults } from '../requested-faults.ts';
-import { parsed, tapeHead, type TapeHead, tapeLine, type TapeLine } from './tape-lines.ts';
 import { withTapedCode } from './code-tape.ts';
 
 /** The loader yields after this many lines, so that a served ensemble keeps answering while its tape is read. */

@@ -6,7 +6,6 @@ import { type Problem, sortProblems, toProblem } from '../../io/problem.ts';
 import { TEMPLATE } from '../../io/text-file.ts';
 import { checkFlags, checkKeys, knownTo } from './check-keys.ts';
 import { checkFile, checkServers, isDistributed, ownersOf } from './checks.ts';
-import { readFourLetterWords } from './four-letter-words.ts';
 import { parseHierarchy } from './groups.ts';
 import { javaTrim } from './java-text.ts';
 import { systemProperties } from './jvm-flags.ts';
@@ -20,6 +19,7 @@ import { readServerSettings } from './server-settings.ts';
 import { Settings } from './settings.ts';
 import { toServers } from './to-servers.ts';
 import { type QuorumPeerConfig, quorumPeerConfig } from './verdict.ts';
+import { compareVersions } from '../../../protocol/release/versions.ts';
 
 export { parseMyid } from './myid.ts';
 
@@ -164,4 +164,23 @@ function checkQuorums(config: EnsembleConfig, lines: readonly ServerLine[], comp
     message,
     'participants with weight in most of the groups',
   );
+}
+
+/** What 3.4 answers unless told otherwise: all but the two that take long with many watches. */
+const USUAL_IN_3_4 = 'conf cons crst dump envi gtmk isro mntr ruok srst srvr stat stmk wchs'.split(' ');
+
+/**
+ * The four-letter words that the servers answer (FourLetterCommands.isEnabled); `*` is all of them. Before 3.4.10 and
+ * 3.5.3 there was no whitelist.
+ */
+function readFourLetterWords(settings: Settings): readonly string[] {
+  const { version } = settings.rules;
+  const since = (first: string): boolean => compareVersions(version, first) >= 0;
+  const is34 = !since('3.5.0');
+  if (!since(is34 ? '3.4.10' : '3.5.3')) return ['*'];
+  const written = settings.property('zookeeper.4lw.commands.whitelist');
+  if (written === undefined && is34) return USUAL_IN_3_4;
+  const isReadOnly = settings.property('readonlymode.enabled') === 'true';
+  const words = (written ?? '').split(',').map((word) => word.trim());
+  return [...words.filter((word) => word !== ''), ...(isReadOnly ? ['isro'] : []), 'srvr'];
 }

@@ -5,11 +5,10 @@ import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, once, remove } from './clients.ts';
-import type { TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, dropOf, lasting, type TimedFault } from './builders.ts';
 import { CONTAINER_CHECK_MS, extraClient, repeated } from './extra-clients.ts';
 import { drawOutstandingLimit, type EnsembleSettings } from './settings.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { ALL_SERVERS, at, crashOf, dropOf, lasting } from './builders.ts';
 import type { DrawnEnvironment } from './environment.ts';
 
 /** Longer than the longest session, and than initLimit. */

@@ -3,11 +3,10 @@ import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, remove, TEXT } from './clients.ts';
-import { until, type TimedFault } from './builders.ts';
+import { at, crashOf, disconnectOf, later, type TimedFault, until, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { at, crashOf, disconnectOf, later, when } from './builders.ts';
 
 /** A busy server has these all the time. */
 const DURABLE_STEPS = moments(

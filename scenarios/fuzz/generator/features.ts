@@ -3,9 +3,8 @@ import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/clie
 import { type RandomSource, randomFor } from './random-source.ts';
 import { create, once, remove } from './clients.ts';
 import type { RunDraft } from './draft.ts';
-import type { TimedFault } from './builders.ts';
+import { at, crashOf, type TimedFault } from './builders.ts';
 import { extraClient, repeated, type RunOutline } from './extra-clients.ts';
-import { at, crashOf } from './builders.ts';
 
 /** What a run has because of a feature. */
 export interface FeatureUse {

@@ -4,11 +4,10 @@ import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { RandomSource } from './random-source.ts';
 import { create, TEXT } from './clients.ts';
-import type { TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, dropOf, lasting, later, type TimedFault, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { ALL_SERVERS, at, crashOf, dropOf, lasting, later, when } from './builders.ts';
 
 /** A client needs up to a second to reach its next server. A lag has to last longer, but not for syncLimit. */
 const LONGEST_LAG_MS = 2500;

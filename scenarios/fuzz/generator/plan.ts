@@ -7,12 +7,11 @@ import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { defaultSettlingMs } from '../../format/scenario.ts';
 import { randomFor, type RandomSource } from './random-source.ts';
 import { aimed } from './aimed.ts';
-import { lateStartOf, statedDataOf } from './beginning.ts';
 import { calm } from './calm.ts';
 import { churn } from './churn.ts';
 import { clientOf } from './clients.ts';
 import type { RunDraft } from './draft.ts';
-import type { TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, type TimedFault } from './builders.ts';
 import { featureOf } from './features.ts';
 import { lossForGood, type FaultContext } from './faults.ts';
 import { explorersOf } from './explorers.ts';
@@ -32,10 +31,9 @@ import { stutter } from './stutter.ts';
 import { wanderer } from './wanderer.ts';
 import { deposed } from './deposed.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { ALL_SERVERS, at, crashOf } from './builders.ts';
 import { faultsOf } from './timeline.ts';
 import { drawExpendable, topologyOf, type Topology } from './topology.ts';
-import { environmentOf, halfWrittenFilesOf } from './environment.ts';
+import { type DrawnEnvironment, environmentOf, halfWrittenFilesOf } from './environment.ts';
 
 /** The name of every plan that is drawn. */
 export const DRAWN_NAME = 'fuzz';
@@ -234,4 +232,33 @@ function lastRestart({ lastRestart, durationMs }: RunDraft): readonly TimedFault
     at(durationMs - 1, { kind: 'restart', target: ALL_SERVERS }),
     at(durationMs + UNTIL_RESTART_MS - 1, crash),
   ];
+}
+
+/** Some ensembles with a drawn environment have data already, so that loading, snapshots and SNAP take time. */
+function statedDataOf(
+  { environment, schedule }: RunDraft,
+  { network, disks }: DrawnEnvironment,
+): Pick<RunPlan, 'data'> {
+  if (environment === undefined || schedule.kind === 'calm') return {};
+  // The limits leave no room for megabytes on a narrow link or disk.
+  if (network.bandwidth !== undefined || disks.throughput !== undefined) return {};
+  const random = randomFor('data', environment);
+  const znodes = random.ms(2000, 60_000);
+  return random.chance(0.2) ? { data: { znodes, bytes: 10 * znodes } } : {};
+}
+
+/** A server starts for the first time when the others have a history. `spare`: those that they can do without. */
+function lateStartOf(
+  { lateStart, schedule, durationMs }: RunDraft,
+  spare: readonly ServerSpec[],
+): { readonly plan: Pick<RunPlan, 'startLater'>; readonly faults: readonly TimedFault[] } {
+  const random = randomFor('late start', lateStart ?? 0);
+  const sid = random.anyOf(spare.filter(({ joins }) => joins !== true))?.sid;
+  if (lateStart === undefined || schedule.kind === 'calm' || sid === undefined)
+    return { plan: {}, faults: [] };
+  const startMs = random.int(Math.ceil(durationMs / 10), durationMs - 1);
+  return {
+    plan: { startLater: [sid] },
+    faults: [at(startMs, { kind: 'restart', target: [{ kind: 'server', sid }] })],
+  };
 }

@@ -4,11 +4,10 @@ import type { Fault, FaultOf, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource } from './random-source.ts';
 import { create } from './clients.ts';
-import type { TimedFault } from './builders.ts';
+import { at, crashOf, later, named, type TimedFault, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
-import { at, crashOf, later, named, when } from './builders.ts';
 
 /** Every server that joins has these. */
 export const JOINING = moments(

@@ -1,5 +1,4 @@
-import { ALL_SERVERS, at, crashOf, cutOff, later, named, when } from './builders.ts';
-import type { TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, crashOf, cutOff, later, named, type TimedFault, when } from './builders.ts';
 import { after } from './moments.ts';
 import type { RandomSource } from './random-source.ts';
 import { firstMembers, likelyLeader } from './reconfigs.ts';

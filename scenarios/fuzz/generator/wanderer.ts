@@ -1,8 +1,7 @@
 import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, at, dropOf, later, named, when } from './builders.ts';
-import type { TimedFault } from './builders.ts';
+import { ALL_SERVERS, at, dropOf, later, named, type TimedFault, when } from './builders.ts';
 import { create, TEXT } from './clients.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, type Moment } from './moments.ts';

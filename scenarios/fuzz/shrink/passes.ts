@@ -15,9 +15,8 @@ import { onlyVoters, servers, serversVaried } from './fewer-servers.ts';
 import { usualIds } from './usual-ids.ts';
 import { minimizeList } from './minimize.ts';
 import { duration, endings, repetitions, times, triggers, unusedParts, waits } from './times.ts';
-import { sample } from '../../../sim/kernel/distributions.ts';
+import { type Distribution, sample } from '../../../sim/kernel/distributions.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
-import type { Distribution } from '../../../sim/kernel/distributions.ts';
 
 /** Runs a smaller plan. True if it still fails: then it replaces the current plan. */
 export type Attempt = (smaller: RunPlan) => boolean;

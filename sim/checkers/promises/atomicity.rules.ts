@@ -8,7 +8,7 @@ import type { Operation } from '../state/client-record.ts';
 import { type Difference, differenceText } from '../state/model/differences.ts';
 import { logEndText, txnBodyText, type Words, zxidAndText } from '../words.ts';
 
-interface Answered {
+export interface Answered {
   readonly operation: Operation;
   readonly answer: EventOf<'answered'>;
 }
@@ -23,7 +23,10 @@ interface Deleted {
   readonly zxid: Zxid;
 }
 
-const answered = ({ operation, answer: { err, zxid } }: Answered, { operationText, when }: Words): string =>
+export const answered = (
+  { operation, answer: { err, zxid } }: Answered,
+  { operationText, when }: Words,
+): string =>
   `${operationText(operation)} was answered ${errorName(err)} ${when()} with zxid ${formatZxid(zxid)}`;
 
 const committedForRequest = (txn: Txn, { when, session }: Words): string =>

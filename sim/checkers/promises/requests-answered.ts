@@ -6,7 +6,7 @@ import {
   type RequestBody,
   SET_WATCHES_XID,
 } from '../../../protocol/client-packets.ts';
-import type { KeeperState } from '../../../protocol/client-events.ts';
+import { isSessionOver, type KeeperState } from '../../../protocol/client-events.ts';
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS } from '../../../protocol/zxid.ts';
@@ -15,7 +15,6 @@ import { isClient, type Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import { type EventHandlers, PromiseChecker, type Scope } from '../checker.ts';
 import { isConnected, isLaterXid, type Operation } from '../state/client-record.ts';
-import { isSessionOver } from '../../../protocol/client-events.ts';
 import * as rules from './requests-answered.rules.ts';
 
 /**

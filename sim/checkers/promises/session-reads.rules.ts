@@ -1,19 +1,11 @@
 import { errorName } from '../../../protocol/errors.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { Micros } from '../../kernel/time.ts';
-import type { EventOf } from '../../trace/trace-events.ts';
 import { rule } from '../rule.ts';
 import type { Operation } from '../state/client-record.ts';
 import { type Difference, differenceText } from '../state/model/differences.ts';
-import { logEndText, type Words } from '../words.ts';
-
-interface Answered {
-  readonly operation: Operation;
-  readonly answer: EventOf<'answered'>;
-}
-
-const answered = ({ operation, answer: { err, zxid } }: Answered, { operationText, when }: Words): string =>
-  `${operationText(operation)} was answered ${errorName(err)} ${when()} with zxid ${formatZxid(zxid)}`;
+import { logEndText } from '../words.ts';
+import { type Answered, answered } from './atomicity.rules.ts';
 
 export const sessionWentBack = rule<{
   operation: Operation;

@@ -12,31 +12,24 @@ export interface Service {
 }
 
 /**
- * Knows which servers are up, and which of them serve. A server is down, then up once it has recovered its data, and
- * then serves and stops serving any number of times, until it crashes or exits.
+ * Knows which servers serve. A server serves and stops serving any number of times, until it crashes or exits.
  *
  * This reader sees each event after all checkers. So a checker that judges why a server has stopped still finds that
  * server's service here.
  */
 export class ServerStates extends TraceReader {
   readonly handlers: EventHandlers = {
-    started: (party) => this.#onDown(party),
-    recovered: (party) => void this.#up.add(party),
+    started: (party) => void this.#serving.delete(party),
     serving: (party, { epoch, lastZxid }, since) => void this.#serving.set(party, { epoch, since, lastZxid }),
     applied: (party, { txn }) => {
       const service = this.#serving.get(party);
       if (service !== undefined) service.lastZxid = txn.zxid;
     },
     stoppedServing: (party) => void this.#serving.delete(party),
-    crashed: (party) => this.#onDown(party),
-    exited: (party) => this.#onDown(party),
+    crashed: (party) => void this.#serving.delete(party),
+    exited: (party) => void this.#serving.delete(party),
   };
-  readonly #up = new Set<Party>();
   readonly #serving = new Map<Party, Service & { lastZxid: Zxid }>();
-
-  get up(): ReadonlySet<Party> {
-    return this.#up;
-  }
 
   get serving(): ReadonlyMap<Party, Service> {
     return this.#serving;
@@ -48,10 +41,5 @@ export class ServerStates extends TraceReader {
 
   service(server: Party): Service | undefined {
     return this.#serving.get(server);
-  }
-
-  #onDown(server: Party): void {
-    this.#up.delete(server);
-    this.#serving.delete(server);
   }
 }

@@ -110,10 +110,6 @@ export class ServerCauses {
     return who ? [{ id: 'votersDiffer', atMs: toMs(this.#lastStartOrEnd), who, others }] : [];
   }
 
-  leaderOf(server: Party): Party | undefined {
-    return this.#record(server).leader;
-  }
-
   /** Why the server does not serve, or has left its role since that time. Empty if neither is so. */
   whyLeft(server: Party, since: Micros): readonly Cause[] {
     const { phase, leftAt, causes } = this.#record(server);

@@ -41,10 +41,6 @@ export class Exchanges implements PacketObserver {
     this.#init = init;
   }
 
-  get learners(): readonly Sid[] {
-    return [...this.#learners.values()].map(({ sid }) => sid);
-  }
-
   /** The leader has queued the txns for this learner. The first packet will show the kind of the synchronization. */
   onForwarding(sid: Sid, forwarding: Forwarding): void {
     const learner = [...this.#learners.values()].findLast((one) => one.sid === sid);

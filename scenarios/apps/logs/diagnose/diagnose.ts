@@ -2,20 +2,23 @@
 import type { EnsembleConfig } from '../../../../protocol/config.ts';
 import { sessionsOf } from '../clients/explain.ts';
 import { countOf, type Logs } from '../facts.ts';
-import type { Incident } from '../incident.ts';
+import type { Incident, LogFinding } from '../incident.ts';
 import { crashesOf, dropsOf } from './crashes.ts';
 import { defectsOf } from './defects.ts';
-import { ensembleOf } from './ensemble.ts';
+import { ensembleOf, type Observed } from './ensemble.ts';
 import { FactIndex, named } from './fact-index.ts';
 import { faultsOf } from './faults.ts';
 import { expiriesOf, findingsOf } from './findings.ts';
 import { leaderlessOf } from './leaderless.ts';
 import { outagesOf } from './outages.ts';
 import { serviceChangesOf } from './service.ts';
-import { symptomFindings, symptomsOf } from './symptoms.ts';
 import { takesPart } from './term-index.ts';
 import { termsOf } from './terms.ts';
 import { isSecondStart, verdictOf } from './verdict.ts';
+import { grouped } from '../../../../sim/kernel/numbers.ts';
+import { fitted } from '../symptoms/advice.ts';
+import type { Symptom } from '../symptoms/symptom.ts';
+import { sentence, server } from './words.ts';
 
 /** `givenRelease` overrides the release that the logs name. */
 export function incidentOf(logs: Logs, config?: EnsembleConfig, givenRelease?: string): Incident {
@@ -79,3 +82,27 @@ export function incidentOf(logs: Logs, config?: EnsembleConfig, givenRelease?: s
     ].sort((a, b) => a.at - b.at),
   };
 }
+
+// Fits the advice of symptoms to their servers, and makes findings of them.
+
+/** Only the release of the same server counts, because releases differ during an upgrade. */
+const symptomsOf = ({ facts, ensemble }: Observed, givenRelease?: string): Symptom[] =>
+  facts.logs.symptoms.map((symptom) => {
+    const sid = symptom.sid ?? (facts.sids.length === 1 ? facts.sids[0] : undefined);
+    const own = sid === undefined ? undefined : facts.of('release', sid).last(-Infinity, symptom.lastAt);
+    const release = givenRelease ?? own?.version;
+    const kinds = [symptom.isStandalone || ensemble.isStandalone ? 'standalone' : 'ensemble'];
+    const fit = (text: string): string => fitted(text, { release, kinds }).trim();
+    const advice = fit(`${symptom.warning} ${symptom.advice}`);
+    return { ...symptom, advice, warning: release === undefined ? '' : fit(symptom.warning) };
+  });
+
+/** A finding needs a time. What is harmless, or only the effect of something else, is none. */
+const symptomFindings = (symptoms: readonly Symptom[]): LogFinding[] =>
+  symptoms.flatMap(({ id, subject, severity, firstAt, sid, predicate, count, error, advice }) => {
+    if (subject === undefined || firstAt === undefined || severity === 'effect' || severity === 'harmless')
+      return [];
+    const details = [...(error === '' ? [] : [error]), ...(count > 1 ? [`${grouped(count)} entries`] : [])];
+    const text = `${server(sid)} ${predicate}${details.length === 0 ? '' : ` (${details.join('; ')})`}`;
+    return [{ subject, at: firstAt, sid, text: sentence(text), advice, symptom: id }];
+  });

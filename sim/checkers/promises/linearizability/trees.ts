@@ -11,6 +11,7 @@ import { expectedOutcome, type Outcome } from '../../state/model/expected-outcom
 import { NO_LOG, type NodeState } from '../../state/model/node-history.ts';
 import { SYSTEM_NODES } from '../../state/model/reference-tree.ts';
 import type { ClientAnswer, TreeOperation, TreeWrite } from './client-operations.ts';
+import { getOrAdd } from '../../../kernel/get-or-add.ts';
 
 /** A tree that follows only from the operations that are applied to it. It has no log, no zxids and no times. */
 export interface Tree extends TreeBefore {
@@ -210,9 +211,7 @@ class Numbering<Thing> {
   readonly #numbers = new Map<Thing, number>();
 
   of(thing: Thing): number {
-    const number = this.#numbers.get(thing) ?? this.#numbers.size + 1;
-    this.#numbers.set(thing, number);
-    return number;
+    return getOrAdd(this.#numbers, thing, () => this.#numbers.size + 1);
   }
 }
 

@@ -1,11 +1,10 @@
-import type { KeeperState } from '../../../../protocol/client-events.ts';
+import { isSessionOver, type KeeperState } from '../../../../protocol/client-events.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
 import { getOrAdd } from '../../../kernel/get-or-add.ts';
 import { isClient, type Party } from '../../../trace/party.ts';
 import { type EventHandlers, type Expect, CheckerPart } from '../../checker.ts';
 import { isConnected } from '../../state/client-record.ts';
-import { isSessionOver } from '../../../../protocol/client-events.ts';
 import type { CheckerContext } from '../../state/context.ts';
 import type { ConnectResponse, Handshakes } from './handshakes.ts';
 import * as rules from '../sessions-and-ephemerals.rules.ts';
