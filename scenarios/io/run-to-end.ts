@@ -17,15 +17,6 @@ import { CannotWrite } from './whole-file.ts';
 /** A slice takes at most about a tenth of a second, which is how long Ctrl-C may go unnoticed. */
 const EVENTS_PER_SLICE = 5_000;
 
-/**
- * V8 would let the heap grow to four times what is alive before it collects. It would also enlarge the room for young
- * objects in small steps, and copy the loaded modules at each of them.
- */
-const HEAP_FLAGS = ['--heap-growing-percent=20', '--semi-space-growth-factor=16'];
-
-/** In one run, most functions run too seldom to repay their optimization. Later versions of V8 lack this flag. */
-const LATER_OPTIMIZING = parseInt(process.versions.node) <= 20 ? ['--interrupt-budget=300000'] : [];
-
 export interface RunRequest {
   /** The scenario as the user named it. */
   readonly scenario: string;
@@ -66,8 +57,9 @@ export async function runSideBySide(
 ): Promise<readonly RunResult[] | undefined> {
   // The simulator is loaded on demand, because a campaign needs it in its workers only.
   const simulator = await import('../../sim/run/simulation.ts');
-  // Only commands come here, so the flags never change the process of a user's tests.
-  for (const flag of [...HEAP_FLAGS, ...LATER_OPTIMIZING, ...COMPILER_FLAGS]) setFlagsFromString(flag);
+  // V8 would let the heap grow to four times what is alive before it collects. Only commands come here, so the flags
+  // never change the process of a user's tests.
+  for (const flag of ['--heap-growing-percent=20', ...COMPILER_FLAGS]) setFlagsFromString(flag);
   const started: Simulation[] = [];
   const results = new Map<number, RunResult>();
   while (results.size < runs.length) {

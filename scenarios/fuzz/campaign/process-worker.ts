@@ -36,11 +36,15 @@ const GC_FLAGS = [
   ...(parseInt(process.versions.node) >= 24 ? ['--min-semi-space-size=32', '--no-memory-reducer'] : []),
 ];
 
+/** On Node 20, a worker lives long enough to repay more inlining than a single run does. */
+const MORE_INLINING =
+  parseInt(process.versions.node) <= 20 ? ['--max-inlined-bytecode-size-cumulative=300'] : [];
+
 /** The flags for workers that this Node accepts. The flags belong to V8, which may drop them in any version. */
 export function supportedFlags(further: readonly string[] = []): readonly string[] {
   const accepts = (...flags: readonly string[]): boolean =>
     spawnSync(process.execPath, [...flags, '--version']).status === 0;
-  const all = [...GC_FLAGS, ...COMPILER_FLAGS, ...further];
+  const all = [...GC_FLAGS, ...COMPILER_FLAGS, ...MORE_INLINING, ...further];
   return accepts(...all) ? all : all.filter((flag) => accepts(flag));
 }
 

@@ -138,8 +138,10 @@ export class RunObserver implements TraceSink {
       const request = this.#openOf(party).get(answer.op);
       if (request === undefined) return;
       this.#openOf(party).delete(answer.op);
-      if (this.hasEnded) this.#late.push({ ...request, atMs, answer });
-      else this.#tell({ ...request, atMs, answer });
+      // PERF: with a spread in front, Node 20 would make new hidden classes for each request.
+      const ended = { party, body: request.body, invokedMs: request.invokedMs, atMs, answer };
+      if (this.hasEnded) this.#late.push(ended);
+      else this.#tell(ended);
     });
     this.onClient('crashed', undefined, (_, atMs, party) => {
       for (const request of this.#takeOpen(party, atMs)) this.#tell(request);
