@@ -15,6 +15,7 @@ const IO_THAT_DETERMINES_RUNS = [
   'sim/user-code/',
   'scenarios/apps/load/',
   'scenarios/apps/real-servers/',
+  'scenarios/apps/campaigns/',
   'scenarios/apps/patch/',
   'scenarios/apps/tour/',
   'scenarios/apps/fuzz-scenario/',

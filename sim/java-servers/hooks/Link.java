@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 
 /**
  * The only connection of the JVM to the outside. Reports go to standard output as lines of JSON, and commands come
- * from standard input; sim/process/jvm-proxy/jvm.ts lists both. Events, disk operations and packets share this one pipe, so
- * Zabsim sees every cause before its effect. The JVM ends when its standard input does, so it cannot outlive Zabsim.
+ * from standard input; sim/process/jvm-proxy/jvm.ts lists both. Events, disk operations and packets share this one
+ * pipe, so Zabsim sees every cause before its effect. The JVM ends when its standard input does, so it cannot outlive
+ * Zabsim.
  */
 final class Link {
 

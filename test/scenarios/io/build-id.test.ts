@@ -26,6 +26,7 @@ describe('the id of the build', () => {
     ['sim/java-servers/hooks/Link.java', '// changed\n'],
     ['sim/java-servers/server-files.ts', '// changed\n'],
     ['scenarios/apps/real-servers/fit-plan.ts', '// changed\n'],
+    ['scenarios/apps/campaigns/on-patch.ts', '// changed\n'],
     ['reports/api/simulate.ts', '// changed\n'],
     ['scenarios/first.yaml', '# changed\n'],
   ])('changes with %s', (path, line) => {
