@@ -31,7 +31,7 @@ type Reason = string | false;
 const MAX_SERVERS = 15;
 /** Each server has the stated data in its heap and on the disk. */
 const MAX_DATA = { bytes: 2 ** 31, znodes: 10_000_000 };
-const HOUR_MS = 3_600_000;
+export const HOUR_MS = 3_600_000;
 
 /** No hook reports these events. */
 export const UNREPORTED_EVENTS: readonly TraceEventType[] = [

@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG, type EnsembleConfig } from '../../../protocol/config.ts
 import { withDefaults } from '../../../protocol/settings.ts';
 import { withTimeline } from '../../../sim/plan/edit-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { realRefusals, unknownSettings } from '../../../sim/plan/real-refusals.ts';
+import { HOUR_MS, realRefusals, unknownSettings } from '../../../sim/plan/real-refusals.ts';
 
 export const MOST_DRAWS = 500;
 
@@ -15,7 +15,8 @@ export function fitPlan(
 ): RunPlan | undefined {
   const ensemble = {
     ...withKnownSettings({ ...drawn.ensemble, snapSizeLimit: snapSizeLimitOf(drawn) }, releases[0]),
-    purgeInterval: 0,
+    // Real servers take whole hours, but also purge at each start (DatadirCleanupManager.start).
+    purgeInterval: Math.ceil(drawn.ensemble.purgeInterval / HOUR_MS) * HOUR_MS,
     constants: undefined,
   };
   const whole = {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { drawRealPlan } from '../../../../scenarios/apps/real-servers/draw.ts';
+import { fitPlan } from '../../../../scenarios/apps/real-servers/fit-plan.ts';
 import { realRefusals } from '../../../../sim/plan/real-refusals.ts';
 import { planOfText } from '../../../support/reports/small-scenarios.ts';
 
@@ -12,4 +13,12 @@ it.each(['3.4.14', '3.9.4'])('draws a short run for %s whose file real servers a
   expect(read.release).toBe(release);
   expect(read.durationMs).toBeLessThan(25_000);
   expect(read.ensemble.tickTime).toBeGreaterThanOrEqual(200);
+});
+
+it.each([
+  ['0s', 0],
+  ['300ms', 3_600_000],
+])('real servers get a purgeInterval of %s as %i ms', (drawn, ms) => {
+  const plan = planOfText(`ensemble: { servers: 3, purgeInterval: ${drawn} }\nduration: 1s`);
+  expect(fitPlan(plan, ['3.9.4'], true)?.ensemble.purgeInterval).toBe(ms);
 });
