@@ -63,9 +63,10 @@ export class SessionsAndEphemerals extends PromiseChecker {
     this.handshakes.handlers,
     new ClientStates(this.context, this.expect, this.handshakes).handlers,
     {
-      packets: ['connectResponse', 'reply'],
+      packets: ['connectResponse', 'reply', 'REVALIDATE'],
       delivered: (party, { from, packet }) => {
         if (packet.type === 'connectResponse') this.#checkNotRevived(party, from, packet);
+        else if (packet.type === 'REVALIDATE' && packet.valid !== undefined) this.#onRevalidatedBy(from);
         else if (packet.type === 'reply' && packet.xid === PING_XID && packet.err === ErrorCode.OK)
           this.#onPingAnswered(party, packet.zxid);
       },
@@ -81,6 +82,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
       answered: (_client, event) => this.#onAnswered(event),
       established: (party, { epoch, standalone }) => {
         this.#terms.set(party, epoch);
+        this.#lastTerms.set(party, epoch);
         this.#newestEpoch = standalone ? epoch : Math.max(this.#newestEpoch, epoch);
       },
       state: (party, { from }) => {
@@ -102,8 +104,10 @@ export class SessionsAndEphemerals extends PromiseChecker {
   readonly #sessionOf = new Map<Party, SessionId>();
   /** The epoch of each server that leads. */
   readonly #terms = new Map<Party, number>();
+  /** The same, also after the term has ended. */
+  readonly #lastTerms = new Map<Party, number>();
   #newestEpoch = 0;
-  /** When the term of a deposed leader last ended. */
+  /** When the term of a deposed leader last ended, or its last answer to a learner arrived. */
   #deposedUntil: Micros = -Infinity;
 
   /** The session that the client had when it was last connected. */
@@ -119,6 +123,11 @@ export class SessionsAndEphemerals extends PromiseChecker {
   /** Whether any server has been deposed at some time since then. */
   hadDeposedLeader(since: Micros): boolean {
     return this.#deposedUntil >= since || [...this.#terms.keys()].some((server) => this.isDeposed(server));
+  }
+
+  /** A leader still answers after its term, because Leader.shutdown closes the connections of learners last. */
+  #onRevalidatedBy(leader: Party): void {
+    if ((this.#lastTerms.get(leader) ?? Infinity) < this.#newestEpoch) this.#deposedUntil = this.now;
   }
 
   #onEndOfTerm(party: Party): void {

@@ -16,6 +16,7 @@ const RUNS = [
   ['learner-at-the-end-of-a-hole', 'a-recovery/1883', 'snapshotInstalled'],
   ['watch-on-an-uncommitted-txn', 'b-default/26', 'committed'],
   ['watch-on-a-lost-txn', '8201/26401', 'watchEvent'],
+  ['revalidation-during-a-shutdown', '8301/58703', 'sessionRefused'],
   ['flush-ends-during-a-pause', '8201/68110', 'resumed'],
   ['request-of-an-ended-connection', 'b-quick/1244', 'resumed'],
   ['multi-that-the-release-cannot-read', '1', 'answered'],

@@ -344,6 +344,20 @@ describe(`${NAME} on clients`, () => {
   });
 
   it.each([
+    ['kept if a deposed leader', 1, []],
+    ['broken if the newest leader', 2, [NAME]],
+  ])('is %s says so to a learner after it has stopped serving', (_, leader, broken) => {
+    const trace = setUp().lead(2, 2, { acks: [2, 3] });
+    trace.emit(1, stopped).emit(2, stopped).wait(20);
+    const session = { sessionId: BOB_SESSION, timeOut: 10_000 };
+    const request = { type: 'connectRequest', ...session, lastZxidSeen: makeZxid(1, 0), passwd: '' } as const;
+    trace.emit(3, { type: 'delivered', from: BOB, connection: 3, packet: request });
+    const packet = { type: 'REVALIDATE', ...session, valid: false } as const;
+    trace.emit(3, { type: 'delivered', from: leader, connection: 2, packet });
+    expect(trace.emit(BOB, bobHears).state(BOB, 'Expired', BOB_SESSION).broken).toEqual(broken);
+  });
+
+  it.each([
     ['is kept if a read-only server did not know the session', true, 'expired', []],
     ['is broken if it did not, but there are no local sessions', false, 'expired', [NAME]],
     ['is broken if it only refused the connection', true, 'behind the client', [NAME]],
