@@ -14,7 +14,8 @@ import { realDefectJson } from '../../formats/real-json.ts';
 import { printable } from '../../text/display-width.ts';
 import { roundProgressText, roundsReporter } from '../../text/java-reports/rounds-text.ts';
 import type { Reporter, Write } from '../../text/reporter.ts';
-import { repeatCommand } from '../../text/reproduce.ts';
+import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import { DEFAULT_REAL_SEED, repeatCommand } from '../../text/reproduce.ts';
 import { despiteErrors, filesOf } from '../created-files.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
@@ -171,9 +172,12 @@ async function makeRounds(
 ): Promise<readonly RunResult[]> {
   const { deps, outputs, progress } = context;
   const { rounds: count = 1, config, strict = false } = options;
-  const { scenario, seed, plan } = run;
+  const { scenario, plan } = run;
   const signal = deps.interruptSignal();
   const rounds = new Rounds(run, servers, signal);
+  // No seed repeats a round in real time, so its command names only one that the user has chosen.
+  const seed =
+    servers.runner instanceof LockstepHost || run.seed !== DEFAULT_REAL_SEED ? run.seed : undefined;
   const named = { scenario, seed, config, ...classOptionsOf(plan.java), real: options, failsStrict: strict };
   const command = repeatCommand('run', named, option('--rounds', options.rounds?.toString()));
   const neverTested = new NeverTested();
