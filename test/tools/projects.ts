@@ -10,7 +10,7 @@ const SLOW = [
   'test/sim/checkers/promises/linearizability/check-operations.test.ts',
   'test/protocol/client/libraries/real-clients.test.ts',
   'test/scenarios/{apps/patch/guide,fuzz/saved-swarm,fuzz/swarm,io/build-id}.test.ts',
-  'test/scenarios/format/{loader,other-ensemble/*,write}.test.ts',
+  'test/scenarios/format/{hints/all-mistakes,loader,other-ensemble/*,write,zoo-cfg/secrets}.test.ts',
 ];
 
 /**
