@@ -104,7 +104,7 @@ export class SessionsAndEphemerals extends PromiseChecker {
   readonly #sessionOf = new Map<Party, SessionId>();
   /** The epoch of each server that leads. */
   readonly #terms = new Map<Party, number>();
-  /** The same, also after the term has ended. */
+  /** The epoch in which each server has last led. It stays after the term has ended. */
   readonly #lastTerms = new Map<Party, number>();
   #newestEpoch = 0;
   /** When the term of a deposed leader last ended, or its last answer to a learner arrived. */
