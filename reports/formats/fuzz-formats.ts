@@ -29,7 +29,7 @@ import {
   untestedText,
   witnessesOf,
 } from '../text/around-text.ts';
-import { tourTexts, tourWarnings } from '../text/java-reports/tour-text.ts';
+import { behaviourTexts, behaviourWarnings } from '../text/java-reports/behaviour-text.ts';
 import { regressionNotes } from '../text/regression-notes.ts';
 import { fuzzCommand } from '../text/reproduce.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
@@ -139,7 +139,7 @@ function caseWithoutFindings(report: CampaignReport, isStrict: boolean): TestCas
 
 /** A difference may be intended, so it neither passes nor fails. */
 function tourCases(report: CampaignReport): readonly TestCase[] {
-  const [output, message] = [tourTexts(report).join('\n'), tourWarnings(report).join(' ')];
+  const [output, message] = [behaviourTexts(report).join('\n'), behaviourWarnings(report).join(' ')];
   if (output === '') return [];
   const tour = { className: 'zabsim.fuzz', name: 'the tour', output };
   return [message === '' ? tour : { ...tour, problem: { kind: 'skipped', message } }];
@@ -172,7 +172,7 @@ export const fuzzJob = (report: CampaignReport): JobReport => ({
   title: `zabsim fuzz: ${campaignVerdictText(report)}`,
   text: [
     `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
-    ...tourTexts(report),
+    ...behaviourTexts(report),
     ...regressionNotes(report).map(({ text }) => `${text}.`),
     ...aroundNotes(report).flatMap(({ text, command = [] }) => [text, command].flat()),
     ...addedKindsTexts(report),

@@ -30,7 +30,7 @@ import {
   trialTexts,
   withoutKnown,
 } from './java-reports/standing-text.ts';
-import { tourLines, tourWarnings } from './java-reports/tour-text.ts';
+import { behaviourLines, behaviourWarnings } from './java-reports/behaviour-text.ts';
 import { suspectsText } from './java-reports/words.ts';
 import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
 import { realOf } from '../../scenarios/apps/real-servers/summary.ts';
@@ -58,7 +58,7 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   const cost = `${costText(report)}${verbose ? '' : ' (--verbose lists them)'}.`;
   const parts = [
     standingAnswerLines(report, style),
-    tourLines(report, style),
+    behaviourLines(report, style),
     verbose ? coverageLines(report, style) : [],
     ...findings.filter((finding) => !brief.includes(finding)).map((finding) => findingText(finding, style)),
     briefLines(brief, style),
@@ -93,7 +93,7 @@ export function markOf(
   if (campaignFindings(report).length > 0 || report.failsStrict) return [BROKEN, palette.bad];
   if (campaignOutcome(report) !== 'held') return [UNKNOWN, palette.warning];
   if (report.tested?.repeatable === false || doubtsOf(report).length > 0) return [WARNING, palette.warning];
-  const trouble = report.tested?.swallowed ?? report.tested?.unreachable ?? tourWarnings(report)[0];
+  const trouble = report.tested?.swallowed ?? report.tested?.unreachable ?? behaviourWarnings(report)[0];
   return trouble === undefined ? [KEPT, palette.good] : [WARNING, palette.warning];
 }
 
@@ -328,7 +328,7 @@ export function campaignVerdictText(report: CampaignReport): string {
   if (runs === 0) return 'Nothing is proven.';
   if (report.failsStrict) return `With --strict, the campaign fails: ${strictReasons(report).join('; ')}.`;
   if (realOf(report)?.baseline !== undefined)
-    return [...tourWarnings(report), `No new failure in ${counted(runs, 'run')}.`].join(' ');
+    return [...behaviourWarnings(report), `No new failure in ${counted(runs, 'run')}.`].join(' ');
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;

@@ -3,7 +3,7 @@
  * `--zookeeper`, by default the newest release of each line. The status is 1 if anything differs.
  */
 import { assert } from '../../protocol/assert.ts';
-import { tourDifferenceText } from '../../reports/text/java-reports/tour-text.ts';
+import { tourDifferenceText } from '../../reports/text/java-reports/behaviour-text.ts';
 import { isInLockstep, withRealServers } from '../../scenarios/apps/real-servers/servers.ts';
 import { makeTour } from '../../scenarios/apps/tour/tour.ts';
 import { counted } from '../../sim/kernel/numbers.ts';

@@ -11,7 +11,7 @@ import { tableRows } from '../table.ts';
 import type { Judged } from '../../../scenarios/fuzz/campaign/judge.ts';
 import { campaignOutcome } from '../campaign-verdict.ts';
 import { coverageText } from './patch-text.ts';
-import { tourWarnings } from './tour-text.ts';
+import { behaviourWarnings } from './behaviour-text.ts';
 import { coverageOf, realOf, releasesOf } from '../../../scenarios/apps/real-servers/summary.ts';
 
 type Failure = Judged &
@@ -53,7 +53,7 @@ export function standingAnswerLines(
   if (report.real?.servers === undefined || report.runs === 0) return [];
   if (realOf(report)?.baseline === undefined && !has('unexplained', 'known')) return [];
   const text = realOf(report)?.baseline === undefined ? knownText(report) : patchText(report, verbose);
-  const isOpen = has('known') || tourWarnings(report).length > 0 || campaignOutcome(report) !== 'held';
+  const isOpen = has('known') || behaviourWarnings(report).length > 0 || campaignOutcome(report) !== 'held';
   const colour = has('new', 'unexplained') ? palette.bad : isOpen ? palette.warning : palette.good;
   return wrap(text, columns).map((line) => palette.strong(colour(line)));
 }
@@ -67,7 +67,7 @@ function patchText(report: CampaignReport, verbose: boolean | undefined): string
   const breaks = naming('new', `In ${runs}, the patch breaks`);
   return [
     ...releasesTexts(report),
-    ...tourWarnings(report),
+    ...behaviourWarnings(report),
     ...(breaks.length > 0 ? breaks : withoutFailureTexts(report)),
     ...(coverage === undefined ? [] : [coverageText(coverage, verbose)]),
     ...naming('repaired', 'The patch repairs a failure of'),

@@ -5,16 +5,17 @@ import { isBroken } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Attribution, Side } from '../../fuzz/campaign/stored-fields.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
-import { chosenRun } from '../patch/choice.ts';
+import { chosenRun, isFairToss } from '../patch/choice.ts';
 import { patchEvidence } from '../patch/evidence.ts';
 import type { Lesson } from '../patch/guide.ts';
 import type { PatchSetup } from '../patch/prepare.ts';
+import { Situations, talliesOf } from '../patch/situations.ts';
 import { besideBaseline, sideOf } from '../patch/trial.ts';
 import { Visits } from '../patch/visits.ts';
 import { type RealTotals, totalsOf } from '../real-servers/summary.ts';
 import type { CampaignKind, CampaignRun, FailedRun, Findings, Hosts } from './kind.ts';
 
-/** Of the runs that pass and reach the change, one in so many is also made on the baseline, so that repairs show. */
+/** Of the runs that pass and count in no tally, one in so many is also made on the baseline, so that repairs show. */
 const RUNS_PER_COMPARISON = 7;
 /** Starting the servers costs as much as so many events. */
 const EVENTS_PER_START = 5000;
@@ -45,13 +46,15 @@ export class OnPatch implements CampaignKind {
   run({ plan, seed, index, draws }: CampaignRun, coverage: Coverage): Findings {
     const [isDrawn, visits] = [draws !== undefined, new Visits(`${seed} ${index}`, plan.durationMs)];
     const live = this.#hosts.patch.attach(plan, { onReached: visits.onReached });
-    const result = runSimulation(live, seed, { slices: false, sinks: [coverage, visits] });
+    const [own, others] = [new Situations(), new Situations()];
+    const result = runSimulation(live, seed, { slices: false, sinks: [coverage, visits, own] });
     const reached = [...new Set(visits.all.flatMap(({ probes }) => probes))];
     const mayDiffer = reached.length > 0 || this.#changes.length === 0;
     const isSample = isDrawn && index % RUNS_PER_COMPARISON === 0 && mayDiffer;
-    const isCompared = isSample || result.promises.some(isBroken);
+    const isTallied = draws !== undefined && mayDiffer && isFairToss({ draws, index });
+    const isCompared = isSample || isTallied || result.promises.some(isBroken);
     const other = isCompared
-      ? runSimulation(this.#hosts.baseline.attach(plan), seed, { slices: false })
+      ? runSimulation(this.#hosts.baseline.attach(plan), seed, { slices: false, sinks: [others] })
       : result;
     const broken = besideBaseline(result, other).filter(({ origin }) => origin !== 'baseline' || isDrawn);
     const cost = (EVENTS_PER_START + result.events) * (broken.length > 0 ? COST_OF_FAILURE : 1);
@@ -60,6 +63,7 @@ export class OnPatch implements CampaignKind {
       compared: Number(isCompared),
       changed: Number(other.fingerprint !== result.fingerprint),
       reached,
+      tallies: isTallied ? talliesOf(own.countsWith(result), others.countsWith(other), index) : [],
       lesson: { index, visits: visits.all, cost },
     };
     return { result, broken, real };

@@ -18,10 +18,12 @@ import { planOf } from '../../fuzz/generator/plan.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
 import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
+import { seedOfRun } from '../../fuzz/strategies.ts';
 import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
 import { settingsOf } from '../real-servers/summary.ts';
+import { unknownIn } from '../tour/forms.ts';
 import type { Moment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
@@ -41,6 +43,19 @@ export interface PatchChoice extends Choice {
 }
 
 const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice of the run') as PatchChoice;
+
+/**
+ * Whether only chance decides which build has a situation more often, if the patch is harmless. That needs a seed that
+ * no earlier run has had, and no delays in changed methods, because one build may have more places for those.
+ */
+export function isFairToss({ draws, index }: NumberedRun): boolean {
+  const { seed, base, preempt, suspend } = choiceIn(draws);
+  const hasDelays =
+    preempt ??
+    suspend ??
+    (typeof base === 'string' ? planOfDefect(base, settingsOf(draws).releases)?.preempt : undefined);
+  return seed === seedOfRun(draws.seed, index) && hasDelays === undefined;
+}
 
 /** The defects that these releases do not have, and whose scenarios real servers can carry out. */
 export const repairedDefects = (releases: readonly string[]): readonly string[] =>
@@ -112,8 +127,17 @@ function mixedPlan(draws: Draws, base: Source, mixes: readonly Source[]): RunPla
     const fitted = fitPlan(planOf(mixed, seed), settingsOf(draws).releases, true);
     if (fitted !== undefined) [plan, draft, seed] = [fitted, mixed, other.seed];
   }
-  return plan;
+  // Only the model needs local sessions for read-only mode, and no run of a patch is compared with it.
+  const { readOnlyModeEnabled } = planOf(draft, seed).ensemble;
+  const clients = plan.clients.map((client) => withKnownOperations(client, settingsOf(draws).releases));
+  return { ...plan, ensemble: { ...plan.ensemble, readOnlyModeEnabled }, clients };
 }
+
+/** An operation that the release lacks costs the connection, and the requests behind it. The tour tries each once. */
+const withKnownOperations = (client: ClientPlan, releases: readonly string[]): ClientPlan => ({
+  ...client,
+  activities: client.activities.filter(({ operation }) => unknownIn(operation, releases) === undefined),
+});
 
 /**
  * Replaces some parts of `draft` with those of `other`. It mostly keeps the kind of the schedule, and keeps a part that

@@ -1,17 +1,23 @@
 /** Chooses the runs of a campaign on a patch. README.md says why in this way. */
+import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../protocol/assert.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { sum } from '../../../sim/kernel/numbers.ts';
 import { Random } from '../../../sim/kernel/random.ts';
 import { type ChangedLine, lineOfProbe } from '../../../sim/jvm/changed-lines.ts';
 import type { Guide } from '../../fuzz/campaign/guide.ts';
+import type { Subject } from '../../fuzz/campaign/stored-fields.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
-import { settingsOf } from '../real-servers/summary.ts';
+import { keepScenario } from '../real-servers/repeat.ts';
+import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
+import { type RealReport, settingsOf } from '../real-servers/summary.ts';
+import { joinTallies, majorityOf, oddsOf, shiftsAmong, type Tally } from '../real-servers/tallies.ts';
 import { profileShares } from './profile-shares.ts';
-import { type PatchChoice, repairedDefects } from './choice.ts';
+import { chosenRun, type PatchChoice, repairedDefects } from './choice.ts';
 import type { Moment, Visit } from './visits.ts';
 
 /** What a run tells the guide. */
@@ -20,6 +26,11 @@ export interface Lesson {
   readonly visits: readonly Visit[];
   /** What the run and its consequences cost, in events. */
   readonly cost: number;
+}
+
+interface Notes {
+  readonly lesson?: Lesson;
+  readonly tallies?: readonly Tally[];
 }
 
 const VARIED_SHARE = 0.6;
@@ -38,6 +49,8 @@ const MOST_FAULTS = 3;
 const PREEMPTED_SHARE = 0.5;
 /** Delays become rarer in the course of a run, so only a few methods share them. */
 const MOST_PREEMPTED = 2;
+/** The share of the variations that repeat a difference grows with the mean odds of the tallies, which begin at 1. */
+const REPEATED_SHARE = { perOdds: 0.3, most: 0.8 } as const;
 
 /** Multiples of the golden ratio spread evenly over [0, 1), also among the numbers of one shard. */
 const spread = (index: number): number => (index * 0.6180339887498949) % 1;
@@ -63,10 +76,11 @@ export class PatchGuide implements Guide {
   readonly #defects: readonly string[];
   readonly #profiles: readonly ProfileName[];
   readonly #changedMethods: readonly string[];
-  readonly #lessons = new Map<number, Lesson>();
-  /** The choices are made in order. `#reached` has exactly the lessons below `#horizon`. */
+  readonly #notes = new Map<number, Notes>();
+  /** The choices are made in order. `#reached` and `#tallies` have exactly the runs below `#horizon`. */
   readonly #choices: PatchChoice[] = [];
   readonly #reached = new Map<number, Reached>();
+  #tallies: readonly Tally[] = [];
   #horizon = 0;
   #taken = 0;
 
@@ -79,8 +93,8 @@ export class PatchGuide implements Guide {
     this.#changedMethods = [...new Set(changes.flatMap(preemptedAt))];
   }
 
-  learn({ lesson }: { readonly lesson?: Lesson }): void {
-    if (lesson !== undefined) this.#lessons.set(lesson.index, lesson);
+  learn(notes: Notes): void {
+    if (notes.lesson !== undefined) this.#notes.set(notes.lesson.index, notes);
   }
 
   needsBelow(index: number): number {
@@ -90,11 +104,21 @@ export class PatchGuide implements Guide {
   choiceFor(index: number): PatchChoice {
     if (this.needsBelow(index) === 0) return this.#fresh(index);
     for (let next = this.#choices.length; next <= index; next++) {
-      while (this.#horizon < this.needsBelow(next)) this.#take(this.#lessons.get(this.#horizon++));
+      while (this.#horizon < this.needsBelow(next)) this.#take(this.#notes.get(this.#horizon++));
       const isVaried = this.needsBelow(next) > 0 && this.#reached.size > 0;
       this.#choices.push(isVaried ? this.#varied(next) : this.#fresh(next));
     }
     return defined(this.#choices[index], 'a choice');
+  }
+
+  /** Keeps the scenario of the first run that has the clearest shift. */
+  conclude(summary: Subject): Subject {
+    const real = summary.real as RealReport;
+    const [index] = real.shifts?.flatMap(majorityOf) ?? [];
+    if (index === undefined) return summary;
+    const { plan, seed } = chosenRun({ draws: { ...this.#draws, choice: this.choiceFor(index) }, index });
+    const shiftExample = { file: join(keepScenario(plan, seed), SCENARIO_FILE), seed };
+    return { ...summary, real: { ...real, shiftExample } as RealReport };
   }
 
   #fresh(index: number): PatchChoice {
@@ -119,8 +143,9 @@ export class PatchGuide implements Guide {
     };
   }
 
-  #take(lesson: Lesson | undefined): void {
+  #take({ lesson, tallies = [] }: Notes = {}): void {
     if (lesson === undefined) return;
+    if (tallies.length > 0) this.#tallies = joinTallies([...this.#tallies, ...tallies]);
     this.#taken++;
     const own = new Set<Reached>();
     for (const { probes, phase, moment } of lesson.visits)
@@ -132,9 +157,22 @@ export class PatchGuide implements Guide {
     for (const reached of own) reached.runs++;
   }
 
+  /** Until a tally is beyond chance, the scenarios of the most one-sided ones are repeated with new seeds. */
+  #repeated(seed: string): PatchChoice | undefined {
+    const tallies = this.#tallies;
+    if (tallies.length === 0 || shiftsAmong(tallies).length > 0) return undefined;
+    const random = new RandomSource(new Random(seed).stream('repeat'));
+    const share = (REPEATED_SHARE.perOdds * sum(tallies, oddsOf)) / tallies.length;
+    if (!random.chance(Math.min(share, REPEATED_SHARE.most))) return undefined;
+    const tally = random.weighted(tallies.map((one) => [oddsOf(one), one]));
+    return { ...defined(this.#choices[random.oneOf(majorityOf(tally))], 'an earlier choice'), seed };
+  }
+
   /** Prefers a probe that few runs have reached, a phase in which few have, and a cheap run. */
   #varied(index: number): PatchChoice {
     const seed = seedOfRun(this.#draws.seed, index);
+    const repeated = this.#repeated(seed);
+    if (repeated !== undefined) return repeated;
     const random = new RandomSource(new Random(seed).stream('guide'));
     const { changes = [] } = settingsOf(this.#draws);
     const lines = new Set([...this.#reached.keys()].map((probe) => lineOfProbe(changes, probe)));

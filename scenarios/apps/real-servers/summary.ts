@@ -20,6 +20,7 @@ import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { distinctCalls, type UncontrolledCall } from '../../../sim/trace/java-evidence.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import { joinTallies, shiftsAmong, type Tally } from './tallies.ts';
 import type { FieldDifference } from './transcript.ts';
 
 export interface RealSettings extends Target {
@@ -101,12 +102,20 @@ export interface RealTotals extends Reach {
   /** How many runs were also made on the baseline, and how many of these had another fingerprint there. */
   readonly compared?: number;
   readonly changed?: number;
+  /** The situations in which the builds have differed. */
+  readonly tallies?: readonly Tally[];
   readonly uncaught?: readonly Uncaught[];
   readonly uncontrolled?: readonly UncontrolledCall[];
 }
 
 export type Reported = Omit<RealSettings, 'releases' | 'rounds'>;
-export type RealReport = Reported & RealTotals;
+
+export interface RealReport extends Reported, RealTotals {
+  /** The tallies that chance does not explain. */
+  readonly shifts?: readonly Tally[];
+  /** The scenario of a run that has the first shift. A merged report has none. */
+  readonly shiftExample?: { readonly file: string; readonly seed: string };
+}
 
 /** The engine carries the settings and the summary without knowing their fields. */
 export const realOf = (report: CampaignReport): RealReport | undefined =>
@@ -161,6 +170,7 @@ const TOTALS = {
   differences: listOf(isDifference),
   compared: optional(isCount),
   changed: optional(isCount),
+  tallies: optional(listOf(objectWith({ situation: isText, more: listOf(isCount), fewer: listOf(isCount) }))),
   uncaught: optional(listOf(objectWith({ frame: isText, state: isText, index: isCount, runs: isCount }))),
   uncontrolled: optional(listOf(objectWith({ call: isText, place: isText }))),
 };
@@ -177,6 +187,7 @@ export const isRealReport = objectWith({
 
 export function summarize(real: Reported, all: readonly RealTotals[]): RealReport {
   const { paths, servers, realTime, baseline, allowsKnown, tour } = real;
+  const tallies = joinTallies(all.flatMap((part) => part.tallies ?? []));
   return {
     paths,
     servers,
@@ -193,6 +204,8 @@ export function summarize(real: Reported, all: readonly RealTotals[]): RealRepor
       reached: [...new Set([tour, ...all].flatMap((part) => part?.reached ?? []))].sort((a, b) => a - b),
       compared: sum(all, ({ rounds, compared = rounds }) => compared),
       changed: sum(all, ({ changed = 0 }) => changed),
+      tallies,
+      shifts: shiftsAmong(tallies),
     }),
   };
 }

@@ -1,9 +1,11 @@
 /** The forms of each operation. They follow from the catalogue, so the tour also makes an operation that is new. */
 import { defined } from '../../../protocol/assert.ts';
-import type { RequestBody } from '../../../protocol/client-packets.ts';
+import type { OpName, RequestBody } from '../../../protocol/client-packets.ts';
+import { isKnownOperation } from '../../../protocol/release/unknown-operations.ts';
 import type { OperationPlan } from '../../../sim/plan/client-plan.ts';
 import { definitionOf, type OperationKind } from '../../../sim/catalogues/operations.ts';
 import { defaultOf, type Parameter, type ParameterValues } from '../../../sim/catalogues/parameters.ts';
+import { knownRelease } from '../../../sim/plan/plan-release.ts';
 import { parseAcl } from '../../../sim/plan/text/acls.ts';
 import { compileRequest } from '../../../sim/workload/requests.ts';
 
@@ -57,6 +59,13 @@ export function operation(op: OperationKind, values: Values = {}): OperationPlan
 }
 
 export const requestOf = (plan: OperationPlan): RequestBody => compileRequest(plan, '')(1);
+
+/** The first operation of the request that one of the releases does not know. */
+export function unknownIn(plan: OperationPlan, releases: readonly string[]): OpName | undefined {
+  const request = requestOf(plan);
+  const ops = [request, ...('ops' in request ? request.ops : [])].map(({ op }) => op);
+  return ops.find((op) => releases.some((release) => !isKnownOperation(op, knownRelease(release))));
+}
 
 /** Flags and the TTL choose the kind of a request, so they come in all combinations. */
 const choosesKind = ({ type }: Parameter): boolean => type === 'flag' || type === 'wholeMs';

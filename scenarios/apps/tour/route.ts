@@ -2,15 +2,13 @@
 import { assert } from '../../../protocol/assert.ts';
 import { generateDigest } from '../../../protocol/auth/digest-authentication-provider.ts';
 import { sid } from '../../../protocol/ids.ts';
-import { isKnownOperation } from '../../../protocol/release/unknown-operations.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
-import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import { knownRelease } from '../../../sim/plan/plan-release.ts';
+import type { Activity, ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
 import { withKnownSettings } from '../real-servers/fit-plan.ts';
 import { requestId } from '../real-servers/transcript.ts';
-import { operation, requestOf } from './forms.ts';
+import { operation, unknownIn } from './forms.ts';
 import { type Actor, commonStops, CREDENTIALS, singleStops, type Step, type Stop } from './stops.ts';
 
 /** In the order of their sids. Of two voters with the same history, the second always wins. */
@@ -35,15 +33,12 @@ const PLACES: readonly Place[] = [false, true].flatMap((isAfterRestart) =>
  * asks for it.
  */
 export function stopsFor(releases: readonly string[]): readonly PlacedStop[] {
-  const unknownIn = (plan: OperationPlan) => {
-    const request = requestOf(plan);
-    const ops = [request, ...('ops' in request ? request.ops : [])].map(({ op }) => op);
-    return ops.find((op) => releases.some((release) => !isKnownOperation(op, knownRelease(release))));
-  };
   const isKnown = ({ steps }: Stop): boolean =>
-    steps.every((step) => unknownIn(step.operation) === undefined);
+    steps.every((step) => unknownIn(step.operation, releases) === undefined);
   const all = commonStops();
-  const unknown = new Map(all.toReversed().map((stop) => [unknownIn(stop.operation), stop.operation]));
+  const unknown = new Map(
+    all.toReversed().map((stop) => [unknownIn(stop.operation, releases), stop.operation]),
+  );
   unknown.delete(undefined);
   const questions = [...unknown.values()].map((form): Stop => ({
     operation: form,

@@ -157,6 +157,7 @@ export class CampaignRunner {
     const { version, build, seed, profile, strategy, release, shard, shardsTakeTurns, length } = settings;
     const { runs, events, virtualMs, coverage, notJudged, tested, errors } = this.#totals;
     const seconds = this.#elapsedMs / 1000;
+    const summary = this.#judge.summarize(settings, this.#totals.notes);
     return {
       version,
       ...(build !== undefined && { build }),
@@ -164,7 +165,7 @@ export class CampaignRunner {
       profile,
       strategy,
       ...(release !== undefined && { release }),
-      ...this.#judge.summarize(settings, this.#totals.notes),
+      ...(this.#guide?.conclude?.(summary) ?? summary),
       ...(tested && { tested }),
       asked: length,
       ...(options.only !== undefined && { only: options.only }),

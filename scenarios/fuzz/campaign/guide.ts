@@ -1,5 +1,6 @@
 /** How a campaign can learn from its runs, and still follow from its seed alone. */
 import { seedOfRun } from '../strategies.ts';
+import type { Subject } from './stored-fields.ts';
 
 /** All that a worker needs to know of a guide's decision, as plain data. Its other fields are the guide's own. */
 export interface Choice {
@@ -13,6 +14,8 @@ export interface Guide {
   /** The choice for a run depends only on the runs below this number. It waits until they have all ended. */
   needsBelow(index: number): number;
   choiceFor(index: number): Choice;
+  /** Adds to the summary of the campaign what only its choices tell. */
+  conclude?(summary: Subject): Subject;
 }
 
 export const seedIn = (

@@ -76,7 +76,10 @@ async function judge(entry: Entry): Promise<boolean> {
   writeFileSync(join(built.folder, 'campaign.json'), stdout);
   const { runs = 0, seconds = 0, failures = [], real } = JSON.parse(stdout || '{}') as Partial<FuzzJson>;
   const shapes = failures.flatMap(({ standing, shape }) => (standing === 'new' ? shape : []));
-  const findings = real?.tour?.differences.length ? ['behaves differently', ...shapes] : shapes;
+  const shifts = (real?.shifts ?? []).map(
+    ({ situation, more, fewer }) => `${situation} ${more.length}:${fewer.length}`,
+  );
+  const findings = [...(real?.tour?.differences.length ? ['differs on the tour'] : []), ...shapes, ...shifts];
   const verdict = findings.join(', ') || 'nothing new';
   print(`${issue} (${kind}): ${verdict}; ${runs} runs, ${Math.round(seconds)} s, status ${status}`);
   return findings.length > 0;
