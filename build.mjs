@@ -201,6 +201,25 @@ const asScript = {
   renderChunk: (code) => ({ code: code.replaceAll('import("open")', 'importPackage("open")'), map: null }),
 };
 
+/**
+ * string-width takes 50 ms to load, and usual reports have no character that needs it. In a bundle, `require` loads a
+ * module at its first use.
+ * @type {import('rolldown').Plugin}
+ */
+const withLateStringWidth = {
+  name: 'with-late-string-width',
+  transform: {
+    filter: { id: /text.display-width\.js$/ },
+    handler: (code) => ({
+      code: code.replace(
+        "import stringWidth from 'string-width';",
+        "const stringWidth = (text) => require('string-width').default(text);",
+      ),
+      map: null,
+    }),
+  },
+};
+
 /** Bundles the command line, and writes the licences of the packages in the bundle beside it. */
 async function writeCommandLine() {
   const script = /** @type {const} */ ({
@@ -214,7 +233,7 @@ async function writeCommandLine() {
     platform: 'node',
     // This package runs a script from its own folder.
     external: ['open'],
-    plugins: [asScript],
+    plugins: [asScript, withLateStringWidth],
     transform: { define: { 'import.meta.url': 'moduleUrl' } },
     output: { ...script, file: 'dist/command-line.cjs', sourcemap: 'hidden', sourcemapExcludeSources: true },
     logLevel: 'warn',

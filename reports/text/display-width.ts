@@ -8,15 +8,16 @@ const WORKFLOW_COMMAND =
   /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
 /** The characters of usual reports. For all but ASCII, string-width first compiles a pattern of every emoji. */
 const NARROW = /^[ -~·µ×…→✔✘\u2500-\u259f]*$/;
-/** One visible character may consist of several code points. */
-const SEGMENTER = new Intl.Segmenter('en');
+/** One visible character may consist of several code points. Making a segmenter takes 20 ms, and few reports need it. */
+let segmenter: Intl.Segmenter | undefined;
 /** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */
 const PIECE_LENGTH = 256;
 
 function* charactersOf(text: string): Generator<string> {
+  segmenter ??= new Intl.Segmenter('en');
   for (let start = 0; start < text.length;) {
     const piece = text.slice(start, start + PIECE_LENGTH);
-    const characters = Array.from(SEGMENTER.segment(piece), ({ segment }) => segment);
+    const characters = Array.from(segmenter.segment(piece), ({ segment }) => segment);
     // The last character may go on in the next piece, and half of a surrogate pair may belong to the one before.
     if (start + PIECE_LENGTH < text.length) characters.splice(Math.max(1, characters.length - 2));
     for (const character of characters) start += character.length;

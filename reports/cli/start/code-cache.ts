@@ -1,26 +1,27 @@
 /** Keeps the bytecode of a script in a folder of the user. Whatever is wrong with the cache, it only costs time. */
-import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
+import { crc32 } from 'node:zlib';
 import { cacheFolder } from '../../../sim/jvm/cache-folder.ts';
 
 /** Each build has a file for each Node and its flags. Only the newest files stay. */
 const KEPT_FILES = 8;
 /** A cache file begins with the hash of the bytecode that follows. */
-const HASH_LENGTH = 64;
+const HASH_LENGTH = 8;
 
-const hashOf = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex');
+/** Only the user can write the folder, so a checksum is enough. SHA-256 would take 50 ms at each start. */
+const hashOf = (data: string | Buffer): string => crc32(data).toString(16).padStart(HASH_LENGTH, '0');
 
 /** Compiles a file as the body of a function with these parameters. */
 export async function cachedScript(filename: string, parameters: readonly string[]): Promise<Script> {
   const body = fs.readFileSync(filename);
   const source = `(function (${parameters.join()}) {${body.toString()}\n})`;
   try {
-    // V8 checks only the length of the source, so the key includes its hash.
-    const key = [process.version, process.arch, cachedDataVersionTag(), filename, hashOf(body)].join();
-    const path = join(cacheFolder('zabsim-bytecode'), hashOf(key));
+    // V8 checks only the length of the source, so the name includes its hash.
+    const key = [process.version, process.arch, cachedDataVersionTag(), filename].join();
+    const path = join(cacheFolder('zabsim-bytecode'), hashOf(key) + hashOf(body));
     const file = fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
     const cachedData = file.subarray(HASH_LENGTH);
     // V8 does not look for damage, and may crash on it.

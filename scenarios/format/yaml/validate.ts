@@ -5,6 +5,9 @@ import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
 import { suggestQuantity } from './quantities.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
+/** Zod would compile a parser for each kind of object, which takes longer than reading a usual file without it. */
+const INTERPRETED = { jitless: true } as const;
+
 /**
  * Validates the data of a file and turns the issues of zod into problems that a person can act on: with location,
  * message, expectation and nearest word. Of a union it reports only the variant that was probably meant, so that a
@@ -19,7 +22,7 @@ export function validate<Written>(
   if (unsuitable !== undefined) return [unsuitable];
   const mistakes = { left: MOST_MISTAKES };
   const data = upToLastMistake(source.data, [schema], mistakes);
-  const result = schema.safeParse(data, { reportInput: true, error: expectedOf });
+  const result = schema.safeParse(data, { ...INTERPRETED, reportInput: true, error: expectedOf });
   if (result.success && mistakes.left > 0) return result.data;
   const problems = new IssueReader(source, mostKeys).read(result.error?.issues ?? [], schema, []);
   if (mistakes.left > 0) return problems;
@@ -35,7 +38,7 @@ const ITEMS_KEPT = 10;
  * for each variant of a union, which would take gigabytes for a long list.
  */
 function upToLastMistake(value: unknown, schemas: readonly Schema[], mistakes: { left: number }): unknown {
-  if (schemas.some((schema) => z.validate(schema, value))) return value;
+  if (schemas.some((schema) => z.validate(schema, value, INTERPRETED))) return value;
   const { left } = mistakes;
   const isList = Array.isArray(value);
   const known = schemas
