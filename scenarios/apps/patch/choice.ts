@@ -13,7 +13,7 @@ import type { Draws, NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-
 import * as faults from '../../fuzz/generator/builders.ts';
 import { create } from '../../fuzz/generator/clients.ts';
 import type { RunDraft } from '../../fuzz/generator/draft.ts';
-import { extraClient } from '../../fuzz/generator/extra-clients.ts';
+import { extraClient, repeated } from '../../fuzz/generator/extra-clients.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
 import { randomFor, type RandomSource } from '../../fuzz/generator/random-source.ts';
@@ -23,7 +23,8 @@ import { knownDefectsOf } from '../../history/responsible-defects.ts';
 import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
 import { settingsOf } from '../real-servers/summary.ts';
-import { unknownIn } from '../tour/forms.ts';
+import { movedTo, unknownIn } from '../tour/forms.ts';
+import { formsWithPath } from '../tour/stops.ts';
 import type { Moment } from './visits.ts';
 
 /** The random run of this number. Without a profile, it has that of the campaign. */
@@ -129,8 +130,27 @@ function mixedPlan(draws: Draws, base: Source, mixes: readonly Source[]): RunPla
   }
   // Only the model needs local sessions for read-only mode, and no run of a patch is compared with it.
   const { readOnlyModeEnabled } = planOf(draft, seed).ensemble;
-  const clients = plan.clients.map((client) => withKnownOperations(client, settingsOf(draws).releases));
-  return { ...plan, ensemble: { ...plan.ensemble, readOnlyModeEnabled }, clients };
+  const whole = { ...plan, ensemble: { ...plan.ensemble, readOnlyModeEnabled } };
+  const clients = [...plan.clients, ...visitors(whole, randomFor('visitors', base.index))];
+  return { ...whole, clients: clients.map((one) => withKnownOperations(one, settingsOf(draws).releases)) };
+}
+
+const VISITORS = 2;
+const FORMS_OF_EACH = 12;
+const VISIT_EVERY_MS = 1500;
+
+/** The tour has neither read-only servers nor local sessions. So in runs with these, clients make some of its forms. */
+function visitors({ ensemble, durationMs }: RunPlan, random: RandomSource): readonly ClientPlan[] {
+  if (!ensemble.readOnlyModeEnabled && !ensemble.localSessionsEnabled) return [];
+  const outline = { servers: ensemble.servers, settings: ensemble, durationMs };
+  const timing = { startMs: 0, everyMs: VISIT_EVERY_MS, untilMs: durationMs };
+  const forms = formsWithPath();
+  return Array.from({ length: VISITORS }, (_, at) => {
+    const chosen = random.shuffled(forms).slice(0, FORMS_OF_EACH);
+    const activities = chosen.map((form) => repeated(movedTo('', form), timing));
+    const client = extraClient(`visitor${at + 1}`, outline, activities);
+    return { ...client, ...(ensemble.readOnlyModeEnabled && { canBeReadOnly: true }) };
+  });
 }
 
 /** An operation that the release lacks costs the connection, and the requests behind it. The tour tries each once. */

@@ -9,7 +9,7 @@ import { type ChangedLine, lineOfProbe } from '../../../sim/jvm/changed-lines.ts
 import type { Guide } from '../../fuzz/campaign/guide.ts';
 import type { Subject } from '../../fuzz/campaign/stored-fields.ts';
 import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
-import { PROFILE, type ProfileName } from '../../fuzz/generator/profiles.ts';
+import { PROFILE, type ProfileName, PROFILES } from '../../fuzz/generator/profiles.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import { seedOfRun } from '../../fuzz/strategies.ts';
 import { keepScenario } from '../real-servers/repeat.ts';
@@ -98,7 +98,8 @@ export class PatchGuide implements Guide {
   }
 
   needsBelow(index: number): number {
-    return index >= this.#defects.length && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
+    const opening = this.#hasOwnProfile ? 0 : this.#defects.length + PROFILES.length;
+    return index >= opening && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
   }
 
   choiceFor(index: number): PatchChoice {
@@ -135,12 +136,12 @@ export class PatchGuide implements Guide {
     return { [random.oneOf(['preempt', 'suspend', 'suspend'])]: [...new Set(methods)] };
   }
 
+  /** The first random runs have each profile once, because a short campaign may never draw one of little weight. */
   #source(index: number) {
+    if (this.#hasOwnProfile) return { index, profile: undefined };
     const share = (spread(index) / (1 - VARIED_SHARE)) % 1;
-    return {
-      index,
-      profile: this.#hasOwnProfile ? undefined : this.#profiles[Math.floor(share * this.#profiles.length)],
-    };
+    const drawn = this.#profiles[Math.floor(share * this.#profiles.length)];
+    return { index, profile: PROFILES[index - this.#defects.length] ?? drawn };
   }
 
   #take({ lesson, tallies = [] }: Notes = {}): void {

@@ -39,6 +39,7 @@ export class Situations implements TraceSink {
   #nameOf(party: Party, event: TraceEvent): string | undefined {
     if (event.type === 'answered')
       return `${this.#operations.get(`${party} ${event.op}`)} answered with ${errorName(errorOfAnswer(event))}`;
+    if (event.type === 'proposed') return `${event.txn.body.type} proposed`;
     if (event.type === 'watchEvent') return `watch event ${event.eventType}`;
     if (event.type === 'keeperState') return `client in the state ${event.state}`;
     if (event.type === 'delivered' && isServer(party) && isServer(event.from))

@@ -12,6 +12,12 @@ import { compileRequest } from '../../../sim/workload/requests.ts';
 /** The paths of forms and stops are relative to the folder that each stop gets. */
 export const TARGET = '~/a';
 
+export const movedTo = <Plan extends object>(folder: string, plan: Plan): Plan => ({
+  ...plan,
+  ...('path' in plan && { path: String(plan.path).replaceAll('~', folder) }),
+  ...('ops' in plan && { ops: (plan.ops as readonly object[]).map((part) => movedTo(folder, part)) }),
+});
+
 type Values = Readonly<Record<string, unknown>>;
 
 /** The values that a parameter takes besides its default. */

@@ -8,7 +8,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
 import { withKnownSettings } from '../real-servers/fit-plan.ts';
 import { requestId } from '../real-servers/transcript.ts';
-import { operation, unknownIn } from './forms.ts';
+import { movedTo, operation, unknownIn } from './forms.ts';
 import { type Actor, commonStops, CREDENTIALS, singleStops, type Step, type Stop } from './stops.ts';
 
 /** In the order of their sids. Of two voters with the same history, the second always wins. */
@@ -55,13 +55,8 @@ export function stopsFor(releases: readonly string[]): readonly PlacedStop[] {
 }
 
 function inFolder(stop: Stop & Place, folder: string): PlacedStop {
-  const moved = <Plan extends object>(plan: Plan): Plan => ({
-    ...plan,
-    ...('path' in plan && { path: String(plan.path).replaceAll('~', folder) }),
-    ...('ops' in plan && { ops: (plan.ops as readonly object[]).map(moved) }),
-  });
-  const steps = stop.steps.map((step) => ({ ...step, operation: moved(step.operation) }));
-  return { ...stop, folder, steps, operation: moved(stop.operation) };
+  const steps = stop.steps.map((step) => ({ ...step, operation: movedTo(folder, step.operation) }));
+  return { ...stop, folder, steps, operation: movedTo(folder, stop.operation) };
 }
 
 /** No two requests may race. So these are many times as long as a request, a handshake and an election take here. */

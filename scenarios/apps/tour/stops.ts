@@ -166,6 +166,10 @@ function allForms(choose: (kind: OperationKind) => readonly OperationPlan[]): re
   });
 }
 
+/** The forms that act on a znode, alone or in a list. */
+export const formsWithPath = (choose = formsOf): readonly OperationPlan[] =>
+  allForms(choose).filter((form) => 'path' in form || 'ops' in form);
+
 /** Every form, with and without permission. The tour makes these on each server, before and after the restart. */
 export const commonStops = (): readonly Stop[] =>
   allForms(formsOf).flatMap((form) => {
@@ -190,8 +194,7 @@ export const singleStops = (): readonly Stop[] => [
 ];
 
 function otherConditions(): readonly Stop[] {
-  const plain = allForms((kind) => [operation(kind)]).filter((form) => 'path' in form || 'ops' in form);
-  return plain.flatMap((form) => [
+  return formsWithPath((kind) => [operation(kind)]).flatMap((form) => [
     ...ALL.split('').map((permission) => visit(form, permission)),
     ...(Object.keys(STATES) as State[])
       .filter((state) => state !== usualState(form))

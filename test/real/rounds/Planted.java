@@ -58,6 +58,13 @@ public final class Planted {
     write.invoke(peer, "number", 99L);
   }
 
+  /** This change breaks no promise, and no client sees it. The thread must be the QuorumPeer. */
+  public static void storeEpochAgain() throws Exception {
+    Thread peer = Thread.currentThread();
+    Object epoch = peer.getClass().getMethod("getAcceptedEpoch").invoke(peer);
+    peer.getClass().getMethod("setAcceptedEpoch", long.class).invoke(peer, epoch);
+  }
+
   /** A feature that only a system property switches on. */
   public static void failIfAsked() {
     if ("a=$b".equals(System.getProperty("planted.feature"))) fail();

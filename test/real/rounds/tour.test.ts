@@ -1,4 +1,4 @@
-/** The comparison of answers on real servers. */
+/** The comparison of answers, and of what real servers do. */
 import { expect, it } from 'vitest';
 import { assert } from '../../../protocol/assert.ts';
 import { isInLockstep, withRealServers } from '../../../scenarios/apps/real-servers/servers.ts';
@@ -38,6 +38,21 @@ it('a campaign begins with the answer that a patch changes, and its command show
   const round = (await zabsimIn(place, command)).stdout.replaceAll(/\s+/g, ' ');
   expect(round).toContain('MARSHALLINGERROR on real servers, but OK in the simulator');
   expect(round).not.toContain('no client got a wrong answer');
+});
+
+it('a campaign shows what a patch does more often, although no promise or answer tells', async () => {
+  const place = { folder: newFolder(), javaHome: JAVA_25 };
+  const patched = planted('quorum/Follower.followLeader=storeEpochAgain');
+  const words = `fuzz --real --profile quick --runs 50 --seed 1 --jobs 1 --zookeeper ${patched} --baseline ${DEBIANS_JAR}`;
+  const { status, stdout } = await zabsimIn(place, words);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /^The patch behaves differently.* ≠ acceptedEpoch written: more often in \d+ runs.* ! The patch behaves/,
+  );
+  expect(status).toBe(0);
+  const [, command = ''] = /^npx zabsim (run .*)/m.exec(stdout) ?? [];
+  expect(JSON.parse((await zabsimIn(place, `${command} --json`)).stdout)).toMatchObject({
+    seed: expect.stringMatching(/^1\/\d+$/) as string,
+  });
 });
 
 it('servers whose closeSession txns have no paths keep their promises, also over a restart', async () => {

@@ -3,7 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { assert, defined } from '../../../../protocol/assert.ts';
 import { exceptionIn } from '../../../../scenarios/apps/patch/evidence.ts';
 import { type Lesson, PatchGuide } from '../../../../scenarios/apps/patch/guide.ts';
-import { chosenRun, type PatchChoice, repairedDefects } from '../../../../scenarios/apps/patch/choice.ts';
+import {
+  chosenRun,
+  isFairToss,
+  type PatchChoice,
+  repairedDefects,
+} from '../../../../scenarios/apps/patch/choice.ts';
+import { unknownIn } from '../../../../scenarios/apps/tour/forms.ts';
 import { Visits } from '../../../../scenarios/apps/patch/visits.ts';
 import { loadText } from '../../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
@@ -58,10 +64,7 @@ describe('the guide', () => {
   });
 
   it('then draws from all profiles, unless the user has given one', () => {
-    const untaught = new PatchGuide(DRAWS);
-    const profiles = upTo(300)
-      .map((index) => untaught.choiceFor(index))
-      .flatMap(({ base }) => (typeof base === 'string' ? [] : [base.profile]));
+    const profiles = choices.flatMap(({ base }) => (typeof base === 'string' ? [] : [base.profile]));
     expect(new Set(profiles)).toEqual(new Set(PROFILES));
     expect(new PatchGuide({ ...DRAWS, profile: PROFILE.disk }).choiceFor(0).base).toEqual({ index: 0 });
   });
@@ -103,6 +106,21 @@ describe('the guide', () => {
     expect(ofRare.flatMap(({ preempt = [] }) => preempt)).toContain('Learner.shutdown');
   });
 
+  it.each([
+    ['repeats a scenario with new seeds while its difference may be chance', 1, true],
+    ['repeats none once a difference is beyond chance', 20, false],
+  ])('%s', (_, runs, isRepeated) => {
+    const taught = new PatchGuide(DRAWS);
+    for (const index of upTo(200)) {
+      const tallies = index < runs ? [{ situation: 'SNAP', more: [index], fewer: [] }] : [];
+      taught.learn({ lesson: lessonOf(index), tallies });
+    }
+    const repeats = upTo(100)
+      .map((at) => ({ index: 100 + at, draws: { ...DRAWS, choice: taught.choiceFor(100 + at) } }))
+      .filter((run) => run.draws.choice.base === DEFECTS[0] && isFairToss(run));
+    expect(repeats.length > 5).toBe(isRepeated);
+  });
+
   it('chooses the same if it learns of each run as late as possible, or is asked for a late run first', () => {
     const late = new PatchGuide(DRAWS);
     const chosen = upTo(200).map((index) => {
@@ -124,6 +142,39 @@ describe('the guide', () => {
         plan.timeline.map(({ trigger }) => trigger),
       );
     }
+  });
+});
+
+it.each<[string, Partial<PatchChoice>, boolean]>([
+  ['counts in the tallies with a seed of its own', {}, true],
+  ['does not count with the seed of an earlier run', { seed: '7/4' }, false],
+  ['does not count with delays in a changed method', { preempt: ['Leader.lead'] }, false],
+  ['does not count with stops in one', { suspend: ['Leader.lead'] }, false],
+  ['does not count with the delays of a defect', { base: 'ZOOKEEPER-4537' }, false],
+])('a run %s', (_, more, isFair) => {
+  const choice = { seed: '7/5', base: { index: 5 }, ...more };
+  expect(isFairToss({ draws: { ...DRAWS, choice }, index: 5 })).toBe(isFair);
+});
+
+describe('random runs on 3.4', () => {
+  const releases = ['3.4.14'];
+  const plans = upTo(20).map((index) => {
+    const choice = { seed: '1', base: { index, profile: 'features' } };
+    return chosenRun({ draws: { ...DRAWS, real: { ...real, releases } as typeof real, choice }, index }).plan;
+  });
+
+  it('send no operation that would cost their connection', () => {
+    const activities = plans.flatMap(({ clients }) => clients).flatMap((client) => client.activities);
+    expect(activities.flatMap(({ operation }) => unknownIn(operation, releases) ?? [])).toEqual([]);
+  });
+
+  it('have read-only servers, and visitors that send them multis', () => {
+    const visitors = plans
+      .flatMap(({ ensemble, clients }) => (ensemble.readOnlyModeEnabled ? clients : []))
+      .filter(({ name, canBeReadOnly }) => name.startsWith('visitor') && canBeReadOnly);
+    expect(visitors.flatMap(({ activities }) => activities.map(({ operation }) => operation.op))).toContain(
+      'multi',
+    );
   });
 });
 
