@@ -111,7 +111,7 @@ export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
     cases: [
       ...(cases.length > 0 ? cases : [caseWithoutFindings(report, isStrict)]),
       ...witnessesOf(report).map(({ name, text }) => ({ className: 'zabsim.fuzz', name, output: text })),
-      ...tourCases(report),
+      ...behaviourCases(report),
       ...untestedCases(report, isStrict),
       ...unfinishedCases(report),
     ],
@@ -138,11 +138,11 @@ function caseWithoutFindings(report: CampaignReport, isStrict: boolean): TestCas
 }
 
 /** A difference may be intended, so it neither passes nor fails. */
-function tourCases(report: CampaignReport): readonly TestCase[] {
+function behaviourCases(report: CampaignReport): readonly TestCase[] {
   const [output, message] = [behaviourTexts(report).join('\n'), behaviourWarnings(report).join(' ')];
   if (output === '') return [];
-  const tour = { className: 'zabsim.fuzz', name: 'the tour', output };
-  return [message === '' ? tour : { ...tour, problem: { kind: 'skipped', message } }];
+  const own = { className: 'zabsim.fuzz', name: 'the behaviour of the patch', output };
+  return [message === '' ? own : { ...own, problem: { kind: 'skipped', message } }];
 }
 
 const untestedCases = (report: CampaignReport, isStrict: boolean): readonly TestCase[] =>

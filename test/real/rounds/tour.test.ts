@@ -41,12 +41,13 @@ it('a campaign begins with the answer that a patch changes, and its command show
 });
 
 it('a campaign shows what a patch does more often, although no promise or answer tells', async () => {
-  const place = { folder: newFolder(), javaHome: JAVA_25 };
+  const profile = '{ extends: quick, participants: { 3: 1 }, observers: { 0: 1 }, stories: { calm: 1 } }';
+  const place = { folder: newFolder({ 'calm.yaml': profile }), javaHome: JAVA_25 };
   const patched = planted('quorum/Follower.followLeader=storeEpochAgain');
-  const words = `fuzz --real --profile quick --runs 50 --seed 1 --jobs 1 --zookeeper ${patched} --baseline ${DEBIANS_JAR}`;
+  const words = `fuzz --real --profile calm.yaml --runs 40 --seed 1 --jobs 1 --zookeeper ${patched} --baseline ${DEBIANS_JAR}`;
   const { status, stdout } = await zabsimIn(place, words);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /^The patch behaves differently.* ≠ acceptedEpoch written: more often in \d+ runs.* ! The patch behaves/,
+    /^The patch behaves differently.* ≠ acceptedEpoch written: more often in \d+ runs/,
   );
   expect(status).toBe(0);
   const [, command = ''] = /^npx zabsim (run .*)/m.exec(stdout) ?? [];

@@ -137,7 +137,22 @@ describe('the report of a campaign with a baseline', () => {
     expect(textOf(toured)).toMatch(words);
     expect(textOf(toured)).not.toMatch(/✔|the same answers/);
     expect(campaignVerdict(toured)).toBe('kept');
-    expect(fuzzSuite(toured).cases.at(-1)).toMatchObject({ name: 'the tour', problem: { kind: 'skipped' } });
+    expect(fuzzSuite(toured).cases.at(-1)).toMatchObject({
+      name: 'the behaviour of the patch',
+      problem: { kind: 'skipped' },
+    });
+  });
+
+  it('names what the patch makes rarer, with a command, and passes without a ✔', () => {
+    const shifts = [{ situation: 'DIFF', more: [3], fewer: Array.from({ length: 20 }, (_, at) => at + 4) }];
+    const real = { ...WITH_BASELINE, shifts, shiftExample: { file: 'kept.yaml', seed: '7/4' } };
+    const shifted = reportOf({ real });
+    expect(textOf(shifted)).toMatch(
+      /^The patch behaves differently in 1 way.*≠ DIFF: less often in 20 runs, and more often in 1\nnpx zabsim run kept\.yaml --seed 7\/4 --real --zookeeper patched\n/s,
+    );
+    expect(textOf(shifted)).not.toContain('✔');
+    expect(campaignVerdict(shifted)).toBe('kept');
+    expect(fuzzSuite(shifted).cases.at(-1)).toMatchObject({ problem: { kind: 'skipped' } });
   });
 
   it('repeats a run without its file on both builds, and after the earlier runs of its shard', () => {

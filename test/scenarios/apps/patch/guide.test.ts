@@ -158,9 +158,10 @@ it.each<[string, Partial<PatchChoice>, boolean]>([
 
 describe('random runs on 3.4', () => {
   const releases = ['3.4.14'];
+  const old = { ...real, releases };
   const plans = upTo(20).map((index) => {
     const choice = { seed: '1', base: { index, profile: 'features' } };
-    return chosenRun({ draws: { ...DRAWS, real: { ...real, releases } as typeof real, choice }, index }).plan;
+    return chosenRun({ draws: { ...DRAWS, real: old, choice }, index }).plan;
   });
 
   it('send no operation that would cost their connection', () => {
