@@ -1,6 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { knownDefectsOf, withOnlyDefects } from '../../history/responsible-defects.ts';
+import { knownDefectsOf, repairedPlan, withOnlyDefects } from '../../history/responsible-defects.ts';
 import { type FailureOf, shortRuns, wholeRuns } from './attempts.ts';
 import { FEW_SERVERS } from './fewer-servers.ts';
 import { shrinkPlan, type Shrunk, withoutExpectations } from './shrink.ts';
@@ -32,7 +32,7 @@ const FEW_FAULTS = 12;
  * be longer than a page.
  *
  * A release has many known defects. If those that are responsible break the promise without the others, this remains
- * so. Otherwise the shrunk run may need another defect, and show something else.
+ * so. If the run keeps the promise without them, this remains so too. Otherwise `replay` may blame another defect.
  */
 export function shrinkFailure(failing: FailingRun): ShrunkFailure {
   const { seed, promise } = failing;
@@ -51,10 +51,11 @@ function shrinkWith(
   const shapeIn = (of: RunPlan): string | undefined => failureOf(of)?.shape;
   const shape = defined(shapeIn(plan), `a run with seed ${seed} that breaks ${promise}`);
   const failsAlone = (of: RunPlan): boolean => shapeIn(withOnlyDefects(of, defects)) === shape;
+  const needsThem = (of: RunPlan): boolean => shapeIn(repairedPlan(of, defects)) === undefined;
   const hasOthers = knownDefectsOf(plan).some((defect) => !defects.includes(defect));
-  const mustFailAlone = defects.length > 0 && hasOthers && failsAlone(plan);
+  const kept = defects.length > 0 && hasOthers ? [failsAlone, needsThem].filter((holds) => holds(plan)) : [];
   const fails = (smaller: RunPlan): boolean =>
-    shapeIn(smaller) === shape && (!mustFailAlone || failsAlone(smaller));
+    shapeIn(smaller) === shape && kept.every((holds) => holds(smaller));
   const alike = shrinkPlan({ plan, fails, courseOf: failureOf, hasTime });
   const shrunk = isPage(alike.plan) ? alike : shrinkFurther(alike);
   const last = defined(failureOf(shrunk.plan), 'the evidence of a failing run');

@@ -7,6 +7,7 @@ import { planOf } from '../../../../scenarios/fuzz/generator/plan.ts';
 import { PROFILE } from '../../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../../scenarios/fuzz/run-one.ts';
 import { shrinkFailure } from '../../../../scenarios/fuzz/shrink/failure.ts';
+import { responsibleFor } from '../../../../scenarios/history/responsible-defects.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { libraryPlan } from '../../../support/scenarios/library-plan.ts';
 import { promisesOf } from '../../../support/sim/planted/planted.ts';
@@ -51,6 +52,15 @@ describe('A known defect that the fuzzer finds among more than three servers', (
     const loaded = loadText('shrunk.yaml', text);
     expect(loaded.ok && evidenceOf(loaded.plan, seed, promise)).toEqual(shrunk.evidence);
   });
+});
+
+it('a failure of a release with many defects shrinks to one for which the same defect is responsible', () => {
+  const [seed, promise] = ['20/3', 'quorum-commits'];
+  const plan = { ...planOf(drawDraft(PROFILE.default, seed), seed), release: '3.4.13' };
+  const defects = responsibleFor(promise, plan, seed)?.defects ?? [];
+  expect(defects).toEqual(['ZOOKEEPER-3911']);
+  const shrunk = shrinkFailure({ plan, seed, promise, defects, hasTime: () => true });
+  expect(responsibleFor(promise, shrunk.plan, seed)?.defects).toEqual(defects);
 });
 
 // Each whole run takes seconds.
