@@ -17,6 +17,10 @@ import { CannotWrite } from './whole-file.ts';
 /** A slice takes at most about a tenth of a second, which is how long Ctrl-C may go unnoticed. */
 const EVENTS_PER_SLICE = 5_000;
 
+/** A command with fewer slices ends before its heap matters, so it is spared a collection. */
+const SLICES_OF_SHORT_COMMAND = 10;
+let slices = 0;
+
 export interface RunRequest {
   /** The scenario as the user named it. */
   readonly scenario: string;
@@ -57,12 +61,13 @@ export async function runSideBySide(
 ): Promise<readonly RunResult[] | undefined> {
   // The simulator is loaded on demand, because a campaign needs it in its workers only.
   const simulator = await import('../../sim/run/simulation.ts');
-  // V8 would let the heap grow to four times what is alive before it collects. Only commands come here, so the flags
-  // never change the process of a user's tests.
-  for (const flag of ['--heap-growing-percent=20', ...COMPILER_FLAGS]) setFlagsFromString(flag);
+  // Only commands come here, so the flags never change the process of a user's tests.
+  for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);
   const started: Simulation[] = [];
   const results = new Map<number, RunResult>();
   while (results.size < runs.length) {
+    // V8 would let the heap grow to four times what is alive before it collects.
+    if (++slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=20');
     await setImmediate();
     if (signal.aborted) return undefined;
     for (const [index, run] of runs.entries()) {
