@@ -8,22 +8,21 @@ import { NO_TXNS, type Zxid } from '../zxid.ts';
 import { adler32 } from './adler32.ts';
 import { buffer, int, long, session, ustring, vectorOrEmpty, zxid } from './codec.ts';
 import { JuteReader } from './jute-reader.ts';
-import type { JuteWriter } from './jute-writer.ts';
 import { record } from './record.ts';
 import { aclList } from './shared-records.ts';
 import { treeDigest } from './txn-codec.ts';
 import { WireError } from './wire-error.ts';
 
-const sessions = vectorOrEmpty(record<{ id: SessionId; timeOut: number }>({ id: session, timeOut: int }));
+export const sessions = vectorOrEmpty(
+  record<{ id: SessionId; timeOut: number }>({ id: session, timeOut: int }),
+);
 
 /** ReferenceCountedACLCache: each ACL is written once, and the nodes have its key. */
-interface CachedAcl {
+export interface CachedAcl {
   readonly key: number;
   readonly acl: readonly Acl[];
 }
-const aclCache = vectorOrEmpty(record<CachedAcl>({ key: long, acl: aclList }));
-/** The key of OPEN_ACL_UNSAFE, which needs no entry in the cache. */
-const OPEN_ACL_KEY = -1;
+export const aclCache = vectorOrEmpty(record<CachedAcl>({ key: long, acl: aclList }));
 
 export const statPersisted = record<StatPersisted>({
   czxid: zxid,
@@ -63,53 +62,12 @@ export function readSnapshot(from: JuteReader, zxid: Zxid): Snapshot {
   return { zxid, sessions: timeouts, nodes };
 }
 
-export function writeSnapshot(to: JuteWriter, snapshot: Snapshot): void {
-  sessions.write(
-    to,
-    [...snapshot.sessions].map(([id, timeOut]) => ({ id, timeOut })),
-  );
-  const acls = cacheAcls(snapshot.nodes);
-  aclCache.write(to, [...acls.values()]);
-  for (const { path, data, acl, stat } of snapshot.nodes) {
-    to.string(path === ROOT ? '' : path);
-    storedNode.write(to, { data, stat, aclKey: acls.get(textOf(acl))?.key ?? OPEN_ACL_KEY });
-  }
-  to.string(END_OF_NODES);
-}
-
-/** By their text: equal ACLs are often different objects. */
-function cacheAcls(nodes: readonly SnapshotNode[]): ReadonlyMap<string, CachedAcl> {
-  const cached = new Map<string, CachedAcl>();
-  for (const { acl } of nodes) {
-    const text = textOf(acl);
-    if (text !== OPEN_ACL && !cached.has(text)) cached.set(text, { key: cached.size + 1, acl });
-  }
-  return cached;
-}
-const textOf = (acl: readonly Acl[]): string =>
-  JSON.stringify(acl.map(({ perms, scheme, id }) => [perms, scheme, id]));
-const OPEN_ACL = textOf(OPEN_ACL_UNSAFE);
-
 // ------------------------------------------------------------------------------------------------ files
 
-const FILE_MAGIC = 0x5a4b534e;
-const FILE_VERSION = 2;
-const DB_ID = -1;
-
-/** Left out: the last processed zxid, which 3.9 adds for its admin server. */
-export function writeSnapshotFile(to: JuteWriter, snapshot: Snapshot): void {
-  to.int(FILE_MAGIC);
-  to.int(FILE_VERSION);
-  to.long(DB_ID);
-  writeSnapshot(to, snapshot);
-  writeSeal(to);
-  to.long(snapshot.end?.zxid ?? 0);
-  treeDigest.write(to, snapshot.end?.digest);
-  writeSeal(to);
-}
+export const SNAPSHOT_MAGIC = 0x5a4b534e;
 
 export function readSnapshotHeader(from: JuteReader): void {
-  if (from.int() !== FILE_MAGIC) throw new WireError('this is no snapshot');
+  if (from.int() !== SNAPSHOT_MAGIC) throw new WireError('this is no snapshot');
   from.int();
   from.long();
 }
@@ -127,12 +85,6 @@ export function readSnapshotFile(file: Uint8Array, zxid: Zxid): Snapshot {
   // A new leader names its snapshot after (epoch, 0), which is no txn, so the digest is of an earlier one.
   if (digest === undefined || endZxid === NO_TXNS || endZxid < zxid) return snapshot;
   return { ...snapshot, end: { zxid: endZxid, digest } };
-}
-
-/** SnapStream.sealStream: the checksum of everything before it. */
-function writeSeal(to: JuteWriter): void {
-  to.long(adler32(to.written));
-  to.string(END_OF_NODES);
 }
 
 /** SnapStream.checkSealIntegrity. */

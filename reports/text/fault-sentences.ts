@@ -4,6 +4,7 @@ import { definitionOf, type FaultKind } from '../../sim/catalogues/fault-kinds.t
 import type { Target } from '../../sim/catalogues/targets.ts';
 import {
   isRestart,
+  sidesOf,
   type Fault,
   type TimelineEntry,
   type Trigger,
@@ -64,12 +65,6 @@ function detailOf(fault: Fault): string {
   if (isRestart(fault) && fault.members) return ` with ${counted(fault.members.length, 'member')}`;
   if (changesZooCfg(fault)) return ' with another zoo.cfg';
   return isRestart(fault) && fault.release ? ` with the release ${fault.release}` : '';
-}
-
-function sidesOf(fault: Fault): readonly (readonly Target[])[] {
-  if ('groups' in fault) return fault.groups;
-  if ('between' in fault) return fault.between;
-  return 'target' in fault ? [fault.target] : [];
 }
 
 function nounOf(target: Target, nameOf: NameOf): string {

@@ -3,7 +3,7 @@ import { clientParty, type Party, ENVIRONMENT } from '../../sim/trace/party.ts';
 import { fromMs, type Micros } from '../../sim/kernel/time.ts';
 import { partyNamesWithSids } from '../../sim/plan/party-names.ts';
 import type { Target } from '../../sim/catalogues/targets.ts';
-import type { Fault } from '../../sim/plan/fault-plan.ts';
+import { sidesOf } from '../../sim/plan/fault-plan.ts';
 import type { EventOf, TraceEvent, TraceSink, EnvironmentEvent } from '../../sim/trace/trace-events.ts';
 import { type Column, columnsOf } from './timeline-columns.ts';
 import { cutList } from '../../sim/kernel/numbers.ts';
@@ -254,14 +254,8 @@ function faultTexts(plan: RunPlan): (event: EventOf<'fault'>) => string {
     if (kind === 'heal') return text;
     if (struck.length === 0) return `${text} → no target`;
     const entry = plan.timeline.find((each) => each.text === text);
-    const written = entry === undefined ? [] : writtenTargets(entry.fault);
+    const written = entry === undefined ? [] : sidesOf(entry.fault).flat();
     const areNamed = struck.every((party) => written.some((target) => isParty(target, party)));
     return areNamed ? text : `${text} → ${cutList(struck.map(nameOf), MAX_NAMES)}`;
   };
-}
-
-function writtenTargets(fault: Fault): readonly Target[] {
-  if ('between' in fault) return fault.between.flat();
-  if ('groups' in fault) return fault.groups.flat();
-  return 'target' in fault ? fault.target : [];
 }

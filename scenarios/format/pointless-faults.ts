@@ -2,7 +2,7 @@ import { listed } from '../../sim/kernel/numbers.ts';
 import { isChained } from '../../sim/plan/chain.ts';
 import { definitionOf } from '../../sim/catalogues/fault-kinds.ts';
 import type { Target } from '../../sim/catalogues/targets.ts';
-import type { Fault, TimelineEntry, Trigger } from '../../sim/plan/fault-plan.ts';
+import { type Fault, sidesOf, type TimelineEntry, type Trigger } from '../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
 import type { Names } from './names.ts';
@@ -93,6 +93,11 @@ function checkEnsemble(fault: Fault, { servers }: RunPlan['ensemble'], location:
       .needlessKey('in so small a ring, each server hears all others', 'four servers or more, or a `bridge`');
 }
 
+const targetsIn = (fault: Fault): readonly Target[] => [
+  ...sidesOf(fault).flat(),
+  ...('source' in fault ? [fault.source] : []),
+];
+
 /** `that process` has emitted the event of `when`, so the role means nobody until that event has come. */
 function checkThatProcess({ trigger, fault, ending }: TimelineEntry, location: SourceLocation): void {
   const untilOn = ending?.kind === 'untilEvent' ? ending.on : undefined;
@@ -104,12 +109,6 @@ function checkThatProcess({ trigger, fault, ending }: TimelineEntry, location: S
         '`that process` needs an event',
         'an entry with `when`, which has this role in its fault or its `until`',
       );
-}
-
-function targetsIn(fault: Fault): readonly Target[] {
-  if ('between' in fault) return fault.between.flat();
-  if ('groups' in fault) return fault.groups.flat();
-  return 'target' in fault ? [...fault.target, ...('source' in fault ? [fault.source] : [])] : [];
 }
 
 /**

@@ -79,6 +79,13 @@ type Parameters<Definition> = Definition extends { readonly parameters: infer Pa
 /** This takes the place of a fault in a run without it. */
 export const NO_FAULT: Fault = { kind: 'resume', target: [] };
 
+/** The targets of a fault, in the sides that it separates. A fault that separates nothing has one side at most. */
+export function sidesOf(fault: Fault): readonly (readonly Target[])[] {
+  if ('groups' in fault) return fault.groups;
+  if ('between' in fault) return fault.between;
+  return 'target' in fault ? [fault.target] : [];
+}
+
 /** Whether the fault can give servers another release or another zoo.cfg. */
 export const isRestart = (fault: Fault | undefined): fault is FaultOf<'restart' | 'rollout'> =>
   fault?.kind === 'restart' || fault?.kind === 'rollout';

@@ -289,3 +289,9 @@ export const allProbes = ({
   supervisor ?? {},
   ...timeline.flatMap(({ fault }) => (fault.kind === 'rollout' ? (fault.probes ?? []) : [])),
 ];
+
+/** A whole run: the simulation takes both. */
+export interface PlannedRun {
+  readonly plan: RunPlan;
+  readonly seed: string;
+}

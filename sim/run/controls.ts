@@ -3,16 +3,11 @@
  * `mutual-exclusion` or `only-once` there. sim/checkers/user-code/README.md has the design.
  */
 import { JUDGED_BY } from '../checkers/promise-names.ts';
-import type { Control, RunPlan } from '../plan/plan.ts';
+import type { Control, PlannedRun } from '../plan/plan.ts';
 import { held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
 import type { RunResult } from '../trace/result.ts';
 
 type Parts = readonly PartOutcome[];
-
-interface Run {
-  readonly plan: RunPlan;
-  readonly seed: string;
-}
 
 export interface ControlBasis<OneRun> {
   /** The summary of the ordinary runs. */
@@ -53,7 +48,7 @@ function dependsOnControls(part: PartOutcome): boolean {
  * Returns the next control, given the outcomes of those so far, or undefined if no further one is needed. Clients that
  * have missed each other by chance get the faults and the seed of a run in which they have competed.
  */
-export function nextControl<OneRun extends Run>(
+export function nextControl<OneRun extends PlannedRun>(
   { parts, plain, tested = plain }: ControlBasis<OneRun>,
   controls: readonly Parts[],
 ): OneRun | undefined {

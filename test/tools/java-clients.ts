@@ -2,12 +2,12 @@
  * Makes runs of Java clients, and then the same in a new JVM and in the reverse order. Without a scenario, they are
  * random runs of Billing.java. Needs Linux.
  */
+import type { PlannedRun } from '../../sim/plan/plan.ts';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { withJavaClients } from '../../scenarios/apps/java-clients/with-java-clients.ts';
-import type { PlannedRun } from '../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { ClientHost } from '../../sim/java-clients/client-host.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { billingRuns, compileBilling } from '../real/clients/billing.ts';

@@ -7,9 +7,8 @@ import { withSecondRun } from '../../../scenarios/apps/fuzz-scenario/second-run.
 import { unlessAborted } from '../../../scenarios/fuzz/campaign/campaign.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import type { Around } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
-import type { PlannedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { RunRequest } from '../../../scenarios/io/run-to-end.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { attached } from '../../../sim/run/repeat.ts';
 import type { CommandLineDeps } from '../deps.ts';

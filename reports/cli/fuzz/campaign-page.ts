@@ -1,8 +1,9 @@
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { chosenRun } from '../../../scenarios/apps/patch/choice.ts';
 import type { Guide } from '../../../scenarios/fuzz/campaign/guide.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
-import { drawnRun, type NumberedRun, type PlannedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
+import { drawnRun, type NumberedRun } from '../../../scenarios/fuzz/campaign/worker-jobs.ts';
 import type { Profile } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { MAX_RUNS_IN_PAGE, pageWith, runRequest } from '../../formats/page-file.ts';
 import type { RunRequest } from '../../page/run-request.ts';

@@ -1,9 +1,10 @@
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Attribution } from '../../fuzz/campaign/stored-fields.ts';
-import type { Draws, NumberedRun, PlannedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
+import type { Draws, NumberedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
 import type { Coverage } from '../../fuzz/coverage.ts';
 import type { FuzzOutcome } from '../../fuzz/run-one.ts';
 import type { Shrunk } from '../../fuzz/shrink/shrink.ts';

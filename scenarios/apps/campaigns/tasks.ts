@@ -1,7 +1,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import { explained, JavaClientsError, ThreadNeverYields } from '../../../sim/java-servers/errors.ts';
 import { messageOf } from '../../../sim/kernel/errors.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { attached, isRepeatable } from '../../../sim/run/repeat.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
@@ -15,7 +15,6 @@ import type {
   ExplainedFailure,
   ExplainJob,
   NumberedRun,
-  PlannedRun,
   PrepareJob,
   ReplayJob,
   ShrinkJob,

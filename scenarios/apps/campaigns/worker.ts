@@ -1,12 +1,11 @@
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { ProcessWorker, type Violated } from '../../fuzz/campaign/process-worker.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Around, Trial } from '../../fuzz/campaign/stored-fields.ts';
 import type { Tested } from '../../fuzz/campaign/tested.ts';
 import type {
   ExplainedFailure,
-  PlannedRun,
   ShrinkJob,
   WorkerLimits,
   ExplainJob,

@@ -1,10 +1,10 @@
 /** Makes the control runs when a campaign has ended. Each shard makes its own, and the workers of a queue make none. */
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { AT_END } from '../../../sim/plan/java-clients.ts';
 import { CONTROLS, nextControl, testsExclusion, withControls } from '../../../sim/run/controls.ts';
 import { type PartOutcome, rankOf, worstOutcome } from '../../../sim/trace/outcome.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { TestedPart } from '../../fuzz/campaign/tested.ts';
-import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { drawAround, plainPlanOf } from './draw.ts';
 
 type OutcomesOf = (control: PlannedRun) => Promise<readonly PartOutcome[]>;

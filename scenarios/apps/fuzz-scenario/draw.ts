@@ -1,9 +1,9 @@
 import { assert, defined } from '../../../protocol/assert.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { loadText } from '../../format/loader.ts';
 import type { AroundDraws } from '../../fuzz/campaign/stored-fields.ts';
-import type { Draws, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import type { Draws } from '../../fuzz/campaign/worker-jobs.ts';
 import { clientFaults } from '../../fuzz/generator/client-faults.ts';
 import { drawValue } from '../../fuzz/generator/draft.ts';
 import { singleFaults } from '../../fuzz/generator/single-faults.ts';

@@ -1,6 +1,6 @@
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import type { CampaignReport } from '../../fuzz/campaign/report.ts';
 import type { Tested } from '../../fuzz/campaign/tested.ts';
-import type { PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { drawAround } from './draw.ts';
 
 /**

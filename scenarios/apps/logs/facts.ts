@@ -68,13 +68,13 @@ export type Meaning =
   | { readonly type: 'jvmPause'; readonly ms: number; readonly isCollection: boolean }
   | { readonly type: 'slowFsync'; readonly ms: number }
   | { readonly type: 'readOnly' }
-  | { readonly type: 'election'; readonly myId: Sid; readonly zxid: Zxid }
+  | { readonly type: 'election'; readonly zxid: Zxid }
   | { readonly type: 'noVotes'; readonly ms: number }
   /** An election connection broke, or could not be opened. */
   | ({ readonly type: 'peerLost' | 'noChannel'; readonly peer: Sid } & LoggedError)
   /** The server's configuration lacks this peer. */
   | { readonly type: 'stranger'; readonly peer: Sid }
-  | { readonly type: 'reconfig'; readonly becomes?: 'observer' | 'participant' | 'removed' }
+  | { readonly type: 'reconfig' }
   | ({ readonly type: 'noLeaderPort' } & LoggedError)
   | ({
       readonly type: 'leaderLost';

@@ -1,4 +1,5 @@
 /** What the patch has to do with a failure. */
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
@@ -7,7 +8,7 @@ import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/jvm/changed-lines.ts';
 import { loadScenario } from '../../format/loader.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
-import type { NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import type { NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import type { PatchChoice } from './choice.ts';
 
 export function defectBehind({ draws }: NumberedRun): DefectExplanation['scenarioOf'] {

@@ -1,5 +1,5 @@
 /** Draws runs that real servers can carry out. */
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { drawDraft, type RunDraft } from '../../fuzz/generator/draft.ts';
 import { planOf } from '../../fuzz/generator/plan.ts';
 import type { Profile } from '../../fuzz/generator/profiles.ts';
@@ -7,7 +7,7 @@ import { UsageError } from '../../io/errors.ts';
 import { fitPlan, MOST_DRAWS } from './fit-plan.ts';
 import { observe } from './observation.ts';
 import { drawRunSpec } from '../../fuzz/generator/run-spec.ts';
-import type { NumberedRun, PlannedRun } from '../../fuzz/campaign/worker-jobs.ts';
+import type { NumberedRun } from '../../fuzz/campaign/worker-jobs.ts';
 import { settingsOf } from './summary.ts';
 
 export function drawForLockstep({ draws, index }: NumberedRun): PlannedRun & { readonly draft: RunDraft } {

@@ -1,6 +1,6 @@
 import { defined } from '../../../protocol/assert.ts';
 import { fromMs, type Micros } from '../../../sim/kernel/time.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
 import type { SimulationOptions } from '../../../sim/run/simulation.ts';
 import { partyNames } from '../../../sim/plan/party-names.ts';
@@ -38,11 +38,6 @@ export function shapeOf({ jump, estimates: [first] }: Explanation): 'jump' | 'al
   return first !== undefined && interval(first)[0] > CERTAIN ? 'always' : 'gradual';
 }
 
-interface FailedRun {
-  readonly plan: RunPlan;
-  readonly seed: string;
-}
-
 /** A run of the same plan that the search needs. */
 interface NeededRun {
   readonly seed: string;
@@ -66,7 +61,7 @@ export const maxRuns = (futures: number): number => 2 + (GRID + REFINEMENTS + 2)
  * if no promise is broken.
  */
 export function* explainFailure(
-  failed: FailedRun,
+  failed: PlannedRun,
   futures: number,
   onEstimate?: (at: Micros, estimate: Estimate) => void,
 ): RunSearch<Explanation | undefined> {
@@ -128,7 +123,7 @@ function* estimateAt(
   return { moment, failed, futures };
 }
 
-function* watchJump({ plan, seed }: FailedRun, times: readonly Micros[], jump: Jump): RunSearch<JumpWindow> {
+function* watchJump({ plan, seed }: PlannedRun, times: readonly Micros[], jump: Jump): RunSearch<JumpWindow> {
   const window = new JumpWindow({
     from: times[jump.before.moment] ?? 0,
     to: times[jump.after.moment] ?? Infinity,

@@ -5,7 +5,7 @@ import type { FuzzOutcome } from '../run-one.ts';
 import { drawRunSpec } from '../generator/run-spec.ts';
 import type { StrategyName } from '../strategies.ts';
 import type { ShrunkFailure } from '../shrink/failure.ts';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { DefectExplanation } from './report.ts';
 import type { Attribution, SubjectDraws } from './stored-fields.ts';
@@ -27,11 +27,6 @@ export interface Draws extends SubjectDraws {
 export interface NumberedRun {
   readonly draws: Draws;
   readonly index: number;
-}
-
-export interface PlannedRun {
-  readonly plan: RunPlan;
-  readonly seed: string;
 }
 
 /** Makes a batch of runs, in this order. The job ends after the first run that does not keep every promise. */

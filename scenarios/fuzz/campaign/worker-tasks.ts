@@ -1,5 +1,5 @@
 /** The work behind each job of a worker. These functions simulate in the calling process, without any limit. */
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { responsibleFor } from '../../history/responsible-defects.ts';
@@ -12,7 +12,6 @@ import {
   type ExplainedFailure,
   type ExplainJob,
   type NumberedRun,
-  type PlannedRun,
   type ShrinkJob,
 } from './worker-jobs.ts';
 

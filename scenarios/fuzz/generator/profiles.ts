@@ -107,9 +107,6 @@ export interface Profile {
   readonly steps?: 'judged';
 }
 
-/** For Zabsim's own tests and tools. */
-export const withSteps = (profile: Profile): Profile => ({ ...profile, steps: 'judged' });
-
 const DEFAULT: Profile = {
   participants: [
     [12, 3],

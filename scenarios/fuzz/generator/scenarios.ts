@@ -1,14 +1,10 @@
 import type fc from 'fast-check';
-import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { drafts } from './draft.ts';
 import { planOf } from './plan.ts';
 import { NO_ADDITIONS, PROFILE, type ProfileName } from './profiles.ts';
 
-/** A whole run: the simulation takes both. */
-export interface ScenarioRun {
-  readonly plan: RunPlan;
-  readonly seed: string;
-}
+export type ScenarioRun = PlannedRun;
 
 /**
  * Runs that stay inside the fault model (see the manual), so every broken promise is a defect. They shrink to fewer

@@ -18,12 +18,12 @@ import type { AnyRequest } from '../../../protocol/wire/sasl.ts';
 import { readQuorumPacket } from '../../../protocol/wire/quorum-codec.ts';
 import { readSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
 import { txn } from '../../../protocol/wire/txn-codec.ts';
-import { readLogFile } from '../../../protocol/wire/txn-log-codec.ts';
 import { WireError } from '../../../protocol/wire/wire-error.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
 import { similarTo } from '../../support/protocol/similar-to.ts';
 import { sampleReplies, sampleRequests } from '../../support/protocol/wire-samples.ts';
 import { decode, encode, fromHex, VECTORS, written } from '../../support/protocol/wire.ts';
+import { readLogFile } from '../../support/protocol/file-writers.ts';
 
 function expectRoundTrip<T>(codec: Codec<T>, values: Arbitrary<T>): void {
   fc.assert(

@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { DataTree } from '../../../protocol/database/data-tree.ts';
-import { readSnapshotFile, writeSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
-import { readLogFile, writeLogHeader, writeLogRecord } from '../../../protocol/wire/txn-log-codec.ts';
+import { readSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
 import { WireError } from '../../../protocol/wire/wire-error.ts';
 import { makeZxid } from '../../../protocol/zxid.ts';
 import { fromHex, toHex, vector, written } from '../../support/protocol/wire.ts';
+import {
+  readLogFile,
+  writeLogHeader,
+  writeLogRecord,
+  writeSnapshotFile,
+} from '../../support/protocol/file-writers.ts';
 
 const LOG = vector('file log.1');
 const SNAPSHOT = vector('file snapshot.2');

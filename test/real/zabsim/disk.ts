@@ -6,10 +6,14 @@ import type { DiskWrite, EpochFile, ServerDisk } from '../../../protocol/host.ts
 import type { Configuration, ConfigurationFiles } from '../../../protocol/membership.ts';
 import type { Snapshot } from '../../../protocol/storage/snapshot.ts';
 import { JuteWriter } from '../../../protocol/wire/jute-writer.ts';
-import { writeSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
-import { readLogFile, writeLogHeader, writeLogRecord } from '../../../protocol/wire/txn-log-codec.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
 import { CONFIGURATION, fileName, filesOf, NEXT_CONFIGURATION, zxidOf } from './data-folder.ts';
+import {
+  readLogFile,
+  writeLogHeader,
+  writeLogRecord,
+  writeSnapshotFile,
+} from '../../support/protocol/file-writers.ts';
 
 /**
  * Carries out the writes of a server in ZooKeeper's own format, one after the other. If one fails, the process

@@ -6,13 +6,13 @@ import { DEFAULT_CONFIG } from '../../../protocol/config.ts';
 import { sid } from '../../../protocol/ids.ts';
 import { releaseOf } from '../../../protocol/release/release.ts';
 import { JuteWriter } from '../../../protocol/wire/jute-writer.ts';
-import { writeSnapshotFile } from '../../../protocol/wire/snapshot-codec.ts';
-import { scanLogFile, writeLogHeader, writeLogRecord } from '../../../protocol/wire/txn-log-codec.ts';
+import { scanLogFile } from '../../../protocol/wire/txn-log-codec.ts';
 import { makeZxid, NO_TXNS } from '../../../protocol/zxid.ts';
 import type { FileChange } from '../../../sim/plan/real-recording.ts';
 import { DataFiles } from '../../../sim/java-servers/data-files.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { txn } from '../../support/sim/worlds.ts';
+import { writeLogHeader, writeLogRecord, writeSnapshotFile } from '../../support/protocol/file-writers.ts';
 
 const LOG = 'log.100000001';
 const PREALLOCATED = 2 ** 20;

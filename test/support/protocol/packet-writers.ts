@@ -5,9 +5,9 @@ import { PROTOCOL_VERSION, STATES, VERSION } from '../../../protocol/wire/electi
 import type { JuteWriter } from '../../../protocol/wire/jute-writer.ts';
 import { ids, packetType, SIGNATURE, touched } from '../../../protocol/wire/quorum-codec.ts';
 import { request } from '../../../protocol/wire/requests.ts';
-import { writeSnapshot } from '../../../protocol/wire/snapshot-codec.ts';
 import { txn } from '../../../protocol/wire/txn-codec.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
+import { writeSnapshot } from './file-writers.ts';
 
 /** LearnerInfo, and the answer of the leader. */
 const LEARNER_VERSION = 0x10000;

@@ -2,7 +2,7 @@ import { loadText } from '../../../scenarios/format/loader.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { drawDraft } from '../../../scenarios/fuzz/generator/draft.ts';
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
-import { PROFILE, type ProfileName, withSteps } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { PROFILE, type ProfileName } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { randomFor } from '../../../scenarios/fuzz/generator/random-source.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { drawFile } from './draw-file.ts';
@@ -30,7 +30,7 @@ const WEIGHTS: Readonly<Record<ProfileName, number>> = {
 
 function randomRun(seed: number): Drawn {
   const weights = Object.entries(WEIGHTS).map(([name, weight]) => [weight, name as ProfileName] as const);
-  const profile = withSteps(PROFILE[randomFor('profile', seed).weighted(weights)]);
+  const profile = { ...PROFILE[randomFor('profile', seed).weighted(weights)], steps: 'judged' } as const;
   const plan = planOf(drawDraft(profile, String(seed)), String(seed));
   return { plan, text: () => writeScenario(plan) };
 }

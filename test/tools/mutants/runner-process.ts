@@ -1,6 +1,6 @@
 /** The process that makes runs, in the normal build or in the copy with the mutants. It answers one job at a time. */
 import { planOf } from '../../../scenarios/fuzz/generator/plan.ts';
-import { PROFILE, withSteps } from '../../../scenarios/fuzz/generator/profiles.ts';
+import { PROFILE } from '../../../scenarios/fuzz/generator/profiles.ts';
 import { runOne } from '../../../scenarios/fuzz/run-one.ts';
 import { drawRunSpec } from '../../../scenarios/fuzz/generator/run-spec.ts';
 import { DEFAULT_STRATEGY } from '../../../scenarios/fuzz/strategies.ts';
@@ -24,7 +24,7 @@ const threw = (message: string): Outcome => ({
 });
 
 function outcomeOf({ index, wants, ...campaign }: RunnerMessage): Outcome {
-  const profile = campaign.steps ? withSteps(PROFILE[campaign.profile]) : PROFILE[campaign.profile];
+  const profile = { ...PROFILE[campaign.profile], ...(campaign.steps && { steps: 'judged' as const }) };
   const { draft, seed } = drawRunSpec(profile, DEFAULT_STRATEGY, campaign.seed, index);
   const plan = planOf(draft, seed);
   // The outcome of a campaign's run has no fingerprint.

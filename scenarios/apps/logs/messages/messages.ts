@@ -63,9 +63,9 @@ const TABLE: Readonly<Record<string, readonly Row[]>> = {
     ['Unexpected exception', read.exception],
     ['QuorumPeer main thread exited', { type: 'stopped' }],
     ['Restarting Leader Election', { type: 'reconfig' }, '3.5.0..'],
-    ['Becoming an observer', { type: 'reconfig', becomes: 'observer' }, '3.5.0..'],
-    ['Becoming a voting participant', { type: 'reconfig', becomes: 'participant' }, '3.5.0..'],
-    ['Becoming a non-voting participant', { type: 'reconfig', becomes: 'removed' }, '3.5.0..'],
+    ['Becoming an observer', { type: 'reconfig' }, '3.5.0..'],
+    ['Becoming a voting participant', { type: 'reconfig' }, '3.5.0..'],
+    ['Becoming a non-voting participant', { type: 'reconfig' }, '3.5.0..'],
     ['Suggested leader', { type: 'reconfig' }, '3.5.0..'],
   ],
   FastLeaderElection: [

@@ -71,9 +71,8 @@ export const peerState = matching(/^(following|observing|leading) - broadcast/, 
   type: role === 'leading' ? 'broadcasts' : 'serving',
 }));
 
-export const election = matching(/^(\d{1,9}), [Pp]roposed zxid ?= ?(\S+)/, ([id, zxid]) => ({
+export const election = matching(/^\d{1,9}, [Pp]roposed zxid ?= ?(\S+)/, ([zxid]) => ({
   type: 'election',
-  myId: sidOf(id),
   zxid: zxidOf(zxid),
 }));
 

@@ -7,7 +7,6 @@ import { defined } from '../../../../../protocol/assert.ts';
 import type { Txn } from '../../../../../protocol/database/txn.ts';
 import { sid } from '../../../../../protocol/ids.ts';
 import { JuteWriter } from '../../../../../protocol/wire/jute-writer.ts';
-import { readLogFile, writeLogHeader, writeLogRecord } from '../../../../../protocol/wire/txn-log-codec.ts';
 import { WireError } from '../../../../../protocol/wire/wire-error.ts';
 import { readDataFolders } from '../../../../../scenarios/apps/logs/files/data-folders.ts';
 import { findSources } from '../../../../../scenarios/apps/logs/files/sources.ts';
@@ -18,6 +17,7 @@ import { summaryOf, withoutSnappy } from '../../../../../scenarios/apps/logs/dat
 import { txnsIn } from '../../../../../scenarios/apps/logs/data/txn-log.ts';
 import { PLAIN } from '../../../../../reports/text/colours.ts';
 import { fault, incidentWith, outage } from '../made-up-incident.ts';
+import { readLogFile, writeLogHeader, writeLogRecord } from '../../../../support/protocol/file-writers.ts';
 
 const DATA = 'test/testdata/logs/data';
 const KILLED = `${DATA}/leader-killed`;
