@@ -4,6 +4,7 @@ import {
   type RealReport,
   type TourDifference,
 } from '../../../scenarios/apps/real-servers/summary.ts';
+import { buildWith } from '../../../scenarios/apps/real-servers/standing.ts';
 import type { Tally } from '../../../scenarios/apps/real-servers/tallies.ts';
 import type { CampaignReport } from '../../../scenarios/fuzz/campaign/report.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
@@ -29,7 +30,8 @@ export function tourDifferenceText(
 /** The reasons why a campaign without a new failure still gets no ✔. */
 export function behaviourWarnings(report: CampaignReport): readonly string[] {
   const { differences = [], incomplete } = realOf(report)?.tour ?? {};
-  const ways = differences.length + (realOf(report)?.shifts?.length ?? 0);
+  // One change mostly shifts several situations, so all shifts are one way.
+  const ways = differences.length + Math.min(1, realOf(report)?.shifts?.length ?? 0);
   return [
     ...(ways === 0 ? [] : [`The patch behaves differently in ${counted(ways, 'way')}.`]),
     ...(incomplete === undefined ? [] : ['The tour is incomplete.']),
@@ -68,12 +70,28 @@ function tourLines(real: RealReport, style: Style): string[] {
 }
 
 function shiftLines(real: RealReport, style: Style): string[] {
-  const { shifts = [], shiftExample: example } = real;
-  if (shifts.length === 0) return [];
+  const { shifts = [], tallies = [] } = real;
+  if (tallies.length === 0) return [];
+  if (shifts.length === 0)
+    return wrap(
+      'Chance may explain all that happened more often in one build than in the other.',
+      style.columns,
+    );
   return [
     ...wrap('The patch changes how often these happen. Check that you intend this:', style.columns),
     ...differenceLines(shifts.map(shiftText), style),
-    ...(example === undefined ? [] : [repeatCommand('run', runOfFile(example.file, { real }, example.seed))]),
+    ...exampleLines(real, style),
+  ];
+}
+
+function exampleLines(real: RealReport, { columns }: Style): string[] {
+  if (real.shiftExample === undefined) return [];
+  const { file, seed } = real.shiftExample;
+  return [
+    ...wrap('One run that differs in the first of them, with the patch and without it:', columns),
+    ...[real, buildWith({ origin: 'baseline' }, real)].map((build) =>
+      repeatCommand('run', runOfFile(file, { real: build }, seed)),
+    ),
   ];
 }
 

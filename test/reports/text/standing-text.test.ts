@@ -145,14 +145,24 @@ describe('the report of a campaign with a baseline', () => {
 
   it('names what the patch makes rarer, with a command, and passes without a ✔', () => {
     const shifts = [{ situation: 'DIFF', more: [3], fewer: Array.from({ length: 20 }, (_, at) => at + 4) }];
-    const real = { ...WITH_BASELINE, shifts, shiftExample: { file: 'kept.yaml', seed: '7/4' } };
+    const real = {
+      ...WITH_BASELINE,
+      tallies: shifts,
+      shifts,
+      shiftExample: { file: 'kept.yaml', seed: '7/4' },
+    };
     const shifted = reportOf({ real });
     expect(textOf(shifted)).toMatch(
-      /^The patch behaves differently in 1 way.*≠ DIFF: less often in 20 runs, and more often in 1\nnpx zabsim run kept\.yaml --seed 7\/4 --real --zookeeper patched\n/s,
+      /^The patch behaves differently in 1 way.*≠ DIFF: less often in 20 runs, and more often in 1\n.*\nnpx zabsim run kept\.yaml --seed 7\/4 --real --zookeeper patched\n.* --zookeeper plain\n/s,
     );
     expect(textOf(shifted)).not.toContain('✔');
     expect(campaignVerdict(shifted)).toBe('kept');
     expect(fuzzSuite(shifted).cases.at(-1)).toMatchObject({ problem: { kind: 'skipped' } });
+  });
+
+  it('says so if the builds have differed by no more than chance', () => {
+    const real = { ...WITH_BASELINE, tallies: [{ situation: 'DIFF', more: [3], fewer: [4] }], shifts: [] };
+    expect(textOf(reportOf({ real }))).toMatch(/^No new failure.*Chance may explain all that happened/s);
   });
 
   it('repeats a run without its file on both builds, and after the earlier runs of its shard', () => {
