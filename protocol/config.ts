@@ -57,6 +57,7 @@ export const isStandalone = (config: Pick<EnsembleConfig, 'servers' | 'standalon
 export const quorumAddress = (spec: ServerSpec): string => `${spec.host}:${spec.quorumPort}`;
 export const electionAddress = (spec: ServerSpec): string => `${spec.host}:${spec.electionPort}`;
 export const clientAddress = (spec: ServerSpec): string => `${spec.host}:${spec.clientPort}`;
+export const hostIn = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 
 /** QuorumServer.delimitedHostString: an IPv6 address is in brackets. */
 export const delimitedHost = (host: string): string =>

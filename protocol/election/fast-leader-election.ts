@@ -75,10 +75,6 @@ export class FastLeaderElection {
     };
   }
 
-  get logicalclock(): number {
-    return this.#logicalclock;
-  }
-
   /** A notification arrived from another server, or from this server itself. */
   onNotification(from: Sid, notification: Notification): void {
     if (this.#managerQueue.length === RECV_CAPACITY) this.#managerQueue.shift();

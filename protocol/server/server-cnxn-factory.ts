@@ -19,6 +19,7 @@ import { NO_SESSION, type ConnectionId, type SessionId } from '../ids.ts';
 import type { Packet } from '../packets.ts';
 import { addTo, type Multimap, removeFrom } from '../multimap.ts';
 import { Queue } from '../queue.ts';
+import { hostIn } from '../config.ts';
 import { isKnownOperation } from '../release/unknown-operations.ts';
 import type { ServerContext } from '../server-context.ts';
 import { frameLength } from '../wire/frame-length.ts';
@@ -77,7 +78,7 @@ export class ServerCnxnFactory implements WatchSink {
   }
 
   onAccept(connection: ConnectionId, remoteAddress: string): void {
-    const remoteHost = hostOf(remoteAddress);
+    const remoteHost = hostIn(remoteAddress);
     if (this.isFullFor(remoteHost)) {
       this.#context.host.close(connection);
       return;
@@ -318,5 +319,3 @@ export class ServerCnxnFactory implements WatchSink {
 
 /** Pings, auth packets and setWatches have negative xids, and do not count as outstanding. */
 const isCounted = (xid: number): boolean => xid > 0;
-
-const hostOf = (address: string): string => address.slice(0, address.lastIndexOf(':'));

@@ -8,7 +8,7 @@ const WORKFLOW_COMMAND =
   /(?<!\S):(?=:(?:error|warning|notice|debug|echo|(?:end)?group|(?:add|remove|set|save|stop)-[a-z]+)\b)|##(?=\[)/gi;
 /** The characters of usual reports. For all but ASCII, string-width first compiles a pattern of every emoji. */
 const NARROW = /^[ -~·µ×…→✔✘\u2500-\u259f]*$/;
-/** One visible character may consist of several code points. Making a segmenter takes 20 ms, and few reports need it. */
+/** One visible character may consist of several code points. This takes 20 ms to make, and few reports need it. */
 let segmenter: Intl.Segmenter | undefined;
 /** Node's segmenter copies the whole text for each character, so it gets long texts in pieces. */
 const PIECE_LENGTH = 256;

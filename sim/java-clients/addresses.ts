@@ -1,4 +1,4 @@
-import { clientAddress } from '../../protocol/config.ts';
+import { clientAddress, hostIn } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { nearestWord } from '../kernel/nearest-word.ts';
@@ -20,7 +20,6 @@ const CONNECT_STRING =
   "take ZooKeeper's addresses from Sim.connectString(), or from {connectString} in the scenario";
 const ADD_PROCESS = 'add that program under `clients`, and use its name as the host';
 
-const hostIn = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 export const portIn = (address: string): number => Number(address.slice(address.lastIndexOf(':') + 1));
 
 /** The hosts and ports that the Java processes of one run can reach, and those that they have tried in vain. */

@@ -1,9 +1,7 @@
-import { bindsToOwnName, electionAddress, type EnsembleConfig } from '../../protocol/config.ts';
+import { bindsToOwnName, electionAddress, type EnsembleConfig, hostIn } from '../../protocol/config.ts';
 import type { Channel } from '../../protocol/host.ts';
 import type { Release } from '../../protocol/release/release.ts';
 import type { Ip } from '../network/dns.ts';
-
-const hostOf = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 
 /** The InetSocketAddresses in the QuorumServers of one process. QuorumPeerConfig looks all of them up at the start. */
 export class ServerAddresses {
@@ -17,7 +15,7 @@ export class ServerAddresses {
     this.#release = release;
     this.#lookUp = lookUp;
     for (const address of config.servers.map(electionAddress))
-      this.#known.set(hostOf(address), lookUp(address));
+      this.#known.set(hostIn(address), lookUp(address));
   }
 
   /**
@@ -26,7 +24,7 @@ export class ServerAddresses {
    * where ZooKeeper does not.
    */
   recreate(address: string): Ip | undefined {
-    const host = hostOf(address);
+    const host = hostIn(address);
     const known = this.#known.get(host);
     if (known !== undefined && this.#release.namesAreResolvedOnce) return known;
     const ip = this.#lookUp(address);
@@ -41,7 +39,7 @@ export class ServerAddresses {
     const keepsName =
       channel === 'election' ? release.listenerKeepsUnresolvedName : release.leaderKeepsUnresolvedName;
     const ip =
-      keepsName || release.namesAreResolvedOnce ? this.#known.get(hostOf(address)) : this.#lookUp(address);
+      keepsName || release.namesAreResolvedOnce ? this.#known.get(hostIn(address)) : this.#lookUp(address);
     return ip !== 'unresolved';
   }
 }

@@ -51,11 +51,11 @@ const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice
  */
 export function isFairToss({ draws, index }: NumberedRun): boolean {
   const { seed, base, preempt, suspend } = choiceIn(draws);
-  const hasDelays =
+  const delays =
     preempt ??
     suspend ??
     (typeof base === 'string' ? planOfDefect(base, settingsOf(draws).releases)?.preempt : undefined);
-  return seed === seedOfRun(draws.seed, index) && hasDelays === undefined;
+  return seed === seedOfRun(draws.seed, index) && delays === undefined;
 }
 
 /** The defects that these releases do not have, and whose scenarios real servers can carry out. */

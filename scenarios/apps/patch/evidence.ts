@@ -1,9 +1,9 @@
 /** What the patch has to do with a failure. */
-import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { folderName, LOG_FILE } from '../../../sim/java-servers/server-files.ts';
+import type { PlannedRun } from '../../../sim/plan/plan.ts';
 import { JudgedRun } from '../../../sim/run/judged-run.ts';
 import { type ChangedLine, lineOfProbe, rangesOf } from '../../../sim/jvm/changed-lines.ts';
 import { loadScenario } from '../../format/loader.ts';

@@ -6,6 +6,7 @@ import type { Txn } from '../../../protocol/database/txn.ts';
 import type { Configuration } from '../../../protocol/membership.ts';
 import type { ServerMain } from '../../../protocol/server-main.ts';
 import type { Zxid } from '../../../protocol/zxid.ts';
+import type { Refusal } from '../../../protocol/storage/history.ts';
 import type { Loss } from '../../plan/fault-plan.ts';
 import type { Party } from '../../trace/party.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
@@ -39,7 +40,7 @@ export interface DiskInspection {
   readonly membersVersion: Zxid | undefined;
   /** The epoch in currentEpoch or currentEpoch.tmp, whichever is later; 0 without these files. */
   readonly newestEpochOnDisk: number;
-  readonly outcome: Refused | (Restored & { readonly recovered: EventOf<'recovered'> });
+  readonly outcome: Refusal | (Restored & { readonly recovered: EventOf<'recovered'> });
 }
 
 /** A snapshot was taken aside while the committed txns `first` to `last` were applied, and has been restored. */
@@ -49,12 +50,7 @@ export interface TrialSnapshot {
   readonly zxid: Zxid;
   readonly first: Txn;
   readonly last: Txn;
-  readonly outcome: Refused | Restored;
-}
-
-export interface Refused {
-  /** The reason with which the process has exited. */
-  readonly refusal: string;
+  readonly outcome: Refusal | Restored;
 }
 
 export interface Restored {

@@ -130,7 +130,7 @@ describe('a vote of a later round', () => {
     bench.receive(3, voteFor(1, 1, 4), { round: 5 });
     bench.receive(4, voteFor(1), { round: 5 });
     bench.advance(10_000);
-    expect([bench.election.logicalclock, bench.elected]).toEqual([5, []]);
+    expect([bench.election.view.round, bench.elected]).toEqual([5, []]);
   });
 
   it('discards the votes of members in the earlier round too', () => {
@@ -203,7 +203,7 @@ describe('during the finalize wait', () => {
     bench.receive(5, voteFor(1, 1, 1), { ...LEADING, round: 9 });
     bench.receive(2, voteFor(2, 1, 1));
     bench.advance(200);
-    expect([bench.election.logicalclock, bench.elected.map(({ vote }) => vote.leader)]).toEqual([1, [1]]);
+    expect([bench.election.view.round, bench.elected.map(({ vote }) => vote.leader)]).toEqual([1, [1]]);
   });
 
   it('a better vote for an unknown server continues the election too', () => {

@@ -28,7 +28,7 @@ const ALL: readonly ServerState[] = ['LOOKING', ...MEMBER_STATES];
 describe('a voter that is LOOKING', () => {
   it('sends its proposal to a LOOKING voter of an earlier round', () => {
     const bench = serverIn('LOOKING');
-    bench.receive(2, voteFor(2), { round: bench.election.logicalclock - 1 });
+    bench.receive(2, voteFor(2), { round: bench.election.view.round - 1 });
     expect(bench.takeSent()).toEqual([
       {
         to: sid(2),
