@@ -59,7 +59,7 @@ export class ElectionBench extends ServerBench {
 
   receive(from: number, candidate: Candidate, init: { state?: ServerState; round?: number } = {}): void {
     const { leader, zxid, peerEpoch } = candidate;
-    const { state = 'LOOKING', round: electionEpoch = this.election.logicalclock } = init;
+    const { state = 'LOOKING', round: electionEpoch = this.election.view.round } = init;
     const notification = { type: 'notification', state, leader, zxid, peerEpoch, electionEpoch } as const;
     this.election.onNotification(sid(from), notification);
     this.runStages();
