@@ -80,7 +80,7 @@ async function judge(entry: Entry): Promise<boolean> {
     ({ situation, more, fewer }) => `${situation} ${more.length}:${fewer.length}`,
   );
   const findings = [...(real?.tour?.differences.length ? ['differs on the tour'] : []), ...shapes, ...shifts];
-  const verdict = findings.join(', ') || 'nothing new';
+  const verdict = findings.join(', ') || (runs === 0 ? 'not tested' : 'nothing new');
   print(`${issue} (${kind}): ${verdict}; ${runs} runs, ${Math.round(seconds)} s, status ${status}`);
   return findings.length > 0;
 }
