@@ -37,6 +37,10 @@ export function listed(words: readonly string[]): string {
   return words.length === 1 ? last : `${words.slice(0, -1).join(', ')} and ${last}`;
 }
 
+/** Never cuts between the two halves of a character. */
+export const shortened = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length).replace(/\p{Cs}$/u, '')}…` : text;
+
 /** The sum of the numbers, or of a number that each item has. */
 export function sum(numbers: Iterable<number>): number;
 export function sum<Item>(items: Iterable<Item>, valueOf: (item: Item) => number): number;

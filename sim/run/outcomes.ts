@@ -1,6 +1,6 @@
 /** Decides whether each part of a run has held, has failed or was not tested. No output decides that again. */
 import { isBuiltIn, isPromise } from '../checkers/promise-names.ts';
-import { getOrAdd } from '../kernel/get-or-add.ts';
+import { getOrAdd, groupBy } from '../kernel/get-or-add.ts';
 import { counted, cutList, duration } from '../kernel/numbers.ts';
 import { clockTime, fromMs } from '../kernel/time.ts';
 import type { ClientPlan } from '../plan/client-plan.ts';
@@ -176,8 +176,7 @@ function faultParts(
 ): readonly PartOutcome[] {
   const reasons = new Map<string, string[]>();
   for (const { text, why } of idleFaults) getOrAdd(reasons, text, () => []).push(IDLE_REASONS[why]);
-  const injections = new Map<string, FaultResult[]>();
-  for (const fault of faults) getOrAdd(injections, fault.text, () => []).push(fault);
+  const injections = groupBy(faults, ({ text }) => text);
   return written
     .toReversed()
     .map((name) => faultPart(name, reasons.get(name)?.pop(), injections.get(name)))

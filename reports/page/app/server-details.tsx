@@ -4,7 +4,7 @@ import type { SessionId, Sid } from '../../../protocol/ids.ts';
 import type { LeaderView } from '../../../protocol/leader/leader-view.ts';
 import { formatZxid, type Zxid } from '../../../protocol/zxid.ts';
 import type { EnsembleState, MomentServer } from '../engine/moment.ts';
-import { counted } from '../../../sim/kernel/numbers.ts';
+import { counted, shortened } from '../../../sim/kernel/numbers.ts';
 import { voteValues } from '../../../sim/trace/packet-kinds.ts';
 import { microsText } from '../model/round-time.ts';
 
@@ -259,5 +259,5 @@ const MOST_TEXT = 24;
 
 function dataText(data: Uint8Array | null): string {
   const text = new TextDecoder().decode(data?.subarray(0, MOST_TEXT + 1));
-  return text.length > MOST_TEXT ? `${text.slice(0, MOST_TEXT)}…` : text;
+  return shortened(text, MOST_TEXT);
 }

@@ -1,7 +1,7 @@
 import { MESSAGE_KINDS, type MessageKind } from './message-kinds.ts';
 import type { RecordedRun, MessageColumns } from './recorded-run.ts';
 import type { Party } from '../../../sim/trace/party.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 
 /** Messages of one kind on their way between two parties. */
 export interface Flight {
@@ -25,13 +25,11 @@ export function flightsAt(
   messages: readonly number[],
   time: number,
 ): readonly Flight[] {
-  const groups = new Map<string, number[]>();
-  for (const message of messages) {
-    const key = [columns.from, columns.to, columns.kind].map((column) => column[message]).join(' ');
-    getOrAdd(groups, key, () => []).push(message);
-  }
+  const groups = groupBy(messages, (message) =>
+    [columns.from, columns.to, columns.kind].map((column) => column[message]).join(' '),
+  );
   return [...groups.values()].map((group) => {
-    const [first = 0] = group;
+    const [first] = group;
     const sentAt = columns.sentAt[first] ?? 0;
     const endedAt = columns.endedAt[first] ?? NaN;
     const share = (time - sentAt) / (endedAt - sentAt);

@@ -1,6 +1,6 @@
 /** The sections about symptoms and unknown errors. */
-import { counted, grouped, sum } from '../../../sim/kernel/numbers.ts';
-import { groupBy } from '../../../scenarios/apps/logs/diagnose/fact-index.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { counted, grouped, shortened, sum } from '../../../sim/kernel/numbers.ts';
 import { sentence, server } from '../../../scenarios/apps/logs/diagnose/words.ts';
 import type { Analysis } from '../../../scenarios/apps/logs/incident.ts';
 import {
@@ -19,7 +19,6 @@ export const isExcerpt = ({ files }: Analysis['logs']): boolean =>
   sum(files, ({ lines }) => lines) <= EXCERPT_LINES;
 
 const MAX_QUOTE = 160;
-const shortened = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)}…` : text);
 
 /** `Server 2 cannot resolve the name of server 1.` */
 export const symptomSentence = ({ sid, predicate }: Symptom): string =>
@@ -45,7 +44,7 @@ export function symptomSections(
   const timed = ({ firstAt }: Sighting, text: string): string =>
     firstAt === undefined ? text : `${timeOf(firstAt)} ${text}`;
   const quoted = ({ quote, error }: Sighting): string =>
-    [shortened(quote), ...(quote.includes(error) ? [] : [shortened(error)])]
+    [shortened(quote, MAX_QUOTE), ...(quote.includes(error) ? [] : [shortened(error, MAX_QUOTE)])]
       .filter(Boolean)
       .map((text) => `"${text}"`)
       .join(' with ');
@@ -54,7 +53,7 @@ export function symptomSections(
     const also = others.map(
       (other) => ` Also ${other.sid === undefined ? 'a server' : `server ${other.sid}`} (${place(other)}).`,
     );
-    const evidence = `"${shortened(first.error || first.quote)}" (${place(first)}).`;
+    const evidence = `"${shortened(first.error || first.quote, MAX_QUOTE)}" (${place(first)}).`;
     const said = index === 0 && headline.includes(first.predicate) ? '' : `${symptomSentence(first)} `;
     return { text: timed(first, said + evidence + also.join('')), advice: first.advice };
   };

@@ -11,6 +11,7 @@ import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { grantedMs } from '../../explain/remedies/other-settings.ts';
 import type { Operation } from '../../format/deployment/operation.ts';
+import { crashOf, named } from '../../fuzz/generator/builders.ts';
 import type { Failure } from './failures.ts';
 import { dataMs, readyMs, type Watched } from './watch.ts';
 
@@ -177,7 +178,7 @@ function timelineOf(
   forMs: number | undefined,
 ): readonly TimelineEntry[] {
   const trigger = soonAfter(atMs);
-  const servers = targetsOf(struck);
+  const servers = named(struck);
   // Real servers do not always elect the highest number, so a role is safer where it means the same.
   const target: readonly Target[] =
     (id.startsWith('leader') || id === 'drain') && leavesQuorum ? [{ kind: 'leader' }] : servers;
@@ -212,14 +213,9 @@ export const crash = (
   target: readonly Target[],
   power: 'kept' | 'lost',
   restartAfterMs?: number,
-): FaultOf<'crash'> => ({
-  kind: 'crash',
-  target,
-  power,
-  lose: power === 'lost' ? 'some' : 'none',
-  forGood: false,
-  ...(restartAfterMs !== undefined && { restartAfterMs }),
-});
-
-export const targetsOf = (sids: readonly Sid[]): readonly Target[] =>
-  sids.map((sid) => ({ kind: 'server', sid }));
+): FaultOf<'crash'> =>
+  crashOf(target, {
+    power,
+    lose: power === 'lost' ? 'some' : 'none',
+    ...(restartAfterMs !== undefined && { restartAfterMs }),
+  });

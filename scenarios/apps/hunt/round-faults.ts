@@ -7,7 +7,7 @@ import type { Fault, TimelineEntry, Trigger, When } from '../../../sim/plan/faul
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { withExternalClients } from '../serve/served-plan.ts';
-import { lasting, type TimedFault, when } from '../../fuzz/generator/builders.ts';
+import { atEvent, lasting, type TimedFault, when } from '../../fuzz/generator/builders.ts';
 import { RandomSource } from '../../fuzz/generator/random-source.ts';
 import {
   built,
@@ -266,12 +266,7 @@ function atClient(
 const early = <T>(random: RandomSource, items: readonly T[]): T | undefined =>
   random.anyOf(items.slice(0, random.int(1, Math.max(1, items.length))));
 
-const after = (event: When, delayMs: number): Trigger => ({
-  kind: 'when',
-  ...event,
-  delayMs,
-  afterPrevious: false,
-});
+const after = (event: When, delayMs: number): Trigger => atEvent({ ...event, delayMs });
 
 /**
  * Draws when a fault is injected.

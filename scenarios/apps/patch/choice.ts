@@ -3,7 +3,7 @@ import { assert, defined } from '../../../protocol/assert.ts';
 import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
-import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
+import type { Fault } from '../../../sim/plan/fault-plan.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { defectNames } from '../../format/library.ts';
@@ -184,14 +184,7 @@ function faultsAt(
 ): readonly faults.TimedFault[] {
   const { packet, ...event } = moment;
   const fields = packet === undefined ? {} : { packet };
-  const trigger: Trigger = {
-    kind: 'when',
-    ...event,
-    fields,
-    on: undefined,
-    afterMs: 0,
-    afterPrevious: false,
-  };
+  const trigger = faults.atEvent({ ...event, fields });
   const crash = (target: readonly Target[]): Fault =>
     faults.crashOf(target, {
       restartAfterMs: random.ms(50, 2000),

@@ -2,7 +2,7 @@
  * Compares a real round with simulated runs of the same plan. A round is one draw, and so is a seed. So only what no
  * simulated run shows is a difference.
  */
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { sum } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { stateOfPromise, type RunResult } from '../../../sim/trace/result.ts';
@@ -170,7 +170,7 @@ function latestParting(real: Observation, simulated: readonly Observation[]): Pa
 }
 
 function partingOf(real: Observation, simulated: Observation): Parting | undefined {
-  const [ours, theirs] = [strandsOf(real), strandsOf(simulated)];
+  const [ours, theirs] = [groupBy(real.milestones, strandOf), groupBy(simulated.milestones, strandOf)];
   const partings = [...new Set([...ours.keys(), ...theirs.keys()])].flatMap((strand): Parting[] => {
     const [one, other] = [ours.get(strand) ?? [], theirs.get(strand) ?? []];
     const longer = one.length > other.length ? one : other;
@@ -185,12 +185,6 @@ function partingOf(real: Observation, simulated: Observation): Parting | undefin
 const withoutTime = (milestone: Milestone | undefined): string => JSON.stringify({ ...milestone, atMs: 0 });
 
 /** Only the order within a strand counts: it means nothing which of two followers is synchronized first. */
-function strandsOf({ milestones }: Observation): ReadonlyMap<string, readonly Milestone[]> {
-  const strands = new Map<string, Milestone[]>();
-  for (const milestone of milestones) getOrAdd(strands, strandOf(milestone), () => []).push(milestone);
-  return strands;
-}
-
 function strandOf(milestone: Milestone): string {
   switch (milestone.kind) {
     case 'fault':

@@ -2,7 +2,7 @@
  * Tells whether a patch makes a situation more or less frequent. If it only shifts the timing, each run in which the
  * builds differ is the toss of a fair coin. So this is a sign test, in a form that holds however the runs are chosen.
  */
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 
 /** The numbers of the runs in which the patch has had the situation more times than the baseline, and fewer times. */
 export interface Tally {
@@ -16,10 +16,8 @@ const ODDS_OF_SHIFT = 100;
 
 /** The result does not depend on the order of the tallies. */
 export function joinTallies(tallies: readonly Tally[]): readonly Tally[] {
-  const bySituation = new Map<string, Tally[]>();
-  for (const tally of tallies) getOrAdd(bySituation, tally.situation, () => []).push(tally);
   const ascending = (a: number, b: number): number => a - b;
-  return [...bySituation]
+  return [...groupBy(tallies, ({ situation }) => situation)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([situation, all]) => ({
       situation,

@@ -4,7 +4,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { Service } from '../../../sim/run/service-run.ts';
 import { type Cause, CAUSES } from '../../../sim/catalogues/causes.ts';
 import { causesOf, type Outage } from '../../../sim/trace/result.ts';
-import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import type { Finding } from './further-runs.ts';
 
 export type Kind = 'outages' | 'readOutages';
@@ -77,10 +77,8 @@ const SORTS = new WeakMap<readonly Outage[], ReadonlyMap<string, readonly Outage
 function bySort(plan: RunPlan, run: Run, kind: Kind): ReadonlyMap<string, readonly Outage[]> {
   const known = SORTS.get(run[kind]);
   if (known !== undefined) return known;
-  const sorts = new Map<string, Outage[]>();
   const wholes = [...returnsIn(run[kind])].map(([one, before]) => withTimeOf(before, one));
-  for (const outage of [...run[kind], ...wholes])
-    getOrAdd(sorts, sortOf(plan, outage, run), () => []).push(outage);
+  const sorts = groupBy([...run[kind], ...wholes], (outage) => sortOf(plan, outage, run));
   SORTS.set(run[kind], sorts);
   return sorts;
 }

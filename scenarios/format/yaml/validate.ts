@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sum } from '../../../sim/kernel/numbers.ts';
+import { shortened, sum } from '../../../sim/kernel/numbers.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
 import { suggestQuantity } from './quantities.ts';
@@ -255,15 +255,13 @@ function show(written: unknown): string {
     case 'string':
     case 'number':
     case 'boolean':
-      return `\`${shortened(String(written))}\``;
+      return `\`${shortened(String(written), MOST_SHOWN)}\``;
     default:
       return Array.isArray(written) ? 'a list' : 'a mapping';
   }
 }
 
 const MOST_SHOWN = 60;
-const shortened = (text: string): string =>
-  text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text;
 
 function suggestValue(issue: Issue, written: unknown): string | undefined {
   if (issue.code === 'invalid_union') {

@@ -2,7 +2,7 @@ import type { ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { definitionOf, OPERATION_KINDS } from '../../../sim/catalogues/operations.ts';
-import { ALL_SERVERS, at, lasting, type TimedFault, when } from './builders.ts';
+import { ALL_SERVERS, at, atEvent, type EventTrigger, lasting, type TimedFault, when } from './builders.ts';
 import { create, once } from './clients.ts';
 import { extraClient } from './extra-clients.ts';
 import { type FaultContext, SINGLE_FAULTS } from './faults.ts';
@@ -79,21 +79,11 @@ interface Cycle {
   readonly ms: number;
 }
 
-type Beginning = Extract<Trigger, { kind: 'when' }>;
-
 function drawCycle(random: RandomSource, setup: RunSetup, aim: Aim): Cycle {
   const { phase, subtree, atMs } = aim;
   const path = random.oneOf([subtree.favourite, `${subtree.favourite}/x`]);
   const values = new Values(random, { ...subtree, paths: [path, path, path, subtree.favourite] });
-  const beginning: Beginning = {
-    kind: 'when',
-    ...phase.begins,
-    on: undefined,
-    count: 1,
-    afterMs: atMs,
-    afterPrevious: false,
-    delayMs: 0,
-  };
+  const beginning = atEvent({ ...phase.begins, afterMs: atMs });
   const guest = `guest${aim.number}`;
   const strike = Array.from({ length: random.oneOf([0, 1, 1, 2]) }, () =>
     drawStrike(random, setup, beginning, guest),
@@ -167,7 +157,7 @@ function drawVisit(
   setup: RunSetup,
   aim: Aim,
   { operations: causes = [] }: Cause,
-  { event, fields, on, count, afterMs }: Beginning,
+  { event, fields, on, count, afterMs }: EventTrigger,
 ): Omit<Cycle, 'ms'> {
   const { random } = values;
   const { phase, atMs } = aim;

@@ -33,6 +33,20 @@ export const disconnectOf = (target: readonly Target[]): Fault => ({
   told: 'both',
 });
 
+export type EventTrigger = Extract<Trigger, { kind: 'when' }>;
+
+/** By default, the first such event of any party triggers the fault at once. */
+export const atEvent = (given: Pick<EventTrigger, 'event'> & Partial<EventTrigger>): EventTrigger => ({
+  kind: 'when',
+  fields: {},
+  on: undefined,
+  count: 1,
+  afterMs: 0,
+  delayMs: 0,
+  afterPrevious: false,
+  ...given,
+});
+
 export const when = (trigger: Trigger, fault: Fault): TimedFault => ({ trigger, fault, ending: undefined });
 
 export const at = (atMs: number, fault: Fault): TimedFault => when({ kind: 'at', atMs }, fault);
@@ -41,7 +55,10 @@ export const at = (atMs: number, fault: Fault): TimedFault => when({ kind: 'at',
 export const later = (delayMs: number, fault: Fault): TimedFault => when({ kind: 'then', delayMs }, fault);
 
 /** By default only the process dies, and stays down. */
-export const crashOf = (target: readonly Target[], how: Partial<FaultOf<'crash'>> = {}): Fault => ({
+export const crashOf = (
+  target: readonly Target[],
+  how: Partial<FaultOf<'crash'>> = {},
+): FaultOf<'crash'> => ({
   kind: 'crash',
   target,
   power: 'kept',

@@ -6,7 +6,7 @@ import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { ScenarioRun } from './scenarios.ts';
-import { crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
+import { atEvent, crashOf, disconnectOf, lasting, type TimedFault, when } from './builders.ts';
 import { learnerBehind, lostAnswers, slowServers } from './client-lag.ts';
 import { beforeCalm, type ClientHabits, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 import { firstSince } from './moments.ts';
@@ -201,7 +201,7 @@ function triggerOf(phase: FaultPhase): fc.Arbitrary<Trigger> {
         afterMs: time,
         delayMs: fc.constantFrom(0, 1, 2, 3, 5, 10),
       })
-      .map((event) => ({ kind: 'when', fields: {}, afterPrevious: false, ...event }) as const),
+      .map(atEvent),
   );
   if (atEvents.length === 0) return atTime;
   return fc.oneof({ weight: atEvents.length, arbitrary: atTime }, ...atEvents);

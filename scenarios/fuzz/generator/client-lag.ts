@@ -4,7 +4,7 @@ import type { EnsembleConfig } from '../../../protocol/config.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger, When } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { ALL_SERVERS, disconnectOf, lasting, later, type TimedFault, when } from './builders.ts';
+import { ALL_SERVERS, atEvent, disconnectOf, lasting, later, type TimedFault, when } from './builders.ts';
 import { beforeCalm, clientOf, type FaultPhase, timeOf } from './client-phase.ts';
 
 export interface Lag {
@@ -81,13 +81,8 @@ const requestOf = (phase: FaultPhase, operations: readonly string[]): fc.Arbitra
       ),
     })
     .map(({ on, operation, moment }) => ({
-      kind: 'when',
-      event: 'invoked',
-      fields: { operation },
+      ...atEvent({ event: 'invoked', fields: { operation }, ...moment }),
       on,
-      ...moment,
-      delayMs: 0,
-      afterPrevious: false,
     }));
 
 /**

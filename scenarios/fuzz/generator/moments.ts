@@ -1,5 +1,6 @@
-import type { Trigger, When } from '../../../sim/plan/fault-plan.ts';
+import type { When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
+import { atEvent, type EventTrigger } from './builders.ts';
 import type { RandomSource, Weights } from './random-source.ts';
 
 /** A dangerous moment: a server has just written something durable, or has just acted as if it had. */
@@ -13,30 +14,14 @@ export const moments = (
 ): Weights<Moment> => list.map(([weight, event, fields]) => [weight, { event, ...(fields && { fields }) }]);
 
 /** The `count`-th such moment since the fault above was injected. */
-export const after = (
-  { event, fields = {} }: Moment,
-  count: number,
-  delayMs: number,
-): Extract<Trigger, { kind: 'when' }> => ({
-  kind: 'when',
-  event,
-  fields,
-  on: undefined,
-  count,
-  afterMs: 0,
-  afterPrevious: true,
-  delayMs,
-});
+export const after = ({ event, fields = {} }: Moment, count: number, delayMs: number): EventTrigger =>
+  atEvent({ event, fields, count, delayMs, afterPrevious: true });
 
 /** A fault follows its event at once, or within milliseconds. */
 export const drawDelay = (random: RandomSource): number => random.oneOf([0, 0, 0, 0, 1, 2, 5, 20]);
 
 /** The first such moment since this time, whatever the faults above do. */
-export const firstSince = (
-  afterMs: number,
-  moment: Moment,
-  delayMs: number,
-): Extract<Trigger, { kind: 'when' }> => ({
+export const firstSince = (afterMs: number, moment: Moment, delayMs: number): EventTrigger => ({
   ...after(moment, 1, delayMs),
   afterMs,
   afterPrevious: false,

@@ -2,7 +2,7 @@ import type { ServerSpec } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { LearnerType } from '../../../protocol/packets.ts';
 import type { Activity, ClientPlan, OperationPlan } from '../../../sim/plan/client-plan.ts';
-import type { Trigger } from '../../../sim/plan/fault-plan.ts';
+import { atEvent } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
@@ -122,17 +122,13 @@ export function faultsAtReconfigs(draft: RunDraft, context: FaultContext): reado
   if (!hasReconfigs(draft) || actions.length === 0 || draft.schedule.kind !== 'mixed') return [];
   const random = randomFor('faults at reconfigs', draft.reconfigs ?? 0);
   return Array.from({ length: random.int(0, 3) }, () => {
-    const trigger: Trigger = {
-      kind: 'when',
+    const trigger = atEvent({
       event: random.oneOf(['configurationWritten', 'configurationWritten', 'reconfigured'] as const),
-      fields: {},
-      on: undefined,
       count: random.int(1, 6),
       // The first leader gives the configuration its version.
       afterMs: random.int(FIRST_RECONFIG_MS, Math.floor(draft.durationMs / 2)),
       delayMs: random.oneOf([0, 0, 0, 1, 5, 20]),
-      afterPrevious: false,
-    };
+    });
     const length = { kind: 'scale', share: random.int(0, 100) } as const;
     return faultsOfAction(
       { kind: random.oneOf(actions).kind, length, subSeed: random.int(0, 2 ** 31 - 1) },

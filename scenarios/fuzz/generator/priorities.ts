@@ -3,6 +3,7 @@ import { exp, log } from '../../../sim/kernel/exact-math.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { Distribution } from '../../../sim/kernel/distributions.ts';
+import { atEvent } from './builders.ts';
 import { type RandomSource, randomFor } from './random-source.ts';
 import type { RunDraft } from './draft.ts';
 import type { TimedFault } from './builders.ts';
@@ -49,16 +50,8 @@ export function prioritiesOf(
 /** On a logarithmic scale, up to half of the longest delay: only a change leads to the lowest priority. */
 const wayMs = (share: number): number => FIRST_WAY_MS * exp(share * log(LAST_WAY_MS / 2 / FIRST_WAY_MS));
 
-const afterSomeMessages = (random: RandomSource): Trigger => ({
-  kind: 'when',
-  event: 'delivered',
-  fields: {},
-  on: undefined,
-  count: random.int(1, MOST_MESSAGES),
-  afterMs: 0,
-  afterPrevious: false,
-  delayMs: 0,
-});
+const afterSomeMessages = (random: RandomSource): Trigger =>
+  atEvent({ event: 'delivered', count: random.int(1, MOST_MESSAGES) });
 
 const constant = (ms: number): Distribution => ({ kind: 'constant', ms });
 const named = ({ sid }: ServerSpec): readonly Target[] => [{ kind: 'server', sid }];

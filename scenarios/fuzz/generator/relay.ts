@@ -4,7 +4,7 @@ import type { Fault, FaultOf, Trigger } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 import type { RandomSource } from './random-source.ts';
 import { create } from './clients.ts';
-import { at, crashOf, later, named, type TimedFault, when } from './builders.ts';
+import { at, atEvent, crashOf, later, named, type TimedFault, when } from './builders.ts';
 import { extraClient, repeated } from './extra-clients.ts';
 import { after, drawDelay, moments } from './moments.ts';
 import type { RunSetup, Schedule } from './schedule.ts';
@@ -165,16 +165,7 @@ function drawCut(random: RandomSource, all: readonly Sid[], durationMs: number):
   const on: Target = { kind: 'server', sid: random.oneOf(all) };
   const afterMs = random.int(500, Math.floor(durationMs / 2));
   return {
-    trigger: {
-      kind: 'when',
-      event,
-      fields,
-      on,
-      count: 1,
-      afterMs,
-      afterPrevious: false,
-      delayMs: drawDelay(random),
-    },
+    trigger: atEvent({ event, fields, on, afterMs, delayMs: drawDelay(random) }),
     fault: crashOf([on], { ...drawLoss(random), restartAfterMs: 0 }),
     ending: undefined,
   };

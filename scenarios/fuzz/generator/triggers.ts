@@ -1,4 +1,5 @@
 import type { Trigger } from '../../../sim/plan/fault-plan.ts';
+import { atEvent, type EventTrigger } from './builders.ts';
 import { randomFor, type RandomSource } from './random-source.ts';
 import type { WhenDraft } from './draft.ts';
 import { drawEvent, PHASE_CHANGES } from './events.ts';
@@ -51,14 +52,10 @@ function earliestOf(trigger: Exclude<Trigger, { kind: 'every' }>): number | unde
 }
 
 /** The fault comes at the event or a little later. */
-function drawPhaseChange(
-  random: RandomSource,
-  latestMs: number,
-  context: FaultContext,
-): Extract<Trigger, { kind: 'when' }> {
+function drawPhaseChange(random: RandomSource, latestMs: number, context: FaultContext): EventTrigger {
   const delayMs = random.oneOf([0, 0, 0, 1, 20, context.settings.tickTime]);
   const event = drawEvent(random, PHASE_CHANGES, { counts: [1, 1, 3, 10], latestMs }, context);
-  return { kind: 'when', ...event, delayMs, afterPrevious: false };
+  return atEvent({ ...event, delayMs });
 }
 
 function drawRepetition(random: RandomSource, { durationMs, settings: { tickTime } }: FaultContext): Trigger {

@@ -1,4 +1,5 @@
 /** Says in one line what has gone wrong in the user's code, in the user's own words where there are any. */
+import { shortened } from '../../kernel/numbers.ts';
 import { clockTime } from '../../kernel/time.ts';
 import { type Violation, violates } from '../rule.ts';
 import type { Words } from '../words.ts';
@@ -13,7 +14,7 @@ const PLAIN_CLASS = /^([\w.]+\.)?(Assertion(Failed)?)?Error( \[\w+\])?: (?=\S)/;
 export function userMessage(violation: Violation, words: Words): string | undefined {
   const [line = ''] = textOf(violation, words).trim().split('\n', 1);
   if (line === '') return undefined;
-  return line.length > LONGEST ? `${line.slice(0, LONGEST).replace(/\p{Cs}$/u, '')}…` : line;
+  return shortened(line, LONGEST);
 }
 
 function textOf(violation: Violation, { name: nameOf }: Words): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { counted, duration, grouped, latencyText, listed } from '../../../sim/kernel/numbers.ts';
+import { counted, duration, grouped, latencyText, listed, shortened } from '../../../sim/kernel/numbers.ts';
 import { clockTime } from '../../../sim/kernel/time.ts';
 
 describe('texts of numbers', () => {
@@ -46,4 +46,13 @@ describe('texts of numbers', () => {
     expect(listed(['a'])).toBe('a');
     expect(listed(['a', 'b', 'c'])).toBe('a, b and c');
   });
+});
+
+it.each([
+  ['abc', 'abc'],
+  ['abcd', 'abc…'],
+  ['a😀b', 'a😀…'],
+  ['ab😀', 'ab…'],
+])('a text is shortened only between whole characters: %s', (text, expected) => {
+  expect(shortened(text, 3)).toBe(expected);
 });

@@ -4,14 +4,15 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import type { Activity, ClientPlan } from '../../../../sim/plan/client-plan.ts';
 import { withTimeline } from '../../../../sim/plan/edit-plan.ts';
-import type { Fault, FaultOf, TimelineEntry, Trigger, When } from '../../../../sim/plan/fault-plan.ts';
+import type { Fault, FaultOf, TimelineEntry, Trigger } from '../../../../sim/plan/fault-plan.ts';
 import { newClient } from '../../../../sim/plan/new-client.ts';
 import { FOR_EVER } from '../../../../sim/plan/plan-defaults.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import type { HealthProbes } from '../../../../sim/catalogues/health-probes.ts';
 import { changeTo, withServersOf } from '../../../../sim/catalogues/zoo-cfg-change.ts';
 import type { RunResult } from '../../../../sim/trace/result.ts';
-import { CALM_MS, clientsOf, crash, entry, NEW_POD_MS, podPlan, targetsOf, WRITE } from '../plans.ts';
+import { atEvent, named } from '../../../fuzz/generator/builders.ts';
+import { CALM_MS, clientsOf, crash, entry, NEW_POD_MS, podPlan, WRITE } from '../plans.ts';
 import { WILDCARD_DEFECT } from '../../../format/zoo-cfg/hazards.ts';
 import { knownDefectsOf } from '../../../history/responsible-defects.ts';
 import { dataMs, OPEN_END_MS, readyMs } from '../watch.ts';
@@ -56,7 +57,7 @@ export function startPlan({ before }: Change): RunPlan {
     return plan;
   const startLater = sidsOf(before.ensemble).slice(1);
   const starts = startLater.map((sid, index) =>
-    entry(at((index + 1) * START_GAP_MS), { kind: 'restart', target: targetsOf([sid]) }),
+    entry(at((index + 1) * START_GAP_MS), { kind: 'restart', target: named([sid]) }),
   );
   return withTimeline({ ...plan, startLater }, starts);
 }
@@ -116,20 +117,6 @@ export function changePlan(change: Change, route: Route, start: Start, leader: S
 
 const at = (atMs: number): Trigger => ({ kind: 'at', atMs });
 
-const when = (event: When['event'], rest: Partial<Extract<Trigger, { kind: 'when' }>>): Trigger => ({
-  ...{
-    kind: 'when',
-    event,
-    fields: {},
-    on: undefined,
-    count: 1,
-    afterMs: 0,
-    delayMs: 1,
-    afterPrevious: false,
-  },
-  ...rest,
-});
-
 const repeated = (
   operation: Activity['operation'],
   startMs: number,
@@ -168,8 +155,8 @@ const handOverClient = (plan: RunPlan, next: Sid, atMs: number): ClientPlan => (
  */
 function handOver({ before }: Change, leader: Sid, next: Sid, atMs: number): readonly TimelineEntry[] {
   const followers = votersOf(before.ensemble).filter((sid) => sid !== leader);
-  const target = targetsOf([leader]);
-  const between = [target, targetsOf(followers.filter((sid) => sid !== next))] as const;
+  const target = named([leader]);
+  const between = [target, named(followers.filter((sid) => sid !== next))] as const;
   const lasting = (fault: Fault): TimelineEntry => ({
     ...entry(at(atMs), fault),
     ending: { kind: 'for', ms: ONE_TXN_MS + 1 },
@@ -197,7 +184,7 @@ const probesIn = ({ startup, liveness, readiness, unread }: HealthProbes = {}): 
 });
 
 function rolloutOf({ before, after }: Change, route: Route, step: Step, plan: RunPlan): FaultOf<'rollout'> {
-  const rollout = { kind: 'rollout', target: targetsOf(step.servers), ...step.pace } as const;
+  const rollout = { kind: 'rollout', target: named(step.servers), ...step.pace } as const;
   if (step.does === 'stop') return { ...rollout, members: sidsOf(step.config) };
   const earlier = [
     withServersOf(before.ensemble, after.ensemble),
@@ -227,9 +214,14 @@ function wipes(change: Change, { steps }: Route, afterMs: number): readonly Time
   );
   return replaced.flatMap((sid, index) => {
     const count = replaced.slice(0, index + 1).filter((one) => one === sid).length;
-    const target = targetsOf([sid]);
+    const target = named([sid]);
     if ((count > 1 || !emptied.includes(sid)) && !losesData(after)) return [];
-    return [entry(when('crashed', { on: target[0], count, afterMs }), { kind: 'wipe', target })];
+    return [
+      entry(atEvent({ event: 'crashed', on: target[0], count, afterMs, delayMs: 1 }), {
+        kind: 'wipe',
+        target,
+      }),
+    ];
   });
 }
 
@@ -244,7 +236,10 @@ const operator = (plan: RunPlan, { config }: Step, fromMs: number): ClientPlan =
 
 const reconfigure = (trigger: Trigger): readonly TimelineEntry[] => [
   entry(trigger, { kind: 'restart', target: [THE_OPERATOR] }),
-  entry(when('reconfigured', { afterPrevious: true, delayMs: CALM_MS }), crash([THE_OPERATOR], 'kept')),
+  entry(
+    atEvent({ event: 'reconfigured', afterPrevious: true, delayMs: CALM_MS }),
+    crash([THE_OPERATOR], 'kept'),
+  ),
 ];
 
 /**

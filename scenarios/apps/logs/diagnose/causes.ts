@@ -3,9 +3,10 @@
  * Reasons are facts, which the catalogue of causes puts into words.
  */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { countOf, type Span } from '../facts.ts';
 import type { LoggedFault, LoggedOutage } from '../incident.ts';
-import { distinct, type FactIndex, type FactOf, groupBy } from './fact-index.ts';
+import { distinct, type FactIndex, type FactOf } from './fact-index.ts';
 import { type Diagnosis, followersThatLeft } from './faults.ts';
 import { obstaclesIn } from './leaderless.ts';
 import type { Term } from './term-index.ts';

@@ -1,9 +1,10 @@
 /** Recognizes known defects of ZooKeeper, by their stack traces and by what happened. */
 import { behavioursWith, versionsWith } from '../../../../protocol/release/release.ts';
 import { knownVersion } from '../../../../protocol/release/versions.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { releasesText } from '../../../history/defect-releases.ts';
 import type { LogFinding, LoggedOutage } from '../incident.ts';
-import { type FactOf, groupBy, named } from './fact-index.ts';
+import { type FactOf, named } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
 import { isVital } from './service.ts';
 import { SAME_EVENT_MS } from './thresholds.ts';

@@ -1,5 +1,6 @@
 /** Indexes the facts by type, server and time, so that no question about them needs a pass over all of them. */
 import { sid, type Sid } from '../../../../protocol/ids.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { lowerBound } from '../../../../sim/kernel/lower-bound.ts';
 import { type Fact, lastTimeOf, type Logs, type Span } from '../facts.ts';
 import { LONGEST_SILENCE_MS, SAME_EVENT_MS } from './thresholds.ts';
@@ -13,17 +14,6 @@ export type FactType = Fact['type'];
 export type FactOf<T extends FactType = FactType> = Fact & { readonly type: T; readonly sid: Sid };
 
 export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
-
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
-  const groups = new Map<K, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
 
 /** Items in the order of their times. Every range includes both of its bounds. */
 export class Series<T extends { readonly at: number }> {

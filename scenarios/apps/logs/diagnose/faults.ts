@@ -6,10 +6,11 @@
  * 3. learners that lost a working leader.
  */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import type { LoggedFault } from '../incident.ts';
 import type { Crash, Drop } from './crashes.ts';
 import type { Observed } from './ensemble.ts';
-import { distinct, type FactOf, groupBy, Series } from './fact-index.ts';
+import { distinct, type FactOf, Series } from './fact-index.ts';
 import type { Term, Terms } from './term-index.ts';
 import {
   ELECTION_MS,

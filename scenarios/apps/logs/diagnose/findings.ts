@@ -2,12 +2,13 @@
  * Finds what is worth a look besides the outages. All facts of one kind and server become one finding, so that the
  * number of findings does not grow with the logs.
  */
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration } from '../../../../sim/kernel/numbers.ts';
 import { countOf, spanMs } from '../facts.ts';
 import type { Leaderless, LogFinding, LoggedFault, LoggedOutage } from '../incident.ts';
 import { TIMED } from '../symptoms/rows/quorum.ts';
 import { faultReason } from './causes.ts';
-import { distinct, type FactIndex, type FactOf, groupBy, Series, UNNAMED } from './fact-index.ts';
+import { distinct, type FactIndex, type FactOf, Series, UNNAMED } from './fact-index.ts';
 import { type Diagnosis, wasPaused } from './faults.ts';
 import { MISSING_LINES_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
 import { finding, leaderlessPhrase, perServer, reasonClause, server, theLeader, times } from './words.ts';

@@ -1,10 +1,11 @@
 /** Puts findings into words, and gives names and lengths to the clauses of causes. No code reads these words back. */
 import type { Sid } from '../../../../protocol/ids.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { counted, cutList, duration, grouped } from '../../../../sim/kernel/numbers.ts';
 import { causeClause, type Occurrence } from '../../../../sim/catalogues/cause-clause.ts';
 import { countOf, type Fact, type LoggedError, spanMs } from '../facts.ts';
 import type { Cause, Leaderless, LogFinding } from '../incident.ts';
-import { distinct, type FactOf, groupBy, named } from './fact-index.ts';
+import { distinct, type FactOf, named } from './fact-index.ts';
 
 const MOST_SERVERS_NAMED = 9;
 /** From this length on, a fault is given in whole seconds, because its beginning is known only roughly. */

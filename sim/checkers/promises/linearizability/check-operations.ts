@@ -2,7 +2,7 @@ import { isRead } from '../../../../protocol/client-packets.ts';
 import type { SessionId } from '../../../../protocol/ids.ts';
 import { addTo, type Multimap } from '../../../../protocol/multimap.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../kernel/get-or-add.ts';
 import { isEphemeral, isSequential, parentOf } from '../../state/model/argument-rules.ts';
 import { isCreate } from '../../state/model/expected-outcome.ts';
 import { operationsOf, type TreeOperation } from './client-operations.ts';
@@ -193,8 +193,6 @@ export function partition<Operation extends TreeOperation>(
   };
   for (const [first = '', ...others] of touched.values())
     for (const other of others) if (lastOf(other) !== lastOf(first)) next.set(lastOf(other), lastOf(first));
-  const parts = new Map<string, Operation[]>();
-  for (const operation of operations)
-    getOrAdd(parts, lastOf(touched.get(operation)?.[0] ?? ''), () => []).push(operation);
+  const parts = groupBy(operations, (operation) => lastOf(touched.get(operation)?.[0] ?? ''));
   return [...parts.values()];
 }

@@ -2,7 +2,7 @@ import { voteValues } from '../../../trace/packet-kinds.ts';
 import type { EventOf } from '../../../trace/trace-events.ts';
 import { defined } from '../../../../protocol/assert.ts';
 import { formatZxid, nextZxid, NO_TXNS, type Zxid } from '../../../../protocol/zxid.ts';
-import { getOrAdd } from '../../../kernel/get-or-add.ts';
+import { groupBy } from '../../../kernel/get-or-add.ts';
 import { clockTime, type Micros } from '../../../kernel/time.ts';
 import { type Party, partySid, serverParty } from '../../../trace/party.ts';
 import { shortestWait } from '../deadline.ts';
@@ -234,8 +234,7 @@ export class ServerWaits {
 
   /** One fact about each of the other voters that a server knows. Voters with the same fact are named together. */
   #ofOthers(party: Party, factOf: (voter: Party) => string): readonly string[] {
-    const byFact = new Map<string, Party[]>();
-    for (const voter of this.#otherVoters(party)) getOrAdd(byFact, factOf(voter), () => []).push(voter);
+    const byFact = groupBy(this.#otherVoters(party), factOf);
     return [...byFact].map(([fact, voters]) =>
       voters.length === 1
         ? `server ${voters.join()} ${fact}`
