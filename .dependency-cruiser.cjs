@@ -2,7 +2,7 @@
  * The import rules of this repository: reports → scenarios → sim → protocol, the order of the folders inside each of
  * these floors, and which file may use which library.
  */
-const { overrides } = require('./io-folders.json');
+const { overrides } = require('./.io-folders.json');
 
 /** The folders below `reports/` that may do real input and output. */
 const IO_FOLDERS = overrides[0].files.map((pattern) => pattern.replace('**', '')).join('|');
@@ -222,7 +222,7 @@ module.exports = {
     ),
     forbid(
       'node-modules-at-the-edge',
-      "Node's own modules are for the command line, the library's entries and the folders in io-folders.json.",
+      "Node's own modules are for the command line, the library's entries and the folders in .io-folders.json.",
       { pathNot: `^(${IO_FOLDERS}|reports/(cli|api)/|test/)` },
       { dependencyTypes: ['core'] },
     ),

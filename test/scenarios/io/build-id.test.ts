@@ -10,8 +10,7 @@ import { HASHED_FOLDERS, hashOfSources } from '../../../scenarios/io/hash-of-sou
 /** The sources, with a change. */
 function hashAfter(path: string, change: (text: string) => string): string {
   const root = mkdtempSync(join(tmpdir(), 'zabsim-'));
-  for (const part of ['package.json', 'io-folders.json', ...HASHED_FOLDERS])
-    cpSync(part, join(root, part), { recursive: true });
+  for (const part of ['package.json', ...HASHED_FOLDERS]) cpSync(part, join(root, part), { recursive: true });
   const file = join(root, path);
   writeFileSync(file, change(readFileSync(file, 'utf8')));
   return hashOfSources(root);
@@ -25,6 +24,8 @@ describe('the id of the build', () => {
     ['sim/jvm/scheduler/Vm.java', '// changed\n'],
     ['sim/java-servers/hooks/Link.java', '// changed\n'],
     ['sim/java-servers/server-files.ts', '// changed\n'],
+    ['sim/java-clients/turns.ts', '// changed\n'],
+    ['scenarios/apps/java-clients/junit-jar.ts', '// changed\n'],
     ['scenarios/apps/real-servers/fit-plan.ts', '// changed\n'],
     ['scenarios/apps/campaigns/on-patch.ts', '// changed\n'],
     ['reports/api/simulate.ts', '// changed\n'],
