@@ -17,9 +17,30 @@ import { CannotWrite } from './whole-file.ts';
 /** A slice takes at most about a tenth of a second, which is how long Ctrl-C may go unnoticed. */
 const EVENTS_PER_SLICE = 5_000;
 
-/** A command with fewer slices ends before its heap matters, so it is spared a collection. */
 const SLICES_OF_SHORT_COMMAND = 10;
 let slices = 0;
+
+/** V8 prints an error for a flag that it lacks, and later versions have other compilers. */
+const onNode20 = (...flags: string[]): string[] => (parseInt(process.versions.node) <= 20 ? flags : []);
+
+/** A short command optimizes later and with fewer passes, because most of its functions never repay that work. */
+const FLAGS_OF_SHORT_COMMAND = [
+  ...COMPILER_FLAGS,
+  ...onNode20('--interrupt-budget=170000', '--no-turbo-loop-peeling', '--no-turbo-move-optimization'),
+];
+
+/** A longer one gets V8's defaults back. But V8 would let its heap grow to four times what is alive. */
+const FLAGS_OF_LONG_COMMAND = [
+  ...onNode20('--interrupt-budget=67584', '--turbo-loop-peeling', '--turbo-move-optimization'),
+  '--heap-growing-percent=20',
+];
+
+/** Only commands come here, so the flags never change the process of a user's tests. */
+function tuneForNextSlice(): void {
+  slices++;
+  if (slices === 1) FLAGS_OF_SHORT_COMMAND.forEach(setFlagsFromString);
+  if (slices === SLICES_OF_SHORT_COMMAND) FLAGS_OF_LONG_COMMAND.forEach(setFlagsFromString);
+}
 
 export interface RunRequest {
   /** The scenario as the user named it. */
@@ -61,13 +82,10 @@ export async function runSideBySide(
 ): Promise<readonly RunResult[] | undefined> {
   // The simulator is loaded on demand, because a campaign needs it in its workers only.
   const simulator = await import('../../sim/run/simulation.ts');
-  // Only commands come here, so the flags never change the process of a user's tests.
-  for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);
   const started: Simulation[] = [];
   const results = new Map<number, RunResult>();
   while (results.size < runs.length) {
-    // V8 would let the heap grow to four times what is alive before it collects.
-    if (++slices === SLICES_OF_SHORT_COMMAND) setFlagsFromString('--heap-growing-percent=20');
+    tuneForNextSlice();
     await setImmediate();
     if (signal.aborted) return undefined;
     for (const [index, run] of runs.entries()) {
