@@ -68,6 +68,7 @@ export function outcomesOf(
     ...[...(facts.awaitedAssertions ?? [])].map(waitPart),
     ...(facts.steps ?? []),
     ...writeParts(plan, facts),
+    ...emptyScenarioParts(plan, result, facts),
     ...harmParts(plan, result),
     ...unfinishedParts(plan, result),
     ...unreadProbeParts(plan),
@@ -232,6 +233,16 @@ function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly P
   const tried = `they tried ${counted(invoked, 'write')} without success`;
   if (!expectations.some(expectsFailedWrites)) return [{ ...part, ...notTested(tried) }];
   return [{ ...part, ...held(`${tried}, as expected`, { count: invoked }) }];
+}
+
+/** If a person has written a scenario that only starts servers, it is no test unless a campaign adds faults. */
+function emptyScenarioParts(plan: RunPlan, { faults }: Judged, facts: RunFacts): readonly PartOutcome[] {
+  if (plan.idleFaults === undefined) return [];
+  if ([plan.clients, plan.expectations, facts.faults ?? []].some(({ length }) => length > 0)) return [];
+  const part = { kind: 'clients', name: 'the scenario' } as const;
+  const count = faults.length;
+  if (count === 0) return [{ ...part, ...notTested('it has no `clients`, `timeline` or `expect`') }];
+  return [{ ...part, ...held(`the campaign has added ${counted(count, 'fault')}`, { count }) }];
 }
 
 const WRITES: ReadonlySet<string> = new Set(REQUESTS_OF.get('writes'));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import { outcomesOf, type RunFacts, strictly } from '../../../sim/run/outcomes.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
 import {
   failed,
   held,
@@ -247,5 +248,32 @@ describe('of many runs', () => {
     for (const parts of runs) never.add(parts);
     expect(never.summary).toEqual(summary);
     expect(never.parts).toEqual(summary.filter(({ outcome }) => outcome === 'notTested'));
+  });
+});
+
+describe('a scenario that only starts servers', () => {
+  const CRASH = 'timeline: [{ at: 3s, crash: leader }]';
+  const planWith = (line: string) => planOf(`ensemble: { servers: 3 }\nduration: 5s\n${line}`);
+
+  it('is not tested, and fails a strict run', () => {
+    const result = strictly(runSimulation(planWith(''), '1'), { isOneOfMany: false });
+    expect(result).toMatchObject({ outcome: 'notTested', verdict: 'failed' });
+  });
+
+  it.each(['clients: { ann: {} }', CRASH, 'expect: [{ leader: any }]', 'generated: true'])(
+    'holds with %s',
+    (line) => {
+      expect(runSimulation(planWith(line), '1').outcome).toBe('held');
+    },
+  );
+
+  it('is tested by any run of a campaign that adds a fault', () => {
+    const plan = planWith('');
+    const timeline = planWith(CRASH).timeline.map((entry) => ({ ...entry, source: 'fuzz' }));
+    const never = new NeverTested();
+    never.add(runSimulation(plan, '1').outcomes);
+    expect(never.parts).toMatchObject([{ name: 'the scenario' }]);
+    never.add(runSimulation({ ...plan, timeline }, '1').outcomes);
+    expect(never.parts).toEqual([]);
   });
 });
