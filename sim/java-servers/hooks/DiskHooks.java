@@ -63,8 +63,8 @@ final class DiskHooks {
       "boolean append(TxnHeader, Record, TxnDigest)",
       "boolean append(TxnHeader, Record)"
     );
+    boolean isRequest = append.getParameterTypes()[0] == Members.type(".server.Request");
     Hooks.around(append, call -> {
-      boolean isRequest = call.arguments.length == 1;
       Object header = isRequest ? Txns.headerOf(call.argument(0)) : call.argument(0);
       if (header == null) return call.proceed();
       Link.schedule(false);

@@ -78,6 +78,7 @@ public final class Hooks {
     ElectionHooks.register();
     ZabHooks.register();
     ServerHooks.register();
+    for (Method method : Members.WIDENED.keySet()) if (!METHODS.contains(method)) throw Members.WIDENED.get(method);
   }
 
   /** A method has at most one hook. */

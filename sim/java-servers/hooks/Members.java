@@ -4,6 +4,11 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /**
@@ -41,6 +46,9 @@ final class Members {
     }
   }
 
+  /** The methods to which a patch has added parameters. A hook passes those on, but Zabsim cannot call such a method. */
+  static final Map<Method, Misfit> WIDENED = new LinkedHashMap<>();
+
   private Members() {}
 
   /** A name that begins with a dot is one below org.apache.zookeeper. */
@@ -69,16 +77,34 @@ final class Members {
     Method[] methods = type(type).getDeclaredMethods();
     for (String signature : signatures)
       for (Method method : methods)
-        if (signature.contains(method.getName()) && signature.equals(signatureOf(method))) {
+        if (signature.contains(method.getName()) && signature.equals(signatureOf(method, method.getParameterCount()))) {
           method.setAccessible(true);
           return method;
         }
-    throw new Misfit("method " + String.join(" or ", signatures) + " in " + type(type).getName());
+    Misfit misfit = new Misfit("method " + String.join(" or ", signatures) + " in " + type(type).getName());
+    List<Method> widened = new ArrayList<>();
+    for (Method method : methods) if (widens(method, List.of(signatures))) widened.add(method);
+    if (widened.size() != 1) throw misfit;
+    WIDENED.put(widened.get(0), misfit);
+    return widened.get(0);
   }
 
-  private static String signatureOf(Method method) {
+  /**
+   * Whether the method has one of the signatures with further parameters at the end. These need types of their own,
+   * because nothing else shows that the known parameters have kept their places.
+   */
+  private static boolean widens(Method method, List<String> signatures) {
+    List<Class<?>> types = List.of(method.getParameterTypes());
+    for (int known = types.size() - 1; known >= 0; known--) if (signatures.contains(signatureOf(method, known))) {
+      return Collections.disjoint(types.subList(0, known), types.subList(known, types.size()));
+    }
+    return false;
+  }
+
+  /** It has only the first `count` parameters. */
+  private static String signatureOf(Method method, int count) {
     StringJoiner parameters = new StringJoiner(", ", "(", ")");
-    for (Class<?> parameter : method.getParameterTypes()) parameters.add(parameter.getSimpleName());
+    for (int at = 0; at < count; at++) parameters.add(method.getParameterTypes()[at].getSimpleName());
     return method.getReturnType().getSimpleName() + " " + method.getName() + parameters;
   }
 

@@ -64,7 +64,7 @@ final class TreeHooks {
     Hooks.around(method(TREE, "ProcessTxnResult processTxn(TxnHeader, Record)"), call -> {
       // Before 3.5, the method calls itself for the parts of a multi.
       if (APPLYING.get() >= 0) return call.proceed();
-      byte[] txn = Txns.serialize(call.arguments);
+      byte[] txn = Txns.serialize(call.arguments[0], call.arguments[1]);
       Object result = call.proceedWith(APPLYING, Txns.zxidOf(call.argument(0)));
       synchronized (CHANGED) {
         Link.report(

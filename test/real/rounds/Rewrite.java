@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * <ul>
  * <li>CLASS:OWNER.METHOD=NAME calls that method of Vendor instead. The method `new` is a constructor.
  * <li>CLASS:bypass.METHOD makes the class call a copy of its own method, under another name.
- * <li>CLASS:widen.METHOD gives the method a further parameter.
+ * <li>CLASS:widen.METHOD=TYPE gives the method a further parameter, S for a short or J for a long. Its class passes 0.
  * </ul>
  */
 final class Rewrite {
@@ -31,7 +31,7 @@ final class Rewrite {
       ClassModel type = ClassFile.of().parse(file);
       ClassTransform change = switch (parts[1]) {
         case "bypass" -> bypass(type, parts[2]);
-        case "widen" -> widen(parts[2]);
+        case "widen" -> widen(type, parts[2], ClassDesc.ofDescriptor(parts[3]));
         default -> ClassTransform.transformingMethodBodies(toVendor(parts[1], parts[2], parts[3]));
       };
       byte[] changed = ClassFile.of().transformClass(type, change);
@@ -80,13 +80,25 @@ final class Rewrite {
     return copy.andThen(ClassTransform.transformingMethodBodies(toCopy));
   }
 
-  private static ClassTransform widen(String name) {
-    return (to, element) -> {
+  private static ClassTransform widen(ClassModel type, String name, ClassDesc added) {
+    ClassDesc self = type.thisClass().asSymbol();
+    CodeTransform passZero = (code, element) -> {
+      if (element instanceof InvokeInstruction call && isCallOf(call, self.displayName(), name)) {
+        if (added.equals(CD_long)) code.lconst_0();
+        else code.iconst_0();
+        code.invoke(call.opcode(), self, name, appended(call.typeSymbol(), added), false);
+      } else code.with(element);
+    };
+    ClassTransform declare = (to, element) -> {
       if (element instanceof MethodModel method && method.methodName().equalsString(name)) {
-        MethodTypeDesc type = method.methodTypeSymbol();
-        MethodTypeDesc wider = type.insertParameterTypes(type.parameterCount(), CD_short);
+        MethodTypeDesc wider = appended(method.methodTypeSymbol(), added);
         to.withMethodBody(name, wider, method.flags().flagsMask(), method.code().orElseThrow()::forEach);
       } else to.with(element);
     };
+    return declare.andThen(ClassTransform.transformingMethodBodies(passZero));
+  }
+
+  private static MethodTypeDesc appended(MethodTypeDesc type, ClassDesc parameter) {
+    return type.insertParameterTypes(type.parameterCount(), parameter);
   }
 }

@@ -30,6 +30,7 @@ const FORCE = `${LOG}:FileChannel.force=force`;
 const BY_NAME = `${LOG}:FileOutputStream.new=byName`;
 const RANDOM_ACCESS = `${LOG}:FileOutputStream.new=randomAccess`;
 const BY_REFERENCE = `${EPOCH}:FileOutputStream.new=openByReference`;
+const WIDER_COMMIT = 'server/quorum/Leader:widen.commit=S';
 const renaming = (how: string): string => `${EPOCH}:File.renameTo=${how}`;
 
 let tools = '';
@@ -71,6 +72,7 @@ describe('a harmless rewrite keeps all promises', () => {
       'another constructor, and method references',
       [BY_NAME, BY_REFERENCE, `${EPOCH}:FileDescriptor.sync=syncByReference`],
     ],
+    ['a further parameter of a hooked method', [WIDER_COMMIT]],
     ['a RandomAccessFile, and a copy that a reader syncs', [RANDOM_ACCESS, renaming('copyAndSync')]],
     [
       'a channel without a buffer, and DSYNC',
@@ -96,6 +98,7 @@ describe('a harmless rewrite keeps all promises', () => {
 
 describe('a wrong rewrite fits the hooks, and breaks a promise', () => {
   it.each([
+    ['a further parameter of a hooked method, and no force', [WIDER_COMMIT, NO_FORCE], 'quorum-commits'],
     [
       'another constructor, and no force in the vendor’s method',
       [BY_NAME, NO_FORCE],
@@ -149,7 +152,8 @@ describe('a write that Zabsim cannot follow', () => {
 
 describe('Zabsim does not fit a build', () => {
   it.each([
-    ['--real', 'server/quorum/Leader:widen.commit', 'void commit(long)'],
+    ['--real', 'server/quorum/Leader:widen.commit=J', 'void commit(long)'],
+    ['--real', 'server/ZKDatabase:widen.getminCommittedLog=S', 'long getminCommittedLog()'],
     ['--real', 'server/DataTree:bypass.setData', 'DataTree.setData'],
     ['--real-time', 'server/quorum/Leader:bypass.commit', 'Leader.commit'],
   ] as const)('with %s and %s, and names the method', async (mode, change, method) => {
