@@ -2,7 +2,7 @@
 import { defined } from '../../../protocol/assert.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { type Standing, standingOf } from '../../../scenarios/apps/real-servers/standing.ts';
-import type { Trial } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
+import type { Side, Trial } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
 import { isUnreached } from '../../../sim/jvm/changed-lines.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import type { TextStyle } from '../colours.ts';
@@ -59,8 +59,11 @@ export function standingAnswerLines(
 }
 
 function patchText(report: CampaignReport, verbose: boolean | undefined): string {
-  const naming = (standing: Standing, start: string): readonly string[] => {
-    const promises = new Set(failuresOf(report, standing).map(({ promise }) => promise));
+  const naming = (standing: Standing, start: string, side?: Side): readonly string[] => {
+    const failures = failuresOf(report, standing).filter(
+      ({ origin }) => side === undefined || origin === side,
+    );
+    const promises = new Set(failures.map(({ promise }) => promise));
     return promises.size === 0 ? [] : [`${start} ${listed([...promises])}.`];
   };
   const [runs, errors, coverage] = [counted(report.runs, 'run'), report.troubles.length, coverageOf(report)];
@@ -71,7 +74,8 @@ function patchText(report: CampaignReport, verbose: boolean | undefined): string
     ...(breaks.length > 0 ? breaks : withoutFailureTexts(report)),
     ...(coverage === undefined ? [] : [coverageText(coverage, verbose)]),
     ...naming('repaired', 'The patch repairs a failure of'),
-    ...naming('undecided', 'Not judged:'),
+    ...naming('undecided', 'Not judged: only the patch broke', 'patch'),
+    ...naming('undecided', 'Not judged: only the baseline broke', 'baseline'),
     ...(errors === 0 || breaks.length === 0 ? [] : [`${counted(errors, 'run')} ended with an error.`]),
   ].join(' ');
 }

@@ -57,8 +57,17 @@ describe('the report of a campaign with a baseline', () => {
 
   it('says first what the patch breaks and repairs, what the runs have reached, and what is undecided', () => {
     expect(textOf(report).split('\n\n')[0]?.replaceAll('\n', ' ')).toBe(
-      'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Not judged: session-reads.',
+      'In 8 runs, the patch breaks atomicity. They reached 1 of 5 changed lines; never Learner.java:612-616, Learner.java:700. They took 1 of 2 branches; not all at Learner.java:600. The patch repairs a failure of liveness. Not judged: only the patch broke session-reads.',
     );
+  });
+
+  it('says that a failure which is not judged was one of the baseline', () => {
+    const text = textOf({ ...report, failures: [failure('watches', { origin: 'baseline' })] }).replaceAll(
+      '\n',
+      ' ',
+    );
+    expect(text).toContain('Not judged: only the baseline broke watches.');
+    expect(text).not.toContain('only the patch');
   });
 
   it('repeats a repaired failure on the baseline, and a new one on the patch', () => {

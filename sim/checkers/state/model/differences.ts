@@ -5,6 +5,7 @@
 import type { TxnBody } from '../../../../protocol/database/txn.ts';
 import { errorName } from '../../../../protocol/errors.ts';
 import { formatZxid, type Zxid } from '../../../../protocol/zxid.ts';
+import { counted } from '../../../kernel/numbers.ts';
 import { rule, type Violation, violationLines } from '../../rule.ts';
 import { txnBodyText, type Words } from '../../words.ts';
 
@@ -199,7 +200,7 @@ export const otherAcl = rule<NoFacts>('other-acl', () => 'the ACL is different')
 
 export const childCount = rule<Counts>(
   'child-count',
-  ({ seen, expected }) => `there were ${expected} children, but the answer names ${seen}`,
+  ({ seen, expected }) => `it had ${counted(expected, 'child', 'children')}, but the answer names ${seen}`,
 );
 
 export const unknownChild = rule<{ name: string }>(
@@ -209,7 +210,8 @@ export const unknownChild = rule<{ name: string }>(
 
 export const descendantCount = rule<{ seen: number | undefined; expected: number }>(
   'descendant-count',
-  ({ seen, expected }) => `there were ${expected} nodes below it, but the answer is ${seen ?? 'nothing'}`,
+  ({ seen, expected }) =>
+    `it had ${counted(expected, 'node')} below it, but the answer is ${seen ?? 'nothing'}`,
 );
 
 export const otherEphemerals = rule<{ seen: readonly string[]; expected: readonly string[] }>(

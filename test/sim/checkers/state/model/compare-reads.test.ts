@@ -43,13 +43,13 @@ describe('readDiffers', () => {
       { op: 'getAllChildrenNumber', path: '/a' },
       { totalNumber: 1 },
       { totalNumber: 2 },
-      'there were 1 nodes below it, but the answer is 2',
+      'it had 1 node below it, but the answer is 2',
     ],
     [
       { op: 'getAllChildrenNumber', path: '/' },
       { totalNumber: 6 },
       {},
-      'there were 6 nodes below it, but the answer is nothing',
+      'it had 6 nodes below it, but the answer is nothing',
     ],
   ])('compares the answer to %j', (request, right, wrong, reason) => {
     expect([difference(request, right), difference(request, wrong)]).toEqual([undefined, reason]);
