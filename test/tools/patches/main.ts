@@ -26,6 +26,8 @@ interface Entry {
   readonly issue: string;
   readonly hash: string;
   readonly release: string;
+  /** These files stay as the release has them. */
+  readonly keeps?: readonly string[];
 }
 
 const { values, positionals } = parseArgs({
@@ -43,9 +45,9 @@ const LISTS = 'test/tools/patches';
 const listIn = (file: string) => JSON.parse(readFileSync(join(LISTS, file), 'utf8')) as readonly Entry[];
 
 /** Returns the folders of the classes with and without the commit. Both have the same compiler. */
-async function build({ issue, hash, release }: Entry) {
+async function build({ issue, hash, release, keeps = [] }: Entry) {
   const folder = join(WORK, `${issue}-${release}`);
-  const names = undo(clone, `release-${release}`, hash, folder);
+  const names = undo(clone, `release-${release}`, hash, folder)?.filter((name) => !keeps.includes(name));
   if (names === undefined) return undefined;
   const maven = { cache: new Cache(WORK), env: process.env };
   const annotations = await mavenJars(['com.github.spotbugs:spotbugs-annotations:3.1.9'], maven);
