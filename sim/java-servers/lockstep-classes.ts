@@ -1,7 +1,8 @@
 /** Compiles the hooks for the sealed JVM, and weaves them into each release. The results are cached. */
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { Cache } from '../jvm/cache.ts';
+import { runJava } from '../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program } from '../jvm/prepare.ts';
 import { type Jars, javaSources, weave } from './installation.ts';
 
@@ -38,4 +39,19 @@ export async function lockstepClasses(
     releases.push({ ...program, release, folder, classPath: [join(folder, 'woven.jar'), ...one.entries] });
   }
   return { jdk: jdk.version, options: jdk.options, releases };
+}
+
+/** The methods that any of the releases has in these classes, as `preempt` names them. */
+export async function methodsIn(
+  { options, releases }: LockstepClasses,
+  classNames: readonly string[],
+  signal: AbortSignal,
+): Promise<ReadonlySet<string>> {
+  const outputs = releases.map(({ folder, classPath }) =>
+    runJava(
+      [...options, 'zabsim.host.MethodNames', folder, classPath.join(delimiter), classNames.join()],
+      signal,
+    ),
+  );
+  return new Set((await Promise.all(outputs)).flatMap((output) => output.split('\n')));
 }

@@ -28,7 +28,7 @@ import { openReports, type RunContext, runOnce, type RunOptions, withTestedCause
 import { openTraces, traceFilter } from '../traces.ts';
 import { inLockstep } from './builds.ts';
 import { fillKeptRound } from './kept-round.ts';
-import { hostOf, type RealOptions, realRuns, releaseNote, withServers } from './servers.ts';
+import { hostOf, notesOn, type RealOptions, realRuns, withServers } from './servers.ts';
 import { TimelineRecorder } from '../../text/timeline-recorder.ts';
 import type { RunRecord } from '../../text/run-record.ts';
 import { inNewJvm } from '../../../scenarios/apps/real-servers/repeat.ts';
@@ -101,8 +101,8 @@ async function runAll(
   const possible = realRuns(deps, names, options);
   if (options.traceOnly !== undefined) for (const { plan } of possible) traceFilter(options.traceOnly, plan);
   const reports = openReports(filesOf(deps), options);
-  const status = await withServers(deps, options, (servers) => {
-    for (const run of possible) deps.stderr.write(releaseNote(run, servers));
+  const status = await withServers(deps, options, async (servers) => {
+    for (const run of possible) deps.stderr.write(await notesOn(run, servers, deps.interruptSignal()));
     return runOn(
       servers,
       deps,

@@ -12,7 +12,9 @@ import {
   type ServerOptions,
   withRealServers,
 } from '../../../scenarios/apps/real-servers/servers.ts';
+import { methodsIn } from '../../../sim/java-servers/lockstep-classes.ts';
 import { GET_NEW_JDK } from '../../../sim/jvm/find-jdk.ts';
+import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { jarFor } from '../../../sim/plan/real-refusals.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import { printable } from '../../text/display-width.ts';
@@ -99,7 +101,32 @@ function checkRecordedProperties(deps: CommandLineDeps, run: RunRequest, options
   deps.stderr.write(`note: ${text}\n`);
 }
 
-export function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
+/** Says in what the servers differ from what the scenario names. */
+export const notesOn = async (run: RunRequest, servers: RealServers, signal: AbortSignal): Promise<string> =>
+  releaseNote(run, servers) + (await methodNotes(run, servers, signal));
+
+/** A missing method is no error, because one scenario may serve releases with different methods. */
+async function methodNotes(
+  { scenario, plan }: RunRequest,
+  servers: RealServers,
+  signal: AbortSignal,
+): Promise<string> {
+  const delayed = [...new Set([...(plan.preempt ?? []), ...(plan.suspend ?? [])])];
+  if (delayed.length === 0 || !isInLockstep(servers)) return '';
+  const classNames = delayed.map((method) => method.replace(/\..*/, ''));
+  const methods = await methodsIn(servers.runner.classes, classNames, signal);
+  const note = (method: string): string => {
+    const nearest = nearestWord(method, methods);
+    const hint = nearest === undefined ? '' : `; did you mean ${nearest}?`;
+    return `${printable(`note: ${scenario} delays ${method}, but the real servers have no such method${hint}`)}\n`;
+  };
+  return delayed
+    .filter((method) => !methods.has(method))
+    .map(note)
+    .join('');
+}
+
+function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): string {
   const { releases } = servers.runner;
   const note = (named: string | undefined, real: string | undefined): string =>
     named === undefined || real === undefined || exactName(named) === real

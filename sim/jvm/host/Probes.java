@@ -95,7 +95,12 @@ final class Probes implements CodeTransform {
 
   /** `Outer$Inner.method`, without what compilers and hooks add to names. So it means the same in another build. */
   static String nameOf(ClassModel type, MethodModel method) {
-    String owner = type.thisClass().asInternalName().replaceAll(".*/|\\$\\d+", "");
+    String owner = ownerOf(type.thisClass().asInternalName());
     return owner + "." + method.methodName().stringValue().replaceAll("^lambda\\$|(?<=.)\\$.*", "");
+  }
+
+  /** An anonymous class has the name of the class around it. */
+  static String ownerOf(String internalName) {
+    return internalName.replaceAll(".*/|\\$\\d+", "");
   }
 }

@@ -46,6 +46,18 @@ async function findAndShrink(words: string, promise: string, seconds = 10) {
 }
 
 describe('in lockstep', () => {
+  it('run names the delayed methods that the servers lack, and still runs', async () => {
+    const delays =
+      'preempt: [Leader.lead, Leader.procesAck]\nsuspend: [Leader$LearnerCnxAcceptor.run, Nobody.calls]';
+    const folder = newFolder({ 'delays.yaml': POWER + delays });
+    const { status, stderr } = await zabsimIn({ folder, javaHome: JAVA_25 }, 'run delays.yaml --real');
+    expect(stderr.match(/^note: .*/gm)).toEqual([
+      'note: delays.yaml delays Leader.procesAck, but the real servers have no such method; did you mean Leader.processAck?',
+      'note: delays.yaml delays Nobody.calls, but the real servers have no such method',
+    ]);
+    expect(status).toBe(0);
+  });
+
   it('run prints a command that gives the same fingerprint, which doctor confirms', async () => {
     const { zabsim } = inNewFolder();
     const { status, stdout, stderr } = await zabsim('run power.yaml --real --seed 7');
