@@ -52,7 +52,7 @@ export async function fuzzOnRealServers(
     });
   const needed = ONLY_IN_LOCKSTEP.find((name) => flags[name] !== undefined);
   const neededBy = scenario === undefined ? flagOf(needed ?? 'real') : 'a scenario';
-  const hasTour = flags.only === undefined && (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
+  const hasTour = (flags.profile ?? DEFAULTS.profile) === DEFAULTS.profile;
   return withServers(deps, flags, (servers) => {
     if ((scenario ?? needed) === undefined && !isInLockstep(servers))
       return fuzz(inRealTime(deps, servers, flags));

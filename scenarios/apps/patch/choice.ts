@@ -24,6 +24,7 @@ import { drawForLockstep } from '../real-servers/draw.ts';
 import { fitPlan } from '../real-servers/fit-plan.ts';
 import { settingsOf } from '../real-servers/summary.ts';
 import { movedTo, unknownIn } from '../tour/forms.ts';
+import { routeOf, stopsFor } from '../tour/route.ts';
 import { formsWithPath } from '../tour/stops.ts';
 import type { Moment } from './visits.ts';
 
@@ -34,7 +35,7 @@ interface Source {
 }
 
 export interface PatchChoice extends Choice {
-  /** The scenario of a repaired defect, or a random run. */
+  /** `TOUR`, the scenario of a repaired defect, or a random run. */
   readonly base: string | Source;
   /** Each of these replaces some parts of a random run, such as its clients or its settings. */
   readonly mixes?: readonly Source[];
@@ -42,6 +43,9 @@ export interface PatchChoice extends Choice {
   readonly preempt?: readonly string[];
   readonly suspend?: readonly string[];
 }
+
+/** The stops of the tour at which the builds differ. The tour runs no checker, so a run has to judge them. */
+export const TOUR = 'tour';
 
 const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice of the run') as PatchChoice;
 
@@ -52,9 +56,7 @@ const choiceIn = ({ choice }: Draws): PatchChoice => defined(choice, 'the choice
 export function isFairToss({ draws, index }: NumberedRun): boolean {
   const { seed, base, preempt, suspend } = choiceIn(draws);
   const delays =
-    preempt ??
-    suspend ??
-    (typeof base === 'string' ? planOfDefect(base, settingsOf(draws).releases)?.preempt : undefined);
+    preempt ?? suspend ?? (typeof base === 'string' ? namedPlan(draws, base).preempt : undefined);
   return seed === seedOfRun(draws.seed, index) && delays === undefined;
 }
 
@@ -76,12 +78,16 @@ function planOfDefect(issue: string, releases: readonly string[]): RunPlan | und
   );
 }
 
+function namedPlan(draws: Draws, name: string): RunPlan {
+  if (name !== TOUR) return defined(planOfDefect(name, settingsOf(draws).releases), `the plan of ${name}`);
+  const { releases, folders } = defined(settingsOf(draws).tour?.excerpt, 'the differences of the tour');
+  const stops = stopsFor(releases).filter(({ folder }) => folders.includes(folder));
+  return routeOf(stops, releases).plan;
+}
+
 export function chosenRun({ draws }: NumberedRun): PlannedRun {
   const { seed, base, mixes = [], faults: added = [], preempt, suspend } = choiceIn(draws);
-  const plan =
-    typeof base === 'string'
-      ? defined(planOfDefect(base, settingsOf(draws).releases), `the plan of ${base}`)
-      : mixedPlan(draws, base, mixes);
+  const plan = typeof base === 'string' ? namedPlan(draws, base) : mixedPlan(draws, base, mixes);
   const names = scenarioNames(
     plan.ensemble.servers,
     plan.clients.map(({ name }) => name),

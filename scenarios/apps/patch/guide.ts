@@ -17,7 +17,7 @@ import { SCENARIO_FILE } from '../real-servers/round-folder.ts';
 import { type RealReport, settingsOf } from '../real-servers/summary.ts';
 import { joinTallies, majorityOf, oddsOf, shiftsAmong, type Tally } from '../real-servers/tallies.ts';
 import { profileShares } from './profile-shares.ts';
-import { chosenRun, type PatchChoice, repairedDefects } from './choice.ts';
+import { chosenRun, type PatchChoice, repairedDefects, TOUR } from './choice.ts';
 import type { Moment, Visit } from './visits.ts';
 
 /** What a run tells the guide. */
@@ -73,7 +73,8 @@ export class PatchGuide implements Guide {
   readonly #draws: Draws;
   /** A user who gives a profile wants only runs of that kind. */
   readonly #hasOwnProfile: boolean;
-  readonly #defects: readonly string[];
+  /** The campaign begins with these. */
+  readonly #scenarios: readonly string[];
   readonly #profiles: readonly ProfileName[];
   readonly #changedMethods: readonly string[];
   readonly #notes = new Map<number, Notes>();
@@ -85,10 +86,11 @@ export class PatchGuide implements Guide {
   #taken = 0;
 
   constructor(draws: Draws) {
-    const { releases, changes = [] } = settingsOf(draws);
+    const { releases, changes = [], tour } = settingsOf(draws);
     this.#draws = draws;
     this.#hasOwnProfile = !isDeepStrictEqual(draws.profile, PROFILE.default);
-    this.#defects = this.#hasOwnProfile ? [] : repairedDefects(releases);
+    const defects = this.#hasOwnProfile ? [] : repairedDefects(releases);
+    this.#scenarios = tour?.excerpt === undefined ? defects : [TOUR, ...defects];
     this.#profiles = profileShares(changes);
     this.#changedMethods = [...new Set(changes.flatMap(preemptedAt))];
   }
@@ -98,7 +100,7 @@ export class PatchGuide implements Guide {
   }
 
   needsBelow(index: number): number {
-    const opening = this.#hasOwnProfile ? 0 : this.#defects.length + PROFILES.length;
+    const opening = this.#hasOwnProfile ? 0 : this.#scenarios.length + PROFILES.length;
     return index >= opening && spread(index) < VARIED_SHARE ? horizonOf(index) : 0;
   }
 
@@ -124,8 +126,8 @@ export class PatchGuide implements Guide {
 
   #fresh(index: number): PatchChoice {
     const seed = seedOfRun(this.#draws.seed, index);
-    const defect = this.#defects[index];
-    if (defect !== undefined) return { seed, base: defect };
+    const scenario = this.#scenarios[index];
+    if (scenario !== undefined) return { seed, base: scenario };
     return { seed, base: this.#source(index), ...this.#preemption(seed) };
   }
 
@@ -141,7 +143,7 @@ export class PatchGuide implements Guide {
     if (this.#hasOwnProfile) return { index, profile: undefined };
     const share = (spread(index) / (1 - VARIED_SHARE)) % 1;
     const drawn = this.#profiles[Math.floor(share * this.#profiles.length)];
-    return { index, profile: PROFILES[index - this.#defects.length] ?? drawn };
+    return { index, profile: PROFILES[index - this.#scenarios.length] ?? drawn };
   }
 
   #take({ lesson, tallies = [] }: Notes = {}): void {

@@ -35,7 +35,7 @@ export interface RealSettings extends Target {
   readonly baseline?: Target | undefined;
   /** What the patch changes. Missing in the reports of builds that did not compare the classes. */
   readonly changes?: readonly ChangedLine[] | undefined;
-  /** Missing without a baseline, with `--profile` or `--only`, and in the reports of builds without a tour. */
+  /** Missing without a baseline, with `--profile`, and in the reports of builds without a tour. */
   readonly tour?: TourReport | undefined;
   /** Failures that known defects explain do not fail the campaign, and no run is compared with the simulator. */
   readonly allowsKnown?: boolean | undefined;
@@ -59,6 +59,8 @@ export interface TourReport extends Reach {
   readonly incomplete?: string;
   /** A short scenario that shows the differences. */
   readonly file?: string;
+  /** From these a worker makes that scenario again: the releases of both builds, and the folders of its stops. */
+  readonly excerpt?: { readonly releases: readonly string[]; readonly folders: readonly string[] };
 }
 
 /** The kinds of facts, the weightiest first. */
@@ -144,6 +146,7 @@ const isTour = objectWith({
   ),
   incomplete: optional(isText),
   file: optional(isText),
+  excerpt: optional(objectWith({ releases: listOf(isText), folders: listOf(isText) })),
   ...REACH,
 });
 

@@ -70,11 +70,13 @@ export async function makeTour(options: TourOptions): Promise<Tour> {
   let kinds = byKind(findings);
   const confirmed = kinds.length === 0 ? [] : await foundAgainAt(examplesOf(kinds));
   if (kinds.some(({ first }) => !confirmed.includes(first))) kinds = byKind(await foundAgainAt(stops));
+  const examples = examplesOf(kinds);
   return {
     requests,
     differences: kinds.map(({ first, count }) => ({ subject: first.subject, ...first.difference, count })),
     ...(lost > 0 && { incomplete: `neither side has answered ${lost} of its requests` }),
-    example: routeOf(examplesOf(kinds), releases).plan,
+    ...(examples.length > 0 && { excerpt: { releases, folders: examples.map(({ folder }) => folder) } }),
+    example: routeOf(examples, releases).plan,
   };
 }
 

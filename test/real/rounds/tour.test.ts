@@ -40,6 +40,15 @@ it('a campaign begins with the answer that a patch changes, and its command show
   expect(round).not.toContain('no client got a wrong answer');
 });
 
+it('a difference on the tour that breaks a promise is a new failure of the first run, also with --only', async () => {
+  const place = { folder: newFolder(), javaHome: JAVA_25 };
+  const builds = `--zookeeper ${planted('ZKDatabase.getAllChildrenNumber=fail')} --baseline ${DEBIANS_JAR}`;
+  const words = `fuzz --real --only 0 --seed 1 --shrink-time 1s --json ${builds}`;
+  const { status, stdout } = await zabsimIn(place, words);
+  expect(JSON.parse(stdout)).toMatchObject({ failures: [{ standing: 'new', index: 0 }] });
+  expect(status).toBe(1);
+});
+
 it('a campaign shows what a patch does more often, although no promise or answer tells', async () => {
   const profile = '{ extends: quick, participants: { 3: 1 }, observers: { 0: 1 }, stories: { calm: 1 } }';
   const place = { folder: newFolder({ 'calm.yaml': profile }), javaHome: JAVA_25 };
