@@ -111,7 +111,7 @@ export async function weave(
   if (missing !== undefined) throw new RealServersError(`ZooKeeper ${release} in ${path} ${missing}.`);
   if (misfit !== undefined)
     throw new RealServersError(
-      `Zabsim does not fit this build: ZooKeeper ${release} in ${path} has no ${misfit}.`,
+      `Zabsim does not fit this build: ZooKeeper ${release} in ${path} has no ${misfit}. A patch must keep its name and types. It may only append parameters of new types to a method that Zabsim does not call.`,
     );
   return release;
 }

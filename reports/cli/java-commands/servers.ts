@@ -117,7 +117,7 @@ async function methodNotes(
   const methods = await methodsIn(servers.runner.classes, classNames, signal);
   const note = (method: string): string => {
     const nearest = nearestWord(method, methods);
-    const hint = nearest === undefined ? '' : `; did you mean ${nearest}?`;
+    const hint = nearest === undefined ? '; name the class that declares it' : `; did you mean ${nearest}?`;
     return `${printable(`note: ${scenario} delays ${method}, but the real servers have no such method${hint}`)}\n`;
   };
   return delayed

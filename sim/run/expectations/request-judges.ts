@@ -144,6 +144,7 @@ class Latencies {
   decide(run: RunObserver): Decision {
     const { share, requests } = this.#limit;
     const replies = this.#replies + this.#healed;
+    if (replies + this.#waiting + this.#lost === 0) return failed('no such request ended in that time');
     if (replies === 0) return failed('no reply came');
     if ((this.#inTime + this.#healed) / replies < share) return failed(this.#late());
     if (this.#inTime / (this.#replies + this.#waiting) < share)

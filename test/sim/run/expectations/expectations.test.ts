@@ -175,7 +175,7 @@ describe('an expectation about latency', () => {
     ['latency: writes, atMost: 5ms, until: 3s', undefined],
     ['latency: writes, atMost: 5ms, from: 3s, until: 4s', '1 of 2 took longer, the slowest 0.400 s'],
     ['latency: reads, atMost: 1ms', undefined],
-    ['latency: reads, atMost: 1ms, client: alice', 'no reply came'],
+    ['latency: reads, atMost: 1ms, client: alice', 'no such request ended in that time'],
   ])('%s: %s', (entry, seen) => {
     const expected = seen === undefined ? { text: 'it', met: true } : { text: 'it', met: false, seen };
     expect({ ...judge(entry, history), witness: undefined }).toEqual(expected);

@@ -296,6 +296,7 @@ describe('each request has one result', () => {
       [...ok, ...lost, ...faults(2000)],
       '! no reply came after the first fault',
     ],
+    ['latency: writes, atMost: 1s', lost, '✘ no reply came'],
   ]);
 
   it('also if several expectations count it', () => {
