@@ -238,6 +238,8 @@ function writeParts({ expectations }: RunPlan, { writes }: RunFacts): readonly P
 /** If a person has written a scenario that only starts servers, it is no test unless a campaign adds faults. */
 function emptyScenarioParts(plan: RunPlan, { faults }: Judged, facts: RunFacts): readonly PartOutcome[] {
   if (plan.idleFaults === undefined) return [];
+  // Probes, lookups and absent servers can each hinder the start, which is then the test.
+  if ((plan.supervisor ?? plan.dns ?? plan.startLater) !== undefined) return [];
   if ([plan.clients, plan.expectations, facts.faults ?? []].some(({ length }) => length > 0)) return [];
   const part = { kind: 'clients', name: 'the scenario' } as const;
   const count = faults.length;

@@ -76,7 +76,8 @@ it.each<[string, ClientFunction, string[]]>([
 
 it('a test that names a promise asks for it', async () => {
   const passes = (strict: boolean): boolean =>
-    matchers.toKeepPromise.call({}, simulate(planWith(), { strict }), 'watches').pass;
+    matchers.toKeepPromise.call({}, simulate(planWith('{ at: 4s, crash: follower }'), { strict }), 'watches')
+      .pass;
   expect(await warningsOf(() => expect(passes(false)).toBe(true))).toEqual([
     expect.stringContaining('not tested: the promise `watches`'),
   ]);

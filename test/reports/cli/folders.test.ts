@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandInFolder, newFolder, realCommandLine } from '../../support/reports/real-command-line.ts';
 
-const PASSES = 'ensemble: { servers: 1 }\nduration: 1s\n';
-const FAILS = `${PASSES}expect: [{ znode: /missing }]\n`;
+const SERVER = 'ensemble: { servers: 1 }\nduration: 5s\n';
+const PASSES = `${SERVER}clients: { app: {} }\n`;
+const FAILS = `${SERVER}expect: [{ znode: /missing }]\n`;
 const DISK = {
   'all/b.yml': FAILS,
   'all/a.yaml': PASSES,

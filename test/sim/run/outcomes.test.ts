@@ -260,12 +260,15 @@ describe('a scenario that only starts servers', () => {
     expect(result).toMatchObject({ outcome: 'notTested', verdict: 'failed' });
   });
 
-  it.each(['clients: { ann: {} }', CRASH, 'expect: [{ leader: any }]', 'generated: true'])(
-    'holds with %s',
-    (line) => {
-      expect(runSimulation(planWith(line), '1').outcome).toBe('held');
-    },
-  );
+  it.each([
+    'clients: { ann: {} }',
+    CRASH,
+    'expect: [{ leader: any }]',
+    'startLater: [zk1]',
+    'generated: true',
+  ])('holds with %s', (line) => {
+    expect(runSimulation(planWith(line), '1').outcome).toBe('held');
+  });
 
   it('is tested by any run of a campaign that adds a fault', () => {
     const plan = planWith('');
