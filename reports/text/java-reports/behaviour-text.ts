@@ -74,7 +74,7 @@ function shiftLines(real: RealReport, style: Style): string[] {
   if (tallies.length === 0) return [];
   if (shifts.length === 0)
     return wrap(
-      'Chance may explain all that happened more often in one build than in the other.',
+      'In the runs, chance may explain all that happened more often in one build than in the other.',
       style.columns,
     );
   return [

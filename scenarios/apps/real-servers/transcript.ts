@@ -7,6 +7,7 @@ import { errorName } from '../../../protocol/errors.ts';
 import { NO_SESSION, type SessionId } from '../../../protocol/ids.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { callText } from '../../../sim/evidence/history-steps.ts';
+import { shortened } from '../../../sim/kernel/numbers.ts';
 import type { Micros } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { aclText } from '../../../sim/plan/text/acls.ts';
@@ -171,10 +172,23 @@ export function firstDifference(own: Fields, other: Fields): FieldDifference | u
     if (typeof ours === 'object' && typeof theirs === 'object') {
       const inner = firstDifference(ours, theirs);
       if (inner !== undefined) return { ...inner, field: `${field} ${inner.field}` };
-    } else if (ours !== theirs) return { field, own: valueText(ours), other: valueText(theirs) };
+    } else if (ours !== theirs) return { field, ...excerpts(valueText(ours), valueText(theirs)) };
   }
   return undefined;
 }
 
 const valueText = (value: Fields[string] = 'none'): string =>
   typeof value === 'object' ? 'present' : String(value);
+
+const LONGEST_VALUE = 160;
+
+/** Of long values, such as the children of the root, only the part from the first word that differs is shown. */
+function excerpts(own: string, other: string): Pick<FieldDifference, 'own' | 'other'> {
+  if (Math.max(own.length, other.length) <= LONGEST_VALUE) return { own, other };
+  let same = 0;
+  while (same < own.length && own[same] === other[same]) same++;
+  const start = Math.max(own.slice(0, same).lastIndexOf(' ') + 1, same - LONGEST_VALUE / 2);
+  const excerpt = (text: string): string =>
+    (start > 0 ? '…' : '') + shortened(text.slice(start), LONGEST_VALUE);
+  return { own: excerpt(own), other: excerpt(other) };
+}

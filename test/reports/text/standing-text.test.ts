@@ -171,7 +171,9 @@ describe('the report of a campaign with a baseline', () => {
 
   it('says so if the builds have differed by no more than chance', () => {
     const real = { ...WITH_BASELINE, tallies: [{ situation: 'DIFF', more: [3], fewer: [4] }], shifts: [] };
-    expect(textOf(reportOf({ real }))).toMatch(/^No new failure.*Chance may explain all that happened/s);
+    expect(textOf(reportOf({ real }))).toMatch(
+      /^No new failure.*In the runs, chance may explain all that happened/s,
+    );
   });
 
   it('repeats a run without its file on both builds, and after the earlier runs of its shard', () => {
