@@ -6,7 +6,7 @@
  * `--seed 1` is that of the campaigns. README.md says how the commits were chosen.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -67,15 +67,17 @@ async function judge(entry: Entry): Promise<boolean> {
   const [patch, baseline] = kind === 'fix' ? [built.without, built.with] : [built.with, built.without];
   const builds = ['--zookeeper', patch + delimiter + release, '--baseline', baseline + delimiter + release];
   const words = ['fuzz', '--real', ...builds, '--seed', values.seed, '--bail', '--json'];
-  const { stdout, status } = spawnSync(process.execPath, [resolve('dist/reports/cli/main.js'), ...words], {
+  // The report goes to a file, because Node closes a pipe at the timeout, before the stopped campaign has reported.
+  const report = join(built.folder, 'campaign.json');
+  const output = openSync(report, 'w');
+  const { status } = spawnSync(process.execPath, [resolve('dist/reports/cli/main.js'), ...words], {
     cwd: built.folder,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-    maxBuffer: Infinity,
+    stdio: ['ignore', output, 'inherit'],
     timeout: Number(values.minutes) * 60_000,
     killSignal: 'SIGINT',
   });
-  writeFileSync(join(built.folder, 'campaign.json'), stdout);
+  closeSync(output);
+  const stdout = readFileSync(report, 'utf8');
   const { runs = 0, seconds = 0, failures = [], real } = JSON.parse(stdout || '{}') as Partial<FuzzJson>;
   const shapes = failures.flatMap(({ standing, shape }) => (standing === 'new' ? shape : []));
   const shifts = (real?.shifts ?? []).map(
