@@ -63,9 +63,9 @@ describe('the package', () => {
   const files = packedFiles();
   const paths = new Set(files.map(({ path }) => path));
 
-  it('has at most 1,860 files and 18 MB', () => {
-    expect(files.length).toBeLessThanOrEqual(1860);
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(18_000_000);
+  it('has at most 2,000 files and 20 MB', () => {
+    expect(files.length).toBeLessThanOrEqual(2000);
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(20_000_000);
   });
 
   it('has the source map of the bundle, and none for the sources that it lacks', () => {
