@@ -37,7 +37,7 @@ const LAYERS = {
     ['gateway', 'user-code', 'java-servers'],
     ['java-clients'],
   ],
-  scenarios: [['io'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
+  scenarios: [['io'], ['series'], ['format'], ['history'], ['explain'], ['fuzz'], ['apps']],
   'scenarios/apps': [
     ['load', 'notes'],
     ['serve', 'logs', 'real-servers', 'java-clients'],

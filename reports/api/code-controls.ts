@@ -1,18 +1,12 @@
-import { type ControlBasis, nextControl } from '../../sim/run/controls.ts';
 import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { ClientCodeError } from '../../sim/user-code/client-code-error.ts';
 import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
 
-/** Makes the control runs of JavaScript code, and returns the outcomes of each. */
-export async function runControls(basis: ControlBasis<CodeRunOptions>): Promise<(readonly PartOutcome[])[]> {
-  const controls: (readonly PartOutcome[])[] = [];
-  for (let run = nextControl(basis, controls); run !== undefined; run = nextControl(basis, controls))
-    controls.push(await outcomesOf(run));
-  return controls;
-}
-
-/** The user's checks are left out. Code that cannot run without the znodes of others shows nothing. */
-async function outcomesOf({
+/**
+ * Makes a control run of JavaScript code, without the user's checks. Code that cannot run without the znodes of others
+ * shows nothing.
+ */
+export async function makeCodeControl({
   plan,
   seed,
   clients,

@@ -7,19 +7,20 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { problemsText } from '../text/problem-text.ts';
-import { needsControls, resultWithControls, testsExclusion } from '../../sim/run/controls.ts';
+import { type ControlSource, Series } from '../../scenarios/series/series.ts';
 import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import type { EndChecks } from '../../sim/user-code/end-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
-import { strictly } from '../../sim/run/outcomes.ts';
+import { strictly } from '../../scenarios/series/strictness.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
-import { runControls } from './code-controls.ts';
+import { makeCodeControl } from './code-controls.ts';
 import { checkOptions, warnOnce, warnOrThrow } from './warnings.ts';
 import { drawOf } from './matchers/property.ts';
+import { watchFailure } from './matchers/unread-failures.ts';
 
 export interface SimulateOptions {
   /** Any text or number. By default the seed that a failure file records, or else ZABSIM_SEED, or else 1. */
@@ -129,8 +130,8 @@ export function simulate(
     // The message is printed at once, because the test may reach its time limit before it can report the error.
     onBusy: ({ message }) => process.stderr.write(`${message} (seed ${seed})\n`),
   };
-  const running = runInProperty(run, options).then(({ result, recordedPlan }) =>
-    finished(result, startedMs, { ...origin, plan: recordedPlan, hasCode: true }),
+  const running = runInProperty(run, options).then(({ result, recordedPlan, source }) =>
+    finished(result, startedMs, { ...origin, plan: recordedPlan, hasCode: true }, source),
   );
   // Reading a field of the result from the `Promise` throws. Otherwise `verdict` would be undefined after a forgotten
   // `await`, and a test that it is not `broken` would pass.
@@ -143,31 +144,30 @@ export function simulate(
   return running;
 }
 
+type EndedRun = Awaited<ReturnType<typeof runCode>> & { readonly source?: ControlSource<CodeRunOptions> };
+
 /** Runs the code. If a property has drawn the plan, that property gets what it needs for its controls. */
 async function runInProperty(
   run: CodeRunOptions,
   { controls = true, strict = false }: SimulateCodeOptions,
-): ReturnType<typeof runCode> {
+): Promise<EndedRun> {
   const draw = drawOf(run.plan);
   const property = draw?.attempt.property;
   if (draw === undefined || property === undefined)
-    return strict && controls ? runControlled(run) : runCode(run);
-  property.isStrict ||= strict;
+    return controls ? runControlled(run, strict) : runCode(run);
+  property.series.isStrict ||= strict;
   property.running++;
   const ended = await runCode(run).finally(() => property.running--);
-  if (!controls || property.tested !== undefined) return ended;
+  if (!controls) return ended;
   const drawn = draw.plan.timeline.slice(draw.ownFaults);
   const timeline = run.plan.timeline.filter((entry) => !drawn.includes(entry));
-  property.plain = { ...run, plan: { ...run.plan, timeline } };
-  if (testsExclusion(ended.result.outcomes)) property.tested = run;
-  return ended;
+  return { ...ended, source: { run, plain: { ...run, plan: { ...run.plan, timeline } } } };
 }
 
-async function runControlled(run: CodeRunOptions): ReturnType<typeof runCode> {
+async function runControlled(run: CodeRunOptions, isStrict: boolean): Promise<EndedRun> {
   const ended = await runCode(run);
-  if (!needsControls(ended.result)) return ended;
-  const controls = await runControls({ parts: ended.result.outcomes, plain: run });
-  return { ...ended, result: resultWithControls(ended.result, controls) };
+  const series = new Series<CodeRunOptions>(isStrict);
+  return { ...ended, result: await series.complete(ended.result, run, makeCodeControl) };
 }
 
 export const FORGOTTEN_AWAIT =
@@ -199,15 +199,22 @@ function requestedRun(
   };
 }
 
-function finished(lenient: RunResult, startedMs: number, origin: RunOrigin): RunResult {
+function judgedAlone(lenient: RunResult, { name, isStrict }: RunOrigin): RunResult {
+  const result = isStrict ? strictly(lenient, { isOneOfMany: false }) : lenient;
+  if (result.verdict === 'kept')
+    for (const line of untestedLines(untestedIn(result.outcomes))) warnOnce(`${name}: ${line}`);
+  return result;
+}
+
+function finished(
+  lenient: RunResult,
+  startedMs: number,
+  origin: RunOrigin,
+  source?: EndedRun['source'],
+): RunResult {
   const attempt = drawOf(origin.plan)?.attempt;
   const property = attempt?.property;
-  const result = origin.isStrict ? strictly(lenient, { isOneOfMany: property !== undefined }) : lenient;
-  if (property !== undefined) {
-    property.neverTested.add(result.outcomes);
-    property.isStrict ||= origin.isStrict;
-  } else if (result.verdict === 'kept')
-    for (const line of untestedLines(untestedIn(result.outcomes))) warnOnce(`${origin.name}: ${line}`);
+  const result = property?.series.add(lenient, source, origin.isStrict) ?? judgedAlone(lenient, origin);
   const wallMs = Math.round((performance.now() - startedMs) * 10) / 10;
   // The origin is not enumerable, so that the result equals one that was printed as JSON and read again.
   const whole = Object.defineProperty({ ...result, scenario: origin.name, build: BUILD_ID, wallMs }, ORIGIN, {
@@ -215,6 +222,7 @@ function finished(lenient: RunResult, startedMs: number, origin: RunOrigin): Run
   });
   // A property that fails without a matcher gets its evidence from this result.
   if (attempt?.others !== undefined) attempt.result = whole;
+  if (attempt?.property !== undefined && origin.isStrict) watchFailure(attempt, whole, origin.plan);
   return whole;
 }
 

@@ -17,6 +17,7 @@ import { huntOutcome, huntReport, huntText, noSessionText, roundLine } from '../
 import { problemsText } from '../text/problem-text.ts';
 import { repeatCommand } from '../text/reproduce.ts';
 import { checkFolder, filesOf } from './created-files.ts';
+import { failsStrictly } from '../../scenarios/series/strictness.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { showProgress } from './progress.ts';
@@ -69,7 +70,7 @@ export async function hunt(
       flags.json === true ? `${JSON.stringify(report)}\n` : huntText(report, textStyle(deps)),
     );
   }
-  const failsStrict = flags.strict === true && result.verdict === 'kept' && huntOutcome(result) !== 'held';
+  const failsStrict = result.verdict === 'kept' && failsStrictly(huntOutcome(result), flags.strict);
   return failsStrict ? ExitStatus.FAILED : STATUS[result.verdict];
 }
 

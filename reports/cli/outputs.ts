@@ -56,7 +56,7 @@ export function openOutputs(
     beginScenario: (...scenario) => tell((reporter) => reporter.beginScenario?.(...scenario)),
     onRun: (record) => tell((reporter) => reporter.onRun(record)),
     onInterrupted: (run) => tell((reporter) => reporter.onInterrupted?.(run)),
-    endScenario: () => tell((reporter) => reporter.endScenario?.()),
+    endScenario: (verdict) => tell((reporter) => reporter.endScenario?.(verdict)),
     end: () => tell((reporter) => reporter.end?.()),
   };
 }

@@ -2,9 +2,7 @@ import { toMs, type Micros } from '../../sim/kernel/time.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { ZnodeHistory } from '../../sim/evidence/znode-history.ts';
 import { historyOfPath } from '../../sim/evidence/history-steps.ts';
-import { needsControls, nextControl, resultWithControls, testsExclusion } from '../../sim/run/controls.ts';
-import { strictly } from '../../sim/run/outcomes.ts';
-import { NeverTested } from '../../sim/trace/outcome.ts';
+import { runSeries, type SeriesEnd } from '../../scenarios/series/run-series.ts';
 import { printable } from '../text/display-width.ts';
 import { runSeedNote } from '../text/fuzz-messages.ts';
 import { repeatCommand } from '../text/reproduce.ts';
@@ -22,7 +20,6 @@ import { testStatements } from '../../scenarios/explain/remedies/test-statements
 import type { RunResult } from '../../sim/trace/result.ts';
 import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
-import { noCheckCanFail } from '../../scenarios/apps/fuzz-scenario/controls.ts';
 import type { PlanSource, SourceOptions } from '../../scenarios/apps/load/sources.ts';
 import {
   checkDistinct,
@@ -92,9 +89,9 @@ export async function runScenarios(
         source,
         seedsOf(source),
       );
-      if (ended === ExitStatus.INTERRUPTED) return ended;
-      if (ended === ExitStatus.FAILED) status = ended;
-      if (ended === ExitStatus.FAILED && bail) break;
+      if (ended === 'interrupted') return ExitStatus.INTERRUPTED;
+      if (ended === 'failed') status = ExitStatus.FAILED;
+      if (ended === 'failed' && bail) break;
     }
     return status;
   } catch (error) {
@@ -159,90 +156,71 @@ export interface RunContext {
   readonly onRun: (run: RunRecord) => void;
 }
 
-async function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<ExitStatus> {
+function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<SeriesEnd> {
   const { outputs, progress, strict = false } = context;
-  const neverTested = new NeverTested();
   const { scenario } = source;
-  const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
-  let status: ExitStatus = ExitStatus.PASSED;
-  let hadCalls = false;
+  const examine = examiner(context, seeds);
   outputs.beginScenario(scenario, seeds.text, seeds.count, strict);
-  try {
-    for (let index = 0; index < seeds.count; index++) {
-      const seed = seeds.at(index);
-      const { plan, drawn } = source.planOf(seed);
-      const position = (at: Micros): string =>
-        seeds.count === 1
-          ? reachedText(at, plan)
-          : `${grouped(index + 1)} of ${counted(seeds.count, 'seed')}`;
-      const run = await runOnce(context, { scenario, seed, plan }, position);
-      if (!('result' in run)) {
-        outputs.onInterrupted(run);
-        return ExitStatus.INTERRUPTED;
-      }
-      const { promises } = run.result;
-      const explained = await defects.explain({ scenario, seed, plan, promises }, (reruns) =>
-        progress.update(
-          () => `${scenario}  seed ${seed} broke a promise; runs without known defects: ${grouped(reruns)}`,
-        ),
-      );
-      // Each statement costs a run, and the summary of many seeds has no room for them.
-      const isTested = seeds.count === 1 && context.causes !== false;
-      const tested = isTested ? await withTestedCauses(context, scenario, run) : run.result;
-      // A new JVM takes seconds, so only the first failure and the first run with uncontrolled calls get one.
-      const isFirstFailure = status === ExitStatus.PASSED && run.result.verdict !== 'kept';
-      const hasCalls = run.result.uncontrolled !== undefined;
-      const repeated = isFirstFailure || (hasCalls && !hadCalls) ? inNewJvm(run) : {};
-      hadCalls ||= hasCalls;
-      const alone = { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
-      const isControlled = strict && !testsExclusion(neverTested.summary);
-      const controlled = isControlled ? await withJavaControls(context, plan, alone) : alone;
-      const result = seeds.count === 1 ? await withAssertionsTested(context, plan, controlled) : controlled;
-      if (strict) neverTested.add(result.outcomes);
-      const record = {
-        ...run,
-        result: strict ? strictly(result, { isOneOfMany: seeds.count > 1 }) : result,
-        ...(drawn && { drawn }),
-      };
+  return runSeries<RunRecord>({
+    count: seeds.count,
+    isStrict: strict,
+    bails: context.bail,
+    hasSummary: seeds.count > 1,
+    signal: context.deps.interruptSignal(),
+    async make(index) {
+      const run = await runSeed(context, source, seeds, index);
+      if ('result' in run) return { ...run, result: await examine(run) };
+      outputs.onInterrupted(run);
+      return undefined;
+    },
+    simulated: ({ plan, result }) => ({ scenario, plan, seed: result.seed }),
+    onRun(record) {
       outputs.onRun(record);
       context.onRun(record);
-      if (explained === undefined || tested === undefined) return ExitStatus.INTERRUPTED;
-      if (record.result.verdict !== 'kept') status = ExitStatus.FAILED;
-      if (status === ExitStatus.FAILED && context.bail === true) break;
-    }
-  } finally {
-    progress.clear();
-    outputs.endScenario();
-  }
-  return neverTested.parts.length > 0 ? ExitStatus.FAILED : status;
+    },
+    onEnd(verdict) {
+      progress.clear();
+      outputs.endScenario(verdict);
+    },
+  });
 }
 
-/** A control that throws shows nothing, because no code has to work in it. */
-async function outcomesOfControl({ deps }: RunContext, run: RunRequest): Promise<RunResult['outcomes']> {
-  const control = await runToEnd(run, deps.interruptSignal()).catch(() => run.plan.java?.close());
-  return control?.outcomes ?? [];
-}
-
-async function withAssertionsTested(
+async function runSeed(
   context: RunContext,
-  plan: RunPlan,
-  result: RunResult,
-): Promise<RunResult> {
-  const { scenario, seed, outcomes, javaClients } = result;
-  if (javaClients === undefined) return result;
-  const cannotFail = await noCheckCanFail(outcomes, { plan, seed }, (run) =>
-    outcomesOfControl(context, { ...run, scenario }),
-  );
-  return cannotFail ? { ...result, javaClients: { ...javaClients, cannotFail } } : result;
+  source: PlanSource,
+  seeds: Seeds,
+  index: number,
+): Promise<RunRecord | UnfinishedRun> {
+  const { scenario } = source;
+  const seed = seeds.at(index);
+  const { plan, drawn } = source.planOf(seed);
+  const position = (at: Micros): string =>
+    seeds.count === 1 ? reachedText(at, plan) : `${grouped(index + 1)} of ${counted(seeds.count, 'seed')}`;
+  const run = await runOnce(context, { scenario, seed, plan }, position);
+  return 'result' in run ? { ...run, ...(drawn && { drawn }) } : run;
 }
 
-async function withJavaControls(context: RunContext, plan: RunPlan, result: RunResult): Promise<RunResult> {
-  if (plan.java === undefined || !needsControls(result)) return result;
-  const basis = { parts: result.outcomes, plain: { scenario: result.scenario, plan, seed: result.seed } };
-  const controls: RunResult['outcomes'][] = [];
-  for (let run = nextControl(basis, controls); run !== undefined; run = nextControl(basis, controls))
-    controls.push(await outcomesOfControl(context, run));
-  return resultWithControls(result, controls);
+/** Returns a function that adds what further runs show to a result: defects, causes, and whether it repeats. */
+function examiner(context: RunContext, seeds: Seeds): (run: RunRecord) => Promise<RunResult> {
+  const defects = new DefectFinder(MAX_REPORTS, context.deps.interruptSignal());
+  // Each statement costs a run, and the summary of many seeds has no room for them.
+  const testsCauses = seeds.count === 1 && context.causes !== false;
+  let [hadFailure, hadCalls] = [false, false];
+  return async (run) => {
+    const { scenario, seed, promises, verdict, uncontrolled } = run.result;
+    const explained = await defects.explain({ scenario, seed, plan: run.plan, promises }, (reruns) =>
+      context.progress.update(
+        () => `${scenario}  seed ${seed} broke a promise; runs without known defects: ${grouped(reruns)}`,
+      ),
+    );
+    const tested = testsCauses ? await withTestedCauses(context, scenario, run) : run.result;
+    // A new JVM takes seconds, so only the first failure and the first run with uncontrolled calls get one.
+    const [hasFailed, hasCalls] = [verdict !== 'kept', uncontrolled !== undefined];
+    const repeated = (hasFailed && !hadFailure) || (hasCalls && !hadCalls) ? inNewJvm(run) : {};
+    hadFailure ||= hasFailed;
+    hadCalls ||= hasCalls;
+    return { ...(tested ?? run.result), ...repeated, promises: explained ?? promises };
+  };
 }
 
 function inNewJvm({ plan, result }: RunRecord): Pick<RunResult, 'javaClients'> {

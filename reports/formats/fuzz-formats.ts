@@ -19,7 +19,7 @@ import {
   releasesOf,
 } from '../../scenarios/apps/real-servers/summary.ts';
 import { type Standing, standingOf } from '../../scenarios/apps/real-servers/standing.ts';
-import { campaignOutcome } from '../text/campaign-verdict.ts';
+import { campaignOutcome } from '../../scenarios/apps/campaigns/verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real-servers/comparison.ts';
 import {
   addedKindsTexts,

@@ -29,10 +29,14 @@ export function githubReporter(write: (report: JobReport) => void): Reporter {
         getOrAdd(failures, key, () => ({ finding, runs: 0 })).runs++;
       }
     },
+    endScenario(verdict) {
+      const summary = summaries.at(-1);
+      if (summary !== undefined) summary.verdict = verdict;
+    },
     end() {
       const style = { columns: Infinity, palette: PLAIN };
       const untested = summaries.flatMap(untestedFindings);
-      const reserved = summaries.some((summary) => summary.untested.length > 0)
+      const reserved = summaries.some((summary) => summary.verdict.untested.length > 0)
         ? ', but not everything was tested'
         : '';
       write({
@@ -50,8 +54,8 @@ export function githubReporter(write: (report: JobReport) => void): Reporter {
 }
 
 /** What was not tested is a finding only with --strict. */
-const untestedFindings = ({ isStrict, untested, command }: SeedsSummary): readonly JobFinding[] =>
-  (isStrict ? untested : []).map((part) => ({
+const untestedFindings = ({ verdict, command }: SeedsSummary): readonly JobFinding[] =>
+  (verdict.failsStrict ? verdict.untested : []).map((part) => ({
     subject: part.name,
     summary: 'fails with --strict',
     evidence: untestedLines([part]),

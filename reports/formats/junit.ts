@@ -8,7 +8,7 @@ import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/java-reports/words.ts';
 import { nextCommands, repeatCommand } from '../text/reproduce.ts';
 import type { RunRecord } from '../text/run-record.ts';
-import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
+import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
 
 /** A run as a test suite with one test case for each part. What was not tested is skipped, or fails a strict run. */
@@ -77,17 +77,19 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
   return { ...base, problem: { kind: 'skipped', message: [why, ...meaning].join('. ') } };
 }
 
-interface StrictRuns {
+interface ManyRuns {
   readonly scenario: string;
   readonly planned: number;
-  readonly neverTested: NeverTested;
-  /** It repeats the first run, which shows all that no run has tested. */
+  /** It repeats the first run, which usually shows all that no run has tested. */
   command?: string;
 }
 
 /** With --strict, what none of many runs has tested fails in a suite of its own. Harm has failed in its run. */
-function neverTestedSuites({ scenario, planned, neverTested, command }: StrictRuns): readonly Suite[] {
-  const cases = neverTested.parts
+function neverTestedSuites(
+  { scenario, planned, command }: ManyRuns,
+  untested: readonly PartOutcome[],
+): readonly Suite[] {
+  const cases = untested
     .filter(({ kind }) => kind !== 'harm')
     .map((part): TestCase => {
       const [message = ''] = untestedLines([part], planned);
@@ -160,19 +162,18 @@ const WITHOUT_RUNS: Suite = {
 /** Writes each run as it ends, so that the memory does not grow with the number of seeds. */
 export function junitReporter(write: Write): Reporter {
   let runs = 0;
-  let strict: StrictRuns | undefined;
+  let many: ManyRuns | undefined;
   return {
-    beginScenario(scenario, _seeds, planned, isStrict = false) {
-      strict = isStrict && planned > 1 ? { scenario, planned, neverTested: new NeverTested() } : undefined;
+    beginScenario(scenario, _seeds, planned) {
+      many = planned > 1 ? { scenario, planned } : undefined;
     },
     onRun({ result, real }) {
-      strict?.neverTested.add(result.outcomes);
-      if (strict) strict.command ??= real?.command ?? repeatCommand('run', { ...result, failsStrict: true });
+      if (many) many.command ??= real?.command ?? repeatCommand('run', { ...result, failsStrict: true });
       write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(result, real)));
     },
-    endScenario() {
-      if (strict === undefined) return;
-      for (const suite of neverTestedSuites(strict)) write(suiteXml(suite));
+    endScenario({ untested, failsStrict }) {
+      if (many === undefined || !failsStrict) return;
+      for (const suite of neverTestedSuites(many, untested)) write(suiteXml(suite));
     },
     end: () => write(runs === 0 ? junitXml([WITHOUT_RUNS]) : TAIL),
   };

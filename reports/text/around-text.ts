@@ -3,11 +3,11 @@ import { isAllowed } from '../../scenarios/apps/campaigns/judge.ts';
 import { ADDED_KINDS } from '../../scenarios/apps/fuzz-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
-import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
+import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
-import { neverTestedIn } from './campaign-verdict.ts';
+import { neverTestedIn } from '../../scenarios/apps/campaigns/verdict.ts';
 import { printable } from './display-width.ts';
 import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
@@ -48,7 +48,7 @@ export const doubtsOf = ({ tested }: CampaignReport): readonly string[] => [
   ...cannotFailTexts(tested),
 ];
 
-export type UntestedRun = TestedPart & { readonly seed: string; readonly reproduce: string };
+export type UntestedRun = PartOutcome & { readonly seed: string; readonly reproduce: string };
 
 /** Each part that fails with `--strict`, with the first run that shows it. */
 export const untestedRuns = (report: CampaignReport): readonly UntestedRun[] =>

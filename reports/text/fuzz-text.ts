@@ -32,7 +32,7 @@ import {
 } from './java-reports/standing-text.ts';
 import { behaviourLines, behaviourWarnings } from './java-reports/behaviour-text.ts';
 import { suspectsText } from './java-reports/words.ts';
-import { campaignOutcome, countedOf, neverTestedIn } from './campaign-verdict.ts';
+import { campaignOutcome, countedOf, neverTestedIn } from '../../scenarios/apps/campaigns/verdict.ts';
 import { realOf } from '../../scenarios/apps/real-servers/summary.ts';
 import { seedOfRun } from '../../scenarios/fuzz/strategies.ts';
 import {

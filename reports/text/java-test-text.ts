@@ -5,7 +5,7 @@ import { duration, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity } from '../../sim/catalogues/harm.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
 import { addedFaultsTexts, aroundNotes, doubtsOf, witnessesOf } from './around-text.ts';
-import { campaignOutcome, countedOf } from './campaign-verdict.ts';
+import { countedOf } from '../../scenarios/apps/campaigns/verdict.ts';
 import { joinLines, printable, truncate } from './display-width.ts';
 import { evidenceLines, libraryDefectTexts, plainEvidence } from './evidence-text.ts';
 import { campaignVerdictText, errorText, markOf, strictReasons, subjectOf } from './fuzz-text.ts';
@@ -46,7 +46,7 @@ export function worstFailure(report: CampaignReport): ReportedFailure | undefine
   return failures.find(({ message }) => message !== undefined) ?? failures[0];
 }
 
-export function testWithoutFailure(report: CampaignReport, isStrict: boolean): TestResult {
+export function testWithoutFailure(report: CampaignReport): TestResult {
   const { seed, troubles, seconds, only } = report;
   const [error] = troubles;
   if (error !== undefined) {
@@ -70,7 +70,7 @@ export function testWithoutFailure(report: CampaignReport, isStrict: boolean): T
       ? `The runs from the seed ${seed} took ${duration(seconds * 1000)}.`
       : `Only the run ${seed}/${only} was made. Changed code takes another course, so run the whole test too.`,
   ]);
-  if (isStrict && campaignOutcome(report) !== 'held') {
+  if (report.failsStrict) {
     const headline = cut(`No run has failed, but ${strictReasons(report).join('; ')}.`);
     return { outcome: 'failed', mark: BROKEN, headline, details, seed };
   }

@@ -1,3 +1,4 @@
+import type { SeriesVerdict } from '../../scenarios/series/series.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
@@ -16,7 +17,7 @@ export interface Reporter {
   beginScenario?(scenario: string, seeds: string, runs: number, isStrict?: boolean): void;
   onRun(record: RunRecord): void;
   onInterrupted?(run: UnfinishedRun): void;
-  endScenario?(): void;
+  endScenario?(verdict: SeriesVerdict): void;
   end?(): void;
 }
 
@@ -48,8 +49,8 @@ export function textReporter(write: Write, style: TextStyle): Reporter {
     onInterrupted(run) {
       if (seeds === undefined) writePart(interruptedText(run, style));
     },
-    endScenario() {
-      if (seeds !== undefined) writePart(seeds.text());
+    endScenario(verdict) {
+      if (seeds !== undefined) writePart(seeds.text(verdict));
     },
   };
 }
@@ -79,8 +80,9 @@ export function scenariosReporter(write: Write, style: TextStyle, count: number,
       left--;
     },
     onInterrupted: (run) => details.onInterrupted?.(run),
-    endScenario() {
-      details.endScenario?.();
+    endScenario(verdict) {
+      summary.verdict = verdict;
+      details.endScenario?.(verdict);
       const hasPassed = !summary.hasFailed && left === 0;
       if (hasPassed) passed++;
       if (hasPassed) countEach(reservations, [summary.reservation ?? []].flat());
@@ -141,7 +143,8 @@ class SeedsReport {
       );
   }
 
-  text(): string {
+  text(verdict: SeriesVerdict): string {
+    this.#summary.verdict = verdict;
     const summary = this.#summary.text(this.#style);
     const command = this.#style.palette.strong(this.#summary.command);
     if (this.#reports.size === 0) return joinLines([...summary, command]);

@@ -8,7 +8,7 @@ import { absentServersText, neverBack } from './absent-servers-text.ts';
 import type { TextStyle } from './colours.ts';
 import { printable, wrap } from './display-width.ts';
 import { harmWords } from './harm-text.ts';
-import { NeverTested, type PartOutcome } from '../../sim/trace/outcome.ts';
+import type { SeriesVerdict } from '../../scenarios/series/series.ts';
 import { untestedList } from './outcome-text.ts';
 import { secondRunText, swallowedText, unsharedTexts } from './java-reports/clients-text.ts';
 import { resultText, worstPromise } from './result-text.ts';
@@ -61,8 +61,9 @@ export class SeedsSummary {
   readonly #seeds: string;
   readonly #planned: number;
   readonly #failures: Failures = { broken: [], unknown: [], failed: [], strict: [] };
-  readonly isStrict: boolean;
-  readonly #neverTested = new NeverTested();
+  readonly #isStrict: boolean;
+  /** The reporter sets the verdict when the last run has ended. */
+  verdict: SeriesVerdict = { untested: [], failsStrict: false };
   /** How many runs have no tick, although they have held. */
   #troubled = 0;
   #repeatedStops: readonly string[] = [];
@@ -97,7 +98,7 @@ export class SeedsSummary {
 
   /** `seeds` is the range as the user wrote it: `1..500`. */
   constructor(scenario: string, seeds: string, planned: number, isStrict = false) {
-    this.isStrict = isStrict;
+    this.#isStrict = isStrict;
     this.#scenario = scenario;
     this.#seeds = seeds;
     this.#planned = planned;
@@ -107,12 +108,8 @@ export class SeedsSummary {
     return Object.values(this.#failures).flat().length;
   }
 
-  get untested(): readonly PartOutcome[] {
-    return this.#neverTested.parts;
-  }
-
   get hasFailed(): boolean {
-    return this.failedRuns > 0 || (this.isStrict && this.untested.length > 0);
+    return this.failedRuns > 0 || this.verdict.failsStrict;
   }
 
   /** The worst reason why a scenario that passes has no tick, in words that can follow "with". */
@@ -120,7 +117,7 @@ export class SeedsSummary {
     const [worst] = this.#worstFirst;
     if (worst !== undefined && worst.harm !== 'none') return harmWords(worst.harm);
     if (this.#splitBrains.runs > 0) return 'a split brain';
-    if (this.untested.length > 0) return 'something not tested';
+    if (this.verdict.untested.length > 0) return 'something not tested';
     const troubles =
       this.#troubled + this.#harms.size + this.#neverBack.runs + this.#figures.troubles().length;
     return troubles > 0 || this.#runs < this.#planned ? 'a warning' : undefined;
@@ -145,7 +142,6 @@ export class SeedsSummary {
     countEach(this.#idle, result.idleFaults?.map(({ text }) => text) ?? []);
     this.#options = { config: result.config, release: result.release, ...classOptionsOf(result) };
     this.#figures.add(result, plan.clients.length);
-    this.#neverTested.add(result.outcomes);
     if (result.outcome === 'held' && resultText(result, plan.clients.length).colour !== 'good')
       this.#troubled += 1;
     if (this.#repeatedStops.length === 0) this.#repeatedStops = repeatedStopsText(result);
@@ -239,7 +235,7 @@ export class SeedsSummary {
       ...this.#unshared.clauses('processes that share nothing'),
       ...this.#unrepeatable.clauses('another course from the same seed'),
       ...this.#idleClauses(),
-      ...untestedList(this.untested).map((list) => `not tested: ${list}`),
+      ...untestedList(this.verdict.untested).map((list) => `not tested: ${list}`),
     ];
     const isGood = this.reservation === undefined;
     const ifPassed = isGood ? ([KEPT, palette.good] as const) : ([WARNING, palette.warning] as const);
@@ -298,7 +294,7 @@ export class SeedsSummary {
     if (this.#runs === 0) return 'nothing is proven';
     if (this.hasFailed) return 'with --strict, that fails';
     if (this.#harms.size > 0) return 'ZooKeeper does not promise to survive these faults, so the runs pass';
-    if (this.untested.length > 0) return 'nothing failed';
+    if (this.verdict.untested.length > 0) return 'nothing failed';
     return `every promise was kept${this.#expectations === 0 ? '' : ' and every expectation met'}${this.#planned === 1 ? '' : ' in each run'}`;
   }
 
@@ -337,7 +333,7 @@ export class SeedsSummary {
   /** The command that repeats the first failed run, or all runs if none failed. */
   get command(): string {
     const [seed] = Object.values(this.#failures).flat();
-    const run = { ...this.#options, scenario: this.#scenario, failsStrict: this.isStrict };
+    const run = { ...this.#options, scenario: this.#scenario, failsStrict: this.#isStrict };
     return seed === undefined
       ? repeatCommand('run', run, ['--seeds', this.#seeds])
       : repeatCommand('run', { ...run, seed });

@@ -10,15 +10,7 @@ import { allProbes, type Expectation, type RunPlan } from '../plan/plan.ts';
 import { HARMS, worstOf } from '../catalogues/harm.ts';
 import { IDLE_REASONS } from '../trace/idle-fault.ts';
 import type { Liveness } from '../trace/liveness.ts';
-import {
-  type Decision,
-  failed,
-  held,
-  notTested,
-  type PartOutcome,
-  untestedIn,
-  worstOutcome,
-} from '../trace/outcome.ts';
+import { type Decision, failed, held, notTested, type PartOutcome, worstOutcome } from '../trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
 import { type Unfinished, waitText } from '../trace/supervision.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
@@ -76,16 +68,6 @@ export function outcomesOf(
   return { outcome: worstOutcome(outcomes), outcomes };
 }
 
-/**
- * The result under `--strict`. One run of many fails only for harm, because another run may test what this one has not.
- */
-export function strictly(result: RunResult, { isOneOfMany }: { readonly isOneOfMany: boolean }): RunResult {
-  const untested = untestedIn(result.outcomes);
-  const reasons = isOneOfMany ? untested.filter(({ kind }) => kind === 'harm') : untested;
-  if (reasons.length === 0) return result;
-  return { ...result, verdict: result.verdict === 'kept' ? 'failed' : result.verdict, failsStrict: true };
-}
-
 // ------------------------------------------------------------------------------------------------ promises
 
 const NOTHING_CHECKED: Readonly<Record<string, string>> = {
@@ -140,12 +122,17 @@ function promisePart(
   facts: RunFacts,
   programs: number,
 ): PartOutcome {
-  const { name } = promise;
+  const { name, subjects } = promise;
   // The end of a Java program that has done nothing is no witness of its survival.
   const isIdle = name === 'code-survives' && Boolean(facts.idleClients?.size);
   const shown = isIdle ? { ...promise, checked: 0 } : promise;
   const decision = promise.kept ? decideKept(shown, liveness, programs) : decideNotKept(promise);
-  const part = { kind: isPromise(name) ? 'promise' : 'check', name, ...decision } as const;
+  const part = {
+    kind: isPromise(name) ? 'promise' : 'check',
+    name,
+    ...decision,
+    ...(subjects && { subjects }),
+  } as const;
   if (decision.outcome !== 'notTested') return part;
   if (promise.lacks !== undefined) return { ...part, lacks: promise.lacks };
   return isAskedFor(promise, facts) ? part : { ...part, remark: true };

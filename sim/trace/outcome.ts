@@ -32,7 +32,10 @@ export const failed = (why: string): Decision => ({ outcome: 'failed', why });
 
 export type PartOutcome = Part & Decision;
 
-interface Part {
+/** The outcome of one section, resource or deadline of a check. subjects.ts says which names are one subject. */
+export type SubjectOutcome = Judged & Decision;
+
+interface Part extends Judged {
   /**
    * - `promise`: a promise of ZooKeeper.
    * - `check`: a promise or a check of user code.
@@ -43,10 +46,22 @@ interface Part {
    *   not expect. It never holds.
    */
   readonly kind: 'promise' | 'check' | 'expectation' | 'fault' | 'probe' | 'clients' | 'harm';
+  readonly subjects?: readonly SubjectOutcome[];
+}
+
+interface Judged {
   readonly name: string;
   /** It was not tested, but nobody had asked for that. So it does not change the outcome of the run. */
   readonly remark?: true | undefined;
   readonly lacks?: Lack | undefined;
+  /**
+   * A sum of runs shows the outcome of the run `index`. Of the `runs` with this outcome, that is the first, or for a
+   * limit the one that came closest to it. Older builds stored neither number, and no witness.
+   */
+  readonly index?: number;
+  readonly runs?: number;
+  /** Present in a sum that control runs have judged: their number, and the rank without them. */
+  readonly controls?: { readonly runs: number; readonly rankBefore: number };
 }
 
 /**
@@ -71,33 +86,5 @@ export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
 const RANKS: Readonly<Record<Outcome, number>> = { notTested: 0, held: 2, failed: 3 };
 
 /** A run that a control can complete ranks above the others that were no test. */
-export const rankOf = ({ outcome, lacks }: PartOutcome): number => (lacks === 'rival' ? 1 : RANKS[outcome]);
-
-/** Finds the parts that none of many runs has tested. */
-export class NeverTested {
-  readonly #parts = new Map<string, PartOutcome>();
-
-  /** Parts of one run may have the same name, so each is also known by its number among those. */
-  add(parts: readonly PartOutcome[]): void {
-    const counts = new Map<string, number>();
-    for (const part of parts) {
-      const name = `${part.kind} ${part.name}`;
-      const number = counts.get(name) ?? 0;
-      counts.set(name, number + 1);
-      const key = `${number} ${name}`;
-      const known = this.#parts.get(key);
-      if (part.remark !== undefined) continue;
-      if (known === undefined || rankOf(part) > rankOf(known)) this.#parts.set(key, part);
-    }
-  }
-
-  /** Each part has the reason of its first run. */
-  get parts(): readonly PartOutcome[] {
-    return untestedIn(this.summary);
-  }
-
-  /** Adding these parts has the same effect as adding those of all runs so far. */
-  get summary(): readonly PartOutcome[] {
-    return [...this.#parts.values()];
-  }
-}
+export const rankOf = ({ outcome, lacks }: SubjectOutcome): number =>
+  lacks === 'rival' ? 1 : RANKS[outcome];

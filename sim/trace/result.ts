@@ -1,4 +1,4 @@
-import type { Lack, Outcome, PartOutcome } from './outcome.ts';
+import type { Lack, Outcome, PartOutcome, SubjectOutcome } from './outcome.ts';
 import type { SessionId, Sid } from '../../protocol/ids.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import type { FaultKind } from '../catalogues/fault-kinds.ts';
@@ -168,6 +168,8 @@ export interface PromiseResult extends Partial<Meaning> {
   /** Why a promise that was kept is not tested, although the scenario or code has asked for it. */
   readonly notTested?: string;
   readonly lacks?: Lack;
+  /** The outcome of each section, resource or deadline. */
+  readonly subjects?: readonly SubjectOutcome[];
   /** The promise was kept, but something happened that many users wrongly believe to be ruled out. */
   readonly knownGap?: readonly string[];
   /** The related trace events up to the contradiction, oldest first: `9.532000s zk2 established …`. */

@@ -9,8 +9,8 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { ScenarioRun } from '../../reports/api/fast-check.ts';
 import { explain, type RunResult, simulate } from '../../reports/api/index.ts';
-import { nextControl, testsExclusion, withControls } from '../../sim/run/controls.ts';
-import { NeverTested, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
+import { Series } from '../../scenarios/series/series.ts';
+import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import {
   BASE_PLAN,
   brokenIn,
@@ -72,16 +72,12 @@ async function tryProperty(
   play: Play,
 ): Promise<{ failed: RunResult[]; untested: readonly PartOutcome[] }> {
   const results: RunResult[] = [];
-  for (const run of runs) results.push(await play(run));
-  const all = new NeverTested();
-  for (const { outcomes } of results) all.add(outcomes);
-  const tested = runs[results.findIndex(({ outcomes }) => testsExclusion(outcomes))];
-  const basis = { parts: all.summary, plain: { plan: BASE_PLAN, seed: tested?.seed ?? '1' }, tested };
-  const controls: (readonly PartOutcome[])[] = [];
-  for (let run = nextControl(basis, controls); run !== undefined; run = nextControl(basis, controls))
-    controls.push((await play(run)).outcomes);
+  const series = new Series();
+  for (const run of runs)
+    results.push(series.add(await play(run), { run, plain: { ...run, plan: BASE_PLAN } }));
+  await series.control(async (run) => (await play(run)).outcomes);
   const failed = results.filter(({ verdict }) => verdict !== 'kept');
-  return { failed, untested: untestedIn(withControls(all.summary, controls)) };
+  return { failed, untested: series.verdict.untested };
 }
 
 async function tryRight(name: string, runs: readonly ScenarioRun[], play: Play): Promise<void> {

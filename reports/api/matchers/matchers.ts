@@ -57,7 +57,7 @@ function askFor(result: RunResult, promise: string): string | undefined {
   const parts = [{ ...found, remark: undefined }];
   const [line = ''] = untestedLines(parts);
   const property = drawOf(origin.plan)?.attempt.property;
-  if (property !== undefined) property.neverTested.add(parts);
+  if (property !== undefined) property.series.addParts(parts);
   else if (origin.isStrict) return line;
   else warnOnce(`${origin.name}: ${line}`);
   return undefined;

@@ -2,7 +2,7 @@
  * The state that the matchers and the arbitraries share. This file exists so that the matchers need not load
  * fast-check.
  */
-import type { NeverTested } from '../../../sim/trace/outcome.ts';
+import type { Series } from '../../../scenarios/series/series.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
@@ -21,14 +21,9 @@ export interface Draw {
 
 /** What the runs of one property have shown so far. */
 export interface PropertyTotals {
-  readonly neverTested: NeverTested;
-  /** Whether one of its runs was strict. */
-  isStrict: boolean;
+  readonly series: Series<CodeRunOptions>;
   /** How many runs with code have begun, and not ended. */
   running: number;
-  /** For the controls: a run with code but without its drawn faults, and a run that has tested `mutual-exclusion`. */
-  plain?: CodeRunOptions;
-  tested?: CodeRunOptions;
 }
 
 export interface Attempt {
@@ -37,6 +32,8 @@ export interface Attempt {
   /** The other arguments of the property as JSON, by position. An argument that JSON cannot hold is null. */
   readonly others?: Readonly<Record<number, string | null>>;
   result?: RunResult;
+  /** The strict runs that have failed, and that the test has not looked at. */
+  unread?: Set<RunResult>;
   /** Whether the failure has been shown with the command that repeats it. */
   isExplained?: boolean;
 }

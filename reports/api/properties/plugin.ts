@@ -5,8 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { withControls } from '../../../sim/run/controls.ts';
-import { NeverTested, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { Series } from '../../../scenarios/series/series.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
 import { warnOnce, warnOrThrow } from '../warnings.ts';
 import { explain } from '../matchers/explain.ts';
@@ -22,7 +21,7 @@ import {
 import { REPEAT, tokenOf } from '../matchers/repeat-token.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { FORGOTTEN_AWAIT } from '../simulate.ts';
-import { runControls } from '../code-controls.ts';
+import { makeCodeControl } from '../code-controls.ts';
 import { DRAWS } from './property-runs.ts';
 
 let isInstalled = false;
@@ -41,7 +40,7 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, Attempt>();
   const signal = signalOfTest();
-  const property: PropertyTotals = { neverTested: new NeverTested(), isStrict: false, running: 0 };
+  const property: PropertyTotals = { series: new Series(), running: 0 };
   let hasDrawn = false;
   let runsLeft = Infinity;
   return {
@@ -64,7 +63,11 @@ function plugin(): fc.PluginInstance<unknown> {
       else usedRepeat = process.env[REPEAT];
       draw.attempt = { property, others: othersIn(values as unknown[], draw) };
       attempts.set(values as object, draw.attempt);
-      return run(values);
+      const { attempt } = draw;
+      const ended = run(values);
+      if (ended !== null && 'then' in ended)
+        return ended.then((failure) => failure ?? unreadFailure(attempt));
+      return ended ?? unreadFailure(attempt);
     },
     onAllRunsComplete(details) {
       const { counterexample, runConfiguration: configuration } = details;
@@ -79,26 +82,30 @@ function plugin(): fc.PluginInstance<unknown> {
   };
 }
 
+/** A strict run that has failed fails its property, as if the test had used a matcher. */
+function unreadFailure({ unread }: Attempt): fc.PropertyFailure | null {
+  const [result] = unread ?? [];
+  return result === undefined ? null : { error: new Error(explain(result)) };
+}
+
 /** A property has passed with runs that it has drawn. One that only repeats a run need not test everything. */
 function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
-  const { neverTested, isStrict, running, plain, tested } = property;
-  const parts = neverTested.summary;
+  const { series, running } = property;
+  const { isStrict } = series;
   checkRepeat(isStrict);
   if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
   // A synchronous property must get no Promise. It has no run with code that has ended.
-  if (plain === undefined) return judgeParts(parts, numRuns, isStrict);
-  return runControls({ parts, plain, tested }).then((controls) =>
-    judgeParts(withControls(parts, controls), numRuns, isStrict),
-  );
+  if (!series.canBeControlled) return tellVerdict(series, numRuns);
+  return series.control(makeCodeControl).then(() => tellVerdict(series, numRuns));
 }
 
-function judgeParts(parts: readonly PartOutcome[], runs: number, isStrict: boolean): void {
+function tellVerdict({ parts, verdict, isStrict }: PropertyTotals['series'], runs: number): void {
   // Drawn faults may well miss an expectation of the scenario, so only the checks of the code count.
   const failed = parts.find(({ kind, outcome }) => kind === 'check' && outcome === 'failed');
   if (isStrict && failed !== undefined)
     warnOnce(`the property has passed although ${failed.name} failed; is \`toKeepEveryPromise\` missing?`);
-  const lines = untestedLines(untestedIn(parts), runs);
-  if (isStrict && lines.length > 0) throw new Error(lines.join('\n'));
+  const lines = untestedLines(verdict.untested, runs);
+  if (verdict.failsStrict) throw new Error(lines.join('\n'));
   for (const line of lines) warnOnce(line);
 }
 

@@ -14,7 +14,7 @@ import type { Files } from '../../../scenarios/io/node-files.ts';
 import { ExitStatus } from '../exit-status.ts';
 import { writeForGithub, textStyle } from '../terminal-output.ts';
 import { realOf, type RealReport } from '../../../scenarios/apps/real-servers/summary.ts';
-import { campaignOutcome, campaignVerdict, countedOf } from '../../text/campaign-verdict.ts';
+import { campaignVerdict, countedOf, withStrictness } from '../../../scenarios/apps/campaigns/verdict.ts';
 import { changesVerdict } from '../../../scenarios/apps/real-servers/comparison.ts';
 import type { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import type { Builds } from '../java-commands/builds.ts';
@@ -72,8 +72,7 @@ export async function publish(
 ): Promise<ExitStatus> {
   const real = realOf(found);
   const status = real === undefined ? STATUS[campaignVerdict(found)] : statusOnRealServers(found, real);
-  const failsStrict = strict && status === ExitStatus.PASSED && campaignOutcome(found) !== 'held';
-  const report = failsStrict ? { ...found, failsStrict } : found;
+  const report = status === ExitStatus.PASSED ? withStrictness(found, strict) : found;
   const html = page && (await pageText());
   const xml = junit && (await import('../../formats/junit.ts')).junitXml([fuzzSuite(report, strict)]);
   const text = json
@@ -89,7 +88,7 @@ export async function publish(
     () => complete(page, html),
     () => writeForGithub(deps, fuzzJob(report)),
   ]);
-  return failsStrict ? ExitStatus.FAILED : status;
+  return report.failsStrict ? ExitStatus.FAILED : status;
 }
 
 /** A promise that only the simulator breaks fails the campaign too. An error may come from the user's jars. */

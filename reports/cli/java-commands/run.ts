@@ -8,8 +8,7 @@ import { type Round, type RoundProgress, Rounds } from '../../../scenarios/apps/
 import { isInLockstep, type RealServers } from '../../../scenarios/apps/real-servers/servers.ts';
 import { isRepeatable } from '../../../sim/run/repeat.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { strictly } from '../../../sim/run/outcomes.ts';
-import { NeverTested } from '../../../sim/trace/outcome.ts';
+import { runSeries } from '../../../scenarios/series/run-series.ts';
 import { realDefectJson } from '../../formats/real-json.ts';
 import { printable } from '../../text/display-width.ts';
 import { roundProgressText, roundsReporter } from '../../text/java-reports/rounds-text.ts';
@@ -180,28 +179,35 @@ async function makeRounds(
     servers.runner instanceof LockstepHost || run.seed !== DEFAULT_REAL_SEED ? run.seed : undefined;
   const named = { scenario, seed, config, ...classOptionsOf(plan.java), real: options, failsStrict: strict };
   const command = repeatCommand('run', named, option('--rounds', options.rounds?.toString()));
-  const neverTested = new NeverTested();
   const results: RunResult[] = [];
-  try {
-    for (let number = 1; number <= count; number++) {
-      const title = `round ${number} of ${count} on ZooKeeper ${servers.release}`;
+  const ended = await runSeries<RunRecord>({
+    count,
+    isStrict: strict,
+    hasSummary: false,
+    signal,
+    async make(index) {
+      const title = `round ${index + 1} of ${count} on ZooKeeper ${servers.release}`;
       const { round, record } = await nextRound(context, rounds, run, { ...options, title });
-      const live = options.causes === true && hostOf(servers, '--causes').attach(plan, { round: number });
+      const live =
+        options.causes === true && hostOf(servers, '--causes').attach(plan, { round: round.number });
       const tested = live
         ? await withTestedCauses(context, scenario, { ...record, plan: live })
         : record.result;
-      if (tested === undefined) throw signal.reason;
-      neverTested.add(tested.outcomes);
-      // The last round fails for what none of the rounds has tested.
-      const isOneOfMany = number < count || neverTested.parts.length === 0;
-      const result = strict ? strictly(tested, { isOneOfMany }) : tested;
-      outputs.onRun({ ...record, result: { ...result, wallMs: round.wallMs }, real: { ...round, command } });
-      results.push(result);
-    }
-  } finally {
-    progress.clear();
-    outputs.endScenario();
-  }
+      return (
+        tested && { ...record, result: { ...tested, wallMs: round.wallMs }, real: { ...round, command } }
+      );
+    },
+    simulated: () => run,
+    onRun(record) {
+      outputs.onRun(record);
+      results.push(record.result);
+    },
+    onEnd(verdict) {
+      progress.clear();
+      outputs.endScenario(verdict);
+    },
+  });
+  if (ended === 'interrupted') throw signal.reason;
   return results;
 }
 

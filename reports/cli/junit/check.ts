@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import { defined } from '../../../protocol/assert.ts';
 import { drawAround } from '../../../scenarios/apps/fuzz-scenario/draw.ts';
+import { withStrictness } from '../../../scenarios/apps/campaigns/verdict.ts';
 import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { loadScenario } from '../../../scenarios/format/loader.ts';
 import { runCampaign } from '../../../scenarios/fuzz/campaign/campaign.ts';
@@ -72,7 +73,9 @@ async function resultOf(
       const context = { deps: quiet, progress, folder, java };
       const report = await campaign(context, defined(command.args[0], 'a scenario'), { ...flags, java });
       const failure = worstFailure(report);
-      return failure ? examined(context, report, failure) : testWithoutFailure(report, flags.strict === true);
+      return failure
+        ? examined(context, report, failure)
+        : testWithoutFailure(withStrictness(report, flags.strict));
     }),
   );
 }

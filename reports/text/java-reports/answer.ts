@@ -1,5 +1,5 @@
 /** The first lines of a report about real servers. */
-import { NeverTested, untestedIn } from '../../../sim/trace/outcome.ts';
+import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import { partText } from '../outcome-text.ts';
 import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import {
@@ -27,6 +27,8 @@ export interface Trial {
   readonly rounds: readonly Round[];
   /** The last round has been compared with all simulated runs. */
   readonly last: Round;
+  /** The parts that no round has tested. */
+  readonly untested: readonly PartOutcome[];
 }
 
 /** The promise that a failure file or the scenario of a known defect is about. */
@@ -69,7 +71,7 @@ interface Outcome {
  * The weightiest thing that happened: the promise in question, another promise, a split brain, a void promise,
  * an expectation, or nothing bad.
  */
-function outcomeOf({ plan, rounds }: Trial): Outcome {
+function outcomeOf({ plan, rounds, untested: [untested] }: Trial): Outcome {
   const results = rounds.map(({ observed }) => observed.result);
   const isSplit = ({ result }: Observation): boolean => result.splitBrains !== undefined;
   const broken = results
@@ -89,9 +91,6 @@ function outcomeOf({ plan, rounds }: Trial): Outcome {
       text: `the expectation \`${missed}\` was missed`,
       holds: ({ result }) => result.expectations.some(({ text, met }) => text === missed && !met),
     };
-  const neverTested = new NeverTested();
-  for (const { outcomes } of results) neverTested.add(outcomes);
-  const [untested] = neverTested.parts;
   if (untested !== undefined)
     return {
       text: `${partText(untested)} was not tested`,

@@ -43,10 +43,10 @@ export function roundsReporter(write: Write, style: TextStyle, isBrief = false):
       if (record.real !== undefined) rounds.push(record.real);
       if (shown === undefined || weightOf(record) > weightOf(shown)) shown = record;
     },
-    endScenario() {
+    endScenario({ untested }) {
       const last = rounds.at(-1);
       if (shown === undefined || last === undefined) return;
-      const trial = { plan: shown.plan, rounds, last };
+      const trial = { plan: shown.plan, rounds, last, untested };
       write((verdicts.length === 0 ? '' : '\n') + roundsText(trial, shown, usable(style), isBrief));
       verdicts.push(verdictOf(trial, shown));
       [rounds, shown] = [[], undefined];

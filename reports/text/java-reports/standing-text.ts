@@ -9,7 +9,7 @@ import type { TextStyle } from '../colours.ts';
 import { printable, wrap } from '../display-width.ts';
 import { tableRows } from '../table.ts';
 import type { Judged } from '../../../scenarios/fuzz/campaign/judge.ts';
-import { campaignOutcome } from '../campaign-verdict.ts';
+import { campaignOutcome } from '../../../scenarios/apps/campaigns/verdict.ts';
 import { coverageText } from './patch-text.ts';
 import { behaviourWarnings } from './behaviour-text.ts';
 import { coverageOf, realOf, releasesOf } from '../../../scenarios/apps/real-servers/summary.ts';

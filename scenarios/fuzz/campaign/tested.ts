@@ -1,30 +1,21 @@
 /** Adds up what the runs of a user's scenario have tested. The sum does not depend on the order in which they end. */
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import {
   distinctCalls,
   distinctErrors,
   type SwallowedError,
   type UncontrolledCall,
 } from '../../../sim/trace/java-evidence.ts';
-import { type PartOutcome, rankOf } from '../../../sim/trace/outcome.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
+import { sumOf } from '../../series/sum.ts';
 import { isCount, isCoverage, isNumber, isText, listOf, objectWith, optional } from './json-checks.ts';
-
-/**
- * A part as it was in the run `index`. Of the `runs` with this outcome, that is the first, or for a limit the one that
- * came closest to it. Older builds stored neither number, and no witness.
- */
-export type TestedPart = PartOutcome & {
-  readonly index?: number;
-  readonly runs?: number;
-  /** Present if control runs have judged the part: their number, and its rank without them. */
-  readonly controls?: { readonly runs: number; readonly rankBefore: number };
-};
 
 /** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */
 export interface Tested {
   readonly index: number;
   /** A part is `notTested` if none of the runs has tested it. */
-  readonly parts: readonly TestedPart[];
+  readonly parts: readonly PartOutcome[];
   readonly uncontrolled: readonly UncontrolledCall[];
   /** The first of the runs with the most uncontrolled calls, if any has such calls. */
   readonly leastControlled?: { readonly index: number; readonly calls: number; readonly fingerprint: string };
@@ -39,18 +30,19 @@ export interface Tested {
   readonly faults?: Readonly<Record<string, number>>;
 }
 
+const JUDGED = {
+  name: isText,
+  outcome: isText,
+  why: optional(isText),
+  witness: optional(isText),
+  controls: optional(objectWith({ rankBefore: isCount })),
+  measured: optional(objectWith({ ms: optional(isNumber) })),
+  index: optional(isCount),
+  runs: optional(isCount),
+};
+
 export const areParts = listOf(
-  objectWith({
-    kind: isText,
-    name: isText,
-    outcome: isText,
-    why: optional(isText),
-    witness: optional(isText),
-    controls: optional(objectWith({ rankBefore: isCount })),
-    measured: optional(objectWith({ ms: optional(isNumber) })),
-    index: optional(isCount),
-    runs: optional(isCount),
-  }),
+  objectWith({ kind: isText, ...JUDGED, subjects: optional(listOf(objectWith(JUDGED))) }),
 );
 
 export const isTested = objectWith({
@@ -76,7 +68,7 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
   const repeated = both.flatMap(({ repeatable }) => repeatable ?? []);
   return {
     index: both[0].index,
-    parts: joinParts(both),
+    parts: sorted(sumOf(both)),
     uncontrolled: distinctCalls(both.flatMap(({ uncontrolled }) => uncontrolled)),
     ...(leastControlled && { leastControlled }),
     ...(repeated.length > 0 && { repeatable: !repeated.includes(false) }),
@@ -98,39 +90,6 @@ function joinFaults(all: readonly Tested[]): Readonly<Record<string, number>> {
   return Object.fromEntries(byKey(counts));
 }
 
-type Counted = TestedPart & { readonly index: number; readonly runs: number };
-
-/** Parts of one run may have the same name, so each is also known by its number among those. */
-function joinParts(all: readonly Tested[]): readonly Counted[] {
-  const joined = new Map<string, Counted>();
-  for (const { index, parts } of all) {
-    const numbers = new Map<string, number>();
-    for (const part of parts) {
-      const name = `${part.kind} ${part.name}`;
-      const number = numbers.get(name) ?? 0;
-      numbers.set(name, number + 1);
-      const key = `${name}\n${String(number).padStart(9)}`;
-      joined.set(
-        key,
-        joinPart(joined.get(key), { ...part, index: part.index ?? index, runs: part.runs ?? 1 }),
-      );
-    }
-  }
-  return byKey(joined).map(([, part]) => part);
-}
-
-/** Shards are joined by their ordinary runs, so the controls that count are those of the whole campaign. */
-const ordinaryRank = (part: Counted): number => part.controls?.rankBefore ?? rankOf(part);
-
-function joinPart(known: Counted | undefined, part: Counted): Counted {
-  if (known === undefined) return part;
-  if (ordinaryRank(known) > ordinaryRank(part)) return known;
-  if (ordinaryRank(known) < ordinaryRank(part)) return part;
-  const lead = measuredMs(known) - measuredMs(part) || part.index - known.index;
-  return { ...(lead > 0 ? known : part), runs: known.runs + part.runs };
-}
-
-function measuredMs(part: Counted): number {
-  if (part.kind !== 'expectation' || !('measured' in part)) return 0;
-  return 'ms' in part.measured ? part.measured.ms : 0;
-}
+/** Parts are sorted, because the order in which they first appear depends on the order of the runs. */
+const sorted = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
+  byKey(groupBy(parts, ({ kind, name }) => `${kind} ${name}`)).flatMap(([, same]) => same);

@@ -7,6 +7,7 @@ import {
   type ClientFunction,
   matchers,
   planAt,
+  type RunResult,
   simulate,
 } from '../../../reports/api/index.ts';
 import { tokenOf } from '../../../reports/api/matchers/repeat-token.ts';
@@ -145,7 +146,7 @@ describe('a property', () => {
     await expect(property(() => ({}), true)).rejects.toThrow(text);
   });
 
-  it('warns if it ignores a failed check, but not a missed expectation', async () => {
+  it('fails if it ignores a failed check, but not a missed expectation', async () => {
     const missed = planOf(
       '{ ensemble: { servers: 3 }, duration: 9s, timeline: [{ at: 4s, crash: all }], expect: [{ outage: { atMost: 1s } }] }',
     );
@@ -161,7 +162,37 @@ describe('a property', () => {
         { numRuns: 1, seed: 1 },
       );
     expect(await warningsOf(ignoring(true))).toEqual([]);
-    expect(await warningsOf(ignoring(false))).toEqual([expect.stringContaining('although own failed')]);
+    await expect(ignoring(false)()).rejects.toThrow('own');
+  });
+
+  describe('whose run breaks a check', () => {
+    const clients = { one: withoutLock, two: withoutLock };
+    const looking = (look: (result: RunResult) => unknown, strict = true): Promise<void> =>
+      fc.assert(
+        fc.asyncProperty(faultsAround(planWith(), clients), async ({ plan, seed }) => {
+          look(await simulate({ ...plan, timeline: [] }, { seed, clients, strict }));
+        }),
+        { numRuns: 1, seed: 1 },
+      );
+
+    it('fails without a matcher, shrinks, and shows the evidence', async () => {
+      await expect(looking(() => undefined)).rejects.toThrow(/entered `billing`.*ZABSIM_REPEAT=.*no faults/s);
+    });
+
+    it('passes without a matcher if it is not strict', async () => {
+      await expect(looking(() => undefined, false)).resolves.toBeUndefined();
+    });
+
+    it.each<[string, (result: RunResult) => unknown]>([
+      ['toBreakPromise', (result) => matchers.toBreakPromise.call({}, result, 'mutual-exclusion')],
+      [
+        'a negated matcher',
+        (result) => expect(matchers.toKeepEveryPromise.call({}, result).pass).toBe(false),
+      ],
+      ['an assertion of its own', ({ verdict }) => expect(verdict).toBe('broken')],
+    ])('passes if it expects that with %s', async (_, look) => {
+      await expect(looking(look)).resolves.toBeUndefined();
+    });
   });
 
   it('has tested a deadline that only some of its runs set', async () => {

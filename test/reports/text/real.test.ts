@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Series } from '../../../scenarios/series/series.ts';
 import { junitReporter } from '../../../reports/formats/junit.ts';
 import { runJson } from '../../../reports/formats/json.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
@@ -36,7 +37,9 @@ function reported(
   const reporter = open((piece) => (text += piece));
   for (const round of rounds)
     reporter.onRun({ ...recordOf([], plan, round.observed.result), real: { ...round, command: COMMAND } });
-  reporter.endScenario?.();
+  const series = new Series();
+  for (const { observed } of rounds) series.add(observed.result);
+  reporter.endScenario?.(series.verdict);
   reporter.end?.();
   return text;
 }
@@ -197,7 +200,7 @@ describe('the last line about real servers', () => {
         ...reporter,
         onRun(record) {
           reporter.onRun(record);
-          reporter.endScenario?.();
+          reporter.endScenario?.(new Series().verdict);
         },
       };
     });

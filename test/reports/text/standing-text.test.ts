@@ -5,7 +5,7 @@ import { fuzzText } from '../../../reports/text/fuzz-text.ts';
 import type { RealReport } from '../../../scenarios/apps/real-servers/summary.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
-import { campaignVerdict } from '../../../reports/text/campaign-verdict.ts';
+import { campaignVerdict } from '../../../scenarios/apps/campaigns/verdict.ts';
 
 const servers = { zookeeper: '3.9.4', jars: 'a', jdk: '25' };
 const REAL: RealReport = { paths: ['patched'], servers, rounds: 8, differences: [] };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rolloutsText } from '../../../reports/text/supervision-text.ts';
-import { strictly } from '../../../sim/run/outcomes.ts';
+import { strictly } from '../../../scenarios/series/strictness.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { supervisedRun as run } from '../../support/scenarios/supervised-run.ts';
 

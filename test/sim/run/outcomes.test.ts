@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { Series } from '../../../scenarios/series/series.ts';
+import { strictly } from '../../../scenarios/series/strictness.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
-import { outcomesOf, type RunFacts, strictly } from '../../../sim/run/outcomes.ts';
+import { outcomesOf, type RunFacts } from '../../../sim/run/outcomes.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import {
-  failed,
-  held,
-  NeverTested,
-  notTested,
-  type PartOutcome,
-  worstOutcome,
-} from '../../../sim/trace/outcome.ts';
+import { failed, held, notTested, type PartOutcome, worstOutcome } from '../../../sim/trace/outcome.ts';
 import type { FaultResult, PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { HEAD, planOf } from '../../support/scenarios/scenario-text.ts';
 import { shown } from '../../support/sim/expectations.ts';
@@ -244,10 +239,10 @@ describe('of many runs', () => {
     ['a part does not test another of the same name', [[HELD, OPEN, HELD]], [HELD, OPEN, HELD]],
     ['a part does not test one of another name', [[OTHER], [HELD]], [OTHER, HELD]],
   ])('%s', (_, runs, summary) => {
-    const never = new NeverTested();
-    for (const parts of runs) never.add(parts);
-    expect(never.summary).toEqual(summary);
-    expect(never.parts).toEqual(summary.filter(({ outcome }) => outcome === 'notTested'));
+    const series = new Series();
+    for (const parts of runs) series.addParts(parts);
+    expect(series.parts).toMatchObject(summary);
+    expect(series.verdict.untested).toMatchObject(summary.filter(({ outcome }) => outcome === 'notTested'));
   });
 });
 
@@ -273,10 +268,10 @@ describe('a scenario that only starts servers', () => {
   it('is tested by any run of a campaign that adds a fault', () => {
     const plan = planWith('');
     const timeline = planWith(CRASH).timeline.map((entry) => ({ ...entry, source: 'fuzz' }));
-    const never = new NeverTested();
-    never.add(runSimulation(plan, '1').outcomes);
-    expect(never.parts).toMatchObject([{ name: 'the scenario' }]);
-    never.add(runSimulation({ ...plan, timeline }, '1').outcomes);
-    expect(never.parts).toEqual([]);
+    const series = new Series();
+    series.addParts(runSimulation(plan, '1').outcomes);
+    expect(series.verdict.untested).toMatchObject([{ name: 'the scenario' }]);
+    series.addParts(runSimulation({ ...plan, timeline }, '1').outcomes);
+    expect(series.verdict.untested).toEqual([]);
   });
 });

@@ -45,7 +45,7 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
       'test/scenarios/apps/real-servers/attribution.test.ts',
     ],
   },
-  controls: { sources: ['sim/run/controls.ts'], tests: ['test/sim/run/controls.test.ts'] },
+  controls: { sources: ['scenarios/series/control-rules.ts'], tests: ['test/scenarios/series'] },
   'user-code': {
     sources: sourcesIn('sim/checkers/user-code').filter((path) => !ONLY_WORDS.test(path)),
     tests: [

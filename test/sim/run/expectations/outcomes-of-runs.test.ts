@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { strictly } from '../../../../sim/run/outcomes.ts';
+import { strictly } from '../../../../scenarios/series/strictness.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { untestedIn } from '../../../../sim/trace/outcome.ts';
 import { isBroken, type RunResult } from '../../../../sim/trace/result.ts';

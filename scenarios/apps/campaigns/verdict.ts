@@ -1,11 +1,11 @@
-import { JUDGE } from '../../scenarios/apps/campaigns/judge.ts';
-import { coverageOf } from '../../scenarios/apps/real-servers/summary.ts';
-import { standingOf } from '../../scenarios/apps/real-servers/standing.ts';
-import type { CampaignReport, Regression } from '../../scenarios/fuzz/campaign/report.ts';
-import { isUnreached } from '../../sim/jvm/changed-lines.ts';
-import { type Outcome, type PartOutcome, untestedIn } from '../../sim/trace/outcome.ts';
-import type { TestedPart } from '../../scenarios/fuzz/campaign/tested.ts';
-import type { Judged } from '../../scenarios/fuzz/campaign/judge.ts';
+import { JUDGE } from './judge.ts';
+import { coverageOf } from '../real-servers/summary.ts';
+import { standingOf } from '../real-servers/standing.ts';
+import type { CampaignReport, Regression } from '../../fuzz/campaign/report.ts';
+import { isUnreached } from '../../../sim/jvm/changed-lines.ts';
+import { type Outcome, type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { failsStrictly } from '../../series/strictness.ts';
+import type { Judged } from '../../fuzz/campaign/judge.ts';
 
 /** The verdict of a campaign. An error counts before a failure, because a defect of Zabsim may hide failures. */
 export function campaignVerdict(report: CampaignReport): 'interrupted' | 'error' | 'broken' | 'kept' {
@@ -24,7 +24,11 @@ export function campaignOutcome(report: CampaignReport): Outcome {
   return report.runs === 0 || report.interrupted || report.notJudged !== undefined ? 'notTested' : 'held';
 }
 
-export const neverTestedIn = (report: CampaignReport): readonly TestedPart[] =>
+/** Marks a campaign that fails only because it is strict. */
+export const withStrictness = (report: CampaignReport, isStrict = false): CampaignReport =>
+  failsStrictly(campaignOutcome(report), isStrict) ? { ...report, failsStrict: true } : report;
+
+export const neverTestedIn = (report: CampaignReport): readonly PartOutcome[] =>
   untestedIn([...(report.tested?.parts ?? []), ...(report.around?.outOfReach ?? []), ...openOfPatch(report)]);
 
 function openOfPatch(report: CampaignReport): readonly PartOutcome[] {

@@ -5,9 +5,10 @@ import {
   resultWithControls,
   testsExclusion,
   withControls,
-} from '../../../sim/run/controls.ts';
+} from '../../../scenarios/series/control-rules.ts';
+import { Series } from '../../../scenarios/series/series.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
-import { failed, held, NeverTested, notTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
+import { failed, held, notTested, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 const part = { kind: 'check', name: 'mutual-exclusion' } as const;
@@ -40,7 +41,7 @@ it.each<[Name, Name[], string | undefined]>([
   const basis = {
     parts: [PARTS.other, PARTS[name]],
     plain: { plan, seed: 'plain' },
-    tested: { plan, seed: 'tested' },
+    runAt: () => ({ plan, seed: 'tested' }),
   };
   const run = nextControl(basis, outcomes(controls));
   expect(run && `${run.plan.control} ${run.seed}`).toBe(expected);
@@ -76,9 +77,9 @@ it.each<[Name[], Name]>([
   [['empty', 'alone', 'apart'], 'alone'],
   [['alone', 'held', 'alone'], 'held'],
 ])('of the runs %j, the summary keeps %s for the controls', (names, kept) => {
-  const runs = new NeverTested();
-  for (const name of names) runs.add([PARTS[name]]);
-  expect(runs.summary).toMatchObject([PARTS[kept]]);
+  const runs = new Series();
+  for (const name of names) runs.addParts([PARTS[name]]);
+  expect(runs.parts).toMatchObject([PARTS[kept]]);
 });
 
 const promise = { name: part.name, kept: true, checked: 1 };

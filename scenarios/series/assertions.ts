@@ -1,0 +1,33 @@
+/** Tests a Java test that has nothing but assertions, which have no witness of their own. */
+import { AT_END } from '../../sim/plan/java-clients.ts';
+import type { PlannedRun } from '../../sim/plan/plan.ts';
+import { type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
+import { CONTROLS } from './control-rules.ts';
+import type { MakeControl } from './controls.ts';
+
+/** Whether Java code that has passed with these parts also passes if its processes cannot coordinate. */
+export const noCheckCanFail = async <Run extends PlannedRun>(
+  parts: readonly PartOutcome[],
+  plain: Run,
+  make: MakeControl<Run>,
+): Promise<boolean> => restsOnAssertions(parts, plain) && (await passesControls(plain, make));
+
+const OF_ASSERTIONS: readonly string[] = ['code-survives', AT_END];
+
+/** Each check of Sim and each expectation has a witness of its own. One process has nobody to coordinate with. */
+function restsOnAssertions(parts: readonly PartOutcome[], { plan }: PlannedRun): boolean {
+  if (plan.expectations.length > 0 || plan.clients.filter(({ java }) => java).length < 2) return false;
+  if (worstOutcome(parts) !== 'held') return false;
+  return parts.every(
+    ({ kind, name, remark }) => kind !== 'check' || remark === true || OF_ASSERTIONS.includes(name),
+  );
+}
+
+async function passesControls<Run extends PlannedRun>(plain: Run, make: MakeControl<Run>): Promise<boolean> {
+  for (const control of CONTROLS) {
+    const parts = await make({ ...plain, plan: { ...plain.plan, control } });
+    const ofCode = parts.filter(({ kind }) => kind === 'check' || kind === 'clients');
+    if (ofCode.length === 0 || worstOutcome(ofCode) !== 'held') return false;
+  }
+  return true;
+}

@@ -1,0 +1,179 @@
+/**
+ * Tests the user's test. In a control run the clients cannot coordinate, so a test that is able to fail breaks
+ * `mutual-exclusion` or `only-once` there. sim/checkers/user-code/README.md has the design.
+ */
+import { JUDGED_BY } from '../../sim/checkers/promise-names.ts';
+import { listed } from '../../sim/kernel/numbers.ts';
+import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
+import {
+  held,
+  notTested,
+  type PartOutcome,
+  rankOf,
+  type SubjectOutcome,
+  worstOutcome,
+} from '../../sim/trace/outcome.ts';
+import type { RunResult } from '../../sim/trace/result.ts';
+import { ALL_NAMES, withSubjects } from '../../sim/trace/subjects.ts';
+
+type Parts = readonly PartOutcome[];
+
+export interface ControlBasis<OneRun> {
+  /** The sum of the ordinary runs. */
+  readonly parts: Parts;
+  /** The scenario without drawn faults. */
+  readonly plain: OneRun;
+  /** Returns the ordinary run that the sum refers to by this number. */
+  readonly runAt?: (index: number) => OneRun | undefined;
+}
+
+/** Own trees defeat every kind of lock. Own ephemerals serve code that needs a znode of others before it locks. */
+export const CONTROLS: readonly Control[] = ['trees', 'ephemerals'];
+
+/** The checks that controls judge, each with what a run has shown that lacks a rival. */
+const WITHOUT_RIVAL: ReadonlyMap<string, string> = new Map([
+  [JUDGED_BY.enter, 'one client entered, and another was kept out'],
+  [JUDGED_BY.once, 'each name got one value'],
+]);
+
+const checkIn = (parts: Parts, check: string): PartOutcome | undefined =>
+  parts.find(({ kind, name }) => kind === 'check' && name === check);
+
+/** A check without subjects is judged as a whole. */
+const subjectsOf = (part: PartOutcome | undefined): readonly SubjectOutcome[] =>
+  part === undefined ? [] : (part.subjects ?? [{ ...part, name: ALL_NAMES }]);
+
+/** Returns the outcomes that a subject of the check had in the controls. */
+const inControls = (check: string, subject: string, controls: readonly Parts[]): readonly SubjectOutcome[] =>
+  controls
+    .flatMap((parts) => subjectsOf(checkIn(parts, check)))
+    .filter(({ name }) => name === subject || [name, subject].includes(ALL_NAMES));
+
+const hasFailed = ({ outcome }: SubjectOutcome): boolean => outcome === 'failed';
+const hasHeld = ({ outcome }: SubjectOutcome): boolean => outcome === 'held';
+
+/** Two clients came to the same section, nothing held either back, and they still did not meet. */
+const isBlind = ({ lacks }: SubjectOutcome): boolean => lacks === 'meeting';
+
+const showsCoordination = (subject: SubjectOutcome): boolean => hasHeld(subject) || subject.lacks === 'rival';
+
+export const testsExclusion = (parts: Parts): boolean => checkIn(parts, JUDGED_BY.enter)?.outcome === 'held';
+
+/**
+ * Returns the subjects that controls can judge. A section without any wait is among them only beside one with a wait,
+ * because the lock of that one may have kept the clients apart in both.
+ */
+function openSubjects(part: PartOutcome): readonly SubjectOutcome[] {
+  if (part.kind !== 'check' || !WITHOUT_RIVAL.has(part.name) || hasFailed(part)) return [];
+  const subjects = subjectsOf(part);
+  if (!subjects.some(showsCoordination)) return [];
+  return subjects.filter((subject) => showsCoordination(subject) || isBlind(subject));
+}
+
+/**
+ * Returns the next control, given the outcomes of those so far, or undefined if no further one is needed. Clients that
+ * have missed each other by chance get the faults and the seed of a run in which they have competed.
+ */
+export function nextControl<OneRun extends PlannedRun>(
+  { parts, plain, runAt }: ControlBasis<OneRun>,
+  controls: readonly Parts[],
+): OneRun | undefined {
+  const control = CONTROLS[controls.length];
+  if (control === undefined) return undefined;
+  const unproven = parts
+    .flatMap((part) =>
+      openSubjects(part).map(({ name, index }) => ({ index, seen: inControls(part.name, name, controls) })),
+    )
+    .filter(({ seen }) => !seen.some(hasFailed));
+  if (unproven.length === 0) return undefined;
+  const missed = unproven.find(({ seen }) => seen.some(isBlind));
+  const run = (missed && runAt?.(missed.index ?? 0)) ?? plain;
+  return { ...run, plan: { ...run.plan, control, expectations: [] } };
+}
+
+const FAILED_AS_IT_SHOULD = 'it failed, as it should, in a control run in which no lock could work';
+const NEEDS_NO_LOCK = 'it also held in a control run in which no lock could work, so it is no test of a lock';
+const CANNOT_FAIL =
+  'did not fail even in a control run in which no lock could work; let the clients want the section at the same time, and stay in it longer';
+
+/**
+ * Returns the sum of the ordinary runs with what the controls have shown. A control in which the code has not got
+ * to its section shows nothing, because right code may need a znode that the control has hidden.
+ */
+export const withControls = (parts: Parts, controls: readonly Parts[]): Parts =>
+  parts.map((part) => controlledPart(part, controls));
+
+function controlledPart(part: PartOutcome, controls: readonly Parts[]): PartOutcome {
+  const { kind, name, subjects } = part;
+  const open = openSubjects(part);
+  if (open[0] === undefined || controls.length === 0) return part;
+  const judged = (subject: SubjectOutcome): SubjectOutcome => ({
+    ...controlledSubject(name, subject, controls),
+    ...numbersOf(subject, controls),
+  });
+  if (subjects === undefined) return { kind, ...judged(open[0]), name };
+  const all = subjects.map((subject) => (open.includes(subject) ? judged(subject) : subject));
+  return withRemarksNamed(withSubjects(part, all));
+}
+
+/** A sum keeps its numbers, and its rank before the controls, so that it can still be added to that of another shard. */
+function numbersOf(
+  subject: SubjectOutcome,
+  controls: readonly Parts[],
+): Pick<SubjectOutcome, 'index' | 'runs' | 'controls'> {
+  const { index, runs = 1 } = subject;
+  return index === undefined
+    ? {}
+    : { index, runs, controls: { runs: controls.length, rankBefore: rankOf(subject) } };
+}
+
+function controlledSubject(
+  check: string,
+  subject: SubjectOutcome,
+  controls: readonly Parts[],
+): SubjectOutcome {
+  const { name } = subject;
+  const seen = inControls(check, name, controls);
+  if (seen.some(hasFailed)) {
+    const shown =
+      subject.witness ?? (isBlind(subject) ? 'the clients entered in turn' : WITHOUT_RIVAL.get(check));
+    return { name, ...held(`${shown}; ${FAILED_AS_IT_SHOULD}`, { count: 1 }) };
+  }
+  if (check === JUDGED_BY.once) return withoutLocks(subject, seen);
+  if (isBlind(subject)) return subject;
+  if (seen.some(isBlind))
+    return { name, ...notTested(`${name === ALL_NAMES ? 'it' : `\`${name}\``} ${CANNOT_FAIL}`) };
+  // Right code may come to a section only if a lock works, as with a spare slot. No control can judge that section, so
+  // it is only a remark if the test has proven to be able to fail.
+  const isOutOfReach = seen.length === 0 && inControls(check, ALL_NAMES, controls).some(hasFailed);
+  return isOutOfReach && !hasHeld(subject) ? { ...subject, remark: true } : subject;
+}
+
+/** Something else than a lock may keep values apart, such as a database. So the check stays tested, with a warning. */
+function withoutLocks(subject: SubjectOutcome, seen: readonly SubjectOutcome[]): SubjectOutcome {
+  if (subject.outcome !== 'held' || !seen.some(hasHeld)) return subject;
+  return { ...subject, witness: `${subject.witness}; ${NEEDS_NO_LOCK}` };
+}
+
+function withRemarksNamed(part: PartOutcome): PartOutcome {
+  const names = subjectsOf(part).flatMap(({ name, remark }) => (remark ? `\`${name}\`` : []));
+  if (part.outcome !== 'held' || names.length === 0) return part;
+  return { ...part, witness: `${part.witness}; neither a rival nor a control run came to ${listed(names)}` };
+}
+
+/** Whether controls could test something that these parts leave not tested. */
+export const awaitsControls = (parts: Parts): boolean =>
+  parts.flatMap(openSubjects).some((subject) => !hasHeld(subject) && subject.remark === undefined);
+
+export const needsControls = ({ verdict, outcomes }: RunResult): boolean =>
+  verdict !== 'broken' && awaitsControls(outcomes);
+
+export function resultWithControls(result: RunResult, controls: readonly Parts[]): RunResult {
+  const outcomes = withControls(result.outcomes, controls);
+  const promises = result.promises.map((promise) => {
+    const { name, kept, checked } = promise;
+    const witness = WITHOUT_RIVAL.has(name) ? checkIn(outcomes, name)?.witness : undefined;
+    return witness === undefined ? promise : { name, kept, checked, witness };
+  });
+  return { ...result, promises, outcomes, outcome: worstOutcome(outcomes) };
+}

@@ -1,0 +1,74 @@
+/** Makes the seeds or the rounds of one scenario, and passes each on as soon as it is judged. */
+import type { RunResult } from '../../sim/trace/result.ts';
+import { type RunRequest, runToEnd } from '../io/run-to-end.ts';
+import { noCheckCanFail } from './assertions.ts';
+import type { MakeControl } from './controls.ts';
+import { Series, type SeriesVerdict } from './series.ts';
+import { asStrictFailure } from './strictness.ts';
+
+export interface SeriesOptions<Made> {
+  readonly count: number;
+  readonly isStrict: boolean;
+  /** No run starts after the first one that fails. */
+  readonly bails?: boolean | undefined;
+  /** Whether a summary reports what no run has tested. Otherwise the last run fails for that. */
+  readonly hasSummary: boolean;
+  readonly signal: AbortSignal;
+  /** Makes the run with this number, from 0. Returns undefined if the signal has aborted it. */
+  readonly make: (index: number) => Promise<Made | undefined>;
+  /** The same run for the simulator. Controls test the clients, so they need no real servers. */
+  readonly simulated: (made: Made) => RunRequest;
+  readonly onRun: (judged: Made) => void;
+  /** Is also called after an interrupt or an error. */
+  readonly onEnd: (verdict: SeriesVerdict) => void;
+}
+
+export type SeriesEnd = 'passed' | 'failed' | 'interrupted';
+
+export async function runSeries<Made extends { readonly result: RunResult }>(
+  options: SeriesOptions<Made>,
+): Promise<SeriesEnd> {
+  const { count, hasSummary, signal } = options;
+  const series = new Series<RunRequest>(options.isStrict);
+  let hasFailed = false;
+  try {
+    for (let index = 0; index < count; index++) {
+      const made = await options.make(index);
+      if (made === undefined) return 'interrupted';
+      const added = series.add(await withJavaControls(series, made.result, options.simulated(made), options));
+      const standsForAll = !hasSummary && index === count - 1;
+      const result = standsForAll && series.verdict.failsStrict ? asStrictFailure(added) : added;
+      options.onRun({ ...made, result });
+      if (signal.aborted) return 'interrupted';
+      hasFailed ||= result.verdict !== 'kept';
+      if (hasFailed && options.bails === true) break;
+    }
+    return hasFailed || series.verdict.failsStrict ? 'failed' : 'passed';
+  } finally {
+    options.onEnd(series.verdict);
+  }
+}
+
+/** Only the report of a single run has room to say that no check could fail. */
+async function withJavaControls(
+  series: Series<RunRequest>,
+  alone: RunResult,
+  run: RunRequest,
+  { count, signal }: Pick<SeriesOptions<unknown>, 'count' | 'signal'>,
+): Promise<RunResult> {
+  if (run.plan.java === undefined) return alone;
+  const make = inSimulator(signal);
+  const result = await series.complete(alone, run, make);
+  const { outcomes, javaClients } = result;
+  if (count > 1 || javaClients === undefined) return result;
+  const cannotFail = await noCheckCanFail(outcomes, run, make);
+  return cannotFail ? { ...result, javaClients: { ...javaClients, cannotFail } } : result;
+}
+
+/** A control that throws shows nothing, because no code has to work in it. */
+const inSimulator =
+  (signal: AbortSignal): MakeControl<RunRequest> =>
+  async (run) => {
+    const control = await runToEnd(run, signal).catch(() => run.plan.java?.close());
+    return control?.outcomes ?? [];
+  };

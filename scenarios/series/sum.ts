@@ -1,0 +1,78 @@
+/** Adds up the outcomes of runs. Sums can be added too, and their order changes no outcome. */
+import { groupBy } from '../../sim/kernel/get-or-add.ts';
+import { type PartOutcome, rankOf, type SubjectOutcome } from '../../sim/trace/outcome.ts';
+import { ALL_NAMES, MOST_SUBJECTS, withSubjects } from '../../sim/trace/subjects.ts';
+
+/** The parts of the run with this number, or a sum whose parts have numbers of their own. */
+interface Summand {
+  readonly index: number;
+  readonly parts: readonly PartOutcome[];
+}
+
+/** One failure decides a part, and otherwise one test is enough. Remarks are left out. */
+export function sumOf(all: readonly Summand[]): readonly PartOutcome[] {
+  const sum = new Map<string, PartOutcome>();
+  for (const { index, parts } of all)
+    for (const [key, part] of withKeys(parts))
+      if (part.remark === undefined) sum.set(key, joinPart(sum.get(key), numberedPart(part, index)));
+  return [...sum.values()];
+}
+
+/** Parts of one run may have the same name, so each is also known by its number among those. */
+function withKeys(parts: readonly PartOutcome[]): readonly (readonly [string, PartOutcome])[] {
+  const counts = new Map<string, number>();
+  return parts.map((part) => {
+    const name = `${part.kind} ${part.name}`;
+    const number = counts.get(name) ?? 0;
+    counts.set(name, number + 1);
+    return [`${number} ${name}`, part];
+  });
+}
+
+const numbered = <Judged extends SubjectOutcome>(judged: Judged, index: number): Judged => ({
+  ...judged,
+  index: judged.index ?? index,
+  runs: runsOf(judged),
+});
+
+const numberedPart = (part: PartOutcome, index: number): PartOutcome => ({
+  ...numbered(part, index),
+  ...(part.subjects && { subjects: part.subjects.map((subject) => numbered(subject, index)) }),
+});
+
+function joinPart(known: PartOutcome | undefined, part: PartOutcome): PartOutcome {
+  const joined = known === undefined ? part : join(known, part, measuredMs(known) - measuredMs(part));
+  const subjects = [...(known?.subjects ?? []), ...(part.subjects ?? [])];
+  return subjects.length === 0 ? joined : withSubjects(joined, joinSubjects(subjects));
+}
+
+function joinSubjects(all: readonly SubjectOutcome[]): readonly SubjectOutcome[] {
+  const byName = groupBy(all, ({ name }) => name);
+  const subjects = [...byName.values()]
+    .map((same) => same.reduce((a, b) => join(a, b)))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (subjects.length <= MOST_SUBJECTS && !byName.has(ALL_NAMES)) return subjects;
+  // The runs of different subjects are not added, because they may be the same runs.
+  return [{ ...subjects.reduce((a, b) => decisive(a, b)), name: ALL_NAMES }];
+}
+
+function join<Judged extends SubjectOutcome>(a: Judged, b: Judged, lead = 0): Judged {
+  const shown = decisive(a, b, lead);
+  return ordinaryRank(a) === ordinaryRank(b) ? { ...shown, runs: runsOf(a) + runsOf(b) } : shown;
+}
+
+/** The higher rank counts, then the `lead` of the first over the second, and then the earlier run. */
+function decisive<Judged extends SubjectOutcome>(a: Judged, b: Judged, lead = 0): Judged {
+  const order = ordinaryRank(a) - ordinaryRank(b) || lead || (b.index ?? 0) - (a.index ?? 0);
+  return order >= 0 ? a : b;
+}
+
+const runsOf = ({ runs = 1 }: SubjectOutcome): number => runs;
+
+/** Shards are joined by their ordinary runs, so the controls that count are those of the whole campaign. */
+const ordinaryRank = (judged: SubjectOutcome): number => judged.controls?.rankBefore ?? rankOf(judged);
+
+function measuredMs(part: PartOutcome): number {
+  if (part.kind !== 'expectation' || !('measured' in part)) return 0;
+  return 'ms' in part.measured ? part.measured.ms : 0;
+}

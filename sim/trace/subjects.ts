@@ -1,0 +1,46 @@
+/** A subject is a section, a resource or a deadline. Each has its own outcome, so that none can hide another. */
+import { groupBy } from '../kernel/get-or-add.ts';
+import { type PartOutcome, rankOf, type SubjectOutcome } from './outcome.ts';
+
+/** A check with more subjects has computed its names. They then count as one, which also bounds the memory of a sum. */
+export const MOST_SUBJECTS = 10;
+export const ALL_NAMES = '*';
+
+const IDS = '#';
+/** Matches a name that begins with a number, a hash or a UUID. */
+const ID = /^\P{L}*(?:[a-f]*\d[\da-f]*|[a-f]{7,})(?![\p{L}\d])/iu;
+const FIRST_WORD = /^[^\p{L}\d]*\p{L}+/u;
+
+/**
+ * Names that continue the same first word are one subject, such as `job*` for `job-17` and `job:acme`. Code computes
+ * such names, and most of them never see a rival.
+ */
+function subjectOf(name: string): string {
+  const [word] = FIRST_WORD.exec(name) ?? [];
+  if (word === undefined || ID.test(name)) return IDS;
+  return word === name ? name : `${word}*`;
+}
+
+/** Groups what a checker knows of each name. */
+export function bySubject<Named extends { readonly name: string }>(
+  all: readonly Named[],
+): readonly (readonly [subject: string, members: readonly Named[]])[] {
+  const groups = groupBy(all, ({ name }) => subjectOf(name));
+  return groups.size > MOST_SUBJECTS ? [[ALL_NAMES, all]] : [...groups];
+}
+
+/** Two clients that nothing has kept apart come before other gaps, because they may have no lock. */
+const byUrgency = (a: SubjectOutcome, b: SubjectOutcome): number =>
+  rankOf(a) - rankOf(b) ||
+  Number(b.lacks === 'meeting') - Number(a.lacks === 'meeting') ||
+  (a.runs ?? 1) - (b.runs ?? 1);
+
+/** Of the subjects that count and have not failed, returns the one that was tested least. */
+export const leastTested = (subjects: readonly SubjectOutcome[]): SubjectOutcome | undefined =>
+  subjects.filter(({ outcome, remark }) => outcome !== 'failed' && remark === undefined).sort(byUrgency)[0];
+
+/** A check that has not failed takes the outcome of its worst subject. */
+export function withSubjects(part: PartOutcome, subjects: readonly SubjectOutcome[]): PartOutcome {
+  const worst = part.outcome === 'failed' ? part : (leastTested(subjects) ?? part);
+  return { kind: part.kind, ...worst, name: part.name, subjects };
+}
