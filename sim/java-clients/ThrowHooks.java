@@ -11,16 +11,21 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Changes a method of the user, so that Thrown sees each error that it gets, catches or ends with. */
 final class ThrowHooks {
 
   private static final ClassDesc THROWN = ClassDesc.of("zabsim.Thrown");
+  private static final ClassDesc VALIDATIONS = ClassDesc.of("zabsim.Validations");
   private static final ClassDesc ASSERTION = ClassDesc.of("java.lang.AssertionError");
   private static final MethodTypeDesc OF_WAIT = MethodTypeDesc.of(CD_void, CD_boolean);
+  private static final Pattern TAKES_ASSERTION = Pattern.compile("java/lang/(AssertionError|Error|Throwable)");
+  private static final Pattern TEST_NAME = Pattern.compile("(Tests?|Fakes?|(?<=[a-z])IT)(?![a-z])[^/]*$");
 
   private final CodeModel old;
   private final MethodModel method;
@@ -48,6 +53,7 @@ final class ThrowHooks {
 
   void write(CodeBuilder code) {
     for (ExceptionCatch handler : old.exceptionHandlers()) {
+      if (mayEndAssertion(handler)) addGuard(code, handler);
       // A handler of several types has an entry for each, and one of them makes it a retry.
       if (isRetry(handler)) addRetry(code, handler);
       else hooks.putIfAbsent(
@@ -59,6 +65,9 @@ final class ThrowHooks {
     Label start = code.newBoundLabel();
     int position = 0;
     for (CodeElement element : old) {
+      if (element instanceof ThrowInstruction && throwsNewAssertion(position) && !isOfTest()) {
+        code.dup().invokestatic(VALIDATIONS, "onFailing", MethodTypeDesc.of(CD_void, CD_Throwable));
+      }
       if (element instanceof Instruction) hooks.getOrDefault(position++, _ -> {}).accept(code);
       boolean awaits = element instanceof InvokeInstruction call && call.name().equalsString("untilAsserted");
       if (awaits) code.iconst_0().invokestatic(THROWN, "onUntilAsserted", OF_WAIT);
@@ -93,11 +102,69 @@ final class ThrowHooks {
   private void addRetry(CodeBuilder code, ExceptionCatch retry) {
     hooks.put(positions.get(retry.handler()), to -> call(to.dup(), "onRetried"));
     hooks.putIfAbsent(positions.get(retry.tryEnd()), to -> to.iconst_1().invokestatic(THROWN, "onAttempt", OF_WAIT));
-    String name = type.thisClass().asInternalName().replace('/', '.') + "." + method.methodName();
-    List<Integer> tried = lines.subList(positions.get(retry.tryStart()), positions.get(retry.tryEnd()));
-    for (int line : tried.stream().distinct().toList()) {
-      code.ldc(name + ":" + line).invokestatic(THROWN, "retries", MethodTypeDesc.of(CD_void, CD_String));
+    for (int line : linesTriedBy(retry)) {
+      code.ldc(methodName() + ":" + line).invokestatic(THROWN, "retries", MethodTypeDesc.of(CD_void, CD_String));
     }
+  }
+
+  private void addGuard(CodeBuilder code, ExceptionCatch handler) {
+    IntSummaryStatistics tried = linesTriedBy(handler)
+      .stream()
+      .mapToInt(line -> line)
+      .summaryStatistics();
+    if (tried.getMin() < 0) return;
+    code.ldc(methodName()).loadConstant(tried.getMin()).loadConstant(tried.getMax());
+    code.invokestatic(VALIDATIONS, "guards", MethodTypeDesc.of(CD_void, CD_String, CD_int, CD_int));
+  }
+
+  private String methodName() {
+    return type.thisClass().asInternalName().replace('/', '.') + "." + method.methodName();
+  }
+
+  private List<Integer> linesTriedBy(ExceptionCatch handler) {
+    return lines
+      .subList(positions.get(handler.tryStart()), positions.get(handler.tryEnd()))
+      .stream()
+      .distinct()
+      .toList();
+  }
+
+  /** The name of a nested class includes that of the test around it. */
+  private boolean isOfTest() {
+    if (TEST_NAME.matcher(type.thisClass().asInternalName()).find()) return true;
+    return Transform.mentions(type, "org/junit/") || Transform.mentions(type, "org/testng/");
+  }
+
+  /** Matches `assert` and `throw new AssertionError(…)`. */
+  private boolean throwsNewAssertion(int position) {
+    return (
+      instructions.get(position - 1) instanceof InvokeInstruction call &&
+      call.name().equalsString(INIT_NAME) &&
+      call.owner().asSymbol().equals(ASSERTION)
+    );
+  }
+
+  /** A `try` with resources catches Throwable too, but each path of its handler throws the error again. */
+  private boolean mayEndAssertion(ExceptionCatch handler) {
+    if (!TAKES_ASSERTION.matcher(typeCaughtBy(handler)).matches()) return false;
+    int attempt = positions.get(handler.tryStart());
+    BitSet reached = reachedFrom(positions.get(handler.handler()), attempt);
+    if (reached.get(attempt) || reached.stream().noneMatch(this::rethrows)) return true;
+    return reached.stream().anyMatch(position -> instructions.get(position) instanceof ReturnInstruction);
+  }
+
+  private boolean rethrows(int position) {
+    return (
+      instructions.get(position) instanceof ThrowInstruction &&
+      instructions.get(position - 1) instanceof LoadInstruction
+    );
+  }
+
+  private static String typeCaughtBy(ExceptionCatch handler) {
+    return handler
+      .catchType()
+      .map(one -> one.asInternalName())
+      .orElse("");
   }
 
   /** A handler waits for an assertion to hold if it can both try again and give up with the error. */
@@ -110,10 +177,7 @@ final class ThrowHooks {
 
   /** The main loop of a worker may catch Throwable too, but it does not return after its first success. */
   private boolean isForAssertions(ExceptionCatch handler) {
-    String caught = handler
-      .catchType()
-      .map(one -> one.asInternalName())
-      .orElse("");
+    String caught = typeCaughtBy(handler);
     if (caught.matches(".*/Assertion(Failed)?Error")) return true;
     int after = positions.get(handler.tryEnd());
     if (!caught.equals("java/lang/Throwable") || after == instructions.size()) return false;

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import zabsim.scheduler.Commons;
 
 /**
- * Follows what is thrown through the user's code. A failed assertion is reported before anybody can swallow it. Any
- * other exception is reported when it escapes into a library, and taken back if the user's code gets it again.
+ * Follows what is thrown through the user's code. A failed assertion is reported before anybody can swallow it,
+ * unless it is one of the Validations. Any other exception is reported when it escapes into a library, and taken back
+ * if the user's code gets it again.
  */
 public final class Thrown {
 
@@ -21,6 +22,7 @@ public final class Thrown {
     "org\\.(awaitility|assertj|mockito)\\.|org\\.(junit|testng)\\..*\\.(assert|expect)Throws"
   );
   private static final Pattern CLIENT_LIBRARY = Pattern.compile("org\\.apache\\.(zookeeper|curator)\\.");
+  private static final List<Class<?>> HOOKS = List.of(Thrown.class, Validations.class);
   private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
   /** Only so many exceptions can be taken back, so that a callback which always fails needs no ever longer search. */
   private static final int MOST_ESCAPES = 1000;
@@ -85,7 +87,7 @@ public final class Thrown {
   /** Any other handler has caught the error. */
   public static void onCaught(Throwable error, Class<?> type) {
     onReceived(error, type);
-    if (!isAssertionOfUser(error) || !ClientProcess.isOfProject(type)) return;
+    if (!isAssertionOfUser(error) || !ClientProcess.isOfProject(type) || Validations.includes(error)) return;
     if (!isExpected(error, frames())) ClientProcess.fail(error);
   }
 
@@ -106,6 +108,7 @@ public final class Thrown {
     boolean isOutermost = callers.stream().noneMatch(frame -> ClientProcess.isOfUser(frame.getClassName()));
     if (!isOfProject && !isOutermost) return;
     if (isExpected(error, callers)) return;
+    if (Validations.includes(error) && Validations.reachesHandler(callers)) return;
     if (isAssertionOfUser(error)) ClientProcess.fail(error);
     // Awaitility gives up with an exception whose cause is the assertion.
     else if (isOutermost && ClientLog.causesOf(error).stream().anyMatch(Thrown::isAssertionOfUser)) ClientProcess.fail(
@@ -116,9 +119,13 @@ public final class Thrown {
 
   // ---------------------------------------------------------------------------------------------- decisions
 
-  /** An assertion that is logged fails the run, also a library's own, unless a caller has waited for it. */
+  /**
+   * An assertion that is logged fails the run, also a library's own, unless a caller has waited for it. A validation
+   * fails only at the level ERROR, with which the code itself calls it a defect.
+   */
   static void onLogged(Throwable error, boolean isAsError) {
-    if (error instanceof AssertionError && error != EXPECTED.get()) ClientProcess.fail(error);
+    boolean isExcused = error == EXPECTED.get() || (!isAsError && Validations.includes(error));
+    if (error instanceof AssertionError && !isExcused) ClientProcess.fail(error);
     // Libraries log a missing optional class below the level ERROR, and go on without it.
     if (isAsError) ClientLog.causesOf(error)
       .stream()
@@ -136,11 +143,11 @@ public final class Thrown {
     Link.report("linkage: error, place", error.toString().lines().findFirst().orElse(""), place);
   }
 
-  private static List<StackFrame> frames() {
-    return WALKER.walk(all -> all.dropWhile(frame -> frame.getDeclaringClass() == Thrown.class).toList());
+  static List<StackFrame> frames() {
+    return WALKER.walk(all -> all.dropWhile(frame -> HOOKS.contains(frame.getDeclaringClass())).toList());
   }
 
-  private static String methodOf(StackFrame frame) {
+  static String methodOf(StackFrame frame) {
     return frame.getClassName() + "." + frame.getMethodName();
   }
 
@@ -156,7 +163,7 @@ public final class Thrown {
     return stack.length == 0 || !CLIENT_LIBRARY.matcher(stack[0].getClassName()).find();
   }
 
-  private static boolean isExpected(Throwable error, List<StackFrame> frames) {
+  static boolean isExpected(Throwable error, List<StackFrame> frames) {
     for (StackFrame frame : frames) {
       String method = methodOf(frame);
       if (EXPECTS_FAILURE.matcher(method).find() || RETRIED_LINES.contains(method + ":" + frame.getLineNumber())) {

@@ -33,7 +33,7 @@ const LINES_OF_MESSAGE = 40;
 export type Finding =
   | ({ readonly type: 'log' } & Omit<JavaLogEntry, 'atMs' | 'client'>)
   | ({ readonly type: 'uncontrolled' } & UncontrolledCall)
-  | ({ readonly type: 'linkage' } & SwallowedError)
+  | ({ readonly type: 'linkage' | 'validation' } & SwallowedError)
   | { readonly type: 'awaited'; readonly place: string; readonly hasHeld: boolean }
   | { readonly type: 'uses'; readonly method: string }
   | ({ readonly type: 'statement' } & Omit<Statement, 'at'>)
@@ -229,6 +229,7 @@ export class JavaCode implements ClientCode {
       case 'uncontrolled':
       case 'statement':
       case 'linkage':
+      case 'validation':
       case 'awaited':
       case 'ownCopy':
       case 'uses':

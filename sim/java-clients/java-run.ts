@@ -71,6 +71,8 @@ export class RunningClients implements JavaRun {
   readonly #placeOfBody = new WeakMap<RequestBody, string>();
   /** One for each place. */
   readonly #linkageErrors = new Map<string, SwallowedError>();
+  /** The assertions of production code that it has caught itself, by their places. */
+  readonly #validations = new Map<string, SwallowedError>();
   /** The clients that have changed their own copy of each thing. */
   readonly #ownCopies = new Map<string, Set<string>>();
   /** About the check that has broken last, the most telling first. */
@@ -122,7 +124,12 @@ export class RunningClients implements JavaRun {
   get swallowed(): readonly SwallowedError[] {
     const exceptions = [...this.code.values()].flatMap(({ escaped }) => [...escaped.values()]);
     const exits = [...this.#work.values()].flatMap(({ failedExit }) => failedExit ?? []);
-    return distinctErrors([...this.#linkageErrors.values(), ...exceptions, ...exits]);
+    return distinctErrors([
+      ...this.#linkageErrors.values(),
+      ...this.#validations.values(),
+      ...exceptions,
+      ...exits,
+    ]);
   }
 
   get unshared(): readonly string[] {
@@ -202,6 +209,8 @@ export class RunningClients implements JavaRun {
         return void this.uncontrolled.push(finding);
       case 'linkage':
         return void this.#linkageErrors.set(finding.place, { error: finding.error, place: finding.place });
+      case 'validation':
+        return void this.#validations.set(finding.place, { error: finding.error, place: finding.place });
       case 'awaited': {
         const times = this.awaitedAssertions.get(finding.place) ?? 0;
         return void this.awaitedAssertions.set(finding.place, times + Number(finding.hasHeld));
@@ -219,6 +228,7 @@ export class RunningClients implements JavaRun {
       case 'uncaught': {
         this.#history.of(party).uncaught = finding;
         const { thread: name, error, stack, isAssertion } = finding;
+        this.#validations.delete(stack[0] ?? '');
         const threads = [{ name, state: `threw ${error}`, holds: [], stack }];
         return this.#addThreads({ kind: 'uncaught', client, threads, isAssertion });
       }

@@ -45,7 +45,7 @@ export interface CodeRunOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called at the moment when busy code is stopped. The run rejects with the same error a little later. */
   readonly onBusy?: (error: ClientCodeError) => void;
-  /** Called after a run for each unknown option, and if code has used something of a process that has ended. */
+  /** Called after a run for each unknown option, caught assertion, and use of a process that has ended. */
   readonly onWarning?: (message: string) => void;
 }
 
@@ -161,7 +161,7 @@ class CodeRun {
 
   get warnings(): readonly string[] {
     const kept = this.keptState === undefined ? [] : [new ClientCodeError(this.keptState).message];
-    return [...kept, ...[...this.#codes.values()].flatMap(({ contextUse }) => [...contextUse.warnings])];
+    return [...kept, ...[...this.#codes.values()].flatMap(({ warnings }) => warnings)];
   }
 
   /** The source location at which the first client to fail has failed. */

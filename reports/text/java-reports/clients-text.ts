@@ -43,7 +43,7 @@ export function swallowedLines(
   return [
     palette.warning(`The Java code left ${counted(swallowed.length, 'error')} unhandled`),
     ...swallowed.flatMap(({ error, place }) => [`  ${error}`, frameLine(place)]).map(printable),
-    '  That fails no run. If it should, throw an AssertionError there.',
+    '  That fails no run. If it should, throw an AssertionError there, and do not catch it.',
   ];
 }
 

@@ -1,5 +1,4 @@
 import { AssertionError } from 'node:assert';
-import { isInLibrary } from './source-locations.ts';
 
 type Listener = (error: Error) => void;
 
@@ -12,12 +11,6 @@ export function watchAssertions(onFailed: Listener): () => void {
   return () => {
     for (const remove of undo) remove();
   };
-}
-
-/** A library may check its arguments with `node:assert`, and its caller may handle that like any other error. */
-export function isOfUser(error: Error): boolean {
-  if (!(error instanceof AssertionError)) return true;
-  return !isInLibrary(error);
 }
 
 /** The constructor of Node's AssertionError assigns this property. */

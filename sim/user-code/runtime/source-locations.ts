@@ -30,14 +30,13 @@ export function deepenStacks(): () => void {
 
 /** The location of the innermost frame in the user's own code. */
 export const userLocation = (call: Error): string | undefined =>
-  locationsIn(call).find((location) => !location.includes('/node_modules/'));
+  locationsIn(call).find((location) => !isInLibrary(location));
 
 /** Like `userLocation`, but falls back to the innermost frame in a library. */
 export const userOrLibraryLocation = (call: Error): string | undefined =>
   userLocation(call) ?? locationsIn(call)[0];
 
-/** Whether the innermost frame outside of Node is in a library. */
-export const isInLibrary = (call: Error): boolean => locationsIn(call)[0] !== userLocation(call);
+export const isInLibrary = (location: string): boolean => location.includes('/node_modules/');
 
 /** Captures the current stack. */
 export function captureCall(): Error {
@@ -89,7 +88,7 @@ function byLocation(calls: ReadonlyMap<number, Error>): OperationLocations[strin
 const FRAME = /(?:\(|\bat (?:async )?)((?:file:\/\/)?\/[^()]+:\d+:\d+)\)?$/;
 
 /** The locations of all frames outside of Node and Zabsim, the innermost first. */
-const locationsIn = ({ stack = '' }: Error): readonly string[] =>
+export const locationsIn = ({ stack = '' }: Error): readonly string[] =>
   stack.split('\n').flatMap((line) => {
     const location = FRAME.exec(line)?.[1]?.replace(/^file:\/\//, '');
     return location === undefined || ZABSIM_FOLDERS.some((own) => location.startsWith(own)) ? [] : [location];

@@ -29,7 +29,7 @@ let host: ClientHost;
 beforeAll(async () => {
   const folder = newFolder();
   const [libraries, jar] = [`${CURATOR['5.9.0']}:${JUNIT}`, join(newFolder(), 'library.jar')];
-  const sources = ['Throwing', 'Library'].map((name) => `test/real/clients/${name}.java`);
+  const sources = ['Throwing', 'Validating', 'Library'].map((name) => `test/real/clients/${name}.java`);
   runJdk('javac', '-nowarn', '-cp', libraries, '-d', folder, CASES, ...sources, SIM_SOURCE);
   runJdk('jar', 'cf', jar, '-C', folder, 'elsewhere');
   rmSync(join(folder, 'elsewhere'), { recursive: true });
@@ -294,6 +294,34 @@ describe('what the code throws', () => {
   it('is not named a second time if it has ended the process', () => {
     const { outcome, swallowed } = throwing('exception', 'main');
     expect([outcome, swallowed]).toEqual(['failed', undefined]);
+  });
+});
+
+describe('an assertion of production code', () => {
+  it.each(['inline', 'catch', 'stream', 'resource', 'callback', 'warning'])(
+    'is named, and passes, if that code catches it: %s',
+    (how) => {
+      const { outcome, swallowed } = run([`Validating, args: [${how}]`]);
+      const place = expect.stringMatching(/^Validating\.(parse|inline)\(/) as string;
+      expect([outcome, swallowed]).toEqual([
+        'held',
+        [{ error: 'a failed assertion that it only caught: planted', place }],
+      ]);
+    },
+  );
+
+  it.each([
+    ['it is logged as an error', 'error'],
+    ['a library swallows it first', 'library'],
+    ['a future swallows it first', 'future'],
+    ['the handler only closes a resource', 'onlyResource'],
+    ['the handler throws it again', 'rethrow'],
+    ['it belongs to a fake', 'fake'],
+    ['it belongs to a test', 'test'],
+  ])('has no excuse if %s', (_, how) => {
+    const result = run([`Validating, args: [${how}]`]);
+    expect(result.javaClients?.threads[0]?.threads[0]?.state).toContain('planted');
+    expect([result.outcome, result.swallowed]).toEqual(['failed', undefined]);
   });
 });
 

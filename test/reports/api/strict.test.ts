@@ -1,5 +1,4 @@
 import { spawnSync } from 'node:child_process';
-import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { faultsAround, fc } from '../../../reports/api/fast-check.ts';
 import {
@@ -12,21 +11,11 @@ import {
 } from '../../../reports/api/index.ts';
 import { tokenOf } from '../../../reports/api/matchers/repeat-token.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
+import { warningsOf } from '../../support/reports/warnings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 const planWith = (faults = '') =>
   planOf(`{ ensemble: { servers: 3 }, duration: 15s, timeline: [${faults}] }`);
-
-async function warningsOf(work: () => unknown): Promise<readonly string[]> {
-  const messages: string[] = [];
-  const listener = ({ message }: Error): void => void messages.push(message);
-  await setImmediate();
-  process.on('warning', listener);
-  await work();
-  await setImmediate();
-  process.off('warning', listener);
-  return messages;
-}
 
 const withoutLock: ClientFunction = async (_, { sleep, enter }) => {
   await sleep('9s');

@@ -1,7 +1,11 @@
 import assert from 'node:assert';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { runInThisContext } from 'node:vm';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ClientFunction, ZooKeeper } from '../../../../reports/api/index.ts';
+import { newFolder } from '../../../support/reports/real-command-line.ts';
+import { warningsOf } from '../../../support/reports/warnings.ts';
 import { brokenIn, evidenceOf, ignore, run } from '../../checkers/user-code/waiting-code.ts';
 
 const swallowing =
@@ -36,6 +40,57 @@ it.each<[string, () => unknown]>([
   ['an assertion of a library', () => library(assert)],
 ])('code may swallow %s', async (_, work) => {
   expect(brokenIn(await run({ alice: swallowing(work) }))).toEqual([]);
+});
+
+describe('an assertion of node:assert', () => {
+  const swallow: unknown = runInThisContext('async (work) => { try { await work(); } catch {} }', {
+    filename: '/project/node_modules/library/index.js',
+  });
+
+  /** A client whose file has this body in line 2, and a `catch` in an unrelated statement. */
+  function clientIn(file: string, body: string): ClientFunction {
+    const filename = join(newFolder(), file);
+    const source = `(assert, swallow) => async () => {\n  ${body}\n};\nfunction other() { try {} catch {} }`;
+    mkdirSync(dirname(filename), { recursive: true });
+    writeFileSync(filename, source);
+    return (runInThisContext(source, { filename }) as (...given: unknown[]) => ClientFunction)(
+      assert,
+      swallow,
+    );
+  }
+
+  it.each([
+    ['a.test.js', "for (const input of ['a', 'b']) try { assert(+input, input); } catch {}"],
+    ['a.test.js', 'try { assert.strict.ok(0); } catch { process.exit(1); }'],
+    ['latest.js', 'try { assert.equal(1, 2); } catch {}'],
+    ['a.js', 'await Promise.resolve().then(() => assert.fail()).catch(() => {});'],
+    ['a.js', 'await swallow(() => { try { assert(false);\n\n  } catch {} });'],
+  ])('is named once, and passes, if it validates input in %s: %j', async (file, body) => {
+    const alice = clientIn(file, body);
+    const warnings = await warningsOf(async () => expect(brokenIn(await run({ alice }))).toEqual([]));
+    expect(warnings.filter((text) => text.includes('assertion'))).toEqual([
+      expect.stringContaining(`${file}:2:`),
+    ]);
+  });
+
+  it.each([
+    ['nothing catches it', 'a.js', 'assert(false);'],
+    [
+      'it only passes a finally',
+      'a.js',
+      'try { assert(false); } finally { await new Promise((go) => setTimeout(go, 9)); }',
+    ],
+    ['a test compares with it', 'a.spec.js', 'try { assert.equal(1, 2); } catch {}'],
+    ['a helper of tests compares with it', 'test/fake.js', 'try { assert.equal(1, 2); } catch {}'],
+    ['a library swallows it', 'a.js', 'await swallow(() => assert(false));'],
+    ['a library swallows it later', 'a.js', 'await swallow(async () => { await 0; assert(false); });'],
+  ])('fails without a warning if %s', async (_, file, body) => {
+    const alice = clientIn(file, body);
+    const warnings = await warningsOf(async () =>
+      expect(brokenIn(await run({ alice }))).toEqual(['code-survives']),
+    );
+    expect(warnings).toEqual([]);
+  });
 });
 
 it.each<[string, (zk: ZooKeeper, callback: () => never) => unknown]>([

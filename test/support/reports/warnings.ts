@@ -1,0 +1,13 @@
+import { setImmediate } from 'node:timers/promises';
+
+/** The warnings that the process emits during the work. */
+export async function warningsOf(work: () => unknown): Promise<readonly string[]> {
+  const messages: string[] = [];
+  const listener = ({ message }: Error): void => void messages.push(message);
+  await setImmediate();
+  process.on('warning', listener);
+  await work();
+  await setImmediate();
+  process.off('warning', listener);
+  return messages;
+}
