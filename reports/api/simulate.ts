@@ -8,11 +8,12 @@ import { runSimulation } from '../../sim/run/simulation.ts';
 import { BUILD_ID } from '../../scenarios/io/build-id.ts';
 import { problemsText } from '../text/problem-text.ts';
 import { type ControlSource, Series } from '../../scenarios/series/series.ts';
-import { type CodeRunOptions, runCode } from '../../sim/user-code/code-run.ts';
+import { type CodeRunOptions, type CodeRunResult, runCode } from '../../sim/user-code/code-run.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import type { EndChecks } from '../../sim/user-code/end-checks.ts';
+import { IdleChecks } from '../../sim/user-code/idle-checks.ts';
 import type { OwnChecks } from '../../sim/user-code/reports.ts';
 import { strictly } from '../../scenarios/series/strictness.ts';
 import { untestedIn } from '../../sim/trace/outcome.ts';
@@ -144,7 +145,7 @@ export function simulate(
   return running;
 }
 
-type EndedRun = Awaited<ReturnType<typeof runCode>> & { readonly source?: ControlSource<CodeRunOptions> };
+type EndedRun = CodeRunResult & { readonly source?: ControlSource<CodeRunOptions> };
 
 /** Runs the code. If a property has drawn the plan, that property gets what it needs for its controls. */
 async function runInProperty(
@@ -154,18 +155,28 @@ async function runInProperty(
   const draw = drawOf(run.plan);
   const property = draw?.attempt.property;
   if (draw === undefined || property === undefined)
-    return controls ? runControlled(run, strict) : runCode(run);
+    return controls ? runControlled(run, strict) : runAlone(run);
   property.series.isStrict ||= strict;
   property.running++;
   const ended = await runCode(run).finally(() => property.running--);
+  property.idleChecks.add(run, ended);
   if (!controls) return ended;
   const drawn = draw.plan.timeline.slice(draw.ownFaults);
   const timeline = run.plan.timeline.filter((entry) => !drawn.includes(entry));
   return { ...ended, source: { run, plain: { ...run, plan: { ...run.plan, timeline } } } };
 }
 
-async function runControlled(run: CodeRunOptions, isStrict: boolean): Promise<EndedRun> {
+/** A run outside of a property remarks on its checks at once. */
+async function runAlone(run: CodeRunOptions): Promise<CodeRunResult> {
   const ended = await runCode(run);
+  const idleChecks = new IdleChecks();
+  idleChecks.add(run, ended);
+  for (const remark of idleChecks.remarks) warnOnce(remark);
+  return ended;
+}
+
+async function runControlled(run: CodeRunOptions, isStrict: boolean): Promise<EndedRun> {
+  const ended = await runAlone(run);
   const series = new Series<CodeRunOptions>(isStrict);
   return { ...ended, result: await series.complete(ended.result, run, makeCodeControl) };
 }

@@ -16,7 +16,7 @@ import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
 import type { ClientFunction } from './client-function.ts';
 import { type EndChecks, EndOfRun } from './end-checks.ts';
 import { FunctionCode } from './function-code.ts';
-import { type OwnChecks, Reports } from './reports.ts';
+import { type OwnChecks, type Report, Reports } from './reports.ts';
 import {
   captureCall,
   deepenStacks,
@@ -49,10 +49,12 @@ export interface CodeRunOptions {
   readonly onWarning?: (message: string) => void;
 }
 
-interface CodeRunResult {
+export interface CodeRunResult {
   readonly result: RunResult;
   /** The plan with everything that the code has done. This plan repeats the run without the code. */
   readonly recordedPlan: RunPlan;
+  /** The reports that the user's checks have got. */
+  readonly reports: readonly Report[];
 }
 
 /**
@@ -69,6 +71,7 @@ export async function runCode(options: CodeRunOptions): Promise<CodeRunResult> {
   return {
     result: withFailureLocation(result, run.failureLocation),
     recordedPlan: run.recordedPlan(result),
+    reports: run.reports,
   };
 }
 
@@ -162,6 +165,10 @@ class CodeRun {
   get warnings(): readonly string[] {
     const kept = this.keptState === undefined ? [] : [new ClientCodeError(this.keptState).message];
     return [...kept, ...[...this.#codes.values()].flatMap(({ warnings }) => warnings)];
+  }
+
+  get reports(): readonly Report[] {
+    return this.#reports.all;
   }
 
   /** The source location at which the first client to fail has failed. */

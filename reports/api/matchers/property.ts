@@ -6,6 +6,7 @@ import type { Series } from '../../../scenarios/series/series.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
+import type { IdleChecks } from '../../../sim/user-code/idle-checks.ts';
 
 /** A run as an arbitrary has drawn it. The test may change a copy of the plan, and does so again in a repetition. */
 export interface Draw {
@@ -22,6 +23,7 @@ export interface Draw {
 /** What the runs of one property have shown so far. */
 export interface PropertyTotals {
   readonly series: Series<CodeRunOptions>;
+  readonly idleChecks: IdleChecks;
   /** How many runs with code have begun, and not ended. */
   running: number;
 }

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Series } from '../../../scenarios/series/series.ts';
+import { IdleChecks } from '../../../sim/user-code/idle-checks.ts';
 import { untestedLines } from '../../text/outcome-text.ts';
 import { warnOnce, warnOrThrow } from '../warnings.ts';
 import { explain } from '../matchers/explain.ts';
@@ -40,7 +41,7 @@ const drawIn = (values: unknown): ReturnType<typeof DRAWS.get> =>
 function plugin(): fc.PluginInstance<unknown> {
   const attempts = new WeakMap<object, Attempt>();
   const signal = signalOfTest();
-  const property: PropertyTotals = { series: new Series(), running: 0 };
+  const property: PropertyTotals = { series: new Series(), idleChecks: new IdleChecks(), running: 0 };
   let hasDrawn = false;
   let runsLeft = Infinity;
   return {
@@ -90,9 +91,10 @@ function unreadFailure({ unread }: Attempt): fc.PropertyFailure | null {
 
 /** A property has passed with runs that it has drawn. One that only repeats a run need not test everything. */
 function judgePassed({ numRuns }: fc.RunDetails<unknown>, property: PropertyTotals): Promise<void> | void {
-  const { series, running } = property;
+  const { series, idleChecks, running } = property;
   const { isStrict } = series;
   checkRepeat(isStrict);
+  for (const remark of idleChecks.remarks) warnOnce(remark);
   if (running > 0) warnOrThrow(`the property has ended before its runs; ${FORGOTTEN_AWAIT}`, isStrict);
   // A synchronous property must get no Promise. It has no run with code that has ended.
   if (!series.canBeControlled) return tellVerdict(series, numRuns);

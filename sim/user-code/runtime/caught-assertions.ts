@@ -47,7 +47,7 @@ function isOfTest({ operator, expected }: AssertionError, location: string): boo
   return !isPlain && TEST_FILE.test(relative('', partsOf(location).file));
 }
 
-/** Node does not tell who catches an error. It must be a library if one is on the stack, and the user has no `catch`. */
+/** Node does not tell who catches an error. It is a library if one is on the stack and the user has no `catch`. */
 const isLeftToLibrary = (stack: readonly string[]): boolean =>
   stack.some(isInLibrary) && !stack.some((location) => !isInLibrary(location) && mayCatch(location));
 
