@@ -1,15 +1,16 @@
 /** `zabsim/fast-check`: arbitraries that generate runs. */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { clientFaults } from '../../scenarios/fuzz/generator/client-faults.ts';
 import { DRAWN_NAME } from '../../scenarios/fuzz/generator/plan.ts';
 import type { ProfileName } from '../../scenarios/fuzz/generator/profiles.ts';
 import { type ScenarioRun, scenarios as wholeRuns } from '../../scenarios/fuzz/generator/scenarios.ts';
+import { timeText } from '../../sim/kernel/quantities.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { withCode } from '../../sim/user-code/code-plan.ts';
 import { type Time, toMilliseconds } from '../../sim/user-code/time.ts';
 import type { ClientFunction } from '../../sim/user-code/client-function.ts';
 import { isToken, readToken, REPEAT, repeatedPlan } from './matchers/repeat-token.ts';
+import { AimedRuns } from './properties/aimed-runs.ts';
 import { PropertyRuns, type RepeatedRun } from './properties/property-runs.ts';
 import { installPlugin } from './properties/plugin.ts';
 import { planAt } from './simulate.ts';
@@ -28,9 +29,9 @@ export const scenarios = (profile?: ProfileName): fc.Arbitrary<ScenarioRun> =>
   drawnRuns(wholeRuns(profile), { name: DRAWN_NAME, clients: [] });
 
 /**
- * Draws and shrinks faults around your own code. Each run has the scenario with its timeline, further faults, and
- * another seed. `clients` are the same as for `simulate`. `calm` is how long the fault phase continues without drawn
- * faults, so that the code can recover.
+ * Draws and shrinks faults around your own code. The first run of a property is the scenario alone, and the faults of
+ * later runs aim at the steps that the code has made. `clients` are the same as for `simulate`. `calm` is how long the
+ * fault phase continues without drawn faults, so that the code can recover.
  */
 export function faultsAround(
   scenario: RunPlan | string,
@@ -41,8 +42,12 @@ export function faultsAround(
   const plan = typeof scenario === 'string' ? planAt(scenario) : scenario;
   const names = Object.keys(clients);
   const around = withCode(plan, { clients, onWarning: warnOnce });
-  const runs = clientFaults(around, names, toMilliseconds(calm));
-  return drawnRuns(runs, { name: plan.name, clients: names, around });
+  const calmMs = toMilliseconds(calm);
+  if (calmMs >= plan.durationMs)
+    throw new RangeError(`the fault phase has to be longer than the option calm, ${timeText(calmMs)}`);
+  const subject = { name: plan.name, clients: names, around };
+  const setting = { plan: around, targets: names, calmMs, observations: [] };
+  return drawnRuns(new AimedRuns(idOf(subject), setting), subject);
 }
 
 /** What all runs of an arbitrary have in common. `around` is the scenario to which it adds faults. */
@@ -55,16 +60,18 @@ interface Subject {
 /** This many digits of a hash tell the few arbitraries of a test file apart, and keep the command short. */
 const ID_LENGTH = 4;
 
-/** Returns `runs`, unless ZABSIM_REPEAT has a run of this arbitrary. Then it draws only that run. */
-function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
-  installPlugin();
-  const { name, clients, around } = subject;
-  const arbitrary = createHash('sha256')
+const idOf = ({ name, clients }: Subject): string =>
+  createHash('sha256')
     .update([name, ...clients].join())
     .digest('hex')
     .slice(0, ID_LENGTH);
+
+/** Returns `runs`, unless ZABSIM_REPEAT has a run of this arbitrary. Then it draws only that run. */
+function drawnRuns(runs: fc.Arbitrary<ScenarioRun>, subject: Subject): fc.Arbitrary<ScenarioRun> {
+  installPlugin();
+  const arbitrary = idOf(subject);
   const repeated = repeatedRun(arbitrary, subject);
-  const drawing = { arbitrary, ownFaults: around?.timeline.length, repeated };
+  const drawing = { arbitrary, ownFaults: subject.around?.timeline.length, repeated };
   return new PropertyRuns(repeated === undefined ? runs : fc.constant(repeated), drawing);
 }
 

@@ -111,7 +111,9 @@ export function simulate(
     if ('checks' in options && options.checks !== undefined)
       warnOrThrow(`checks: ${NEEDS_CLIENTS}`, options.strict);
     options.signal?.throwIfAborted();
-    const result = runSimulation(plan, seed);
+    const watch = drawOf(plan)?.watch?.(plan);
+    const result = runSimulation(plan, seed, { sinks: watch?.sinks ?? [] });
+    watch?.onResult(result);
     return finished(
       options.explain === true ? withTestedStatements(plan, result) : result,
       startedMs,
@@ -158,7 +160,7 @@ async function runInProperty(
     return controls ? runControlled(run, strict) : runAlone(run);
   property.series.isStrict ||= strict;
   property.running++;
-  const ended = await runCode(run).finally(() => property.running--);
+  const ended = await runWatched(run).finally(() => property.running--);
   property.idleChecks.add(run, ended);
   if (!controls) return ended;
   const drawn = draw.plan.timeline.slice(draw.ownFaults);
@@ -168,7 +170,7 @@ async function runInProperty(
 
 /** A run outside of a property remarks on its checks at once. */
 async function runAlone(run: CodeRunOptions): Promise<CodeRunResult> {
-  const ended = await runCode(run);
+  const ended = await runWatched(run);
   const idleChecks = new IdleChecks();
   idleChecks.add(run, ended);
   for (const remark of idleChecks.remarks) warnOnce(remark);
@@ -179,6 +181,13 @@ async function runControlled(run: CodeRunOptions, isStrict: boolean): Promise<En
   const ended = await runAlone(run);
   const series = new Series<CodeRunOptions>(isStrict);
   return { ...ended, result: await series.complete(ended.result, run, makeCodeControl) };
+}
+
+async function runWatched(run: CodeRunOptions): Promise<CodeRunResult> {
+  const watch = drawOf(run.plan)?.watch?.(run.plan);
+  const ended = await runCode({ ...run, sinks: watch?.sinks });
+  watch?.onResult(ended.result);
+  return ended;
 }
 
 export const FORGOTTEN_AWAIT =

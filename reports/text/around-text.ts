@@ -13,6 +13,7 @@ import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
 import { cannotFailTexts, unsharedTexts } from './java-reports/clients-text.ts';
 import { fuzzCommand, regressionCommand } from './reproduce.ts';
+import { struckText } from './struck-text.ts';
 
 export function addedFaultsTexts({ faults }: DefectExplanation): readonly string[] {
   if (faults === undefined) return [];
@@ -39,7 +40,8 @@ export function aroundNotes(report: CampaignReport): readonly { text: string; co
     text: untestedText(part, report),
     command: part.reproduce,
   }));
-  return [...allowed, ...untested, ...doubtsOf(report).map((text) => ({ text }))];
+  const remarks = around?.remarks?.map(printable) ?? [];
+  return [...allowed, ...untested, ...[...doubtsOf(report), ...remarks].map((text) => ({ text }))];
 }
 
 /** Why a campaign that has passed may have tested less than its author thinks. */
@@ -93,8 +95,14 @@ export function idlePromisesTexts({ tested }: CampaignReport): readonly string[]
   return idle.length === 0 ? [] : [`Promises that no run has tested: ${listed(idle)}.`];
 }
 
+export function struckTexts({ tested, around }: CampaignReport): readonly string[] {
+  const observations = around?.draws.observations;
+  return tested?.struck && observations ? [struckText(tested.struck, observations)] : [];
+}
+
 /** The kinds of added fault that have struck, and those that have not. */
-export function addedKindsTexts({ tested, around }: CampaignReport): readonly string[] {
+export function addedKindsTexts(report: CampaignReport): readonly string[] {
+  const { tested, around } = report;
   const faults = tested?.faults;
   if (faults === undefined) return [];
   const kinds = Object.entries(ADDED_KINDS).map(([kind, words]) => ({ words, runs: faults[kind] ?? 0 }));
@@ -104,6 +112,7 @@ export function addedKindsTexts({ tested, around }: CampaignReport): readonly st
   const absent = kinds.filter(({ runs }) => runs === 0).map(({ words }) => words);
   const how = around?.draws.gaps === undefined ? '' : ', one at a time';
   return [
+    ...struckTexts(report),
     `Runs with added faults${how}: ${struck.length === 0 ? 'none' : listed(struck)}.`,
     `Not added: ${listed([...absent, 'full disks', 'damaged data', 'wrong clocks'])}.`,
   ];

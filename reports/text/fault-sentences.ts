@@ -15,24 +15,31 @@ import { timeText } from '../../sim/kernel/quantities.ts';
 import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
 import { causeClause } from '../../sim/catalogues/cause-clause.ts';
 
-/** One sentence for each fault, and one for the two entries that lose an answer. */
+/** One sentence for each fault, and one for the two entries that lose a request or an answer. */
 export const faultSentences = (timeline: readonly TimelineEntry[], nameOf: NameOf): readonly string[] =>
   timeline.flatMap((entry, index) => {
     const { trigger } = entry;
-    if (losesAnswer(timeline[index - 1], entry)) return [];
-    if (trigger.kind === 'when' && losesAnswer(entry, timeline[index + 1]))
-      return `the answer to ${eventWords(trigger, nameOf, '')} is lost`;
+    if (lostBy(timeline[index - 1], entry) !== undefined) return [];
+    const lost = lostBy(entry, timeline[index + 1]);
+    if (trigger.kind === 'when' && lost !== undefined) {
+      const request = eventWords(trigger, nameOf, trigger.on ? '' : 'first ');
+      return `${lost === 'answer' ? 'the answer to ' : ''}${request} is lost`;
+    }
     return `${triggerWords(trigger, nameOf)}, ${faultWords(entry, nameOf)}`;
   });
 
-/** From a request on, the answers to its client are held back until the connection breaks. */
-const losesAnswer = (hold: TimelineEntry | undefined, next: TimelineEntry | undefined): boolean =>
-  hold?.trigger.kind === 'when' &&
-  hold.trigger.event === 'invoked' &&
-  hold.fault.kind === 'hold' &&
-  hold.fault.between[0][0]?.kind === 'allServers' &&
-  hold.ending?.kind === 'untilNext' &&
-  next?.fault.kind === 'disconnect';
+/** From a request on, the packets to or from its client are held back until the connection breaks. */
+function lostBy(
+  hold: TimelineEntry | undefined,
+  next: TimelineEntry | undefined,
+): 'answer' | 'request' | undefined {
+  if (hold?.trigger.kind !== 'when' || hold.trigger.event !== 'invoked') return undefined;
+  if (hold.fault.kind !== 'hold' || hold.ending?.kind !== 'untilNext') return undefined;
+  if (next?.fault.kind !== 'disconnect') return undefined;
+  const sender = hold.fault.between[0][0]?.kind;
+  if (sender === 'allServers') return 'answer';
+  return sender === 'thatProcess' ? 'request' : undefined;
+}
 
 /** No cause describes these faults. */
 const CLAUSES: Partial<Record<FaultKind, (who: string) => string>> = {
@@ -96,16 +103,24 @@ const NOUNS: Readonly<Record<string, string>> = {
   watchEvent: 'watch event',
   keeperState: 'change of state',
   entered: 'entry into a section',
+  left: 'exit from a section',
   bytesSent: 'message to another process',
   all: 'request',
   writes: 'write',
+  reads: 'read',
 };
 
 const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
 
 /** `ben's 2nd create after 3s`. `first` stands in place of the number 1. */
 function eventWords(
-  { event, fields: { operation, method = 'a fake' }, on, count, afterMs }: When,
+  {
+    event,
+    fields: { operation, method = 'a fake', path, section, eventType, state },
+    on,
+    count,
+    afterMs,
+  }: When,
   nameOf: NameOf,
   first: string,
 ): string {
@@ -113,7 +128,9 @@ function eventWords(
   const noun =
     operation === undefined ? (ofEvent ?? `\`${event}\``) : (NOUNS[String(operation)] ?? operation);
   const suffix = SUFFIXES[new Intl.PluralRules('en', { type: 'ordinal' }).select(count)] ?? 'th';
+  const value = section ?? eventType ?? state;
+  const detail = path === undefined ? (value === undefined ? '' : ` (${value})`) : ` ${path}`;
   const owner = on === undefined ? 'the' : `${nounOf(on, nameOf)}'s`;
-  const words = `${owner} ${count === 1 ? first : `${count}${suffix} `}${noun}`;
+  const words = `${owner} ${count === 1 ? first : `${count}${suffix} `}${noun}${detail}`;
   return afterMs === 0 ? words : `${words} after ${timeText(afterMs)}`;
 }

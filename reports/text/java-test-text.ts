@@ -4,7 +4,7 @@ import type { CampaignReport, ReportedFailure } from '../../scenarios/fuzz/campa
 import { duration, listed } from '../../sim/kernel/numbers.ts';
 import { bySeverity } from '../../sim/catalogues/harm.ts';
 import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
-import { addedFaultsTexts, aroundNotes, doubtsOf, witnessesOf } from './around-text.ts';
+import { addedFaultsTexts, aroundNotes, doubtsOf, struckTexts, witnessesOf } from './around-text.ts';
 import { countedOf } from '../../scenarios/apps/campaigns/verdict.ts';
 import { joinLines, printable, truncate } from './display-width.ts';
 import { evidenceLines, libraryDefectTexts, plainEvidence } from './evidence-text.ts';
@@ -66,6 +66,7 @@ export function testWithoutFailure(report: CampaignReport): TestResult {
     ...(report.notJudged ? [`${UNKNOWN} A promise was not judged: ${report.notJudged.why}.`] : []),
     ...warningLines(report),
     ...witnessesOf(report).map(({ text }) => `${KEPT} ${text}`),
+    ...(only === undefined ? struckTexts(report) : []),
     only === undefined
       ? `The runs from the seed ${seed} took ${duration(seconds * 1000)}.`
       : `Only the run ${seed}/${only} was made. Changed code takes another course, so run the whole test too.`,

@@ -24,6 +24,7 @@ export function checkPointlessFaults(
   location: SourceLocation,
 ): void {
   const earliest = earliestTimes(timeline);
+  let followsEvent = false;
   for (const [index, entry] of timeline.entries()) {
     const { trigger, fault } = entry;
     const [aboveMs = 0, earliestMs = 0] = [earliest[index - 1], earliest[index]];
@@ -33,7 +34,8 @@ export function checkPointlessFaults(
       const message = `it can't come before ${timeText(earliestMs)}, after the end of the fault phase`;
       location.at(index, trigger.kind).pointless(message, 'less to wait for, or a longer duration');
     }
-    checkThatProcess(entry, location.at(index));
+    if (trigger.kind !== 'then') followsEvent = trigger.kind === 'when';
+    if (trigger.kind !== 'then' || !followsEvent) checkThatProcess(entry, location.at(index));
     checkEnsemble(fault, ensemble, location.at(index));
     checkRepetitions(entry, durationMs, names, location.at(index, 'every'));
     const { needsEarlier, lasts } = definitionOf(fault.kind);

@@ -32,7 +32,7 @@ export const ROLE_WORDS = {
   anyHolder: 'any holder',
   /** The targets of the last fault that did harm, see the catalogue. */
   lastStruck: 'last struck',
-  /** With `when`: the server or client that has emitted the event. */
+  /** With `when`, and with `then` below it: the server or client that has emitted the event. */
   thatProcess: 'that process',
   /** In a partition: every server that is in no other group. */
   rest: 'rest',

@@ -86,8 +86,8 @@ export class Timeline implements TraceSink {
     if (added !== undefined) this.#inject(added, 0, 'on request');
   }
 
-  /** If this entry waits for the entry above, `since` is when that one was injected. */
-  #arm(addressed: Addressed, since: Micros): void {
+  /** If this entry waits for the entry above, `since` is when that one was injected, and `above` is its emitter. */
+  #arm(addressed: Addressed, since: Micros, above?: Party): void {
     const { trigger } = addressed.entry;
     switch (trigger.kind) {
       case 'at':
@@ -97,7 +97,9 @@ export class Timeline implements TraceSink {
         this.#repeat(addressed, trigger, fromMs(trigger.fromMs), 0);
         break;
       case 'then':
-        this.#after(trigger.delayMs, () => this.#inject(addressed, 0, `${String(trigger.delayMs)} ms later`));
+        this.#after(trigger.delayMs, () =>
+          this.#inject(addressed, 0, `${String(trigger.delayMs)} ms later`, above),
+        );
         break;
       case 'when':
         this.#await(trigger, since, (emitter) =>
@@ -193,7 +195,7 @@ export class Timeline implements TraceSink {
     const armNext = (kind: Trigger['kind']): void => {
       const next = this.#addressed[index + 1];
       if (repetition === 0 && next?.entry.trigger.kind === kind && isChained(next.entry.trigger))
-        this.#arm(next, this.#init.queue.now);
+        this.#arm(next, this.#init.queue.now, emitter);
     };
     // Below a rollout, `then` counts from its end. `since: previous` counts from its beginning, as below any fault.
     if (isRollout)

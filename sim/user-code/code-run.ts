@@ -10,6 +10,7 @@ import { WALL_START_MS } from '../process/simulated-process.ts';
 import { Simulation } from '../run/simulation.ts';
 import { partyNames } from '../plan/party-names.ts';
 import type { RunResult } from '../trace/result.ts';
+import type { TraceSink } from '../trace/trace-events.ts';
 import type { CodeView } from '../plan/client-code.ts';
 import { refuseUnjudged } from './code-plan.ts';
 import { ClientCodeError, type CodeProblem } from './client-code-error.ts';
@@ -41,6 +42,7 @@ export interface CodeRunOptions {
   readonly endChecks?: EndChecks | undefined;
   /** How much processor time one turn may use. */
   readonly busyLimitMs: number;
+  readonly sinks?: readonly TraceSink[] | undefined;
   /** Ends the run before its next turn. */
   readonly signal?: AbortSignal | undefined;
   /** Called at the moment when busy code is stopped. The run rejects with the same error a little later. */
@@ -150,7 +152,7 @@ class CodeRun {
     const end = new EndOfRun(plan, endChecks);
     this.#simulation = new Simulation(plan, seed, {
       code: this.#codes,
-      sinks: [this.#calls, end],
+      sinks: [this.#calls, end, ...(options.sinks ?? [])],
       checkEnd: (tree) => end.judge(this.#reports.all, tree),
       places: () => this.#calls.locations(partyNames(plan)),
       usedPromises: () => [...this.#codes.values()].flatMap(({ contextUse }) => contextUse.promises),

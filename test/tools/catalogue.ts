@@ -47,6 +47,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '[A..B]',
     command: (words) => [...supportedFlags(), ...script('tools/passes/main')(words)],
   },
+  'wrong-programs': {
+    does: 'counts the runs until added faults find each of 30 wrong programs, or runs their right twins',
+    usage: '[PATTERN] [--seeds A..B] [--runs N] [--right]',
+    command: script('tools/wrong-programs'),
+  },
   'verdict-mutants': {
     does: "plants Stryker's mutants in the code that decides verdicts, and lists those that no test notices",
     usage: '[SUBJECT…] [--quick]',

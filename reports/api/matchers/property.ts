@@ -5,6 +5,7 @@
 import type { Series } from '../../../scenarios/series/series.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
+import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { CodeRunOptions } from '../../../sim/user-code/code-run.ts';
 import type { IdleChecks } from '../../../sim/user-code/idle-checks.ts';
 
@@ -18,6 +19,14 @@ export interface Draw {
   readonly ownFaults: number | undefined;
   /** The last call of the property with this run. fast-check makes several while it shrinks other arguments. */
   attempt: Attempt;
+  /** `simulate` calls this before it runs the plan or a copy of it. */
+  readonly watch?: ((plan: RunPlan) => RunWatch) | undefined;
+}
+
+/** Lets an arbitrary learn from a run. */
+export interface RunWatch {
+  readonly sinks: readonly TraceSink[];
+  readonly onResult: (result: RunResult) => void;
 }
 
 /** What the runs of one property have shown so far. */

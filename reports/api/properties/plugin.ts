@@ -24,11 +24,14 @@ import { repetition, runningTest } from '../matchers/reproduction.ts';
 import { FORGOTTEN_AWAIT } from '../simulate.ts';
 import { makeCodeControl } from '../code-controls.ts';
 import { DRAWS } from './property-runs.ts';
+import { searchPlugin } from './search-plugin.ts';
 
 let isInstalled = false;
 
 export function installPlugin(): void {
-  if (!isInstalled) fc.installGlobalPlugin(plugin);
+  if (isInstalled) return;
+  fc.installGlobalPlugin(searchPlugin);
+  fc.installGlobalPlugin(plugin);
   isInstalled = true;
 }
 

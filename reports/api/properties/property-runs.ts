@@ -13,6 +13,7 @@ import {
   SHRINKING_STOPPED,
 } from '../matchers/property.ts';
 import { repetition, runningTest } from '../matchers/reproduction.ts';
+import { type AimedRun, withLazyPlan } from './aimed-runs.ts';
 
 /** The run in ZABSIM_REPEAT, with the other arguments that its property had. */
 export type RepeatedRun = ScenarioRun & { readonly others?: Attempt['others'] };
@@ -32,11 +33,12 @@ export class PropertyRuns extends fc.Arbitrary<ScenarioRun> {
   /** The last run that was drawn or had to shrink. If the property fails, this is its counterexample. */
   #last: ScenarioRun | undefined = undefined;
 
-  constructor(runs: fc.Arbitrary<ScenarioRun>, drawing: Drawing) {
+  constructor(runs: fc.Arbitrary<AimedRun>, drawing: Drawing) {
     super();
-    this.#runs = runs.map(({ plan, seed }) => {
-      const draw = { ...drawing, plan, seed, attempt: {} };
-      const run = { plan: markedPlan(draw), seed };
+    this.#runs = runs.map((drawn) => {
+      const { seed, watch } = drawn;
+      const draw: Draw & Drawing = withLazyPlan(() => drawn.plan, { ...drawing, seed, watch, attempt: {} });
+      const run = withLazyPlan(() => markedPlan(draw), { seed });
       DRAWS.set(run, draw);
       return Object.defineProperty(run, fc.toStringMethod, { value: () => this.#textOf(run, draw) });
     });

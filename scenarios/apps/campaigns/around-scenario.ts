@@ -7,6 +7,7 @@ import { attached } from '../../../sim/run/repeat.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { failureNamed, failuresIn } from '../../explain/replay/failures.ts';
+import { struckIn } from '../../fuzz/aim/struck.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Around, AroundDraws } from '../../fuzz/campaign/stored-fields.ts';
 import type { NumberedRun, PrepareJob } from '../../fuzz/campaign/worker-jobs.ts';
@@ -90,6 +91,7 @@ export class AroundScenario implements CampaignKind {
           leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },
         }),
         faults,
+        struck: struckIn(plan, result.faults),
         ...(unshared && { unshared }),
         ...(swallowed && { swallowed }),
         ...(unreachable && { unreachable }),

@@ -103,6 +103,7 @@ function differenceOfScenarios(one: Around | undefined, other: Around | undefine
   if (differs(({ hash }) => hash)) return 'another scenario, --config or --release';
   if (differs(({ draws }) => draws.java)) return 'other classes or another JDK';
   if (differs(({ draws }) => draws.gaps === undefined)) return 'another --one-at-a-time';
-  if (differs(({ draws }) => draws)) return 'another --calm or other session timeouts';
+  if (differs(({ draws }) => [draws.calmMs, draws.sessionsMs, draws.gaps]))
+    return 'another --calm or other session timeouts';
   return differs(({ allowsKnown }) => allowsKnown) ? 'another --allow-known' : undefined;
 }

@@ -11,11 +11,16 @@ import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { needsProgram } from '../../explain/replay/judge-replay.ts';
 import { repeatsCode } from '../../explain/replay/other-seeds.ts';
 import { writeScenario } from '../../format/scenario.ts';
+import { addedFaults, OBSERVED_RUNS, OBSERVED_SEED, withFaults } from '../../fuzz/aim/added-faults.ts';
+import { shortRunRemarks, shortWorkRemarks } from '../../fuzz/aim/blind-spots.ts';
+import type { Setting } from '../../fuzz/aim/setting.ts';
+import { StepWatcher } from '../../fuzz/aim/step-watcher.ts';
 import type { Around } from '../../fuzz/campaign/stored-fields.ts';
 import { SHORT_MS } from '../../fuzz/generator/client-faults.ts';
 import { type Period, recoveryMs } from '../../fuzz/generator/single-faults.ts';
 import { UsageError } from '../../io/errors.ts';
 import { runToEnd } from '../../io/run-to-end.ts';
+import { settingOf, targetsOf } from './draw.ts';
 import { Gaps } from './gaps.ts';
 import { HabitWatcher } from './habits.ts';
 
@@ -50,7 +55,8 @@ export async function prepareAround(
   const { durationMs, java } = plan;
   if (plan.tape !== undefined || repeatsCode(plan) || needsProgram(plan))
     throw new UsageError(`${given.scenario} is a recording, whose clients cannot react to other faults`);
-  const chosen = await chosenBy(given.scenario, plan, signal);
+  const steps = new StepWatcher(plan, targetsOf(plan));
+  const chosen = await chosenBy(given.scenario, plan, steps, signal);
   const toFinishMs = hasAtEnd(plan) ? CALM_BEFORE_END * durationMs : 0;
   const wantedMs = given.calmMs ?? Math.ceil(Math.max(CALM_PER_DEADLINE * chosen.deadlineMs, toFinishMs));
   const calmMs = given.calmMs ?? Math.min(wantedMs, Math.floor(MOST_CALM * durationMs));
@@ -64,13 +70,44 @@ export async function prepareAround(
   const sessionMs = Math.max(0, ...chosen.sessionsMs.values());
   const hasRoom = calmMs === wantedMs && calmMs + SESSIONS_BEFORE_CALM * sessionMs <= durationMs;
   const gaps = oneAtATime ? await gapsIn(given.scenario, plan, calmMs, signal) : undefined;
+  const draws = { text, calmMs, sessionsMs, java: java?.recorded, habits: chosen.habits, gaps };
+  const plain = withObservation(settingOf(draws), steps);
+  // Only code has steps of recovery, and only aimed faults need them.
+  const setting = java && !oneAtATime ? await withRecoveries(given.scenario, plan, plain, signal) : plain;
   return {
     ...given,
     ...classOptionsOf(java),
     hash: createHash('sha256').update(text).digest('hex').slice(0, 8),
-    draws: { text, calmMs, sessionsMs, java: java?.recorded, habits: chosen.habits, gaps },
+    draws: oneAtATime ? draws : { ...draws, observations: setting.observations },
     outOfReach: hasRoom ? [] : [tooShortFor(sessionMs, wantedMs)],
+    remarks: [...(hasRoom ? shortRunRemarks(setting) : []), ...shortWorkRemarks(setting)],
   };
+}
+
+const withObservation = (setting: Setting, watcher: StepWatcher): Setting => ({
+  ...setting,
+  observations: [...setting.observations, watcher.observation(setting)],
+});
+
+async function withRecoveries(
+  scenario: string,
+  plan: RunPlan,
+  plain: Setting,
+  signal: AbortSignal,
+): Promise<Setting> {
+  let setting = plain;
+  for (const number of OBSERVED_RUNS.slice(1)) {
+    const watcher = new StepWatcher(plan, plain.targets);
+    try {
+      await watch(scenario, withFaults(plan, addedFaults(setting, number, OBSERVED_SEED)), [watcher], signal);
+    } catch {
+      // The campaign makes this case too, and reports its error with the command that repeats it.
+      signal.throwIfAborted();
+      break;
+    }
+    setting = withObservation(setting, watcher);
+  }
+  return setting;
 }
 
 function tooShortFor(sessionMs: number, calmMs: number): PartOutcome {
@@ -94,7 +131,6 @@ async function gapsIn(
   );
 }
 
-/** Makes a run without added faults. */
 async function watch(
   scenario: string,
   plan: RunPlan,
@@ -102,16 +138,20 @@ async function watch(
   signal: AbortSignal,
 ): Promise<RunResult> {
   const options = { sinks, slices: false };
-  const result = await runToEnd({ scenario, plan, seed: '1', options }, signal);
+  const result = await runToEnd({ scenario, plan, seed: OBSERVED_SEED, options }, signal);
   if (result === undefined) throw signal.reason;
   return result;
 }
 
-/** Its run also shows a missing class before the campaign starts. */
-async function chosenBy(scenario: string, plan: RunPlan, signal: AbortSignal): Promise<Chosen> {
+/** Makes the run without added faults. It also shows a missing class before the campaign starts. */
+async function chosenBy(
+  scenario: string,
+  plan: RunPlan,
+  steps: StepWatcher,
+  signal: AbortSignal,
+): Promise<Chosen> {
   const [granted, sessionsMs] = [new Map<unknown, number>(), new Map<number, number>()];
   let deadlineMs = 0;
-  if (plan.java === undefined) return { sessionsMs, deadlineMs };
   const watcher: TraceSink = {
     onEvent(_at, party, event) {
       if (event.type === 'expected') deadlineMs = Math.max(deadlineMs, event.withinMs);
@@ -122,9 +162,10 @@ async function chosenBy(scenario: string, plan: RunPlan, signal: AbortSignal): P
     },
   };
   const seen = new HabitWatcher(plan);
-  const { outcomes } = await watch(scenario, plan, [watcher, seen], signal);
+  const { outcomes } = await watch(scenario, plan, [watcher, seen, steps], signal);
+  if (plan.java === undefined) return { sessionsMs, deadlineMs };
   const uses = (promise: string): boolean => outcomes.some(({ name, remark }) => name === promise && !remark);
   // Code that sets its deadlines only after a fault gets a third of the scenario for them.
   if (deadlineMs === 0 && uses(JUDGED_BY.within)) deadlineMs = plan.durationMs / 3;
-  return { sessionsMs, deadlineMs, habits: seen.habits(uses(JUDGED_BY.enter)) };
+  return { sessionsMs, deadlineMs, habits: seen.habits };
 }

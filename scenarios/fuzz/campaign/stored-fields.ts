@@ -5,7 +5,8 @@
 import type { RecordedClasses, RecordedServers, RunPlan } from '../../../sim/plan/plan.ts';
 import type { LibraryDefect } from '../../../sim/trace/java-evidence.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
-import type { ClientHabits } from '../generator/client-phase.ts';
+import type { ClientHabits } from '../aim/setting.ts';
+import { type Observation, STEP_KINDS } from '../aim/steps.ts';
 import type { Period } from '../generator/single-faults.ts';
 import {
   isCount,
@@ -15,7 +16,7 @@ import {
   objectWith,
   oneOf,
   optional,
-  isCoverage,
+  isObject,
   isFlag,
 } from './json-checks.ts';
 import { areParts } from './tested.ts';
@@ -77,6 +78,8 @@ export interface AroundDraws {
   readonly java?: RecordedClasses | undefined;
   /** Only with Java clients. */
   readonly habits?: readonly ClientHabits[] | undefined;
+  /** The steps at which faults aim. Missing with `--one-at-a-time`, and in the files of older builds. */
+  readonly observations?: readonly Observation[] | undefined;
   /** Only with `--one-at-a-time`: the times in which the scenario has no failure of its own. */
   readonly gaps?: readonly Period[] | undefined;
 }
@@ -94,6 +97,8 @@ export interface Around {
   readonly allowsKnown?: boolean | undefined;
   /** What no run can test, because the scenario is too short. */
   readonly outOfReach: readonly PartOutcome[];
+  /** What else the runs cannot show. These fail no campaign. */
+  readonly remarks?: readonly string[];
 }
 
 /** The two builds in a campaign with a baseline. */
@@ -115,10 +120,17 @@ export type Trial = Readonly<Record<Side, { readonly seeds: number; readonly fai
 const areHabits = objectWith({
   name: isText,
   usesZooKeeper: isFlag,
-  entersSections: isFlag,
   partners: listOf(isText),
-  fakeCalls: optional(isCoverage),
 });
+
+const isStep = objectWith({
+  event: isText,
+  fields: isObject,
+  kind: oneOf(STEP_KINDS),
+  occurrences: listOf(objectWith({ count: isCount, atMs: isCount, idleMs: isCount })),
+});
+
+const isObservation = objectWith({ steps: listOf(isStep), sessionMs: isDuration, overlapMs: isDuration });
 
 const isAroundDraws = objectWith({
   text: isText,
@@ -126,6 +138,7 @@ const isAroundDraws = objectWith({
   sessionsMs: listOf(isDuration),
   java: optional(objectWith({ classes: isText, jdk: isText })),
   habits: optional(listOf(areHabits)),
+  observations: optional(listOf(isObservation)),
   gaps: optional(listOf(objectWith({ fromMs: isCount, toMs: isCount }))),
 });
 
@@ -138,6 +151,7 @@ const isAround = objectWith({
   maven: optional(listOf(isText)),
   calmMs: optional(isCount),
   outOfReach: areParts,
+  remarks: optional(listOf(isText)),
 });
 
 export const SUBJECT = { around: optional(isAround) };

@@ -9,6 +9,7 @@ import {
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { distinctAddresses, type UnreachableAddress } from '../../../sim/trace/unreachable.ts';
 import { sumOf } from '../../series/sum.ts';
+import { joinStruck, type Struck } from '../aim/struck.ts';
 import { isCount, isCoverage, isNumber, isText, listOf, objectWith, optional } from './json-checks.ts';
 
 /** What one or more runs have shown besides their failures. `index` is the lowest of their numbers. */
@@ -28,6 +29,8 @@ export interface Tested {
   readonly unreachable?: readonly UnreachableAddress[];
   /** In how many runs each kind of added fault has struck. Missing if an older build has made one of the runs. */
   readonly faults?: Readonly<Record<string, number>>;
+  /** Missing if an older build has made one of the runs. */
+  readonly struck?: Struck;
 }
 
 const JUDGED = {
@@ -49,6 +52,7 @@ export const isTested = objectWith({
   index: isCount,
   parts: areParts,
   faults: optional(isCoverage),
+  struck: optional(objectWith({ drawn: isCount, faults: isCount, steps: listOf(isText) })),
   unreachable: optional(listOf(objectWith({ client: isText, address: isText, hint: isText }))),
   unshared: optional(listOf(isText)),
   swallowed: optional(listOf(objectWith({ error: isText, place: isText }))),
@@ -66,6 +70,7 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
     .flatMap((tested) => tested.leastControlled ?? [])
     .sort((a, b) => b.calls - a.calls || a.index - b.index);
   const repeated = both.flatMap(({ repeatable }) => repeatable ?? []);
+  const struck = both.flatMap((tested) => tested.struck ?? []);
   return {
     index: both[0].index,
     parts: sorted(sumOf(both)),
@@ -77,6 +82,7 @@ export function joinTested(sum: Tested | undefined, more: Tested | undefined): T
     ...(both.every(({ cannotFail }) => cannotFail) && { cannotFail: true }),
     ...(unreachable.length > 0 && { unreachable }),
     ...(both.every(({ faults }) => faults !== undefined) && { faults: joinFaults(both) }),
+    ...(struck.length === both.length && { struck: struck.reduce(joinStruck) }),
   };
 }
 

@@ -6,8 +6,7 @@ import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import type { TimedFault } from './builders.ts';
-import { built, CLIENT_FAULTS, lengthOf, MAX_FAULTS, POWER_CUTS, SERVER_FAULTS } from './client-faults.ts';
-import { clientOf } from './client-phase.ts';
+import { built, CLIENT_FAULTS, MAX_FAULTS, POWER_CUTS, SERVER_FAULTS, SHORT_MS } from './client-faults.ts';
 
 export interface Period {
   readonly fromMs: number;
@@ -46,16 +45,16 @@ function injectionOf(clients: readonly string[]) {
   });
   if (clients.length === 0) return ofServer;
   const kind = fc.constantFrom(...Object.values(CLIENT_FAULTS));
-  return fc.oneof(ofServer, fc.record({ target: clientOf({ clients }), kind }));
+  const target = fc.constantFrom(...clients).map((name): Target => ({ kind: 'client', name }));
+  return fc.oneof(ofServer, fc.record({ target, kind }));
 }
 
 /** A fault may outlast the scenario, because an outage that is open at the end is followed further. */
 function periodIn(gap: Period, { durationMs }: RunPlan): fc.Arbitrary<Period> {
   const lastMs = gap.toMs === durationMs ? Infinity : gap.toMs;
   const start = fc.noBias(fc.integer({ min: gap.fromMs, max: gap.toMs - 1 }));
-  return fc
-    .tuple(start, lengthOf({ longestMs: Math.ceil(durationMs) }))
-    .map(([fromMs, ms]) => ({ fromMs, toMs: Math.min(fromMs + ms, lastMs) }));
+  const length = fc.oneof(...[Math.ceil(durationMs), SHORT_MS].map((max) => fc.integer({ min: 1, max })));
+  return fc.tuple(start, length).map(([fromMs, ms]) => ({ fromMs, toMs: Math.min(fromMs + ms, lastMs) }));
 }
 
 function withoutOverlaps(faults: readonly (TimedFault & Period)[]): readonly TimedFault[] {

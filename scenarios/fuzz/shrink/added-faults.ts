@@ -1,6 +1,6 @@
+import { isChained } from '../../../sim/plan/chain.ts';
 import { withEntry } from '../../../sim/plan/edit-plan.ts';
 import type { TimelineEntry } from '../../../sim/plan/fault-plan.ts';
-import { chainsOf } from '../generator/needless-faults.ts';
 import { minimizeList, minimizeNumber, minimizeTime } from './minimize.ts';
 import type { Pass } from './passes.ts';
 
@@ -20,6 +20,12 @@ export const addedFaultPasses = (own: number): readonly Pass[] => [
       if (index >= own) shorten(entry, (change) => attempt(withEntry(plan(), index, change)));
   },
 ];
+
+/** Each entry with the entries that wait for it. */
+function chainsOf(entries: readonly TimelineEntry[]): readonly (readonly TimelineEntry[])[] {
+  const starts = entries.flatMap(({ trigger }, index) => (isChained(trigger) ? [] : [index]));
+  return starts.map((start, index) => entries.slice(start, starts[index + 1]));
+}
 
 function shorten(
   { trigger, fault, ending }: TimelineEntry,

@@ -1,10 +1,9 @@
 /** Random runs of Billing.java, for a test and for `npm run tool -- java-clients`. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { assert } from '../../../protocol/assert.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
-import { clientFaults } from '../../../scenarios/fuzz/generator/client-faults.ts';
+import { addedFaults, withFaults } from '../../../scenarios/fuzz/aim/added-faults.ts';
 import type { ScenarioRun } from '../../../scenarios/fuzz/generator/scenarios.ts';
 import { CURATOR, libraryJars } from './class-paths.ts';
 
@@ -28,6 +27,10 @@ clients: { worker: { count: ${processes}, session: 4s, java: Billing, args: ${ar
 duration: 60s`,
   );
   assert(loaded.ok, 'the scenario has a mistake');
-  const names = loaded.plan.clients.map(({ name }) => name);
-  return fc.sample(fc.noBias(clientFaults(loaded.plan, names, 30_000)), { seed, numRuns: runs });
+  const { plan } = loaded;
+  const setting = { plan, targets: plan.clients.map(({ name }) => name), calmMs: 30_000, observations: [] };
+  return Array.from({ length: runs }, (_, index) => `${seed}/${index}`).map((ofRun) => ({
+    plan: withFaults(plan, addedFaults(setting, undefined, ofRun)),
+    seed: ofRun,
+  }));
 }

@@ -23,7 +23,7 @@ function drawnAfter(events: readonly TraceEvent[], hasSections = false): readonl
     text,
     calmMs: 10_000,
     sessionsMs: [6000, 6000, 6000],
-    habits: watcher.habits(hasSections),
+    habits: watcher.habits,
   };
   return Array.from({ length: 300 }, (_, index) => drawAround({ around, seed: '1' }, index).plan);
 }

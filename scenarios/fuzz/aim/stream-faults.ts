@@ -1,9 +1,10 @@
 /** Faults between Java processes that talk to each other. */
-import fc from 'fast-check';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Fault } from '../../../sim/plan/fault-plan.ts';
-import { ALL_SERVERS, crashOf } from './builders.ts';
-import type { ClientHabits } from './client-phase.ts';
+import { ALL_SERVERS, crashOf } from '../generator/builders.ts';
+import type { FaultBuilder } from '../generator/client-faults.ts';
+import type { RandomSource } from '../generator/random-source.ts';
+import type { ClientHabits } from './setting.ts';
 
 type Side = readonly Target[];
 type Builder = (one: Side, others: Side, ms: number) => Fault;
@@ -36,16 +37,9 @@ const FROM_ZOOKEEPER: readonly Builder[] = [
 ];
 
 /** A fault between this client and some of its partners, for a target and a length. The client must have a partner. */
-export function streamFault(habits: ClientHabits): fc.Arbitrary<(target: Side, ms: number) => Fault> {
+export function streamFault(habits: ClientHabits, random: RandomSource): FaultBuilder {
   const families = habits.usesZooKeeper ? [FROM_ZOOKEEPER, BETWEEN_PROCESSES] : [BETWEEN_PROCESSES];
-  return fc
-    .tuple(
-      fc.oneof(...families.map((family) => fc.constantFrom(...family))),
-      fc.subarray([...habits.partners], { minLength: 1 }),
-    )
-    .map(
-      ([build, partners]) =>
-        (target, ms) =>
-          build(target, sideOf(partners), ms),
-    );
+  const build = random.oneOf(random.oneOf(families));
+  const partners = random.shuffled(habits.partners).slice(0, random.int(1, habits.partners.length));
+  return (target, ms) => build(target, sideOf(partners), ms);
 }

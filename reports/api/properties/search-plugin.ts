@@ -1,0 +1,42 @@
+/** A plugin of fast-check that lets `faultsAround` learn from the runs of a property, and says what they have struck. */
+import type fc from 'fast-check';
+import { printable } from '../../text/display-width.ts';
+import { runningTest } from '../matchers/reproduction.ts';
+import { warnOnce } from '../warnings.ts';
+import { generateFor, observedBefore, type Searches } from './search.ts';
+
+export function searchPlugin(): fc.PluginInstance<unknown> {
+  const searches: Searches = new Map();
+  const { currentTestName } = runningTest();
+  const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
+  let nextIndex = 0;
+  /** With a `path`, fast-check leaves out the first runs. The observed ones are made anyway, because later runs aim by them. */
+  let leftOut: (() => unknown)[] = [];
+  return {
+    decorateGenerate: (generate) => (random, runId) => {
+      const index = runId ?? nextIndex;
+      const drawn = generateFor(searches, index, () => generate(random, runId));
+      if (nextIndex === 0 && searches.size > 0)
+        leftOut = observedBefore(index).map(
+          (observed) => () => generateFor(searches, observed, () => generate(random, observed)).value,
+        );
+      nextIndex = index + 1;
+      return drawn;
+    },
+    decorateRun: (run) =>
+      function afterLeftOut(values): ReturnType<typeof run> {
+        const earlier = leftOut.shift();
+        if (earlier === undefined) return run(values);
+        const result = run(earlier());
+        return result instanceof Promise ? result.then(() => afterLeftOut(values)) : afterLeftOut(values);
+      },
+    onAllRunsComplete({ failed }) {
+      if (failed) return;
+      for (const { summary, remarks } of searches.values()) {
+        // Some projects fail a test that calls `console`, and some programs have their data on standard output.
+        if (summary !== undefined) process.stderr.write(`Zabsim: ${named(summary)}\n`);
+        for (const remark of remarks) warnOnce(named(remark));
+      }
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * What a property learns of the code from its first runs. The plugin keeps it, and not the arbitrary, so that the same
+ * seed gives the same runs when an arbitrary is used again.
+ */
+import { OBSERVED_RUNS, PLAIN_RUN } from '../../../scenarios/fuzz/aim/added-faults.ts';
+import { shortRunRemarks, shortWorkRemarks } from '../../../scenarios/fuzz/aim/blind-spots.ts';
+import type { Setting } from '../../../scenarios/fuzz/aim/setting.ts';
+import { StepWatcher } from '../../../scenarios/fuzz/aim/step-watcher.ts';
+import type { Observation } from '../../../scenarios/fuzz/aim/steps.ts';
+import { joinStruck, NOTHING_STRUCK, struckIn } from '../../../scenarios/fuzz/aim/struck.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { counted } from '../../../sim/kernel/numbers.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { printable } from '../../text/display-width.ts';
+import { struckText } from '../../text/struck-text.ts';
+import type { RunWatch } from '../matchers/property.ts';
+
+const NEVER_RUN =
+  'No call of `simulate` got the drawn plan, so the property has tested none of its faults. Pass `plan`, and not the name of the scenario.';
+
+/** The runs that one arbitrary has given to one property. */
+export class Search {
+  #setting: Setting;
+  #runs = 0;
+  #struck = NOTHING_STRUCK;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+  }
+
+  /** A run does not learn from itself, so it keeps its faults while it shrinks. */
+  observationsBefore(number = Infinity): readonly Observation[] {
+    return this.#setting.observations.slice(0, OBSERVED_RUNS.filter((observed) => observed < number).length);
+  }
+
+  /** `plan` is the one that runs, because the test may have changed its copy. */
+  watch(number: number | undefined, plan: RunPlan): RunWatch {
+    const setting = { ...this.#setting, plan };
+    const { observations, targets } = setting;
+    const isObserved = number !== undefined && number === OBSERVED_RUNS[observations.length];
+    const watcher = isObserved ? new StepWatcher(plan, targets) : undefined;
+    this.#runs++;
+    return {
+      sinks: watcher ? [watcher] : [],
+      onResult: ({ faults }) => {
+        this.#struck = joinStruck(this.#struck, struckIn(plan, faults));
+        if (watcher === undefined) return;
+        this.#setting = { ...setting, observations: [...observations, watcher.observation(setting)] };
+      },
+    };
+  }
+
+  get summary(): string | undefined {
+    if (this.#runs === 0) return undefined;
+    return `In ${counted(this.#runs, 'run')}, ${struckText(this.#struck, this.#setting.observations)}`;
+  }
+
+  get remarks(): readonly string[] {
+    if (this.#runs === 0) return [NEVER_RUN];
+    return [...shortRunRemarks(this.#setting), ...shortWorkRemarks(this.#setting)].map(printable);
+  }
+}
+
+/** The searches of a property, by the id of their arbitrary. */
+export type Searches = Map<string, Search>;
+
+/** fast-check tells an arbitrary neither its property nor the number of the run, so the plugin leaves both here. */
+let drawing:
+  { readonly searches: Searches; readonly index: number; readonly served: Set<string> } | undefined;
+
+/** Calls `generate` for the run of a property with this index, from 0. */
+export function generateFor<Value>(searches: Searches, index: number, generate: () => Value): Value {
+  drawing = { searches, index, served: new Set() };
+  try {
+    return generate();
+  } finally {
+    drawing = undefined;
+  }
+}
+
+/** Undefined outside of a property. A second draw has no number, because a `filter` would refuse the same run for ever. */
+export function turnOf(
+  id: string,
+  setting: Setting,
+): { search: Search; number: number | undefined } | undefined {
+  if (drawing === undefined) return undefined;
+  const { searches, index, served } = drawing;
+  const number = served.has(id) ? undefined : PLAIN_RUN + index;
+  served.add(id);
+  return { search: getOrAdd(searches, id, () => new Search(setting)), number };
+}
+
+/** The indexes of the observed runs that come before this one. */
+export const observedBefore = (index: number): readonly number[] =>
+  OBSERVED_RUNS.map((number) => number - PLAIN_RUN).filter((observed) => observed < index);

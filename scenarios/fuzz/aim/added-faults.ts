@@ -1,0 +1,37 @@
+/** Decides the faults that each run adds to a scenario. README.md has the design. */
+import { asTimeline } from '../../../sim/plan/chain.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
+import { Random } from '../../../sim/kernel/random.ts';
+import { RandomSource } from '../generator/random-source.ts';
+import { caseFaults, OBSERVED_CASES } from './cases.ts';
+import { randomFaults } from './random-runs.ts';
+import type { Setting } from './setting.ts';
+import type { Chain } from './step-faults.ts';
+
+/** The number of the run without added faults. The others count from 0. */
+export const PLAIN_RUN = -1;
+
+/** The numbers of the runs that give `Setting.observations`. They have a fixed seed, so they always show the same. */
+export const OBSERVED_RUNS = [
+  PLAIN_RUN,
+  ...Array.from({ length: OBSERVED_CASES }, (_, number) => 2 * number),
+];
+export const OBSERVED_SEED = '1';
+
+/** No run has more, so that shrinking can name each chain before it is drawn. */
+export const MAX_CHAINS = 8;
+
+/** Cases alternate with random runs until all cases are made. A run without a number is a random one. */
+export function addedFaults(setting: Setting, number: number | undefined, seed: string): readonly Chain[] {
+  if (number === PLAIN_RUN) return [];
+  const random = new RandomSource(new Random(seed).stream('fuzz/aim'));
+  const ofCase =
+    number !== undefined && number % 2 === 0 ? caseFaults(number / 2, setting, random) : undefined;
+  return (ofCase ?? randomFaults(setting, random)).slice(0, MAX_CHAINS);
+}
+
+export function withFaults(plan: RunPlan, chains: readonly Chain[]): RunPlan {
+  const added = chains.flat().map((fault) => ({ ...fault, source: 'fuzz' }));
+  return { ...plan, timeline: [...plan.timeline, ...asTimeline(added, partyNamesOf(plan))] };
+}

@@ -1,0 +1,30 @@
+/** What a test cannot see, however many runs it makes. These are remarks, and fail no test. */
+import { duration } from '../../../sim/kernel/numbers.ts';
+import { roomAfter } from './aim.ts';
+import { expiryMsOf, sessionMsOf, type Setting } from './setting.ts';
+
+const inSeconds = (ms: number): string => `${Math.ceil(ms / 1000)}s`;
+
+/** The first holder, or else the first client with a step, must be able to lose its session and to come back. */
+export function shortRunRemarks(setting: Setting): readonly string[] {
+  const steps = setting.observations[0]?.steps ?? [];
+  const first = (steps.find(({ kind }) => kind === 'section') ?? steps[0])?.occurrences[0];
+  const missingMs = expiryMsOf(setting) - roomAfter(first?.atMs ?? 0, setting);
+  if (first === undefined || missingMs <= 0) return [];
+  const { durationMs } = setting.plan;
+  return [
+    `A run of ${duration(durationMs)} is too short for a session of ${duration(sessionMsOf(setting))} to expire and for the code to recover. A duration of ${inSeconds(durationMs + missingMs)} would do.`,
+  ];
+}
+
+/** Sections with computed names would each say the same. */
+const MOST_SECTIONS = 3;
+
+export const shortWorkRemarks = (setting: Setting): readonly string[] =>
+  (setting.observations[0]?.stays ?? [])
+    .filter(({ ms, overlapMs }) => ms < expiryMsOf(setting, overlapMs))
+    .slice(0, MOST_SECTIONS)
+    .map(
+      ({ section, ms, overlapMs }) =>
+        `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do.`,
+    );

@@ -1,0 +1,165 @@
+/** The added faults of the runs that are no cases. */
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Trigger } from '../../../sim/plan/fault-plan.ts';
+import { lasting, when } from '../generator/builders.ts';
+import {
+  built,
+  CLIENT_FAULTS,
+  type FaultBuilder,
+  MAX_FAULTS,
+  POWER_CUTS,
+  SERVER_FAULTS,
+  SHORT_MS,
+} from '../generator/client-faults.ts';
+import {
+  heldLearner,
+  learnerRoles,
+  maxDelayMs,
+  maxHeldMs,
+  slowDisks,
+  slowLinks,
+} from '../generator/client-lag.ts';
+import type { RandomSource, Weights } from '../generator/random-source.ts';
+import { aimedAt, delayOf, roomAfter, triggerAt, weightOf } from './aim.ts';
+import { caseFaults } from './cases.ts';
+import { lastMsOf, sessionMsOf, type Setting, stepsOf } from './setting.ts';
+import { type Chain, STEP_FAULTS, type StepFault } from './step-faults.ts';
+import type { Step } from './steps.ts';
+import { streamFault } from './stream-faults.ts';
+
+type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
+
+/** A scenario without code asks about its servers, so it has mostly scattered faults. */
+export const randomFaults: Draw = (setting, random) => {
+  const hasCode = setting.plan.clients.some(({ code, java }) => (code ?? java) !== undefined);
+  const draw = random.weighted<Draw>([
+    [10, atSteps],
+    [2, inRecovery],
+    [4, together],
+    [2, learnerBehind],
+    [hasCode ? 4 : 40, scattered],
+  ]);
+  const chains = draw(setting, random);
+  return chains.length > 0 ? chains : scattered(setting, random);
+};
+
+const WEIGHTED_FAULTS: Weights<StepFault> = Object.values(STEP_FAULTS).map((fault) => [fault.weight, fault]);
+
+function atSomeOf(
+  steps: readonly Step[],
+  fault: StepFault,
+  setting: Setting,
+  random: RandomSource,
+): readonly Chain[] {
+  const suited = steps.map((step) => [weightOf(fault, step), step] as const).filter(([weight]) => weight > 0);
+  const length = suited.length === 0 ? 0 : random.int(1, fault.perRun);
+  const chosen = Array.from({ length }, () => random.weighted(suited));
+  return aimedAt(chosen, fault, setting, random);
+}
+
+/** A run has one or two kinds of fault, because more hide each other: a restart also repairs a lost watch. */
+const atSteps: Draw = (setting, random) =>
+  Array.from({ length: random.int(1, 2) }, () => random.weighted(WEIGHTED_FAULTS)).flatMap((fault) =>
+    atSomeOf(stepsOf(setting), fault, setting, random),
+  );
+
+/** Repeats an observed case, and strikes again while the code recovers from it. */
+const inRecovery: Draw = (setting, random) => {
+  const recoveries = [...setting.observations.slice(1).entries()].filter(([, { steps }]) => steps.length > 0);
+  const recovery = random.anyOf(recoveries);
+  if (recovery === undefined) return [];
+  const [number, { steps }] = recovery;
+  const { lostRequest, lostAnswer } = STEP_FAULTS;
+  const fault = random.oneOf([lostRequest, lostRequest, lostAnswer, random.weighted(WEIGHTED_FAULTS)]);
+  return [...(caseFaults(number, setting, random) ?? []), ...atSomeOf(steps, fault, setting, random)];
+};
+
+/** Several clients are away at about the same time, as in a deployment, so each misses what happens to the others. */
+const together: Draw = (setting, random) => {
+  const { crash, pause, isolate } = CLIENT_FAULTS;
+  const mostMs = Math.ceil(Math.min(0.6 * sessionMsOf(setting), lastMsOf(setting) / 4));
+  const fromMs = random.int(Math.floor(mostMs / 2), Math.max(mostMs, lastMsOf(setting) - 2 * mostMs));
+  const kinds = random.oneOf([[crash], [crash, pause], [crash, pause, isolate]]);
+  return random.some(random.shuffled(setting.targets), 0.8).map((name) => {
+    const kind = random.oneOf(kinds);
+    const ms = random.int(kind === crash ? 1 : Math.ceil(mostMs / 2), mostMs);
+    const atMs = fromMs + random.int(0, Math.floor(mostMs / 4));
+    return [built(kind, { kind: 'client', name }, { kind: 'at', atMs }, ms)];
+  });
+};
+
+/** With this many repetitions, most writes of a run meet a learner that is behind. */
+const MAX_HOLDS = 60;
+
+/**
+ * A learner is behind again and again, so its clients read what other clients have already replaced. A run has no other
+ * added faults then: a held learner would keep a client connected whose session they have ended, and right code would
+ * stay in a section for longer than its `overlap`.
+ */
+const learnerBehind: Draw = (setting, random) => {
+  const { ensemble, clients } = setting.plan;
+  if (setting.targets.length === 0) return [];
+  // Code with its own library may ask for any timeout.
+  const sessions = clients.map(({ external, sessionTimeoutMs }) =>
+    external === true ? ensemble.minSessionTimeout : Math.min(sessionTimeoutMs, ensemble.maxSessionTimeout),
+  );
+  const mostMs = Math.min(longestMsOf(setting), maxHeldMs(ensemble, Math.min(...sessions)));
+  const ms = random.int(Math.ceil(mostMs / 2), mostMs);
+  // Between two holds, the learner has a quarter of their length to catch up.
+  const interval = { kind: 'constant', ms: Math.ceil(1.25 * ms) } as const;
+  const untilMs = lastMsOf(setting) - ms;
+  const fromMs = random.int(0, Math.max(0, untilMs - MAX_HOLDS * interval.ms));
+  const trigger: Trigger = { kind: 'every', interval, fromMs, untilMs, times: MAX_HOLDS };
+  return [[lasting(ms, when(trigger, heldLearner(random.oneOf(learnerRoles(ensemble)))))]];
+};
+
+const longestMsOf = (setting: Setting): number =>
+  Math.max(1, Math.floor(Math.min(3 * sessionMsOf(setting), (2 * lastMsOf(setting)) / 3)));
+
+/** Any faults of any processes, for what no expert has thought of. Half of them are long. */
+const scattered: Draw = (setting, random) =>
+  Array.from({ length: random.int(1, MAX_FAULTS) }, () => {
+    const isOfClient = setting.targets.length > 0 && random.chance(0.6);
+    const [build, target] = isOfClient ? ofClient(setting, random) : ofServers(setting, random);
+    const ms = random.int(1, Math.min(longestMsOf(setting), random.oneOf([SHORT_MS, Infinity])));
+    return [built(build, target, anyTrigger(ms, setting, random), ms)];
+  });
+
+type Injection = readonly [FaultBuilder, Target];
+
+/** A process without a session can fail in the same ways as a server. */
+function ofClient({ targets, habits }: Setting, random: RandomSource): Injection {
+  const name = random.oneOf(targets);
+  const own = habits?.find((client) => client.name === name);
+  const target: Target = { kind: 'client', name };
+  if (own !== undefined && own.partners.length > 0 && random.chance(0.5))
+    return [streamFault(own, random), target];
+  return [random.oneOf(Object.values(own?.usesZooKeeper === false ? SERVER_FAULTS : CLIENT_FAULTS)), target];
+}
+
+/** Most power cuts strike all servers, because one that keeps running gives the others what they have lost. */
+function ofServers({ plan }: Setting, random: RandomSource): Injection {
+  const all: Target = { kind: 'allServers' };
+  const target = random.oneOf<Target>([{ kind: 'leader' }, { kind: 'anyServer' }, { kind: 'majority' }, all]);
+  const slow = random.oneOf([slowDisks, slowLinks])(random.int(1, maxDelayMs(plan.ensemble)));
+  return random.weighted<Injection>([
+    [6, [random.oneOf(Object.values(SERVER_FAULTS)), target]],
+    [1, [random.oneOf(POWER_CUTS), random.oneOf([target, all])]],
+    [1, [() => slow, all]],
+  ]);
+}
+
+/** A drawn time, or a moment just after a step of any client. */
+function anyTrigger(ms: number, setting: Setting, random: RandomSource): Trigger {
+  const step = random.chance(0.5) ? random.anyOf(stepsOf(setting)) : undefined;
+  const occurrence = random.anyOf(
+    step?.occurrences.filter(({ atMs }) => roomAfter(atMs, setting) >= ms) ?? [],
+  );
+  if (step === undefined || occurrence === undefined)
+    return {
+      kind: 'at',
+      atMs: random.int(0, Math.max(0, lastMsOf(setting) - (setting.calmMs > 0 ? ms : 1))),
+    };
+  const idleMs = Math.min(occurrence.idleMs, roomAfter(occurrence.atMs, setting) - ms);
+  return triggerAt(step, occurrence, delayOf(step, idleMs, [0, 1, 2, 3, 5, 10], random), ms, setting);
+}

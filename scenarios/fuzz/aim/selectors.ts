@@ -1,0 +1,62 @@
+import type { RequestBody } from '../../../protocol/client-packets.ts';
+import { createModeOf } from '../../../protocol/create-mode.ts';
+import { REQUESTS_OF } from '../../../sim/catalogues/operations.ts';
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
+import type { Selector, StepKind } from './steps.ts';
+
+/** Without a kind, the event is no step, but a wait may follow it. */
+export type Selected = Selector & { readonly kind?: StepKind };
+
+/** A znode with more children than this has data as their names, such as the names of jobs. */
+const MOST_SIBLINGS = 5;
+
+/** Finds selectors that also fit a run with another seed, which has other ids, numbers and winners. */
+export class Selectors {
+  readonly #clients: readonly string[];
+  /** The constant names below each pattern. */
+  readonly #children = new Map<string, Set<string>>();
+
+  constructor(clients: readonly string[]) {
+    this.#clients = clients;
+  }
+
+  of(event: TraceEvent): Selected | undefined {
+    const { type } = event;
+    if (type === 'invoked') return this.#ofRequest(event.body);
+    if (type === 'watchEvent') return { event: type, fields: { eventType: event.eventType }, kind: 'watch' };
+    if (type === 'bytesSent') return { event: type, fields: {}, kind: 'call' };
+    if (type === 'fakeCalling' || type === 'fakeCalled')
+      return { event: type, fields: { method: event.method }, kind: 'call' };
+    if (type === 'keeperState' && event.state === 'SyncConnected')
+      return { event: type, fields: { state: event.state } };
+    if (type !== 'entered' && type !== 'left') return undefined;
+    const fields = this.#isComputed(event.section) ? {} : { section: event.section };
+    return { event: type, fields, ...(type === 'entered' && { kind: 'section' }) };
+  }
+
+  #ofRequest(body: RequestBody): Selected | undefined {
+    const [operation] = [...REQUESTS_OF].find(([, ops]) => ops.includes(body.op)) ?? [];
+    if (operation === undefined || body.op === 'closeSession' || body.op === 'auth') return undefined;
+    const kind = REQUESTS_OF.get('writes')?.includes(body.op) === true ? 'write' : 'read';
+    if (!('path' in body)) return { event: 'invoked', fields: { operation }, kind };
+    const isSequential = 'flags' in body && createModeOf(body.flags)?.isSequential === true;
+    const path = this.#patternOf(isSequential ? `${body.path}0` : body.path);
+    return { event: 'invoked', fields: { operation, path }, kind };
+  }
+
+  #patternOf(path: string): string {
+    if (!path.startsWith('/')) return '*';
+    let pattern = '';
+    for (const name of path.split('/').slice(1)) {
+      const siblings = getOrAdd(this.#children, pattern, () => new Set());
+      if (!this.#isComputed(name) && siblings.size < MOST_SIBLINGS) siblings.add(name);
+      pattern += siblings.has(name) ? `/${name}` : '/*';
+    }
+    return pattern;
+  }
+
+  #isComputed(name: string): boolean {
+    return /\d/.test(name) || name.split(/[^a-z]/i).some((word) => this.#clients.includes(word));
+  }
+}

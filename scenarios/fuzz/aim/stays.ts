@@ -1,0 +1,54 @@
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import type { TraceEvent } from '../../../sim/trace/trace-events.ts';
+import type { Observation, Stay } from './steps.ts';
+
+/** Sections with computed names are all alike, so a few of them tell enough. */
+const MOST_SECTIONS = 20;
+
+/** `depth` counts the entries of a holder that has entered again. */
+interface Visit {
+  readonly fromMs: number;
+  readonly overlapMs: number;
+  depth: number;
+}
+
+/** Measures how long clients stay in their sections. */
+export class Stays {
+  /** By the client, and by the section. */
+  readonly #open = new Map<string, Map<string, Visit>>();
+  readonly #longest = new Map<string, Stay>();
+  #overlapMs = 0;
+
+  onEvent(atMs: number, client: string, event: TraceEvent): void {
+    const visits = getOrAdd(this.#open, client, () => new Map<string, Visit>());
+    if (event.type === 'crashed') visits.clear();
+    if (event.type === 'entered') {
+      const { section, overlapMs } = event;
+      getOrAdd(visits, section, () => ({ fromMs: atMs, overlapMs, depth: 0 })).depth++;
+      this.#overlapMs = Math.max(this.#overlapMs, overlapMs);
+    }
+    if (event.type !== 'left') return;
+    const visit = visits.get(event.section);
+    if (visit === undefined || --visit.depth > 0) return;
+    visits.delete(event.section);
+    if (visit.overlapMs > 0) this.#add(event.section, visit, atMs);
+  }
+
+  isInSection(client: string): boolean {
+    return (this.#open.get(client)?.size ?? 0) > 0;
+  }
+
+  #add(section: string, { fromMs, overlapMs }: Visit, toMs: number): void {
+    const known = this.#longest.get(section);
+    const ms = Math.round(toMs - fromMs);
+    if (known === undefined ? this.#longest.size < MOST_SECTIONS : ms > known.ms)
+      this.#longest.set(section, { section, ms, overlapMs });
+  }
+
+  /** A visit that is open at the end may have gone on for ever, so it never makes a section look short. */
+  until(endMs: number): Pick<Observation, 'stays' | 'overlapMs'> {
+    for (const visits of this.#open.values())
+      for (const [section, visit] of visits) if (this.#longest.has(section)) this.#add(section, visit, endMs);
+    return { stays: [...this.#longest.values()], overlapMs: this.#overlapMs };
+  }
+}

@@ -1,0 +1,165 @@
+/** The catalogue of what can happen to a client at one of its steps. */
+import type { Target } from '../../../sim/catalogues/targets.ts';
+import type { Trigger } from '../../../sim/plan/fault-plan.ts';
+import { ALL_SERVERS, disconnectOf, lasting, later, type TimedFault, when } from '../generator/builders.ts';
+import { built, CLIENT_FAULTS, type FaultBuilder, SHORT_MS } from '../generator/client-faults.ts';
+import { maxDelayMs, slowDisks, slowLinks, STALLED_DISKS } from '../generator/client-lag.ts';
+import type { RandomSource } from '../generator/random-source.ts';
+import { expiryMsOf, lastMsOf, sessionMsOf, type Setting } from './setting.ts';
+import type { Occurrence, StepKind } from './steps.ts';
+
+/** A fault with the entries that follow it by `then`. Shrinking keeps or removes it as a whole. */
+export type Chain = readonly TimedFault[];
+
+export interface StepFault {
+  /** How well each kind of step suits it. It never comes at a kind that is missing. */
+  readonly suits: Partial<Record<StepKind, number>>;
+  /** The occurrences at which it shows most. */
+  readonly prefers?: (occurrence: Occurrence) => boolean;
+  /** How often a run may have it. A fault that ends a session changes all later steps, so few of those would strike. */
+  readonly perRun: number;
+  /** While it lasts, it strikes no further step of the same client, or of any client, because somebody has to go on. */
+  readonly spares?: 'client' | 'all';
+  /** Its share of the random runs. */
+  readonly weight: number;
+  /** The shortest and the longest time that it should last. */
+  readonly lengths: (setting: Setting) => readonly [number, number];
+  /** The delays after the event. A crash without a delay comes before the request is sent. */
+  readonly delaysMs?: readonly number[];
+  readonly build: (trigger: Trigger, ms: number, setting: Setting, random: RandomSource) => Chain;
+}
+
+const THAT: Target = { kind: 'thatProcess' };
+
+const ofTarget =
+  (build: FaultBuilder, target = THAT): StepFault['build'] =>
+  (trigger, ms) => [built(build, target, trigger, ms)];
+
+/** Packets in one direction are held back until the connection breaks. */
+const losing =
+  (from: readonly Target[], to: readonly Target[]): StepFault['build'] =>
+  (trigger, ms) => [
+    { trigger, fault: { kind: 'hold', between: [from, to], oneWay: true }, ending: { kind: 'untilNext' } },
+    later(ms, disconnectOf([THAT])),
+  ];
+
+/** The client loses its connection while slow servers still work on its write. A read without a `sync` may miss it. */
+const slowWrite: StepFault['build'] = (trigger, ms, { plan }, random) => {
+  const max = maxDelayMs(plan.ensemble);
+  const delayMs = random.int(Math.ceil(max / 5), max);
+  const fault = random.oneOf([slowDisks(delayMs), slowLinks(delayMs), STALLED_DISKS, STALLED_DISKS]);
+  return [lasting(ms, when(trigger, fault)), later(Math.min(ms, random.int(1, 5)), disconnectOf([THAT]))];
+};
+
+const instant: StepFault['lengths'] = () => [1, 1];
+const pastExpiry: StepFault['lengths'] = (setting) => [expiryMsOf(setting), 2 * expiryMsOf(setting)];
+const ofSession =
+  (least: number, most: number): StepFault['lengths'] =>
+  (setting) => [Math.ceil(least * sessionMsOf(setting)), Math.ceil(most * sessionMsOf(setting))];
+
+const isAboutToAct = ({ leadsToEffect, isInSection }: Occurrence): boolean => leadsToEffect || isInSection;
+const isWaiter = ({ isInSection }: Occurrence): boolean => !isInSection;
+
+/** In the order in which an expert would try them. */
+export const STEP_FAULTS = {
+  cutOffPastExpiry: {
+    suits: { section: 12, wait: 4, write: 1, read: 1, watch: 1, call: 1 },
+    perRun: 1,
+    weight: 4,
+    lengths: pastExpiry,
+    build: ofTarget(CLIENT_FAULTS.isolate),
+  },
+  lostAnswer: {
+    suits: { write: 8, read: 1 },
+    perRun: 5,
+    weight: 3,
+    // This is enough for a write between distant sites.
+    lengths: () => [SHORT_MS, SHORT_MS],
+    build: losing(ALL_SERVERS, [THAT]),
+  },
+  /** The new process finds the znodes of its old session. */
+  quickRestart: {
+    suits: { wait: 1 },
+    perRun: 2,
+    spares: 'all',
+    weight: 2,
+    lengths: ofSession(0.02, 0.2),
+    build: ofTarget(CLIENT_FAULTS.crash),
+  },
+  lostRequest: {
+    suits: { write: 4, read: 4 },
+    perRun: 5,
+    weight: 4,
+    lengths: () => [20, 20],
+    build: losing([THAT], ALL_SERVERS),
+  },
+  pausedPastExpiry: {
+    suits: { section: 8, wait: 4, call: 4, read: 2, write: 1, watch: 1 },
+    prefers: isAboutToAct,
+    perRun: 2,
+    spares: 'all',
+    weight: 4,
+    lengths: pastExpiry,
+    build: ofTarget(CLIENT_FAULTS.pause),
+  },
+  lostConnection: {
+    suits: { wait: 1 },
+    prefers: isWaiter,
+    perRun: 4,
+    spares: 'client',
+    weight: 2,
+    lengths: instant,
+    build: ofTarget(CLIENT_FAULTS.disconnect),
+  },
+  /** The process leaves its work half done. */
+  crashMidway: {
+    suits: { write: 4, call: 4, wait: 3, read: 1, watch: 1 },
+    perRun: 5,
+    spares: 'client',
+    weight: 4,
+    lengths: ofSession(0.02, 0.2),
+    delaysMs: [0, 1],
+    build: ofTarget(CLIENT_FAULTS.crash),
+  },
+  expiredSession: {
+    suits: { wait: 6, section: 2, write: 1, read: 1, watch: 1 },
+    prefers: isWaiter,
+    perRun: 3,
+    spares: 'all',
+    weight: 3,
+    lengths: instant,
+    build: ofTarget(CLIENT_FAULTS.expire),
+  },
+  shortPause: {
+    suits: { read: 4, watch: 4, write: 2, call: 2, wait: 2 },
+    perRun: 4,
+    spares: 'all',
+    weight: 2,
+    lengths: ofSession(0.25, 0.6),
+    build: ofTarget(CLIENT_FAULTS.pause),
+  },
+  /** The sessions survive, because a new leader starts their timeouts anew. But all retries of a client run out. */
+  serversDown: {
+    suits: { write: 4, wait: 4, read: 2, section: 2, watch: 2 },
+    perRun: 1,
+    weight: 2,
+    lengths: (setting) => [Math.ceil(lastMsOf(setting) / 3), Math.ceil((2 * lastMsOf(setting)) / 3)],
+    build: ofTarget(CLIENT_FAULTS.crash, { kind: 'allServers' }),
+  },
+  slowWrite: {
+    suits: { write: 1 },
+    perRun: 3,
+    spares: 'all',
+    weight: 2,
+    lengths: ofSession(0.2, 0.5),
+    build: slowWrite,
+  },
+  shortCutOff: {
+    suits: { wait: 4, section: 2, write: 2, read: 2, watch: 2 },
+    perRun: 3,
+    spares: 'all',
+    weight: 3,
+    lengths: ofSession(0.4, 0.9),
+    build: ofTarget(CLIENT_FAULTS.isolate),
+  },
+} as const satisfies Readonly<Record<string, StepFault>>;

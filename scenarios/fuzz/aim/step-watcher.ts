@@ -1,0 +1,176 @@
+import { isEphemeral } from '../../../protocol/create-mode.ts';
+import { getOrAdd, groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { type Micros, toMs } from '../../../sim/kernel/time.ts';
+import { isOfTracker } from '../../../sim/plan/java-clients.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { matchesFields } from '../../../sim/trace/event-fields.ts';
+import { clientIndex, isClient, type Party } from '../../../sim/trace/party.ts';
+import type { TraceEvent, TraceEventType, TraceSink } from '../../../sim/trace/trace-events.ts';
+import { type Selected, Selectors } from './selectors.ts';
+import { lastMsOf, type Setting } from './setting.ts';
+import { Stays } from './stays.ts';
+import { type Observation, type Step, type StepKind, stepName, WAIT_DELAY_MS } from './steps.ts';
+
+const EVENTS: ReadonlySet<TraceEventType> = new Set([
+  ...(['invoked', 'watchEvent', 'keeperState', 'sessionAttached', 'crashed'] as const),
+  ...(['entered', 'left', 'tokenUsed', 'reported', 'fakeCalling', 'fakeCalled', 'bytesSent'] as const),
+]);
+
+/** These limits keep the cost of a busy run small. What comes later gets only the faults at random times. */
+const MOST = { events: 50_000, steps: 60, occurrences: 12 };
+/** So many steps after a new connection count as recovery, even if the code also makes them without faults. */
+const STEPS_OF_RECOVERY = 3;
+
+/** An event of a client under test that is a step, or that a wait may follow. */
+interface Seen {
+  readonly selected: Selected;
+  readonly event: TraceEvent;
+  readonly client: string;
+  readonly atMs: number;
+  readonly isRecovery: boolean;
+  readonly isInSection: boolean;
+  idleMs: number;
+  leadsToEffect: boolean;
+}
+
+class ClientState {
+  last: Seen | undefined;
+  connections = 0;
+  isConnected = false;
+  stepsSinceConnection = 0;
+}
+
+/** Learns from a run which steps the code of these clients makes. */
+export class StepWatcher implements TraceSink {
+  readonly #plan: RunPlan;
+  readonly #targets: ReadonlySet<string>;
+  readonly #selectors: Selectors;
+  readonly #stays = new Stays();
+  /** A trigger counts the events of all clients, so these include the clients that are not under test. */
+  readonly #events: TraceEvent[] = [];
+  readonly #seen: Seen[] = [];
+  readonly #states = new Map<string, ClientState>();
+  readonly #granted = new Map<unknown, number>();
+  #sessionMs = 0;
+
+  constructor(plan: RunPlan, targets: readonly string[]) {
+    this.#plan = plan;
+    this.#targets = new Set(targets);
+    this.#selectors = new Selectors(targets);
+  }
+
+  reads(type: TraceEventType): boolean {
+    return EVENTS.has(type);
+  }
+
+  onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'sessionAttached') this.#granted.set(event.sessionId, event.timeOut);
+    const client = isClient(party) ? this.#plan.clients[clientIndex(party)]?.name : undefined;
+    const atMs = toMs(at);
+    if (client === undefined || atMs >= this.#plan.durationMs) return;
+    this.#stays.onEvent(atMs, client, event);
+    if (this.#events.length >= MOST.events) return;
+    this.#events.push(event);
+    const path = event.type === 'invoked' && 'path' in event.body ? event.body.path : undefined;
+    if (this.#targets.has(client) && !isOfTracker(this.#plan, party, path)) this.#note(atMs, client, event);
+  }
+
+  #note(atMs: number, client: string, event: TraceEvent): void {
+    const state = getOrAdd(this.#states, client, () => new ClientState());
+    this.#follow(state, event);
+    const selected = this.#selectors.of(event);
+    if (state.last !== undefined) state.last.leadsToEffect ||= isEffect(event, selected);
+    if (selected === undefined && event.type !== 'crashed' && event.type !== 'keeperState') return;
+    if (state.last !== undefined) state.last.idleMs = atMs - state.last.atMs;
+    state.last = undefined;
+    // A request without a connection is not sent, so no fault can lose it.
+    if (selected === undefined || (event.type === 'invoked' && !state.isConnected)) return;
+    const isRecovery = state.connections > 1 && state.stepsSinceConnection++ <= STEPS_OF_RECOVERY;
+    const idleMs = this.#plan.durationMs - atMs;
+    const isInSection = this.#stays.isInSection(client);
+    state.last = { selected, event, client, atMs, isRecovery, isInSection, idleMs, leadsToEffect: false };
+    this.#seen.push(state.last);
+  }
+
+  #follow(state: ClientState, event: TraceEvent): void {
+    if (event.type !== 'keeperState') return;
+    if (event.state === 'Disconnected') state.isConnected = false;
+    if (event.state !== 'SyncConnected' && event.state !== 'ConnectedReadOnly') return;
+    state.isConnected = true;
+    state.connections++;
+    state.stepsSinceConnection = 0;
+    this.#sessionMs = Math.max(this.#sessionMs, this.#granted.get(event.sessionId) ?? 0);
+  }
+
+  /** If the setting has the run without faults already, this has only the steps of recovery. */
+  observation(setting: Setting): Observation {
+    const [plain] = setting.observations;
+    const known = new Set(plain?.steps.map(stepName));
+    const named = this.#seen
+      .filter(({ atMs }) => atMs < lastMsOf(setting))
+      .flatMap((seen) =>
+        kindsOf(seen).map((kind) => ({ seen, kind, name: stepName({ ...seen.selected, kind }) })),
+      )
+      .filter(({ seen, name }) => seen.isRecovery || !known.has(name));
+    const steps = [...groupBy(named, ({ name }) => name).values()].slice(0, MOST.steps).map((group) =>
+      this.#stepOf(
+        { ...group[0].seen.selected, kind: group[0].kind },
+        group.map(({ seen }) => seen),
+      ),
+    );
+    return {
+      steps,
+      sessionMs: this.#sessionMs,
+      ...this.#stays.until(this.#plan.durationMs),
+    };
+  }
+
+  #stepOf(selected: Required<Selected>, all: readonly Seen[]): Step {
+    const counted = this.#events.filter(
+      (event) => event.type === selected.event && matchesFields(event, selected.fields),
+    );
+    const occurrences = spreadOver(selected.kind === 'section' ? withRivals(all) : all).map((seen) => ({
+      count: counted.indexOf(seen.event) + 1,
+      atMs: Math.ceil(seen.atMs),
+      client: seen.client,
+      idleMs: Math.floor(seen.idleMs),
+      leadsToEffect: seen.leadsToEffect,
+      isInSection: seen.isInSection,
+    }));
+    return { ...selected, isSetup: selected.kind === 'write' && all.every(createsForGood), occurrences };
+  }
+}
+
+const kindsOf = ({ selected: { kind }, idleMs }: Seen): readonly StepKind[] => [
+  ...(kind === undefined ? [] : [kind]),
+  ...(idleMs >= 2 * WAIT_DELAY_MS ? ['wait' as const] : []),
+];
+
+function isEffect(event: TraceEvent, selected: Selected | undefined): boolean {
+  if (event.type === 'reported') return event.isOnce === true;
+  if (event.type === 'tokenUsed') return true;
+  return selected?.kind === 'write' || selected?.kind === 'call' || selected?.kind === 'section';
+}
+
+function createsForGood({ event, selected }: Seen): boolean {
+  if (event.type !== 'invoked' || !('flags' in event.body)) return false;
+  return !isEphemeral(event.body.flags) && !String(selected.fields.path).endsWith('*');
+}
+
+/** Nobody waits for the last holder, unless it is also the first and keeps the others out. */
+function withRivals(entries: readonly Seen[]): readonly Seen[] {
+  const lastRival = entries.findLastIndex(({ client }) => client !== entries.at(-1)?.client);
+  return entries.slice(0, Math.max(1, lastRival + 1));
+}
+
+/** The first few, because some code does all its work at once, and then others at even distances up to the last. */
+function spreadOver(all: readonly Seen[]): readonly Seen[] {
+  if (all.length <= MOST.occurrences) return all;
+  const half = MOST.occurrences / 2;
+  const later = all.slice(half);
+  const picks = Array.from(
+    { length: half },
+    (_, index) => Math.ceil(((index + 1) * later.length) / half) - 1,
+  );
+  return [...all.slice(0, half), ...picks.flatMap((index) => later[index] ?? [])];
+}

@@ -1,0 +1,68 @@
+/** What a run has shown of the code of its clients. It is plain data, because campaigns store it and send it to workers. */
+import type { When } from '../../../sim/plan/fault-plan.ts';
+import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
+
+/** A `call` goes to a shared fake or to another process. */
+export const STEP_KINDS = ['write', 'read', 'watch', 'section', 'call', 'wait'] as const;
+export type StepKind = (typeof STEP_KINDS)[number];
+
+/** Selects the events of a step, of whichever client. It has nothing that depends on the seed. */
+export type Selector = Pick<When, 'event' | 'fields'>;
+
+/** Something that the code does, once or many times. A wait has the selector of the step before it. */
+export interface Step extends Selector {
+  readonly kind: StepKind;
+  /** It creates a znode that stays for good, such as the parent of a lock. Faults seldom matter there. */
+  readonly isSetup: boolean;
+  /** Some of its occurrences, the earliest first. */
+  readonly occurrences: readonly Occurrence[];
+}
+
+export interface Occurrence {
+  /** Its number among the events of the selector, from the start of the run. */
+  readonly count: number;
+  readonly atMs: number;
+  readonly client: string;
+  /** The time until the client's next step. */
+  readonly idleMs: number;
+  /** Next, the client acts on what it believes now: it writes, calls, enters a section, or uses a token. */
+  readonly leadsToEffect: boolean;
+  readonly isInSection: boolean;
+}
+
+/** The longest visit of a section that allows an overlap. */
+export interface Stay {
+  readonly section: string;
+  readonly ms: number;
+  readonly overlapMs: number;
+}
+
+export interface Observation {
+  /** After a run with added faults, only the steps of recovery. */
+  readonly steps: readonly Step[];
+  /** The longest session timeout that the servers have granted to the code, or 0. */
+  readonly sessionMs: number;
+  /** The longest overlap that a section allows, or 0. */
+  readonly overlapMs: number;
+  /** A section has none if one client has held it from the first entry to the end. */
+  readonly stays: readonly Stay[];
+}
+
+/** A fault that comes this long after an event, or later, aims at the wait that follows the event. */
+export const WAIT_DELAY_MS = 25;
+
+const NAMES: Partial<Record<TraceEventType, (values: string) => string>> = {
+  watchEvent: (type) => `the watch event ${type}`,
+  entered: (section) => `entering ${section === '' ? 'a section' : `\`${section}\``}`,
+  left: (section) => `leaving ${section === '' ? 'a section' : `\`${section}\``}`,
+  keeperState: () => 'connecting',
+  fakeCalling: (method) => `the call of ${method}`,
+  fakeCalled: (method) => `the return of ${method}`,
+  bytesSent: () => 'a message to another process',
+};
+
+/** Such as `create /lock/*`, or `the wait after get /config`. */
+export function stepName({ event, fields, kind }: Selector & { readonly kind?: StepKind }): string {
+  const values = Object.values(fields).join(' ');
+  return `${kind === 'wait' ? 'the wait after ' : ''}${NAMES[event]?.(values) ?? values}`;
+}

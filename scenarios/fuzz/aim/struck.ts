@@ -1,0 +1,42 @@
+import { withAddresses } from '../../../sim/faults/timeline.ts';
+import { sidesOf, type TimelineEntry } from '../../../sim/plan/fault-plan.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { FaultResult } from '../../../sim/trace/result.ts';
+import { stepName, WAIT_DELAY_MS } from './steps.ts';
+
+/** What the added faults of one or more runs have done. The entries of a chain count as one fault. */
+export interface Struck {
+  readonly drawn: number;
+  readonly faults: number;
+  /** The names of the steps at which a fault has struck the client that made them, or all its servers. Sorted. */
+  readonly steps: readonly string[];
+}
+
+export const NOTHING_STRUCK: Struck = { drawn: 0, faults: 0, steps: [] };
+
+export function struckIn({ timeline }: RunPlan, faults: readonly FaultResult[]): Struck {
+  const addresses = new Set(faults.filter(({ struck }) => struck.length > 0).map(({ key }) => key?.address));
+  const drawn = withAddresses(timeline).filter(
+    ({ entry }) => entry.source === 'fuzz' && entry.trigger.kind !== 'then',
+  );
+  const struck = drawn.filter(({ address }) => addresses.has(address)).map(({ entry }) => entry);
+  return joinStruck(NOTHING_STRUCK, {
+    drawn: drawn.length,
+    faults: struck.length,
+    steps: struck.flatMap(stepOf),
+  });
+}
+
+function stepOf({ trigger, fault }: TimelineEntry): readonly string[] {
+  const kinds = sidesOf(fault).flatMap((side) => side.map(({ kind }) => kind));
+  const isAimed = kinds.includes('thatProcess') || kinds.every((kind) => kind === 'allServers');
+  if (trigger.kind !== 'when' || !isAimed) return [];
+  const { event, fields, delayMs } = trigger;
+  return [stepName({ event, fields, ...(delayMs >= WAIT_DELAY_MS && { kind: 'wait' }) })];
+}
+
+export const joinStruck = (sum: Struck, more: Struck): Struck => ({
+  drawn: sum.drawn + more.drawn,
+  faults: sum.faults + more.faults,
+  steps: [...new Set([...sum.steps, ...more.steps])].sort(),
+});

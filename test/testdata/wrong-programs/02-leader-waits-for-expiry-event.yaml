@@ -1,0 +1,6 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 12s }
+  b: { session: 12s }
+  c: { session: 12s }
+duration: 70s

@@ -1,0 +1,5 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 6s }
+  b: { session: 6s }
+duration: 70s

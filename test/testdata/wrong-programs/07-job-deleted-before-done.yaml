@@ -1,0 +1,5 @@
+ensemble: { servers: 3 }
+clients:
+  producer: { session: 10s }
+  consumer: { session: 5s }
+duration: 70s

@@ -1,0 +1,4 @@
+ensemble: { servers: 3 }
+clients:
+  checkout: { session: 14s }
+duration: 50s

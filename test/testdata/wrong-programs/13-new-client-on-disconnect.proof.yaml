@@ -1,0 +1,7 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 10s }
+  b: { session: 10s }
+duration: 60s
+timeline:
+  - { at: 10s, crash: leader, restartAfter: 3s }

@@ -1,0 +1,7 @@
+ensemble: { servers: 3 }
+clients:
+  writer: { session: 8s }
+  cache: { session: 12s }
+duration: 60s
+timeline:
+  - { at: 10s, pause: cache, for: 7s }

@@ -1,0 +1,10 @@
+ensemble: { servers: 3 }
+clients:
+  m1: { session: 10s }
+  m2: { session: 10s }
+  w1: { session: 5s }
+  w2: { session: 5s }
+duration: 80s
+timeline:
+  - { at: 12s, crash: [m1, m2], restartAfter: 2s }
+  - { at: 13s, crash: w1, restartAfter: 3s }

@@ -1,0 +1,6 @@
+ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 2 }
+clients:
+  app: { count: 3, java: Main, args: [right, '{n}'], session: 6s }
+duration: 90s
+timeline:
+  - { at: 9s, crash: app-2, restartAfter: 20s }

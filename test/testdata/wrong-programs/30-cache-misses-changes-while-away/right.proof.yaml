@@ -1,0 +1,6 @@
+ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 2 }
+clients:
+  app: { count: 3, java: Main, args: [right, '{n}'], session: 7s }
+duration: 100s
+timeline:
+  - { at: 15s, isolate: app-1, for: 8s }
