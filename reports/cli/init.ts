@@ -36,7 +36,7 @@ clients:
   ben: { session: 4s, does: [{ every: 200ms, from: 2s, create: '/ben-{n}' }] }
 timeline:
   - { at: 5s, crash: leader, restartAfter: 3s }
-duration: 15s
+duration: 25s
 expect:
   # Under \`zabsim fuzz\`, a leader may also fall silent. Servers and clients then wait for their timeouts.
   - { outage: { atMost: 10s } }
@@ -51,16 +51,15 @@ import 'zabsim/vitest';
 
 // The code under test: replace it with your own. \`zk\` has the interface of npm's \`zookeeper\`.
 const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
-  zk.on('close', () => process.exit()); // The session has ended.
   const tryLock = () =>
-    zk.create('/lock', '', constants.ZOO_EPHEMERAL).then(() => constants.ZOK, (error) => error.code);
+    zk.create('/lock', '', constants.ZOO_EPHEMERAL).then(() => constants.ZOK, (error) => parseInt(error.message));
   let answer;
   while ((answer = await tryLock()) === constants.ZNODEEXISTS) await sleep('500ms');
   // Delete the next line to see a failure: if the answer is lost, another worker may have the lock.
   if (answer !== constants.ZOK) process.exit(1);
   zk.on('connecting', () => process.exit(1)); // Without a connection, the session may expire unnoticed.
   enter('critical section', { overlap: '3s' }); // Zabsim checks that there are never two for longer.
-  await sleep('5s');
+  await sleep('15s');
   leave('critical section');
   zk.close(); // This deletes the lock.
 };

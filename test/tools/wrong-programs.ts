@@ -71,7 +71,7 @@ async function inJava(program: string, seed: number): Promise<Trial> {
     join(load.resolve('zabsim/package.json'), '../dist/reports/cli/main.js'),
     ...['fuzz', join(program, values.right ? 'right.yaml' : 'wrong.yaml')],
     ...['--class-path', `${join(program, 'Main.java')}:${CURATOR['5.9.0']}`],
-    ...['--seed', String(seed), '--runs', values.runs, '--jobs', '1', '--shrink-time', '0s'],
+    ...['--seed', String(seed), '--runs', values.runs, '--jobs', '1', '--shrink-time', '1ms'],
     ...['--bail', '--allow-known', '--json'],
   ];
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });

@@ -1,4 +1,4 @@
-/** Decides the faults that each run adds to a scenario. README.md has the design. */
+/** Decides the faults that each run adds to a scenario. scenarios/fuzz/README.md has the design. */
 import { asTimeline } from '../../../sim/plan/chain.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';

@@ -13,7 +13,7 @@ export function shortRunRemarks(setting: Setting): readonly string[] {
   if (first === undefined || missingMs <= 0) return [];
   const { durationMs } = setting.plan;
   return [
-    `A run of ${duration(durationMs)} is too short for a session of ${duration(sessionMsOf(setting))} to expire and for the code to recover. A duration of ${inSeconds(durationMs + missingMs)} would do.`,
+    `A run of ${duration(durationMs)} is too short for a session of ${duration(sessionMsOf(setting))} to expire and for its client to recover. A duration of ${inSeconds(durationMs + missingMs)} would do.`,
   ];
 }
 

@@ -32,6 +32,7 @@ export function caseFaults(
 
 /** Each fault at the steps that suit it best, then a second fault in each recovery, then each fault at its next steps. */
 function casesOf(setting: Setting): readonly Case[] {
+  if (stepsOf(setting).length === 0) return [];
   const byFault = Object.values<StepFault>(STEP_FAULTS).map((fault) => casesWith(fault, stepsOf(setting)));
   const byRecovery = setting.observations
     .slice(1)

@@ -29,15 +29,16 @@ import { streamFault } from './stream-faults.ts';
 
 type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
 
-/** A scenario without code asks about its servers, so it has mostly scattered faults. */
+/** Only scattered faults come between servers or between Java processes, so scenarios about those have mostly these. */
 export const randomFaults: Draw = (setting, random) => {
   const hasCode = setting.plan.clients.some(({ code, java }) => (code ?? java) !== undefined);
+  const hasStreams = setting.habits?.some(({ partners }) => partners.length > 0) === true;
   const draw = random.weighted<Draw>([
     [10, atSteps],
     [2, inRecovery],
     [4, together],
     [2, learnerBehind],
-    [hasCode ? 4 : 40, scattered],
+    [hasCode && !hasStreams ? 4 : 40, scattered],
   ]);
   const chains = draw(setting, random);
   return chains.length > 0 ? chains : scattered(setting, random);

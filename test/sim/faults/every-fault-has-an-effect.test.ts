@@ -274,6 +274,13 @@ describe('a fault that had no effect in the run', () => {
     expect(run('{ at: 0s, crash: leader }', 'generated: true').idleFaults).toBeUndefined();
   });
 
+  it('is none that follows an event with `then`, and aims at that process', () => {
+    const { faults } = run(
+      '{ when: { event: serving, on: zk2 }, pause: zk1, for: 1s }, { then: 1s, crash: that process }',
+    );
+    expect(faults.map(({ struck }) => struck)).toEqual([['zk1'], ['zk2']]);
+  });
+
   it('is none that waits for an event on the last struck', () => {
     const { faults } = run(
       '{ at: 5s, crash: zk1, restartAfter: 1s }, { when: { event: serving, on: last struck }, pause: that process, for: 1s }',

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parse, stringify } from 'yaml';
-import { faultsAround, fc, type ScenarioRun } from '../../../../reports/api/fast-check.ts';
+import { faultsAround, type fc, type ScenarioRun } from '../../../../reports/api/fast-check.ts';
 import {
   type ClientFunction,
   type OwnChecks,
@@ -41,9 +41,8 @@ export const DEADLINE = '8s';
 
 export const BASE_PLAN = { ...planAt('test/reports/api/recipes/ensemble.yaml'), durationMs: 20_000 };
 
-/** A greater `count` only adds runs at the end. */
-export const runsOf = (clients: Clients, count: number, seed: number): readonly ScenarioRun[] =>
-  fc.sample(faultsAround(BASE_PLAN, clients, { calm: '10s' }), { seed, numRuns: count });
+export const runsOf = (clients: Clients): fc.Arbitrary<ScenarioRun> =>
+  faultsAround(BASE_PLAN, clients, { calm: '10s' });
 
 export const FINDING_RUNS = 'test/reports/api/recipes/finding-runs.yaml';
 

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { drawAround } from '../../../../scenarios/apps/fuzz-scenario/draw.ts';
+import { drawAround, settingOf, targetsOf } from '../../../../scenarios/apps/fuzz-scenario/draw.ts';
 import { HabitWatcher } from '../../../../scenarios/apps/fuzz-scenario/habits.ts';
 import { injectedIn } from '../../../../scenarios/apps/fuzz-scenario/strikes.ts';
 import { writeScenario } from '../../../../scenarios/format/scenario.ts';
+import { StepWatcher } from '../../../../scenarios/fuzz/aim/step-watcher.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../../sim/run/simulation.ts';
 import { clientParty } from '../../../../sim/trace/party.ts';
@@ -13,18 +14,16 @@ const text =
   'ensemble: { servers: 3 }\nclients: { db: { java: Db }, shop: { count: 2, java: Shop } }\nduration: 60s';
 const SESSION: TraceEvent = { type: 'connected', to: 1 };
 const QUERY: TraceEvent = { type: 'streamOpened', to: clientParty(0), port: 80 };
+const BYTES: TraceEvent = { type: 'bytesSent', to: clientParty(0), port: 80, length: 1, hash: 0 };
 const ENTRY: TraceEvent = { type: 'entered', section: 'a', overlapMs: 0 };
 
 /** The plans of a campaign whose first run has had these events of shop-1. */
-function drawnAfter(events: readonly TraceEvent[], hasSections = false): readonly RunPlan[] {
-  const watcher = new HabitWatcher(loadedPlan(text));
-  for (const event of events) watcher.onEvent(0, clientParty(1), event);
-  const around = {
-    text,
-    calmMs: 10_000,
-    sessionsMs: [6000, 6000, 6000],
-    habits: watcher.habits,
-  };
+function drawnAfter(events: readonly TraceEvent[]): readonly RunPlan[] {
+  const plan = loadedPlan(text);
+  const [watcher, steps] = [new HabitWatcher(plan), new StepWatcher(plan, targetsOf(plan))];
+  for (const sink of [watcher, steps]) for (const event of events) sink.onEvent(0, clientParty(1), event);
+  const draws = { text, calmMs: 10_000, sessionsMs: [6000, 6000, 6000], habits: watcher.habits };
+  const around = { ...draws, observations: [steps.observation(settingOf(draws))] };
   return Array.from({ length: 300 }, (_, index) => drawAround({ around, seed: '1' }, index).plan);
 }
 
@@ -32,7 +31,7 @@ const linesOf = (plans: readonly RunPlan[]): readonly string[] =>
   plans.flatMap((plan) => writeScenario(plan).split('\n'));
 
 describe('the faults around Java clients', () => {
-  const plans = drawnAfter([SESSION, QUERY, ENTRY], true);
+  const plans = drawnAfter([SESSION, QUERY, BYTES, ENTRY]);
   const [busy, plain] = [linesOf(plans), linesOf(drawnAfter([SESSION]))];
 
   it.each([
@@ -42,19 +41,15 @@ describe('the faults around Java clients', () => {
     [/link: \[db, .*loss.*for/, true, false],
     [/disconnect: \[db, shop/, true, false],
     [/crash: db, power: lost/, true, false],
-    [/bytesSent, on: db/, true, false],
-    [/entered, on: shop-2/, true, false],
+    [/event: bytesSent/, true, false],
+    [/event: entered/, true, false],
     [/crash: db/, true, true],
     [/expire: shop-2/, true, true],
     [/: \[shop-., shop/, false, false],
-    [/(entered|invoked|answered).*on: db/, false, false],
+    [/event: (invoked|answered|watchEvent)/, false, false],
     [/expire: db|\[db, all/, false, false],
   ])('have %s with a database and sections: %s, and without: %s', (pattern, ...expected) => {
     expect([busy, plain].map((lines) => lines.some((line) => pattern.test(line)))).toEqual(expected);
-  });
-
-  it('wait for a section that the code has, although nobody has entered it yet', () => {
-    expect(linesOf(drawnAfter([], true)).some((line) => line.includes('entered'))).toBe(true);
   });
 
   it('are the same in a failure file', () => {

@@ -1,0 +1,165 @@
+import { describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import { faultsAround, fc, type ScenarioRun } from '../../../reports/api/fast-check.ts';
+import {
+  type ClientFunction,
+  constants,
+  type RunPlan,
+  type RunResult,
+  simulate,
+  writeScenario,
+  ZooKeeper,
+} from '../../../reports/api/index.ts';
+import { joinStruck, struckIn } from '../../../scenarios/fuzz/aim/struck.ts';
+import { warningsOf } from '../../support/reports/warnings.ts';
+import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { BASE_PLAN, type Clients } from './recipes/recipe.ts';
+import { insist } from './recipes/steady.ts';
+
+function workers(work: string, stepsDown: boolean): Clients {
+  const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
+    zk.on('close', () => process.exit());
+    const lock = async (): Promise<boolean> => {
+      await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => null);
+      return (await zk.exists('/lock', false)).createdInThisSession;
+    };
+    while (!(await lock().catch(() => false))) await sleep('500ms');
+    if (stepsDown) zk.on('connecting', () => process.exit(1));
+    enter('work', { overlap: '3s' });
+    await sleep(work);
+    leave('work');
+    zk.close();
+  };
+  return { alice: worker, bob: worker };
+}
+
+const keeps = (clients: Clients, base: RunPlan = BASE_PLAN): fc.IAsyncProperty<[ScenarioRun]> =>
+  fc.asyncProperty(
+    faultsAround(base, clients),
+    async ({ plan, seed }) => (await simulate(plan, { seed, clients, controls: false })).verdict === 'kept',
+  );
+
+async function runsOf(
+  runs: fc.Arbitrary<ScenarioRun>,
+  clients: Clients,
+  numRuns: number,
+): Promise<readonly (ScenarioRun & { result: RunResult })[]> {
+  const made: (ScenarioRun & { result: RunResult })[] = [];
+  const property = fc.asyncProperty(runs, async ({ plan, seed }) => {
+    made.push({ plan, seed, result: await simulate(plan, { seed, clients, controls: false }) });
+  });
+  await fc.assert(property, { seed: 1, numRuns });
+  return made;
+}
+
+describe('a holder that does not step down', () => {
+  const property = keeps(workers('10s', false));
+
+  it.each([1, 2, 3])('is found by the first run with faults, with the seed %i', async (seed) => {
+    expect(await fc.check(property, { seed, endOnFailure: true })).toMatchObject({
+      failed: true,
+      numRuns: 2,
+    });
+  });
+
+  it("fails in the same way from fast-check's `seed` and `path`", async () => {
+    const first = await fc.check(property, { seed: 1 });
+    const path = defined(first.counterexamplePath ?? undefined, 'a path');
+    const again = await fc.check(property, { seed: 1, path, endOnFailure: true });
+    expect(fc.stringify(first.counterexample)).toContain(
+      'entry into a section (work), that process was cut off',
+    );
+    expect(fc.stringify(again.counterexample)).toBe(fc.stringify(first.counterexample));
+  });
+});
+
+describe('the runs around right code', async () => {
+  const clients = workers('10s', true);
+  const arbitrary = faultsAround({ ...BASE_PLAN, durationMs: 30_000 }, clients, { calm: '10s' });
+  const runs = await runsOf(arbitrary, clients, 50);
+
+  it('begin without added faults, and all pass', () => {
+    expect(runs[0]?.plan.timeline).toEqual([]);
+    expect(runs.filter(({ result }) => result.verdict !== 'kept')).toEqual([]);
+  });
+
+  it('wait only for what the code does, so that at least 85 % of their faults strike', () => {
+    const { drawn, faults, steps } = runs
+      .map(({ plan, result }) => struckIn(plan, result.faults))
+      .reduce(joinStruck);
+    expect(faults / drawn).toBeGreaterThanOrEqual(0.85);
+    expect(steps).toEqual(
+      expect.arrayContaining(['create /lock', 'entering `work`', 'the wait after exists /lock']),
+    );
+    expect(runs.map(({ plan }) => writeScenario(plan)).join()).not.toMatch(
+      /watchEvent|operation: (set|delete)/,
+    );
+  });
+
+  it('end their faults before the calm period', () => {
+    const ends = runs.flatMap(({ result }) => result.faults.map(({ atMs, endedAtMs = atMs }) => endedAtMs));
+    expect(Math.max(...ends)).toBeLessThanOrEqual(20_000);
+  });
+
+  it('are the same as scenario files', async () => {
+    for (const { plan, seed, result } of runs.slice(0, 12))
+      expect((await simulate(planOf(writeScenario(plan)), { seed, clients })).faults).toEqual(result.faults);
+  });
+
+  it('are the same when the arbitrary is used again', async () => {
+    const fingerprints = (all: typeof runs): unknown =>
+      all.slice(0, 8).map(({ result }) => result.fingerprint);
+    expect(fingerprints(await runsOf(arbitrary, clients, 8))).toEqual(fingerprints(runs));
+  });
+
+  it('can be filtered, although the first has no fault', async () => {
+    const withFaults = arbitrary.filter(({ plan }) => plan.timeline.length > 0);
+    expect(await runsOf(withFaults, clients, 2)).toHaveLength(2);
+  });
+});
+
+it('a step that only the recovery makes gets a second fault', async () => {
+  const alice: ClientFunction = async (zk) => {
+    zk.once('close', () => {
+      const next = new ZooKeeper(zk.config).init({});
+      next.once('connect', () => void next.create('/again', '', constants.ZOO_SEQUENCE));
+    });
+    await insist(() => zk.exists('/', false)).catch(() => null);
+  };
+  const runs = await runsOf(faultsAround(BASE_PLAN, { alice }), { alice }, 30);
+  const lost = runs.filter(({ plan, result }) => struckIn(plan, result.faults).steps.includes('create /*'));
+  expect(lost.map(({ result }) => result.verdict)).toContain('broken');
+});
+
+describe('a property that cannot see the bug', () => {
+  const remarksOf = async (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<string> =>
+    (await warningsOf(() => fc.assert(property, { seed: 1, numRuns: 2 }))).join('\n');
+  const fails = async (property: fc.IAsyncProperty<[ScenarioRun]>): Promise<boolean> =>
+    (await fc.check(property, { seed: 1, numRuns: 2, endOnFailure: true })).failed;
+
+  it('because its work is too short passes, and names work with which it fails', async () => {
+    const remarks = await remarksOf(keeps(workers('2s', false)));
+    const work = defined(
+      /The work in `work` is too short.* Work of (\d+s) would do/.exec(remarks)?.[1],
+      remarks,
+    );
+    expect(await fails(keeps(workers(work, false)))).toBe(true);
+    expect(await remarksOf(keeps(workers(work, true)))).toBe('');
+  });
+
+  it('because its run is too short passes, and names a duration with which it fails', async () => {
+    const remarks = await remarksOf(keeps(workers('1h', false), { ...BASE_PLAN, durationMs: 4000 }));
+    const seconds = defined(/A run of 4.0 s is too short.* A duration of (\d+)s/.exec(remarks)?.[1], remarks);
+    const longer = { ...BASE_PLAN, durationMs: 1000 * Number(seconds) };
+    expect(await fails(keeps(workers('1h', false), longer))).toBe(true);
+    expect(await remarksOf(keeps(workers('1h', true), longer))).toBe('');
+  });
+
+  it('because it never runs the drawn plan passes, and says so', async () => {
+    const clients = workers('10s', false);
+    const property = fc.asyncProperty(faultsAround(BASE_PLAN, clients), async ({ seed }) => {
+      await simulate(BASE_PLAN, { seed, clients, strict: true });
+    });
+    expect(await remarksOf(property)).toContain('No call of `simulate` got the drawn plan');
+  });
+});

@@ -1,0 +1,42 @@
+/** An example proves its point only if it fails without the lines that are there for safety. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { exampleProject, nodeIn } from '../../support/manual/example-project.ts';
+
+/** The seed is fixed, and a failure does not shrink. The number of runs is the example's own. */
+const SETUP = `import { fc } from 'zabsim/fast-check';
+fc.configureGlobal({ seed: 1, endOnFailure: true });`;
+
+const folder = exampleProject([
+  ['setup.mjs', SETUP],
+  ['vitest.config.mjs', "export default { test: { setupFiles: ['./setup.mjs'] } };"],
+]);
+nodeIn(folder, resolve('dist/reports/cli/main.js'), 'init');
+
+describe.each([
+  ['the README', 'workers.test.ts', 'workers.test.ts'],
+  ['the guide to properties', 'lock.ts', 'property.test.ts'],
+  ['`init`', 'test/lock.test.ts', 'test/lock.test.ts'],
+])('the property of %s', (_, source, test) => {
+  const lines = readFileSync(join(folder, source), 'utf8').split('\n');
+  const forSafety = lines.filter((line) => line.includes('process.exit'));
+
+  function runWithout(deleted?: string): ReturnType<typeof nodeIn> {
+    writeFileSync(join(folder, source), lines.filter((line) => line !== deleted).join('\n'));
+    return nodeIn(folder, resolve('node_modules/vitest/vitest.mjs'), 'run', test);
+  }
+
+  it('passes without a remark, and says what was struck', () => {
+    const { status, output } = runWithout();
+    expect(output).toMatch(/^Zabsim: lets one worker in.*: In \d+ runs, \d+ of \d+ added faults struck/m);
+    expect(output).not.toContain('ZabsimWarning');
+    expect([status, forSafety.length]).toEqual([0, 2]);
+  });
+
+  it.each(forSafety)('fails without the line %s', (line) => {
+    const { status, output } = runWithout(line);
+    expect(output).toContain('mutual-exclusion is broken');
+    expect(status).toBe(1);
+  });
+});

@@ -1,0 +1,6 @@
+ensemble: { servers: 3 }
+clients:
+  api: { session: 15s, start: 1s }
+duration: 90s
+timeline:
+  - { at: 15s, crash: api, restartAfter: 2s }

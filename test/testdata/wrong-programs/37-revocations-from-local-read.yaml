@@ -1,0 +1,7 @@
+ensemble: { servers: 3 }
+clients:
+  admin: { servers: [zk3], session: 20s, start: 1s }
+  a: { servers: [zk1], session: 20s, start: 1s }
+  b: { servers: [zk2], session: 20s, start: 1s }
+  c: { session: 20s, start: 1s }
+duration: 50s

@@ -1,0 +1,6 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 4s, start: 1s }
+  b: { session: 4s, start: 1s }
+  router: { session: 4s, start: 2s }
+duration: 90s

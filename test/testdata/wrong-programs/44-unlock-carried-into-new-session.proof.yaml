@@ -1,0 +1,7 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 5s, start: 1s }
+  b: { session: 5s, start: 2s }
+duration: 80s
+timeline:
+  - { at: 4s, pause: a, for: 8s }

@@ -1,0 +1,5 @@
+ensemble: { servers: 3 }
+clients:
+  a: { session: 6s, start: 1s }
+  b: { session: 6s, start: 3s }
+duration: 100s
