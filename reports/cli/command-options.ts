@@ -4,6 +4,7 @@ import {
   DEFAULT_CONTROL_PORT,
   DEFAULT_HOST,
   durationMs,
+  jobs,
   pageFile,
   REPORT_FORMATS,
   reportFile,
@@ -53,9 +54,10 @@ export const run = (command: Command): Command =>
         'instead of a scenario, draw the ensemble, the network, clients and faults from the seed',
       )
       .option('--save <file>', 'with --swarm: also write what was drawn as a scenario file')
+      .option('--jobs <n>', 'with --seeds: how many processes make the runs; by default one', jobs)
       .option(...BAIL)
       .option(...STRICT),
-    ['seeds', 'swarm', 'save', 'bail'],
+    ['seeds', 'swarm', 'save', 'jobs', 'bail'],
   );
 
 export const replay = (command: Command): Command =>

@@ -20,6 +20,8 @@ import { testStatements } from '../../scenarios/explain/remedies/test-statements
 import type { RunResult } from '../../sim/trace/result.ts';
 import { type RunRequest, runToEnd, runWhatIf } from '../../scenarios/io/run-to-end.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
+import type { RunsAhead } from '../../scenarios/apps/campaigns/runs-ahead.ts';
+import type { ClientHost } from '../../sim/java-clients/client-host.ts';
 import type { PlanSource, SourceOptions } from '../../scenarios/apps/load/sources.ts';
 import {
   checkDistinct,
@@ -32,7 +34,7 @@ import {
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
 import { loadSources, scenariosIn } from './load.ts';
-import type { ReportFile } from './option-values.ts';
+import { DEFAULT_LIMITS, type ReportFile } from './option-values.ts';
 import { openOutputs, type OpenReport, type OutputOptions, type TextReporter } from './outputs.ts';
 import { showProgress, type Progress } from './progress.ts';
 import { givenSeed, type SeedOptions, seedsFor } from './seeds.ts';
@@ -49,6 +51,8 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
   /** No run starts after the first one that fails. */
   readonly bail?: boolean;
   readonly strict?: boolean;
+  readonly jobs?: number;
+  readonly java?: ClientHost | undefined;
   /** False after `--no-causes`. */
   readonly causes?: boolean;
 }
@@ -81,11 +85,12 @@ export async function runScenarios(
   const traces = openTraces(deps, options, reports, write);
   const outputs = openOutputs(deps, options, reports, write, reporterFor(sources, options));
   const { path, causes, bail = false, strict = false } = options;
+  const workers = await openWorkers(options, traces);
   let status: ExitStatus = ExitStatus.PASSED;
   try {
     for (const source of sources) {
       const ended = await runSeeds(
-        { deps, outputs, progress, traces, onRun, path, causes, bail, strict },
+        { deps, outputs, progress, traces, onRun, path, causes, bail, strict, workers },
         source,
         seedsOf(source),
       );
@@ -99,9 +104,20 @@ export async function runScenarios(
     if (error instanceof CannotWrite) for (const { file } of reports) file.discard();
     throw error;
   } finally {
+    await workers?.close();
     progress.clear();
     despiteErrors([() => outputs.end(), () => traces.end()]);
   }
+}
+
+/** Traces and the history of a znode need the events of each run, which a worker does not pass on. */
+async function openWorkers(
+  { jobs = 1, path, java }: RunOptions,
+  traces: Traces,
+): Promise<RunsAhead | undefined> {
+  if (jobs === 1 || traces.areWanted || path !== undefined) return undefined;
+  const { RunsAhead } = await import('../../scenarios/apps/campaigns/runs-ahead.ts');
+  return new RunsAhead(jobs, { timeoutMs: Infinity, heapMb: DEFAULT_LIMITS.runMemory }, java?.forWorkers);
 }
 
 /** Of several scenarios, only those that fail get a whole report, unless an option asks for details. */
@@ -153,12 +169,14 @@ export interface RunContext {
   readonly causes?: boolean | undefined;
   readonly bail?: boolean;
   readonly strict?: boolean;
+  readonly workers?: RunsAhead | undefined;
   readonly onRun: (run: RunRecord) => void;
 }
 
 function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<SeriesEnd> {
   const { outputs, progress, strict = false } = context;
   const { scenario } = source;
+  const runSeed = seedRunner(context, source, seeds);
   const examine = examiner(context, seeds);
   outputs.beginScenario(scenario, seeds.text, seeds.count, strict);
   return runSeries<RunRecord>({
@@ -168,7 +186,7 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
     hasSummary: seeds.count > 1,
     signal: context.deps.interruptSignal(),
     async make(index) {
-      const run = await runSeed(context, source, seeds, index);
+      const run = await runSeed(index);
       if ('result' in run) return { ...run, result: await examine(run) };
       outputs.onInterrupted(run);
       return undefined;
@@ -185,19 +203,28 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
   });
 }
 
-async function runSeed(
+/** Returns a function that makes the run with a number, or takes it from the workers. */
+function seedRunner(
   context: RunContext,
   source: PlanSource,
   seeds: Seeds,
-  index: number,
-): Promise<RunRecord | UnfinishedRun> {
+): (index: number) => Promise<RunRecord | UnfinishedRun> {
+  const { deps, progress, workers } = context;
   const { scenario } = source;
-  const seed = seeds.at(index);
-  const { plan, drawn } = source.planOf(seed);
-  const position = (at: Micros): string =>
-    seeds.count === 1 ? reachedText(at, plan) : `${grouped(index + 1)} of ${counted(seeds.count, 'seed')}`;
-  const run = await runOnce(context, { scenario, seed, plan }, position);
-  return 'result' in run ? { ...run, ...(drawn && { drawn }) } : run;
+  const runAt = (index: number) => ({ seed: seeds.at(index), ...source.planOf(seeds.at(index)) });
+  const passedRun = seeds.count > 1 ? workers?.begin(seeds.count, runAt, deps.interruptSignal()) : undefined;
+  return async (index) => {
+    const { seed, plan, drawn } = runAt(index);
+    const position = (at: Micros): string =>
+      seeds.count === 1 ? reachedText(at, plan) : `${grouped(index + 1)} of ${counted(seeds.count, 'seed')}`;
+    const passed = await passedRun?.(index);
+    if (passed === undefined)
+      return { ...(await runOnce(context, { scenario, seed, plan }, position)), ...(drawn && { drawn }) };
+    progress.update(() => `${scenario}  ${position(0)}`);
+    // The timeline stays empty, because no report of many seeds shows that of a run that has passed.
+    const timeline = new TimelineRecorder(plan).timeline();
+    return { plan, result: { ...passed, scenario }, timeline, ...(drawn && { drawn }) };
+  };
 }
 
 /** Returns a function that adds what further runs show to a result: defects, causes, and whether it repeats. */

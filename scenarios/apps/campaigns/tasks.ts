@@ -24,6 +24,7 @@ import { Coverage } from '../../fuzz/coverage.ts';
 import { type FuzzOutcome, outcomeOf } from '../../fuzz/run-one.ts';
 import { shrinkFailure } from '../../fuzz/shrink/failure.ts';
 import type { Shrunk } from '../../fuzz/shrink/shrink.ts';
+import { BUILD_ID } from '../../io/build-id.ts';
 import { inNewJvm, keepScenario } from '../real-servers/repeat.ts';
 import type { CampaignKind, CampaignRun, FailedRun } from './kind.ts';
 
@@ -54,6 +55,12 @@ export class Tasks {
 
   prepare(job: PrepareJob): unknown {
     return this.#kind.prepare?.(job);
+  }
+
+  simulate({ plan, seed }: PlannedRun): RunResult {
+    const startedMs = performance.now();
+    const result = runSimulation(attached(plan, [this.#kind.hostsOf().clients]), seed);
+    return { ...result, build: BUILD_ID, wallMs: Math.round((performance.now() - startedMs) * 10) / 10 };
   }
 
   async makeRun(job: NumberedRun | PlannedRun | TryJob): Promise<FuzzOutcome> {

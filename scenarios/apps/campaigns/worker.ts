@@ -1,5 +1,6 @@
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { PlannedRun, RunPlan } from '../../../sim/plan/plan.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
 import { ProcessWorker, type Violated } from '../../fuzz/campaign/process-worker.ts';
 import type { DefectExplanation } from '../../fuzz/campaign/report.ts';
 import type { Around, Trial } from '../../fuzz/campaign/stored-fields.ts';
@@ -55,6 +56,13 @@ export class KindWorker extends ProcessWorker {
   /** Undefined if the run throws or does not end. */
   async test(run: PlannedRun): Promise<Tested | undefined> {
     return (await this.runPlan({ ...run, kind: 'replay' })).tested;
+  }
+
+  /** Returns the whole result of a run, or undefined if the job fails. */
+  async simulate({ plan, seed }: PlannedRun): Promise<RunResult | undefined> {
+    const job = { kind: 'simulate', plan: { ...plan, java: undefined }, seed } as const;
+    const reply = await this.reply<RunResult>(job, this.limits.timeoutMs);
+    return 'error' in reply ? undefined : reply.result;
   }
 
   /** Undefined if one of the runs had no verdict. */

@@ -14,6 +14,7 @@ interface Tasks {
   explainRun(job: ExplainJob): DefectExplanation | Promise<DefectExplanation>;
   shrinkRun(job: ShrinkJob): DefectExplanation | Promise<DefectExplanation>;
   prepare?(job: PrepareJob): unknown;
+  simulate?(run: PlannedRun): unknown;
 }
 
 export async function serveJobs(
@@ -38,6 +39,8 @@ async function work(job: WorkerJob, tasks: Tasks): Promise<void> {
       return;
     case 'prepare':
       return reply(await tasks.prepare?.(job));
+    case 'simulate':
+      return reply(tasks.simulate?.(job));
     case 'replay':
       return reply(await tasks.makeRun(job));
     case 'explain':

@@ -63,3 +63,15 @@ describe('mutual exclusion in a campaign', () => {
       expect([status, part?.why]).toEqual([1, expect.stringContaining('control run')]);
   });
 });
+
+it.each(['--seed 1 --real', '--seeds 1..2 --jobs 2'])(
+  'a strict run with %s makes controls for a holder that keeps its rival out',
+  async (options) => {
+    const scenario = `ensemble: { servers: 3, tickTime: 500ms }
+clients: { worker: { count: 2, java: Turn, args: ['3000', '1000'] } }
+duration: 5s`;
+    const words = `run mine.yaml ${options} --json --strict --class-path ${classes}:${CURATOR['5.4.0']}`;
+    const { status, stdout } = await commandInFolder(words.split(' '), { disk: { 'mine.yaml': scenario } });
+    expect([status, stdout]).toEqual([0, expect.stringContaining('another was kept out; it failed')]);
+  },
+);
