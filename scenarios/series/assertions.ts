@@ -1,6 +1,6 @@
 /** Tests a Java test that has nothing but assertions, which have no witness of their own. */
 import { AT_END } from '../../sim/plan/java-clients.ts';
-import type { PlannedRun } from '../../sim/plan/plan.ts';
+import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
 import { type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
 import { CONTROLS } from './control-rules.ts';
 import type { MakeControl } from './controls.ts';
@@ -23,8 +23,11 @@ function restsOnAssertions(parts: readonly PartOutcome[], { plan }: PlannedRun):
   );
 }
 
+/** Fencing keeps right code safe without any lock, so its assertions fail only if the tokens do not work either. */
+const CONTROLS_OF_ASSERTIONS: readonly Control[] = [...CONTROLS, 'unfenced'];
+
 async function passesControls<Run extends PlannedRun>(plain: Run, make: MakeControl<Run>): Promise<boolean> {
-  for (const control of CONTROLS) {
+  for (const control of CONTROLS_OF_ASSERTIONS) {
     const parts = await make({ ...plain, plan: { ...plain.plan, control } });
     const ofCode = parts.filter(({ kind }) => kind === 'check' || kind === 'clients');
     if (ofCode.length === 0 || worstOutcome(ofCode) !== 'held') return false;

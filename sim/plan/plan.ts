@@ -101,8 +101,11 @@ export interface RunPlan {
   readonly recorded?: RecordedPlan | undefined;
 }
 
-/** What each client with code has for itself in a control run: a whole tree, or the ephemerals that it creates. */
-export type Control = 'trees' | 'ephemerals';
+/**
+ * What each client with code has for itself in a control run: a whole tree, or the ephemerals that it creates. With
+ * `unfenced` it has a whole tree, and all znodes show the same zxids, so that no fencing token can work either.
+ */
+export type Control = 'trees' | 'ephemerals' | 'unfenced';
 
 /** In a control run, the name of a znode that only one client sees begins with this text. */
 export const PRIVATE_MARK = '~zabsim';

@@ -3,6 +3,7 @@ import { requestPacket } from '../../protocol/wire/client-codec.ts';
 import { JuteReader } from '../../protocol/wire/jute-reader.ts';
 import { JuteWriter } from '../../protocol/wire/jute-writer.ts';
 import { WireError } from '../../protocol/wire/wire-error.ts';
+import { makeZxid } from '../../protocol/zxid.ts';
 import type { News } from '../plan/client-code.ts';
 import type { CodeAction } from '../plan/client-plan.ts';
 import { type Control, PRIVATE_MARK } from '../plan/plan.ts';
@@ -10,6 +11,10 @@ import { type Control, PRIVATE_MARK } from '../plan/plan.ts';
 const SYSTEM_PATH = /^\/zookeeper(?:\/|$)/;
 const SEQUENCE_NUMBER = /\d{10}$/;
 const EPHEMERAL_FLAGS: readonly unknown[] = [1, 3];
+
+const FIRST_ZXID = makeZxid(1, 1);
+/** Sequence numbers and versions need no such change, because each tree counts them from the start. */
+const SAME_ZXIDS = { czxid: FIRST_ZXID, mzxid: FIRST_ZXID, pzxid: FIRST_ZXID };
 
 /**
  * Hides the znodes of one client from the others in a control run. Like a chroot, it changes the paths between the code
@@ -70,7 +75,7 @@ export class PrivateZnodes {
 
   #marked(path: string): string {
     if (path === '/' || SYSTEM_PATH.test(path)) return path;
-    if (this.#control === 'trees') return path.replace('/', `/${this.#mark}`);
+    if (this.#control !== 'ephemerals') return path.replace('/', `/${this.#mark}`);
     const isOwn = this.#ephemerals.has(path) || this.#ephemerals.has(path.replace(SEQUENCE_NUMBER, ''));
     return isOwn ? path.replace(/\/(?=[^/]*$)/, `/${this.#mark}`) : path;
   }
@@ -81,12 +86,13 @@ export class PrivateZnodes {
   }
 
   #reply<Body extends object>(body: Body): Body {
-    const { path, children, ephemerals, results }: ReplyBody = body;
+    const { path, children, ephemerals, results, stat }: ReplyBody = body;
     return {
       ...body,
       ...(path !== undefined && { path: this.#plain(path) }),
       ...(children && { children: this.#visible(children) }),
       ...(ephemerals && { ephemerals: this.#visible(ephemerals) }),
+      ...(stat && this.#control === 'unfenced' && { stat: { ...stat, ...SAME_ZXIDS } }),
       ...(results && { results: results.map((result) => this.#reply(result)) }),
     };
   }
