@@ -3,7 +3,6 @@
  * `mutual-exclusion` or `only-once` there. sim/checkers/user-code/README.md has the design.
  */
 import { JUDGED_BY } from '../../sim/checkers/promise-names.ts';
-import { listed } from '../../sim/kernel/numbers.ts';
 import type { Control, PlannedRun } from '../../sim/plan/plan.ts';
 import {
   held,
@@ -113,7 +112,7 @@ function controlledPart(part: PartOutcome, controls: readonly Parts[]): PartOutc
   });
   if (subjects === undefined) return { kind, ...judged(open[0]), name };
   const all = subjects.map((subject) => (open.includes(subject) ? judged(subject) : subject));
-  return withRemarksNamed(withSubjects(part, all));
+  return withSubjects(part, all);
 }
 
 /** A sum keeps its numbers, and its rank before the controls, so that it can still be added to that of another shard. */
@@ -155,12 +154,6 @@ function withoutLocks(subject: SubjectOutcome, seen: readonly SubjectOutcome[]):
   return { ...subject, witness: `${subject.witness}; ${NEEDS_NO_LOCK}` };
 }
 
-function withRemarksNamed(part: PartOutcome): PartOutcome {
-  const names = subjectsOf(part).flatMap(({ name, remark }) => (remark ? `\`${name}\`` : []));
-  if (part.outcome !== 'held' || names.length === 0) return part;
-  return { ...part, witness: `${part.witness}; neither a rival nor a control run came to ${listed(names)}` };
-}
-
 /** Whether controls could test something that these parts leave not tested. */
 export const awaitsControls = (parts: Parts): boolean =>
   parts.flatMap(openSubjects).some((subject) => !hasHeld(subject) && subject.remark === undefined);
@@ -172,8 +165,8 @@ export function resultWithControls(result: RunResult, controls: readonly Parts[]
   const outcomes = withControls(result.outcomes, controls);
   const promises = result.promises.map((promise) => {
     const { name, kept, checked } = promise;
-    const witness = WITHOUT_RIVAL.has(name) ? checkIn(outcomes, name)?.witness : undefined;
-    return witness === undefined ? promise : { name, kept, checked, witness };
+    const { witness, subjects } = (WITHOUT_RIVAL.has(name) ? checkIn(outcomes, name) : undefined) ?? {};
+    return witness === undefined ? promise : { name, kept, checked, witness, ...(subjects && { subjects }) };
   });
   return { ...result, promises, outcomes, outcome: worstOutcome(outcomes) };
 }

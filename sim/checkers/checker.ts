@@ -3,7 +3,7 @@ import type { Zxid } from '../../protocol/zxid.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { LibraryDefect } from '../trace/java-evidence.ts';
-import type { Lack } from '../trace/outcome.ts';
+import type { Lack, SubjectOutcome } from '../trace/outcome.ts';
 import type { Party } from '../trace/party.ts';
 import type { CheckerContext } from './state/context.ts';
 import type { FinalState } from './state/final-state.ts';
@@ -28,6 +28,7 @@ export interface Checker {
   /** Why something that the scenario or code has asked for was never compared. */
   readonly notTested?: string | undefined;
   readonly lacks?: Lack | undefined;
+  readonly subjects?: readonly SubjectOutcome[];
   /** What a kept promise rests on, if that says more than `checked`. */
   readonly witness?: string | undefined;
   /**

@@ -206,15 +206,18 @@ function inheritedZnode({ facts, nameOf }: ClueContext, party: Party): Clue | un
  * `until` still counts, because an overlap may be judged only at that moment.
  */
 function sectionsOf({ facts, until }: ClueContext, party: Party): ReadonlyMap<string, number> {
-  const sections = new Map<string, number>();
+  let entries: (readonly [section: string, index: number])[] = [];
   for (const [index, fact] of facts.entries()) {
     if (fact.kind !== 'event' || fact.party !== party) continue;
     const { event, at } = fact;
-    if (event.type === 'entered') sections.set(event.section, index);
-    if (event.type === 'left' && at < until) sections.delete(event.section);
-    if (event.type === 'crashed' && at < until) sections.clear();
+    if (event.type === 'entered') entries.push([event.section, index]);
+    if (event.type === 'left' && at < until) {
+      const innermost = entries.findLast(([section]) => section === event.section);
+      entries = entries.filter((entry) => entry !== innermost);
+    }
+    if (event.type === 'crashed' && at < until) entries = [];
   }
-  return sections;
+  return new Map(entries);
 }
 
 /**

@@ -3,7 +3,9 @@ package zabsim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -16,7 +18,8 @@ public final class Sim {
 
   /** Zabsim compares tokens up to this one exactly. */
   private static final long MAX_TOKEN = (1L << 53) - 1;
-  private static final List<String> SECTIONS = new ArrayList<>();
+  /** For each section, the thread of each entry that was not left yet. */
+  private static final Map<String, List<Thread>> HOLDERS = new HashMap<>();
 
   /** Null outside of a run. */
   static BiConsumer<String, Object[]> events;
@@ -63,7 +66,7 @@ public final class Sim {
 
   /**
    * Enters a section in which only one may be at a time (the check mutual-exclusion). Computing takes no virtual time,
-   * so sleep or wait inside of the section.
+   * so sleep or wait inside of the section. The thread that is in it may enter again, and then leaves as often.
    */
   public static void enter(String section) {
     enter(section, Duration.ZERO);
@@ -71,15 +74,28 @@ public final class Sim {
 
   /** Two may be in the section for the time of the overlap, because a leader learns late that it was replaced. */
   public static void enter(String section, Duration overlap) {
-    emit("entered: section, overlapMs", section, millisOf(overlap));
-    if (events != null) SECTIONS.add(section);
+    List<Thread> holders = holdersOf(section);
+    boolean isOtherThread = !holders.isEmpty() && !holders.contains(Thread.currentThread());
+    if (isOtherThread) emit("entered: section, overlapMs, isOtherThread", section, millisOf(overlap), true);
+    else emit("entered: section, overlapMs", section, millisOf(overlap));
+    holders.add(Thread.currentThread());
   }
 
+  /** Any thread may leave for the one that has entered, as the listener of an election does. */
   public static void leave(String section) {
-    if (events != null && !SECTIONS.remove(section)) {
-      throw new AssertionError(name() + " leaves `" + section + "`, but has not entered it");
+    if (events != null) {
+      List<Thread> holders = holdersOf(section);
+      if (holders.isEmpty()) throw new AssertionError(name() + " leaves `" + section + "`, but has not entered it");
+      if (!holders.remove(Thread.currentThread())) holders.remove(0);
     }
     emit("left: section", section);
+  }
+
+  /** Outside of a simulation, nothing is remembered. */
+  private static List<Thread> holdersOf(String section) {
+    if (events == null) return new ArrayList<>();
+    HOLDERS.putIfAbsent(section, new ArrayList<>());
+    return HOLDERS.get(section);
   }
 
   /** A resource has accepted this fencing token. Its tokens must only rise (the check rising-tokens). */

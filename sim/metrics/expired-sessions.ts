@@ -105,7 +105,9 @@ export class ExpiredSessions implements TraceSink {
       case 'entered':
         return this.#setSections(party, (sections) => [...sections, event.section]);
       case 'left':
-        return this.#setSections(party, (sections) => sections.filter((name) => name !== event.section));
+        return this.#setSections(party, (sections) =>
+          sections.filter((_, index) => index !== sections.lastIndexOf(event.section)),
+        );
       case 'crashed':
         return this.#onCrashed(party, event);
       case 'settlingBegan':
@@ -205,7 +207,7 @@ export class ExpiredSessions implements TraceSink {
 
   #end(at: Micros, session: Session, why: EndReason): void {
     if (session.end !== undefined) return;
-    session.end = { atMs: toMs(at), why, sections: session.sections };
+    session.end = { atMs: toMs(at), why, sections: [...new Set(session.sections)] };
     this.#ended.push(session);
   }
 }

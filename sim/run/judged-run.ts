@@ -241,7 +241,7 @@ export class JudgedRun {
     checker: Checker,
     excerptOf?: (promise: string, scope: TraceScope) => Excerpt,
   ): PromiseResult {
-    const { name, checked, knownGap, notTested, lacks, witness, libraryDefect } = checker;
+    const { name, checked, knownGap, notTested, lacks, witness, subjects = [], libraryDefect } = checker;
     const undecided = this.#whyUndecided(checker);
     const [first] = checker.contradictions;
     const voidedBy = this.model.voiderOf(name);
@@ -256,6 +256,7 @@ export class JudgedRun {
         checked,
         ...(notTested === undefined ? witness !== undefined && { witness } : { notTested }),
         ...(lacks !== undefined && { lacks }),
+        ...(subjects.length > 0 && { subjects }),
         ...(knownGap !== undefined && { knownGap: wordedEvidence(knownGap).evidence }),
       };
     const { violation, scope } = first;
@@ -272,7 +273,7 @@ export class JudgedRun {
       concerns: { parties: [...parties, ...operations.map(({ client }) => client)], sessions, zxids },
       atMs: toMs(Math.min(scope.until, this.cluster.queue.now)),
       ...excerptOf?.(name, scope),
-      ...(voidedBy !== undefined && { voidedBy }),
+      ...(voidedBy === undefined ? subjects.length > 0 && { subjects } : { voidedBy }),
     };
   }
 }

@@ -317,7 +317,7 @@ const FAKE_CALL = { method: text, args: text, place: optional(text) };
 
 export const CODE_EVENTS: Definitions<CodeEvent> = {
   entered: {
-    fields: { section: text, overlapMs: number },
+    fields: { section: text, overlapMs: number, isOtherThread: ifTrue },
     kind: 'clients',
     mattersTo: 'process',
     isNarrated: true,

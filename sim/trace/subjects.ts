@@ -1,5 +1,6 @@
 /** A subject is a section, a resource or a deadline. Each has its own outcome, so that none can hide another. */
 import { groupBy } from '../kernel/get-or-add.ts';
+import { listed } from '../kernel/numbers.ts';
 import { type PartOutcome, rankOf, type SubjectOutcome } from './outcome.ts';
 
 /** A check with more subjects has computed its names. They then count as one, which also bounds the memory of a sum. */
@@ -39,8 +40,14 @@ const byUrgency = (a: SubjectOutcome, b: SubjectOutcome): number =>
 export const leastTested = (subjects: readonly SubjectOutcome[]): SubjectOutcome | undefined =>
   subjects.filter(({ outcome, remark }) => outcome !== 'failed' && remark === undefined).sort(byUrgency)[0];
 
-/** A check that has not failed takes the outcome of its worst subject. */
+/** A check that has not failed takes the outcome of its worst subject. Its witness names those that do not count. */
 export function withSubjects(part: PartOutcome, subjects: readonly SubjectOutcome[]): PartOutcome {
   const worst = part.outcome === 'failed' ? part : (leastTested(subjects) ?? part);
-  return { kind: part.kind, ...worst, name: part.name, subjects };
+  const whole = { kind: part.kind, ...worst, name: part.name, subjects };
+  const remarks = subjects.flatMap(({ name, remark }) => (remark ? `\`${name}\`` : []));
+  if (whole.outcome !== 'held' || remarks.length === 0) return whole;
+  return {
+    ...whole,
+    witness: `${whole.witness}; neither a rival nor a control run came to ${listed(remarks)}`,
+  };
 }

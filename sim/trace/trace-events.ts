@@ -177,7 +177,13 @@ export type CodeEvent =
    * The client is in a section that only one client may be in. Two clients may both be in it for `overlapMs`, for
    * example until a leader learns that another one has replaced it.
    */
-  | { readonly type: 'entered'; readonly section: string; readonly overlapMs: number }
+  | {
+      readonly type: 'entered';
+      readonly section: string;
+      readonly overlapMs: number;
+      /** Another thread of this Java process is in the section, so it is not the holder that enters again. */
+      readonly isOtherThread?: true | undefined;
+    }
   | { readonly type: 'left'; readonly section: string }
   /** A resource has accepted a request with this fencing token. */
   | { readonly type: 'tokenUsed'; readonly resource: string; readonly token: number }

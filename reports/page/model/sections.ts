@@ -9,6 +9,7 @@ export interface Visit {
   readonly allowed: number;
   readonly from: number;
   to: number;
+  readonly isOtherThread?: true | undefined;
 }
 
 /** In the order of entry. As for the checker, a crash and the end of the fault phase end a visit. */
@@ -17,7 +18,8 @@ export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): 
   const open = new Set<Visit>();
   for (const { at, party, event } of events) {
     if (event.type === 'entered') {
-      const visit = { party, section: event.section, allowed: fromMs(event.overlapMs), from: at, to: end };
+      const { section, overlapMs, isOtherThread } = event;
+      const visit = { party, section, allowed: fromMs(overlapMs), from: at, to: end, isOtherThread };
       visits.push(visit);
       open.add(visit);
     }
@@ -35,7 +37,7 @@ export function visitsOf({ events, end }: Pick<RecordedRun, 'events' | 'end'>): 
 
 /**
  * Pairs each visit with the earlier one that stays longest, if both are in the section for longer than allowed, or at
- * `brokenAt`: the checker also refuses a short overlap that has no cause.
+ * `brokenAt`: the checker also refuses a short overlap that has no cause. A holder may enter again.
  */
 export function overlapsOf(
   visits: readonly Visit[],
@@ -46,6 +48,7 @@ export function overlapsOf(
     const first = longest.get(second.section);
     if (first === undefined || second.to > first.to) longest.set(second.section, second);
     if (first === undefined || first.to <= second.from) return [];
+    if (first.party === second.party && !second.isOtherThread) return [];
     const together = Math.min(first.to, second.to) - second.from;
     const allowed = Math.max(first.allowed, second.allowed);
     if (second.from <= brokenAt && brokenAt <= second.from + together) return [[first, second] as const];

@@ -1,11 +1,40 @@
+import { getOrAdd } from '../../kernel/get-or-add.ts';
 import { counted } from '../../kernel/numbers.ts';
 import { toMs } from '../../kernel/time.ts';
 import { hasAtEnd } from '../../plan/java-clients.ts';
+import { type Decision, failed, held, notTested, type SubjectOutcome } from '../../trace/outcome.ts';
+import { bySubject, leastTested } from '../../trace/subjects.ts';
 import { type EventHandlers, PromiseChecker } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { pathsNamedIn } from './named-paths.ts';
 import { codeFailed, endCheckFailed, ownCheckFailed, tokenDoesNotRise, type TokenUse } from './rules.ts';
 import { CodeChecker } from './waits.ts';
+
+interface Resource {
+  readonly name: string;
+  last?: TokenUse;
+  /** How often a token has followed that of another client. */
+  handovers: number;
+  /** Describes the last handover whose tokens may come from ZooKeeper. */
+  lastHandover?: string;
+  isBroken?: boolean;
+}
+
+/** Judges the resources of one subject. It is enough that one of them was tested. */
+function decideResources(resources: readonly Resource[]): Decision {
+  const broken = resources.find(({ isBroken }) => isBroken);
+  if (broken !== undefined) return failed(`a token of \`${broken.name}\` did not rise`);
+  const count = resources.reduce((sum, { handovers }) => sum + handovers, 0);
+  const shown = resources.flatMap(({ lastHandover }) => lastHandover ?? []).at(-1);
+  if (shown !== undefined)
+    return held(`the token rose at ${counted(count, 'change')} of the client; at last ${shown}`, { count });
+  const name = resources[0]?.name;
+  return notTested(
+    count === 0
+      ? `no resource got tokens of two clients under the name \`${name}\`; let another client use it`
+      : `the tokens do not come from ZooKeeper; give \`${name}\` a number such as the czxid of the lock's znode`,
+  );
+}
 
 /**
  * Promise: the fencing tokens that a resource accepts only rise, and no two clients use the same one.
@@ -18,37 +47,41 @@ import { CodeChecker } from './waits.ts';
 export class RisingTokens extends CodeChecker {
   readonly name = 'rising-tokens';
   readonly handlers: EventHandlers = {
-    tokenUsed: (party, { resource, token }) => {
-      const use = { party, token, at: this.now };
-      const last = this.#last.get(resource);
-      if (last !== undefined && !mayFollow(use, last))
-        return this.fail(
-          { from: last.at, parties: [party, last.party] },
-          tokenDoesNotRise.with({ resource, use, last }),
-        );
-      this.#last.set(resource, use);
-      this.pass();
-      if (last === undefined || last.party === party) return;
-      this.#handovers++;
-      if (this.#mayComeFromZooKeeper(use, last))
-        this.#lastHandover = `\`${resource}\` went from ${last.token} to ${token}`;
-    },
+    tokenUsed: (party, { resource, token }) => this.#use(resource, { party, token, at: this.now }),
   };
-  readonly #last = new Map<string, TokenUse>();
-  /** How often a token has followed that of another client. */
-  #handovers = 0;
-  #lastHandover: string | undefined;
+  readonly #resources = new Map<string, Resource>();
+
+  get subjects(): readonly SubjectOutcome[] {
+    return bySubject([...this.#resources.values()]).map(([name, resources]) => ({
+      name,
+      ...decideResources(resources),
+    }));
+  }
 
   get notTested(): string | undefined {
-    if (this.checked === 0 || this.#lastHandover !== undefined) return undefined;
-    return this.#handovers === 0
-      ? 'no resource got tokens of two clients; let another client use a resource of the same name'
-      : "the tokens do not come from ZooKeeper; use a number such as the czxid of the lock's znode";
+    return leastTested(this.subjects)?.why;
   }
 
   get witness(): string | undefined {
-    if (this.#lastHandover === undefined) return undefined;
-    return `the token rose at ${counted(this.#handovers, 'change')} of the client; at last ${this.#lastHandover}`;
+    return decideResources([...this.#resources.values()]).witness;
+  }
+
+  #use(name: string, use: TokenUse): void {
+    const resource = getOrAdd(this.#resources, name, (): Resource => ({ name, handovers: 0 }));
+    const { last } = resource;
+    if (last !== undefined && !mayFollow(use, last)) {
+      resource.isBroken = true;
+      return this.fail(
+        { from: last.at, parties: [use.party, last.party] },
+        tokenDoesNotRise.with({ resource: name, use, last }),
+      );
+    }
+    resource.last = use;
+    this.pass();
+    if (last === undefined || last.party === use.party) return;
+    resource.handovers++;
+    if (this.#mayComeFromZooKeeper(use, last))
+      resource.lastHandover = `\`${name}\` went from ${last.token} to ${use.token}`;
   }
 
   /** A token that is the time of its use always rises, and so does a counter that clients without any request share. */

@@ -1,10 +1,12 @@
 import { getOrAdd } from '../../kernel/get-or-add.ts';
-import { counted } from '../../kernel/numbers.ts';
 import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
+import type { SubjectOutcome } from '../../trace/outcome.ts';
 import type { Party } from '../../trace/party.ts';
+import { bySubject, leastTested } from '../../trace/subjects.ts';
 import type { EventHandlers } from '../checker.ts';
 import { note, type Violation, violationLines } from '../rule.ts';
 import { Absences, Roles } from './absences.ts';
+import { type DeadlineRecord, decideDeadlines } from './deadline-records.ts';
 import { FaultFreePeriod } from './fault-free-period.ts';
 import { type Deadline, deadlineMissed } from './rules.ts';
 import { Suspicions } from './suspicions.ts';
@@ -62,38 +64,33 @@ export class DeadlinesMet extends CodeChecker {
   };
   /** Who is in which section. */
   #stays: { readonly party: Party; readonly section: string }[] = [];
-  /** A client has found another one in the section. That takes no time, but it could have failed. */
-  #wasMetByOther = false;
   readonly #roles = new Map<string, Roles>();
   /** The clock of a deadline for somebody has not run before this time. */
   readonly #excusedUntil = new WeakMap<Deadline, Micros>();
   readonly #open = new Map<string, Deadline>();
   /** No open deadline is due before this time. */
   #nextDueAt: Micros = Infinity;
-  readonly #names = new Set<string>();
+  readonly #records = new Map<string, DeadlineRecord>();
   /** The last deadline of each client and name that was met, and that could have come due in the run. */
   readonly #met = new Map<string, Deadline>();
-  /** By name, describes the deadlines that could not have come due. */
-  readonly #tooLong = new Map<string, string>();
-  #slowest: { readonly deadline: Deadline; readonly took: Micros } | undefined;
-  /** Describes the first deadline that the run has left undecided. */
-  #undecided: string | undefined;
+
+  get subjects(): readonly SubjectOutcome[] {
+    return bySubject([...this.#records.values()]).map(([name, records]) => ({
+      name,
+      ...decideDeadlines(records),
+    }));
+  }
 
   get notTested(): string | undefined {
-    const met = new Set([...this.#met.values()].map(({ name }) => name));
-    const unmet = [...this.#names].find((name) => !met.has(name));
-    if (unmet !== undefined)
-      return this.#tooLong.get(unmet) ?? `the deadline \`${unmet}\` was neither met nor due in the run`;
-    if (this.#slowest?.took === 0 && !this.#wasMetByOther)
-      return 'every deadline was met as soon as it was set; call `within` before the work';
-    return this.#undecided;
+    return leastTested(this.subjects)?.why;
   }
 
   get witness(): string | undefined {
-    if (this.#slowest === undefined) return undefined;
-    const { deadline, took } = this.#slowest;
-    const faults = took > deadline.limit ? ', with faults' : '';
-    return `clients met ${counted(this.checked, 'deadline')}; the slowest was ${this.#textOf(deadline)}, after ${clockTime(took)}${faults}`;
+    return decideDeadlines([...this.#records.values()]).witness;
+  }
+
+  #recordOf({ name }: Deadline): DeadlineRecord {
+    return getOrAdd(this.#records, name, () => ({ name, timesMet: 0 }));
   }
 
   #textOf({ party, name, isShared }: Deadline): string {
@@ -106,7 +103,7 @@ export class DeadlinesMet extends CodeChecker {
 
   #set(deadline: Deadline): void {
     const { party, name, isShared, limit } = deadline;
-    this.#names.add(name);
+    this.#recordOf(deadline);
     if (isShared) {
       this.#keepExcuses();
       this.#rolesOf(name).setters.add(party);
@@ -124,7 +121,7 @@ export class DeadlinesMet extends CodeChecker {
   #meetByStay(deadline: Deadline): void {
     const stay = this.#stays.find(({ section }) => section === deadline.name);
     if (stay === undefined) return;
-    this.#wasMetByOther ||= stay.party !== deadline.party;
+    this.#recordOf(deadline).wasMetByOther ||= stay.party !== deadline.party;
     this.#meet(keyOf(deadline));
   }
 
@@ -137,19 +134,20 @@ export class DeadlinesMet extends CodeChecker {
   #meet(key: string): void {
     const deadline = this.#open.get(key);
     if (deadline === undefined) return;
-    const { name } = deadline;
+    const record = this.#recordOf(deadline);
     this.#open.delete(key);
     this.pass();
-    if (this.#outlastsRun(deadline))
-      this.#tooLong.set(
-        name,
-        `the deadline \`${name}\` ends after the run; shorten it, or make the run longer`,
-      );
-    else this.#met.set(key, deadline);
+    record.timesMet++;
+    if (!this.#outlastsRun(deadline)) {
+      record.isTested = true;
+      this.#met.set(key, deadline);
+    }
     const took = this.now - deadline.since;
-    if (took > (this.#slowest?.took ?? -1)) this.#slowest = { deadline, took };
+    const faults = took > deadline.limit ? ', with faults' : '';
+    if (took > (record.slowest?.took ?? -1))
+      record.slowest = { took, text: `${this.#textOf(deadline)}, after ${clockTime(took)}${faults}` };
     if (took > deadline.limit && this.#dueAt(deadline) === Infinity)
-      this.#undecided ??= `the deadline ${this.#textOf(deadline)} was met late, while a fault stopped its clock; end the fault earlier`;
+      record.undecided ??= `the deadline ${this.#textOf(deadline)} was met late, while a fault stopped its clock; end the fault earlier`;
   }
 
   /** The plan of a program that reports over HTTP gets its duration only afterwards. */
@@ -164,7 +162,8 @@ export class DeadlinesMet extends CodeChecker {
   #cancel(deadline: Deadline, { isByFault }: { readonly isByFault: boolean }): void {
     this.#open.delete(keyOf(deadline));
     if (isByFault || this.#isNextRound(deadline)) return;
-    this.#undecided ??= `the deadline ${this.#textOf(deadline)} was still open after ${clockTime(this.now - deadline.since)}; let the client run for longer without faults`;
+    this.#recordOf(deadline).undecided ??=
+      `the deadline ${this.#textOf(deadline)} was still open after ${clockTime(this.now - deadline.since)}; let the client run for longer without faults`;
   }
 
   /** Code that loops always has a deadline open at the end. It has met the same one before, and is not late yet. */
@@ -208,6 +207,7 @@ export class DeadlinesMet extends CodeChecker {
 
   #miss(deadline: Deadline, dueAt: Micros): void {
     this.#open.delete(keyOf(deadline));
+    this.#recordOf(deadline).isMissed = true;
     const parties = deadline.isShared ? this.#suspectsOf(deadline) : [deadline.party];
     const suspicions = new Suspicions(this.context);
     const [hang] = parties

@@ -1,18 +1,21 @@
 import { getOrAdd } from '../../kernel/get-or-add.ts';
-import { counted } from '../../kernel/numbers.ts';
 import { clockTime, fromMs, type Micros } from '../../kernel/time.ts';
-import type { Lack } from '../../trace/outcome.ts';
+import type { Lack, SubjectOutcome } from '../../trace/outcome.ts';
 import { type Party, processOf } from '../../trace/party.ts';
+import { bySubject, leastTested } from '../../trace/subjects.ts';
 import type { EventOf } from '../../trace/trace-events.ts';
 import type { EventHandlers } from '../checker.ts';
 import { type Doubt, DOUBT_KINDS, Doubts } from './doubts.ts';
 import { Rivals, type Stay } from './rivals.ts';
 import { sectionOverlap } from './rules.ts';
+import { decideSections, type LongestOverlap, Section, witnessOf } from './sections.ts';
 import { CodeChecker } from './waits.ts';
 
 interface Visit extends Stay {
   /** How long this client allows another client to be in the section with it. */
-  readonly overlap: Micros;
+  overlap: Micros;
+  /** How often the holder has entered again, and not left. */
+  reentries: number;
   /** How long it has been excused so far. Many short visits of others add up. */
   excused: Micros;
   /** How long it took, once it has ended. */
@@ -32,20 +35,6 @@ interface Overlap extends Excuse {
   readonly excuses: readonly Excuse[];
 }
 
-class Section {
-  readonly clients = new Set<Party>();
-  entries = 0;
-  /** The entries for which a client had to wait for another one. */
-  handovers = 0;
-  longestStay: Micros = 0;
-}
-
-/** Why the run is no test. */
-interface Gap {
-  readonly why: string;
-  readonly lacks?: Lack | undefined;
-}
-
 /** The trace in the evidence starts this long before the first entry, because the fault often comes before it. */
 const EVIDENCE_LEAD: Micros = fromMs(1000);
 
@@ -57,7 +46,7 @@ const allowedOverlap = (first: Visit, second: Visit): Micros => Math.max(first.o
  * Reads: when clients enter and leave sections; their requests, sessions, crashes and pauses; the committed txns.
  * Cost: a pass over the clients for each txn and each visit.
  * Allowed: a holder with a doubt shares the section for the `overlap` that one of the two has named. The time in which
- * either client is paused does not count. A crash ends a visit.
+ * either client is paused does not count. A crash ends a visit. A holder may enter again.
  * Planted defects: the wrong recipes in test/reports/api/recipes.
  */
 export class MutualExclusion extends CodeChecker {
@@ -67,18 +56,15 @@ export class MutualExclusion extends CodeChecker {
   readonly handlers: EventHandlers = {
     parts: [this.#doubts.handlers, this.#rivals.handlers],
     entered: (party, event) => this.#enter(party, event),
-    left: (party, { section }) => {
-      const visit = this.#visits.get(section)?.find((open) => open.party === party);
-      if (visit !== undefined) this.#end(visit);
-    },
+    left: (party, { section }) => this.#leave(party, section),
     crashed: (party) => {
       for (const visit of this.#allVisits) if (visit.party === party) this.#end(visit);
       this.#pauses.delete(party);
     },
     settlingBegan: () => {
-      const [open] = this.#overlaps.filter((overlap) => this.#isCounted(overlap));
-      if (open !== undefined)
-        this.#withoutEnd ??= `two clients were still in \`${open.late.section}\` when the run ended; make the run longer`;
+      for (const open of this.#overlaps.filter((overlap) => this.#isCounted(overlap)))
+        this.#section(open.late.section).withoutEnd ??=
+          `two clients were still in \`${open.late.section}\` when the run ended; make the run longer`;
       for (const visit of this.#allVisits) this.#end(visit);
     },
     paused: (party) => {
@@ -100,66 +86,46 @@ export class MutualExclusion extends CodeChecker {
   readonly #visits = new Map<string, readonly Visit[]>();
   #overlaps: readonly Overlap[] = [];
   #countedUntil: Micros = 0;
-  #longest: Overlap | undefined;
-  /** Describes an excuse whose end the run cannot show. */
-  #withoutEnd: string | undefined;
+  /** The longest excused overlap, by section. */
+  readonly #longest = new Map<string, Overlap>();
   /** The last pause of each client. */
   readonly #pauses = new Map<Party, { readonly from: Micros; readonly to: Micros }>();
   /** For each client, when the servers last expired one of its sessions. */
   readonly #expired = new Map<Party, Micros>();
 
+  get subjects(): readonly SubjectOutcome[] {
+    return bySubject([...this.#sections.values()]).map(([name, sections]) => ({
+      name,
+      ...decideSections(sections, this.#longestIn(sections), this.#rivals.hasAnyWaited),
+    }));
+  }
+
   get notTested(): string | undefined {
-    return this.#gap?.why;
+    return leastTested(this.subjects)?.why;
   }
 
   get lacks(): Lack | undefined {
-    return this.#gap?.lacks;
+    return leastTested(this.subjects)?.lacks;
   }
 
   get witness(): string | undefined {
-    const tested = [...this.#sections].find(([, section]) => this.#isTested(section));
-    if (tested === undefined) return undefined;
-    const [name, { clients, entries, handovers }] = tested;
-    const waits = handovers === 0 ? '' : `, ${counted(handovers, 'time')} after waiting for another`;
-    const visits = `${clients.size} clients entered \`${name}\` ${entries} times${waits}`;
-    if (this.#longest === undefined) return visits;
-    const { late, doubt } = this.#longest;
-    return `${visits}; the longest overlap was ${clockTime(late.excused)}, of ${this.context.plainNameOf(late.party)} after ${doubt.what}`;
+    const sections = [...this.#sections.values()];
+    return witnessOf(sections, this.#longestIn(sections));
   }
 
-  /** The requests of a program that reports over HTTP are not known, so two clients have to be enough for it. */
-  #isTested({ clients, handovers }: Section): boolean {
-    if (handovers > 0) return true;
-    if (clients.size < 2) return false;
-    return [...clients].some((party) => !this.context.hasCode(party));
-  }
-
-  get #gap(): Gap | undefined {
-    if (this.#withoutEnd !== undefined) return { why: this.#withoutEnd };
-    if (this.#longest !== undefined && this.#coversAllWork(this.#longest))
-      return {
-        why: `two clients were in \`${this.#longest.late.section}\`, but its overlap is longer than every stay; shorten the overlap`,
-      };
-    const sections = [...this.#sections];
-    const [empty] = sections.find(([, { longestStay }]) => longestStay === 0) ?? [];
-    if (empty !== undefined)
-      return { why: `no stay in \`${empty}\` took any time; sleep between enter and leave` };
-    if (this.witness !== undefined) return undefined;
-    const best = sections.find(([, { clients }]) => clients.size > 1) ?? sections[0];
-    if (best === undefined) return undefined;
-    const [name, { clients }] = best;
-    if (clients.size > 1)
-      return {
-        why: `no client had to wait in ZooKeeper for another one to leave \`${name}\`; let them want it at the same time`,
-        lacks: 'meeting',
-      };
+  #longestIn(sections: readonly Section[]): LongestOverlap | undefined {
+    const [longest] = sections
+      .flatMap(({ name }) => this.#longest.get(name) ?? [])
+      .sort((a, b) => b.late.excused - a.late.excused);
+    if (longest === undefined) return undefined;
+    const { late, doubt } = longest;
     return {
-      why: `only one client entered \`${name}\`; let another one enter a section of the same name, if need be after a fault`,
-      lacks: this.#rivals.hasAnyWaited ? 'rival' : undefined,
+      section: late.section,
+      text: `${clockTime(late.excused)}, of ${this.context.plainNameOf(late.party)} after ${doubt.what}`,
+      coversAllWork: this.#coversAllWork(longest),
     };
   }
 
-  /** The late holder has not cut its stay short, and no stay could have used the overlap up. */
   #coversAllWork({ first, second, late }: Overlap): boolean {
     const { longestStay } = this.#section(late.section);
     if (late.length !== longestStay) return false;
@@ -171,24 +137,55 @@ export class MutualExclusion extends CodeChecker {
   }
 
   #section(name: string): Section {
-    return getOrAdd(this.#sections, name, () => new Section());
+    return getOrAdd(this.#sections, name, () => new Section(name));
   }
 
-  #enter(party: Party, { section: name, overlapMs }: EventOf<'entered'>): void {
+  #enter(party: Party, { section: name, overlapMs, isOtherThread }: EventOf<'entered'>): void {
     this.#countTime();
     const paths = this.#rivals.pathsOf(party);
-    const visit = { party, section: name, since: this.now, paths, overlap: fromMs(overlapMs), excused: 0 };
+    const visit = {
+      party,
+      section: name,
+      since: this.now,
+      paths,
+      overlap: fromMs(overlapMs),
+      excused: 0,
+      reentries: 0,
+    };
     const holders = this.#visits.get(name) ?? [];
-    this.#visits.set(name, [...holders, visit]);
     const section = this.#section(name);
     section.clients.add(party);
     section.entries++;
-    if (this.#rivals.onEntered(visit, holders)) section.handovers++;
+    section.hasUnseenClient ||= !this.context.hasCode(party);
+    const hasWaited = this.#rivals.onEntered(visit, holders);
+    if (hasWaited) section.handovers++;
     // The plan of a program that reports over HTTP gets its duration only afterwards.
     if (this.context.hasCode(party) && overlapMs >= this.context.plan.durationMs)
-      this.#withoutEnd = `the overlap of \`${name}\` lasts for the whole run; shorten it, or make the run longer`;
+      section.withoutEnd = `the overlap of \`${name}\` lasts for the whole run; shorten it, or make the run longer`;
+    const own = isOtherThread ? undefined : holders.findLast((holder) => holder.party === party);
+    if (own !== undefined) return this.#reenter(own, visit, hasWaited && holders.length === 1);
+    this.#visits.set(name, [...holders, visit]);
     if (holders.length === 0) this.pass();
     for (const holder of holders) this.#meet(holder, visit);
+  }
+
+  /**
+   * The visit goes on, so a late holder gains no time by entering again. Only a holder that has won the section back
+   * from another client begins a new visit, with a new allowance.
+   */
+  #reenter(own: Visit, again: Visit, hasWonBack: boolean): void {
+    own.reentries++;
+    own.overlap = Math.max(own.overlap, again.overlap);
+    if (!hasWonBack) return;
+    this.#end(own);
+    this.#visits.set(own.section, [{ ...again, overlap: own.overlap, reentries: own.reentries }]);
+  }
+
+  #leave(party: Party, section: string): void {
+    const visit = this.#visits.get(section)?.find((open) => open.party === party);
+    if (visit === undefined) return;
+    if (visit.reentries > 0) visit.reentries--;
+    else this.#end(visit);
   }
 
   /** The second may be the late one, because a client can lose its lock before it enters. */
@@ -231,7 +228,8 @@ export class MutualExclusion extends CodeChecker {
     const { first, second, late } = overlap;
     if (late.excused > allowedOverlap(first, second)) this.#accuse(first, second, { wasExcused: true });
     else if (this.#isIgnored(overlap)) this.#accuse(first, second);
-    else if (late.excused > (this.#longest?.late.excused ?? 0)) this.#longest = overlap;
+    else if (late.excused > (this.#longest.get(late.section)?.late.excused ?? 0))
+      this.#longest.set(late.section, overlap);
   }
 
   #isIgnored({ first, second, excuses }: Overlap): boolean {
@@ -241,6 +239,7 @@ export class MutualExclusion extends CodeChecker {
   }
 
   #accuse(first: Visit, second: Visit, { wasExcused = false } = {}): void {
+    this.#section(first.section).isBroken = true;
     const expiredAt = this.#expired.get(first.party);
     const pause = this.#pauses.get(first.party);
     this.fail(

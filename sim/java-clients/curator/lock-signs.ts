@@ -122,15 +122,23 @@ export interface Grant {
   readonly znode: string;
 }
 
+/** Returns the entries and exits of a section, without those of a holder that enters again. */
+function outermostMoves({ statements }: Process, section: string): Process['statements'] {
+  let depth = 0;
+  return statements.filter(({ name, event }) => {
+    if (name !== section) return false;
+    if (event === 'entered') return ++depth === 1;
+    return event === 'left' && --depth === 0;
+  });
+}
+
 /**
  * The process has stayed in the section for longer than `allowed` after the last connection of its session, without
  * a pause. Such a program has two holders with any Curator, so a defect that has struck too does not excuse it.
  */
 export function ignoresLostSession(process: Process, section: string, allowed: Micros): boolean {
   const answered = requestsOf(process).filter(isOk);
-  const moves = process.statements.filter(
-    ({ name, event }) => name === section && (event === 'entered' || event === 'left'),
-  );
+  const moves = outermostMoves(process, section);
   return process.disconnectedAt.some((lostAt) => {
     if (moves.findLast(({ at }) => at < lostAt)?.event !== 'entered') return false;
     const until = moves.find(({ at }) => at >= lostAt)?.at ?? answered.at(-1)?.at ?? lostAt;

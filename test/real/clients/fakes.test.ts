@@ -3,6 +3,8 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
+import { noCheckCanFail } from '../../../scenarios/series/assertions.ts';
+import type { MakeControl } from '../../../scenarios/series/controls.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { compile, javaFiles, runJava } from '../../../sim/jvm/jdk.ts';
@@ -216,6 +218,20 @@ describe('a campaign around a setup', () => {
 });
 
 describe('a single run', () => {
+  it('lets the thread that is in a section enter it again, but no other thread', () => {
+    expect(failuresOf(run('entersAgain'))).toEqual([]);
+    expect(failuresOf(run('entersInTwoThreads'))).toEqual([expect.stringContaining('mutual-exclusion')]);
+  });
+
+  it.each([
+    ['can fail if only fencing keeps its assertion true without a lock', 'fences', false],
+    ['cannot fail if it has fencing, but no assertion', 'fencesWithoutCheck', true],
+  ])('%s', async (_title, setup, cannotFail) => {
+    const plain = { plan: planFor(setup), seed: '1' };
+    const make: MakeControl = ({ plan, seed }) => Promise.resolve(runSimulation(plan, seed).outcomes);
+    expect(await noCheckCanFail(await make(plain), plain, make)).toBe(cannotFail);
+  });
+
   it.each([
     ['warns if no check could fail', 'ownCopies', /Result ! .*No check could fail/],
     ['has a tick if an assertion fails in a control run', 'claims', /Result ✔/],

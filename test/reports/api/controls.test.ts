@@ -63,6 +63,39 @@ const leads = (section?: string): ClientFunction =>
     return sleep('1h');
   });
 
+const stay =
+  (section: string, inside?: ClientFunction): ClientFunction =>
+  async (zk, context) => {
+    context.enter(section);
+    await context.sleep('100ms');
+    await inside?.(zk, context);
+    context.leave(section);
+  };
+
+/** After a right lock, only the time keeps the clients apart. */
+const withSecondSection: ClientFunction = async (zk, context) => {
+  await locked()(zk, context);
+  await context.sleep(context.name === 'bob' ? '4s' : '1ms');
+  await stay('billing')(zk, context);
+};
+
+const withOwnJob = locked((zk, context) => stay('job-1', stay(`job-of-${context.name}`))(zk, context));
+
+/** Both clients fence `disk`, but only one ever writes to `archive`. */
+const withSecondResource = locked(async (zk, { name, useToken }) => {
+  const { czxid } = await zk.exists('/lock', false);
+  useToken('disk', czxid);
+  if (name === 'bob') useToken('archive', czxid);
+});
+
+const withSecondDeadline: ClientFunction = async (_, { within, sleep, report }) => {
+  within('1s', 'ready');
+  await sleep('100ms');
+  report('ready');
+  within('1s', 'done');
+  report('done');
+};
+
 /** The drawn faults are dropped, so that the code need not survive them. */
 function property(code: ClientFunction, options: Partial<SimulateCodeOptions> = {}): Promise<void> {
   const clients = { alice: code, bob: code };
@@ -92,6 +125,8 @@ it.each<[string, Control, ClientFunction, string]>([
 
 it.each<[string, ClientFunction]>([
   ['a lock', locked()],
+  ['a lock whose holder enters again', locked(stay('db', stay('db')))],
+  ['a section for each job, of which one has a rival', withOwnJob],
   ['a queue that the scenario creates', queued],
   ['a persistent lock that waits for the scenario', whenReady(locked(work, 0))],
   ['a lock after a barrier', afterBarrier],
@@ -104,6 +139,9 @@ it.each<[string, ClientFunction, string]>([
   ['clients that only the time keeps apart', byTheClock, 'did not fail even in a control run'],
   ['such clients that wait for the scenario', whenReady(byTheClock), 'did not fail even in a control run'],
   ['a section for each client', leads(), 'only one client entered'],
+  ['a section without a lock beside one with a lock', withSecondSection, '`billing`'],
+  ['a resource of one client beside a shared one', withSecondResource, '`archive`'],
+  ['an empty deadline beside a real one', withSecondDeadline, '`done`'],
   ['code that does nothing', () => undefined, 'the code sent no request'],
 ])('a strict property of %s is not tested', async (_, code, why) => {
   await expect(property(code)).rejects.toThrow(why);

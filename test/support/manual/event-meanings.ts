@@ -295,7 +295,10 @@ export const EVENT_MEANINGS: { readonly [Type in TraceEventType]: Meaning<Type> 
   entered: [
     'code',
     'The code enters a critical section.',
-    { overlapMs: 'how long another client may be in it too' },
+    {
+      overlapMs: 'how long another client may be in it too',
+      isOtherThread: 'another thread of its Java process is in it',
+    },
   ],
   left: ['code', 'The code leaves a critical section.'],
   tokenUsed: ['code', 'The code uses a fencing token.', { resource: 'the resource', token: 'the token' }],

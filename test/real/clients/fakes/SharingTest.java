@@ -231,6 +231,85 @@ public class SharingTest {
   }
 
   /** Who creates the znode sends the invoice, so it is sent at most once. */
+  interface Ledger {
+    long open(long term);
+
+    void settle(long term, long batch);
+  }
+
+  static class FencedLedger implements Ledger {
+
+    long newest;
+    long last;
+
+    public long open(long term) {
+      newest = Math.max(newest, term);
+      return last;
+    }
+
+    public void settle(long term, long batch) {
+      if (term < newest) return;
+      check(batch);
+      last = batch;
+    }
+
+    void check(long batch) {}
+  }
+
+  static class CheckedLedger extends FencedLedger {
+
+    @Override
+    void check(long batch) {
+      if (batch != last + 1) throw new AssertionError("a batch was settled twice");
+    }
+  }
+
+  static void settle(String servers, Ledger ledger) throws Exception {
+    ZooKeeper zk = new ZooKeeper(servers, 4000, event -> {});
+    Thread.sleep(3000);
+    try {
+      zk.create("/leader", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+      long term = zk.exists("/leader", false).getCzxid();
+      long batch = ledger.open(term) + 1;
+      Thread.sleep(2000);
+      ledger.settle(term, batch);
+    } catch (KeeperException notLeader) {
+      System.out.println(notLeader);
+    }
+  }
+
+  public Setup fences() {
+    return sim -> {
+      Ledger ledger = sim.shared(Ledger.class, CheckedLedger::new);
+      sim.processes(2, p -> settle(p.connectString(), ledger));
+    };
+  }
+
+  public Setup fencesWithoutCheck() {
+    return sim -> {
+      Ledger ledger = sim.shared(Ledger.class, FencedLedger::new);
+      sim.processes(2, p -> settle(p.connectString(), ledger));
+    };
+  }
+
+  public Setup entersAgain() {
+    return sim ->
+      sim.processes(1, p -> {
+        Sim.enter("db");
+        Sim.enter("db");
+        Sim.leave("db");
+        Sim.leave("db");
+      });
+  }
+
+  public Setup entersInTwoThreads() {
+    return sim ->
+      sim.processes(1, p -> {
+        Sim.enter("db");
+        new Thread(() -> Sim.enter("db")).start();
+      });
+  }
+
   public Setup claims() {
     return sim -> {
       Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);

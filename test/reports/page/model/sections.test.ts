@@ -76,6 +76,11 @@ describe('an overlap', () => {
     expect(pairsOf(stay(ann, 0, 10), stay(ben, 10, 20), stay(cat, 15, 30, { section: 'other' }))).toEqual([]);
   });
 
+  it('is no second entry of the holder, but one of its other threads', () => {
+    expect(pairsOf(stay(ann, 0, 20), stay(ann, 10, 30))).toEqual([]);
+    expect(pairsOf(stay(ann, 0, 20), stay(ann, 10, 30, { isOtherThread: true }))).toEqual([[ann, ann]]);
+  });
+
   it('counts only if it is longer than either client allows', () => {
     expect(pairsOf(stay(ann, 0, 15, { allowed: 5 }), stay(ben, 10, 20))).toEqual([]);
     expect(pairsOf(stay(ann, 0, 16), stay(ben, 10, 20, { allowed: 5 }))).toEqual([[ann, ben]]);

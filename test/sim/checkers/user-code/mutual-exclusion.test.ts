@@ -67,7 +67,19 @@ it('the evidence says that an overlap had no cause, and leaves out a pause befor
 });
 
 it.each<[string, boolean, Steps]>([
-  ['its own second entry', true, (t) => t.enter(ALICE)],
+  ['its own second entry', false, (t) => t.enter(ALICE)],
+  [
+    'an entry of its other thread',
+    true,
+    (t) => t.emit(ALICE, { type: 'entered', section: 'work', overlapMs: 0, isOtherThread: true }),
+  ],
+  ['an entry after it has entered again and left once', true, (t) => t.enter(ALICE).leave(ALICE).enter(BOB)],
+  [
+    'an entry after it has entered again and left twice',
+    false,
+    (t) => t.enter(ALICE).leave(ALICE).leave(ALICE).enter(BOB),
+  ],
+  ['an entry after it has entered again and crashed', false, (t) => t.enter(ALICE).crash(ALICE).enter(BOB)],
   ['an entry after its crash', false, (t) => t.crash(ALICE).enter(BOB)],
   ['an entry after the crash of a third', true, (t) => t.crash(APP).enter(BOB)],
   ['an entry after it has left', false, (t) => t.leave(ALICE).enter(BOB)],
@@ -245,6 +257,7 @@ describe('an overlap of 100 ms', () => {
 
   it.each<[string, Steps, number]>([
     ['in one piece', nothing, 99],
+    ['while the first enters again', (t) => t.wait(50).enter(ALICE).leave(ALICE), 47],
     ['around a pause of the first', (t) => t.pause(ALICE).wait(900).resume(ALICE), 98],
     ['around a pause of the second', (t) => t.pause(BOB).wait(900).resume(BOB), 98],
     ['around a common pause', (t) => t.pause(ALICE).pause(BOB).wait(900).resume(BOB).resume(ALICE), 98],
@@ -448,6 +461,22 @@ describe('a run is a test', () => {
     const trace = holding().with(tries);
     for (let number = 0; number < count; number++) trace.asks(BOB, read(`/other-${number}`));
     expect(trace.with(follows).verdictOf(NAME)).toContain(verdict);
+  });
+
+  it('in which a holder that has won its section back may be late once more', () => {
+    const isLate: Steps = (t) => t.with(deletes('/l')).with(tries).enter(BOB).wait(70).leave(BOB);
+    const trace = holding(100)
+      .with(isLate)
+      .with(owns('/l'))
+      .asks(ALICE, takes)
+      .enter(ALICE, 100)
+      .leave(ALICE);
+    expect(trace.with(isLate).leave(ALICE).breaks(NAME)).toBe(false);
+  });
+
+  it('of a program that reports over HTTP and enters again', () => {
+    const trace = setUp().enter(ONE).enter(ONE).leave(ONE).leave(ONE).enter(TWO);
+    expect(trace.verdictOf(NAME)).toBe('held: 2 clients entered `work` 3 times');
   });
 
   it('only if a stay takes time', () => {

@@ -1,0 +1,40 @@
+/** Decides whether a run was a test of its deadlines. deadlines.ts collects the facts. */
+import { counted } from '../../kernel/numbers.ts';
+import type { Micros } from '../../kernel/time.ts';
+import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
+
+/** What has become of the deadlines with one name. */
+export interface DeadlineRecord {
+  readonly name: string;
+  timesMet: number;
+  /** One was met that could have come due in the run. */
+  isTested?: boolean;
+  isMissed?: boolean;
+  /** A client has found another one in the section. That takes no time, but it could have failed. */
+  wasMetByOther?: boolean;
+  slowest?: { readonly took: Micros; readonly text: string };
+  /** Describes the first deadline that the run has left undecided. */
+  undecided?: string;
+}
+
+/** Judges the deadlines of one subject. Each of their names has to be tested. */
+export function decideDeadlines(records: readonly DeadlineRecord[]): Decision {
+  const missed = records.find(({ isMissed }) => isMissed);
+  if (missed !== undefined) return failed(`the deadline \`${missed.name}\` was missed`);
+  const gap = gapOf(records);
+  if (gap !== undefined) return notTested(gap);
+  const count = records.reduce((sum, { timesMet }) => sum + timesMet, 0);
+  const [longest] = records.flatMap(({ slowest }) => slowest ?? []).sort((a, b) => b.took - a.took);
+  return held(`clients met ${counted(count, 'deadline')}; the slowest was ${longest?.text}`, { count });
+}
+
+function gapOf(records: readonly DeadlineRecord[]): string | undefined {
+  const untested = records.find(({ isTested }) => !isTested);
+  if (untested !== undefined)
+    return untested.timesMet > 0
+      ? `the deadline \`${untested.name}\` ends after the run; shorten it, or make the run longer`
+      : `the deadline \`${untested.name}\` was neither met nor due in the run`;
+  if (records.every(({ slowest, wasMetByOther }) => slowest?.took === 0 && !wasMetByOther))
+    return `every deadline \`${records[0]?.name}\` was met as soon as it was set; call \`within\` before the work`;
+  return records.find(({ undecided }) => undecided !== undefined)?.undecided;
+}
