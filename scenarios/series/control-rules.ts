@@ -115,7 +115,7 @@ function controlledPart(part: PartOutcome, controls: readonly Parts[]): PartOutc
   return withSubjects(part, all);
 }
 
-/** A sum keeps its numbers, and its rank before the controls, so that it can still be added to that of another shard. */
+/** A sum keeps its numbers, and its rank before the controls, so that shards can still be merged. */
 function numbersOf(
   subject: SubjectOutcome,
   controls: readonly Parts[],
