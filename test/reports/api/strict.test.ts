@@ -137,7 +137,7 @@ describe('a property', () => {
 
   it('fails if it ignores a failed check, but not a missed expectation', async () => {
     const missed = planOf(
-      '{ ensemble: { servers: 3 }, duration: 9s, timeline: [{ at: 4s, crash: all }], expect: [{ outage: { atMost: 1s } }] }',
+      '{ ensemble: { servers: 3 }, duration: 20s, timeline: [{ at: 4s, crash: all }], expect: [{ outage: { atMost: 1s } }] }',
     );
     const clients: Record<string, ClientFunction> = { one: (_, { report }) => report('x') };
     const ignoring = (holds: boolean) => (): Promise<void> =>
