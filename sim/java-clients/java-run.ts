@@ -31,7 +31,7 @@ const KEPT_ENTRIES = 10_000;
 const MOST_DUMPS = 8;
 
 const READ: ReadonlySet<TraceEventType> = new Set<TraceEventType>([
-  ...(['invoked', 'answered', 'proposed', 'keeperState'] as const),
+  ...(['invoked', 'answered', 'proposed', 'keeperState', 'watchEvent', 'resumed'] as const),
   ...(['started', 'crashed', 'codeEnded', 'fault', 'streamOpened', 'fakeCalling'] as const),
 ]);
 

@@ -138,8 +138,9 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: script('tools/patches/main'),
   },
   'java-clients': {
-    does: 'measures whether Java clients repeat, and what they cost',
-    usage: '[--runs N] [--seed N] [--once] [--processes N] [--libraries] [SCENARIO --class-path PATH]',
+    does: 'measures whether Java clients repeat, what they cost, and whether the recipes of Curator pass',
+    usage:
+      '[--runs N] [--seed N] [--once] [--processes N] [--libraries] [SCENARIO --class-path PATH | --textbook [CLASS…]]',
     command: script('tools/java-clients'),
   },
   incidents: {

@@ -1,6 +1,6 @@
 /**
  * Makes runs of Java clients, and then the same in a new JVM and in the reverse order. Without a scenario, they are
- * random runs of Billing.java. Needs Linux.
+ * random runs of Billing.java. With `--textbook`, it makes the campaigns of textbook.ts instead. Needs Linux.
  */
 import type { PlannedRun } from '../../sim/plan/plan.ts';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -13,11 +13,9 @@ import { runSimulation } from '../../sim/run/simulation.ts';
 import { billingRuns, compileBilling } from '../real/clients/billing.ts';
 import { planOf } from '../support/scenarios/scenario-text.ts';
 import { print } from './print.ts';
+import { failingRecipes } from './textbook.ts';
 
-const {
-  values,
-  positionals: [scenario],
-} = parseArgs({
+const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runs: { type: 'string', default: '1000' },
@@ -26,9 +24,13 @@ const {
     libraries: { type: 'boolean', default: false },
     'class-path': { type: 'string' },
     maven: { type: 'string', multiple: true },
+    textbook: { type: 'boolean', default: false },
     once: { type: 'boolean', default: false },
   },
 });
+
+if (values.textbook) process.exit(failingRecipes(positionals, values).length === 0 ? 0 : 1);
+const [scenario] = positionals;
 
 /** The fields 14, 15 and 24 of proc_pid_stat(5) are in ticks of 10 ms, and in pages. */
 function usageOf(pid: number | string): { readonly ms: number; readonly mb: number } {

@@ -18,6 +18,12 @@ const EXAMINED = ['5.9.0'];
 const BLOCKS = { versions: EXAMINED, promise: 'deadlines-met', harm: 'serviceDown' } as const;
 const OVERLAPS = { versions: EXAMINED, promise: 'mutual-exclusion', harm: 'wrongAnswer' } as const;
 const MISLEADS = { versions: EXAMINED, promise: 'code-survives', harm: 'wrongAnswer' } as const;
+const STALE_CACHE = {
+  ...BLOCKS,
+  harm: 'wrongAnswer',
+  classes: ['Registry', 'App'],
+  workaround: 'After the state RECONNECTED, close the cache, and start a new one.',
+} as const;
 
 /** Curator's part of the catalogue of defects. */
 export const CURATOR_DEFECTS = {
@@ -37,7 +43,7 @@ export const CURATOR_DEFECTS = {
       'After a lost connection, Curator looks for its protected znode without a sync, and misses it. The forgotten znode blocks everybody.',
     sign: 'The first znode of the queue is one that the search of its creator has not listed.',
     workaround:
-      'Wait with a timeout. When it has passed, close the CuratorFramework, and go on with a new one.',
+      'Close the CuratorFramework, and go on with a new one: for a lock when a timeout has passed, and for an election when getParticipants lists your id twice.',
   },
   'curator/lease-deadlock': {
     ...BLOCKS,
@@ -114,6 +120,18 @@ export const CURATOR_DEFECTS = {
       'DistributedDoubleBarrier.enter ignores its timeout if the connection has changed before it begins to wait.',
     sign: 'A thread waits without a limit in a call of enter that has one.',
     workaround: 'Call enter in a task of an executor, and cancel that task after the timeout.',
+  },
+  'curator/unread-children': {
+    ...STALE_CACHE,
+    title:
+      'If a CuratorCache uses up its retries while it loads children, it does not load them after it has reconnected.',
+    sign: 'The cache was rebuilt, and has still not read a znode that a lost request would have loaded.',
+  },
+  'curator/unreported-change': {
+    ...STALE_CACHE,
+    title:
+      'A CuratorCache calls no listener for a znode that was deleted and created again during a lost connection, if its version is the same.',
+    sign: 'The cache has last read a new znode with the version of the old one, and no watch has reported the deletion.',
   },
   'CURATOR-696': {
     ...OVERLAPS,

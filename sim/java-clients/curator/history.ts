@@ -44,10 +44,13 @@ export interface Statement {
 
 /** One start of a client. Its requests have the numbers of their operations. */
 export interface Process {
+  readonly party: Party;
   readonly requests: Map<number, Request>;
   readonly statements: Statement[];
   readonly disconnectedAt: Micros[];
   readonly resumedAt: Micros[];
+  /** For each znode, when a watch has last reported its deletion. */
+  readonly toldOfDeletionAt: Map<string, Micros>;
   uncaught?: Uncaught;
 }
 
@@ -68,10 +71,12 @@ export class History {
 
   of(party: Party): Process {
     return getOrAdd(this.#processes, processOf(party), () => ({
+      party: processOf(party),
       requests: new Map(),
       statements: [],
       disconnectedAt: [],
       resumedAt: [],
+      toldOfDeletionAt: new Map(),
     }));
   }
 
@@ -84,6 +89,8 @@ export class History {
     if (event.type === 'keeperState' && event.state === 'Disconnected')
       this.of(party).disconnectedAt.push(at);
     if (event.type === 'resumed') this.of(party).resumedAt.push(at);
+    if (event.type === 'watchEvent' && event.eventType === 'NodeDeleted')
+      this.of(party).toldOfDeletionAt.set(event.path, at);
     if (event.type === 'started') this.#processes.delete(party);
     if (event.type === 'proposed' && !hasFailed(event.txn.body))
       this.#txns.set(`${event.txn.sessionId} ${event.txn.cxid}`, event.txn);
@@ -118,6 +125,8 @@ export function around(request: Request, thread?: string): Record<'before' | 'af
 
 export const isBy = (request: Request | undefined, ...methods: string[]): boolean =>
   methods.some((method) => request?.methods.includes(method));
+/** Latches and caches work in the background. What a program asks in the foreground decides nothing for them. */
+export const isInBackground = (request: Request): boolean => !isBy(request, 'pathInForeground');
 export const isOk = ({ answer }: Request): boolean => answer?.err === ErrorCode.OK;
 export const isLost = ({ answer }: Request): boolean =>
   answer?.err === ErrorCode.CONNECTIONLOSS || answer?.err === ErrorCode.SESSIONEXPIRED;

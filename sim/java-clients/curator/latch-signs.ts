@@ -1,17 +1,17 @@
-/** The sign of CURATOR-696. It reads no names of packages, because a program may have shaded its Curator. */
+/** The signs of defects in LeaderLatch. They read no names of packages, because Curator may be shaded. */
 import { parentPath, sequenceOf } from '../../../protocol/database/path.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { DefectId } from './defects.ts';
-import { around, inOneSession, isBy, isListing, isProtectedCreate, listed } from './history.ts';
-import { type Request, requestsOf, type Scene } from './history.ts';
-import type { Grant, Visit } from './lock-signs.ts';
+import { around, inOneSession, isInBackground, isListing, isProtectedCreate, listed } from './history.ts';
+import { type Process, type Request, requestsOf, type Scene } from './history.ts';
+import { type Grant, type Visit, whyForgotten } from './lock-signs.ts';
 
-/** LeaderLatch works in the background. Its getLeader and getParticipants do not, and they decide nothing. */
-const isInBackground = (request: Request): boolean => !isBy(request, 'pathInForeground');
+const isLatchCreate = (request: Request): boolean =>
+  isProtectedCreate(request) && request.path.endsWith('-latch-');
 
 /** One latch has made both the leader, and the second only because the first one's znode had ended with its session. */
 export function whyTwoLeaders(first: Visit, second: Visit, scene: Scene): DefectId | undefined {
-  const [old, next] = [first, second].map((visit) => grantOf(visit, scene));
+  const [old, next] = [first, second].map(({ party, since }) => grantOf(scene.history.of(party), since));
   if (old === undefined || old.listing.path !== next?.listing.path) return undefined;
   if (listed(next.listing).includes(old.znode)) return undefined;
   if (inOneSession(old.create, old.listing)) return undefined;
@@ -19,15 +19,28 @@ export function whyTwoLeaders(first: Visit, second: Visit, scene: Scene): Defect
   return wasRevoked(old, second.since) ? undefined : 'CURATOR-696';
 }
 
-/** The last listing before the visit, if it has shown the latch that its znode is the first. */
-function grantOf({ party, since }: Visit, { history }: Scene): Grant | undefined {
-  const requests = requestsOf(history.of(party)).filter((one) => one.at <= since && isInBackground(one));
-  const create = requests.filter(isProtectedCreate).findLast(({ path }) => path.endsWith('-latch-'));
+/** The latch of this process waits in a queue whose first znode Curator has forgotten. */
+export function whyNoLeader(process: Process, scene: Scene): DefectId | undefined {
+  const create = requestsOf(process).findLast(isLatchCreate);
+  if (create === undefined) return undefined;
+  const [first, ...waiting] = scene.childrenOf(parentPath(create.path));
+  const takesPart = waiting.some((znode) => scene.history.creatorOf(znode)?.process === process);
+  return takesPart ? whyForgotten(first, scene) : undefined;
+}
+
+export const isLeaderAt = (process: Process, at: Micros): boolean => grantOf(process, at) !== undefined;
+
+/** The last listing up to this time, if it has shown the latch that its znode is the first. */
+function grantOf(process: Process, at: Micros): Grant | undefined {
+  const requests = requestsOf(process).filter((one) => one.at <= at && isInBackground(one));
+  const create = requests.findLast(isLatchCreate);
   if (create === undefined) return undefined;
   const listing = requests.filter(isListing).findLast(({ path }) => path === parentPath(create.path));
   if (listing === undefined) return undefined;
   const [znode] = listed(listing).toSorted((a, b) => Number(sequenceOf(a)) - Number(sequenceOf(b)));
-  return znode?.startsWith(create.path) === true ? { listing, create, znode } : undefined;
+  // A latch that resets while a create waits for its retry may keep the znode of the earlier create.
+  const own = requests.findLast((one) => isLatchCreate(one) && znode?.startsWith(one.path) === true);
+  return own === undefined || znode === undefined ? undefined : { listing, create: own, znode };
 }
 
 /** Since the repair, LeaderLatch.checkLeadership reads the znode to compare its owner. */

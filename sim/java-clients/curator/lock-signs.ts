@@ -53,9 +53,7 @@ export function whyForgotten(znode: string | undefined, { history }: Scene): Def
   );
   if (isBy(create, 'pathInForeground') && isBy(previous, SEARCH) && !isBy(after[0], SEARCH))
     return 'curator/null-path';
-  const searches = around(create).after.filter(
-    (one) => isBy(one, SEARCH, CLEANUP) && isListing(one) && one.path === parentPath(znode),
-  );
+  const searches = searchesFor(create);
   // A create in the background may search again, and adopt the znode after all.
   const own = isBy(create, 'pathInForeground')
     ? searches.find((one) => one.thread === create.thread || isBy(one, CLEANUP))
@@ -63,15 +61,40 @@ export function whyForgotten(znode: string | undefined, { history }: Scene): Def
   return own === undefined || listed(own).includes(znode) ? undefined : 'curator/missed-create';
 }
 
+/** Curator searches for the znode of a lost create until a retry succeeds. Later searches are for other znodes. */
+function searchesFor(create: Request): readonly Request[] {
+  const { after } = around(create);
+  const retry = after.findLast((one) => one.path === create.path && isOk(one));
+  return after
+    .slice(0, retry && after.indexOf(retry))
+    .filter((one) => isBy(one, SEARCH, CLEANUP) && isListing(one) && one.path === parentPath(create.path));
+}
+
 /**
  * The defect that keeps a thread from its lock. Only the head of the queue counts, because a holder that never
- * releases is a mistake of the program, whatever waits behind it.
+ * releases is a mistake of the program, whatever waits behind it. That holder may wait for a further lock, as in an
+ * InterProcessMultiLock. If such waits form a cycle, the program has taken its locks in different orders.
  */
-export function whyBlocked(ofThread: readonly Request[], scene: Scene): DefectId | undefined {
+export function whyBlocked(
+  ofThread: readonly Request[],
+  scene: Scene,
+  passedQueues: readonly string[] = [],
+): DefectId | undefined {
   const asked = ofThread.findLast(asksForTurn);
-  if (asked === undefined) return undefined;
-  const ofLock = isBy(asked, LOCK) ? whyForgotten(scene.childrenOf(asked.path)[0], scene) : undefined;
-  return ofLock ?? (isBy(asked, LEASE) ? whyNoLease(`${parentPath(asked.path)}/leases`, scene) : undefined);
+  if (asked === undefined || passedQueues.includes(asked.path)) return undefined;
+  const head = isBy(asked, LOCK) ? scene.childrenOf(asked.path)[0] : undefined;
+  const forgotten = whyForgotten(head, scene);
+  if (forgotten !== undefined) return forgotten;
+  if (isBy(asked, LEASE)) return whyNoLease(`${parentPath(asked.path)}/leases`, scene);
+  return whyBlocked(ofWaitingHolder(head, scene), scene, [...passedQueues, asked.path]);
+}
+
+/** The requests of the thread that holds this znode, if its last one has watched a predecessor in a queue. */
+function ofWaitingHolder(znode: string | undefined, { history }: Scene): readonly Request[] {
+  const create = znode === undefined ? undefined : history.creatorOf(znode);
+  const requests = create === undefined ? [] : requestsOf(create.process, create.thread);
+  const last = requests.at(-1);
+  return last?.op === 'getData' && isBy(last, LOCK) ? requests : [];
 }
 
 /** Whether the thread has given up and tried again since then, as code does that acquires with a timeout. */
@@ -98,11 +121,16 @@ function stateOf(create: Request | undefined): 'held' | 'waiting' | 'curator/lea
   );
   if (later.some(({ op, path }) => op === 'delete' && path.startsWith(create.path))) return 'held';
   const afterWait = later.filter((one) => !isBy(one, LEASE) || isBy(one, 'InterProcessMutex'));
-  if (afterWait.length === 0) return 'waiting';
-  return releasesInnerLock(afterWait.find((one) => !releasesInnerLock(one) || !isLost(one)))
-    ? 'held'
-    : 'curator/leaked-lease';
+  const [first] = afterWait;
+  if (first === undefined) return 'waiting';
+  return releasesInnerLock(first) && !isLost(lastTryOf(first)) ? 'held' : 'curator/leaked-lease';
 }
+
+/** Only the last try counts, because a paused client may give its connection up before it reads an answer. */
+const lastTryOf = (release: Request): Request =>
+  requestsOf(release.process, release.thread).findLast(
+    (one) => one.path === release.path && releasesInnerLock(one) && !isBy(one, 'FailedDeleteManager'),
+  ) ?? release;
 
 function lacksInnerLock(lease: Request): boolean {
   const { before } = around(lease, lease.thread);
@@ -162,8 +190,10 @@ export function whyShared(section: string, visits: readonly Visit[], scene: Scen
 function whyReplaced({ create, listing, znode }: Grant, next: Grant): DefectId | undefined {
   if (listed(next.listing).includes(znode)) return undefined;
   if (!inOneSession(create, listing)) return 'curator/lock-of-old-session';
-  const release = around(listing, listing.thread).after.find((one) => releasesInnerLock(one) && !isLost(one));
-  return release === undefined || inOneSession(create, release) ? undefined : 'curator/expired-lease';
+  const release = around(listing, listing.thread).after.find(releasesInnerLock);
+  return release === undefined || inOneSession(create, lastTryOf(release))
+    ? undefined
+    : 'curator/expired-lease';
 }
 
 /** The last lock that the thread has acquired before it entered the section, unless it has released that lock. */

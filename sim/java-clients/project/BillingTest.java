@@ -9,10 +9,12 @@ class BillingTest {
 
   @Test
   void noInvoiceIsSentTwice() {
-    Zabsim.check(sim -> {
+    Zabsim.test(sim -> {
       Mailer mailer = sim.shared(Mailer.class, FakeMailer::new);
       sim.processes(3, p -> new Billing(p.connectString(), mailer).run());
       sim.atEnd(() -> assertEquals(20, mailer.count()));
-    });
+    })
+      .allowKnown() // The report names known defects of Curator, but they do not fail the test.
+      .check();
   }
 }

@@ -84,11 +84,8 @@ describe.each([
 
   /** The number of runs comes from a variable, which Gradle does not count as a change. */
   function takeRunsFromVariable(): void {
-    const ending = '}).runs(Integer.parseInt(System.getenv().getOrDefault("RUNS", "100"))).check();';
-    fs.writeFileSync(
-      pathOf('BillingTest'),
-      read('BillingTest').replace('Zabsim.check', 'Zabsim.test').replace('});', ending),
-    );
+    const ending = '.runs(Integer.parseInt(System.getenv().getOrDefault("RUNS", "100"))).check();';
+    fs.writeFileSync(pathOf('BillingTest'), read('BillingTest').replace('.check();', ending));
   }
 
   beforeAll(() => {
@@ -99,7 +96,7 @@ describe.each([
   });
 
   it('gets the first example, which passes', () => {
-    expect(read('BillingTest').replace(/^ {2}/gm, '')).toContain(block('Zabsim.check'));
+    expect(read('BillingTest').replace(/^ {2}/gm, '')).toContain(block('Zabsim.test'));
     if (runs < 100) takeRunsFromVariable();
     const output = shell(project, `RUNS=${runs} ${command}`);
     expect(output).toContain(`Every promise was kept in all ${runs} runs`);

@@ -119,6 +119,7 @@ const MISTAKES: Readonly<Record<string, readonly (readonly [check: string, Edit]
   'Cache CuratorCache': [[LATE, ['cache.start();', '$& Thread.sleep(3000); cache.close();']]],
   'Cache TreeCache': [[LATE, ['"/items").start()', '"/items")']]],
   'Cache PathChildrenCache': [[LATE, ['children.start();', '']]],
+  'Cache NodeCache': [[LATE, ['node.start();', ';']]],
   Member: [[LATE, TWO_NODES]],
 };
 
@@ -138,6 +139,20 @@ interface Case {
   /** A mistake of the program that breaks the same check under the same faults. */
   readonly lookalike: Edit;
 }
+
+const STALE_CACHE: Case = {
+  workaround: variant('Registry', [
+    'follow(client);',
+    `var open = new java.util.concurrent.atomic.AtomicReference<>(follow(client));
+    client.getConnectionStateListenable().addListener((ignored, state) -> {
+      if (state.name().equals("RECONNECTED")) open.getAndSet(follow(client)).close();
+    });`,
+  ]),
+  lookalike: [
+    'follow(client);',
+    'var cache = $& if (Sim.name().equals("bob")) { Thread.sleep(15_000); cache.close(); }',
+  ],
+};
 
 const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
   'curator/null-path': {
@@ -195,6 +210,8 @@ const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
     ]),
     lookalike: [ENTER, 'true; barrier.enter()'],
   },
+  'curator/unread-children': STALE_CACHE,
+  'curator/unreported-change': STALE_CACHE,
 };
 
 const OTHER_NAMES: readonly Edit[] = [
@@ -277,6 +294,77 @@ describe('a forgotten znode of a lock', () => {
     const late = promisesOf(running(forgetful, plan), firstFailure(plan, LATE).seed).find(isBroken);
     expect(late?.evidence?.join()).toContain('own bug');
     expect(late?.libraryDefect).toBeUndefined();
+  });
+});
+
+describe('a deadline for somebody in a textbook recipe', () => {
+  // The create of alice is committed only after she has looked for it. bob has his turn, and then he crashes.
+  const plan = planOf(`ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 5 }
+clients:
+  bob: { java: Textbook, start: 2s }
+  alice: { java: Textbook, start: 4s }
+timeline:
+  - { when: { event: invoked, on: alice, with: { operation: create } }, stallDisk: all, for: 4s }
+  - { then: 20ms, disconnect: [alice, all] }
+  - { at: 10s, crash: bob, restartAfter: 1s }
+duration: 70s`);
+  const OWN_BUG: Edit = ['client.start();', '$& Sim.somebodyWithin(Duration.ofSeconds(57), "own bug");'];
+
+  const NEW_CLIENT: Edit = [
+    /(latch|selector).start\(\);/g,
+    `$&
+    do Thread.sleep(15_000);
+    while ($1.getParticipants().stream().filter(one -> one.getId().equals(Sim.name())).count() < 2);
+    $1.close();
+    client.close();
+    main(new String[] { $1.getClass().getSimpleName() });`,
+  ];
+
+  describe.each(['InterProcessMutex', 'LeaderLatch', 'LeaderSelector'])('%s', (recipe) => {
+    const forgetful = variant(`Textbook ${recipe}`, OWN_BUG);
+    let shown: ReturnType<typeof firstFailure>;
+    beforeAll(() => void (shown = firstFailure(running(program(`Textbook ${recipe}`), plan), LATE)));
+
+    it('is explained by the forgotten znode', () => {
+      expect(shown.evidence?.join()).toContain('somebody');
+      expect(shown.libraryDefect?.id).toBe('curator/missed-create');
+    });
+
+    it('is not explained if it is about other work', () => {
+      const late = promisesOf(running(forgetful, plan), shown.seed).find(isBroken);
+      expect(late?.evidence?.join()).toContain('own bug');
+      expect(late?.libraryDefect).toBeUndefined();
+    });
+
+    if (!recipe.startsWith('Leader')) return;
+    const careful = variant(`Textbook ${recipe}`, NEW_CLIENT);
+    it('is met with the workaround for elections', () => expectToHold(running(careful, plan), shown.seed));
+  });
+
+  it.each([
+    ['a selector does not queue again', variant('Textbook LeaderSelector', ['selector.autoRequeue();', ''])],
+    ['the leader of a latch does nothing', variant('Textbook LeaderLatch', [/Sim.enter.*/g, ''])],
+  ])('gets no name if %s', (_, java) => {
+    const calm = { ...plan, timeline: [], durationMs: 90_000 };
+    expect(firstFailure(running(java, calm), LATE).libraryDefect).toBeUndefined();
+  });
+});
+
+describe('a lease that has expired', () => {
+  const lingers = variant('Leases', ['wait(App.workMs);', '$& if (!isConnected) Thread.sleep(500);']);
+  it('is named also if pauses have kept holders from reading an answer, and from leaving', () => {
+    const plan = planOf(`ensemble: { servers: 3, tickTime: 2s, initLimit: 5, syncLimit: 2 }
+clients:
+  alice: { java: Leases, start: 2s }
+  bob: { java: Leases, start: 16s }
+timeline:
+  - { at: 3s, disconnect: [alice, all] }
+  - { then: 200ms, pause: alice, for: 9s }
+  - { when: { event: invoked, on: bob, with: { operation: delete } }, pause: bob, for: 9s }
+duration: 40s`);
+    expect(firstFailure(running(lingers, plan), OVERLAP).libraryDefect?.id).toBe(
+      'curator/expired-lease',
+    );
   });
 });
 

@@ -1,6 +1,7 @@
 /** The signs of Curator's defects on made-up histories. Each case has near misses, which must get no name. */
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../protocol/errors.ts';
+import { NO_TXNS } from '../../../protocol/zxid.ts';
 import { codeFailed, deadlineMissed, sectionOverlap } from '../../../sim/checkers/user-code/rules.ts';
 import { History, type Request, type Uncaught } from '../../../sim/java-clients/curator/history.ts';
 import { curatorDefect } from '../../../sim/java-clients/curator/signs.ts';
@@ -13,6 +14,7 @@ interface Step extends Pick<Request, 'op' | 'path'>, Partial<Pick<Request, 'meth
   readonly err?: number;
   readonly session?: number;
   readonly children?: readonly string[];
+  readonly stat?: { readonly version: number; readonly mzxid: number };
   /** The leader has proposed a change of this znode. */
   readonly changes?: string | undefined;
 }
@@ -32,6 +34,7 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
       err = ErrorCode.OK,
       session: sessionId = 1,
       children,
+      stat,
       changes,
       ...origin
     } of steps) {
@@ -47,7 +50,7 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
         xid,
         err,
         sessionId,
-        body: { children },
+        body: { children, stat },
       } as unknown as EventOf<'answered'>);
     }
   return history;
@@ -190,6 +193,17 @@ describe('a missed deadline', () => {
     expect(late([...steps, ask(A, B)], [`/q/${first}`], stack)).toBe(id);
   });
 
+  const watch: Step = { op: 'getData', path: `/q/${A}`, methods: 'LockInternals.internalLockLoop' };
+  it.each([
+    ['waits behind a forgotten znode', 'curator/missed-create', [], [lost, search(), ask(A), watch]],
+    ['has given up that wait', undefined, [], [lost, search(), ask(A), watch, WRITE]],
+    ['waits for a lock of the late thread', undefined, [create('a')], [ask(A), watch]],
+  ])('of a lock whose holder %s has the name %s', (_, id, own, steps) => {
+    const holder = [create('b', '/outer'), ...steps].map((step) => ({ ...step, thread: 'holder' }));
+    const waiter = [...own, { ...ask(B), path: '/outer' }, { ...watch, path: `/outer/${B}` }];
+    expect(late([...holder, ...waiter], [`/outer/${B}`, `/q/${A}`], IN_LOCK)).toBe(id);
+  });
+
   const lease = [create('a', '/s/leases'), list(LEASE, [A], '/s/leases')];
   const inner = {
     ...create('c', '/s/locks'),
@@ -198,6 +212,11 @@ describe('a missed deadline', () => {
   const waiter = { ...create('b', '/s/leases'), thread: 'other' };
   it.each([
     ['the release of the inner lock has failed', 'curator/leaked-lease', [...lease, { ...RELEASE, ...LOST }]],
+    [
+      'only an earlier try of that release was answered',
+      'curator/leaked-lease',
+      [...lease, RELEASE, { ...RELEASE, ...LOST }],
+    ],
     ['the program has the lease', undefined, [...lease, RELEASE]],
     ['the inner lock was of another session', 'curator/lease-deadlock', [{ ...inner, session: 2 }, ...lease]],
     ['the inner lock is still there', undefined, [inner, ...lease]],
@@ -215,6 +234,87 @@ describe('a missed deadline', () => {
   });
 });
 
+/** The thread has met the deadline at the time 0. */
+function lateAgain(history: History, znodes: readonly string[], thread = 'main') {
+  history.of(ALICE).statements.push({ event: 'reported', name: 'turn', thread, at: 0 });
+  const violation = { rule: deadlineMissed, facts: { party: BOB, name: 'turn', since: 0, isShared: true } };
+  return nameOf(history, violation, znodes, [{ name: thread, state: '', holds: [], stack: [] }]);
+}
+
+describe('a missed deadline beside a CuratorCache', () => {
+  const ofCache = { thread: 'events', methods: 'CuratorCacheImpl.rebuild' };
+  const rebuild: Step = { ...ofCache, op: 'getData', path: '/q' };
+  const loads = (version: number, mzxid: number): Step => ({
+    ...rebuild,
+    path: '/q/a',
+    stat: { version, mzxid },
+  });
+  const lost: Step = { ...rebuild, ...LOST, op: 'getChildren' };
+  const replaced = [loads(0, 1), loads(0, 2)];
+  const closes: readonly Step[] = [
+    { op: 'addWatch', path: '/q' },
+    { op: 'checkWatches', path: '/q' },
+  ];
+  const poll = list('pathInForeground', ['a']);
+
+  it.each([
+    ['has lost its listing', 'curator/unread-children', [lost, rebuild, poll]],
+    ['has lost the read of a child', 'curator/unread-children', [{ ...loads(0, 1), ...LOST }, rebuild, poll]],
+    ['has read the child later', undefined, [lost, loads(0, 1), poll]],
+    ['was never rebuilt', undefined, [lost, poll]],
+    ['has read a new znode with the old version', 'curator/unreported-change', [...replaced, poll]],
+    ['has read another version since', undefined, [...replaced, loads(1, 3), poll]],
+    ['is closed', undefined, [...replaced, ...closes, poll]],
+    ['does not concern the late thread', undefined, [...replaced, { ...poll, path: '/other' }]],
+  ])('that %s has the name %s', (_, id, steps) => expect(late(steps, ['/q/a'], [])).toBe(id));
+
+  it('is named for its listener, unless a watch has reported the deletion', () => {
+    const history = historyOf(replaced);
+    const name = () => lateAgain(history, ['/q/a'], 'Curator-SafeNotifyService-0');
+    expect(name()).toBe('curator/unreported-change');
+    history.onEvent(1, ALICE, {
+      type: 'watchEvent',
+      eventType: 'NodeDeleted',
+      path: '/q/a',
+      zxid: NO_TXNS,
+      watches: 1,
+    });
+    expect(name()).toBeUndefined();
+  });
+});
+
+describe('a missed deadline beside a latch with a forgotten znode', () => {
+  const prefix = (digit: string): string => protectedName(digit).replace('-lock-', '-latch-');
+  const [led, forgotten, own] = [
+    `${prefix('a')}0000000000`,
+    `${prefix('b')}0000000001`,
+    `${prefix('b')}0000000002`,
+  ];
+  const joins = (name: string): Step => ({
+    op: 'create',
+    path: `/q/${name.replace(/\d+$/, '')}`,
+    methods: 'CreateBuilderImpl',
+    changes: `/q/${name}`,
+  });
+  const leads = [joins(led), list('', [led])];
+  const forgets = [{ ...joins(forgotten), ...LOST }, search(), joins(own), search(forgotten, own)];
+
+  it.each([
+    ['only the leader has met it', 'curator/missed-create', leads, [forgotten, own]],
+    ['it was met without leadership', undefined, [], [forgotten, own]],
+    ['the latch is closed', undefined, leads, [forgotten]],
+    ['the znode of a leader is the first', undefined, leads, [led, forgotten, own]],
+  ])('has, if %s, the name %s', (_, id, before, queue) => {
+    const history = historyOf([...before, ...forgets.map((step) => ({ ...step, at: 1 }))]);
+    expect(
+      lateAgain(
+        history,
+        queue.map((name) => `/q/${name}`),
+      ),
+    ).toBe(id);
+  });
+});
+
 describe('an overlap', () => {
   const stale = { ...ask(A), session: 2 };
   it.each<[string, string | undefined, Step[], Step]>([
@@ -226,6 +326,12 @@ describe('an overlap', () => {
       'a later session released the inner lock',
       'curator/expired-lease',
       [ask(A), { ...RELEASE, session: 2 }],
+      ask(B),
+    ],
+    [
+      'a later session repeated an answered release',
+      'curator/expired-lease',
+      [ask(A), RELEASE, { ...RELEASE, session: 2 }],
       ask(B),
     ],
     ['the same session released it', undefined, [ask(A), RELEASE], ask(B)],

@@ -52,7 +52,8 @@ export const FOR_GUIDES: Expectations = {
     'npx zabsim init --java ../billing': WITH_MAVEN,
     'mvn test': WITH_MAVEN,
     "npx zabsim run locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --seed 7": WITH_MAVEN,
-    "npx zabsim fuzz locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --runs 5": WITH_MAVEN,
+    "npx zabsim fuzz locks.yaml --class-path 'src/test/java/example/Worker.java:lib/*' --runs 5 --allow-known":
+      WITH_MAVEN,
     // concepts.md
     'npx zabsim doctor first --seed 1': { prints: /^The same in other processes/m },
   },
@@ -63,7 +64,7 @@ export const FOR_GUIDES: Expectations = {
     block('repeat-a-failure.md', 'code-survives is broken', 'test/reports/api/explain.test.ts'),
     block('change-the-protocol.md', 'return voters', IN_A_CHANGED_CLONE.testedBy),
     block('change-the-protocol.md', 'broken in', IN_A_CHANGED_CLONE.testedBy),
-    ...['Zabsim.check', 'mailer.fence', 'sent twice', '<project', 'plugins {'].map((has) =>
+    ...['Zabsim.test', 'mailer.fence', 'sent twice', '<project', 'plugins {'].map((has) =>
       block('java.md', has, WITH_MAVEN.testedBy),
     ),
     ...['shop-unfenced.yaml', 'sent twice', 'kafka-acks-1.yaml', 'has lost'].map((has) =>

@@ -1,3 +1,4 @@
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -6,12 +7,15 @@ import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.cache.ChildData;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.framework.recipes.cache.NodeCache;
 import org.apache.curator.framework.recipes.cache.PathChildrenCache;
 import org.apache.curator.framework.recipes.cache.TreeCache;
 import org.apache.zookeeper.data.Stat;
 
 /** Znodes come, change and go, and the cache catches up. The argument is the class of the cache. */
 public class Cache {
+
+  static final int ITEMS = 3;
 
   public static void main(String[] args) throws Exception {
     var client = App.connect();
@@ -23,7 +27,7 @@ public class Cache {
     );
     var cached = start(client, args[0]);
     App.forAWhile(() -> {
-      String path = "/items/" + App.RANDOM.nextInt(3);
+      String path = "/items/" + App.RANDOM.nextInt(ITEMS);
       if (App.RANDOM.nextInt(3) == 0) client.delete().quietly().forPath(path);
       else client.create().orSetData().forPath(path);
     });
@@ -46,6 +50,12 @@ public class Cache {
       var children = new PathChildrenCache(client, "/items", true);
       children.start();
       return () -> children.getCurrentData().stream();
+    }
+    if (kind.equals("NodeCache")) {
+      var nodes = new ArrayList<NodeCache>();
+      for (int item = 0; item < ITEMS; item++) nodes.add(new NodeCache(client, "/items/" + item));
+      for (var node : nodes) node.start();
+      return () -> nodes.stream().flatMap(node -> Stream.ofNullable(node.getCurrentData()));
     }
     var cache = CuratorCache.build(client, "/items");
     cache.start();

@@ -11,6 +11,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
+import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -40,7 +41,9 @@ public class Confirm {
     Map.entry("latch-of-old-session", Confirm::latchOfOldSession),
     Map.entry("duplicate-node", Confirm::duplicateNode),
     Map.entry("counted-twice", Confirm::countedTwice),
-    Map.entry("early-leave", Confirm::earlyLeave)
+    Map.entry("early-leave", Confirm::earlyLeave),
+    Map.entry("unread-children", Confirm::unreadChildren),
+    Map.entry("unreported-change", Confirm::unreportedChange)
   );
 
   static Ensemble servers;
@@ -179,6 +182,38 @@ public class Confirm {
       if (entered.get() && leaves.leave(1, TimeUnit.SECONDS)) return true;
     }
     return false;
+  }
+
+  static boolean unreadChildren() throws Exception {
+    String child = alice.create().forPath(path + "/child");
+    var lost = lose(OpCode.getChildren2, path, Relay.Loss.REQUEST);
+    var cache = CuratorCache.build(bob, path);
+    cache.start();
+    lost.await();
+    relay.goDown();
+    Thread.sleep(60_000);
+    reconnect();
+    return cache.get(path).isPresent() && cache.get(child).isEmpty();
+  }
+
+  static boolean unreportedChange() throws Exception {
+    var cache = CuratorCache.build(bob, path);
+    cache.start();
+    Thread.sleep(2000);
+    var isTold = new AtomicBoolean();
+    cache.listenable().addListener((type, old, node) -> isTold.set(true));
+    relay.goDown();
+    alice.delete().forPath(path);
+    alice.create().forPath(path, "new".getBytes());
+    reconnect();
+    return new String(cache.get(path).orElseThrow().getData()).equals("new") && !isTold.get();
+  }
+
+  /** The sleep is longer than that before any retry. */
+  static void reconnect() throws Exception {
+    relay.isDown = false;
+    bob.blockUntilConnected();
+    Thread.sleep(15_000);
   }
 
   /** bob is cut off until he gives up. Meanwhile his session is renewed, as each new leader does with all sessions. */
