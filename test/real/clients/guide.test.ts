@@ -134,4 +134,19 @@ describe('the reader of the guide without a build tool', () => {
   it.each(exampleCommands(GUIDE).filter((one) => one.includes('locks.yaml')))('runs %s', (command) => {
     expect(shell(folder, command)).toContain('✔');
   });
+
+  it.each([
+    ['if (!state.isConnected()) System.exit(1);', 'mutual-exclusion'],
+    ['lock.acquire();', 'mutual-exclusion'],
+    ['lock.release();', 'deadlines-met'],
+  ])('sees the campaign fail without the line %s', (line, promise) => {
+    const right = 'src/test/java/example/Worker.java';
+    const wrong = newFolder({
+      'Worker.java': fs.readFileSync(join(folder, right), 'utf8').replace(line, ''),
+    });
+    const campaign = exampleCommands(GUIDE).find((one) => one.includes('fuzz locks.yaml'));
+    const command = defined(campaign, 'the campaign').replace(right, join(wrong, 'Worker.java'));
+    const flags = `--bail --jobs 1 --shrink-time 1ms --failures '${wrong}' --json`;
+    expect(shell(folder, `${command} ${flags}`, 1)).toContain(`"promise":"${promise}"`);
+  });
 });

@@ -362,9 +362,7 @@ timeline:
   - { then: 200ms, pause: alice, for: 9s }
   - { when: { event: invoked, on: bob, with: { operation: delete } }, pause: bob, for: 9s }
 duration: 40s`);
-    expect(firstFailure(running(lingers, plan), OVERLAP).libraryDefect?.id).toBe(
-      'curator/expired-lease',
-    );
+    expect(firstFailure(running(lingers, plan), OVERLAP).libraryDefect?.id).toBe('curator/expired-lease');
   });
 });
 
