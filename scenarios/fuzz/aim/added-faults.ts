@@ -26,9 +26,10 @@ export const MAX_CHAINS = 8;
 export function addedFaults(setting: Setting, number: number | undefined, seed: string): readonly Chain[] {
   if (number === PLAIN_RUN) return [];
   const random = new RandomSource(new Random(seed).stream('fuzz/aim'));
-  const ofCase =
-    number !== undefined && number % 2 === 0 ? caseFaults(number / 2, setting, random) : undefined;
-  return (ofCase ?? randomFaults(setting, random)).slice(0, MAX_CHAINS);
+  if (number === undefined) return randomFaults(setting, random).slice(0, MAX_CHAINS);
+  const turn = Math.floor(number / 2);
+  const ofCase = number % 2 === 0 ? caseFaults(turn, setting, random) : undefined;
+  return (ofCase ?? randomFaults(setting, random, turn)).slice(0, MAX_CHAINS);
 }
 
 export function withFaults(plan: RunPlan, chains: readonly Chain[]): RunPlan {

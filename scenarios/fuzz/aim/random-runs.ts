@@ -1,4 +1,5 @@
 /** The added faults of the runs that are no cases. */
+import { defined } from '../../../protocol/assert.ts';
 import type { Target } from '../../../sim/catalogues/targets.ts';
 import type { Trigger } from '../../../sim/plan/fault-plan.ts';
 import { lasting, when } from '../generator/builders.ts';
@@ -29,20 +30,19 @@ import { streamFault } from './stream-faults.ts';
 
 type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
 
-/** Only scattered faults come between servers or between Java processes, so scenarios about those have mostly these. */
-export const randomFaults: Draw = (setting, random) => {
+/** Only scattered faults come between servers or between Java processes, so scenarios about those have this share of them. */
+const SCATTERED_SHARE = 0.7;
+
+/** The kinds of random run take turns, so that a test with few runs has each of them. */
+export function randomFaults(setting: Setting, random: RandomSource, turn?: number): readonly Chain[] {
   const hasCode = setting.plan.clients.some(({ code, java }) => (code ?? java) !== undefined);
   const hasStreams = setting.habits?.some(({ partners }) => partners.length > 0) === true;
-  const draw = random.weighted<Draw>([
-    [10, atSteps],
-    [2, inRecovery],
-    [4, together],
-    [2, learnerBehind],
-    [hasCode && !hasStreams ? 4 : 40, scattered],
-  ]);
+  if ((hasStreams || !hasCode) && random.chance(SCATTERED_SHARE)) return scattered(setting, random);
+  const draw =
+    turn === undefined ? random.oneOf(TURNS) : defined(TURNS[turn % TURNS.length], 'a kind of run');
   const chains = draw(setting, random);
   return chains.length > 0 ? chains : scattered(setting, random);
-};
+}
 
 const WEIGHTED_FAULTS: Weights<StepFault> = Object.values(STEP_FAULTS).map((fault) => [fault.weight, fault]);
 
@@ -53,7 +53,7 @@ function atSomeOf(
   random: RandomSource,
 ): readonly Chain[] {
   const suited = steps.map((step) => [weightOf(fault, step), step] as const).filter(([weight]) => weight > 0);
-  const length = suited.length === 0 ? 0 : random.int(1, fault.perRun);
+  const length = suited.length === 0 ? 0 : random.int(Math.ceil(fault.perRun / 2), fault.perRun);
   const chosen = Array.from({ length }, () => random.weighted(suited));
   return aimedAt(chosen, fault, setting, random);
 }
@@ -64,16 +64,25 @@ const atSteps: Draw = (setting, random) =>
     atSomeOf(stepsOf(setting), fault, setting, random),
   );
 
-/** Repeats an observed case, and strikes again while the code recovers from it. */
-const inRecovery: Draw = (setting, random) => {
-  const recoveries = [...setting.observations.slice(1).entries()].filter(([, { steps }]) => steps.length > 0);
-  const recovery = random.anyOf(recoveries);
-  if (recovery === undefined) return [];
-  const [number, { steps }] = recovery;
-  const { lostRequest, lostAnswer } = STEP_FAULTS;
-  const fault = random.oneOf([lostRequest, lostRequest, lostAnswer, random.weighted(WEIGHTED_FAULTS)]);
-  return [...(caseFaults(number, setting, random) ?? []), ...atSomeOf(steps, fault, setting, random)];
-};
+const only =
+  (fault: StepFault): Draw =>
+  (setting, random) =>
+    atSomeOf(stepsOf(setting), fault, setting, random);
+
+/** Repeats an observed case, and strikes again while the code recovers. The first case, an expiry, asks most of it. */
+const inRecovery =
+  (faults: Weights<StepFault>): Draw =>
+  (setting, random) => {
+    const recoveries = setting.observations
+      .slice(1)
+      .flatMap(({ steps }, number) =>
+        steps.length === 0 ? [] : [[number === 0 ? 6 : 1, { steps, number }] as const],
+      );
+    if (recoveries.length === 0) return [];
+    const { number, steps } = random.weighted(recoveries);
+    const first = caseFaults(number, setting, random) ?? [];
+    return [...first, ...atSomeOf(steps, random.weighted(faults), setting, random)];
+  };
 
 /** Several clients are away at about the same time, as in a deployment, so each misses what happens to the others. */
 const together: Draw = (setting, random) => {
@@ -105,7 +114,7 @@ const learnerBehind: Draw = (setting, random) => {
     external === true ? ensemble.minSessionTimeout : Math.min(sessionTimeoutMs, ensemble.maxSessionTimeout),
   );
   const mostMs = Math.min(longestMsOf(setting), maxHeldMs(ensemble, Math.min(...sessions)));
-  const ms = random.int(Math.ceil(mostMs / 2), mostMs);
+  const ms = random.int(Math.ceil(0.75 * mostMs), mostMs);
   // Between two holds, the learner has a quarter of their length to catch up.
   const interval = { kind: 'constant', ms: Math.ceil(1.25 * ms) } as const;
   const untilMs = lastMsOf(setting) - ms;
@@ -125,6 +134,27 @@ const scattered: Draw = (setting, random) =>
     const ms = random.int(1, Math.min(longestMsOf(setting), random.oneOf([SHORT_MS, Infinity])));
     return [built(build, target, anyTrigger(ms, setting, random), ms)];
   });
+
+/** Those come first that the first cases lack. */
+const TURNS: readonly Draw[] = [
+  only(STEP_FAULTS.absence),
+  atSteps,
+  learnerBehind,
+  inRecovery([[1, STEP_FAULTS.expiredSession]]),
+  together,
+  inRecovery([[1, STEP_FAULTS.lostRequest]]),
+  only(STEP_FAULTS.slowWrite),
+  scattered,
+  atSteps,
+  together,
+  atSteps,
+  scattered,
+  inRecovery(WEIGHTED_FAULTS),
+  atSteps,
+  learnerBehind,
+  atSteps,
+  scattered,
+];
 
 type Injection = readonly [FaultBuilder, Target];
 

@@ -90,7 +90,8 @@ export const STEP_FAULTS = {
     suits: { write: 4, read: 4 },
     perRun: 5,
     weight: 4,
-    lengths: () => [20, 20],
+    // The other clients go on meanwhile, and may do what the request would have done.
+    lengths: ofSession(0.01, 0.5),
     build: losing([THAT], ALL_SERVERS),
   },
   pausedPastExpiry: {
@@ -153,6 +154,16 @@ export const STEP_FAULTS = {
     weight: 2,
     lengths: ofSession(0.2, 0.5),
     build: slowWrite,
+  },
+  /** The client knows at once that it has no connection, and gets its session back. */
+  absence: {
+    suits: { wait: 4, write: 4, section: 2, read: 1, watch: 1 },
+    prefers: isAboutToAct,
+    perRun: 5,
+    spares: 'all',
+    weight: 3,
+    lengths: ofSession(0.25, 0.6),
+    build: (trigger, ms) => [built(CLIENT_FAULTS.isolate, THAT, trigger, ms), later(0, disconnectOf([THAT]))],
   },
   shortCutOff: {
     suits: { wait: 4, section: 2, write: 2, read: 2, watch: 2 },

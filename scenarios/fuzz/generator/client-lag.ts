@@ -39,7 +39,7 @@ export const learnerRoles = ({ servers }: EnsembleConfig): readonly ('anyFollowe
 /**
  * The longest time for which a learner is held. The learner keeps its leader, and its clients keep their sessions: a
  * client pings after a third of its timeout, and the leader asks for the pings after half a tick, which is at most a
- * quarter of the timeout.
+ * quarter of the timeout. With that half tick, the silence is still shorter than `syncLimit`.
  */
 export const maxHeldMs = ({ tickTime, syncLimit }: EnsembleConfig, sessionMs: number): number =>
-  Math.ceil(Math.min(sessionMs, syncLimit * tickTime) / 4);
+  Math.ceil(Math.min(sessionMs / 4, 0.4 * syncLimit * tickTime));
