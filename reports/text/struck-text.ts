@@ -5,7 +5,9 @@ import { printable } from './display-width.ts';
 
 const MOST_NAMES = 5;
 
-/** One line on the faults of runs that have passed. It speaks of the steps that were seen, because there may be others. */
+/**
+ * One line on the faults of runs that have passed. It speaks of the steps that were seen, because there may be others.
+ */
 export function struckText({ drawn, faults, steps }: Struck, observations: readonly Observation[]): string {
   const seen = new Set(observations.flatMap((observation) => observation.steps.map(stepName)));
   const spared = [...seen].filter((name) => !steps.includes(name));

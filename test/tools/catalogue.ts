@@ -48,7 +48,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: (words) => [...supportedFlags(), ...script('tools/passes/main')(words)],
   },
   'wrong-programs': {
-    does: 'counts the runs until added faults find each of 50 wrong programs, or runs their right twins',
+    does: 'counts the runs until added faults find each of 70 wrong programs, or runs their right twins',
     usage: '[PATTERN] [--seeds A..B] [--runs N] [--right]',
     command: script('tools/wrong-programs'),
   },

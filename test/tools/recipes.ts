@@ -63,7 +63,10 @@ async function findWrong(recipe: Recipe): Promise<void> {
     seed: seedOf(name),
     endOnFailure: true,
   });
-  if (counterexample === null) return print(name, `wrong: NOT FOUND in ${WRONG_RUNS} runs`, true);
+  if (counterexample === null) {
+    print(name, `wrong: NOT FOUND in ${WRONG_RUNS} runs`, true);
+    return;
+  }
   stored.set(name, counterexample[0]);
   print(name, `wrong: run ${numRuns} breaks ${breaks}, and the evidence names the culprit`);
 }

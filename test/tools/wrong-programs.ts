@@ -2,8 +2,8 @@
  * Measures how soon added faults find a wrong program:
  * `npm run tool -- wrong-programs [PATTERN] [--seeds A..B] [--runs N] [--right] [--folder F]`.
  *
- * `--right` runs the right twins instead, none of which may fail. The programs use the Zabsim that their folder imports,
- * so a copy of the folder in another checkout measures that build. The CPU time of Java needs Linux.
+ * `--right` runs the right twins instead, none of which may fail. The programs use the Zabsim that their folder
+ * imports, so a copy of the folder in another checkout measures that build. The CPU time needs Linux.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,6 @@
-/** A plugin of fast-check that lets `faultsAround` learn from the runs of a property, and says what they have struck. */
+/**
+ * A plugin of fast-check that lets `faultsAround` learn from the runs of a property, and says what they have struck.
+ */
 import type fc from 'fast-check';
 import { printable } from '../../text/display-width.ts';
 import { runningTest } from '../matchers/reproduction.ts';
@@ -10,7 +12,10 @@ export function searchPlugin(): fc.PluginInstance<unknown> {
   const { currentTestName } = runningTest();
   const named = (text: string): string => (currentTestName ? `${printable(currentTestName)}: ${text}` : text);
   let nextIndex = 0;
-  /** With a `path`, fast-check leaves out the first runs. The observed ones are made anyway, because later runs aim by them. */
+  /**
+   * With a `path`, fast-check leaves out the first runs. The observed ones are made anyway, because later runs aim by
+   * them.
+   */
   let leftOut: (() => unknown)[] = [];
   return {
     decorateGenerate: (generate) => (random, runId) => {

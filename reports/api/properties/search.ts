@@ -78,7 +78,9 @@ export function generateFor<Value>(searches: Searches, index: number, generate: 
   }
 }
 
-/** Undefined outside of a property. A second draw has no number, because a `filter` would refuse the same run for ever. */
+/**
+ * Undefined outside of a property. A second draw has no number, because a `filter` would refuse the same run for ever.
+ */
 export function turnOf(
   id: string,
   setting: Setting,

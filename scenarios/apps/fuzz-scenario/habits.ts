@@ -5,8 +5,8 @@ import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import type { ClientHabits } from '../../fuzz/aim/setting.ts';
 
 /**
- * Learns from a run without added faults whom the Java clients talk to. What one process does counts for all with the same
- * main class, because a standby does the same after a failover.
+ * Learns from a run without added faults whom the Java clients talk to. What one process does counts for all with the
+ * same main class, because a standby does the same after a failover.
  */
 export class HabitWatcher implements TraceSink {
   readonly #clients: RunPlan['clients'];

@@ -7,7 +7,9 @@ import { beforeCalm, lastMsOf, type Setting } from './setting.ts';
 import type { Chain, StepFault } from './step-faults.ts';
 import { type Occurrence, type Step, WAIT_DELAY_MS } from './steps.ts';
 
-/** With another seed a step comes a little later, because a client waits up to a second between two attempts to connect. */
+/**
+ * With another seed a step comes a little later, because a client waits up to a second between two attempts to connect.
+ */
 const SLACK_MS = 1500;
 /** A fault in a wait mostly comes early, so that the wait is still going on when the fault has had its effect. */
 const EARLY_MS = 500;

@@ -30,7 +30,9 @@ export function caseFaults(
   return [...first, ...aimedAt(steps, fault, setting, source)];
 }
 
-/** Each fault at the steps that suit it best, then a second fault in each recovery, then each fault at its next steps. */
+/**
+ * Each fault at the steps that suit it best, then a second fault in each recovery, then each fault at its next steps.
+ */
 function casesOf(setting: Setting): readonly Case[] {
   if (stepsOf(setting).length === 0) return [];
   const byFault = Object.values<StepFault>(STEP_FAULTS).map((fault) => casesWith(fault, stepsOf(setting)));

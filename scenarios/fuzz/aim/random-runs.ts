@@ -30,7 +30,10 @@ import { streamFault } from './stream-faults.ts';
 
 type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
 
-/** Only scattered faults come between servers or between Java processes, so scenarios about those have this share of them. */
+/**
+ * Only scattered faults come between servers or between Java processes, so scenarios about those have this share of
+ * them.
+ */
 const SCATTERED_SHARE = 0.7;
 
 /** The kinds of random run take turns, so that a test with few runs has each of them. */

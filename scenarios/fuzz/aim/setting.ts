@@ -33,7 +33,9 @@ export function sessionMsOf({ plan, targets, observations: [plain] }: Setting): 
   return Math.max(...asked.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
 }
 
-/** The time that a rival is given to notice that a lock is free. It sets the length of faults, and decides no verdict. */
+/**
+ * The time that a rival is given to notice that a lock is free. It sets the length of faults, and decides no verdict.
+ */
 const TAKEOVER_MS = 2000;
 
 /**

@@ -1,4 +1,6 @@
-/** What a run has shown of the code of its clients. It is plain data, because campaigns store it and send it to workers. */
+/**
+ * What a run has shown of the code of its clients. It is plain data, because campaigns store it and send it to workers.
+ */
 import type { When } from '../../../sim/plan/fault-plan.ts';
 import type { TraceEventType } from '../../../sim/trace/trace-events.ts';
 

@@ -38,5 +38,5 @@ function stepOf({ trigger, fault }: TimelineEntry): readonly string[] {
 export const joinStruck = (sum: Struck, more: Struck): Struck => ({
   drawn: sum.drawn + more.drawn,
   faults: sum.faults + more.faults,
-  steps: [...new Set([...sum.steps, ...more.steps])].sort(),
+  steps: [...new Set([...sum.steps, ...more.steps])].sort((a, b) => (a < b ? -1 : 1)),
 });

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
 const create = (path: string, flags = 0): TraceEvent => ({
   type: 'invoked',
   op: 1,
-  body: { op: 'create2', path, flags, data: '', acl: [] },
+  body: { op: 'create2', path, flags, data: null, acl: [] },
 });
 
 it.each<[string, TraceEvent]>([

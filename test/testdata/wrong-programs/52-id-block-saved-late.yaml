@@ -1,0 +1,4 @@
+ensemble: { servers: 3 }
+clients:
+  issuer: { session: 15s, start: 1000ms }
+duration: 45s

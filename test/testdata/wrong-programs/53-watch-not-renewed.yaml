@@ -1,0 +1,5 @@
+ensemble: { servers: 3 }
+clients:
+  app: { session: 12s, start: 1000ms }
+  admin: { session: 12s, start: 2300ms }
+duration: 75s

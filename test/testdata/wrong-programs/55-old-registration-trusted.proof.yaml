@@ -1,0 +1,7 @@
+ensemble: { servers: 3 }
+clients:
+  api1: { session: 16s, start: 1000ms }
+  api2: { session: 16s, start: 2300ms }
+duration: 80s
+timeline:
+  - { at: 12s, crash: api1, restartAfter: 2s }

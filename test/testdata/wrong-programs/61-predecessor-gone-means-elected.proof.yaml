@@ -1,0 +1,8 @@
+ensemble: { servers: 3 }
+clients:
+  node1: { session: 7s, start: 1000ms }
+  node2: { session: 7s, start: 2300ms }
+  node3: { session: 7s, start: 3600ms }
+duration: 55s
+timeline:
+  - { at: 12s, crash: node2, restartAfter: 15s }

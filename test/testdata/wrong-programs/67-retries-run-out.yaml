@@ -1,0 +1,4 @@
+ensemble: { servers: 3 }
+clients:
+  exporter: { session: 18s, start: 1000ms }
+duration: 80s

@@ -1,0 +1,6 @@
+ensemble: { servers: 3 }
+clients:
+  shop: { session: 20s, start: 1000ms }
+duration: 50s
+timeline:
+  - { at: 12s, stallDisk: all, for: 6s }
