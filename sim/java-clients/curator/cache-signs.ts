@@ -1,8 +1,10 @@
 /** The signs that a CuratorCache, or its listener, has not caught up after a lost connection. */
-import { parentPath } from '../../../protocol/database/path.ts';
+import type { Micros } from '../../kernel/time.ts';
 import type { DefectId } from './defects.ts';
-import { isBy, isInBackground, isLost, isOk } from './history.ts';
+import { isBy, isInBackground, isLost } from './history.ts';
 import { type Process, type Request, requestsOf, type Scene } from './history.ts';
+
+const REBUILD = 'CuratorCacheImpl.rebuild';
 
 /** The defect for which the open cache of this process is still wrong about a znode that matters. */
 export function whyStale(
@@ -11,8 +13,9 @@ export function whyStale(
   scene: Scene,
 ): DefectId | undefined {
   const requests = sinceLastClose(process).filter(isInBackground);
-  if (unreadZnodes(requests, scene).some(matters)) return 'curator/unread-children';
-  const cached = requests.filter((one) => isBy(one, 'CuratorCacheImpl.rebuild') && matters(one.path));
+  const lostAt = process.disconnectedAt.at(-1) ?? 0;
+  if (unreadZnodes(requests, lostAt, scene).some(matters)) return 'curator/unread-children';
+  const cached = requests.filter((one) => isBy(one, REBUILD) && matters(one.path));
   return cached.some(({ path }) => isUnreported(readsOf(path, requests)))
     ? 'curator/unreported-change'
     : undefined;
@@ -26,26 +29,34 @@ function sinceLastClose(process: Process): readonly Request[] {
   return requests.slice(close + 1);
 }
 
+const statOf = (read: Request | undefined) => read?.answer?.body?.stat;
+
 const readsOf = (znode: string, requests: readonly Request[]): readonly Request[] =>
   requests.filter((one) => one.op === 'getData' && one.path === znode && !isLost(one));
 
-/** The znodes that a lost request would have loaded, and that a later CuratorCacheImpl.rebuild has left out. */
-function unreadZnodes(requests: readonly Request[], { childrenOf }: Scene): readonly string[] {
-  return requests
-    .filter((one) => isBy(one, 'CuratorCacheImpl') && isLost(one))
-    .flatMap((lost) => {
-      const later = requests.slice(requests.indexOf(lost));
-      if (!later.some((one) => isBy(one, 'CuratorCacheImpl.rebuild') && isOk(one))) return [];
-      const parent = lost.op === 'getData' ? parentPath(lost.path) : lost.path;
-      const wanted = childrenOf(parent).filter((znode) => lost.op !== 'getData' || znode === lost.path);
-      return wanted.filter((znode) => readsOf(znode, later).length === 0);
-    });
+/**
+ * The children that the cache has not read since its last connection was lost. CuratorCacheImpl.checkChildrenChanged
+ * has skipped them, because it knew the cversion of their parent. The request that failed may never have been sent.
+ */
+function unreadZnodes(requests: readonly Request[], lostAt: Micros, scene: Scene): readonly string[] {
+  const before = requests.filter(({ at }) => at < lostAt);
+  const after = requests.slice(before.length);
+  const roots = after.filter(({ isRecursive }) => isRecursive).map(({ path }) => path);
+  const rebuilt = after.filter(
+    (one) => isBy(one, REBUILD) && roots.some((root) => one.path.startsWith(root)),
+  );
+  return rebuilt.flatMap((parent) => {
+    const [known, now] = [readsOf(parent.path, before).at(-1), parent].map(statOf);
+    if (now === undefined || now.cversion !== known?.cversion) return [];
+    const skipped = scene.childrenOf(parent.path).slice(0, now.numChildren);
+    return skipped.filter((znode) => readsOf(znode, after).length === 0);
+  });
 }
 
 /** CuratorCacheImpl.putStorage compares only versions, and the last change that it has read kept the version. */
 function isUnreported(reads: readonly Request[]): boolean {
-  const newest = reads.at(-1)?.answer?.body?.stat;
-  const before = reads.findLast(({ answer }) => answer?.body?.stat?.mzxid !== newest?.mzxid);
-  if (newest === undefined || before?.answer?.body?.stat?.version !== newest.version) return false;
+  const newest = statOf(reads.at(-1));
+  const before = reads.findLast((read) => statOf(read)?.mzxid !== newest?.mzxid);
+  if (before === undefined || statOf(before)?.version !== newest?.version) return false;
   return (before.process.toldOfDeletionAt.get(before.path) ?? -1) < before.at;
 }

@@ -125,7 +125,7 @@ export const CURATOR_DEFECTS = {
     ...STALE_CACHE,
     title:
       'If a CuratorCache uses up its retries while it loads children, it does not load them after it has reconnected.',
-    sign: 'The cache was rebuilt, and has still not read a znode that a lost request would have loaded.',
+    sign: 'After a lost connection, the cache has found the children of a znode unchanged, and has not read one of them.',
   },
   'curator/unreported-change': {
     ...STALE_CACHE,

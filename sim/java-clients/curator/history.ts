@@ -31,6 +31,8 @@ export interface Request extends Origin {
   readonly at: Micros;
   readonly op: RequestBody['op'];
   readonly path: string;
+  /** The request adds a watch for a whole subtree. */
+  readonly isRecursive: boolean;
   answer?: EventOf<'answered'>;
 }
 
@@ -61,6 +63,9 @@ export interface Scene extends CommittedState {
   swallowedBy(party: Party): readonly SwallowedError[];
 }
 
+/** The number of AddWatchMode.PERSISTENT_RECURSIVE. */
+const PERSISTENT_RECURSIVE = 1;
+
 export class History {
   readonly #processes = new Map<Party, Process>();
   readonly #txns = new Map<string, Txn>();
@@ -82,7 +87,9 @@ export class History {
 
   onInvoked(at: Micros, party: Party, { op, body }: EventOf<'invoked'>, origin: Origin): void {
     const process = this.of(party);
-    process.requests.set(op, { ...origin, process, at, op: body.op, path: 'path' in body ? body.path : '' });
+    const path = 'path' in body ? body.path : '';
+    const isRecursive = body.op === 'addWatch' && body.mode === PERSISTENT_RECURSIVE;
+    process.requests.set(op, { ...origin, process, at, op: body.op, path, isRecursive });
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {

@@ -14,7 +14,8 @@ interface Step extends Pick<Request, 'op' | 'path'>, Partial<Pick<Request, 'meth
   readonly err?: number;
   readonly session?: number;
   readonly children?: readonly string[];
-  readonly stat?: { readonly version: number; readonly mzxid: number };
+  readonly stat?: Readonly<Record<string, number>>;
+  readonly mode?: number;
   /** The leader has proposed a change of this znode. */
   readonly changes?: string | undefined;
 }
@@ -35,11 +36,12 @@ function historyOf(...ofClients: readonly (readonly Step[])[]): History {
       session: sessionId = 1,
       children,
       stat,
+      mode,
       changes,
       ...origin
     } of steps) {
       const party = clientParty(index);
-      const invoked = { op: ++xid, body: { op, path } } as EventOf<'invoked'>;
+      const invoked = { op: ++xid, body: { op, path, mode } } as EventOf<'invoked'>;
       history.onInvoked(at, party, invoked, { methods: '', thread: 'main', waits: 0, ...origin });
       const txn = { sessionId, cxid: xid, body: { type: op, path: changes } };
       if (changes !== undefined)
@@ -249,7 +251,6 @@ describe('a missed deadline beside a CuratorCache', () => {
     path: '/q/a',
     stat: { version, mzxid },
   });
-  const lost: Step = { ...rebuild, ...LOST, op: 'getChildren' };
   const replaced = [loads(0, 1), loads(0, 2)];
   const closes: readonly Step[] = [
     { op: 'addWatch', path: '/q' },
@@ -258,15 +259,26 @@ describe('a missed deadline beside a CuratorCache', () => {
   const poll = list('pathInForeground', ['a']);
 
   it.each([
-    ['has lost its listing', 'curator/unread-children', [lost, rebuild, poll]],
-    ['has lost the read of a child', 'curator/unread-children', [{ ...loads(0, 1), ...LOST }, rebuild, poll]],
-    ['has read the child later', undefined, [lost, loads(0, 1), poll]],
-    ['was never rebuilt', undefined, [lost, poll]],
     ['has read a new znode with the old version', 'curator/unreported-change', [...replaced, poll]],
     ['has read another version since', undefined, [...replaced, loads(1, 3), poll]],
     ['is closed', undefined, [...replaced, ...closes, poll]],
     ['does not concern the late thread', undefined, [...replaced, { ...poll, path: '/other' }]],
   ])('that %s has the name %s', (_, id, steps) => expect(late(steps, ['/q/a'], [])).toBe(id));
+
+  const root = (cversion: number, numChildren = 1): Step => ({ ...rebuild, stat: { cversion, numChildren } });
+  const watches: Step = { op: 'addWatch', path: '/q', mode: 1 };
+  it.each([
+    ['has skipped a child', 'curator/unread-children', [watches, root(1)]],
+    ['has read the child', undefined, [watches, root(1), loads(0, 1)]],
+    ['has seen that the children have changed', undefined, [watches, root(2)]],
+    ['has found no child yet', undefined, [watches, root(1, 0)]],
+    ['was never rebuilt', undefined, [watches]],
+    ['is for a single znode', undefined, [{ ...watches, mode: 0 }, root(1)]],
+  ])('that has reconnected and %s has the name %s', (_, id, steps) => {
+    const history = historyOf([root(1), ...[...steps, poll].map((step) => ({ ...step, at: 2 }))]);
+    history.of(ALICE).disconnectedAt.push(1);
+    expect(lateAgain(history, ['/q/a'])).toBe(id);
+  });
 
   it('is named for its listener, unless a watch has reported the deletion', () => {
     const history = historyOf(replaced);
