@@ -58,5 +58,12 @@ function isUnreported(reads: readonly Request[]): boolean {
   const newest = statOf(reads.at(-1));
   const before = reads.findLast((read) => statOf(read)?.mzxid !== newest?.mzxid);
   if (before === undefined || statOf(before)?.version !== newest?.version) return false;
-  return (before.process.toldOfDeletionAt.get(before.path) ?? -1) < before.at;
+  return !hasSeenDeletionSince(before);
+}
+
+/** A client that gives its connection up at the end of a pause does not read the events that have arrived meanwhile. */
+function hasSeenDeletionSince({ process, path, at }: Request): boolean {
+  const toldAt = process.toldOfDeletionAt.get(path) ?? -1;
+  const isUnread = process.resumedAt.includes(toldAt) && process.disconnectedAt.includes(toldAt);
+  return toldAt >= at && !isUnread;
 }

@@ -280,7 +280,7 @@ describe('a missed deadline beside a CuratorCache', () => {
     expect(lateAgain(history, ['/q/a'])).toBe(id);
   });
 
-  it('is named for its listener, unless a watch has reported the deletion', () => {
+  it('is named for its listener, unless the client has read the event of the deletion', () => {
     const history = historyOf(replaced);
     const name = () => lateAgain(history, ['/q/a'], 'Curator-SafeNotifyService-0');
     expect(name()).toBe('curator/unreported-change');
@@ -292,6 +292,10 @@ describe('a missed deadline beside a CuratorCache', () => {
       watches: 1,
     });
     expect(name()).toBeUndefined();
+    history.of(ALICE).resumedAt.push(1);
+    expect(name()).toBeUndefined();
+    history.of(ALICE).disconnectedAt.push(1);
+    expect(name()).toBe('curator/unreported-change');
   });
 });
 
