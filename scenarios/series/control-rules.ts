@@ -151,7 +151,7 @@ function controlledSubject(
 /** Something else than a lock may keep values apart, such as a database. So the check stays tested, with a warning. */
 function withoutLocks(subject: SubjectOutcome, seen: readonly SubjectOutcome[]): SubjectOutcome {
   if (subject.outcome !== 'held' || !seen.some(hasHeld)) return subject;
-  return { ...subject, witness: `${subject.witness}; ${NEEDS_NO_LOCK}` };
+  return { ...subject, witness: `${subject.witness}; ${NEEDS_NO_LOCK}`, needsNoLock: true };
 }
 
 /** Whether controls could test something that these parts leave not tested. */

@@ -54,6 +54,8 @@ interface Judged {
   /** It was not tested, but nobody had asked for that. So it does not change the outcome of the run. */
   readonly remark?: true | undefined;
   readonly lacks?: Lack | undefined;
+  /** It has also held in a control run, in which no lock could work. */
+  readonly needsNoLock?: true;
   /**
    * A sum of runs shows the outcome of the run `index`. Of the `runs` with this outcome, that is the first, or for a
    * limit the one that came closest to it. Older builds stored neither number, and no witness.

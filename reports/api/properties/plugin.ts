@@ -109,6 +109,8 @@ function tellVerdict({ parts, verdict, isStrict }: PropertyTotals['series'], run
   const failed = parts.find(({ kind, outcome }) => kind === 'check' && outcome === 'failed');
   if (isStrict && failed !== undefined)
     warnOnce(`the property has passed although ${failed.name} failed; is \`toKeepEveryPromise\` missing?`);
+  for (const { name } of parts.filter(({ needsNoLock }) => needsNoLock))
+    warnOnce(`${name} holds even if the clients cannot coordinate; does each client have values of its own?`);
   const lines = untestedLines(verdict.untested, runs);
   if (verdict.failsStrict) throw new Error(lines.join('\n'));
   for (const line of lines) warnOnce(line);

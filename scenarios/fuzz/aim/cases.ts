@@ -41,8 +41,23 @@ function casesOf(setting: Setting): readonly Case[] {
     .map(({ steps }, after) => casesWith(STEP_FAULTS.lostRequest, steps).map((next) => ({ ...next, after })));
   const lists = [...byFault, ...byRecovery];
   const rounds = Math.max(...lists.map(({ length }) => length));
-  return Array.from({ length: rounds }, (_, round) => lists.flatMap((cases) => cases[round] ?? [])).flat();
+  return Array.from({ length: rounds }, (_, round) => lists.flatMap((cases) => cases[round] ?? []))
+    .flat()
+    .toSpliced(BEFORE_FURTHER_SECTIONS, 0, ...furtherSections(setting));
 }
+
+/** So many cases come before those of further sections, which leaves room for two such sections in 20 runs. */
+const BEFORE_FURTHER_SECTIONS = 6;
+
+/** A rival may have other work to do before it comes to the section, so this pause takes most of the run. */
+const LONG_PAUSE: StepFault = { ...STEP_FAULTS.pausedPastExpiry, lengths: STEP_FAULTS.serversDown.lengths };
+
+/** The first cases strike the holder of the first section. Each further one may lack a lock, or ignore its loss. */
+const furtherSections = (setting: Setting): readonly Case[] =>
+  stepsOf(setting)
+    .filter(({ kind }) => kind === 'section')
+    .slice(1)
+    .flatMap((step) => [LONG_PAUSE, STEP_FAULTS.cutOffPastExpiry].map((fault) => ({ fault, steps: [step] })));
 
 /** The steps of a case suit the fault about equally, so that a fault at a poor step hides none at a good one. */
 function casesWith(fault: StepFault, all: readonly Step[]): readonly Case[] {

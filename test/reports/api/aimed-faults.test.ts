@@ -118,6 +118,21 @@ describe('the runs around right code', async () => {
   });
 });
 
+it('a short section without a lock fails within 20 runs, although the lock before it keeps the clients apart', async () => {
+  const worker: ClientFunction = async (zk, context) => {
+    await workers('5s', true).alice?.(zk, context);
+    context.enter('audit');
+    await context.sleep(20);
+    context.leave('audit');
+  };
+  const { counterexample } = await fc.check(keeps({ alice: worker, bob: worker }), {
+    seed: 1,
+    numRuns: 20,
+    endOnFailure: true,
+  });
+  expect(fc.stringify(counterexample)).toContain('entry into a section (audit), that process was paused');
+});
+
 it('a step that only the recovery makes gets a second fault', async () => {
   const alice: ClientFunction = async (zk) => {
     zk.once('close', () => {
@@ -153,6 +168,16 @@ describe('a property that cannot see the bug', () => {
     const longer = { ...BASE_PLAN, durationMs: 1000 * Number(seconds) };
     expect(await fails(keeps(workers('1h', false), longer))).toBe(true);
     expect(await remarksOf(keeps(workers('1h', true), longer))).toBe('');
+  });
+
+  it('because each client gives `once` values of its own passes, and says so', async () => {
+    const counter: ClientFunction = async (zk, { name, once }) =>
+      once('id', `${name}:${(await zk.exists('/', false)).version}`);
+    const clients = { alice: counter, bob: counter };
+    const property = fc.asyncProperty(faultsAround(BASE_PLAN, clients), async ({ plan, seed }) => {
+      await simulate(plan, { seed, clients, strict: true });
+    });
+    expect(await remarksOf(property)).toContain('only-once holds even if the clients cannot coordinate');
   });
 
   it('because it never runs the drawn plan passes, and says so', async () => {
