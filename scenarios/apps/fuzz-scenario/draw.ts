@@ -62,6 +62,9 @@ export function drawAround(draws: Pick<Draws, 'around' | 'seed'>, index: number)
 function notAfter(endMs: number, entry: TimelineEntry): TimelineEntry {
   const { trigger } = entry;
   return trigger.kind === 'when'
-    ? { ...entry, trigger: { ...trigger, beforeMs: trigger.beforeMs ?? endMs } }
+    ? {
+        ...entry,
+        trigger: { ...trigger, beforeMs: trigger.beforeMs ?? Math.max(1, endMs - trigger.delayMs) },
+      }
     : entry;
 }

@@ -36,11 +36,14 @@ type Draw = (setting: Setting, random: RandomSource) => readonly Chain[];
  */
 const SCATTERED_SHARE = 0.7;
 
+/** A scenario without code asks about its servers, so more of its faults strike those. */
+const hasCode = ({ plan }: Setting): boolean =>
+  plan.clients.some(({ code, java }) => (code ?? java) !== undefined);
+
 /** The kinds of random run take turns, so that a test with few runs has each of them. */
 export function randomFaults(setting: Setting, random: RandomSource, turn?: number): readonly Chain[] {
-  const hasCode = setting.plan.clients.some(({ code, java }) => (code ?? java) !== undefined);
   const hasStreams = setting.habits?.some(({ partners }) => partners.length > 0) === true;
-  if ((hasStreams || !hasCode) && random.chance(SCATTERED_SHARE)) return scattered(setting, random);
+  if ((hasStreams || !hasCode(setting)) && random.chance(SCATTERED_SHARE)) return scattered(setting, random);
   const draw =
     turn === undefined ? random.oneOf(TURNS) : defined(TURNS[turn % TURNS.length], 'a kind of run');
   const chains = draw(setting, random);
@@ -132,7 +135,7 @@ const longestMsOf = (setting: Setting): number =>
 /** Any faults of any processes, for what no expert has thought of. Half of them are long. */
 const scattered: Draw = (setting, random) =>
   Array.from({ length: random.int(1, MAX_FAULTS) }, () => {
-    const isOfClient = setting.targets.length > 0 && random.chance(0.6);
+    const isOfClient = setting.targets.length > 0 && random.chance(hasCode(setting) ? 0.6 : 0.3);
     const [build, target] = isOfClient ? ofClient(setting, random) : ofServers(setting, random);
     const ms = random.int(1, Math.min(longestMsOf(setting), random.oneOf([SHORT_MS, Infinity])));
     return [built(build, target, anyTrigger(ms, setting, random), ms)];
@@ -172,14 +175,15 @@ function ofClient({ targets, habits }: Setting, random: RandomSource): Injection
 }
 
 /** Most power cuts strike all servers, because one that keeps running gives the others what they have lost. */
-function ofServers({ plan }: Setting, random: RandomSource): Injection {
+function ofServers(setting: Setting, random: RandomSource): Injection {
+  const { plan, targets } = setting;
   const all: Target = { kind: 'allServers' };
   const target = random.oneOf<Target>([{ kind: 'leader' }, { kind: 'anyServer' }, { kind: 'majority' }, all]);
   const slow = random.oneOf([slowDisks, slowLinks])(random.int(1, maxDelayMs(plan.ensemble)));
   return random.weighted<Injection>([
     [6, [random.oneOf(Object.values(SERVER_FAULTS)), target]],
-    [1, [random.oneOf(POWER_CUTS), random.oneOf([target, all])]],
-    [1, [() => slow, all]],
+    [hasCode(setting) ? 1 : 3, [random.oneOf(POWER_CUTS), random.oneOf([target, all])]],
+    [targets.length === 0 ? 0 : 1, [() => slow, all]],
   ]);
 }
 

@@ -83,11 +83,11 @@ describe('the runs around right code', async () => {
     expect(runs.filter(({ result }) => result.verdict !== 'kept')).toEqual([]);
   });
 
-  it('wait only for what the code does, so that at least 85 % of their faults strike', () => {
+  it('wait only for what the code does, so that four of five faults strike although the holder exits at the first', () => {
     const { drawn, faults, steps } = runs
       .map(({ plan, result }) => struckIn(plan, result.faults))
       .reduce(joinStruck);
-    expect(faults / drawn).toBeGreaterThanOrEqual(0.85);
+    expect(faults / drawn).toBeGreaterThanOrEqual(0.8);
     expect(steps).toEqual(
       expect.arrayContaining(['create /lock', 'entering `work`', 'the wait after exists /lock']),
     );

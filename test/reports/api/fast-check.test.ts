@@ -243,9 +243,9 @@ describe('a property that fails', () => {
   });
 
   it.each([
-    ['expire', 'at 4771ms, another process took over the session of alice'],
+    ['expire', 'at 261ms, another process took over the session of alice'],
     ['hold', 'the answer to the 3rd write is lost'],
-    ['pause', 'at 2214ms, alice was paused for 1ms'],
+    ['pause', 'at the first read, that process was paused for 1ms'],
   ])('over a fault `%s` shrinks to that fault, and names it in a sentence', (kind, sentence) => {
     expect(errorOf(lacking(kind))).toContain(`\nCounterexample: [${sentence}]\n`);
   });

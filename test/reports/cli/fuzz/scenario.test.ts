@@ -20,6 +20,7 @@ import {
   type InFolder,
 } from '../../../support/reports/real-command-line.ts';
 import { timeless } from '../../../support/scenarios/campaigns.ts';
+import { planOf } from '../../../support/scenarios/scenario-text.ts';
 
 const SERVERS = 'ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }\nduration: 12s\n';
 const STURDY = `${SERVERS}clients:
@@ -30,7 +31,7 @@ timeline:
 `;
 const FRAGILE = `${STURDY}expect: [{ outage: { atMost: 200ms } }]\n`;
 const SLOW = FRAGILE.replace('200ms', '2s');
-const FUZZ = 'fuzz mine.yaml --seed 1 --jobs 1';
+const FUZZ = 'fuzz mine.yaml --seed 3 --jobs 1';
 const CAMPAIGN = `${FUZZ} --runs 30 --json`;
 
 const zabsim = (words: string, text = FRAGILE, more: InFolder = {}): Promise<EndedInFolder> =>
@@ -220,13 +221,18 @@ describe('a campaign around a scenario', () => {
     '';
 
   it('adds no fault after the end, where it would prolong an open outage unseen', async () => {
-    expect(
-      (await zabsim('fuzz mine.yaml --seed 7001 --only 1102 --strict', await tighterInit())).status,
-    ).toBe(0);
+    const plan = planOf(STURDY);
+    const { draws } = await prepareAround(plan, { scenario: 'mine.yaml' }, new AbortController().signal);
+    const latest = Array.from({ length: 100 }, (_, index) => drawAround({ around: draws, seed: '1' }, index))
+      .flatMap((run) => run.plan.timeline)
+      .flatMap(({ trigger }) =>
+        trigger.kind === 'when' ? (trigger.beforeMs ?? Infinity) + trigger.delayMs : [],
+      );
+    expect(Math.max(...latest)).toBe(plan.durationMs);
   });
 
   it('gives no tick to a run that leaves no chance to meet a limit', async () => {
-    const [text, words] = [await tighterInit(), `${FUZZ} --only 412`];
+    const [text, words] = [await tighterInit(), `${FUZZ} --only 18`];
     const { status, stdout } = await zabsim(words, text);
     expect([status, stdout.includes('✔')]).toEqual([0, false]);
     expect(stdout).toMatch(/not tested: the expectation[^]*--one-at-a-time/);
