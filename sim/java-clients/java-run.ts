@@ -200,6 +200,7 @@ export class RunningClients implements JavaRun {
       case 'log': {
         const { type: _, ...entry } = finding;
         this.#work.get(client)?.onLog(entry);
+        this.#history.onLog(party, entry);
         return this.#addEntry(client, entry);
       }
       case 'exited':

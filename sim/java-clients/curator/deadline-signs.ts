@@ -28,8 +28,18 @@ export function whyLate(deadline: Deadline, threadsOf: ThreadsOf, scene: Scene):
     ),
   );
   if (needsLeader(deadline, scene)) causes.push(...processes.map((process) => whyNoLeader(process, scene)));
+  if (processes.some(staysLost) && isRecurringOrNewest(deadline, processes, scene))
+    causes.push('curator/stays-lost');
   return causes.find((id) => id !== undefined);
 }
+
+/** ConnectionState.process has overwritten the state of the new session with that of the expired one. */
+const staysLost = ({ curatorStates }: Process): boolean =>
+  curatorStates.slice(-2).join() === 'RECONNECTED,LOST';
+
+/** Nothing shows that an older deadline, which was never met, depends on Curator. */
+const isRecurringOrNewest = (deadline: Deadline, processes: readonly Process[], scene: Scene): boolean =>
+  processes.some((process) => successesOf(process, deadline).length > 0) || isNewest(deadline, scene);
 
 const isProgress = ({ event }: Statement): boolean => event === 'entered' || event === 'reported';
 

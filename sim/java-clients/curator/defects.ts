@@ -133,6 +133,15 @@ export const CURATOR_DEFECTS = {
       'A CuratorCache calls no listener for a znode that was deleted and created again during a lost connection, if its version is the same.',
     sign: 'The cache has last read a new znode with the version of the old one, and no watch has reported the deletion.',
   },
+  'curator/stays-lost': {
+    ...BLOCKS,
+    classes: ['Heartbeat', 'App'],
+    title:
+      'If a new session connects while Curator still handles the expiry of the old one, Curator stays in the state LOST. Requests then wait for the connection timeout, or fail in the background.',
+    sign: 'Curator has last logged the state LOST, after RECONNECTED and on the same connection, which is still open.',
+    workaround:
+      'If the state stays LOST although the ZooKeeper handle is connected, call getZookeeperClient().reset().',
+  },
   'CURATOR-696': {
     ...OVERLAPS,
     versions: ['5.4.0', '5.5.0', '5.6.0'],

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../protocol/errors.ts';
 import { getOrAdd } from '../../kernel/get-or-add.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { CommittedState } from '../../plan/client-code.ts';
-import type { SwallowedError } from '../../trace/java-evidence.ts';
+import type { JavaLogEntry, SwallowedError } from '../../trace/java-evidence.ts';
 import { type Party, processOf } from '../../trace/party.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 
@@ -53,6 +53,8 @@ export interface Process {
   readonly resumedAt: Micros[];
   /** For each znode, when a watch has last reported its deletion. */
   readonly toldOfDeletionAt: Map<string, Micros>;
+  /** The states that Curator has logged since ZooKeeper's client has last changed its own. */
+  curatorStates: string[];
   uncaught?: Uncaught;
 }
 
@@ -82,6 +84,7 @@ export class History {
       disconnectedAt: [],
       resumedAt: [],
       toldOfDeletionAt: new Map(),
+      curatorStates: [],
     }));
   }
 
@@ -92,7 +95,15 @@ export class History {
     process.requests.set(op, { ...origin, process, at, op: body.op, path, isRecursive });
   }
 
+  /** ConnectionStateManager.postState logs each state. */
+  onLog(party: Party, { logger, text }: Pick<JavaLogEntry, 'logger' | 'text'>): void {
+    const state = /^State change: (\w+)$/.exec(text)?.[1];
+    if (state !== undefined && logger?.endsWith('ConnectionStateManager') === true)
+      this.of(party).curatorStates.push(state);
+  }
+
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
+    if (event.type === 'keeperState') this.of(party).curatorStates = [];
     if (event.type === 'keeperState' && event.state === 'Disconnected')
       this.of(party).disconnectedAt.push(at);
     if (event.type === 'resumed') this.of(party).resumedAt.push(at);

@@ -212,6 +212,15 @@ const CASES: Readonly<Record<Exclude<DefectId, 'CURATOR-696'>, Case>> = {
   },
   'curator/unread-children': STALE_CACHE,
   'curator/unreported-change': STALE_CACHE,
+  'curator/stays-lost': {
+    workaround: variant('Heartbeat', [
+      /(?<=!= null;\s+)return false;/g,
+      `var inner = client.getZookeeperClient();
+      if (inner.getZooKeeper().getState().isConnected()) inner.reset();
+      $&`,
+    ]),
+    lookalike: ['App.connect();', '$& zabsim.Sim.within(App.PATIENCE, "told");'],
+  },
 };
 
 const OTHER_NAMES: readonly Edit[] = [

@@ -153,7 +153,7 @@ describe('zabsim history ISSUE', () => {
     ['ZABSIM-7 --release 3.5.3', /Parts Only 3.4.12/],
     ['--release 3.9.6 --to 3.8.6', /a downgrade from 3.9.6/],
     ['cve-2024-23944', /^1 known defect fits these words: ZOOKEEPER-4799/],
-    ['curator', /^14 known defects/],
+    ['curator', /^15 known defects/],
   ])('prints the record of %s', async (words, text) => {
     const { status, stdout } = await zabsim(`history ${words}`);
     expect([status, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringMatching(text)]);

@@ -243,6 +243,20 @@ function lateAgain(history: History, znodes: readonly string[], thread = 'main')
   return nameOf(history, violation, znodes, [{ name: thread, state: '', holds: [], stack: [] }]);
 }
 
+it.each([
+  ['SyncConnected LOST RECONNECTED LOST', 'curator/stays-lost'],
+  ['LOST SyncConnected RECONNECTED', undefined],
+  ['SyncConnected RECONNECTED Disconnected LOST', undefined],
+  ['SyncConnected RECONNECTED LOST Closed', undefined],
+])('a missed deadline after the states %s of the client and of Curator has the name %s', (states, id) => {
+  const history = historyOf();
+  for (const state of states.split(' '))
+    if (state === state.toUpperCase())
+      history.onLog(ALICE, { logger: 'ConnectionStateManager', text: `State change: ${state}` });
+    else history.onEvent(0, ALICE, { type: 'keeperState', state } as EventOf<'keeperState'>);
+  expect(lateAgain(history, [])).toBe(id);
+});
+
 describe('a missed deadline beside a CuratorCache', () => {
   const ofCache = { thread: 'events', methods: 'CuratorCacheImpl.rebuild' };
   const rebuild: Step = { ...ofCache, op: 'getData', path: '/q' };

@@ -12,6 +12,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.zookeeper.KeeperException;
 import zabsim.Sim;
 
 /**
@@ -50,7 +51,14 @@ public class Textbook {
 
   static void takeTurns(CuratorFramework client, InterProcessLock lock) throws Exception {
     var holder = new Holder(client);
-    while (true) holder.takeTurn(lock, List.of("work"));
+    while (true) {
+      try {
+        holder.takeTurn(lock, List.of("work"));
+      } catch (Exception e) {
+        // InterProcessMultiLock.release wraps the failures of two locks in a plain Exception.
+        if (!(e.getCause() instanceof KeeperException)) throw e;
+      }
+    }
   }
 
   /** A reader enters a section of its own, and a writer enters those of all workers. */
