@@ -125,11 +125,14 @@ it('a short section without a lock fails within 20 runs, although the lock befor
     await context.sleep(20);
     context.leave('audit');
   };
-  const { counterexample } = await fc.check(keeps({ alice: worker, bob: worker }), {
-    seed: 1,
-    numRuns: 20,
-    endOnFailure: true,
-  });
+  const { counterexample } = await fc.check(
+    keeps({ alice: worker, bob: worker }, { ...BASE_PLAN, durationMs: 40_000 }),
+    {
+      seed: 1,
+      numRuns: 20,
+      endOnFailure: true,
+    },
+  );
   expect(fc.stringify(counterexample)).toContain('entry into a section (audit), that process was paused');
 });
 

@@ -250,7 +250,7 @@ describe('a campaign around a scenario', () => {
   it('names the run that lost data under --strict, with a command that repeats it', async () => {
     const text = `${STURDY}  - { at: 8s, wipe: all, restartAfter: 1s }\n`;
     const found = await zabsim(`${FUZZ} --runs 3 --strict --json --junit j.xml`, text);
-    const { seed, reproduce = '' } = reportOf(found).untested?.find(({ kind }) => kind === 'harm') ?? {};
+    const { seed, reproduce = '' } = reportOf(found).untested?.find(({ name }) => name === 'data lost') ?? {};
     expect([found.status, reportOf(found).failsStrict]).toEqual([1, true]);
     const again = await zabsim(reproduce, text);
     expect([again.status, again.stdout]).toEqual([1, expect.stringMatching(/✘ With --strict.*data lost/)]);
