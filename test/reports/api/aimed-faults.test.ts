@@ -119,11 +119,16 @@ describe('the runs around right code', async () => {
 });
 
 it('a short section without a lock fails within 20 runs, although the lock before it keeps the clients apart', async () => {
-  const worker: ClientFunction = async (zk, context) => {
-    await workers('5s', true).alice?.(zk, context);
-    context.enter('audit');
-    await context.sleep(20);
-    context.leave('audit');
+  const worker: ClientFunction = async (zk, { sleep, enter, leave }) => {
+    zk.on('connecting', () => process.exit(1));
+    while (!(await zk.create('/lock', '', constants.ZOO_EPHEMERAL).catch(() => null))) await sleep('500ms');
+    enter('work', { overlap: '3s' });
+    await sleep('10s');
+    leave('work');
+    await zk.delete_('/lock', -1).catch(() => process.exit(1));
+    enter('audit');
+    await sleep(20);
+    leave('audit');
   };
   const { counterexample } = await fc.check(
     keeps({ alice: worker, bob: worker }, { ...BASE_PLAN, durationMs: 40_000 }),
