@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /** Production code that validates its input with `assert`. The argument says what becomes of the error. */
+@SuppressWarnings({ "auxiliaryclass", "try" })
 class Validating {
 
   public static void main(String[] args) throws Exception {

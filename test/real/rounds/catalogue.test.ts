@@ -37,8 +37,8 @@ it.each(['ZABSIM-6', 'ZOOKEEPER-3056'])(
   'the command for %s has the property or the upgrade that it needs',
   async (id) => {
     const words = /npx zabsim (history .*?) +# on real/.exec((await zabsim(`history ${id}`)).stdout)?.[1];
-    const { stdout } = await zabsim(defined(words, 'a command'));
-    expect(stdout.replace(/\s+/g, ' ')).toContain('showed in 1 of 1 round');
+    const { stdout, stderr } = await zabsim(defined(words, 'a command'));
+    expect(stdout.replace(/\s+/g, ' '), stderr).toContain('showed in 1 of 1 round');
   },
 );
 

@@ -7,11 +7,12 @@ import { DEBIANS_JAR, runJdk } from './java-25.ts';
 
 /**
  * The JUnit tests in scenarios/history are left out, because they compile only inside ZooKeeper's sources. So are the
- * copies of released classes, which must not change, and the projects that have builds of their own.
+ * copies of released classes, which must not change, the projects that have builds of their own, and the wrong
+ * programs, which all have the same name.
  */
 const SOURCES = ['sim', 'test', 'scenarios/history/curator'].flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.java') && !/^testdata\/(version-1|cases)\//.test(name))
+    .filter((name) => name.endsWith('.java') && !/^testdata\/(version-1|cases|wrong-programs)\//.test(name))
     .map((name) => join(folder, name)),
 );
 const SCHEDULER = 'sim/jvm/scheduler';
