@@ -20,7 +20,7 @@ const LIBRARIES = await jarsOf(
 );
 
 // Several test files run these releases at the same time, so `.ci/run` has to get them first.
-for (const release of ['3.4.13', '3.9.4', NEWEST]) await jarsOf(...artifactsOf(release));
+for (const release of ['3.4.13', '3.4.14', '3.9.4', NEWEST]) await jarsOf(...artifactsOf(release));
 
 /** The class path of those libraries whose file names match. */
 export const libraryJars = (names: RegExp): string =>
