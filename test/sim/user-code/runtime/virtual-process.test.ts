@@ -177,7 +177,8 @@ it('a client takes its servers in the order given, and moves when set_servers dr
   expect(seen).toEqual(['3', 'lost', '3']);
 });
 
-describe('the lock of the manual', () => {
+// safety-lines.test.ts tests the lock of today's manual.
+describe('the lock of the released manuals', () => {
   const after =
     (time: string, code: ClientFunction): ClientFunction =>
     async (zk, context) => {
@@ -190,7 +191,7 @@ describe('the lock of the manual', () => {
       new URL('../../../reports/api/recipes/manual-lock.ts', import.meta.url),
       'utf8',
     ).split('export ');
-    expect(readFileSync('reports/manual/properties.md', 'utf8')).toContain(code);
+    expect(readFileSync('test/testdata/programs/e67cf68d/lock.ts.txt', 'utf8')).toContain(code);
   });
 
   it.each([
