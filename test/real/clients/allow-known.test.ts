@@ -22,7 +22,7 @@ describe('a campaign that meets a known defect of Curator', () => {
   ]);
 
   async function fuzz(text: string, ...flags: readonly string[]) {
-    const words = 'fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --bail --calm 0s --class-path'.split(' ');
+    const words = 'fuzz mine.yaml --seed 1 --runs 4 --jobs 1 --calm 0s --class-path'.split(' ');
     const { status, stdout } = await commandInFolder([...words, `${classes}:${CURATOR['5.9.0']}`, ...flags], {
       disk: { 'mine.yaml': text },
     });
@@ -30,12 +30,12 @@ describe('a campaign that meets a known defect of Curator', () => {
   }
 
   it('fails, and names the defect and the way around it once', async () => {
-    const { status, report } = await fuzz(SCENARIO);
+    const { status, report } = await fuzz(SCENARIO, '--bail');
     expect([status, report.split(title).length - 1, report]).toEqual([1, 1, expect.stringContaining(NAMED)]);
   });
 
   it('makes all its runs and passes with --allow-known', async () => {
-    const { status, report } = await fuzz(SCENARIO, '--allow-known');
+    const { status, report } = await fuzz(SCENARIO, '--bail', '--allow-known');
     expect(report).toContain(NAMED);
     expect([status, report]).toEqual([0, expect.stringContaining('No unexplained failure in 4 runs')]);
   });
@@ -43,6 +43,7 @@ describe('a campaign that meets a known defect of Curator', () => {
   it('still fails with --allow-known for another failure of the same run', async () => {
     const { status, report } = await fuzz(`${SCENARIO}expect: [{ znode: /missing }]`, '--allow-known');
     expect(report).toContain(NAMED);
+    expect(report).toContain('missed in 4 runs of 4');
     expect([status, report]).toEqual([
       1,
       expect.stringContaining('✘ 1 failure: expectation `/missing exists'),
