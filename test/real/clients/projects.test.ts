@@ -136,6 +136,13 @@ describe('the project', () => {
 
   it("gradle-repeat gets a property and an open package from Gradle, and none of Gradle's own", async () => {
     const project = await initialized(copyOf('gradle-repeat'));
+    // The worker of this case does not step down, which the first run finds.
+    const worker = join(project, 'src/test/java/example/Worker.java');
+    const stepDown = 'if (!state.isConnected()) System.exit(1);';
+    fs.writeFileSync(
+      worker,
+      fs.readFileSync(worker, 'utf8').replace(/\/\/ The worker should stop.*/, stepDown),
+    );
     fs.appendFileSync(
       join(project, 'build.gradle.kts'),
       `tasks.test {
