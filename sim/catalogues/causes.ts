@@ -105,6 +105,10 @@ const PROCESSES = {
     ({ who, was, its, detail }) => `${who} ${was} killed by ${its} ${detail} probe`,
     'probePortOnly',
   ),
+  lateStart: down(
+    'A server that was needed had not been started yet.',
+    ({ who, was }) => `${who} ${was} not started yet`,
+  ),
   orderedStart: down(
     'With OrderedReady, a pod is not created before those with lower numbers are ready.',
     ({ who }) => `the ordered start held ${who} back`,

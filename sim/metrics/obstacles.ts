@@ -10,8 +10,8 @@ export const MIN_OUTAGE: Micros = fromMs(100);
 export const MIN_ADJOINING: Micros = MIN_OUTAGE / 2;
 
 /**
- * The time before the first service is no outage, unless a fault or a limit has made it longer than this, or the
- * service never began.
+ * The time before the first service is no outage, unless a fault, a limit or a server that starts later has made it
+ * longer than this, or the service never began.
  */
 const MAX_STARTUP: Micros = fromMs(3000);
 

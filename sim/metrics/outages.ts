@@ -161,7 +161,10 @@ export class Outages implements TraceSink {
     if (why === undefined || !this.#needsSuspects(now, obstacles)) return;
     const isOutOfReach = why === 'network' || why === 'refused';
     const ofClients = isOutOfReach
-      ? this.#suspects.clients.flatMap((one) => one.suspects(now, why, undefined))
+      ? this.#suspects.clients.flatMap((one, index) => [
+          ...one.suspects(now, why, undefined),
+          ...this.#suspects.lateStarts.ofClient(index),
+        ])
       : [];
     const suspects = ofClients.length > 0 ? ofClients : this.#suspects.ofEnsemble(now, why, obstacles.since);
     obstacles.suspect([...suspects, ...this.#loss(now, why)]);
@@ -193,7 +196,11 @@ export class Outages implements TraceSink {
       // While the ensemble has no service, the client's obstacle is no outage of its own.
       if (why === undefined || this.#state[kind] !== undefined) continue;
       if (this.#needsSuspects(now, obstacles) || this.#changed.has(index))
-        obstacles.suspect([...causes.suspects(now, why, service?.refusal), ...this.#loss(now, why)]);
+        obstacles.suspect([
+          ...causes.suspects(now, why, service?.refusal),
+          ...this.#suspects.lateStarts.ofClient(index),
+          ...this.#loss(now, why),
+        ]);
     }
   }
 

@@ -6,11 +6,12 @@ import { changesRoles, greatestOf, valuesOf } from '../../plan/plan-settings.ts'
 import type { RunPlan } from '../../plan/plan.ts';
 import { type Cause, CAUSES } from '../../catalogues/causes.ts';
 import { partyNames } from '../../plan/party-names.ts';
-import { clientIndex, isServer, type Party, serverParty } from '../../trace/party.ts';
+import { clientIndex, isServer, type Party, partySid, serverParty } from '../../trace/party.ts';
 import type { Obstacle } from '../../trace/result.ts';
 import type { TraceEvent, TraceEventType, TraceSink } from '../../trace/trace-events.ts';
 import { CLIENT_EVENTS, ClientCauses } from './client-causes.ts';
 import { distinct, FaultLog } from './fault-log.ts';
+import { LateStarts } from './late-starts.ts';
 import { SERVER_EVENTS, ServerCauses } from './server-causes.ts';
 
 const PACKETS: readonly PacketType[] = ['connectRequest', 'connectResponse', 'request', 'reply'];
@@ -26,6 +27,7 @@ const USUAL_ELECTION: Micros = fromMs(1000);
 /** Tells what may be the reason why the ensemble or a client has no service at this moment. */
 export class Suspects implements TraceSink {
   readonly clients: readonly ClientCauses[];
+  readonly lateStarts: LateStarts;
   readonly #injections: readonly Injection[];
   readonly #faults: FaultLog;
   readonly #servers: ServerCauses;
@@ -37,6 +39,7 @@ export class Suspects implements TraceSink {
     const mayAllVote = valuesOf(plan, 'reconfigEnabled').has(true) || changesRoles(plan);
     const faults = new FaultLog(partyNames(plan), memory);
     const servers = new ServerCauses(plan, faults);
+    this.lateStarts = new LateStarts(plan);
     this.#injections = injections;
     this.#faults = faults;
     this.#servers = servers;
@@ -54,6 +57,7 @@ export class Suspects implements TraceSink {
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'fault') return this.#onFault(at);
+    if (event.type === 'started' && isServer(party)) this.lateStarts.onStarted(partySid(party));
     if (event.type !== 'delivered' && isServer(party)) this.#servers.onEvent(at, party, event);
     else {
       const index = ClientCauses.indexOf(party, event);
@@ -90,7 +94,7 @@ export class Suspects implements TraceSink {
       ...this.#servers.whyUseless(server, server, now),
       ...voters.flatMap((other) => (other < server ? this.#faults.between(server, other, now) : [])),
     ]);
-    return [...ofLeader, ...ofOthers];
+    return [...ofLeader, ...ofOthers, ...(leader === undefined ? this.lateStarts.ofEnsemble() : [])];
   }
 }
 
