@@ -25,7 +25,7 @@ const LAYERS = {
     ['kernel'],
     ['catalogues'],
     ['trace'],
-    ['plan'],
+    ['plan', 'expectations'],
     ['network', 'disk'],
     ['workload'],
     ['process'],

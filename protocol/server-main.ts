@@ -7,7 +7,7 @@ import type { DataTree } from './database/data-tree.ts';
 import type { ZKDatabase } from './database/zk-database.ts';
 import type { ServerEvent } from './events.ts';
 import type { Channel, DiskWrite, ServerProcess, Stage } from './host.ts';
-import { type ConnectionId, NO_SESSION, type Sid } from './ids.ts';
+import { type ConnectionId, NO_SESSION, type SessionId, type Sid } from './ids.ts';
 import type { Configuration } from './membership.ts';
 import type { Packet, ServerState, ZabState } from './packets.ts';
 import type { QuorumVerifier } from './quorum.ts';
@@ -111,10 +111,18 @@ export abstract class ServerMain implements ServerProcess {
     };
   }
 
-  /** The data and the number of children of a znode in this server's tree; undefined when it has no such znode. */
-  znode(path: string): { readonly data: Uint8Array | null; readonly children: number } | undefined {
+  /** The data, the names of the children and the owner of a znode in this server's tree, if it has that znode. */
+  znode(
+    path: string,
+  ):
+    | {
+        readonly data: Uint8Array | null;
+        readonly children: readonly string[];
+        readonly ephemeralOwner: SessionId;
+      }
+    | undefined {
     const node = this.context.database.tree.getNode(path);
-    return node === undefined ? undefined : { data: node.data, children: node.children.size };
+    return node && { data: node.data, children: [...node.children], ephemeralOwner: node.ephemeralOwner };
   }
 
   // ------------------------------------------------------------------------------------- start

@@ -1,28 +1,21 @@
 import { z } from 'zod';
-import type { OpName } from '../../protocol/client-packets.ts';
-import { ErrorCode } from '../../protocol/errors.ts';
-import { PROMISES } from '../../sim/checkers/promise-names.ts';
-import { REQUESTS_OF } from '../../sim/catalogues/operations.ts';
-import { required, withDefault } from '../../sim/catalogues/parameters.ts';
-import type { Expectation } from '../../sim/plan/plan.ts';
-import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
 import {
+  EXPECTATION_KINDS,
+  expectationKind,
   type ExpectationPlan,
   expectationText,
-  type Window,
-  type WindowAndCount,
-} from '../../sim/plan/text/expectations.ts';
-import type { Flow, FlowMap } from '../../sim/plan/text/flow.ts';
-import type { NameOf } from '../../sim/plan/text/names.ts';
+} from '../../sim/expectations/catalogue.ts';
+import type { Window, WindowAndCount } from '../../sim/expectations/window.ts';
 import { timeText } from '../../sim/kernel/quantities.ts';
-import { nearestWord } from '../../sim/kernel/nearest-word.ts';
-import { eventPattern, server } from './events.ts';
-import { type Context, type Field, type Fields, keysOf, readFields, writeFields } from './fields.ts';
+import type { Expectation } from '../../sim/plan/plan.ts';
+import { FOR_EVER } from '../../sim/plan/plan-defaults.ts';
+import type { FlowMap } from '../../sim/plan/text/flow.ts';
+import type { NameOf } from '../../sim/plan/text/names.ts';
+import { fieldsOf } from './expected-values.ts';
+import { keysOf, readFields, writeFields } from './fields.ts';
 import { block, item, type Lines } from './lines.ts';
-import { listOf, type Names } from './names.ts';
-import { text } from './parameters.ts';
+import type { Names } from './names.ts';
 import type { SourceLocation } from './source-location.ts';
-import { delay, time } from './yaml/quantities.ts';
 
 /**
  * What must happen in a run. Promises are checked in every run; expectations say that the scenario took its course:
@@ -34,157 +27,19 @@ const counts = z.object({
   atMost: z.int().min(0).optional(),
 });
 type Counts = z.output<typeof counts>;
-const during: Fields<Window> = {
-  fromMs: withDefault('time', 0, 'From the start of the run.'),
-  untilMs: withDefault('time', FOR_EVER, 'Until the end of the run if absent.'),
-};
-const someClient = z.string({ error: "a client's name" });
-const somePath = z.string({ error: 'a path' }).regex(/^\//, { error: 'an absolute path' });
 
-const client: Field<string | undefined> = { type: someClient };
-
-/** Reads one of the words that are known. */
-const oneOf =
-  (known: readonly string[], complaint: (word: string) => string) =>
-  (word: string, { location }: Context): string => {
-    if (!known.includes(word)) location.problem(complaint(word), listOf(known), nearestWord(word, known));
-    return word;
-  };
-
-const RESULTS = ['ok', 'failed', 'unknown', ...Object.keys(ErrorCode).filter((name) => name !== 'OK')];
-
-const operation = z.enum([...REQUESTS_OF.keys()]);
-const requestsOf = (words: string | readonly string[]): readonly OpName[] => [
-  ...new Set([words].flat().flatMap((word) => REQUESTS_OF.get(word) ?? [])),
-];
-
-type PlanOf<Kind> = Extract<ExpectationPlan, { readonly kind: Kind }>;
-
-interface Definition<Kind> {
-  /** This only tells the type checker which fields there must be. */
-  readonly kind?: Kind;
-  readonly description: string;
-  /** The first one says which kind it is. */
-  readonly fields: Fields<object>;
-  readonly isCounted: boolean;
-}
-const other = <Kind>(description: string, fields: Fields<Omit<PlanOf<Kind>, 'kind'>>): Definition<Kind> => ({
-  description,
-  fields,
-  isCounted: false,
-});
-/** These expectations say that something must happen, at which time and how often. */
-const counted = <Kind>(
-  description: string,
-  fields: Fields<Omit<PlanOf<Kind>, 'kind' | keyof WindowAndCount>>,
-): Definition<Kind> => ({ description, fields: { ...fields, ...during }, isCounted: true });
-
-const KINDS: { readonly [Kind in Expectation['kind']]: Definition<Kind> } = {
-  leader: counted('Leaders that were established.', {
-    server: { ...server, key: 'leader', is: 'required', description: '`any`, or a server.', none: 'any' },
-  }),
-  event: counted('Trace events.', eventPattern),
-  answers: counted('Answers that clients got.', {
-    result: {
-      key: 'answers',
-      type: z.string({ error: 'ok, failed, unknown or an error’s name such as NODEEXISTS' }),
-      is: 'required',
-      read: oneOf(RESULTS, (result) => `\`${result}\` is no kind of answer`),
-    },
-    ops: {
-      key: 'to',
-      type: z.union([operation, z.array(operation).min(1)], { error: 'operations' }),
-      default: requestsOf('all'),
-      read: requestsOf,
-      write: operationWords,
-    },
-    client,
-  }),
-  watch: counted('Watch events that clients saw.', {
-    eventType: {
-      key: 'watch',
-      type: ['NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged', 'any'],
-      is: 'required',
-      none: 'any',
-    },
-    path: { type: somePath },
-    client,
-  }),
-  session: counted('State changes that a client saw.', {
-    state: {
-      key: 'session',
-      type: ['SyncConnected', 'ConnectedReadOnly', 'Disconnected', 'Expired', 'Closed', 'AuthFailed'],
-      is: 'required',
-    },
-    client,
-    heard: { type: z.boolean(), description: 'An expiry counts only when the client hears of it.' },
-  }),
-  latency: other('How long clients waited for replies.', {
-    requests: { key: 'latency', type: ['reads', 'writes'], is: 'required' },
-    share: {
-      type: 'share',
-      default: 1,
-      description: 'Of the replies. All of them if absent.',
-      read: (share: number, { location }) => {
-        if (share === 0) location.problem('that is always so', 'more than 0%');
-        return share;
-      },
-    },
-    maxMs: { key: 'atMost', type: delay, is: 'required', write: timeText },
-    client,
-    ...during,
-  }),
-  znode: other('A znode at the end of the run, on every server that is up.', {
-    path: { key: 'znode', type: somePath, is: 'required' },
-    exists: {
-      type: z.boolean(),
-      default: true,
-      read: (exists: boolean, { written, location }) => {
-        if (!exists && ['data', 'children'].some((key) => written[key] !== undefined))
-          location.keyProblem('a znode that does not exist has no contents', 'no `data`, no `children`');
-        return exists;
-      },
-    },
-    data: { type: text },
-    children: { type: z.int().min(0) },
-  }),
-  state: other("A server's state at the end of the run.", {
-    server: { ...server, is: 'required' },
-    state: required(['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING', 'STANDALONE', 'DOWN']),
-  }),
-  promise: other('Whether a promise was kept.', {
-    promise: {
-      type: z.string({ error: 'the name of a promise, such as atomicity' }),
-      is: 'required',
-      read: oneOf(PROMISES, (promise) => `there is no promise \`${promise}\``),
-    },
-    is: required(['kept', 'broken', 'void'], 'void: broken after a fault outside of the fault model.'),
-  }),
-  live: other('Whether the ensemble recovered after the fault phase.', { live: required('flag') }),
-  outage: other('How long writes, or reads, were impossible.', {
-    maxMs: {
-      key: 'outage',
-      type: z.strictObject({ atMost: time }, { error: 'the longest that you accept: `{ atMost: 10s }`' }),
-      is: 'required',
-      read: ({ atMost }: { readonly atMost: number }) => atMost,
-      write: (ms) => ({ atMost: timeText(ms) }),
-    },
-    requests: { key: 'of', type: ['writes', 'reads'], description: 'Writes if absent.' },
-    client: { ...client, description: 'All clients together if absent.' },
-  }),
-};
-
-const KIND_NAMES = Object.keys(KINDS) as readonly Expectation['kind'][];
 /** Kinds by the keys that say which one it is. */
-const KIND_OF = new Map(KIND_NAMES.map((kind) => [Object.keys(keysOf(KINDS[kind].fields))[0] ?? '', kind]));
+const KIND_OF = new Map(
+  EXPECTATION_KINDS.map((kind) => [Object.keys(keysOf(fieldsOf(expectationKind(kind).keys)))[0] ?? '', kind]),
+);
 const words = [...KIND_OF.keys()];
 
 export const expectation = z
   .union(
-    KIND_NAMES.map((kind) => {
-      const { description, fields, isCounted } = KINDS[kind];
+    EXPECTATION_KINDS.map((kind) => {
+      const { description, keys, isCounted } = expectationKind(kind);
       const shape = {
-        ...keysOf(fields),
+        ...keysOf(fieldsOf(keys)),
         ...(isCounted && counts.shape),
         text: z
           .string()
@@ -206,6 +61,7 @@ type WrittenExpectation = z.output<typeof expectation>;
 export const readExpectations = (
   written: readonly WrittenExpectation[],
   names: Names,
+  durationMs: number,
   location: SourceLocation,
 ): Expectation[] =>
   written.flatMap((expectation, index) => {
@@ -213,6 +69,7 @@ export const readExpectations = (
     const { client, text } = expectation as { readonly client?: string; readonly text?: string };
     const clients = client === undefined ? [] : names.readClients(client, at.at('client'));
     const first = readExpectation(expectation, names, at);
+    checkExpectation(first, durationMs, at);
     const plans = clients.length === 0 ? [first] : clients.map((one) => ({ ...first, client: one }));
     return plans.map((plan, number) => {
       const own = clients.length > 1 && text !== undefined ? `${clients[number]}: ${text}` : text;
@@ -244,11 +101,24 @@ function readExpectation(
   location: SourceLocation,
 ): ExpectationPlan {
   const kind = [...KIND_OF].find(([word]) => word in written)?.[1] ?? 'live';
-  const { fields, isCounted } = KINDS[kind];
-  const plan = { kind, ...readFields<object>(fields, written, names, location) } as ExpectationPlan;
+  const { keys, isCounted } = expectationKind(kind);
+  const plan = { kind, ...readFields<object>(fieldsOf(keys), written, names, location) } as ExpectationPlan;
+  return isCounted ? { ...plan, ...readCount(written as Counts, location) } : plan;
+}
+
+function checkExpectation(plan: ExpectationPlan, durationMs: number, location: SourceLocation): void {
   if ('untilMs' in plan && plan.untilMs <= plan.fromMs)
     location.at('until').problem('it ends before it begins', 'a time after `from`');
-  return isCounted ? { ...plan, ...readCount(written as Counts, location) } : plan;
+  if ('atMs' in plan && plan.atMs !== undefined && plan.atMs > durationMs)
+    location
+      .at('at')
+      .pointless(
+        `${timeText(plan.atMs)} is after the end of the fault phase`,
+        `${timeText(durationMs)} or earlier`,
+      );
+  const complaints = expectationKind(plan.kind).complaints?.(plan, durationMs) ?? [];
+  for (const { key, message, expected, as = 'problem' } of complaints)
+    location.at(key)[as](message, expected);
 }
 
 function readCount(
@@ -277,24 +147,9 @@ export const expectationLines = (expectations: readonly Expectation[], nameOf: N
     expectations.map((expectation) => {
       const { kind, text } = expectation;
       return item({
-        ...writeFields<object>(KINDS[kind].fields, expectation, nameOf),
+        ...writeFields<object>(fieldsOf(expectationKind(kind).keys), expectation, nameOf),
         ...('min' in expectation && countWords(expectation)),
         text: text === expectationText(expectation, nameOf) ? undefined : text,
       });
     }),
   );
-
-/** The word for these requests, or a list of words in their order. Undefined for all. */
-function operationWords(requests: readonly OpName[]): Flow | undefined {
-  const isAll = (word: string): boolean => REQUESTS_OF.get(word)?.join() === requests.join();
-  if (isAll('all')) return undefined;
-  const words = [...REQUESTS_OF.keys()];
-  const locationOf = (word: string): number =>
-    requests.findIndex((op) => REQUESTS_OF.get(word)?.includes(op));
-  const known = words.filter((word) => REQUESTS_OF.get(word)?.every((op) => requests.includes(op)));
-  const single = known.filter((word) => !GROUPS.has(word));
-  return words.find(isAll) ?? single.toSorted((a, b) => locationOf(a) - locationOf(b));
-}
-
-/** Words that stand for several operations. */
-const GROUPS: ReadonlySet<string> = new Set(['reads', 'writes', 'all']);

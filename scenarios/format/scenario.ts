@@ -273,7 +273,7 @@ export function readScenario(
     timeline,
     idleFaults: file.isGenerated ? written.idleFaults : 'reported',
     expectations: withHeardExpiries(
-      readExpectations(written.expect ?? [], names, file.at('expect')),
+      readExpectations(written.expect ?? [], names, durationMs, file.at('expect')),
       names.clients.length,
     ),
     captions: readCaptions(written.captions, names, durationMs, file.at('captions')),

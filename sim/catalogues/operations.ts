@@ -1,4 +1,4 @@
-import type { OpName, RequestBody } from '../../protocol/client-packets.ts';
+import { isRead, needsTxn, type OpName, type RequestBody } from '../../protocol/client-packets.ts';
 import { type Data, OPEN_ACL_UNSAFE } from '../../protocol/database/txn.ts';
 import type { Zxid } from '../../protocol/zxid.ts';
 import {
@@ -226,6 +226,11 @@ export const REQUESTS_OF: ReadonlyMap<string, readonly OpName[]> = new Map([
   ['writes', requestsThat('write')],
   ['all', [...requestsThat('write'), ...requestsThat('read'), ...requestsThat('other')]],
 ]);
+
+export function kindOf(body: RequestBody): 'reads' | 'writes' | undefined {
+  if (isRead(body)) return 'reads';
+  return needsTxn(body) && body.op !== 'closeSession' ? 'writes' : undefined;
+}
 
 function whichWatches({ path, type, local }: FieldsOf<typeof watches>): {
   readonly path: string;

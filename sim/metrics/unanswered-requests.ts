@@ -6,7 +6,7 @@ import { hasReply } from '../trace/answers.ts';
 import type { Cause } from '../catalogues/causes.ts';
 import { clientIndex, isClient, type Party } from '../trace/party.ts';
 import type { TraceEvent, TraceEventType } from '../trace/trace-events.ts';
-import { kindOf } from './load/reply-times.ts';
+import { kindOf } from '../catalogues/operations.ts';
 import { MIN_ADJOINING, MIN_OUTAGE, outsideOf, type Part } from './obstacles.ts';
 
 /** The periods in which the requests of one client, or those of all clients, have ended without a reply. */

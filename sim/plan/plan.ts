@@ -1,9 +1,6 @@
-import type { Window, WindowAndCount } from './text/expectations.ts';
-import type { KeeperState } from '../../protocol/client-events.ts';
-import type { EventType, OpName } from '../../protocol/client-packets.ts';
+import type { ExpectationPlan } from '../expectations/catalogue.ts';
 import type { EnsembleConfig } from '../../protocol/config.ts';
 import type { Sid } from '../../protocol/ids.ts';
-import type { ShownState } from '../../protocol/quorum-peer-view.ts';
 import type { RealRecording } from './real-recording.ts';
 import type { JavaClients } from './java-clients.ts';
 import type { TapeEntry } from './tape.ts';
@@ -192,68 +189,7 @@ export interface RecordedServers {
 /** As in the `to:` of an expectation about answers. Other requests, such as sync and close, are neither. */
 export type RequestKind = 'reads' | 'writes';
 
-export type Expectation = { readonly text: string; readonly source: string } & (
-  | ({ readonly kind: 'leader'; readonly server: Sid | undefined } & WindowAndCount)
-  /** Trace events with these fields. */
-  | ({
-      readonly kind: 'event';
-      readonly event: TraceEventType;
-      readonly fields: Readonly<Record<string, string | number | boolean>>;
-      readonly server: Sid | undefined;
-    } & WindowAndCount)
-  /**
-   * Answers to clients. `result` is `ok`, `failed` (any definite error), `unknown` (no reply came), or the name of
-   * an error.
-   */
-  | ({
-      readonly kind: 'answers';
-      readonly client: string | undefined;
-      readonly ops: readonly OpName[];
-      readonly result: string;
-    } & WindowAndCount)
-  | ({
-      readonly kind: 'watch';
-      readonly client: string | undefined;
-      readonly eventType: EventType | undefined;
-      readonly path: string | undefined;
-    } & WindowAndCount)
-  | ({
-      readonly kind: 'session';
-      readonly client: string | undefined;
-      readonly state: KeeperState;
-      /** An expiry counts only when the client hears of it. */
-      readonly heard?: boolean | undefined;
-    } & WindowAndCount)
-  /** This share of the replies to clients comes within `maxMs`. `client` is undefined for all clients. */
-  | ({
-      readonly kind: 'latency';
-      readonly requests: RequestKind;
-      readonly share: number;
-      readonly maxMs: number;
-      readonly client: string | undefined;
-    } & Window)
-  /** At the end of the run, on every server that is up. Undefined fields are not compared. */
-  | {
-      readonly kind: 'znode';
-      readonly path: string;
-      readonly exists: boolean;
-      readonly data: string | undefined;
-      readonly children: number | undefined;
-    }
-  /** At the end of the run. */
-  | { readonly kind: 'state'; readonly server: Sid; readonly state: ShownState | 'DOWN' }
-  /** `promise` is the name of its checker. `void`: it was broken after a fault outside of the fault model. */
-  | { readonly kind: 'promise'; readonly promise: string; readonly is: 'kept' | 'broken' | 'void' }
-  /** Whether a write completed after every fault had ended. */
-  | { readonly kind: 'live'; readonly live: boolean }
-  /** The longest outage of this client, or else of the ensemble. It is one of writes, unless `requests` says reads. */
-  | {
-      readonly kind: 'outage';
-      readonly requests?: RequestKind | undefined;
-      readonly client: string | undefined;
-      readonly maxMs: number;
-    }
-);
+export type Expectation = { readonly text: string; readonly source: string } & ExpectationPlan;
 
 /** The faults of the scenario and those of its tape. */
 export const allFaults = ({

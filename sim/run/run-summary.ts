@@ -1,4 +1,4 @@
-import { kindOf } from '../metrics/load/reply-times.ts';
+import { kindOf } from '../catalogues/operations.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { errorName } from '../../protocol/errors.ts';
 import { shownState } from '../../protocol/quorum-peer-view.ts';

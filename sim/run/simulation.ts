@@ -10,7 +10,8 @@ import { partyNames } from '../plan/party-names.ts';
 import { Trace } from '../trace/trace.ts';
 import type { Cluster } from './cluster.ts';
 import { untestedExpectations, watchExpectations } from './expectations/expectations.ts';
-import { RunObserver, serverStateOf } from './expectations/run-observer.ts';
+import { RunObserver } from '../expectations/run-observer.ts';
+import { serverStateOf } from './expectations/server-state.ts';
 import { type StepOf, watchSteps } from './expectations/steps.ts';
 import type { PartOutcome } from '../trace/outcome.ts';
 import { clientIndex } from '../trace/party.ts';
@@ -163,7 +164,9 @@ export class Simulation {
     const { queue } = this.cluster;
     const isOver = this.#run.runWhile(() => {
       if (!isBefore()) return false;
-      this.#outages.beforeTimePasses(queue.nextAt ?? Infinity);
+      const next = queue.nextAt ?? Infinity;
+      this.#outages.beforeTimePasses(next);
+      this.#watched.beforeTimePasses(next);
       return true;
     });
     if (isOver) this.#result ??= this.#run.guarded(() => this.#finish());

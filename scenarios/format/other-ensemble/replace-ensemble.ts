@@ -4,6 +4,7 @@ import { counted, duration } from '../../../sim/kernel/numbers.ts';
 import type { ClientPlan } from '../../../sim/plan/client-plan.ts';
 import type { Ending, Fault, Trigger } from '../../../sim/plan/fault-plan.ts';
 import { FOR_EVER } from '../../../sim/plan/plan-defaults.ts';
+import { expectationKind } from '../../../sim/expectations/catalogue.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import { withShortHosts } from '../names.ts';
 import { defaultSettlingMs } from '../scenario.ts';
@@ -73,10 +74,8 @@ export function replaceEnsemble(
   return { plan: withTimeline({ ...replaced, description }, timeline) };
 }
 
-/** Whether it says what the user accepts, and not what happens when. */
 const isLimit = (expectation: Expectation): boolean =>
-  expectation.kind === 'outage' ||
-  (expectation.kind === 'latency' && expectation.fromMs === 0 && expectation.untilMs === FOR_EVER);
+  expectationKind(expectation.kind).isLimit?.(expectation) === true;
 
 /** `4 participants` if the server is the fourth one. */
 function countUpTo(last: ServerSpec, servers: readonly ServerSpec[]): string {

@@ -1,4 +1,4 @@
-import { isRead, needsTxn, type RequestBody } from '../../../protocol/client-packets.ts';
+import { kindOf } from '../../catalogues/operations.ts';
 import type { Micros } from '../../kernel/time.ts';
 import type { RequestKind } from '../../plan/plan.ts';
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
@@ -47,9 +47,4 @@ export class ReplyTimes {
   onCrashed(client: number): void {
     this.#open[client] = undefined;
   }
-}
-
-export function kindOf(body: RequestBody): RequestKind | undefined {
-  if (isRead(body)) return 'reads';
-  return needsTxn(body) && body.op !== 'closeSession' ? 'writes' : undefined;
 }

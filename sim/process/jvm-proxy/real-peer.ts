@@ -121,7 +121,9 @@ export class RealPeer implements ObservedPeer {
 
   znode(path: string): ReturnType<ObservedPeer['znode']> {
     const node = this.#tree.node(path);
-    return node && { data: node.data, children: this.#tree.childrenOf(path) };
+    return (
+      node && { data: node.data, children: this.#tree.childrenOf(path), ephemeralOwner: node.ephemeralOwner }
+    );
   }
 
   get view(): QuorumPeerView {

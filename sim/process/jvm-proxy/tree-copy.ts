@@ -37,9 +37,10 @@ export class TreeCopy {
     return this.#nodes.get(path);
   }
 
-  childrenOf(parent: string): number {
-    return [...this.#nodes.keys()].filter((path) => path !== ROOT && (parentPath(path) || ROOT) === parent)
-      .length;
+  childrenOf(parent: string): readonly string[] {
+    return [...this.#nodes.keys()]
+      .filter((path) => path !== ROOT && (parentPath(path) || ROOT) === parent)
+      .map((path) => path.slice(path.lastIndexOf('/') + 1));
   }
 
   /** How much a snapshot of it has. */

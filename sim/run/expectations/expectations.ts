@@ -1,38 +1,13 @@
 /** Judges the expectations of a scenario. */
+import { expectationKind } from '../../expectations/catalogue.ts';
+import type { EndOfRun, Judgement } from '../../expectations/definition.ts';
+import type { RunObserver } from '../../expectations/run-observer.ts';
 import type { Expectation, RunPlan } from '../../plan/plan.ts';
-import { type Decision, failed, notTested, type PartOutcome } from '../../trace/outcome.ts';
+import { failed, notTested, type PartOutcome } from '../../trace/outcome.ts';
 import type { ExpectationResult } from '../../trace/result.ts';
-import { judgeEvent, judgeLeader, judgeSession, judgeWatch, whileInSession } from './event-judges.ts';
-import { judgeLive, judgePromise, judgeState, judgeZnode } from './final-judges.ts';
-import type { EndOfRun, Judge } from './judge.ts';
-import { judgeAnswers, judgeLatency } from './request-judges.ts';
-import type { RunObserver } from './run-observer.ts';
+import { decideKept, recovered } from '../outcomes.ts';
 
-/** A client that never had a session may not have needed any service. */
-const judgeOutage: Judge<'outage'> = (limit, run) => {
-  if (limit.client === undefined) return ({ outageLimits }) => outageLimits.judge(limit);
-  const sessionOf = whileInSession({ fromMs: 0, untilMs: Infinity }, limit.client, run);
-  return (end) => {
-    const [decision, session] = [end.outageLimits.judge(limit), sessionOf(end)];
-    if (decision.outcome !== 'held') return decision;
-    return session.outcome === 'held' ? decision : session;
-  };
-};
-
-/** A new kind of expectation does not compile without its judge, and no judge can say "held" without a witness. */
-const JUDGES: { readonly [Kind in Expectation['kind']]: Judge<Kind> } = {
-  leader: judgeLeader,
-  event: judgeEvent,
-  answers: judgeAnswers,
-  watch: judgeWatch,
-  session: judgeSession,
-  latency: judgeLatency,
-  znode: judgeZnode,
-  state: judgeState,
-  promise: judgePromise,
-  live: judgeLive,
-  outage: judgeOutage,
-};
+export type MeasuredRun = Omit<EndOfRun, 'decideKept' | 'recovery'>;
 
 /** The same decision in the two forms that a result has. */
 export interface JudgedExpectation {
@@ -44,20 +19,32 @@ export interface JudgedExpectation {
 export function watchExpectations(
   plan: Pick<RunPlan, 'expectations' | 'clients'>,
   run: RunObserver,
-): (end: EndOfRun) => readonly JudgedExpectation[] {
+): (measured: MeasuredRun) => readonly JudgedExpectation[] {
   const withCode = plan.clients.filter(({ code }) => code !== undefined).map(({ name }) => name);
   const judges = plan.expectations.map((expectation) => {
-    const decide = (JUDGES[expectation.kind] as Judge<Expectation['kind']>)(expectation, run);
+    const decide = expectationKind(expectation.kind).judge(expectation, run);
     return (end: EndOfRun) => judged(expectation.text, withCodeNamed(decide(end), expectation, withCode));
   });
-  return (end) => judges.map((judge) => judge(end));
+  return (measured) => {
+    const { liveness } = measured;
+    const end: EndOfRun = {
+      ...measured,
+      decideKept: (promise) => decideKept(promise, liveness),
+      recovery: recovered(liveness),
+    };
+    return judges.map((judge) => judge(end));
+  };
 }
 
 export const untestedExpectations = ({ expectations }: RunPlan, why: string): readonly JudgedExpectation[] =>
   expectations.map(({ text }) => judged(text, notTested(why)));
 
 /** Adds to a missed expectation that code has replaced a client's activities, because most are written for those. */
-function withCodeNamed(decision: Decision, expectation: Expectation, withCode: readonly string[]): Decision {
+function withCodeNamed(
+  decision: Judgement,
+  expectation: Expectation,
+  withCode: readonly string[],
+): Judgement {
   if (decision.outcome !== 'failed') return decision;
   if (!('client' in expectation) || expectation.kind === 'outage') return decision;
   const names = withCode.filter((name) => name === (expectation.client ?? name));
@@ -65,7 +52,7 @@ function withCodeNamed(decision: Decision, expectation: Expectation, withCode: r
   return failed(`${decision.why}; code has replaced whatever the scenario lets ${names.join(', ')} do`);
 }
 
-export function judged(text: string, decision: Decision): JudgedExpectation {
+export function judged(text: string, decision: Judgement): JudgedExpectation {
   const part = { kind: 'expectation', name: text, ...decision } as const;
   if (part.outcome === 'held') {
     const { witness, measured } = part;

@@ -1,15 +1,14 @@
 /** Judges limits on outages. An outage that the end of the fault phase has cut short is followed in a longer run. */
+import type { OutageLimit } from '../../expectations/kinds/outage.ts';
 import { duration } from '../../kernel/numbers.ts';
 import { clockTime, fromMs } from '../../kernel/time.ts';
 import type { Outages } from '../../metrics/outages.ts';
 import type { Repeat } from '../../plan/client-plan.ts';
 import type { Trigger } from '../../plan/fault-plan.ts';
 import { valuesOf } from '../../plan/plan-settings.ts';
-import type { Expectation, RunPlan } from '../../plan/plan.ts';
+import type { RunPlan } from '../../plan/plan.ts';
 import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
 import { ServiceRun } from '../service-run.ts';
-
-type Limit = Extract<Expectation, { kind: 'outage' }>;
 
 /** Limits what following costs. An outage that has neither ended nor passed its limit by then is not tested. */
 const MAX_FURTHER_EVENTS = 5_000_000;
@@ -34,7 +33,7 @@ export class OutageLimits {
     this.#run = run;
   }
 
-  judge(limit: Limit): Decision {
+  judge(limit: OutageLimit): Decision {
     const { outages } = this.#run;
     const { ms } = outages.longestBefore(Infinity, limit);
     if (ms > limit.maxMs) return failed(`it was without ${limit.requests ?? 'writes'} for ${seconds(ms)}`);
@@ -45,7 +44,7 @@ export class OutageLimits {
     return open === 'request' ? this.#held(outages, limit) : untested('a recorded run cannot go on');
   }
 
-  #follow(longer: ServiceRun, limit: Limit): Decision {
+  #follow(longer: ServiceRun, limit: OutageLimit): Decision {
     const { durationMs } = this.#run.plan;
     const end = fromMs(durationMs);
     while (longer.outages.longestBefore(end, limit).ms <= limit.maxMs) {
@@ -61,13 +60,13 @@ export class OutageLimits {
     );
   }
 
-  #isFarEnough({ outages }: ServiceRun, limit: Limit): boolean {
+  #isFarEnough({ outages }: ServiceRun, limit: OutageLimit): boolean {
     if (this.#furtherMs === 0) return false;
     if (this.#furtherMs === this.#mostFurtherMs) return true;
     return outages.openBefore(fromMs(this.#run.plan.durationMs), limit) === undefined;
   }
 
-  #held(outages: EndedRun['outages'], limit: Limit): Decision {
+  #held(outages: EndedRun['outages'], limit: OutageLimit): Decision {
     const longest = outages.longestBefore(fromMs(this.#run.plan.durationMs), limit);
     const { ms, atMs } = longest;
     const witness =
@@ -76,7 +75,7 @@ export class OutageLimits {
   }
 
   /** A limit on the ensemble says nothing about single clients, so its witness names one that has waited longer. */
-  #longerOfClient(limit: Limit): string {
+  #longerOfClient(limit: OutageLimit): string {
     if (limit.client !== undefined) return '';
     for (const { name } of this.#run.plan.clients) {
       const { ms } = this.#run.outages.longestBefore(Infinity, { ...limit, client: name });
@@ -87,7 +86,7 @@ export class OutageLimits {
   }
 
   /** A recording lacks the code, which might have opened a new session. So only the ensemble can tell against it. */
-  #needsCode({ outages }: ServiceRun, limit: Limit): boolean {
+  #needsCode({ outages }: ServiceRun, limit: OutageLimit): boolean {
     const { clients, durationMs, java } = this.#run.plan;
     if (java !== undefined) return false;
     if (clients.find(({ name }) => name === limit.client)?.code === undefined) return false;

@@ -10,10 +10,8 @@ import { timeText } from '../../kernel/quantities.ts';
 import { errorOfAnswer, hasReply, outcomeOfAnswer } from '../../trace/answers.ts';
 import { type Decision, held, notTested, type PartOutcome } from '../../trace/outcome.ts';
 import type { Party } from '../../trace/party.ts';
-import { isInWindow } from './event-counter.ts';
-import { mayCreate } from './final-judges.ts';
-import { hasResult } from './request-judges.ts';
-import type { EndedRequest, RunObserver } from './run-observer.ts';
+import { expectationKind } from '../../expectations/catalogue.ts';
+import type { EndedRequest, RunObserver } from '../../expectations/run-observer.ts';
 
 /** Tells which activity of a client has made a request, if that activity does not repeat. */
 export type StepOf = (party: Party, body: RequestBody) => Activity | undefined;
@@ -126,7 +124,8 @@ function fateOf(
 }
 
 const isAccepted = (request: EndedRequest, expectations: readonly Expectation[]): boolean =>
-  isDone(request) || expectations.some((wanted) => expects(wanted, request));
+  isDone(request) ||
+  expectations.some((wanted) => expectationKind(wanted.kind).reckonsWith?.(wanted, request));
 
 const accepted = (request: EndedRequest): Decision =>
   held(`${endingOf(request)} at ${duration(request.atMs)}`, { count: 1, atMs: request.atMs });
@@ -154,14 +153,4 @@ function isDone({ body, answer, atEnd }: EndedRequest): boolean {
 function mayHaveHappened({ answer }: EndedRequest): boolean {
   if (answer === undefined) return true;
   return answer.sent && outcomeOfAnswer(answer) === 'unknown';
-}
-
-/** Whether the file reckons with the way in which this request has ended. */
-function expects(wanted: Expectation, request: EndedRequest): boolean {
-  if (wanted.kind === 'znode') return !wanted.exists && mayCreate(request.body, wanted.path);
-  if (wanted.kind !== 'answers') return false;
-  if (!wanted.ops.includes(request.body.op)) return false;
-  if (wanted.result === 'ok') return wanted.max === 0 && isInWindow(wanted, request.invokedMs);
-  if (!isInWindow(wanted, request.atMs)) return false;
-  return hasResult(wanted.result, request);
 }

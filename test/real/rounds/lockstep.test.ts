@@ -12,6 +12,7 @@ import { isBroken, type RunResult } from '../../../sim/trace/result.ts';
 import type { TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
+import { storyWith, wrongCasesIn } from '../../support/sim/expectation-cases.ts';
 import { measure, obstacleOn } from '../../tools/real-defects/measure.ts';
 import { planted } from './java-25.ts';
 import { shareHost, withHost } from './shared-host.ts';
@@ -256,6 +257,10 @@ duration: 5s`,
     const timeline = 'timeline: [{ at: 1500ms, copyData: zk3, source: zk1 }, { at: 1600ms, restart: zk3 }]';
     const plan = scenario(`${WRITER}\nstartLater: [zk3]\n${timeline}\nduration: 3s`);
     expect(runOn(host, plan)).toMatchObject({ verdict: 'kept', faults: [{ struck: ['zk3'] }, {}] });
+  });
+
+  it('give each case of an expectation the decision that simulated servers give', () => {
+    expect(wrongCasesIn(runOn(host, storyWith()))).toEqual([]);
   });
 
   it('show ZABSIM-31, which the simulator lacks', () => {

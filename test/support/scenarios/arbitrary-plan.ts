@@ -4,7 +4,7 @@ import type { EnsembleConfig, ServerSpec } from '../../../protocol/config.ts';
 import { sid } from '../../../protocol/ids.ts';
 import { definitionOf, SETTING_NAMES, type SettingName, withDefaults } from '../../../protocol/settings.ts';
 import { ISSUES } from '../../../protocol/release/release.ts';
-import { expectationText } from '../../../sim/plan/text/expectations.ts';
+import { expectationText } from '../../../sim/expectations/catalogue.ts';
 import { PROMISES } from '../../../sim/checkers/promise-names.ts';
 import { QUIET_DISKS, QUIET_NETWORK, QUIET_PROCESSES } from '../../../sim/plan/plan-defaults.ts';
 import { scenarioNames } from '../../../sim/plan/text/names.ts';

@@ -1,10 +1,13 @@
 /** Judges expectations on made-up traces. The scenario lasts 10 s, and has the clients alice and bob. */
 import { assert, defined } from '../../../protocol/assert.ts';
 import { fromMs } from '../../../sim/kernel/time.ts';
-import { type JudgedExpectation, watchExpectations } from '../../../sim/run/expectations/expectations.ts';
-import type { EndOfRun } from '../../../sim/run/expectations/judge.ts';
+import {
+  type JudgedExpectation,
+  type MeasuredRun,
+  watchExpectations,
+} from '../../../sim/run/expectations/expectations.ts';
 import { OutageLimits } from '../../../sim/run/expectations/outage-limits.ts';
-import { RunObserver, type ServerState } from '../../../sim/run/expectations/run-observer.ts';
+import { RunObserver, type ServerState } from '../../../sim/expectations/run-observer.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import type { PartOutcome } from '../../../sim/trace/outcome.ts';
 import { clientParty, type Party } from '../../../sim/trace/party.ts';
@@ -17,7 +20,7 @@ export type Recorded = readonly [atMs: number, party: Party, event: TraceEvent];
 export const ALICE = clientParty(0);
 export const BOB = clientParty(1);
 
-export interface MadeUpEnd extends Partial<Omit<EndOfRun, 'outageLimits'>> {
+export interface MadeUpEnd extends Partial<Omit<MeasuredRun, 'outageLimits'>> {
   readonly servers?: readonly ServerState[];
   /** The servers at the end of the scenario, if healing changes them. */
   readonly serversBefore?: readonly ServerState[];

@@ -141,133 +141,157 @@ function hasLostCommit(facts: Facts): boolean {
     );
 }
 
-export const CLAIMS: Readonly<Record<Expectation['kind'], (context: Context) => readonly Claim[]>> = {
-  leader(context) {
-    const sid = context.random.oneOf([undefined, 2, 3]);
-    return counted(context, { leader: sid ?? 'any' }, timesOf(context.facts.of(['established'], sid)));
-  },
-  event(context) {
-    const event = context.random.oneOf([
-      'committed',
-      'crashed',
-      'state',
-      'serving',
-      'sessionExpired',
-    ] as const);
-    const on = context.random.oneOf([undefined, 1, 3]);
-    return counted(context, { event, on }, timesOf(context.facts.of([event], on)));
-  },
-  answers(context) {
-    const answers = context.random.oneOf(['ok', 'unknown', 'failed']);
-    const [to, who, operations] = drawOperations(context);
-    const moments = operations.filter(({ outcome }) => outcome === answers).map(({ toMs }) => toMs);
-    return [
-      ...counted(
-        context,
-        { answers, to, ...who },
-        moments.filter(Number.isFinite),
-        moments.filter((atMs) => atMs === Infinity).length,
-      ),
-      ['nothing', { answers, to: 'delete', times: 0 }],
-    ];
-  },
-  watch(context) {
-    const { facts, client, party } = context;
-    return [
-      ...counted(context, { watch: 'any', path: '/a', client }, timesOf(facts.of(['watchEvent'], party))),
-      ['nothing', { watch: 'any', path: '/unwatched', times: 0 }],
-    ];
-  },
-  session(context) {
-    const { random, facts, client, party } = context;
-    const session = random.oneOf(['SyncConnected', 'Disconnected']);
-    const changes = facts.of(['keeperState'], party).filter(({ event }) => event.state === session);
-    return [
-      ...counted(context, { session, client }, timesOf(changes)),
-      ...between({ session: 'Expired', client, heard: false }, ...expiries(context)),
-    ];
-  },
-  latency(context) {
-    const [latency, who, operations] = drawOperations(context);
-    const percent = context.random.oneOf([100, 75, 50]);
-    const micros = operations
-      .filter(({ hasReply }) => hasReply)
-      .map(({ fromMs, toMs }) => Math.round((toMs - fromMs) * 1000));
-    const limit = micros.toSorted((a, b) => a - b)[Math.ceil((micros.length * percent) / 100) - 1] ?? 0;
-    const hasEnded = operations.every(({ toMs }) => toMs < context.facts.plan.durationMs);
-    const [faultMs = 0] = timesOf(context.facts.of(['fault']));
-    const hasMetFault = operations.some(({ hasReply, toMs }) => hasReply && toMs >= faultMs);
-    const what = { latency, ...who, share: `${percent}%` };
-    return when(
-      operations.some(({ outcome }) => outcome === 'ok'),
-      [hasEnded && hasMetFault ? 'true' : 'absent', { ...what, atMost: `${limit}us` }],
-      ['false', { ...what, atMost: `${limit - 1}us` }],
-      ['nothing', { ...what, atMost: '1h', from: AFTER_THE_END.from }],
-    );
-  },
-  znode({ random, facts }) {
-    const values = valuesOfZnode(facts);
-    const data = values.at(-1);
-    const isWrittenLate = facts
-      .of(['applied', 'established'])
-      .some(
-        ({ atMs, event }) =>
-          atMs >= facts.plan.durationMs &&
-          (event.type === 'established' || event.txn.body.type === 'setData'),
-      );
-    const older = values.findLast((value) => value !== data) ?? 'new';
-    return when(
-      isIntact(facts) && data !== undefined,
-      [isWrittenLate ? 'absent' : 'true', { znode: '/a', data, children: 0 }],
-      ['false', { znode: '/a', ...random.oneOf([{ data: older }, { children: 1 }, { exists: false }]) }],
-    );
-  },
-  state({ random, facts }) {
-    const server = random.int(1, 3);
-    const changes = facts.of(['state', 'started', 'crashed', 'exited'], server);
-    const states = changes.map(({ event }) =>
-      event.type === 'state' ? event.to : event.type === 'started' ? 'LOOKING' : 'DOWN',
-    );
-    const wasReady = [...changes, ...facts.of(['serving', 'resumed'], server)].every(
-      ({ atMs }) => atMs < facts.plan.durationMs,
-    );
-    const state = states.at(-1);
-    const earlier = random.anyOf(states.filter((one) => one !== state)) ?? 'LEADING';
-    return [
-      [wasReady ? 'true' : 'absent', { server, state }],
-      ['false', { server, state: earlier }],
-    ];
-  },
-  promise({ random, facts }) {
-    const promise = random.oneOf(['one-leader-per-epoch', 'quorum-commits', 'servers-equal']);
-    const hasWatch = facts.of(['invoked']).some(({ event: { body } }) => 'watch' in body && body.watch);
-    return [
-      ...when(
-        isIntact(facts),
-        ['true', { promise, is: 'kept' }],
-        ['false', { promise, is: random.oneOf(['broken', 'void']) }],
-      ),
-      ...when(hasLostCommit(facts), ['false', { promise: 'nothing-committed-lost', is: 'kept' }]),
-      ...when(!hasWatch, ['nothing', { promise: 'watches', is: 'kept' }]),
-    ];
-  },
-  live({ facts }) {
-    const probe = clientParty(facts.clients.length);
-    const live = facts.operations.some(
-      ({ party, isWrite, hasReply }) => party === probe && isWrite && hasReply,
-    );
-    return [
-      ['true', { live }],
-      ['false', { live: !live }],
-    ];
-  },
-  outage: ({ facts, longer }) =>
-    [undefined, ...facts.clients].flatMap((who) => {
-      const { aboveMs, atMostMs } = outageBounds(longer, facts.plan.durationMs, who?.party);
-      const limit = (limitMs: number): Mapping => ({ outage: { atMost: ms(limitMs) }, client: who?.client });
+export const CLAIMS: Readonly<Partial<Record<Expectation['kind'], (context: Context) => readonly Claim[]>>> =
+  {
+    leader(context) {
+      const sid = context.random.oneOf([undefined, 2, 3]);
+      return counted(context, { leader: sid ?? 'any' }, timesOf(context.facts.of(['established'], sid)));
+    },
+    event(context) {
+      const event = context.random.oneOf([
+        'committed',
+        'crashed',
+        'state',
+        'serving',
+        'sessionExpired',
+      ] as const);
+      const on = context.random.oneOf([undefined, 1, 3]);
+      return counted(context, { event, on }, timesOf(context.facts.of([event], on)));
+    },
+    answers(context) {
+      const answers = context.random.oneOf(['ok', 'unknown', 'failed']);
+      const [to, who, operations] = drawOperations(context);
+      const moments = operations.filter(({ outcome }) => outcome === answers).map(({ toMs }) => toMs);
       return [
-        ...when(atMostMs < Infinity, ['true', limit(atMostMs)]),
-        ...when(aboveMs >= SHORTEST_OUTAGE_MS, ['false', limit(aboveMs)]),
+        ...counted(
+          context,
+          { answers, to, ...who },
+          moments.filter(Number.isFinite),
+          moments.filter((atMs) => atMs === Infinity).length,
+        ),
+        ['nothing', { answers, to: 'delete', times: 0 }],
       ];
-    }),
-};
+    },
+    watch(context) {
+      const { facts, client, party } = context;
+      return [
+        ...counted(context, { watch: 'any', path: '/a', client }, timesOf(facts.of(['watchEvent'], party))),
+        ['nothing', { watch: 'any', path: '/unwatched', times: 0 }],
+      ];
+    },
+    session(context) {
+      const { random, facts, client, party } = context;
+      const session = random.oneOf(['SyncConnected', 'Disconnected']);
+      const changes = facts.of(['keeperState'], party).filter(({ event }) => event.state === session);
+      return [
+        ...counted(context, { session, client }, timesOf(changes)),
+        ...between({ session: 'Expired', client, heard: false }, ...expiries(context)),
+      ];
+    },
+    latency(context) {
+      const [latency, who, operations] = drawOperations(context);
+      const percent = context.random.oneOf([100, 75, 50]);
+      const micros = operations
+        .filter(({ hasReply }) => hasReply)
+        .map(({ fromMs, toMs }) => Math.round((toMs - fromMs) * 1000));
+      const limit = micros.toSorted((a, b) => a - b)[Math.ceil((micros.length * percent) / 100) - 1] ?? 0;
+      const hasEnded = operations.every(({ toMs }) => toMs < context.facts.plan.durationMs);
+      const [faultMs = 0] = timesOf(context.facts.of(['fault']));
+      const hasMetFault = operations.some(({ hasReply, toMs }) => hasReply && toMs >= faultMs);
+      const what = { latency, ...who, share: `${percent}%` };
+      return when(
+        operations.some(({ outcome }) => outcome === 'ok'),
+        [hasEnded && hasMetFault ? 'true' : 'absent', { ...what, atMost: `${limit}us` }],
+        ['false', { ...what, atMost: `${limit - 1}us` }],
+        ['nothing', { ...what, atMost: '1h', from: AFTER_THE_END.from }],
+      );
+    },
+    znode({ random, facts }) {
+      const values = valuesOfZnode(facts);
+      const data = values.at(-1);
+      const isWrittenLate = facts
+        .of(['applied', 'established'])
+        .some(
+          ({ atMs, event }) =>
+            atMs >= facts.plan.durationMs &&
+            (event.type === 'established' || event.txn.body.type === 'setData'),
+        );
+      const older = values.findLast((value) => value !== data) ?? 'new';
+      return when(
+        isIntact(facts) && data !== undefined,
+        [isWrittenLate ? 'absent' : 'true', { znode: '/a', data, children: 0 }],
+        ['false', { znode: '/a', ...random.oneOf([{ data: older }, { children: 1 }, { exists: false }]) }],
+      );
+    },
+    read({ facts, client, party }) {
+      const replies = facts.of(['answered'], party).filter(({ event }) => event.body?.data !== undefined);
+      const last = replies.findLast(({ atMs }) => atMs < facts.plan.durationMs)?.event;
+      const invoked = facts.of(['invoked'], party).filter(({ event }) => event.body.op === 'getData');
+      const askedMs = invoked.find(({ event }) => event.op === last?.op)?.atMs ?? 0;
+      const data = Buffer.from(last?.body?.data ?? []).toString();
+      const what = { read: '/a', client, at: `${Math.round(askedMs * 1000)}us` };
+      return [
+        ...when(
+          invoked.filter(({ atMs }) => atMs === askedMs).length === 1,
+          ['true', { ...what, data }],
+          ['false', { ...what, data: `${data}0` }],
+        ),
+        ['nothing', { read: '/unread', data }],
+      ];
+    },
+    state({ random, facts }) {
+      const server = random.int(1, 3);
+      const changes = facts.of(['state', 'started', 'crashed', 'exited'], server);
+      const states = changes.map(({ event }) =>
+        event.type === 'state' ? event.to : event.type === 'started' ? 'LOOKING' : 'DOWN',
+      );
+      const wasReady = [...changes, ...facts.of(['serving', 'resumed'], server)].every(
+        ({ atMs }) => atMs < facts.plan.durationMs,
+      );
+      const state = states.at(-1);
+      const thenMs = facts.plan.durationMs - 200;
+      const stateThen = states[changes.findLastIndex(({ atMs }) => atMs <= thenMs)];
+      const earlier = random.anyOf(states.filter((one) => one !== state)) ?? 'LEADING';
+      return [
+        [wasReady ? 'true' : 'absent', { server, state }],
+        ['false', { server, state: earlier }],
+        ['true', { server, state: stateThen, at: ms(thenMs) }],
+        ...when(stateThen !== state, ['false', { server, state, at: ms(thenMs) }]),
+      ];
+    },
+    promise({ random, facts }) {
+      const promise = random.oneOf(['one-leader-per-epoch', 'quorum-commits', 'servers-equal']);
+      const hasWatch = facts.of(['invoked']).some(({ event: { body } }) => 'watch' in body && body.watch);
+      return [
+        ...when(
+          isIntact(facts),
+          ['true', { promise, is: 'kept' }],
+          ['false', { promise, is: random.oneOf(['broken', 'void']) }],
+        ),
+        ...when(hasLostCommit(facts), ['false', { promise: 'nothing-committed-lost', is: 'kept' }]),
+        ...when(!hasWatch, ['nothing', { promise: 'watches', is: 'kept' }]),
+      ];
+    },
+    live({ facts }) {
+      const probe = clientParty(facts.clients.length);
+      const live = facts.operations.some(
+        ({ party, isWrite, hasReply }) => party === probe && isWrite && hasReply,
+      );
+      return [
+        ['true', { live }],
+        ['false', { live: !live }],
+      ];
+    },
+    outage: ({ facts, longer }) =>
+      [undefined, ...facts.clients].flatMap((who) => {
+        const { aboveMs, atMostMs } = outageBounds(longer, facts.plan.durationMs, who?.party);
+        const limit = (limitMs: number): Mapping => ({
+          outage: { atMost: ms(limitMs) },
+          client: who?.client,
+        });
+        return [
+          ...when(atMostMs < Infinity, ['true', limit(atMostMs)]),
+          ...when(aboveMs >= SHORTEST_OUTAGE_MS, ['false', limit(aboveMs)]),
+        ];
+      }),
+  };

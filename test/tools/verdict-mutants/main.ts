@@ -33,10 +33,10 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
     tests: ['test/sim/run/outcomes.test.ts'],
   },
   expectations: {
-    sources: sourcesIn('sim/run/expectations'),
-    tests: ['witnesses', 'expectations', 'possible-errors', 'steps', 'outage-limits', 'whole-runs'].map(
-      (name) => `test/sim/run/expectations/${name}.test.ts`,
-    ),
+    sources: ['sim/expectations', 'sim/expectations/kinds', 'sim/run/expectations'].flatMap(sourcesIn),
+    tests: ['witnesses', 'expectations', 'possible-errors', 'steps', 'outage-limits', 'whole-runs']
+      .map((name) => `test/sim/run/expectations/${name}.test.ts`)
+      .concat('test/sim/expectations/catalogue.test.ts'),
   },
   attribution: {
     sources: ['scenarios/apps/real-servers/attribution.ts', 'scenarios/apps/real-servers/standing.ts'],

@@ -223,12 +223,13 @@ describe('an expectation about the end of the run', () => {
       {
         sid: sid(1),
         state: 'FOLLOWING',
-        znode: (path) => (path === '/a' ? { data: 'x', children: 2 } : undefined),
+        znode: (path) => (path === '/a' ? { data: 'x', children: ['b', 'c'] } : undefined),
       },
       {
         sid: sid(2),
         state: 'LEADING',
-        znode: (path) => (path === '/a' || path === '/b' ? { data: 'x', children: 3 } : undefined),
+        znode: (path) =>
+          path === '/a' || path === '/b' ? { data: 'x', children: ['b', 'c', 'd'] } : undefined,
       },
       { sid: sid(3), state: 'DOWN', znode: () => undefined },
     ],

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../../protocol/errors.ts';
 import { sessionId, sid } from '../../../../protocol/ids.ts';
 import { makeZxid, NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import type { ServerState } from '../../../../sim/run/expectations/run-observer.ts';
+import type { ServerState } from '../../../../sim/expectations/run-observer.ts';
 import { clientParty, ENVIRONMENT, type Party } from '../../../../sim/trace/party.ts';
 import type { ExpiredSession, Outage } from '../../../../sim/trace/result.ts';
 import type { TraceEvent } from '../../../../sim/trace/trace-events.ts';
@@ -332,13 +332,13 @@ describe('the end of the run', () => {
   const server = (is: ServerState['state'], data?: string, id = 1): ServerState => ({
     sid: sid(id),
     state: is,
-    znode: () => (data === undefined ? undefined : { data, children: 1 }),
+    znode: () => (data === undefined ? undefined : { data, children: ['b'] }),
   });
   const ONLY_HEALED = '! that came about only when Zabsim healed all faults; let them end in the timeline';
   const restarted = { serversBefore: [server('DOWN')], servers: [server('FOLLOWING', 'x')] };
   const written = { serversBefore: [server('LEADING')], servers: [server('LEADING', 'x')] };
   const spread = { ...written, serversBefore: [server('LEADING'), server('LOOKING', 'x', 2)] };
-  const childless = { servers: [{ ...server('LEADING'), znode: () => ({ data: 'x', children: 0 }) }] };
+  const childless = { servers: [{ ...server('LEADING'), znode: () => ({ data: 'x', children: [] }) }] };
   const empty = { servers: [server('STANDALONE')] };
   const create = { op: 'create', path: '/a', data: null, acl: [], flags: 0 } as const;
   const tried = (body: RequestBody): Recorded[] => request(1, 2, 'NOAUTH', body);
@@ -382,8 +382,9 @@ describe('the end of the run', () => {
       TRIED,
       empty,
     ],
-    ['znode: /a0000000001, exists: false', tried(create), TRIED, empty],
-    ['znode: /0000000001a, exists: false', tried(create), UNTRIED, empty],
+    ['znode: /a0000000001, exists: false', tried({ ...create, flags: 2 }), TRIED, empty],
+    ['znode: /a0000000001, exists: false', tried(create), UNTRIED, empty],
+    ['znode: /0000000001a, exists: false', tried({ ...create, flags: 2 }), UNTRIED, empty],
     ['znode: /a, exists: false', tried(SET), UNTRIED, empty],
     ['promise: watches, is: kept', [], '✔ checked 3 times', promise({})],
     ['promise: watches, is: kept', [], '! nothing in this run could have broken it', promise({ checked: 0 })],

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { ExpectationPlan } from '../../../../sim/plan/text/expectations.ts';
+import type { ExpectationPlan } from '../../../../sim/expectations/catalogue.ts';
 import { PROMISES } from '../../../../sim/checkers/promise-names.ts';
 import { REQUESTS_OF } from '../../../../sim/catalogues/operations.ts';
 import { FOR_EVER } from '../../../../sim/plan/plan-defaults.ts';

@@ -1,27 +1,13 @@
-import { duration } from '../../kernel/numbers.ts';
-import { clockTime, fromMs } from '../../kernel/time.ts';
-import { FOR_EVER } from '../../plan/plan-defaults.ts';
-import { timesText, type Window, type WindowAndCount } from '../../plan/text/expectations.ts';
-import { type Decision, failed, held, notTested } from '../../trace/outcome.ts';
+import { duration } from '../kernel/numbers.ts';
+import { timeText } from '../kernel/quantities.ts';
+import { clockTime, fromMs } from '../kernel/time.ts';
+import { FOR_EVER } from '../plan/plan-defaults.ts';
+import { type Decision, failed, held, notTested } from '../trace/outcome.ts';
+import { type Judgement, remark } from './definition.ts';
+import { missedFaults } from './requests.ts';
 import type { RunObserver } from './run-observer.ts';
-
-export function isInWindow({ fromMs, untilMs }: Window, atMs: number): boolean {
-  if (atMs < fromMs) return false;
-  return atMs < untilMs;
-}
-
-/** How much of the time between two moments is in the window. */
-export const msInWindow = (window: Window, sinceMs: number, toMs: number): number =>
-  Math.max(0, Math.min(toMs, window.untilMs) - Math.max(sinceMs, window.fromMs));
-
-/** A limit on a time that the scenario does not reach has no witness. Undefined if the scenario covers the window. */
-export function beyondScenario({ fromMs, untilMs }: Window, endMs: number): Decision | undefined {
-  if (fromMs >= endMs) return notTested('its time begins after the scenario');
-  if (untilMs === FOR_EVER) return undefined;
-  return untilMs > endMs
-    ? notTested(`the scenario ends before its time does, at ${duration(endMs)}`)
-    : undefined;
-}
+import { timesText } from './sentences.ts';
+import { beyondScenario, isInWindow, msInWindow, type Window, type WindowAndCount } from './window.ts';
 
 /**
  * Counts the events of one expectation. Those after the end of the scenario are counted apart, because Zabsim has
@@ -65,6 +51,22 @@ export class EventCounter {
     if (beyond !== undefined) return beyond;
     if (chance.outcome !== 'held') return chance;
     return held(`${this.#counted()}, ${chance.witness}${this.#later()}`, chance.measured);
+  }
+
+  /**
+   * Decides for events that every start of an ensemble brings. A window with a fault in it is probably about that
+   * fault, so the start alone is no witness. An upper limit does say something about the time after the fault.
+   */
+  decideBeyondStart(chance: Decision): Judgement {
+    const decision = this.decide(chance);
+    const { firstFaultMs, hasDrawnFaults } = this.#run;
+    if (decision.outcome !== 'held' || hasDrawnFaults) return decision;
+    if (this.#wanted.fromMs > 0 || this.#wanted.max !== FOR_EVER) return decision;
+    if (!missedFaults(this.#wanted, this.#lastMs, this.#run)) return decision;
+    const time = timeText(firstFaultMs);
+    return remark(
+      `it was met only before the first fault (${this.#counted()}); write \`from: ${time}\`, or \`until: ${time}\` if you mean the start`,
+    );
   }
 
   /** If there was nothing to heal, then the missing events may only have needed more time. */

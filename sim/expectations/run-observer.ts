@@ -1,15 +1,14 @@
-import type { RequestBody } from '../../../protocol/client-packets.ts';
-import type { Sid } from '../../../protocol/ids.ts';
-import { shownState, type ShownState } from '../../../protocol/quorum-peer-view.ts';
-import { getOrAdd } from '../../kernel/get-or-add.ts';
-import { type Micros, toMs } from '../../kernel/time.ts';
-import { kindOf } from '../../metrics/load/reply-times.ts';
-import { allProbes, type RunPlan } from '../../plan/plan.ts';
-import type { HealthProbes } from '../../catalogues/health-probes.ts';
-import type { Server } from '../../process/server.ts';
-import { clientParty, type Party } from '../../trace/party.ts';
-import type { Outage, RunResult } from '../../trace/result.ts';
-import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../../trace/trace-events.ts';
+import type { RequestBody } from '../../protocol/client-packets.ts';
+import type { SessionId, Sid } from '../../protocol/ids.ts';
+import type { ShownState } from '../../protocol/quorum-peer-view.ts';
+import { getOrAdd } from '../kernel/get-or-add.ts';
+import { fromMs, type Micros, toMs } from '../kernel/time.ts';
+import { kindOf } from '../catalogues/operations.ts';
+import { allProbes, type RunPlan } from '../plan/plan.ts';
+import type { HealthProbes } from '../catalogues/health-probes.ts';
+import { clientParty, type Party } from '../trace/party.ts';
+import type { Outage, RunResult } from '../trace/result.ts';
+import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 
 /** A request of a client of the scenario, once it is known what became of it. */
 export interface EndedRequest {
@@ -48,7 +47,7 @@ export class RunObserver implements TraceSink {
   /** The clients that no server could hear when the scenario ended. `finish` finds them. */
   silent: ReadonlySet<Party | undefined> = new Set();
   readonly #parties: ReadonlyMap<string | undefined, Party>;
-  readonly #clients: ReadonlySet<Party>;
+  readonly #clients: ReadonlyMap<Party, string>;
   readonly #listeners = new Map<TraceEventType, ByParty<Listener>>();
   readonly #requestListeners: ByParty<RequestListener> = new Map();
   /** The requests without an answer, by their numbers. */
@@ -57,6 +56,11 @@ export class RunObserver implements TraceSink {
   readonly #late: EndedRequest[] = [];
   /** The clients that are paused, or were so when the scenario ended. */
   readonly #paused = new Set<Party>();
+  /** These wait for their times, the earliest last. */
+  readonly #looks: { readonly at: Micros; readonly look: () => void }[] = [];
+  #nextLookAt: Micros = Infinity;
+  /** A campaign has added faults, which the author of the expectations did not know. */
+  readonly hasDrawnFaults: boolean;
   readonly probes: readonly HealthProbes[];
 
   constructor(
@@ -65,10 +69,13 @@ export class RunObserver implements TraceSink {
   ) {
     this.servers = servers;
     this.endMs = plan.durationMs;
+    this.hasDrawnFaults = plan.timeline.some(({ source }) => source === 'fuzz');
     this.probes = allProbes(plan);
     this.#parties = new Map(plan.clients.map(({ name }, index) => [name, clientParty(index)]));
-    this.#clients = new Set(this.#parties.values());
+    this.#clients = new Map(plan.clients.map(({ name }, index) => [clientParty(index), name]));
     this.on('settlingBegan', undefined, (_, atMs) => {
+      this.beforeTimePasses(fromMs(atMs) + 1);
+      this.#nextLookAt = Infinity;
       this.endMs = atMs;
       this.hasEnded = true;
     });
@@ -85,6 +92,28 @@ export class RunObserver implements TraceSink {
     const listeners = this.#listeners.get(event.type);
     listeners?.get(party)?.forEach((listener) => listener(event, toMs(at), party));
     listeners?.get(undefined)?.forEach((listener) => listener(event, toMs(at), party));
+  }
+
+  /** Must be called before the clock advances to `next`. */
+  beforeTimePasses(next: Micros): void {
+    while (this.#nextLookAt < next) {
+      this.#looks.pop()?.look();
+      this.#nextLookAt = this.#looks.at(-1)?.at ?? Infinity;
+    }
+  }
+
+  /**
+   * Calls `look` when everything up to and including that time has happened, but never after healing has begun. It
+   * schedules no event, so that an expectation cannot change the run.
+   */
+  at(atMs: number, look: () => void): void {
+    const at = fromMs(atMs);
+    this.#looks.splice(this.#looks.findLastIndex((other) => other.at > at) + 1, 0, { at, look });
+    this.#nextLookAt = Math.min(this.#nextLookAt, at);
+  }
+
+  clientOf(party: Party): string | undefined {
+    return this.#clients.get(party);
   }
 
   /** Listens to the events of this party, or else of all parties. */
@@ -184,16 +213,7 @@ export interface ServerState {
 export interface Znode {
   /** The data is read as UTF-8. */
   readonly data: string;
-  readonly children: number;
+  readonly children: readonly string[];
+  /** Only an ephemeral has one. */
+  readonly owner?: SessionId | undefined;
 }
-
-export const serverStateOf = ({ sid, peer, isPaused }: Server): ServerState => ({
-  sid,
-  state: peer === undefined ? 'DOWN' : shownState(peer.view),
-  isUnready: isPaused || (peer?.isServing === false && peer.serverState !== 'LOOKING'),
-  znode: (path) => {
-    const znode = peer?.znode(path);
-    if (znode === undefined) return undefined;
-    return { data: new TextDecoder().decode(znode.data ?? new Uint8Array()), children: znode.children };
-  },
-});

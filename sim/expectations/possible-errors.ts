@@ -1,7 +1,7 @@
 /** Knows which requests can end with which error. That no request has ended with it says nothing about the others. */
-import type { OpName, RequestBody } from '../../../protocol/client-packets.ts';
-import { createModeOf } from '../../../protocol/create-mode.ts';
-import type { ErrorName } from '../../../protocol/errors.ts';
+import type { OpName, RequestBody } from '../../protocol/client-packets.ts';
+import { createModeOf } from '../../protocol/create-mode.ts';
+import type { ErrorName } from '../../protocol/errors.ts';
 
 /** A request, or one of the operations of a multi. */
 type Operation = RequestBody | Extract<RequestBody, { ops: unknown }>['ops'][number];

@@ -1,0 +1,41 @@
+/** Compares and words the data and the children of a znode, whether a server has them or a read returns them. */
+import { counted, cutList, shortened } from '../kernel/numbers.ts';
+
+/** The number of children, or all their names in any order. */
+export type Children = number | readonly string[];
+
+/** A report shows so much of a znode, which may have a megabyte of data and thousands of children. */
+const MOST_CHARACTERS = 200;
+const MOST_NAMES = 5;
+
+export const textOfData = (data: Uint8Array | null | undefined): string =>
+  new TextDecoder().decode(data ?? new Uint8Array());
+
+export function childrenText(children: Children): string {
+  if (typeof children === 'number')
+    return children === 1 ? 'one child' : `${children === 0 ? 'no' : children} children`;
+  if (children.length === 0) return childrenText(0);
+  return `the ${children.length === 1 ? 'child' : 'children'} ${cutList(children, MOST_NAMES)}`;
+}
+
+/** Words the data that were seen, if others are wanted. */
+export const differenceOfData = (wanted: string | undefined, seen: string): string | undefined =>
+  seen === (wanted ?? seen) ? undefined : `"${shortened(seen, MOST_CHARACTERS)}"`;
+
+/** Words the children that were seen, if others are wanted. */
+export function differenceOfChildren(
+  wanted: Children | undefined,
+  seen: readonly string[],
+): string | undefined {
+  if (wanted === undefined) return undefined;
+  const count = counted(seen.length, 'child', 'children');
+  if (typeof wanted === 'number') return wanted === seen.length ? undefined : count;
+  const parts = [...onlyIn(seen, wanted, 'with'), ...onlyIn(wanted, seen, 'without')];
+  return parts.length === 0 ? undefined : [count, ...parts].join(', ');
+}
+
+function onlyIn(names: readonly string[], others: readonly string[], word: string): readonly string[] {
+  const known = new Set(others);
+  const own = names.filter((name) => !known.has(name)).sort((a, b) => (a < b ? -1 : 1));
+  return own.length === 0 ? [] : [`${word} ${cutList(own, MOST_NAMES)}`];
+}

@@ -1,0 +1,43 @@
+/** That a znode is absent is no news unless somebody has tried to create it. */
+import type { RequestBody } from '../../protocol/client-packets.ts';
+import { createModeOf } from '../../protocol/create-mode.ts';
+import { parentPath, ROOT } from '../../protocol/database/path.ts';
+import type { RunObserver } from './run-observer.ts';
+
+interface Create {
+  readonly path: string;
+  readonly flags: number;
+}
+
+const createsIn = (body: RequestBody): readonly Create[] =>
+  (body.op === 'multi' ? body.ops : [body]).filter((one) => 'flags' in one);
+
+/** A sequential znode has ten digits after the path of its request. */
+function makes(create: Create, path: string): boolean {
+  if (createModeOf(create.flags)?.isSequential !== true) return create.path === path;
+  return path.startsWith(create.path) && /^\d{10}$/.test(path.slice(create.path.length));
+}
+
+export const mayCreate = (body: RequestBody, path: string): boolean =>
+  createsIn(body).some((create) => makes(create, path));
+
+/** Counts the requests that have tried to create a znode, and those for its children. */
+export class Creations {
+  ofZnode = 0;
+  ofChildren = 0;
+  #isNamed = false;
+
+  constructor(path: string, run: RunObserver) {
+    run.onClient('invoked', undefined, ({ body }) => {
+      const creates = createsIn(body);
+      this.ofZnode += Number(creates.some((create) => makes(create, path)));
+      this.ofChildren += Number(creates.some((create) => (parentPath(create.path) || ROOT) === path));
+      this.#isNamed ||= creates.some((create) => create.path === path);
+    });
+  }
+
+  /** Whether all creates with this path were sequential, so that they have made other names. */
+  get isOnlyPrefix(): boolean {
+    return this.#isNamed && this.ofZnode === 0;
+  }
+}

@@ -1,0 +1,46 @@
+import { timeText } from '../../kernel/quantities.ts';
+import type { RequestKind } from '../../plan/plan.ts';
+import { whileInSession } from '../chances.ts';
+import type { Definition, Judge } from '../definition.ts';
+
+/** The longest outage of this client, or else of the ensemble. It is one of writes, unless `requests` says reads. */
+export interface OutageLimit {
+  readonly requests?: RequestKind | undefined;
+  readonly client: string | undefined;
+  readonly maxMs: number;
+}
+
+/** A client that never had a session may not have needed any service. */
+const judge: Judge<OutageLimit> = (limit, run) => {
+  if (limit.client === undefined) return ({ outageLimits }) => outageLimits.judge(limit);
+  const sessionOf = whileInSession({ fromMs: 0, untilMs: Infinity }, limit.client, run);
+  return (end) => {
+    const [decision, session] = [end.outageLimits.judge(limit), sessionOf(end)];
+    if (decision.outcome !== 'held') return decision;
+    return session.outcome === 'held' ? decision : session;
+  };
+};
+
+export const outage: Definition<OutageLimit> = {
+  description: 'How long writes, or reads, were impossible.',
+  keys: {
+    maxMs: { key: 'outage', type: 'timeLimit', is: 'required' },
+    requests: { key: 'of', type: ['writes', 'reads'], description: 'Writes if absent.' },
+    client: { type: 'clients', description: 'All clients together if absent.' },
+  },
+  *complaints({ maxMs }, durationMs) {
+    if (maxMs <= durationMs) return;
+    const message =
+      'the limit is longer than the scenario, so only an outage that is open at its end can miss it';
+    yield {
+      key: 'outage',
+      message,
+      expected: `at most ${timeText(durationMs)}, or a longer \`duration\``,
+      as: 'needless',
+    };
+  },
+  sentence: ({ client = 'the ensemble', requests = 'writes', maxMs }) =>
+    `${client} is without ${requests} for ${timeText(maxMs)} at most`,
+  judge,
+  isLimit: () => true,
+};

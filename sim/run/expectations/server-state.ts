@@ -1,0 +1,22 @@
+import { hasSession } from '../../../protocol/database/ephemeral-type.ts';
+import { shownState } from '../../../protocol/quorum-peer-view.ts';
+import { textOfData } from '../../expectations/contents.ts';
+import type { ServerState } from '../../expectations/run-observer.ts';
+import type { Server } from '../../process/server.ts';
+
+/** Shows a simulated or a real server to the judges of expectations. */
+export const serverStateOf = ({ sid, peer, isPaused }: Server): ServerState => ({
+  sid,
+  state: peer === undefined ? 'DOWN' : shownState(peer.view),
+  isUnready: isPaused || (peer?.isServing === false && peer.serverState !== 'LOOKING'),
+  znode: (path) => {
+    const znode = peer?.znode(path);
+    if (znode === undefined) return undefined;
+    const { data, children, ephemeralOwner } = znode;
+    return {
+      data: textOfData(data),
+      children,
+      owner: hasSession(ephemeralOwner) ? ephemeralOwner : undefined,
+    };
+  },
+});
