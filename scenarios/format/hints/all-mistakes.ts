@@ -3,7 +3,9 @@ import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
 import { SourceLocation } from '../source-location.ts';
 import { FEW_KEYS, validate } from '../yaml/validate.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
-import { mappingOf, take } from './guess.ts';
+import { HARMLESS, isInside, mappingOf, take } from './guess.ts';
+import { misplacedEntries } from './misplaced-entries.ts';
+import { correctPlace } from './misplaced-keys.ts';
 import { type Hint, lineAt, reword } from './rewording.ts';
 import { ADVICE, ADVICE_ON_SETTINGS, ourWord, TARGET } from './usual-words.ts';
 
@@ -21,12 +23,17 @@ export function allMistakes<Written>(
   compile?: (written: Written, location: SourceLocation) => unknown,
 ): readonly Problem[] {
   if (found.length >= MOST_MISTAKES || JSON.stringify(source.data).length > LARGEST_GUESS) return found;
+  const ofLists = [...misplacedEntries(source, schema)];
   const hints = [...reword(source, (item) => isMisspelled(source, item, found))];
+  const ofPlaces = correctPlaces(source, schema);
   const ofShape = correctShape(source, schema);
   const lines = hints.map((hint) => withLine(source, hint));
   const { written, gaps } = validPart(source, schema);
   // Whether a fault has an effect may depend on a part that is left out, so a file with gaps counts as generated.
-  const location = new SourceLocation(source, gaps.length > 0 || source.at(['generated']) === true);
+  const location = new SourceLocation(
+    source,
+    gaps.length + ofLists.length > 0 || source.at(['generated']) === true,
+  );
   if (written !== undefined) compile?.(written, location);
   const ofMeaning = location.problems
     .filter((problem) => isNew(problem, ofShape))
@@ -38,11 +45,9 @@ export function allMistakes<Written>(
       return [];
     return gaps.some((gap) => isInside(gap, shown)) ? (lines[index] ?? []) : withLine(source, hint);
   });
-  const all = [...reworded, ...ofShape, ...ofMeaning];
+  const all = [...ofLists, ...reworded, ...ofPlaces, ...ofShape, ...ofMeaning];
   return all.length > 0 ? all : found;
 }
-
-const isInside = (path: Path, outer: Path): boolean => outer.every((step, index) => path[index] === step);
 
 const isNew = ({ line, column }: Problem, known: readonly Problem[]): boolean =>
   !known.some((old) => old.line === line && old.column === column);
@@ -66,6 +71,12 @@ function problemsOf(source: YamlSource, schema: z.ZodType): readonly Problem[] {
   const result = validate(source, schema, FEW_KEYS);
   return Array.isArray(result) ? (result as Problem[]) : [];
 }
+
+/** Advice on a key comes before its other place. */
+const correctPlaces = (source: YamlSource, schema: z.ZodType): readonly Problem[] =>
+  problemsOf(source, schema)
+    .filter((problem) => withAdvice(source, problem) === problem)
+    .flatMap((problem) => correctPlace(source, schema, problem) ?? []);
 
 /** Follows the suggestions of the schema. It looks twice, because a misspelled key hides the values beside it. */
 function correctShape(source: YamlSource, schema: z.ZodType): readonly Problem[] {
@@ -109,12 +120,6 @@ function correctName(source: YamlSource, problem: Problem): Problem {
   return { ...problem, suggestion };
 }
 
-/** These take the place of a wrong item of a list, so that the others keep their positions. */
-const HARMLESS = new Map<unknown, object>([
-  ['timeline', { at: '0s', heal: 'all' }],
-  ['does', { get: '/' }],
-  ['expect', { live: true }],
-]);
 /** No time of a file is after the end of this duration. */
 const LONG_ENOUGH = '10000h';
 /** Without one of these parts, right names would be called unknown. */

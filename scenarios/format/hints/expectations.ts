@@ -1,7 +1,7 @@
 import { ErrorCode } from '../../../protocol/errors.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
-import { type Guess, isMapping, itemsOf, mappingOf, msOf } from './guess.ts';
-import { partsOf, PROMISED, SUBJECTS } from './usual-words.ts';
+import { type Guess, isMapping, itemsOf, mappingOf, msOf, renamed } from './guess.ts';
+import { ourWord, partsOf, PROMISED, READ, SUBJECTS, ZNODE } from './usual-words.ts';
 
 /** What a guessed expectation says, whether it is a sentence, a word or a mapping. */
 interface Phrase {
@@ -15,6 +15,7 @@ interface Phrase {
   /** `times`, `atMost` or `atLeast`, if the phrase has a number or a denial. */
   readonly count: Guess | undefined;
   readonly window: Guess;
+  readonly at: unknown;
   readonly timeline: readonly Guess[];
 }
 
@@ -29,6 +30,19 @@ export function meantExpectation(guess: unknown, file: Guess): Guess | undefined
     .map((subject) => WRITERS[subject](phrase))
     .find((written) => written !== undefined);
   return meant && { ...meant, text: mappingOf(guess).text };
+}
+
+const isPath = (value: unknown): boolean => typeof value === 'string' && value.startsWith('/');
+
+/** Writes a guess about a read, a znode or the leader at a time in our words. Unlike a phrase, it keeps each detail. */
+export function meantState(guess: Guess): Guess | undefined {
+  const { leader, ...others } = guess;
+  if (typeof leader === 'string' && leader !== 'any' && 'at' in guess)
+    return { server: leader, state: 'LEADING', ...others };
+  const read = renamed(guess, (key) => ourWord(key, READ));
+  if (isPath(read.read)) return read;
+  const znode = renamed(guess, (key) => ourWord(key, ZNODE));
+  return isPath(znode.znode) ? znode : undefined;
 }
 
 function tokensOf(value: unknown): readonly string[] {
@@ -55,6 +69,7 @@ function phraseOf(guess: unknown, file: Guess): Phrase {
     isDenied,
     count: isDenied ? { times: 0 } : countIn(words),
     window: { from, until },
+    at: said.at,
     timeline: itemsOf(file.timeline).filter(isMapping),
   };
 }
@@ -131,7 +146,9 @@ const WRITERS: Readonly<Record<keyof typeof SUBJECTS, (phrase: Phrase) => Guess 
   // ZooKeeper allows stale reads, and no count of answers says anything about them or about latency.
   successes: (phrase) => (/stale|latenc|outage/.test(phrase.words) ? undefined : answers('ok')(phrase)),
   watch: ({ path, client, count, window }) => ({ watch: 'any', path, client, ...count, ...window }),
-  znode: ({ words, path, isDenied }) =>
-    path === undefined ? undefined : { znode: path, exists: isDenied === /gone|deleted|absent/.test(words) },
+  znode: ({ words, path, isDenied, at }) =>
+    path === undefined
+      ? undefined
+      : { znode: path, exists: isDenied === /gone|deleted|absent/.test(words), at },
   recovery: ({ words, isDenied }) => (words.includes('%') ? undefined : { live: !isDenied }),
 };

@@ -1,4 +1,6 @@
+import { type Flow, flowText } from '../../../sim/plan/text/flow.ts';
 import { time } from '../yaml/quantities.ts';
+import type { Path } from '../yaml/yaml-source.ts';
 
 /** A part of a file as it was written. No schema has checked it, so each value may be anything. */
 export type Guess = Record<string, unknown>;
@@ -34,3 +36,19 @@ export function take(guess: Guess, key: string | undefined): unknown {
   Reflect.deleteProperty(guess, key);
   return value;
 }
+
+export const isInside = (path: Path, outer: Path): boolean =>
+  outer.every((step, index) => path[index] === step);
+
+/** These take the place of a wrong item of a list, so that the others keep their positions. */
+export const HARMLESS = new Map<unknown, object>([
+  ['timeline', { at: '0s', heal: 'all' }],
+  ['does', { get: '/' }],
+  ['expect', { live: true }],
+]);
+
+/** A key without a value gets an empty text, because `flowText` takes no null. */
+export const guessText = (value: unknown): string =>
+  flowText(
+    JSON.parse(JSON.stringify(value ?? '', (_, inner: unknown) => (inner === null ? '' : inner))) as Flow,
+  );

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { PROMISES } from '../../../sim/checkers/promise-names.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
-import { type Flow, flowText } from '../../../sim/plan/text/flow.ts';
 import type { Problem } from '../../io/problem.ts';
 import { activity } from '../activities.ts';
 import { expectation } from '../expectations.ts';
@@ -9,8 +8,8 @@ import { sites } from '../sites.ts';
 import { timelineEntry } from '../timeline.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { meantFault, meantOperation } from './entries.ts';
-import { meantExpectation } from './expectations.ts';
-import { type Guess, isMapping, itemsOf, mappingOf, take } from './guess.ts';
+import { meantExpectation, meantState } from './expectations.ts';
+import { type Guess, guessText, isMapping, itemsOf, mappingOf, take } from './guess.ts';
 import { meantSites, siteKeyOf } from './sites.ts';
 import { CLIENT, ENSEMBLE, ourWord, TOP_LEVEL, type UsualWords } from './usual-words.ts';
 
@@ -23,11 +22,8 @@ export interface Hint {
 /** The line to paste: an item of a list, or a key with its value. */
 export function lineAt(source: YamlSource, path: Path): string {
   const key = path.at(-1);
-  // A key without a value gets an empty text, because `flowText` takes no null.
-  const value = JSON.parse(
-    JSON.stringify(source.at(path) ?? '', (_, inner: unknown) => (inner === null ? '' : inner)),
-  ) as Flow;
-  return typeof key === 'string' ? `${key}: ${flowText(value)}` : flowText(value);
+  const text = guessText(source.at(path));
+  return typeof key === 'string' ? `${key}: ${text}` : text;
 }
 
 /**
@@ -60,6 +56,8 @@ function rewordExpectation(item: unknown, file: Guess): Guess | undefined {
   if (isOtherPromise || leader === 'none') return meantExpectation(item, file);
   if (typeof promise === 'string') return { ...mappingOf(item), is: mappingOf(item).is ?? 'kept' };
   if (z.validate(expectation, item)) return undefined;
+  const state = meantState(mappingOf(item));
+  if (state !== undefined) return state;
   // Whoever writes one of these keys knows the format, and a paraphrase would lose the details.
   if (['event', 'answers', 'znode', 'state'].some((key) => typeof mappingOf(item)[key] === 'string'))
     return undefined;

@@ -78,6 +78,23 @@ export const OPERATION: UsualWords = {
   until: 'to',
 };
 
+/** With these keys, a step or a fault says what should come of it. */
+export const EXPECTED_KEYS = 'expect expects expected expectData expectValue assert returns result equals';
+
+export const READ: UsualWords = {
+  read: 'get getData reads getChildren',
+  data: 'value returns equals is sees',
+  client: 'by',
+};
+
+export const ZNODE: UsualWords = {
+  data: 'value equals holds',
+  children: 'numChildren childCount childNames',
+  owner: 'ephemeralOwner ownedBy',
+  on: 'server',
+  at: 'time',
+};
+
 export const TARGET: UsualWords = {
   all: 'everyone everything servers allServers ensemble cluster',
   'any server': 'any random randomServer',
@@ -167,7 +184,8 @@ export const ADVICE: UsualWords = {
   'a list of targets such as `[zk1, zk2]`, or `minority`, or `majority`': 'count',
   '`oneWay: true`, for the direction from the first side to the second': 'direction',
   'a fault of its own for one port: `{ at: 5s, refuse: zk1, port: election, for: 10s }`': 'port ports',
-  'no `at`: what is counted has `from` and `until`, and states are judged at the end': 'at',
+  'no `at`: what is counted has `from` and `until`, and only `znode`, `server` and `read` have `at`': 'at',
+  '`owner` with the name of a client in a `znode`; only a `create` has `ephemeral`': 'ephemeral',
   'the fault `deletePod`, and `dns` at the top level': 'newAddress newIp address ip',
   'no `for`, because this is over at once': 'for',
 };

@@ -3,6 +3,15 @@ import { shortened, sum } from '../../../sim/kernel/numbers.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { MOST_MISTAKES, type Problem } from '../../io/problem.ts';
 import { suggestQuantity } from './quantities.ts';
+import {
+  isRequired,
+  namesOfVariants,
+  optionsOf,
+  type Schema,
+  schemasAt,
+  shapeOf,
+  variantsOf,
+} from './schema-shape.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
 /** Zod would compile a parser for each kind of object, which takes longer than reading a usual file without it. */
@@ -75,7 +84,6 @@ function contentProblem(source: YamlSource, schema: z.ZodType): Problem | undefi
 
 type Issue = z.core.$ZodIssue;
 type UnionIssue = Extract<Issue, { code: 'invalid_union' }>;
-type Schema = z.core.$ZodType;
 
 /** Says what was expected, for schemas without a message of their own. */
 function expectedOf(issue: z.core.$ZodRawIssue): string {
@@ -208,7 +216,7 @@ class IssueReader {
         [...path, key],
         message,
         expected,
-        nestedKey(key, schemas) ?? nearestWord(key, known) ?? nearestWord(key, keys),
+        nearestWord(key, known) ?? nearestWord(key, keys),
       );
     });
   }
@@ -279,15 +287,6 @@ function suggestValue(issue: Issue, written: unknown): string | undefined {
 
 // ------------------------------------------------------------------------------------------ what was meant
 
-/** `ensemble: { servers: … }` for a key that belongs one level deeper, in a mapping that must be there. */
-function nestedKey(key: string, schemas: readonly Schema[]): string | undefined {
-  const [outer] =
-    schemas
-      .flatMap((schema) => Object.entries(shapeOf(schema)))
-      .find(([, inner]) => isRequired(inner) && variantsOf(inner).flat().includes(key)) ?? [];
-  return outer && `${outer}: { ${key}: … }`;
-}
-
 const isWord = (input: unknown): input is string => typeof input === 'string' && /^[a-z]/i.test(input);
 
 /** The fixed words among the variants: `next`, where a time may stand too. */
@@ -333,70 +332,4 @@ function cost(issue: Issue): number {
   if (isWrongKind(issue)) return 1000;
   if (isMissingKey(issue)) return 100;
   return issue.code === 'unrecognized_keys' && issue.path.length === 0 ? 10 * issue.keys.length : 1;
-}
-
-// --------------------------------------------------------------------------------------------- the schema
-
-/** The schemas that apply at `path`. There are several if a union on the way leaves it open. */
-function schemasAt(schema: Schema, path: Path): Schema[] {
-  const { def } = (schema as z.core.$ZodTypes)._zod;
-  if (def.type === 'optional') return schemasAt(def.innerType, path);
-  if (def.type === 'pipe') return schemasAt(def.in, path);
-  if (def.type === 'lazy') return schemasAt(def.getter(), path);
-  const [step, ...rest] = path;
-  if (step === undefined) return [schema];
-  switch (def.type) {
-    case 'union':
-      return def.options.flatMap((option) => schemasAt(option, path));
-    case 'array':
-      return schemasAt(def.element, rest);
-    case 'tuple':
-      return def.items.slice(Number(step), Number(step) + 1).flatMap((item) => schemasAt(item, rest));
-    case 'record':
-      return schemasAt(def.valueType, rest);
-    case 'object': {
-      const inner = Object.hasOwn(def.shape, step) ? def.shape[String(step)] : undefined;
-      return inner === undefined ? [] : schemasAt(inner, rest);
-    }
-    default:
-      return [];
-  }
-}
-
-function optionsOf(schema: Schema): readonly Schema[] {
-  const { def } = (schema as z.core.$ZodTypes)._zod;
-  return def.type === 'union' ? def.options : [];
-}
-
-/** The keys of each variant of mapping that the schema accepts. */
-function variantsOf(schema: Schema): string[][] {
-  const { def } = (schema as z.core.$ZodTypes)._zod;
-  if (def.type === 'pipe') return variantsOf(def.in);
-  return def.type === 'object' ? [Object.keys(def.shape)] : optionsOf(schema).flatMap(variantsOf);
-}
-
-interface Variant {
-  /** The first required key that no other variant has: `crash` for a crash. */
-  readonly name: string;
-  readonly option: Schema;
-  /** Its index among the options of the union. */
-  readonly index: number;
-}
-
-function namesOfVariants(schemas: readonly Schema[]): readonly Variant[] {
-  const options = schemas.flatMap(optionsOf);
-  const shapes = options.map(shapeOf);
-  return options.flatMap((option, index) => {
-    const name = Object.entries(shapes[index] ?? {}).find(
-      ([key, value]) => isRequired(value) && !shapes.some((shape, other) => other !== index && key in shape),
-    )?.[0];
-    return name === undefined ? [] : [{ name, option, index }];
-  });
-}
-
-const isRequired = (schema: Schema): boolean => schema._zod.optin === undefined;
-
-function shapeOf(schema: Schema): Readonly<Record<string, Schema>> {
-  const { def } = (schema as z.core.$ZodTypes)._zod;
-  return def.type === 'object' ? def.shape : {};
 }

@@ -67,6 +67,10 @@ describe('a guess gets a line that can be pasted', () => {
     ['{ readOutage: { atMost: 5s } }', 'outage: { atMost: 5s }, of: reads'],
     ['{ outage: { atMost: 5s, of: reads } }', 'outage: { atMost: 5s }, of: reads'],
     ['{ error: ConnectionLoss }', 'answers: CONNECTIONLOSS'],
+    ['{ exists: /a, at: 5s }', 'znode: /a, exists: true, at: 5s'],
+    ['{ leader: zk2, at: 5s }', 'server: zk2, state: LEADING, at: 5s'],
+    ['{ get: /a, returns: x, client: app }', 'read: /a, data: x, client: app'],
+    ['{ znode: /a, ownedBy: app, server: zk1 }', 'znode: /a, owner: app, on: zk1'],
     ['recovers', 'live: true'],
   ])('for the expectation %s', (guess, line) => {
     expect(linesFor(`${APP}timeline: [{ at: 4s, crash: leader }]\nexpect: [${guess}]`)).toEqual([
@@ -174,7 +178,8 @@ describe('one message', () => {
 it.each([
   ['timeline: [{ at: 5s, link: zk1, loss: 100%, port: 3888 }]', 'refuse: zk1, port: election'],
   ['dataSize: 500MB', 'data: { size: 500MB }'],
-  ['expect: [{ server: zk1, state: FOLLOWING, at: 5s }]', 'states are judged at the end'],
+  ['expect: [{ answers: ok, at: 5s }]', 'what is counted has `from` and `until`'],
+  ['expect: [{ znode: /a, ephemeral: true }]', '`owner` with the name of a client'],
 ])('%s is told the way', (guess, advice) => {
   expect(problemsOf(APP + guess)).toMatchObject([{ expected: expect.stringContaining(advice) as string }]);
 });
