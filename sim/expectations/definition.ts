@@ -54,7 +54,7 @@ export interface Key<Value> {
 
 export type Keys<Wanted> = { readonly [Name in keyof Wanted]-?: Key<Wanted[Name]> };
 
-export interface Complaint {
+interface Complaint {
   readonly key: string;
   readonly message: string;
   readonly expected: string;
