@@ -86,7 +86,8 @@ const runOptions = (command: Command, notReal: string[] = []): Command =>
       reportFile,
     )
     .option(...JUNIT)
-    .option('--verbose', 'list every promise, expectation and server, not only those that need attention')
+    .option('--timeline', 'show what each server did, instead of the small picture')
+    .option('--verbose', 'show the timeline, all evidence, and every promise, expectation and server')
     .option('--causes', 'with --real: test the causes of outages and try remedies, which takes further runs')
     .option('--no-causes', 'skip the further runs that test the causes of outages and try remedies')
     .addOption(

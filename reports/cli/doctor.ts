@@ -5,8 +5,9 @@ import type { JavaClients } from '../../sim/plan/java-clients.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import { joinLines } from '../text/display-width.ts';
-import { UNREPEATABLE } from '../text/java-reports/clients-text.ts';
-import { uncontrolledLines } from '../text/java-reports/java-text.ts';
+import { unrepeatableText } from '../text/java-reports/words.ts';
+import { uncontrolledDoubts } from '../text/findings/doubts.ts';
+import { findingsLines } from '../text/findings/findings-text.ts';
 import { differentOnNodeText, differentText, sameText } from '../text/doctor-text.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -50,8 +51,12 @@ export async function runDoctor(
 
 function checkNewJvm(deps: CommandLineDeps, plan: RunPlan, java: JavaClients, result: RunResult): ExitStatus {
   const isSame = java.isRepeatable(plan, result);
-  const verdict = isSame ? `The same in a new JVM, on Java ${java.recorded.jdk}.` : UNREPEATABLE;
-  deps.stdout.write(joinLines([verdict, ...uncontrolledLines(result, textStyle(deps))]));
+  const [verdict = `The same in a new JVM, on Java ${java.recorded.jdk}.`] = unrepeatableText(
+    'The run',
+    { repeatable: isSame },
+    true,
+  );
+  deps.stdout.write(joinLines([verdict, ...findingsLines(uncontrolledDoubts(result), textStyle(deps))]));
   return isSame ? ExitStatus.PASSED : ExitStatus.NOT_REPRODUCED;
 }
 

@@ -18,6 +18,7 @@ export interface OutputOptions {
   readonly json?: boolean;
   /** The text report lists everything that was checked. */
   readonly verbose?: boolean;
+  readonly timeline?: boolean;
 }
 
 export interface OpenReport {
@@ -30,13 +31,13 @@ export type TextReporter = (write: Write, style: TextStyle) => Reporter;
 /** Passes each run to standard output, as text or JSON, and to every file of `--report`. */
 export function openOutputs(
   deps: CommandLineDeps,
-  { json = false, verbose = false }: OutputOptions,
+  { json = false, verbose = false, timeline = false }: OutputOptions,
   reports: readonly OpenReport[],
   write: Write,
   forPeople: TextReporter = textReporter,
 ): Required<Reporter> {
   const reporters = [
-    json ? jsonReporter(write) : forPeople(write, { ...textStyle(deps), verbose }),
+    json ? jsonReporter(write) : forPeople(write, { ...textStyle(deps), verbose, timeline }),
     // The logs for ShiViz are written by traces.ts.
     ...reports.flatMap(({ format, file }) =>
       format === 'shiviz'
@@ -44,7 +45,7 @@ export function openOutputs(
         : [
             closing(
               file,
-              reporterFor(deps, format, (text) => file.write(text), verbose, forPeople),
+              reporterFor(deps, format, (text) => file.write(text), { verbose, timeline }, forPeople),
             ),
           ],
     ),
@@ -78,7 +79,7 @@ function reporterFor(
   { pages }: CommandLineDeps,
   format: Exclude<ReportFile['format'], 'shiviz'>,
   write: Write,
-  verbose: boolean,
+  details: Pick<TextStyle, 'verbose' | 'timeline'>,
   forPeople: TextReporter,
 ): Reporter {
   switch (format) {
@@ -86,7 +87,7 @@ function reporterFor(
       return pageReporter(write, pages.built());
     case 'text':
       write(`Report of Zabsim ${VERSION}\n\n`);
-      return forPeople(write, { columns: FILE_COLUMNS, palette: PLAIN, verbose });
+      return forPeople(write, { columns: FILE_COLUMNS, palette: PLAIN, ...details });
     case 'json':
       return jsonReporter(write);
     case 'junit':

@@ -14,6 +14,7 @@ import { COMMAND_GROUPS, type CommandDefinition } from './commands.ts';
 import { flagOf } from './option-values.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { EXIT_STATUS_MEANINGS, ExitStatus } from './exit-status.ts';
+import { shortHelp } from './short-help.ts';
 import { withPlacesInModules } from './start/bundle.ts';
 
 export const PROGRAM = `zabsim ${VERSION}, build ${BUILD_ID}, node ${process.version}`;
@@ -34,7 +35,9 @@ export async function runCommandLine(deps: CommandLineDeps, words: readonly stri
           status = await runCommand(deps, code, given.slice(0, -2), given.at(-2) as object);
         });
   try {
-    await program.parseAsync(typedWords(words), { from: 'user' });
+    const help = shortHelp(program, words);
+    if (help !== undefined) deps.stdout.write(help);
+    else await program.parseAsync(typedWords(words), { from: 'user' });
     return status;
   } catch (error) {
     return reportError(error, deps.stderr);

@@ -121,9 +121,9 @@ async function openWorkers(
 }
 
 /** Of several scenarios, only those that fail get a whole report, unless an option asks for details. */
-function reporterFor(sources: readonly PlanSource[], { verbose, path }: RunOptions): TextReporter {
+function reporterFor(sources: readonly PlanSource[], { verbose, timeline, path }: RunOptions): TextReporter {
   if (sources.length === 1) return textReporter;
-  const isBrief = verbose !== true && path === undefined;
+  const isBrief = verbose !== true && timeline !== true && path === undefined;
   return (write, style) => scenariosReporter(write, style, sources.length, isBrief);
 }
 

@@ -1,16 +1,16 @@
 import type { Outcome } from '../../sim/trace/outcome.ts';
 import type { CampaignReport, ReportedError, ReportedFailure } from '../../scenarios/fuzz/campaign/report.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
+import { amountText, buildsText, reachedText, campaignVerdictText } from '../text/fuzz-text.ts';
 import {
-  amountText,
-  buildsText,
+  campaignFailures,
+  campaignFindings,
   errorCommand,
   failureCommand,
-  campaignFindings,
-  reachedText,
-  campaignVerdictText,
-} from '../text/fuzz-text.ts';
-import { findingLines, type JobReport } from './github.ts';
+} from '../text/findings/campaign-findings.ts';
+import { findingsLines } from '../text/findings/findings-text.ts';
+import { UNWRAPPED } from '../text/znode-history-text.ts';
+import type { JobReport } from './github.ts';
 import type { Suite, TestCase } from './junit.ts';
 import {
   coverageOf,
@@ -23,7 +23,6 @@ import { campaignOutcome } from '../../scenarios/apps/campaigns/verdict.ts';
 import { isDisagreement } from '../../scenarios/apps/real-servers/comparison.ts';
 import {
   addedKindsTexts,
-  aroundNotes,
   type UntestedRun,
   untestedRuns,
   untestedText,
@@ -91,18 +90,17 @@ function realJson(report: CampaignReport) {
 
 /** A campaign as a test suite with one test case per promise, run or file that has findings. */
 export function fuzzSuite(report: CampaignReport, isStrict = false): Suite {
-  const findings = campaignFindings(report);
+  const findings = campaignFailures(report);
   const subjects = [...new Set(findings.map(({ subject }) => subject))];
   const cases = subjects.map((name): TestCase => {
     const own = findings.filter(({ subject }) => subject === name);
-    const { kind = 'failure', summary = '', evidence = [] } = own[0] ?? {};
-    const text = own
-      .flatMap((finding) => [
-        ...(finding.evidence.length > 0 ? [finding.summary] : []),
-        ...findingLines(finding),
-      ])
-      .join('\n');
-    return { className: 'zabsim.fuzz', name, problem: { kind, message: evidence[0] ?? summary, text } };
+    const { isError, what: message = '' } = own[0] ?? {};
+    const text = findingsLines(own, UNWRAPPED).join('\n');
+    return {
+      className: 'zabsim.fuzz',
+      name,
+      problem: { kind: isError ? 'error' : 'failure', message, text },
+    };
   });
   return {
     name: `zabsim fuzz (seed ${report.seed}, ${report.runs} runs)`,
@@ -174,7 +172,6 @@ export const fuzzJob = (report: CampaignReport): JobReport => ({
     `${amountText(report)}: ${duration(report.seconds * 1000)}, ${reachedText(report)} reached.`,
     ...behaviourTexts(report),
     ...regressionNotes(report).map(({ text }) => `${text}.`),
-    ...aroundNotes(report).flatMap(({ text, command = [] }) => [text, command].flat()),
     ...addedKindsTexts(report),
     ...[buildsText(report) ?? []].flat(),
   ],

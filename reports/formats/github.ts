@@ -1,4 +1,6 @@
-import type { FuzzFinding } from '../text/fuzz-text.ts';
+import { type Finding, isFailure, titleOf } from '../text/findings/finding.ts';
+import { findingLines } from '../text/findings/findings-text.ts';
+import { UNWRAPPED } from '../text/znode-history-text.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import { printable, shortened } from '../text/display-width.ts';
 
@@ -7,19 +9,23 @@ export interface JobReport {
   readonly title: string;
   /** Paragraphs of plain text. */
   readonly text: readonly string[];
-  readonly findings: readonly JobFinding[];
+  readonly findings: readonly Finding[];
 }
 
 /** GitHub drops all further annotations of a step. */
 const MAX_ANNOTATIONS = 10;
 
-/** One workflow command per finding. GitHub shows them at the top of the job. */
+/** One workflow command for each failure. GitHub shows them at the top of the job, and beside the line of a scenario. */
 export const annotations = ({ findings }: JobReport): string[] =>
-  findings.slice(0, MAX_ANNOTATIONS).map((finding) => {
-    const { subject, summary, evidence } = finding;
-    const lines = [...(evidence.length === 0 ? [plain(summary)] : []), ...plainLines(finding)];
-    return `::error title=${escapedProperty(`zabsim: ${plain(subject)}`)}::${escapedData(lines.join('\n'))}`;
-  });
+  findings
+    .filter(isFailure)
+    .slice(0, MAX_ANNOTATIONS)
+    .map((finding) => {
+      const [, file, line] = /^(.+\.ya?ml):(\d+):\d+$/.exec(finding.place ?? '') ?? [];
+      const place = file === undefined ? '' : `,file=${escapedProperty(plain(file))},line=${line}`;
+      const title = escapedProperty(`zabsim: ${plain(finding.subject)}`);
+      return `::${finding.kind === 'failed' ? 'error' : 'warning'} title=${title}${place}::${escapedData(findingLines(finding, UNWRAPPED).join('\n'))}`;
+    });
 
 /** A workflow command is one line, so characters that would end it or one of its properties are percent-encoded. */
 const escapedData = (text: string): string =>
@@ -29,10 +35,6 @@ const escapedProperty = (text: string): string =>
   escapedData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 
 const plain = (text: string): string => printable(shortened(text));
-
-/** The commands stay whole. */
-const plainLines = (finding: JobFinding): readonly string[] =>
-  findingLines({ ...finding, evidence: finding.evidence.map(shortened) }).map(printable);
 
 /** GitHub drops the whole summary of a step if it has more than 1 MiB. */
 const MAX_FINDINGS = 100;
@@ -47,8 +49,8 @@ export function jobSummary({ title, text, findings }: JobReport): string {
       .slice(0, MAX_FINDINGS)
       .flatMap((finding) => [
         '',
-        `**${markdown(finding.subject)}**: ${markdown(finding.summary)}`,
-        ...fenced(plainLines(finding)),
+        `**${markdown(finding.subject)}**: ${markdown(titleOf(finding))}`,
+        ...fenced(findingLines(finding, UNWRAPPED).slice(1)),
       ]),
     ...(more > 0 ? ['', `And ${counted(more, 'more finding')}.`] : []),
   ];
@@ -70,13 +72,3 @@ function fenced(lines: readonly string[]): string[] {
   const fence = '`'.repeat(Math.max(3, ...runs.map((length) => length + 1)));
   return ['', `${fence}text`, ...lines, fence];
 }
-
-export type JobFinding = Omit<FuzzFinding, 'kind'>;
-
-/** The evidence, its cause, and the commands to go on with. */
-export const findingLines = ({ evidence, cause = [], view, reproduce }: JobFinding): readonly string[] => [
-  ...evidence,
-  ...cause,
-  ...(view === undefined ? [] : [view]),
-  reproduce,
-];

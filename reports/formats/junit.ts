@@ -1,9 +1,11 @@
 import { absentServersText } from '../text/absent-servers-text.ts';
 import { splitBrainText } from '../text/split-brain-text.ts';
-import { checkHistoryLines, UNWRAPPED } from '../text/znode-history-text.ts';
+import { type Finding, isFailure, subjectsOf, titleOf } from '../text/findings/finding.ts';
+import { findingLines } from '../text/findings/findings-text.ts';
+import { roundFindings } from '../text/findings/round-findings.ts';
+import { UNWRAPPED } from '../text/znode-history-text.ts';
 import { meaningTexts } from '../text/harm-text.ts';
-import { causeLines } from '../text/history/broken-by-text.ts';
-import type { PromiseResult, RunResult } from '../../sim/trace/result.ts';
+import type { PromiseResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/java-reports/words.ts';
 import { nextCommands, repeatCommand } from '../text/reproduce.ts';
@@ -12,9 +14,10 @@ import type { PartOutcome } from '../../sim/trace/outcome.ts';
 import { untestedLines } from '../text/outcome-text.ts';
 
 /** A run as a test suite with one test case for each part. What was not tested is skipped, or fails a strict run. */
-export function runSuite(result: RunResult, real?: RunRecord['real']): Suite {
+export function runSuite(record: Pick<RunRecord, 'plan' | 'result' | 'real'>): Suite {
+  const { result, real } = record;
   const { scenario, seed, version, fingerprint, release, wallMs } = result;
-  const run = { result, ...(real && { real }) };
+  const run = { ...record, failures: roundFindings(record).filter(isFailure) };
   const splitBrain = splitBrainText(result)?.sentence;
   const absentServers = absentServersText(result).join(' ');
   return {
@@ -49,7 +52,7 @@ const realProperties = ({
   ...(folder !== undefined && { 'real.folder': folder }),
 });
 
-type Run = Pick<RunRecord, 'result' | 'real'>;
+type Run = Pick<RunRecord, 'result' | 'real'> & { readonly failures: readonly Finding[] };
 
 /** The checks of user code keep the class name that CI servers know them by. */
 const namesOf = ({ kind, name }: PartOutcome, scenario: string): TestCase => ({
@@ -62,18 +65,12 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
   const { outcome, why = '', remark } = part;
   const base = namesOf(part, result.scenario);
   const meaning = meaningTexts(promise ?? {});
-  if (outcome === 'failed') {
-    const isBroken = promise !== undefined && promise.unknown === undefined;
-    return {
-      ...base,
-      problem: failure(isBroken ? [...meaning, ...evidenceOf(promise, result)] : [why], run),
-    };
-  }
+  if (outcome === 'failed') return { ...base, problem: failureOf(part, run) };
   if (outcome === 'held')
     return promise?.knownGap
       ? { ...base, output: ['missed, but not promised:', ...promise.knownGap].join('\n') }
       : base;
-  if (result.failsStrict && !remark) return { ...base, problem: failure(untestedLines([part]), run) };
+  if (result.failsStrict && !remark) return { ...base, problem: failure(untestedLines([part]).join(), run) };
   return { ...base, problem: { kind: 'skipped', message: [why, ...meaning].join('. ') } };
 }
 
@@ -101,18 +98,16 @@ function neverTestedSuites(
   return cases.length === 0 ? [] : [{ name: `${scenario} (all runs)`, seconds: 0, cases }];
 }
 
-const evidenceOf = (
-  { name, evidence = ['broken'], slice = [], story, brokenBy }: PromiseResult,
-  { release }: RunResult,
-): readonly string[] => [
-  ...evidence,
-  ...(story === undefined ? slice : checkHistoryLines(story, 0, UNWRAPPED)),
-  ...causeLines([name], brokenBy, release),
-];
+/** CI servers know each part as a test of its own. So a consequence fails too, and shows the finding that covers it. */
+function failureOf({ name, why = '' }: PartOutcome, run: Run): Problem {
+  const finding = run.failures.find((each) => subjectsOf(each).includes(name));
+  if (finding === undefined) return failure(why, run);
+  return failure(finding.subject === name ? titleOf(finding) : why, run, findingLines(finding, UNWRAPPED));
+}
 
-const failure = (lines: readonly string[], run: Run): Problem => ({
+const failure = (message: string, run: Run, lines = [message]): Problem => ({
   kind: 'failure',
-  message: lines[0]?.split('\n')[0] ?? '',
+  message: message.split('\n', 1).join(),
   text: [...lines, ...Object.values(nextCommands(run))].join('\n'),
 });
 
@@ -167,9 +162,10 @@ export function junitReporter(write: Write): Reporter {
     beginScenario(scenario, _seeds, planned) {
       many = planned > 1 ? { scenario, planned } : undefined;
     },
-    onRun({ result, real }) {
+    onRun(record) {
+      const { result, real } = record;
       if (many) many.command ??= real?.command ?? repeatCommand('run', { ...result, failsStrict: true });
-      write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(result, real)));
+      write((runs++ === 0 ? HEAD : '') + suiteXml(runSuite(record)));
     },
     endScenario({ untested, failsStrict }) {
       if (many === undefined || !failsStrict) return;

@@ -1,7 +1,7 @@
 /** The JSON of `history --real`. Fields may be added, never renamed. */
 import type { KnownDefect } from '../../scenarios/history/known-defect.ts';
 import type { Round } from '../../scenarios/apps/real-servers/rounds.ts';
-import { breaks } from '../text/java-reports/answer.ts';
+import { breaks } from '../text/findings/round-findings.ts';
 import { arrayJson } from './command-json.ts';
 
 /** An array with one object, or with none if no round has ended. */

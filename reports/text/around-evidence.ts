@@ -2,7 +2,7 @@ import type { Describe } from '../../scenarios/apps/campaigns/around-scenario.ts
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { evidenceLines } from './evidence-text.ts';
 import { faultSentences } from './fault-sentences.ts';
-import { clientLines } from './java-reports/clients-text.ts';
+import { briefLogLines, briefThreadLines } from './java-reports/clients-text.ts';
 import { javaLines } from './java-reports/java-text.ts';
 import { UNWRAPPED } from './znode-history-text.ts';
 import { injectedIn } from '../../scenarios/apps/fuzz-scenario/strikes.ts';
@@ -16,8 +16,8 @@ export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) 
     details: [
       ...evidenceLines(broken, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),
       ...javaLines(result, UNWRAPPED),
-      '',
-      ...clientLines(result, UNWRAPPED, 'replay --verbose'),
+      ...briefThreadLines(result),
+      ...briefLogLines(result),
     ],
   };
 };

@@ -1,5 +1,4 @@
 /** The parts of a campaign's report that only a campaign around a scenario has. */
-import { isAllowed } from '../../scenarios/apps/campaigns/judge.ts';
 import { ADDED_KINDS } from '../../scenarios/apps/fuzz-scenario/added-kinds.ts';
 import { expectationIn } from '../../scenarios/explain/replay/failures.ts';
 import type { CampaignReport, DefectExplanation } from '../../scenarios/fuzz/campaign/report.ts';
@@ -9,46 +8,14 @@ import { PROMISES } from '../../sim/checkers/promise-names.ts';
 import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import { neverTestedIn } from '../../scenarios/apps/campaigns/verdict.ts';
 import { printable } from './display-width.ts';
-import { libraryDefectTexts } from './evidence-text.ts';
 import { untestedLines } from './outcome-text.ts';
-import { cannotFailTexts, unsharedTexts } from './java-reports/clients-text.ts';
-import { fuzzCommand, regressionCommand } from './reproduce.ts';
+import { fuzzCommand } from './reproduce.ts';
 import { struckText } from './struck-text.ts';
 
 export function addedFaultsTexts({ faults }: DefectExplanation): readonly string[] {
   if (faults === undefined) return [];
   return [faults.length === 0 ? 'It needs no added fault.' : `Added faults: ${faults.join('; ')}.`];
 }
-
-/** What was not tested, and the failures that `--allow-known` lets pass, each with the command that shows it. */
-export function aroundNotes(report: CampaignReport): readonly { text: string; command?: string }[] {
-  const { around, failures, remembered } = report;
-  const allowed = [...failures, ...remembered.filter((one) => one.state === 'failing')]
-    .filter((failure) => isAllowed(failure, around))
-    .map((failure) => {
-      const [where, command] =
-        'runs' in failure
-          ? [counted(failure.runs, 'run'), fuzzCommand({ ...report, index: failure.index })]
-          : ['an earlier failure', regressionCommand(report, failure)];
-      const sentences = [
-        `allowed: ${failure.promise} is broken in ${where}.`,
-        ...libraryDefectTexts(failure),
-      ];
-      return { text: printable(sentences.join(' ')), command };
-    });
-  const untested = untestedRuns(report).map((part) => ({
-    text: untestedText(part, report),
-    command: part.reproduce,
-  }));
-  const remarks = around?.remarks?.map(printable) ?? [];
-  return [...allowed, ...untested, ...[...doubtsOf(report), ...remarks].map((text) => ({ text }))];
-}
-
-/** Why a campaign that has passed may have tested less than its author thinks. */
-export const doubtsOf = ({ tested }: CampaignReport): readonly string[] => [
-  ...unsharedTexts(tested ?? {}),
-  ...cannotFailTexts(tested),
-];
 
 export type UntestedRun = PartOutcome & { readonly seed: string; readonly reproduce: string };
 

@@ -53,20 +53,30 @@ function mostTelling(causes: readonly Cause[]): readonly Cause[] {
   return causes.filter((one) => chosen.includes(one));
 }
 
+/** The words before a cause, at the end of a sentence or as a sentence of its own. */
+const OPENINGS = {
+  end: { none: '. ', sure: ':', guess: ', probably because' },
+  own: { none: '', sure: 'Because', guess: 'Probably because' },
+};
+
 /**
  * The end of a sentence that says who had no service, and when. A fault that several seeds have not confirmed is a
  * guess, and is worded as one.
  */
-export function becauseText({ cause, otherCauses = [], tested }: Outage): string {
-  if (cause === undefined) return '. The run does not tell why.';
-  if (tested === undefined) return `${isDecisive(cause) ? ':' : ', probably because'} ${clauseOf(cause)}.`;
+export function becauseText(
+  { cause, otherCauses = [], tested }: Outage,
+  form: keyof typeof OPENINGS = 'end',
+): string {
+  const { none, sure, guess } = OPENINGS[form];
+  if (cause === undefined) return `${none}The run does not tell why.`;
+  if (tested === undefined) return `${isDecisive(cause) ? sure : guess} ${clauseOf(cause)}.`;
   const all = [...new Map([cause, ...otherCauses].map((one) => [clauseOf(one), one])).values()];
   const more = all.length - MAX_CAUSES;
   const clauses = mostTelling(all)
     .toSorted((a, b) => isNoFault(a) - isNoFault(b))
     .map(clauseOf);
   const rest = more > 0 ? ` \`--json\` has ${counted(more, 'further cause')}.` : '';
-  return `: ${clauses.join(', and ')}.${WITHOUT[tested]}${rest}`;
+  return `${sure} ${clauses.join(', and ')}.${WITHOUT[tested]}${rest}`;
 }
 
 /** Where the time went. The phases are left out if a limit explains the outage of a client. */
@@ -86,6 +96,7 @@ export function remedyText({ remedies = [] }: Outage): readonly string[] {
     if (one !== best && one !== ofDns && one.id !== 'deletePod') return [];
     const { price } = REMEDIES[one.id];
     const effect = one.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(one.ms)}`;
-    return [`${remedyAction(one)}: then ${effect}.`, ...(price === undefined ? [] : [price])];
+    const own = one.ownMs === undefined ? [] : [`With this seed, it lasts ${duration(one.ownMs)}.`];
+    return [`${remedyAction(one)}: then ${effect}.`, ...own, ...(price === undefined ? [] : [price])];
   });
 }

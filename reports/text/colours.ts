@@ -20,6 +20,8 @@ export interface TextStyle {
   readonly palette: Palette;
   /** Lists everything that was checked, not only what needs attention. */
   readonly verbose?: boolean;
+  /** The report of a run has the whole timeline instead of the small picture. */
+  readonly timeline?: boolean;
 }
 
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -15,7 +15,8 @@ import type { RunResult } from '../../sim/trace/result.ts';
 import { formatTraceEvent } from '../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../sim/trace/trace.ts';
 import { joinLines, wrap } from './display-width.ts';
-import { uncontrolledLines } from './java-reports/java-text.ts';
+import { uncontrolledDoubts } from './findings/doubts.ts';
+import { findingsLines } from './findings/findings-text.ts';
 import { usable } from './layout.ts';
 import { counted } from '../../sim/kernel/numbers.ts';
 import type { TextStyle } from './colours.ts';
@@ -61,7 +62,7 @@ export function differentText(
     ...labelledEvents('first', next(one), width),
     ...labelledEvents('second', next(two), width),
     ...wrap(`Cause: ${causeText(draw, nameOf)}`, width),
-    ...uncontrolledLines(first, style),
+    ...findingsLines(uncontrolledDoubts(first), style),
   ]);
 }
 

@@ -25,7 +25,7 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   ];
 }
 
-export const libraryDefectTexts = ({
+const libraryDefectTexts = ({
   libraryDefect: defect,
 }: Pick<PromiseResult, 'libraryDefect'>): readonly string[] =>
   defect === undefined ? [] : [`This is the known defect ${defect.id}. ${defect.title} ${defect.workaround}`];
@@ -37,8 +37,7 @@ export function plainEvidence(promise: PromiseResult): EvidenceTexts {
   const { slice = [], briefSlice = slice, knownGap = [], story } = promise;
   return {
     evidence: typedLinesOf(promise).map(({ text, brief = text }) => brief),
-    // A report that has already shown a slice leaves it out of later promises.
-    slice: story === undefined && slice.length > 0 ? briefSlice : [],
+    slice: story === undefined ? briefSlice : [],
     knownGap,
   };
 }

@@ -74,7 +74,7 @@ function detailOf(fault: Fault): string {
   return isRestart(fault) && fault.release ? ` with the release ${fault.release}` : '';
 }
 
-function nounOf(target: Target, nameOf: NameOf): string {
+export function nounOf(target: Target, nameOf: NameOf): string {
   const word = targetWord(target, nameOf);
   if (target.kind === 'allServers') return 'all servers';
   if ('name' in target || 'sid' in target || target.kind === 'thatProcess') return word;

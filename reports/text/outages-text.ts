@@ -231,7 +231,7 @@ const betweenText = (group: readonly Outage[]): string =>
 const repeatedText = (group: readonly Outage[]): string =>
   `${grouped(group.length)} times ${betweenText(group)}, for ${duration(sum(group, ({ ms }) => ms))} in all`;
 
-const periodText = ({ fromMs, toMs, ms }: Outage): string =>
+export const periodText = ({ fromMs, toMs, ms }: Outage): string =>
   toMs === undefined
     ? `from ${duration(fromMs)} on`
     : `from ${duration(fromMs)} to ${duration(toMs)} (${duration(ms)})`;
@@ -254,8 +254,8 @@ export const endedWithoutService = (result: RunResult): boolean =>
   (gotNothingDone(result) && Object.keys(result.errors).every((name) => NO_SERVICE.has(name))) ||
   result.outages.some(({ ensemble, toMs }) => ensemble && toMs === undefined);
 
-/** Counts the outcomes of the operations, and their errors. */
-export function operationsText(result: RunResult): readonly string[] {
+/** Counts the outcomes of the operations, and their errors. Only a file that a person wrote gets advice. */
+export function operationsText(result: RunResult, isHandWritten = true): readonly string[] {
   const {
     operations: { ok, failed, unknown },
     sessionsExpired,
@@ -281,7 +281,7 @@ export function operationsText(result: RunResult): readonly string[] {
     ...(outcomes.length === 0
       ? []
       : [`Of ${all}, ${listed(outcomes)}${codes.length === 0 ? '' : `: ${codesText}`}.`]),
-    ...(failedBeforeService === 0 ? [] : [tooEarlyText(result)]),
+    ...(failedBeforeService === 0 || !isHandWritten ? [] : [tooEarlyText(result)]),
   ];
   return sentences.length === 0 ? [] : [sentences.join(' ')];
 }

@@ -1,22 +1,14 @@
 /** The words and marks for outcomes, which all outputs share. */
-import { counted, cutList } from '../../sim/kernel/numbers.ts';
+import { counted } from '../../sim/kernel/numbers.ts';
 import type { Outcome, PartOutcome } from '../../sim/trace/outcome.ts';
 import { printable } from './display-width.ts';
 
 export const OUTCOME_MARKS: Readonly<Record<Outcome, string>> = { held: '✔', notTested: '!', failed: '✘' };
 
-const MOST_NAMED = 3;
-
 /** ``the fault `crash: zk1` (its targets were down)`` */
 export function partText({ kind, name, why = '' }: PartOutcome): string {
   const subject = kind === 'clients' || kind === 'harm' ? name : `the ${kind} \`${name}\``;
   return printable(`${subject} (${why})`);
-}
-
-/** Names the first of these parts. Harm is left out, because the reports say more about it elsewhere. */
-export function untestedList(parts: readonly PartOutcome[]): string[] {
-  const texts = parts.filter(({ kind }) => kind !== 'harm').map(partText);
-  return texts.length === 0 ? [] : [cutList(texts, MOST_NAMED)];
 }
 
 /** One line for each part that one run, or none of so many runs, has tested. */

@@ -3,13 +3,13 @@ import { counted, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunResult } from '../../sim/trace/result.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import type { TextStyle } from './colours.ts';
-import { joinLines } from './display-width.ts';
+import { joinLines, printable } from './display-width.ts';
 import { usable } from './layout.ts';
 import { repeatCommand } from './reproduce.ts';
-import { countEach } from './seeds-figures.ts';
+import { type Finding, isFailure, KINDS, ranked, titleOf } from './findings/finding.ts';
 import { SeedsSummary } from './seeds-summary.ts';
 import { interruptedText, runText } from './terminal.ts';
-import { BROKEN, KEPT, UNKNOWN, WARNING } from './verdict-text.ts';
+import { BROKEN, UNKNOWN } from './verdict-text.ts';
 
 /** Writes runs in one format as they end. */
 export interface Reporter {
@@ -23,7 +23,7 @@ export interface Reporter {
 
 export type Write = (text: string) => void;
 
-/** How many failed runs are reported completely if a scenario is run with many seeds. */
+/** How many failed runs `--verbose` reports completely if a scenario is run with many seeds. */
 export const MAX_REPORTS = 3;
 
 /** With one seed, writes the report of the run. With more, writes a summary when all have run. */
@@ -60,11 +60,9 @@ export function textReporter(write: Write, style: TextStyle): Reporter {
  * gets one line instead of its report.
  */
 export function scenariosReporter(write: Write, style: TextStyle, count: number, isBrief: boolean): Reporter {
-  const { palette } = style;
-  const failures: string[] = [];
-  /** How many of the scenarios that passed have no tick, by the reason. */
-  const reservations = new Map<string, number>();
-  let [passed, left, report, isAfterLine] = [0, 0, '', false];
+  const firsts: Finding[] = [];
+  const commands: string[] = [];
+  let [name, report, isAfterLine] = ['', '', false];
   let summary: SeedsSummary;
   let details: Reporter;
   return {
@@ -72,53 +70,60 @@ export function scenariosReporter(write: Write, style: TextStyle, count: number,
       summary = new SeedsSummary(scenario, seeds, runs, isStrict);
       details = textReporter((text) => (report += text), style);
       details.beginScenario?.(scenario, seeds, runs, isStrict);
-      [report, left] = ['', runs];
+      [name, report] = [printable(scenario), ''];
     },
     onRun(record) {
       summary.add(record);
       details.onRun(record);
-      left--;
     },
     onInterrupted: (run) => details.onInterrupted?.(run),
     endScenario(verdict) {
       summary.verdict = verdict;
       details.endScenario?.(verdict);
-      const hasPassed = !summary.hasFailed && left === 0;
-      if (hasPassed) passed++;
-      if (hasPassed) countEach(reservations, [summary.reservation ?? []].flat());
-      if (summary.hasFailed) failures.push(palette.strong(summary.command));
-      const isLine = isBrief && hasPassed;
+      const [first] = summary.findings;
+      if (summary.hasFailed || summary.isComplete) firsts.push(first);
+      if (summary.hasFailed) commands.push(style.palette.strong(summary.command));
+      const isLine = isBrief && !summary.hasFailed && summary.isComplete;
       write(
         isLine
-          ? joinLines(summary.headline({ ...style, columns: Infinity }))
-          : `${isAfterLine ? '\n' : ''}${report}\n`,
+          ? `${scenarioLine(name, first, style)}\n`
+          : `${isAfterLine ? '\n' : ''}${style.palette.strong(name)}\n${report}\n`,
       );
       isAfterLine = isLine;
     },
-    end() {
-      const open = count - passed - failures.length;
-      const reserved = [...reservations].map(([why, number]) => `${grouped(number)} with ${why}`);
-      const passedWords = reserved.length === 0 ? 'passed' : `passed (${listed(reserved)})`;
-      const counts = Object.entries({
-        failed: failures.length,
-        [passedWords]: passed,
-        'not run to the end': open,
-      })
-        .filter(([, number]) => number > 0)
-        .map(([what, number]) => `${grouped(number)} ${what}`);
-      const [mark, colour] =
-        failures.length > 0
-          ? [BROKEN, palette.bad]
-          : open + reserved.length > 0
-            ? [open > 0 ? UNKNOWN : WARNING, palette.warning]
-            : [KEPT, palette.good];
-      const verdict = palette.strong(colour(`${mark} ${counted(count, 'scenario')}: ${counts.join(', ')}.`));
-      write(joinLines([...(isAfterLine ? [''] : []), verdict, ...failures]));
-    },
+    end: () =>
+      write(joinLines([...(isAfterLine ? [''] : []), scenariosLine(firsts, count, style), ...commands])),
   };
 }
 
-/** The summary, the report of the first run that failed in each way, and one line for each other failed run. */
+function scenarioLine(name: string, first: Finding, { palette }: TextStyle): string {
+  const { mark, colour } = KINDS[first.kind];
+  return palette[colour](printable(`${mark} ${name}: ${titleOf(first)}`));
+}
+
+const RESERVATIONS = { harm: 'harm', notTested: 'something not tested', doubt: 'a caution' };
+
+/** Counts `count` scenarios by the first finding of each. The others were not run to their end. */
+export function scenariosLine(firsts: readonly Finding[], count: number, { palette }: TextStyle): string {
+  const some = (number: number, words: string): string[] =>
+    number > 0 ? [`${grouped(number)} ${words}`] : [];
+  const [failed, open] = [firsts.filter(isFailure).length, count - firsts.length];
+  const reserved = Object.entries(RESERVATIONS).flatMap(([wanted, words]) =>
+    some(firsts.filter(({ kind }) => kind === wanted).length, `with ${words}`),
+  );
+  const counts = [
+    ...some(failed, 'failed'),
+    ...some(firsts.length - failed, reserved.length === 0 ? 'passed' : `passed (${listed(reserved)})`),
+    ...some(open, 'not run to the end'),
+  ];
+  const { mark, colour } =
+    failed === 0 && open > 0
+      ? { ...KINDS.notTested, mark: UNKNOWN }
+      : KINDS[ranked(firsts)[0]?.kind ?? 'held'];
+  return palette.strong(palette[colour](`${mark} ${counted(count, 'scenario')}: ${counts.join(', ')}.`));
+}
+
+/** The summary. `--verbose` adds the report of the first run that failed in each way, and a line for each other one. */
 class SeedsReport {
   readonly #summary: SeedsSummary;
   readonly #style: TextStyle;
@@ -133,7 +138,7 @@ class SeedsReport {
   add(record: RunRecord): void {
     const { result } = record;
     this.#summary.add(record);
-    if (result.verdict === 'kept') return;
+    if (result.verdict === 'kept' || this.#style.verbose !== true) return;
     const way = wayOfFailing(result);
     if (this.#reports.size < MAX_REPORTS && !this.#reports.has(way))
       this.#reports.set(way, runText(record, this.#style));
@@ -146,10 +151,8 @@ class SeedsReport {
   text(verdict: SeriesVerdict): string {
     this.#summary.verdict = verdict;
     const summary = this.#summary.text(this.#style);
-    const command = this.#style.palette.strong(this.#summary.command);
-    if (this.#reports.size === 0) return joinLines([...summary, command]);
-    // A terminal shows only the end of a long report.
-    const end = joinLines([...this.#others, ...this.#summary.headline(this.#style), command]);
+    if (this.#reports.size === 0) return joinLines(summary);
+    const end = joinLines([...this.#others, printable(this.#summary.countText)]);
     return [joinLines(summary), ...this.#reports.values(), end].join('\n');
   }
 }

@@ -5,14 +5,9 @@ import { causeClause } from '../../sim/catalogues/cause-clause.ts';
 import type { Latency } from '../../sim/trace/load.ts';
 import type { Outage, RunResult } from '../../sim/trace/result.ts';
 import { printable } from './display-width.ts';
-import { endedWithoutService } from './outages-text.ts';
-import {
-  clientsAtALimit,
-  clientsWithLostSession,
-  clientsWithoutService,
-  longOutageOf,
-  NOTHING_WRITTEN,
-} from './result-text.ts';
+import { longestOf } from './findings/reasons.ts';
+import { NOTHING_WRITTEN } from './findings/run-findings.ts';
+import { clientsWithLostSession } from './findings/troubles.ts';
 import { isDecisive } from '../../sim/catalogues/causes.ts';
 
 /** With fewer runs, the value that 95 % of them stay below is the worst one. */
@@ -41,42 +36,20 @@ export class SeedsFigures {
   readonly #reads = new Latencies();
   #hasWritten = false;
   #clients = 0;
-  #endedWithoutService = 0;
-  #metALimit = 0;
-  #withLongOutage = 0;
 
   add(result: RunResult, clients: number): void {
     const { seed, outages, lostWrites, latency } = result;
     const longestMs = (isOfEnsemble: boolean): number =>
-      longest(outages.filter(({ ensemble }) => ensemble === isOfEnsemble))?.ms ?? 0;
+      longestOf(outages.filter(({ ensemble }) => ensemble === isOfEnsemble))?.ms ?? 0;
     this.#outages.push({ value: longestMs(true), seed });
     this.#clientOutages.push({ value: longestMs(false), seed });
-    this.#causes.add(longest(outages.filter(({ ensemble }) => ensemble)) ?? longest(outages));
+    this.#causes.add(longestOf(outages.filter(({ ensemble }) => ensemble)) ?? longestOf(outages));
     this.#expired.push({ value: clientsWithLostSession(result), seed });
     if (lostWrites !== undefined) this.#lostWrites.push({ value: lostWrites, seed });
     this.#hasWritten ||= result.nothingWritten === undefined;
     this.#writes.add(latency.writes, seed);
     this.#reads.add(latency.reads, seed);
-    if (clientsAtALimit(result) > 0) this.#metALimit += 1;
-    if (longOutageOf(result) !== undefined) this.#withLongOutage += 1;
     this.#clients = Math.max(this.#clients, clients);
-    if (endedWithoutService(result) || clientsWithoutService(result) > 0) this.#endedWithoutService += 1;
-  }
-
-  /** What has happened to clients although no promise need be broken, as clauses. */
-  troubles(): string[] {
-    const expired = aboveZero(this.#expired);
-    const most = `up to ${grouped(worst(expired).value)} of ${counted(this.#clients, 'client')}`;
-    const who = this.#clients === 1 ? 'the client lost its' : `${most} lost their`;
-    const unserved = this.#endedWithoutService;
-    return [
-      ...(expired.length === 0 ? [] : [`${who} session in ${counted(expired.length, 'run')}`]),
-      ...(this.#metALimit === 0
-        ? []
-        : [`clients ran into a limit of ZooKeeper in ${counted(this.#metALimit, 'run')}`]),
-      ...(this.#withLongOutage === 0 ? [] : [`a long outage in ${counted(this.#withLongOutage, 'run')}`]),
-      ...(unserved === 0 ? [] : [`clients had no service at the end of ${counted(unserved, 'run')}`]),
-    ];
   }
 
   sessionsText(): string[] {
@@ -180,14 +153,6 @@ class Latencies {
     ];
   }
 }
-
-/** Counts each key once, however often it is in the list. */
-export function countEach(counts: Map<string, number>, keys: readonly string[]): void {
-  for (const key of new Set(keys)) counts.set(key, (counts.get(key) ?? 0) + 1);
-}
-
-const longest = (outages: readonly Outage[]): Outage | undefined =>
-  outages.toSorted((a, b) => b.ms - a.ms)[0];
 
 const aboveZero = (figures: readonly Figure[]): readonly Figure[] => figures.filter(({ value }) => value > 0);
 

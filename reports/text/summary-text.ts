@@ -5,66 +5,71 @@ import { absentServersText } from './absent-servers-text.ts';
 import { WAITED_FOR, WHY_SO_LONG } from '../../sim/trace/liveness.ts';
 import type { TextStyle } from './colours.ts';
 import { pad, printable, wrap } from './display-width.ts';
-import { brokenByLines } from './history/broken-by-text.ts';
+import { isHandWritten } from './findings/reasons.ts';
+import type { WholeRun } from './findings/troubles.ts';
 import { loadText } from './load-text.ts';
 import { counted, cutList, duration, grouped, listed, sum } from '../../sim/kernel/numbers.ts';
-import { changesZooCfg, zooCfgChangeOf } from '../../sim/catalogues/zoo-cfg-change.ts';
+import { changesZooCfg } from '../../sim/catalogues/zoo-cfg-change.ts';
 import { operationsText, outagesText } from './outages-text.ts';
 import { observersText } from './observers-text.ts';
-import { type Outcome, type PartOutcome, worstOutcome } from '../../sim/trace/outcome.ts';
-import { OUTCOME_MARKS } from './outcome-text.ts';
-import { resultText } from './result-text.ts';
-import type { RunRecord } from './run-record.ts';
 import { sessionsText } from './sessions-text.ts';
 import { rolloutsText, supervisorText } from './supervision-text.ts';
-import { expectationLines, KEPT } from './verdict-text.ts';
-import { behavioursWith, versionIn, versionsWith } from '../../protocol/release/release.ts';
+import { expectationLines } from './verdict-text.ts';
 
 const LABEL_WIDTH = 14;
 /** How many faults are named. */
 const MAX_FAULTS = 3;
-/** How many missed expectations are named. Each client of a large group may miss the same one. */
-const MAX_MISSED = 10;
-/** How many expectations are shown with their witnesses. The summary should fit on one screen. */
-const MAX_HELD = 5;
 
-/** Lines with a label beside the first one. */
-export const labelled = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>
+const withLabel = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>
   lines.map((line, index) => palette.strong(pad(index === 0 ? label : '', LABEL_WIDTH)) + line);
 
-/** The width that is left beside a label. */
-export const roomBesideLabel = ({ columns }: TextStyle): number => columns - LABEL_WIDTH;
+/** Wraps texts beside a label. */
+export const labelled = (label: string, texts: readonly string[], style: TextStyle): string[] =>
+  withLabel(
+    label,
+    texts.flatMap((text) => wrap(text, style.columns - LABEL_WIDTH)),
+    style,
+  );
 
-/** The summary at the top of a report gives the result, what the clients experienced, and what was tested. */
-export function summaryText({ plan, result, real }: RunRecord, style: TextStyle): string[] {
-  const { palette } = style;
-  const room = roomBesideLabel(style);
-  const part = (label: string, lines: readonly string[]): string[] => labelled(label, lines, style);
-  const wrapped = (texts: readonly string[]): string[] => texts.flatMap((text) => wrap(text, room));
-  const { colour, headline, details } = resultText(result, plan.clients.length, real, unsimulatedTexts(plan));
+/** All that the clients experienced and all that was tested, for `--verbose`. */
+export function summaryText(run: WholeRun, style: TextStyle): string[] {
+  const { plan, result } = run;
+  const clients = [
+    ...outagesText(plan, result),
+    ...lateRecoveryText(result),
+    ...sessionsText(result),
+    ...operationsText(result, isHandWritten(plan)),
+    ...loadText(plan, result),
+  ];
+  const rows = { Clients: clients, ...remarksOn(run), Promises: [promisesSummary(result)] };
+  const expectations = result.outcomes
+    .filter(({ kind }) => kind === 'expectation')
+    .flatMap((part) => expectationLines(part, { ...style, columns: style.columns - LABEL_WIDTH }));
   return [
-    ...part('Result', [
-      ...wrap(headline, room).map((line) => palette.strong(palette[colour](line))),
-      ...wrapped(details),
-      ...wrapped(luckyProbeTexts(plan, result)).map(palette.warning),
-    ]),
-    ...part('Clients', [
-      ...wrapped(outagesText(plan, result)).map(result.outages.length === 0 ? palette.good : palette.warning),
-      ...wrapped(lateRecoveryText(result)).map(palette.warning),
-      ...wrapped(sessionsText(result)).map(palette.warning),
-      ...wrapped(operationsText(result)),
-      ...wrapped(loadText(plan, result)).map(palette.warning),
-    ]),
-    ...part('Rollouts', wrapped(rolloutsText(result))),
-    ...part('Supervisor', wrapped(supervisorText(result)).map(palette.warning)),
-    ...part('Servers', wrapped(absentServersText(result)).map(palette.warning)),
-    ...part('Observers', wrapped(observersText(result))),
-    ...part('Faults', wrapped(faultsText(result, plan)).map(palette.warning)),
-    ...part('Promises', wrap(promisesSummary(result), room)),
-    ...part('Defects', brokenByLines(result, room).map(palette.bad)),
-    ...part('Expectations', expectationsSummary(result, { ...style, columns: room })),
+    ...Object.entries(rows).flatMap(([label, texts]) => labelled(label, texts, style)),
+    ...withLabel('Expectations', expectations, style),
   ];
 }
+
+/** The remarks on servers and faults, by their labels. */
+export const remarksOn = ({ plan, result }: WholeRun): Readonly<Record<string, readonly string[]>> => ({
+  Rollouts: rolloutsText(result),
+  Supervisor: [...supervisorText(result), ...luckyProbeTexts(plan, result)],
+  Servers: absentServersText(result),
+  Observers: observersText(result),
+  Faults: faultsText(result, plan),
+});
+
+/** What else is worth knowing of a run that has held, the most surprising first. */
+export const sideEffectsText = ({ plan, result }: WholeRun): readonly string[] => [
+  ...luckyProbeTexts(plan, result),
+  ...(isHandWritten(plan) ? repeatedStopsText(result) : []),
+  ...lateRecoveryText(result),
+  ...loadText(plan, result),
+  ...operationsText(result, isHandWritten(plan)),
+  ...rolloutsText(result),
+  ...absentServersText(result),
+];
 
 function lateRecoveryText({ liveness: { late } }: RunResult): string[] {
   if (late === undefined) return [];
@@ -73,14 +78,14 @@ function lateRecoveryText({ liveness: { late } }: RunResult): string[] {
   return [[what, WHY_SO_LONG[waitedFor] ?? []].flat().join(' ')];
 }
 
-export const faultsWithoutTarget = ({ faults }: RunResult): RunResult['faults'] =>
+const faultsWithoutTarget = ({ faults }: RunResult): RunResult['faults'] =>
   faults.filter(({ kind, struck }) => kind !== 'heal' && struck.length === 0);
 
 /**
  * The restarts that had no effect on running targets. `restart: all` usually means those that are down, so it counts
  * only if it has started none.
  */
-export const idleRestarts = ({ faults }: RunResult, { timeline }: RunPlan): RunResult['faults'] =>
+const idleRestarts = ({ faults }: RunResult, { timeline }: RunPlan): RunResult['faults'] =>
   faults.filter(({ text, struck, leftRunning }) => {
     if (leftRunning === undefined) return false;
     const fault = timeline.find((entry) => entry.text === text)?.fault;
@@ -89,7 +94,7 @@ export const idleRestarts = ({ faults }: RunResult, { timeline }: RunPlan): RunR
   });
 
 /** In earlier releases, `restart` only started what was down. A file may still use it as a watchdog. */
-export function repeatedStopsText({ faults }: RunResult): string[] {
+function repeatedStopsText({ faults }: RunResult): string[] {
   const stops = new Set<string>();
   for (const { text, stopped = [] } of faults)
     for (const key of stopped.map((name) => `${name} ${text}`)) {
@@ -119,7 +124,7 @@ function restartsText(result: RunResult, plan: RunPlan): string[] {
 }
 
 /** The entries of the timeline whose event never came. An entry is known by its text, so an equal one may hide it. */
-export const untriggeredFaults = ({ faults }: RunResult, { timeline }: RunPlan): readonly string[] =>
+const untriggeredFaults = ({ faults }: RunResult, { timeline }: RunPlan): readonly string[] =>
   timeline
     .filter(({ trigger, text }) => trigger.kind === 'when' && !faults.some((fault) => fault.text === text))
     .map(({ text }) => text);
@@ -129,11 +134,14 @@ function faultsText(result: RunResult, plan: RunPlan): string[] {
   const { outsideModel, promises } = result;
   const noTarget = faultsWithoutTarget(result);
   const untriggered = untriggeredFaults(result, plan).map(printable);
-  // The result already names the only such fault if a promise did not survive it.
+  const named = [...noTarget.map(({ text }) => text), ...untriggered];
+  const idle = (result.idleFaults ?? []).flatMap(({ text }) => (named.includes(text) ? [] : `\`${text}\``));
+  // A finding already names the only such fault if a promise did not survive it.
   const isNamed = outsideModel.length === 1 && promises.some(({ voidedBy }) => voidedBy !== undefined);
   const outside = isNamed ? [] : outsideModel.map(({ fault, atMs }) => ({ text: fault, atMs }));
   return [
     ...(noTarget.length === 0 ? [] : [`No target for ${faultList(noTarget)}.`]),
+    ...(idle.length === 0 ? [] : [`No effect of ${cutList(idle, MAX_FAULTS)}.`]),
     ...restartsText(result, plan),
     ...(untriggered.length === 0
       ? []
@@ -176,48 +184,6 @@ const OUTCOMES = {
   void: 'not promised after that fault',
   kept: 'kept',
 };
-
-/** Shows each expectation with its witness or its reason. Those that have not held come first. */
-function expectationsSummary({ outcomes }: RunResult, style: TextStyle): string[] {
-  const { palette, verbose = false } = style;
-  const all = outcomes.filter(({ kind }) => kind === 'expectation');
-  if (verbose) return all.flatMap((expectation) => expectationLines(expectation, style));
-  const having = (wanted: Outcome): PartOutcome[] => all.filter(({ outcome }) => outcome === wanted);
-  const [others, held] = [[...having('failed'), ...having('notTested')], having('held')];
-  const more = others.slice(MAX_MISSED);
-  const linesOf = (parts: readonly PartOutcome[]): string[] =>
-    parts.flatMap((part) => expectationLines(part, style));
-  const rest = held.length > MAX_HELD ? ' With --verbose, each has its witness.' : '';
-  const count = `${grouped(held.length)} of ${grouped(all.length)} met.${rest}`;
-  return [
-    ...linesOf(others.slice(0, MAX_MISSED)),
-    ...(more.length === 0
-      ? []
-      : [
-          palette.bad(
-            `${OUTCOME_MARKS[worstOutcome(more)]} ${grouped(more.length)} more (--verbose lists them).`,
-          ),
-        ]),
-    ...(held.length === 0 ? [] : [others.length === 0 ? palette.good(`${KEPT} ${count}`) : count]),
-    ...linesOf(held.slice(0, MAX_HELD)),
-  ];
-}
-
-// What a run seems to refute, but has not tested.
-
-/** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */
-function unsimulatedTexts({ ensemble, release, timeline, real }: RunPlan): readonly string[] {
-  const has = (issue: string, name: string | undefined): boolean =>
-    versionsWith(issue).includes(versionIn(name) ?? '');
-  const values = timeline.map(({ fault }) => zooCfgChangeOf(fault).settings?.trustEmptySnapshot);
-  const isTrusted = ensemble.trustEmptySnapshot || values.includes(true);
-  if (real !== undefined || !isTrusted || !has('ZOOKEEPER-3056', release)) return [];
-  const followersLoseTrust = values.includes(false) && ensemble.servers.length > 1;
-  return ['ZOOKEEPER-3644', ...(followersLoseTrust ? ['ZOOKEEPER-3781'] : [])]
-    .filter((issue) => timeline.some(({ fault }) => 'release' in fault && has(issue, fault.release)))
-    .flatMap(behavioursWith)
-    .map(({ issue, does }) => `Real servers may fail here: ${issue} is not simulated. ${does}`);
-}
 
 const luckyProbeTexts = ({ supervisor, ensemble }: RunPlan, { probeKills }: RunResult): readonly string[] =>
   supervisor?.liveness?.ask === 'serving' && ensemble.servers.length > 1 && probeKills === undefined

@@ -13,49 +13,67 @@ import { displayWidth, printable, joinLines, truncate, wrap } from './display-wi
 import { usable } from './layout.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { repeatCommand } from './reproduce.ts';
-import { resultText } from './result-text.ts';
+import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
+import { balanceText, type Findings, runFindings } from './findings/run-findings.ts';
+import { stripLines } from './strip-text.ts';
 import type { RunRecord, UnfinishedRun } from './run-record.ts';
 import { tableLines } from './table.ts';
 import type { Timeline } from './timeline-rows.ts';
 import { clientLines } from './java-reports/clients-text.ts';
-import { areCallsTelling, javaLines, uncontrolledLines } from './java-reports/java-text.ts';
+import { areCallsTelling, javaLines } from './java-reports/java-text.ts';
+import { uncontrolledDoubts } from './findings/doubts.ts';
 
-/** A terminal has about so many lines. */
-const SCREEN_LINES = 40;
+/** `replay` adds so many lines below the report. */
+const REPLAY_LINES = 4;
 
-/**
- * The report of a run for people: the answer, then the scenario, the timeline and the evidence. The last lines are the
- * commands that open the run in the browser and that reproduce it.
- */
+/** The report of a run for people. The last lines are the commands that open it in the browser and that repeat it. */
 export function runText(record: RunRecord, given: TextStyle): string {
-  const { plan, result } = record;
+  const { result } = record;
   const style = usable(given);
-  const lines = runLines(record, style);
-  const { headline, colour } = resultText(result, plan.clients.length);
-  // A terminal shows only the end of a long report.
-  const reminder = lines.length > SCREEN_LINES ? wrap(headline, style.columns) : [];
-  return joinLines([
-    ...lines,
-    ...reminder.map(style.palette[colour]),
-    commandText(repeatCommand('view', result), 'the run in the browser', style),
-    commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style),
-  ]);
+  const findings = runFindings(record);
+  return joinLines(
+    runLines(record, findings, style, [
+      ...wrap(
+        balanceText(result, findings) + (style.verbose === true ? '' : ' --verbose shows more.'),
+        style.columns,
+      ),
+      commandText(repeatCommand('view', result), 'the run in the browser', style),
+      commandText(repeatCommand('run', result), `fingerprint ${result.fingerprint}`, style),
+    ]),
+  );
 }
 
-/** The same report without the commands. It ends with an empty line. */
-export function runLines(record: RunRecord, style: TextStyle): string[] {
-  const { plan, result, timeline, znode } = record;
+/** The findings, a picture, and the `footer`. The findings get the part of the screen that the others leave. */
+export function runLines(
+  record: RunRecord,
+  findings: Findings,
+  style: TextStyle,
+  footer: readonly string[],
+): string[] {
+  const { plan, result, znode } = record;
+  const history = znode === undefined ? [] : znodeHistoryLines(znode.path, znode.steps, style);
+  // If the code of a client has failed, its steps tell more than the states of the servers.
+  const strip = result.promises.some(({ story }) => story !== undefined) ? [] : stripLines(record, style);
+  const picture = strip.length === 0 ? [] : [...strip, ''];
+  const room = SCREEN_LINES - picture.length - footer.length - 1 - (plan.recorded ? REPLAY_LINES : 0);
+  const timeline =
+    style.timeline === true ? setupAndTimeline({ ...record, seed: result.seed }, style) : picture;
+  const middle = style.verbose === true ? detailLines(record, style) : timeline;
+  return [...findingsLines(findings, style, room), '', ...middle, ...history, ...footer];
+}
+
+function detailLines(record: RunRecord, style: TextStyle): string[] {
+  const { plan, result, timeline } = record;
   return [
     ...titleLines(result.scenario, plan, style),
     ...summaryText(record, style),
     '',
     ...setupAndTimeline({ ...record, seed: result.seed }, style),
-    ...(style.verbose === true || !areEqual(result.servers) ? serversText(result, timeline, style) : []),
-    ...(znode === undefined ? [] : znodeHistoryLines(znode.path, znode.steps, style)),
+    ...serversText(result, timeline, style),
     ...promisesText(result, style),
     ...clientLines(result, style),
     ...javaLines(result, style),
-    ...(areCallsTelling(result, style) ? uncontrolledLines(result, style) : []),
+    ...(areCallsTelling(result) ? [] : findingsLines(uncontrolledDoubts(result), style)),
   ];
 }
 
@@ -130,9 +148,6 @@ function quorumsText({ groups, weights }: EnsembleConfig): string[] {
   const weighted = [...(weights ?? [])].map(([sid, weight]) => `weight.${sid}=${weight}`);
   return [`quorums: ${[...lines, ...weighted].join(' · ')}`];
 }
-
-const areEqual = (servers: RunResult['servers']): boolean =>
-  new Set(servers.map(({ digest }) => digest)).size === 1;
 
 const MAX_NAME = 24;
 

@@ -63,6 +63,8 @@ export interface GapRow {
   readonly kind: 'gap';
   readonly what: 'rows' | 'rounds';
   readonly leftOut: number;
+  /** The columns of the servers that looked for a leader in these rounds. */
+  readonly looking?: ReadonlySet<number>;
 }
 
 /** Neighbouring notes of one series become one note: `votes 1→3`, `drops 1, 2`. */
@@ -136,6 +138,7 @@ export class FoldedRounds {
   /** The rows before the first round, those of the first round, and those of the last rounds. */
   #parts: TimelineRow[][] = [[]];
   #folded = 0;
+  #looking = new Set<number>();
   #lanes: readonly LaneState[] = [];
   /**
    * A server has found a leader since the last round began. The round is complete if one loses its leader
@@ -169,17 +172,19 @@ export class FoldedRounds {
     if (this.#hasJoined) this.#foldOne();
     for (const [index, rows] of this.#parts.entries()) {
       if (index === 2 && this.#folded > 0)
-        this.#passOn({ kind: 'gap', leftOut: this.#folded, what: 'rounds' });
+        this.#passOn({ kind: 'gap', leftOut: this.#folded, what: 'rounds', looking: this.#looking });
       for (const row of rows) this.#passOn(row);
     }
     this.#parts = [[]];
     this.#folded = 0;
+    this.#looking = new Set();
     this.#hasJoined = true;
   }
 
   #foldOne(): void {
     if (this.#parts.length < 4) return;
-    this.#parts.splice(2, 1);
+    for (const { lanes } of this.#parts.splice(2, 1).flat())
+      for (const [index, lane] of lanes.entries()) if (lane === 'LOOKING') this.#looking.add(index);
     this.#folded++;
   }
 }

@@ -21,41 +21,20 @@ export const UNKNOWN = '?';
 /** The promise whose result is in `RunResult.liveness`. */
 const LIVENESS = 'liveness';
 
-/**
- * The promises that need attention with their evidence, the first broken one first: the others are often its
- * consequences, so only the first has the events that led to it. `verbose`: all promises, with everything
- * that is known.
- */
+/** All promises with everything that is known of them, for `--verbose`. */
 export function promisesText(result: RunResult, style: TextStyle): string[] {
   const { promises } = result;
-  const { columns, palette, verbose = false } = style;
-  const shown = verbose
-    ? promises
-    : promises
-        .filter((promise) => needsAttention(promise, result))
-        .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
-  if (shown.length === 0) return [];
-  const nameWidth = Math.max(...shown.map(({ name }) => displayWidth(name)));
-  const lines = shown.flatMap((promise, index) => {
+  const { columns, palette } = style;
+  if (promises.length === 0) return [];
+  const nameWidth = Math.max(...promises.map(({ name }) => displayWidth(name)));
+  const lines = promises.flatMap((promise) => {
     const [mark, colour, text] = statusOf(promise, result);
-    const head = hanging(`  ${mark} ${pad(promise.name, nameWidth)}  `, printable(text), columns);
-    const known =
-      verbose || index === 0
-        ? promise
-        : { ...promise, slice: [], story: promise.story && { ...promise.story, steps: [] } };
-    return [...head.map(palette[colour]), ...evidenceLines(known, style, verbose)];
+    const head = hanging(`  ${mark} ${pad(printable(promise.name), nameWidth)}  `, text, columns);
+    return [...head.map(palette[colour]), ...evidenceLines(promise, style, true)];
   });
   // Code of a test has promises of its own.
-  const title = shown.every(({ name, stepRule }) => isPromise(name) && !stepRule)
-    ? 'Promises of ZooKeeper'
-    : 'Promises';
-  return [palette.strong(title), ...lines, ''];
-}
-
-/** After a fault that ZooKeeper need not survive, the summary has all that is needed: the harm and the fault. */
-function needsAttention(promise: PromiseResult, result: RunResult): boolean {
-  const [, colour] = statusOf(promise, result);
-  return promise.voidedBy === undefined && (colour === 'bad' || colour === 'warning');
+  const areOfZooKeeper = promises.every(({ name, stepRule }) => isPromise(name) && !stepRule);
+  return [palette.strong(areOfZooKeeper ? 'Promises of ZooKeeper' : 'Promises'), ...lines, ''];
 }
 
 type Status = readonly [mark: string, colour: 'good' | 'bad' | 'warning' | 'faint', text: string];

@@ -169,7 +169,8 @@ export function loadText(path: string, text: string, files: FileReader = DISK): 
   const plan = compile(written, whole);
   if (plan === undefined || whole.problems.length > 0)
     return refuse(allMistakes(source, whole.problems, scenarioSchema, compile), whole.warnings);
-  return { ok: true, plan, warnings: sortProblems(whole.warnings) };
+  // Warnings are advice on how to write a file, which one that Zabsim has written does not need.
+  return { ok: true, plan, warnings: whole.isGenerated ? [] : sortProblems(whole.warnings) };
 }
 
 const refuse = (problems: readonly Problem[], warnings: readonly Problem[] = []): LoadResult => ({

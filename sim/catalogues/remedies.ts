@@ -10,6 +10,8 @@ export interface Remedy {
   readonly to?: number | undefined;
   /** The most that was left of the outage with one of these seeds. */
   readonly ms: number;
+  /** What was left with the seed of the run, if that is at least a second less. */
+  readonly ownMs?: number;
 }
 
 interface RemedyDefinition {

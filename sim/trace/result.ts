@@ -207,6 +207,8 @@ export interface EvidenceLine {
   readonly text: string;
   /** The same text without the ids of sessions. Missing if the text has none. */
   readonly brief?: string;
+  /** Only of a `location`. */
+  readonly place?: string;
 }
 
 /** The znode history of a broken check of user code. The package exports this name and the next one. */

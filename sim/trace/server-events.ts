@@ -123,7 +123,7 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     fields: { epoch: number },
     kind: 'sync',
     isNarrated: true,
-    sentence: ({ epoch }) => `has the history of the leader of epoch ${epoch} on its disk`,
+    sentence: ({ epoch }) => `acknowledges the history of the leader of epoch ${epoch}`,
   },
   established: {
     fields: { epoch: number, acks: list(number), lastZxid: number, digest: number, standalone: ifTrue },
@@ -133,7 +133,7 @@ export const SERVER_EVENTS: Definitions<ServerEvent> = {
     sentence: ({ epoch, acks, lastZxid, standalone }, nameOf) =>
       standalone
         ? `runs standalone, and goes on from ${formatZxid(lastZxid)}`
-        : `leads epoch ${epoch}, because a quorum has its history: ${listed(acks.map(nameOf))}`,
+        : `leads epoch ${epoch}, because a quorum has acknowledged its history: ${listed(acks.map(nameOf))}`,
     note: ({ epoch, standalone }) =>
       standalone ? undefined : { text: `leads epoch ${epoch}`, shorter: [`epoch ${epoch}`], isPhase: true },
   },

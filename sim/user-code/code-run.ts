@@ -369,7 +369,10 @@ function withFailureLocation(result: RunResult, location: string | undefined): R
   if (location === undefined) return result;
   const promises = result.promises.map((promise) =>
     promise.name === 'code-survives' && !promise.kept
-      ? withEvidence(promise, [...typedLinesOf(promise), { kind: 'location', text: `at ${location}` }])
+      ? withEvidence(promise, [
+          ...typedLinesOf(promise),
+          { kind: 'location', text: `at ${location}`, place: location },
+        ])
       : promise,
   );
   return { ...result, promises };

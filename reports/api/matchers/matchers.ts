@@ -40,7 +40,7 @@ export function toKeepPromise(this: RunningTest, received: unknown, name: string
     message: () =>
       pass
         ? `expected ${promiseWords(name)} not to be kept: ${keptText(promise)}\n${reproduction(result, this)}`
-        : `${promiseText(promise)}\n${reproduction(result, this, isBroken(promise) ? name : undefined)}`,
+        : `${promiseText(promise, result)}\n${reproduction(result, this, isBroken(promise) ? name : undefined)}`,
   };
 }
 
@@ -71,7 +71,7 @@ export function toBreakPromise(this: RunningTest, received: unknown, name: strin
     pass,
     message: () =>
       pass
-        ? `${promiseText(promise)}\n${reproduction(result, this, name)}`
+        ? `${promiseText(promise, result)}\n${reproduction(result, this, name)}`
         : `expected ${promiseWords(name)} to be broken: ${keptText(promise)}\n${reproduction(result, this)}`,
   };
 }
@@ -82,7 +82,7 @@ export function toMeetEveryExpectation(this: RunningTest, received: unknown): Ma
   const { expectations } = result;
   const pass = expectations.length > 0 && expectations.every(({ met }) => met);
   if (pass && result.failsStrict) return strictFailure(result, this);
-  return { pass, message: () => `${expectationsText(expectations)}\n${reproduction(result, this)}` };
+  return { pass, message: () => `${expectationsText(result)}\n${reproduction(result, this)}` };
 }
 
 /** Fails even if the run has an exemption from liveness. `toKeepPromise('liveness')` accepts exemptions. */

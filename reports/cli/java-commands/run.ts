@@ -86,7 +86,7 @@ export async function defectOnRealServers(
   };
   // The JSON of `history` is one array, so it takes the place of the text.
   return runAll(deps, [defect.id], { ...options, json: false }, (write, style) =>
-    options.json === true ? jsonReporter(write) : roundsReporter(write, style, true),
+    options.json === true ? jsonReporter(write) : roundsReporter(write, style),
   );
 }
 

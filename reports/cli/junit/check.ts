@@ -132,7 +132,7 @@ async function examined(
   const [page, log] = [join(folder, 'run.html'), join(folder, 'run.log')];
   writeWhole(page, pageWith(deps.pages.built(), [runRequest(run)]));
   writeWhole(log, wholeLog(result));
-  return failedTest(report, failure, result, { page: pathToFileURL(page).href, log });
+  return failedTest(report, failure, { plan, result }, { page: pathToFileURL(page).href, log });
 }
 
 const refusal = (error: unknown): TestResult => ({ outcome: 'refused', headline: reasonFor(error).trim() });

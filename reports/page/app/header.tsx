@@ -1,17 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { VERSION } from '../../../sim/run/version.ts';
-import { isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts';
-import { duration, listed, sum } from '../../../sim/kernel/numbers.ts';
-import type { RunResult } from '../../../sim/trace/result.ts';
-import { harmWords } from '../../text/harm-text.ts';
-import { resultText, worstPromise } from '../../text/result-text.ts';
-import { splitBrainText } from '../../text/split-brain-text.ts';
+import { duration, sum } from '../../../sim/kernel/numbers.ts';
+import { truncate } from '../../text/display-width.ts';
+import { headlineOf, KINDS } from '../../text/findings/finding.ts';
 import { isSameRun } from '../model/compared-runs.ts';
 import type { RunRequest } from '../run-request.ts';
 import { addressOf } from './address.ts';
 import { startTour } from './keyboard.ts';
-import type { OpenRun, PageProps, RunProps } from './page.ts';
+import type { PageProps, RunProps } from './page.ts';
 
 export interface Props extends PageProps {
   /** The runs that were written into this page. */
@@ -146,15 +143,18 @@ function CopyLink({ page }: PageProps): JSX.Element {
   );
 }
 
+const CLASSES = { good: 'kept', warning: 'harmed', bad: 'failed' };
+/** The header has one line. The tooltip has all findings with their causes and next steps. */
+const LONGEST_HEADLINE = 64;
+
 function Verdict({ page, run }: RunProps): JSX.Element | null {
-  const { result } = run.drawn.run;
-  if (result === undefined) return null;
-  const { outages, verdict: judged } = result;
-  // The scenario expects what happens without the reader's faults.
-  const isJudged = result.promises.every(({ unknown }) => unknown === undefined);
-  const verdict = judged === 'failed' && isJudged && run.request.faults.length > 0 ? 'kept' : judged;
-  const [kind, text] = verdictOf(run, result, verdict);
-  const outageMs = sum(outages, ({ ms, ensemble }) => (ensemble ? ms : 0));
+  const { result, findings = [] } = run.drawn.run;
+  const [first] = findings;
+  if (result === undefined || first === undefined) return null;
+  const texts = findings.map((each) =>
+    [headlineOf(each), ...(each.why ?? []), ...(each.next ?? [])].join('\n'),
+  );
+  const outageMs = sum(result.outages, ({ ms, ensemble }) => (ensemble ? ms : 0));
   const show = (tab: 'promises' | 'outages'): void => {
     page.set({ tab });
     // On a narrow screen the panel is below the timeline.
@@ -162,41 +162,15 @@ function Verdict({ page, run }: RunProps): JSX.Element | null {
   };
   return (
     <>
-      <button class={`verdict ${kind}`} onClick={() => show('promises')}>
-        {text}
+      <button
+        class={`verdict ${CLASSES[KINDS[first.kind].colour]}`}
+        title={texts.join('\n\n')}
+        onClick={() => show('promises')}
+      >
+        {truncate(headlineOf(first), LONGEST_HEADLINE)}
+        {findings.length > 1 && ` (+${findings.length - 1})`}
       </button>
       {outageMs > 0 && <button onClick={() => show('outages')}>No writes for {duration(outageMs)}</button>}
     </>
   );
-}
-
-/** The class and the text of the button. A run whose clients came to harm has no tick, even if it passes. */
-function verdictOf(
-  run: OpenRun,
-  result: RunResult,
-  verdict: RunResult['verdict'],
-): readonly [string, string] {
-  const broken = run.evidence.length;
-  const split = splitBrainText(result);
-  if (split !== undefined)
-    return verdict === 'kept' ? ['harmed', `! ${split.title}`] : [verdict, `✘ ${split.title}`];
-  const names = run.evidence.map(({ promise }) => promise.name);
-  const { message, name } = worstPromise(result) ?? {};
-  if (broken > 0 && message !== undefined && !names.some(isPromise))
-    return [verdict, `✘ ${message} (${name})`];
-  if (broken > 0 && !names.some(isPromise))
-    return [verdict, `✘ The clients' code broke ${listed(names.map(promiseWords))}`];
-  const harm = result.harm === undefined ? '' : `: ${harmWords(result.harm)}`;
-  if (broken > 0)
-    return [verdict, `✘ ${broken === 1 ? 'A promise was' : `${broken} promises were`} broken${harm}`];
-  const areMet = result.expectations.every(({ met }) => met);
-  if (verdict === 'failed')
-    return [verdict, areMet ? '? A promise was not judged' : '✘ An expectation was missed'];
-  const { colour, worst } = resultText(
-    { ...result, verdict, expectations: [] },
-    run.drawn.lanes.filter(({ kind }) => kind === 'client').length,
-  );
-  if (result.outcome === 'notTested' && result.harm === undefined)
-    return ['harmed', '! Something was not tested'];
-  return colour === 'good' ? [verdict, '✔ Every promise was kept'] : ['harmed', `! ${worst}`];
 }

@@ -14,6 +14,7 @@ import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
 import { versionsText } from '../../../scenarios/history/defect-releases.ts';
 import { repeatCommand } from '../../text/reproduce.ts';
 import type { Chance, RecordedParty, RecordedRun, ShownDefect } from '../model/recorded-run.ts';
+import { type Findings, runFindings } from '../../text/findings/run-findings.ts';
 import { faultWords } from '../../text/fault-sentences.ts';
 import { recordedFaults } from './faults.ts';
 import type { RunRequest } from '../run-request.ts';
@@ -74,7 +75,7 @@ export class Engine {
         faultPhaseEnd: plan.durationMs * 1000,
         end: simulation.cluster.queue.now,
         parties: partiesOf(plan, seen.events),
-        ...(result !== undefined && { result }),
+        ...(result !== undefined && { result, findings: findingsOf(plan, result, request) }),
         ...(captions.stops.length > 0 && { captions: captions.stops }),
         ...(defect !== undefined && { defect }),
         timeline: plan.timeline.map((entry) => ({ written: entry.text, text: faultWords(entry, nameOf) })),
@@ -168,4 +169,11 @@ function partiesOf(plan: RunPlan, events: RecordedRun['events']): readonly Recor
       kind: 'client' as const,
     })),
   ];
+}
+
+/** The scenario expects what happens without the reader's faults, so with those its expectations do not count. */
+function findingsOf(plan: RunPlan, result: RunResult, { faults }: RunRequest): Findings {
+  if (faults.length === 0) return runFindings({ plan, result });
+  const outcomes = result.outcomes.filter(({ kind }) => kind !== 'expectation');
+  return runFindings({ plan, result: { ...result, outcomes, expectations: [] } });
 }

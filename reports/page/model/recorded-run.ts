@@ -3,6 +3,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import type { Party, PartyNames } from '../../../sim/trace/party.ts';
 import { formatParty } from '../../../sim/trace/trace-format.ts';
 import type { TraceRecord } from '../../../sim/trace/trace.ts';
+import type { Finding } from '../../text/findings/finding.ts';
 import type { LogsPage } from '../logs-page.ts';
 import type { RunRequest } from '../run-request.ts';
 import type { Stop } from './tour.ts';
@@ -19,6 +20,7 @@ export interface RecordedRun {
   readonly end: number;
   /** Missing while the simulation still runs. */
   readonly result?: RunResult;
+  readonly findings?: readonly Finding[];
   /** Is set if the data come from the logs of real servers. There is nothing to ask the engine then. */
   readonly logs?: LogsPage;
   readonly parties: readonly RecordedParty[];

@@ -1,22 +1,7 @@
 import { fixedText } from '../../../scenarios/history/defect-releases.ts';
-import type { BrokenBy, RunResult } from '../../../sim/trace/result.ts';
+import type { BrokenBy } from '../../../sim/trace/result.ts';
 import { displayWidth, wrap } from '../display-width.ts';
 import { listed } from '../../../sim/kernel/numbers.ts';
-
-/** Says which known defects are responsible for the broken promises of a run, and how to see each of these defects. */
-export function brokenByLines(
-  { promises, release }: Pick<RunResult, 'promises' | 'release'>,
-  width: number,
-): string[] {
-  const groups = new Map<string, { readonly brokenBy: BrokenBy; readonly names: string[] }>();
-  for (const { name, brokenBy } of promises) {
-    if (brokenBy === undefined) continue;
-    const key = JSON.stringify(brokenBy);
-    const names = groups.get(key)?.names ?? [];
-    groups.set(key, { brokenBy, names: [...names, name] });
-  }
-  return [...groups.values()].flatMap(({ names, brokenBy }) => causeLines(names, brokenBy, release, width));
-}
 
 /**
  * `quorum-commits was broken by ZOOKEEPER-3911 (fixed in 3.5.10 and 3.6.3): npx zabsim history ZOOKEEPER-3911`.
@@ -39,7 +24,7 @@ export function causeLines(
   return [...wrap(`${sentence}:`, width), ...commands.map((each) => `  ${each}`)];
 }
 
-function causeText(
+export function causeText(
   promises: readonly string[],
   { defects, how }: BrokenBy,
   release: string | undefined,

@@ -30,22 +30,8 @@ export function javaLines(
 }
 
 /** Most uncontrolled calls of Java clients change nothing, so they matter only if a second run has differed. */
-export const areCallsTelling = ({ javaClients }: RunResult, { verbose = false }: TextStyle): boolean =>
-  verbose || javaClients === undefined || javaClients.repeatable === false;
-
-export function uncontrolledLines(
-  { uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>,
-  { palette }: TextStyle,
-): string[] {
-  if (uncontrolled.length === 0) return [];
-  return [
-    '',
-    palette.strong(
-      `The seed does not control ${counted(uncontrolled.length, 'call')}, so it may not repeat a run`,
-    ),
-    ...uncontrolled.map(({ call, place }) => printable(`  ${call} at ${place}`)),
-  ];
-}
+export const areCallsTelling = ({ javaClients }: RunResult): boolean =>
+  javaClients === undefined || javaClients.repeatable === false;
 
 function titleOf({ kind, server, atMs }: JavaEvidence): string {
   if (kind === 'busy') return `The busiest thread of ${server}`;

@@ -332,8 +332,14 @@ class Tester {
         const plan = getOrAdd(this.#plansWithRemedy, key, () => planWith(change));
         const effect = yield* this.#effectOf({ key, plan }, outage, kind);
         if (effect === undefined) continue;
-        const remedy = { id, ...(from !== undefined && { from, to }), ms: effect.ms };
-        passed.push({ remedy, sessionsExpired: effect.sessionsExpired });
+        const { ms, ownMs, sessionsExpired } = effect;
+        const remedy = {
+          id,
+          ...(from !== undefined && { from, to }),
+          ms,
+          ...(ms - ownMs >= SHORTER.ms && { ownMs }),
+        };
+        passed.push({ remedy, sessionsExpired });
         break;
       }
     // Few operators can do with less data, so that remedy comes last.
@@ -350,8 +356,11 @@ class Tester {
     const own = yield* this.#runs.run(remedy, 0, true);
     if (own === undefined || !isBetterInAll([{ run: own, one: { outage, kind, usual: this.#result } }]))
       return undefined;
-    const holds = (run: Service, one: Case): boolean =>
-      isWorthIt(lengthIn(run, one.outage, kind), one.outage.ms);
+    const ownMs = lengthIn(own, outage, kind);
+    if (!isWorthIt(ownMs, outage.ms)) return undefined;
+    // An outage of the ensemble ends when the first client is back. Other seeds may lose seconds on that by chance.
+    const helps = outage.ensemble ? isShorter : isWorthIt;
+    const holds = (run: Service, one: Case): boolean => helps(lengthIn(run, one.outage, kind), one.outage.ms);
     const { is, held } = yield* this.#test(outage, kind, { difference: () => remedy, holds });
     if (is !== 'confirmed' || !isBetterInAll(held.filter(({ one }) => one.usual !== this.#result)))
       return undefined;
@@ -362,7 +371,7 @@ class Tester {
       const run = yield* this.#runs.run(remedy, variant);
       ms = run === undefined ? Infinity : lengthIn(run, outage, kind);
     }
-    return isWorthIt(ms, outage.ms) ? { ms, sessionsExpired: own.sessionsExpired } : undefined;
+    return helps(ms, outage.ms) ? { ms, ownMs, sessionsExpired: own.sessionsExpired } : undefined;
   }
 
   #test(outage: Outage, kind: Kind, claim: Claim<Case>): Test<Answer<Case>> {
@@ -377,6 +386,7 @@ class Tester {
 }
 
 interface Effect {
+  readonly ownMs: number;
   readonly ms: number;
   readonly sessionsExpired: number;
 }

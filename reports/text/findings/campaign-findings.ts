@@ -1,0 +1,243 @@
+/** Turns the report of a campaign into its ranked findings. */
+import { isAllowed } from '../../../scenarios/apps/campaigns/judge.ts';
+import { countedOf } from '../../../scenarios/apps/campaigns/verdict.ts';
+import { buildWith } from '../../../scenarios/apps/real-servers/standing.ts';
+import { realOf } from '../../../scenarios/apps/real-servers/summary.ts';
+import { expectationIn } from '../../../scenarios/explain/replay/failures.ts';
+import type { RunError } from '../../../scenarios/fuzz/campaign/campaign-totals.ts';
+import type {
+  CampaignReport,
+  Regression,
+  ReportedError,
+  ReportedFailure,
+} from '../../../scenarios/fuzz/campaign/report.ts';
+import type { Attribution } from '../../../scenarios/fuzz/campaign/stored-fields.ts';
+import { seedOfRun } from '../../../scenarios/fuzz/strategies.ts';
+import { bySeverity } from '../../../sim/catalogues/harm.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { counted, grouped } from '../../../sim/kernel/numbers.ts';
+import { addedFaultsTexts, untestedRuns } from '../around-text.ts';
+import { exceptionLines, patchEvidenceTexts } from '../java-reports/patch-text.ts';
+import { trialTexts } from '../java-reports/standing-text.ts';
+import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
+import { partText } from '../outcome-text.ts';
+import { fuzzCommand, regressionCommand, repeatCommand, replayRunCommand, runOfFile } from '../reproduce.ts';
+import { doubt, javaDoubts, uncontrolledDoubts } from './doubts.ts';
+import { type Finding, firstLines, ranked } from './finding.ts';
+import { blameOf, whatBroke } from './promise-findings.ts';
+
+/** An error is a run without a verdict. */
+export type CampaignFinding = Finding & { readonly isError?: true };
+
+type Failure = ReportedFailure | Extract<Regression, { state: 'failing' }>;
+
+/** The failures, and the earlier ones that are not fixed. One that the campaign has found again counts once. */
+const failuresOf = ({ failures, remembered }: CampaignReport): readonly Failure[] =>
+  [
+    ...failures,
+    ...remembered
+      .filter((old) => old.state === 'failing')
+      .filter((old) => !failures.some(({ file }) => file === old.file)),
+  ].toSorted(bySeverity);
+
+/** One finding for each failure, the worst first, and then one for each error. */
+export function campaignFailures(report: CampaignReport): readonly CampaignFinding[] {
+  const counting = { ...report, ...countedOf(report) };
+  return [
+    ...failuresOf(counting).map((failure) => failureFinding(failure, report)),
+    ...counting.remembered.flatMap((old) =>
+      old.state === 'troubled'
+        ? errorFinding(old.file, errorText(old), [regressionCommand(report, old)])
+        : [],
+    ),
+    ...counting.troubles.map((error) =>
+      errorFinding(
+        `run ${error.seed}`,
+        report.real === undefined ? errorText(error) : `ended with an error\n${error.error ?? ''}`,
+        [errorCommand(report, error), ...withoutFile(report, error)],
+      ),
+    ),
+  ];
+}
+
+/** Failures that only one run had, and that the same defects explain, are one finding. */
+export function campaignFindings(report: CampaignReport, isVerbose = false): readonly Finding[] {
+  const failures = failuresOf({ ...report, ...countedOf(report) });
+  const keyOf = (failure: Failure): unknown =>
+    'runs' in failure && failure.runs === 1 && !isVerbose
+      ? [failure.index, failure.brokenBy?.defects, failure.libraryDefect?.id].join()
+      : failure;
+  const joined = [...groupBy(failures, keyOf).values()].map(([first, ...later]) => ({
+    ...failureFinding(first, report),
+    also: later.map((failure) => `${subjectOf(failure)} fails in the same run: ${failure.evidence[0] ?? ''}`),
+  }));
+  return [
+    ...joined,
+    ...campaignFailures(report).filter(({ isError }) => isError),
+    ...campaignRemarks(report, isVerbose),
+  ];
+}
+
+export function failureFinding(failure: Failure, report: CampaignReport): Finding {
+  const { promise: name, brokenBy, evidence, details, suspects = [], unexplained } = failure;
+  const broken = { name, ...(brokenBy && { brokenBy }), ...meaningOf(failure) };
+  const isOfExpectation = expectationIn(failure) !== undefined;
+  const blame = isOfExpectation
+    ? { next: ['Replay the run, which also tries remedies.'] }
+    : blameOf(broken, report.release);
+  return {
+    kind: 'failed',
+    subject: subjectOf(failure),
+    what: isOfExpectation ? `A run missed \`${expectationIn(failure)}\`.` : whatBroke(broken),
+    runs: `${isOfExpectation ? 'missed' : `${name}:`} ${runsText(failure, report, isOfExpectation)}`,
+    ...blame,
+    why: [
+      ...addedFaultsTexts(failure),
+      ...(blame.why ?? []),
+      ...patchEvidenceTexts(failure),
+      ...trialTexts(failure),
+      ...suspectsText(suspects),
+      ...(unexplained === undefined
+        ? []
+        : [`It is unknown whether ${name} was broken by known defects: ${unexplained}.`]),
+    ],
+    commands: [...(blame.commands ?? []), ...commandsOf(failure, report)],
+    // The details are of the shrunk run, so they replace the evidence of the drawn one.
+    evidence: [...firstLines(details ?? evidence), ...firstLines(exceptionLines(failure), 0.5, true)],
+  };
+}
+
+const meaningOf = ({ harm, meaning, message, libraryDefect }: Failure) => ({
+  ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
+  ...(libraryDefect && { libraryDefect }),
+  message,
+});
+
+function runsText(failure: Failure, { runs }: CampaignReport, isOfExpectation: boolean): string {
+  if ('runs' in failure)
+    return `${isOfExpectation ? '' : 'broken '}in ${counted(failure.runs, 'run')} of ${grouped(runs)}, first with the seed ${failure.seed}`;
+  const other =
+    failure.seed === undefined
+      ? ''
+      : `: kept with the recorded seed, but broken with the seed ${failure.seed}`;
+  return `${isOfExpectation ? 'earlier, and ' : ''}still not fixed${other}`;
+}
+
+function commandsOf(failure: Failure, report: CampaignReport): readonly string[] {
+  const view = (file: string, seed?: string): string => repeatCommand('view', runOfFile(file, report, seed));
+  if (!('runs' in failure)) return [view(failure.file, failure.seed), regressionCommand(report, failure)];
+  const { file } = failure;
+  const page = file === undefined || realOf(report)?.realTime ? [] : [view(file)];
+  return [...page, failureCommand(report, failure), ...withoutFile(report, failure)];
+}
+
+/** The command that repeats a failure: from its file, or without a file as a run of the campaign. */
+export function failureCommand(
+  report: CampaignReport,
+  failure: Attribution & Pick<ReportedFailure, 'file' | 'index'>,
+): string {
+  const { file, index } = failure;
+  const real = buildWith(failure, realOf(report));
+  if (file === undefined) return fuzzCommand({ ...report, index });
+  if (real?.realTime === undefined) return repeatCommand('replay', runOfFile(file, { ...report, real }));
+  return repeatCommand('run', runOfFile(file, { real }, seedOfRun(report.seed, index)));
+}
+
+/** The command that repeats a run without a verdict. */
+export const errorCommand = (report: CampaignReport, { file, index, seed }: ReportedError): string =>
+  file === undefined
+    ? fuzzCommand({ ...report, index })
+    : repeatCommand('run', runOfFile(file, report, seed));
+
+/** The log of a CI job often outlives its files, so each finding also has a command that needs no file. */
+const withoutFile = (
+  report: CampaignReport,
+  { file, index }: ReportedFailure | ReportedError,
+): readonly string[] =>
+  file === undefined ? [] : [`Without the file: ${replayRunCommand({ ...report, index })}`];
+
+function errorFinding(subject: string, text: string, commands: readonly string[]): CampaignFinding {
+  const [first, ...more] = text.split('\n');
+  return {
+    kind: 'failed',
+    isError: true,
+    subject,
+    what: `${subject}: ${first}`,
+    commands,
+    evidence: firstLines(more, 0, true),
+  };
+}
+
+export function errorText({ kind, error = 'no error message' }: Pick<RunError, 'kind' | 'error'>): string {
+  if (kind === 'threw') return `failed an assertion of Zabsim: ${error}`;
+  return kind === 'hung' ? `did not end: ${error}` : `used too much memory: ${error}`;
+}
+
+export function subjectOf(failure: Pick<Failure, 'promise' | 'shape'>): string {
+  const text = expectationIn(failure);
+  return text === undefined ? failure.promise : `${failure.promise} \`${text}\``;
+}
+
+/** The findings that are no failures: what was not judged or not tested, what was allowed, and the doubts. */
+export const campaignRemarks = (report: CampaignReport, isVerbose = false): readonly Finding[] =>
+  ranked([
+    ...notJudgedFindings(report),
+    ...allowedFindings(report),
+    ...untestedFindings(report),
+    ...javaDoubts(report.tested ?? {}),
+    ...secondRunDoubts(report, isVerbose),
+    ...(report.around?.remarks ?? []).map((text) => doubt(text)),
+  ]);
+
+function notJudgedFindings({ notJudged, ...report }: CampaignReport): readonly Finding[] {
+  if (notJudged === undefined) return [];
+  const { runs, seed, why, index } = notJudged;
+  const where = `A promise was not judged in ${counted(runs, 'run')} of ${grouped(report.runs)}, first with the seed ${seed}`;
+  const commands = [fuzzCommand({ ...report, index }, report.failsStrict)];
+  return [{ kind: 'notJudged', subject: 'a promise', what: `${why}.`, runs: where, commands }];
+}
+
+const allowedFindings = (report: CampaignReport): readonly Finding[] =>
+  failuresOf(report)
+    .filter((failure) => isAllowed(failure, report.around))
+    .map((failure) => {
+      const [where, command] =
+        'runs' in failure
+          ? [counted(failure.runs, 'run'), fuzzCommand({ ...report, index: failure.index })]
+          : ['an earlier failure', regressionCommand(report, failure)];
+      const what = `${failure.promise} is broken in ${where}, by a known defect that you have allowed.`;
+      return {
+        ...failureFinding(failure, report),
+        kind: 'harm',
+        what,
+        runs: undefined,
+        commands: [command],
+        evidence: [],
+      };
+    });
+
+const untestedFindings = (report: CampaignReport): readonly Finding[] =>
+  untestedRuns(report).map((part) => ({
+    kind: part.kind === 'harm' ? 'harm' : 'notTested',
+    subject: part.name,
+    what: `${partText(part)}.`,
+    runs:
+      part.kind === 'harm'
+        ? `in ${counted(part.runs ?? 1, 'run')} of ${grouped(report.runs)}, first with the seed ${part.seed}`
+        : `not tested in any of ${counted(report.runs, 'run')}, for example with the seed ${part.seed}`,
+    commands: [part.reproduce],
+  }));
+
+/** The uncontrolled calls of Java clients are named only if a second run has taken another course. */
+function secondRunDoubts(report: CampaignReport, isVerbose: boolean): readonly Finding[] {
+  const hasJava = report.around?.draws.java !== undefined;
+  const texts = new Set([
+    ...failuresOf(report).flatMap((failure) =>
+      unrepeatableText(`The failure ${failure.file ?? `of ${failure.promise}`}`, failure, hasJava),
+    ),
+    ...(hasJava ? unrepeatableText('A run', report.tested ?? {}, true) : []),
+  ]);
+  const calls =
+    !hasJava || isVerbose || texts.size > 0 ? uncontrolledDoubts(report.tested ?? realOf(report) ?? {}) : [];
+  return [...[...texts].map((text) => doubt(text)), ...calls];
+}

@@ -1,0 +1,128 @@
+/** The findings that fail nothing by themselves, but say why a pass may mean less than it seems to. */
+import { behavioursWith, versionIn, versionsWith } from '../../../protocol/release/release.ts';
+import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
+import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import type { PartOutcome } from '../../../sim/trace/outcome.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { partText } from '../outcome-text.ts';
+import { failingStrictly, type Finding, firstLines } from './finding.ts';
+import { isHandWritten } from './reasons.ts';
+
+const MOST_NAMED = 3;
+
+const TO_TEST: Readonly<Partial<Record<PartOutcome['kind'], string>>> = {
+  fault: 'Give the fault a time and a target at which it has an effect.',
+  expectation: 'Change the expectation or the timeline, so that the run could miss it.',
+  check: 'Change the clients, so that the check could fail.',
+  clients: 'Let the clients act while the servers serve.',
+};
+
+/** One finding for all these parts. Harm that was not expected has a finding of its own. */
+export function untestedFindings(
+  all: readonly PartOutcome[],
+  plan: RunPlan | undefined,
+  fails = false,
+): Finding[] {
+  const parts = all.filter(({ kind }) => kind !== 'harm');
+  const [first] = parts;
+  if (first === undefined) return [];
+  const written = plan && isHandWritten(plan) ? [...plan.timeline, ...plan.expectations] : undefined;
+  const finding: Finding = {
+    kind: 'notTested',
+    subject: first.name,
+    covers: parts.map(({ name }) => name),
+    what: `${cutList(parts.map(partText), MOST_NAMED)}.`,
+    place: written?.find(({ text }) => text === first.name)?.source,
+    next: written ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
+    evidence: firstLines(parts.slice(MOST_NAMED).map(partText)),
+  };
+  return [fails ? failingStrictly(finding) : finding];
+}
+
+export const doubt = (what: string, details: Partial<Finding> = {}): Finding => ({
+  kind: 'doubt',
+  subject: what,
+  what,
+  ...details,
+});
+
+/** What a run, or all runs of a campaign, have shown of Java code. */
+type JavaSigns = Pick<RunResult, 'unreachable' | 'swallowed' | 'unshared'> & {
+  readonly cannotFail?: boolean;
+};
+
+/** Java code may have stopped working without failing any check. */
+export function javaDoubts({ unreachable = [], swallowed = [], unshared, cannotFail }: JavaSigns): Finding[] {
+  const errors = swallowed.slice(0, 1).map(({ error }) =>
+    doubt(`The Java code left an error unhandled: ${error.split(': ', 1).join()}.`, {
+      next: ['That fails no run. If it should, throw an AssertionError there, and do not catch it.'],
+      evidence: firstLines(
+        swallowed.map((each) => `${each.error}\n    at ${each.place}`),
+        0,
+        true,
+      ),
+    }),
+  );
+  const copies = doubt(`The processes share nothing: each has its own copy of ${listed(unshared ?? [])}.`, {
+    next: ['If all should see one, make it a fake with sim.shared or Sim.shared.'],
+  });
+  return [
+    ...unreachable.map(({ client, address, hint, place }) =>
+      doubt(`${client} could not reach ${address}.`, {
+        subject: address,
+        why: [hint],
+        place: place && `at ${place}`,
+      }),
+    ),
+    ...errors,
+    ...(unshared === undefined ? [] : [copies]),
+    ...(cannotFail === true ? [CANNOT_FAIL] : []),
+  ];
+}
+
+const CANNOT_FAIL = doubt(
+  'No check could fail: the test also passed in control runs in which no lock or election could work.',
+  {
+    next: [
+      'Assert in a shared fake or in atEnd what must not happen, or use Sim.enter. For a test of progress alone, this is no mistake.',
+    ],
+  },
+);
+
+export function uncontrolledDoubts({ uncontrolled = [] }: Pick<RunResult, 'uncontrolled'>): Finding[] {
+  if (uncontrolled.length === 0) return [];
+  const calls = uncontrolled.map(({ call, place }) => `${call} at ${place}`);
+  const what = `The seed does not control ${counted(calls.length, 'call')}, so it may not repeat a run.`;
+  return [doubt(what, { subject: 'uncontrolled calls', evidence: firstLines(calls, 0, true) })];
+}
+
+export const gapDoubts = ({ promises }: RunResult): Finding[] =>
+  promises.flatMap(({ name, knownGap }) =>
+    knownGap === undefined
+      ? []
+      : doubt('A client saw something that ZooKeeper allows, but that many do not expect.', {
+          subject: name,
+          why: knownGap,
+          next: ['Do not let your code rely on it. With `gaps: broken`, such a run fails.'],
+        }),
+  );
+
+/** The defects around snapshot.trust.empty that an upgrade from 3.4 can meet, and that no simulated server has. */
+export function unsimulatedDoubts({ ensemble, release, timeline, real }: RunPlan): Finding[] {
+  const has = (issue: string, name: string | undefined): boolean =>
+    versionsWith(issue).includes(versionIn(name) ?? '');
+  const values = timeline.map(({ fault }) => zooCfgChangeOf(fault).settings?.trustEmptySnapshot);
+  const isTrusted = ensemble.trustEmptySnapshot || values.includes(true);
+  if (real !== undefined || !isTrusted || !has('ZOOKEEPER-3056', release)) return [];
+  const followersLoseTrust = values.includes(false) && ensemble.servers.length > 1;
+  return ['ZOOKEEPER-3644', ...(followersLoseTrust ? ['ZOOKEEPER-3781'] : [])]
+    .filter((issue) => timeline.some(({ fault }) => 'release' in fault && has(issue, fault.release)))
+    .flatMap(behavioursWith)
+    .map(({ issue, does }) =>
+      doubt(`Real servers may fail here: ${issue} is not simulated.`, {
+        why: [does],
+        next: ['Run it with --real.'],
+      }),
+    );
+}

@@ -1,0 +1,75 @@
+/** Every report of a run, of many runs and of a campaign shows one ranked list of findings. */
+
+/** The kinds of finding, the most important first. `!` has three meanings, so each of them has a label. */
+export const KINDS = {
+  failed: { mark: '✘', label: '', colour: 'bad' },
+  notJudged: { mark: '?', label: 'Not judged: ', colour: 'bad' },
+  harm: { mark: '!', label: 'Harm: ', colour: 'warning' },
+  notTested: { mark: '!', label: 'Not tested: ', colour: 'warning' },
+  doubt: { mark: '!', label: 'Caution: ', colour: 'warning' },
+  held: { mark: '✔', label: '', colour: 'good' },
+} as const;
+
+export type FindingKind = keyof typeof KINDS;
+
+/** The texts may quote the user, and are made printable when they are laid out. */
+export interface Finding extends Reasons {
+  readonly kind: FindingKind;
+  /** The promise, the expectation or the kind of trouble. It is the same in each run that has this finding. */
+  readonly subject: string;
+  /** The subjects that this finding tells too, so that they need no finding of their own. */
+  readonly covers?: readonly string[];
+  readonly what: string;
+  /** In the user's scenario or code. */
+  readonly place?: string | undefined;
+  /** Which of many runs have this finding. */
+  readonly runs?: string | undefined;
+  readonly also?: readonly string[];
+  readonly evidence?: readonly Evidence[];
+}
+
+/** The cause and the next step. The most telling text of each list comes first, because a report may cut the list. */
+export interface Reasons {
+  readonly why?: readonly string[] | undefined;
+  readonly next?: readonly string[];
+  /** The reports of tests leave the commands out, so `next` must make sense without them. */
+  readonly commands?: readonly string[];
+}
+
+export interface Evidence {
+  readonly text: string;
+  /** If the room does not suffice, the lines with the lowest ranks are shown. */
+  readonly rank: number;
+  /** The line is never wrapped, so that an IDE can read it. */
+  readonly isWhole?: boolean;
+}
+
+/** Of these lines, the first ones tell most. */
+export const firstLines = (texts: readonly string[], rank = 0, isWhole = false): Evidence[] =>
+  texts.flatMap((text) => text.split('\n')).map((text, index) => ({ text, rank: rank + index, isWhole }));
+
+/** Of these lines, the title and the last ones tell most. */
+export const lastLines = (texts: readonly string[], rank: number): Evidence[] =>
+  texts.map((text, index) => ({ text, rank: rank + (index === 0 ? 0 : texts.length - 1 - index) }));
+
+export const rankOf = ({ kind }: Pick<Finding, 'kind'>): number => Object.keys(KINDS).indexOf(kind);
+
+export const ranked = <Item extends Finding>(findings: readonly Item[]): Item[] =>
+  findings.toSorted((a, b) => rankOf(a) - rankOf(b));
+
+export const isFailure = ({ kind }: Pick<Finding, 'kind'>): boolean => KINDS[kind].colour === 'bad';
+
+export const subjectsOf = ({ subject, covers = [] }: Finding): readonly string[] => [subject, ...covers];
+
+export const titleOf = ({ kind, what }: Finding): string => KINDS[kind].label + what;
+
+export const headlineOf = (finding: Finding): string => `${KINDS[finding.kind].mark} ${titleOf(finding)}`;
+
+export const failingStrictly = (finding: Finding): Finding => ({
+  ...finding,
+  kind: 'failed',
+  what: `${titleOf(finding)} With --strict, that fails.`,
+});
+
+/** A text of the user may have its full stop already. */
+export const withFullStop = (text: string): string => text.replace(/(?<![.!?…])$/, '.');

@@ -1,0 +1,117 @@
+/** Lays findings out: what happened, why, and what to do next, and then as much evidence as there is room for. */
+import { counted, sum } from '../../../sim/kernel/numbers.ts';
+import type { TextStyle } from '../colours.ts';
+import { displayWidth, hanging, pad, printable, shortened, wrap } from '../display-width.ts';
+import { eventLines } from '../evidence-text.ts';
+import { type Evidence, type Finding, KINDS, titleOf } from './finding.ts';
+
+/** A usual report fits on one screen. */
+export const SCREEN_LINES = 30;
+
+const MARGIN = '  ';
+const LABEL_WIDTH = 9;
+/** With so many lines for the cause, the next step is among the first ten. */
+const MOST_LINES = { why: 5, next: 3, also: 4 };
+/** The first finding keeps so many lines of evidence before a later one gets more than its headline. */
+const LEAST_EVIDENCE = 5;
+const MOST_OF_A_KIND = 5;
+
+/** Takes about `room` lines, or with `--verbose` as many as it needs. Each kind of finding stays in view. */
+export function findingsLines(findings: readonly Finding[], style: TextStyle, room = Infinity): string[] {
+  if (style.verbose === true || room === Infinity)
+    return findings.flatMap((finding, index) => [
+      ...(index > 0 ? [''] : []),
+      ...findingLines(finding, style),
+    ]);
+  const counts = new Map<string, number>();
+  const [first, ...others] = findings.filter(({ kind }) => {
+    const earlier = counts.get(kind) ?? 0;
+    counts.set(kind, earlier + 1);
+    return earlier < MOST_OF_A_KIND;
+  });
+  if (first === undefined) return [];
+  const hidden = findings.length - others.length - 1;
+  const rest = [
+    ...laterLines(others, style, room - findingLines(first, style, LEAST_EVIDENCE).length),
+    ...(hidden > 0 ? [`--verbose shows ${counted(hidden, 'more finding')}.`] : []),
+  ];
+  const left = room - rest.length - findingLines(first, style, 0).length;
+  return [...findingLines(first, style, Math.max(2, left)), ...rest];
+}
+
+/** A finding that does not fit keeps its headline, and its first cause or else its runs and a command. */
+function laterLines(findings: readonly Finding[], style: TextStyle, room: number): string[] {
+  const briefly = (finding: Finding): string[] => {
+    const commands = finding.runs === undefined ? [] : (finding.commands ?? []).slice(-1);
+    return findingLines(
+      {
+        ...finding,
+        why: finding.runs === undefined ? finding.why?.slice(0, 1) : [],
+        next: [],
+        also: [],
+        commands,
+      },
+      style,
+      0,
+    );
+  };
+  let spare = room - sum(findings, (finding) => briefly(finding).length + 1);
+  return findings.flatMap((finding) => {
+    const [brief, whole] = [briefly(finding), findingLines(finding, style, 2)];
+    spare -= whole.length - brief.length;
+    return ['', ...(spare < 0 ? brief : whole)];
+  });
+}
+
+/** Without a limit on the lines of evidence, nothing else is cut either. */
+export function findingLines(finding: Finding, style: TextStyle, evidenceRoom = Infinity): string[] {
+  const { kind, runs, commands = [], evidence = [] } = finding;
+  const wrapped = (text: string): string[] => wrap(shortened(text), style.columns - LABEL_WIDTH);
+  const linesOf = (key: keyof typeof MOST_LINES): string[] =>
+    within((finding[key] ?? []).map(wrapped), evidenceRoom === Infinity ? Infinity : MOST_LINES[key]).flat();
+  return [
+    ...headLines(finding, style),
+    ...row('Runs', runs === undefined ? [] : wrapped(runs), style),
+    ...row(kind === 'held' ? 'Story' : 'Why', linesOf('why'), style),
+    ...row('Next', [...linesOf('next'), ...commands.map(printable).map(style.palette.strong)], style),
+    ...row('Also', linesOf('also'), style),
+    ...row('Seen', evidenceRoom === 0 ? [] : fitted(evidence, style, evidenceRoom), style),
+  ];
+}
+
+function headLines(finding: Finding, style: TextStyle): string[] {
+  const { columns, palette } = style;
+  const { mark, colour } = KINDS[finding.kind];
+  const plain = hanging(`${mark} `, shortened(titleOf(finding)), columns);
+  const lines = plain.map((line) => palette.strong(palette[colour](line)));
+  if (finding.place === undefined) return lines;
+  const place = printable(finding.place);
+  const gap = columns - displayWidth(`${plain.at(-1)}${place}`);
+  if (gap < MARGIN.length || gap === Infinity) return [...lines, ...row('Where', [place], style)];
+  return lines.with(-1, `${lines.at(-1)}${' '.repeat(gap)}${palette.faint(place)}`);
+}
+
+const row = (label: string, lines: readonly string[], { palette }: TextStyle): string[] =>
+  lines.map((line, index) =>
+    (index === 0
+      ? palette.faint(pad(MARGIN + label, LABEL_WIDTH)) + line
+      : pad('', LABEL_WIDTH) + line
+    ).trimEnd(),
+  );
+
+/** The first groups of lines that fit together, and at least one. */
+function within(groups: readonly string[][], room: number): string[][] {
+  let used = 0;
+  return groups.filter(({ length }, index) => (used += length) <= room || index === 0);
+}
+
+/** Lines of equal rank are shown together or not at all, so that no title stands alone. */
+function fitted(evidence: readonly Evidence[], { columns }: TextStyle, room: number): string[] {
+  const items = evidence.map(({ text, rank, isWhole }) => ({
+    rank,
+    lines: eventLines(shortened(text), isWhole === true ? Infinity : columns - LABEL_WIDTH, 0),
+  }));
+  const ranks = items.flatMap(({ rank, lines }) => lines.map(() => rank)).toSorted((a, b) => a - b);
+  const limit = ranks[room] ?? Infinity;
+  return items.flatMap(({ rank, lines }, index) => (rank < limit || index === 0 ? lines : []));
+}

@@ -1,0 +1,225 @@
+/** The findings on promises of ZooKeeper and on checks of the user's code that have not held. */
+import { fixedText } from '../../../scenarios/history/defect-releases.ts';
+import { bySeverity, worstOf } from '../../../sim/catalogues/harm.ts';
+import { isBuiltIn, isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts';
+import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
+import { consequenceOf } from '../../../sim/evidence/consequences.ts';
+import { typedLinesOf } from '../../../sim/evidence/evidence-lines.ts';
+import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { listed } from '../../../sim/kernel/numbers.ts';
+import { partyNames } from '../../../sim/plan/party-names.ts';
+import { type CheckStory, type PromiseResult, stateOfPromise } from '../../../sim/trace/result.ts';
+import { plainEvidence } from '../evidence-text.ts';
+import { harmSentence } from '../harm-text.ts';
+import { causeText } from '../history/broken-by-text.ts';
+import { briefLogLines, briefThreadLines, placeInJava } from '../java-reports/clients-text.ts';
+import { javaLines } from '../java-reports/java-text.ts';
+import { splitBrainText, stepText } from '../split-brain-text.ts';
+import { checkHistoryLines, UNWRAPPED } from '../znode-history-text.ts';
+import { type Evidence, type Finding, firstLines, lastLines, type Reasons, withFullStop } from './finding.ts';
+import { faultsText, type Run } from './reasons.ts';
+
+/** Promises that fail for the same reason are one finding. Harm to clients comes before a harmless violation. */
+export function promiseFindings(run: Run): Finding[] {
+  const missed = run.result.promises
+    .filter(({ kept }) => !kept)
+    .toSorted((a, b) => (a.atMs ?? run.result.virtualMs) - (b.atMs ?? run.result.virtualMs));
+  const groups = groupBy(missed, (promise) =>
+    [
+      stateOfPromise(promise),
+      isPromise(promise.name),
+      missed.findIndex((other) => sharesDefect(promise, other)),
+      promise.libraryDefect?.id,
+    ].join(),
+  );
+  return [...groups.values()]
+    .map((group) => ({ group, main: mainOf(group) }))
+    .toSorted((a, b) => Number(isKnown(a.main)) - Number(isKnown(b.main)) || bySeverity(a.main, b.main))
+    .map(({ group, main }) =>
+      promiseFinding(
+        main,
+        run,
+        group.filter((other) => other !== main),
+      ),
+    );
+}
+
+const sharesDefect = (a: PromiseResult, b: PromiseResult): boolean =>
+  a.brokenBy?.defects.some((issue) => b.brokenBy?.defects.includes(issue)) === true;
+
+const isKnown = ({ libraryDefect }: PromiseResult): boolean => libraryDefect !== undefined;
+
+/** The first failure of the user's code tells most. Of ZooKeeper's, the one that counts the lost writes does. */
+function mainOf(group: readonly [PromiseResult, ...PromiseResult[]]): PromiseResult {
+  if (!isPromise(group[0].name)) return group[0];
+  const harmful = group.filter(({ harm }) => harm !== undefined);
+  return worstOf([...harmful.filter(({ rule }) => rule === 'leader-lacks-txn'), ...harmful]) ?? group[0];
+}
+
+export function promiseFinding(
+  promise: PromiseResult,
+  run: Run,
+  others: readonly PromiseResult[] = [],
+): Finding {
+  const { name, atMs, voidedBy } = promise;
+  const base = { subject: name, covers: others.map((other) => other.name) };
+  if (stateOfPromise(promise) === 'unknown') return { ...base, ...notJudged([promise, ...others]) };
+  const split = isPromise(name) ? splitBrainText(run.result) : undefined;
+  const { why = [], ...steps } = blameOf(
+    promise,
+    run.result.release,
+    run.result.splitBrains?.map(stepText)[0],
+  );
+  const clues = cluesOf(promise);
+  const context = split?.details ?? (voidedBy === undefined ? faultsText(run, atMs) : []);
+  return {
+    ...base,
+    kind: voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'doubt' : 'harm',
+    what: split?.sentence ?? whatBroke(promise),
+    place: isPromise(name) ? undefined : placeOf(promise, run),
+    why: [why, clues.slice(0, 1), context, clues.slice(1)].flat().map(withFullStop),
+    ...steps,
+    evidence: evidenceOf(promise, others, run),
+  };
+}
+
+/** The likely mistakes in the user's code, the likeliest first. */
+export const cluesOf = (promise: PromiseResult): readonly string[] => [
+  ...typedLinesOf(promise).flatMap(({ kind, text, brief = text }) => (kind === 'clue' ? brief : [])),
+  ...(promise.story?.clues ?? []),
+];
+
+/** The reason of `liveness` covers that of `servers-equal`, which comes before it. */
+const notJudged = (promises: readonly PromiseResult[]): Omit<Finding, 'subject'> => ({
+  kind: 'notJudged',
+  what: `${listed(promises.map(({ name }) => promiseWords(name)))}.`,
+  why: [`Zabsim could not decide: ${promises.at(-1)?.unknown}.`],
+  next: ['Try the run with less load, or with fewer faults.'],
+});
+
+/** What runs and campaigns both know of a promise that has not held. */
+type Broken = Omit<PromiseResult, 'kept' | 'checked'>;
+
+/** The harm of a check of user code is only a guess, so it is not told. */
+export function whatBroke({ name, rule = '', harm, meaning, message, unknown }: Broken): string {
+  if (message !== undefined)
+    return withFullStop(isBuiltIn(name) ? message : `${message} (check ${promiseWords(name)})`);
+  if (harm === undefined || meaning === undefined)
+    return `${promiseWords(name)} ${unknown === undefined ? 'is broken' : 'could not be judged'}.`;
+  if (!isPromise(name)) return consequenceOf(name, rule)?.text ?? meaning;
+  return harm === 'none' || harm === 'unknown' ? meaning : `${harmSentence(harm)} ${meaning}`;
+}
+
+const REPAIRS: Readonly<Record<string, string>> = {
+  'mutual-exclusion': 'Let the code enter only with the lock, and leave as soon as its connection is lost.',
+  'rising-tokens': 'Take the token from ZooKeeper, and let the resource refuse an older one.',
+  'only-once': 'Make the step safe to repeat: a request may take effect although its answer is lost.',
+  'deadlines-met': 'Check that the code retries, and renews its watches and ephemerals after a fault.',
+  'code-progresses':
+    'Check that the code reads and watches in one call, and again after each event or fault.',
+};
+
+/** Says whose mistake it is, as far as that is known, and what to do about it. */
+export function blameOf(promise: Broken, release: string | undefined, namedStep?: string): Reasons {
+  const { name, brokenBy, libraryDefect, voidedBy, givenUpBy, stepRule } = promise;
+  if (voidedBy !== undefined)
+    return {
+      why: [
+        `ZooKeeper does not promise to survive ${voidedBy === namedStep ? 'that step' : `this fault: ${voidedBy}`}.`,
+      ],
+      next: ['Avoid that step in production: change or empty one voter at a time, while all others serve.'],
+    };
+  if (libraryDefect !== undefined)
+    return {
+      why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
+      next: [libraryDefect.workaround],
+    };
+  if (givenUpBy !== undefined)
+    return {
+      why: [`With ${givenUpBy}, the ensemble gives ${name} up.`],
+      next: ['Repair the zoo.cfg files.'],
+    };
+  if (!isPromise(name))
+    return {
+      next: [REPAIRS[name] ?? 'Repair the code, and run the test again. The steps below led to the failure.'],
+    };
+  const why = brokenBy === undefined ? [] : [`${causeText([name], brokenBy, release)}.`];
+  if (brokenBy !== undefined && brokenBy.defects.length > 0)
+    return { ...defectReasons(brokenBy.defects, release), why };
+  const suspect = stepRule ? "Zabsim's model" : 'ZooKeeper or of Zabsim';
+  return {
+    why,
+    next: [`Check your changes to the servers. Without any, report this as a defect of ${suspect}.`],
+  };
+}
+
+export const defectReasons = (
+  issues: readonly string[],
+  release: string | undefined,
+): Record<keyof Reasons, readonly string[]> => ({
+  why: issues.map(
+    (issue) => `The trace shows a known defect of this release: ${issue} (${fixedText(issue, release)}).`,
+  ),
+  next: ['Use a release without the defect, or a way around it.'],
+  commands: issues.map((issue) => `npx zabsim history ${issue}`),
+});
+
+/** The line that has thrown, or else the last known line of a client that the failure is about. */
+function placeOf(promise: PromiseResult, run: Run): string | undefined {
+  const thrown = typedLinesOf(promise).find(({ place }) => place !== undefined)?.place;
+  if (promise.name === 'code-survives') return thrown ?? placeInJava(run.result);
+  const clients = concernedIn(promise, run);
+  return promise.story?.steps.findLast(({ place, who = '' }) => place && clients.includes(who))?.place;
+}
+
+const concernedIn = ({ concerns }: PromiseResult, { plan }: Run): readonly string[] =>
+  plan === undefined ? [] : (concerns?.parties ?? []).map(partyNames(plan));
+
+/** The contradiction comes first, then the stack, the steps that led to it, and the log. */
+const RANKS = { others: 1.5, threads: 1.25, steps: 2.5, awaits: 6.5, log: 6.75 };
+
+function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run: Run): Evidence[] {
+  const { result } = run;
+  const promise = withCluesFirst(given);
+  const { story } = promise;
+  const { slice = [] } = plainEvidence(promise);
+  const threads = isPromise(promise.name)
+    ? javaLines(result, UNWRAPPED).filter(Boolean)
+    : briefThreadLines(result);
+  return [
+    ...firstLines(factsOf(promise)),
+    ...firstLines(
+      others.flatMap((other) => factsOf(other).slice(0, 1)),
+      RANKS.others,
+    ),
+    ...firstLines(threads, RANKS.threads, true),
+    ...firstLines(story?.awaits ?? [], RANKS.awaits),
+    ...(story === undefined ? [] : stepsOf(story, concernedIn(promise, run))),
+    ...lastLines(
+      slice.length === 0 ? [] : ['what led to it:', ...slice.map((line) => `  ${line}`)],
+      RANKS.steps,
+    ),
+    ...lastLines(briefLogLines(result), RANKS.log),
+  ];
+}
+
+function factsOf(promise: PromiseResult): readonly string[] {
+  const lines = typedLinesOf(promise).filter(({ kind }) => kind !== 'clue' && kind !== 'location');
+  const [first, ...more] = lines.map(({ text, brief = text }) => brief);
+  const state = promise.voidedBy === undefined ? 'is broken' : 'did not hold';
+  return first === undefined ? [] : [`${promiseWords(promise.name)} ${state}: ${first}`, ...more];
+}
+
+/**
+ * The calls of fakes were chosen for this failure. Writes, faults and the steps of the clients concerned explain more
+ * than what others have read.
+ */
+function stepsOf(story: CheckStory, concerned: readonly string[]): Evidence[] {
+  const lines = checkHistoryLines({ ...story, clues: [], awaits: [] }, 0, UNWRAPPED);
+  return lastLines(lines, 0).map(({ text, rank }, index) => {
+    const { isOfFake, change, who } = story.steps[index - 1] ?? {};
+    const isTelling = change !== undefined || who === undefined || concerned.includes(who);
+    const weight = isOfFake ? 0.01 : isTelling ? 0.3 : 1;
+    return { text, rank: RANKS.steps + weight * rank };
+  });
+}

@@ -1,0 +1,158 @@
+/** The findings of the rounds of a scenario on real servers, each compared with the simulator. */
+import { changesVerdict, factsOf, NEVER_FIRED } from '../../../scenarios/apps/real-servers/comparison.ts';
+import { LOST_WRITES, type Observation } from '../../../scenarios/apps/real-servers/observation.ts';
+import type { Round } from '../../../scenarios/apps/real-servers/rounds.ts';
+import { versionsText } from '../../../scenarios/history/defect-releases.ts';
+import { knownDefectOf } from '../../../scenarios/history/known-defect.ts';
+import { defined } from '../../../protocol/assert.ts';
+import { counted, cutList } from '../../../sim/kernel/numbers.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
+import { sameHarmText } from '../history/record-text.ts';
+import {
+  differenceText,
+  partingText,
+  realServersText,
+  suspectsText,
+  unknownReleaseText,
+  unrepeatableText,
+} from '../java-reports/words.ts';
+import type { RunRecord } from '../run-record.ts';
+import { doubt } from './doubts.ts';
+import { type Finding, ranked, subjectsOf } from './finding.ts';
+import { defectReasons } from './promise-findings.ts';
+import { type Findings, runFindings } from './run-findings.ts';
+import type { Counted } from './tally.ts';
+
+/** The rounds of one scenario. There is at least one. */
+export interface Trial {
+  readonly plan: RunPlan;
+  readonly rounds: readonly Round[];
+  /** The last round has been compared with all simulated runs. */
+  readonly last: Round;
+}
+
+/** The promise that a failure file or the scenario of a known defect is about. */
+const askedPromise = ({ recorded, history }: RunPlan): string | undefined =>
+  recorded?.promise ?? history?.breaks;
+
+export const breaks = ({ result }: Observation, promise: string | undefined): boolean =>
+  result.promises.some((one) => one.name === promise && isBroken(one));
+
+/** On some releases, a defect breaks another promise than its scenario states. Its sign then tells. */
+const shows = ({ observed, signs }: Round, promise: string, issue: string | undefined): boolean =>
+  breaks(observed, promise) || signs.some(({ defect }) => defect === issue);
+
+export const hasOtherAnswer = ({ differences }: Round): boolean =>
+  differences.some(({ kind }) => kind === 'answer');
+
+/** The findings of a run, with what only a round on real servers knows. */
+export function roundFindings(
+  run: Pick<RunRecord, 'plan' | 'result' | 'real'>,
+  isOneOfMany = false,
+): Findings {
+  const { real: round } = run;
+  const findings = runFindings(run, isOneOfMany);
+  if (round === undefined) return findings;
+  const [first = findings[0], ...others] = ranked([
+    ...findings.filter(({ kind }) => kind !== 'held').map((finding) => withDefects(finding, round)),
+    ...(round.agrees && !hasOtherAnswer(round) ? [] : [disagreement(round)]),
+    ...unrepeatableText(`Round ${round.number}`, round).map((text) => doubt(text)),
+  ]);
+  return [first, ...others];
+}
+
+const MOST_PATHS = 3;
+
+function withDefects(finding: Finding, { observed, signs, suspects, simulatedRelease }: Round): Finding {
+  if (!breaks(observed, finding.subject)) return finding;
+  const subjects = subjectsOf(finding);
+  const defects = [
+    ...new Set(signs.flatMap(({ promise, defect }) => (subjects.includes(promise) ? defect : []))),
+  ];
+  const known = defectReasons(defects.length > 0 ? defects : suspects, simulatedRelease);
+  const paths = subjects.includes(LOST_WRITES) ? observed.lostPaths : [];
+  const lost = `The ${paths.length === 1 ? `write to ${paths.join()} was` : `writes to ${cutList(paths, MOST_PATHS)} were`} lost.`;
+  return {
+    ...finding,
+    ...(known.commands.length > 0 && known),
+    why: [...(defects.length > 0 ? known.why : suspectsText(suspects)), ...(finding.why ?? [])],
+    also: [...(paths.length === 0 ? [] : [lost]), ...(finding.also ?? [])],
+  };
+}
+
+function disagreement(round: Round): Finding {
+  const { differences, parting } = round;
+  const how = differences.some(changesVerdict)
+    ? 'in promises or expectations'
+    : hasOtherAnswer(round)
+      ? 'in an answer'
+      : 'widely in the time without writes';
+  return doubt(`Real servers and the simulator differ ${how}.`, {
+    why: [...differences.map(differenceText), partingText(parting)],
+    next: ['For this scenario, rely on the real servers. --verbose shows both side by side.'],
+  });
+}
+
+/** Says of each finding how many rounds had it, and of the first one also how many simulated runs had it. */
+export function trialFindings(trial: Trial, all: readonly Counted[], untested: readonly Finding[]): Findings {
+  const { rounds, last } = trial;
+  const found = all.filter(({ finding }) => finding.kind !== 'held' || untested.length === 0);
+  const [first, ...others] = ranked([
+    ...found.map(({ finding, count }) => ({
+      ...finding,
+      runs: `in ${count} of ${counted(rounds.length, 'round')}`,
+    })),
+    ...untested.map((finding) => ({ ...finding, runs: `in ${counted(rounds.length, 'round')}` })),
+  ]);
+  const main = defined(first, 'the finding of a round');
+  const runs = [
+    `${realServersText(last)}: ${main.runs}${comparedText(main, trial)}.`,
+    ...askedText(trial),
+  ].join(' ');
+  return [{ ...main, runs }, ...others];
+}
+
+function comparedText({ kind, subject }: Finding, { plan, last: { simulated } }: Trial): string {
+  if (kind === 'doubt') return '';
+  const alike = simulated.filter(({ result }) =>
+    runFindings({ plan, result }).flatMap(subjectsOf).includes(subject),
+  );
+  if (alike.length === simulated.length) return ', as in the simulator';
+  return `${alike.length === 0 ? ', but' : ', and'} in the simulator with ${alike.length} of ${counted(simulated.length, 'seed')}`;
+}
+
+/** What the reader must know in order not to take the findings for more than they are. */
+export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
+  ...rounds.flatMap(({ observed, number }) =>
+    factsOf(plan, observed)
+      .filter(({ value }) => value === NEVER_FIRED)
+      .map(
+        ({ subject }) =>
+          `In round ${number}, the trigger of \`${subject}\` never fired, so that fault was not tested.`,
+      ),
+  ),
+  ...unknownReleaseText(last),
+];
+
+/** Whether the recorded failure or the known defect has shown. */
+function askedText({ plan, rounds, last }: Trial): readonly string[] {
+  const promise = askedPromise(plan);
+  if (promise === undefined) return [];
+  const defect = plan.recorded?.promise === undefined ? knownDefectOf(plan) : undefined;
+  const subject = defect === undefined ? `The recorded failure (${promise})` : `${defect.id} (${promise})`;
+  const shown = rounds.filter((round) => shows(round, promise, defect?.id)).length;
+  const all = counted(rounds.length, 'round');
+  const verdict =
+    shown > 0
+      ? `${subject} showed in ${shown} of ${all}.`
+      : `${subject} did not show in ${all}, which does not prove that it cannot happen.`;
+  if (defect === undefined) return [verdict];
+  const { simulatedRelease: release } = last;
+  const setting = defect.onlyWith === undefined ? '' : `, but only with ${defect.onlyWith}`;
+  return [
+    defect.versions.includes(release)
+      ? `${verdict} By Zabsim's list, ${release} has this defect${setting}.`
+      : `${verdict} By Zabsim's list, ${release} does not have this defect; it is in ${versionsText(defect.versions)}.${sameHarmText(defect.id, release)}`,
+  ];
+}

@@ -1,0 +1,182 @@
+/** Turns the result of a run into its ranked findings. */
+import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
+import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import type { RunResult } from '../../../sim/trace/result.ts';
+import { areCallsTelling } from '../java-reports/java-text.ts';
+import { unrepeatableText } from '../java-reports/words.ts';
+import { outagesText } from '../outages-text.ts';
+import { sideEffectsText } from '../summary-text.ts';
+import {
+  doubt,
+  gapDoubts,
+  javaDoubts,
+  uncontrolledDoubts,
+  unsimulatedDoubts,
+  untestedFindings,
+} from './doubts.ts';
+import { expectationFindings } from './expectation-findings.ts';
+import { failingStrictly, type Finding, firstLines, isFailure, ranked, subjectsOf } from './finding.ts';
+import { promiseFindings } from './promise-findings.ts';
+import { faultsText, isHandWritten, longestOf, outageReasons, type Run } from './reasons.ts';
+import { expectsVoidPromise, type Trouble, troublesOf, type WholeRun } from './troubles.ts';
+
+export type Findings = readonly [Finding, ...Finding[]];
+
+/** Of many runs, only their sum says what was not tested. So a run that `isOneOfMany` leaves that out. */
+export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
+  const { plan, result } = run;
+  const violations = violationsOf(run);
+  const failures = violations.filter(isFailure);
+  // Drawn faults are meant to hurt, and shrinking cuts a run off in the middle. Neither is news beside a failure.
+  const isBeside = failures.length > 0 && !isHandWritten(plan);
+  const isExpected = expectsVoidPromise(run);
+  const voided = violations
+    .filter((finding) => !isFailure(finding))
+    .map((finding) => ({ ...finding, isExpected }));
+  const troubles = [...voided, ...(isBeside ? [] : troublesOf(run))];
+  const [first, ...others] = ranked([
+    ...withTroubles(
+      failures,
+      troubles.filter((trouble) => !trouble.isExpected),
+      result,
+    ),
+    // Code that has failed does not get to its other checks.
+    ...(isOneOfMany || isBeside || result.promises.some(({ message }) => message !== undefined)
+      ? []
+      : untestedFindings(untestedIn(result.outcomes), plan, result.failsStrict && failures.length === 0)),
+    ...(isBeside ? [] : untestedFindings(result.outcomes.filter(isRemarkOnFile), plan)),
+    ...doubtsOf(run),
+  ]);
+  const expected = troubles.filter((trouble) => trouble.isExpected);
+  if (first === undefined) return [passOf(run, expected)];
+  const story = first.kind === 'notTested' || first.kind === 'doubt' ? storyOf(run) : [];
+  return [{ ...first, also: [...(first.also ?? []), ...expectedTexts(expected), ...story] }, ...others];
+}
+
+const isRemarkOnFile = ({ kind, remark }: PartOutcome): boolean => kind === 'expectation' && remark === true;
+
+/** The promises and expectations that have not held. The wish for a promise belongs to the finding of that promise. */
+export function violationsOf(run: Run): Finding[] {
+  const ofPromises = promiseFindings(run).map((finding): Finding => {
+    const wishes = (run.plan?.expectations ?? []).filter(
+      (wish, index) =>
+        run.result.expectations[index]?.met === false &&
+        wish.kind === 'promise' &&
+        wish.is === 'kept' &&
+        subjectsOf(finding).includes(wish.promise),
+    );
+    const [wish] = wishes;
+    if (wish === undefined) return finding;
+    const covers = [...(finding.covers ?? []), ...wishes.map(({ text }) => text)];
+    const place = finding.place ?? (isHandWritten(run.plan) ? wish.source : undefined);
+    return { ...finding, kind: 'failed', covers, place, also: [`So the run missed \`${wish.text}\`.`] };
+  });
+  const told = ofPromises.flatMap(subjectsOf);
+  return ranked([
+    ...ofPromises,
+    ...expectationFindings(run).filter(({ subject }) => !told.includes(subject)),
+  ]);
+}
+
+/** All troubles belong to the first failure, or else to the first trouble. Lost data never hides behind a failure. */
+function withTroubles(
+  failures: readonly Finding[],
+  troubles: readonly Trouble[],
+  result: RunResult,
+): Finding[] {
+  const told = new Set(failures.flatMap(subjectsOf));
+  const harms = ranked(
+    troubles
+      .filter(({ subject }) => !told.has(subject))
+      .map((trouble): Finding => ({ kind: 'harm', ...trouble })),
+  );
+  const isGrave =
+    result.outcomes.some(({ kind }) => kind === 'harm') &&
+    result.promises.every(({ name, voidedBy }) => voidedBy === undefined || !told.has(name));
+  const [main, ...rest] = isGrave ? harms : [...failures.slice(0, 1), ...harms];
+  if (main === undefined) return [...failures];
+  const joined = {
+    ...main,
+    covers: [...(main.covers ?? []), ...rest.map(({ subject }) => subject)],
+    also: [...(rest.length === 0 ? [] : [rest.map(({ what }) => what).join(' ')]), ...(main.also ?? [])],
+  };
+  if (!isGrave) return [joined, ...failures.slice(1)];
+  return [...failures, result.failsStrict ? failingStrictly(joined) : joined];
+}
+
+const doubtsOf = ({ plan, result }: WholeRun): Finding[] => [
+  ...javaDoubts({ ...result, ...result.javaClients }),
+  ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => doubt(text)),
+  ...(areCallsTelling(result) ? uncontrolledDoubts(result) : []),
+  ...gapDoubts(result),
+  ...unsimulatedDoubts(plan),
+];
+
+const expectedTexts = (troubles: readonly Trouble[]): string[] =>
+  troubles.length === 0 ? [] : [`As the scenario expects: ${troubles.map(({ what }) => what).join(' ')}`];
+
+function passOf(run: WholeRun, expected: readonly Trouble[]): Finding {
+  const { result } = run;
+  const asked = result.outcomes.filter(
+    ({ kind, witness }) => (kind === 'expectation' || kind === 'check') && witness,
+  );
+  const [main] = expected;
+  return {
+    kind: 'held',
+    subject: 'the run',
+    covers: expected.map(({ subject }) => subject),
+    what: [...heldTexts(result), ...(main ? expectedTexts(expected) : intactTexts(result))].join(' '),
+    why: main?.why ?? storyOf(run),
+    next: main?.next ?? ['This was one seed. Try many, because each has other timing.'],
+    also: [...(main ? intactTexts(result) : []), ...sideEffectsText(run)],
+    evidence: firstLines(asked.map(({ name, witness }) => `${name}: ${witness}`)),
+  };
+}
+
+/** The faults, and the longest outage. If a single fault has caused that outage, it is named only there. */
+function storyOf(run: WholeRun): string[] {
+  const { outages, faults } = run.result;
+  const outage = longestOf(outages.filter(({ ensemble }) => ensemble));
+  const effects = outage ? outageReasons(outage, run).why : outagesText(run.plan, run.result);
+  return [...(faults.length === 1 && outage?.cause?.fault === 0 ? [] : [faultsText(run)]), ...effects];
+}
+
+function heldTexts({ outcomes }: RunResult): string[] {
+  const countOf = (wanted: string): number =>
+    outcomes.filter(({ kind, witness }) => kind === wanted && witness).length;
+  const [met, checks] = [countOf('expectation'), countOf('check')];
+  const all = outcomes.filter(({ kind }) => kind === 'expectation').length;
+  return [
+    ...(met === 0 ? [] : [`The run met ${grouped(met)} of ${counted(all, 'expectation')}.`]),
+    ...(checks === 0 ? [] : [`The code passed ${counted(checks, 'check')}.`]),
+  ];
+}
+
+export const NOTHING_WRITTEN = 'No write was acknowledged, so the loss of writes was not tested.';
+
+/** Says that the data are intact only if the checkers have shown it. */
+function intactTexts({ lostWrites, promises, nothingWritten, operations }: RunResult): string[] {
+  if (!promises.every(({ kept }) => kept)) return [];
+  if (lostWrites !== 0) return ['No promise was broken.'];
+  const hasRightAnswers = operations.ok > 0 && promises.every(({ knownGap }) => knownGap === undefined);
+  if (nothingWritten)
+    return [hasRightAnswers ? 'No client got a wrong answer.' : 'No promise was broken.', NOTHING_WRITTEN];
+  return [`No acknowledged write was lost${hasRightAnswers ? ', and no client got a wrong answer' : ''}.`];
+}
+
+/** What has held, as far as the findings have not said it. */
+export function balanceText(result: RunResult, [first]: Findings): string {
+  const promises = result.outcomes.filter(({ kind }) => kind === 'promise');
+  const kept = promises.filter(({ outcome }) => outcome === 'held').length;
+  const missed = new Set(result.promises.flatMap((promise) => (promise.kept ? [] : promise.name)));
+  const idle = promises.filter(({ name, outcome }) => outcome === 'notTested' && !missed.has(name));
+  const other = promises.some(({ name }) => missed.has(name)) ? 'other ' : '';
+  return [
+    ...(first.kind === 'held' || isFailure(first) ? [] : ['That does not fail the run.']),
+    ...(first.kind === 'held' || missed.size > 0 ? [] : [...heldTexts(result), ...intactTexts(result)]),
+    ...(kept === 0 ? [] : [`ZooKeeper kept the ${counted(kept, `${other}promise`)} that this run tests.`]),
+    ...(idle.length === 0 || isFailure(first)
+      ? []
+      : [`It does not test ${listed(idle.map(({ name }) => name))}.`]),
+  ].join(' ');
+}

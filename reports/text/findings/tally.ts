@@ -1,0 +1,45 @@
+import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { type Finding, isFailure, rankOf, subjectsOf } from './finding.ts';
+
+/** So many runs of each finding are named. */
+const MOST_NAMES = 10;
+
+interface Count {
+  count: number;
+  readonly names: string[];
+}
+
+/** A finding as the first run that had it tells it, with the number and the first names of all such runs. */
+export interface Counted extends Readonly<Count> {
+  readonly finding: Finding;
+  readonly toldBy: string;
+}
+
+/** Adds up the findings of many runs. A run also counts for a subject that another of its findings has covered. */
+export class Tally {
+  readonly #firsts = new Map<string, Pick<Counted, 'finding' | 'toldBy'>>();
+  readonly #counts = new Map<string, Count>();
+
+  add(name: string, findings: readonly Finding[]): void {
+    for (const finding of findings)
+      getOrAdd(this.#firsts, `${finding.kind} ${finding.subject}`, () => ({ finding, toldBy: name }));
+    const keys = findings.flatMap((finding) =>
+      subjectsOf(finding).flatMap((subject) => [subject, keyOf({ ...finding, subject })]),
+    );
+    for (const key of new Set(keys)) {
+      const runs = getOrAdd(this.#counts, key, () => ({ count: 0, names: [] }));
+      if (runs.count++ < MOST_NAMES) runs.names.push(name);
+    }
+  }
+
+  /** Runs that have held are a finding only if no run has another one. */
+  get counted(): readonly Counted[] {
+    return [...this.#firsts.values()]
+      .filter(({ finding }) => finding.kind !== 'held' || this.#firsts.size === 1)
+      .map((first) => ({ ...first, ...(this.#counts.get(keyOf(first.finding)) ?? { count: 0, names: [] }) }))
+      .toSorted((a, b) => rankOf(a.finding) - rankOf(b.finding));
+  }
+}
+
+/** A promise may fail in one run and be excused in another. Only the first counts as a failure. */
+const keyOf = (finding: Finding): string => (isFailure(finding) ? `${finding.kind} ` : '') + finding.subject;

@@ -1,0 +1,182 @@
+/** What has happened to clients and servers, although ZooKeeper may have kept every promise. */
+import { remedyAction } from '../../../sim/catalogues/remedies.ts';
+import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
+import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
+import type { Outage, RunResult } from '../../../sim/trace/result.ts';
+import { absentServersText, neverBack, serverNames } from '../absent-servers-text.ts';
+import { endedWithoutService, operationsText } from '../outages-text.ts';
+import { splitBrainText } from '../split-brain-text.ts';
+import { rolloutsText, supervisionTroubles, supervisorText } from '../supervision-text.ts';
+import { WITHOUT_SERVICE } from './expectation-findings.ts';
+import type { Finding } from './finding.ts';
+import { faultsText, lackText, longestOf, outageReasons, outagesIn, sessionReasons } from './reasons.ts';
+
+export interface WholeRun {
+  readonly plan: RunPlan;
+  readonly result: RunResult;
+}
+
+/** Harm that the scenario expects is told, but is no warning. */
+export type Trouble = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
+
+/** A trouble comes before those that may follow from it. */
+export const troublesOf = (run: WholeRun): readonly Trouble[] =>
+  [splitBrain, supervision, noRecovery, limit, noServiceAtEnd, lostSessions, longOutage, absence].flatMap(
+    (find) => find(run) ?? [],
+  );
+
+const expects = ({ plan, result }: WholeRun, fits: (expectation: Expectation) => boolean): boolean =>
+  plan.expectations.some(
+    (expectation, index) => result.expectations[index]?.met === true && fits(expectation),
+  );
+
+const expectsEvent = (run: WholeRun, ...events: readonly string[]): boolean =>
+  expects(run, (wish) => wish.kind === 'event' && events.includes(wish.event) && wish.min > 0);
+
+export const expectsVoidPromise = (run: WholeRun): boolean =>
+  expects(run, (wish) => wish.kind === 'promise' && wish.is === 'void');
+
+/** A scenario expects an outage if it allows one of that length, or if it wants requests to fail at that time. */
+const expectsOutage = (run: WholeRun, outage: Outage): boolean =>
+  expects(run, (wish) => {
+    if (wish.kind === 'live') return !wish.live && outage.toMs === undefined;
+    if (wish.kind === 'outage')
+      return (
+        wish.requests !== 'reads' &&
+        (wish.client === undefined ? outage.ensemble : outage.clients.includes(wish.client))
+      );
+    if (wish.kind !== 'answers') return false;
+    const wantsFailure =
+      wish.result === 'ok' ? wish.max === 0 : wish.min > 0 && WITHOUT_SERVICE.includes(wish.result);
+    return wantsFailure && outagesIn([outage], wish.client, wish.fromMs, wish.untilMs).length > 0;
+  });
+
+const shareOf = (count: number, { plan: { clients } }: WholeRun): string =>
+  clients.length === 1
+    ? 'The client'
+    : `${grouped(count)} of ${counted(Math.max(count, clients.length), 'client')}`;
+
+const clientsOf = (outages: readonly Outage[]): number =>
+  new Set(outages.flatMap(({ clients }) => clients)).size;
+
+/** If a promise has not held, its finding tells the split brain. */
+function splitBrain(run: WholeRun): Trouble | undefined {
+  const split = splitBrainText(run.result);
+  if (split === undefined || run.result.harm !== undefined) return undefined;
+  const next = [`${remedyAction({ id: 'sameMembers' })}.`];
+  return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected: false };
+}
+
+function supervision(run: WholeRun): Trouble | undefined {
+  const { result } = run;
+  const sentences = supervisionTroubles(result);
+  if (sentences.length === 0) return undefined;
+  const outage = longestOf(result.outages.filter(({ remedies = [] }) => remedies.length > 0));
+  return {
+    subject: 'the supervisor',
+    what: sentences.join(' '),
+    why: [...supervisorText(result), ...rolloutsText(result)],
+    next: outage ? outageReasons(outage, run).next : ['Check what the probes ask, and how long they wait.'],
+    isExpected:
+      result.outcomes.every(({ kind }) => kind !== 'harm') &&
+      (result.probeKills === undefined || expectsEvent(run, 'probeFailed')),
+  };
+}
+
+function noRecovery(run: WholeRun): Trouble | undefined {
+  const { liveness, servers } = run.result;
+  if (liveness.excuse === undefined) return undefined;
+  return {
+    subject: 'no recovery',
+    what: `The ${servers.length === 1 ? 'server' : 'ensemble'} cannot recover without an operator.`,
+    why: [
+      `ZooKeeper promises no recovery, because ${liveness.excuse}.`,
+      faultsText(run),
+      ...absentServersText(run.result),
+    ],
+    next: ['Plan how you would bring a majority of the voters back, with their data.'],
+    isExpected: expects(run, (wish) => wish.kind === 'live' && !wish.live),
+  };
+}
+
+/** An outage that the scenario does not expect is told first, and then one of the whole ensemble. */
+function ofOutages(
+  outages: readonly Outage[],
+  run: WholeRun,
+): { outage: Outage | undefined; isExpected: boolean } {
+  const unexpected = outages.filter((outage) => !expectsOutage(run, outage));
+  const told = unexpected.length > 0 ? unexpected : outages;
+  const outage = longestOf(told.filter(({ ensemble }) => ensemble)) ?? longestOf(told);
+  return { outage, isExpected: outage !== undefined && unexpected.length === 0 };
+}
+
+/** No retry overcomes a limit. */
+function limit(run: WholeRun): Trouble | undefined {
+  const outages = run.result.outages.filter(({ ensemble, cause }) => !ensemble && cause?.limit !== undefined);
+  const { outage, isExpected } = ofOutages(outages, run);
+  const what = `${shareOf(clientsOf(outages), run)} ran into a limit of ZooKeeper.`;
+  return outage && { subject: 'a limit', what, ...outageReasons(outage, run), isExpected };
+}
+
+function noServiceAtEnd(run: WholeRun): Trouble | undefined {
+  const { result } = run;
+  const open = [...result.outages, ...result.readOutages].filter(({ toMs }) => toMs === undefined);
+  const isOfAll = endedWithoutService(result);
+  if (result.liveness.excuse !== undefined || (!isOfAll && clientsOf(open) === 0)) return undefined;
+  const { outage, isExpected } = ofOutages(open, run);
+  return {
+    subject: 'no service at the end',
+    what: `${isOfAll ? 'The clients' : shareOf(clientsOf(open), run)} had no service at the end of the scenario.`,
+    ...(outage ? outageReasons(outage, run) : { why: operationsText(result) }),
+    isExpected,
+  };
+}
+
+/** The number of clients that lost at least one session. */
+export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =>
+  new Set(expiredSessions.filter(({ abandoned }) => !abandoned).map(({ client }) => client)).size;
+
+function lostSessions(run: WholeRun): Trouble | undefined {
+  const lost = run.result.expiredSessions.filter(({ abandoned }) => !abandoned);
+  if (lost.length === 0) return undefined;
+  const unexpected = lost.filter(
+    ({ client, ephemerals }) =>
+      !expects(run, (wish) =>
+        wish.kind === 'session'
+          ? wish.state === 'Expired' && wish.min > 0 && (wish.client ?? client) === client
+          : wish.kind === 'znode' && !wish.exists && ephemerals.includes(wish.path),
+      ),
+  );
+  const count = clientsWithLostSession(run.result);
+  return {
+    subject: 'a lost session',
+    what: `${shareOf(count, run)} lost ${count === 1 ? 'its' : 'their'} session.`,
+    ...sessionReasons(unexpected.length > 0 ? unexpected : lost, run),
+    isExpected: unexpected.length === 0 || expectsEvent(run, 'sessionExpired'),
+  };
+}
+
+/** Many clients give up after so long. A shorter outage that has ended is no reason for a warning. */
+const LONG_OUTAGE_MS = 10_000;
+
+function longOutage(run: WholeRun): Trouble | undefined {
+  const long = run.result.outages.filter(({ ms, toMs }) => toMs !== undefined && ms >= LONG_OUTAGE_MS);
+  const { outage, isExpected } = ofOutages(long, run);
+  if (outage === undefined) return undefined;
+  const what = `${lackText(outage, run.result)} for ${duration(outage.ms)}.`;
+  return { subject: 'a long outage', what, ...outageReasons(outage, run, true), isExpected };
+}
+
+function absence(run: WholeRun): Trouble | undefined {
+  const away = neverBack(run.result);
+  if (away.length === 0) return undefined;
+  return {
+    subject: 'an absent server',
+    what: `${serverNames(away)} did not come back before the scenario ended.`,
+    why: absentServersText(run.result),
+    next: ['Remove what keeps the server from joining, before another one fails.'],
+    isExpected: away.every(({ sid }) =>
+      expects(run, (wish) => wish.kind === 'state' && wish.server === sid && wish.state === 'DOWN'),
+    ),
+  };
+}
