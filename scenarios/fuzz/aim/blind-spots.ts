@@ -17,9 +17,10 @@ export function shortRunRemarks(setting: Setting): readonly string[] {
   ];
 }
 
-/** A fault of the scenario may bring a new leader, which starts the timeout of each session anew. */
-const conditionOf = ({ plan }: Setting): string =>
-  plan.timeline.some(({ source }) => source !== 'fuzz') ? ' in a scenario without faults of its own' : '';
+const delayText = ({ observations: [plain] }: Setting): string =>
+  plain?.newLeaderMs === undefined
+    ? ''
+    : ` That allows for the new leader of the scenario, which delays an expiry by ${duration(plain.newLeaderMs)}.`;
 
 /** Sections with computed names would each say the same. */
 const MOST_SECTIONS = 3;
@@ -30,5 +31,5 @@ export const shortWorkRemarks = (setting: Setting): readonly string[] =>
     .slice(0, MOST_SECTIONS)
     .map(
       ({ section, ms, overlapMs }) =>
-        `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do${conditionOf(setting)}.`,
+        `The work in \`${section}\` is too short to show a holder that does not step down: it takes ${duration(ms)}, with a session of ${duration(sessionMsOf(setting))} and an overlap of ${duration(overlapMs)}. Work of ${inSeconds(expiryMsOf(setting, overlapMs))} would do.${delayText(setting)}`,
     );

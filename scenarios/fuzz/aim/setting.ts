@@ -43,7 +43,8 @@ const TAKEOVER_MS = 2000;
  * leader rounds the end of a session up to its next tick (ExpiryQueue.roundToNextInterval).
  */
 export const expiryMsOf = (setting: Setting, overlapMs = setting.observations[0]?.overlapMs ?? 0): number =>
-  Math.ceil(sessionMsOf(setting) + setting.plan.ensemble.tickTime + overlapMs + TAKEOVER_MS);
+  Math.ceil(sessionMsOf(setting) + setting.plan.ensemble.tickTime + overlapMs + TAKEOVER_MS) +
+  (setting.observations[0]?.newLeaderMs ?? 0);
 
 /** Makes a trigger stop waiting in time, so that a fault of this length ends before the calm period. */
 export function beforeCalm(trigger: Trigger, ms: number, setting: Setting): Trigger {

@@ -12,7 +12,7 @@ import { Stays } from './stays.ts';
 import { type Observation, type Step, type StepKind, stepName, WAIT_DELAY_MS } from './steps.ts';
 
 const EVENTS: ReadonlySet<TraceEventType> = new Set([
-  ...(['invoked', 'watchEvent', 'keeperState', 'sessionAttached', 'crashed'] as const),
+  ...(['invoked', 'watchEvent', 'keeperState', 'sessionAttached', 'crashed', 'established'] as const),
   ...(['entered', 'left', 'tokenUsed', 'reported', 'fakeCalling', 'fakeCalled', 'bytesSent'] as const),
 ]);
 
@@ -51,6 +51,7 @@ export class StepWatcher implements TraceSink {
   readonly #seen: Seen[] = [];
   readonly #states = new Map<string, ClientState>();
   readonly #granted = new Map<unknown, number>();
+  readonly #leadersMs: number[] = [];
   #sessionMs = 0;
 
   constructor(plan: RunPlan, targets: readonly string[]) {
@@ -65,6 +66,7 @@ export class StepWatcher implements TraceSink {
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     if (event.type === 'sessionAttached') this.#granted.set(event.sessionId, event.timeOut);
+    if (event.type === 'established') this.#leadersMs.push(toMs(at));
     const client = isClient(party) ? this.#plan.clients[clientIndex(party)]?.name : undefined;
     const atMs = toMs(at);
     if (client === undefined || atMs >= this.#plan.durationMs) return;
@@ -121,8 +123,22 @@ export class StepWatcher implements TraceSink {
     return {
       steps,
       sessionMs: this.#sessionMs,
+      ...this.#newLeader(steps),
       ...this.#stays.until(this.#plan.durationMs),
     };
+  }
+
+  /** A new leader starts the timeout of each session anew (the constructor of SessionTrackerImpl). */
+  #newLeader(steps: readonly Step[]): Pick<Observation, 'newLeaderMs'> {
+    const enteredMs = steps.find(({ kind }) => kind === 'section')?.occurrences[0]?.atMs ?? Infinity;
+    const { tickTime, syncLimit } = this.#plan.ensemble;
+    // No session expires while the followers wait for a silent leader.
+    const reachMs = this.#sessionMs + (syncLimit + 1) * tickTime;
+    const lastMs = this.#leadersMs.reduce(
+      (since, ms) => (ms > since && ms < since + reachMs ? ms : since),
+      enteredMs,
+    );
+    return lastMs > enteredMs ? { newLeaderMs: Math.ceil(lastMs - enteredMs) } : {};
   }
 
   #stepOf(selected: Required<Selected>, all: readonly Seen[]): Step {

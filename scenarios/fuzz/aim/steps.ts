@@ -46,6 +46,8 @@ export interface Observation {
   readonly sessionMs: number;
   /** The longest overlap that a section allows, or 0. */
   readonly overlapMs: number;
+  /** A fault of the scenario brings a new leader so long after the first entry, before the holder could expire. */
+  readonly newLeaderMs?: number;
   /** A section has none if one client has held it from the first entry to the end. */
   readonly stays: readonly Stay[];
 }

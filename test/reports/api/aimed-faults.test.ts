@@ -170,6 +170,16 @@ describe('a property that cannot see the bug', () => {
     expect(await remarksOf(keeps(workers(work, true)))).toBe('');
   });
 
+  it('because a new leader delays the expiry passes, and names work with which it fails', async () => {
+    const base = planOf(`ensemble: { servers: 3, tickTime: 1s, syncLimit: 5 }
+clients: { alice: { session: 10s }, bob: { session: 10s } }
+timeline: [{ at: 5s, pause: leader, for: 8s }]
+duration: 50s`);
+    const remarks = await remarksOf(keeps(workers('2s', false), base));
+    const work = defined(/Work of (\d+s) would do/.exec(remarks)?.[1], remarks);
+    expect(await fails(keeps(workers(work, false), base))).toBe(true);
+  });
+
   it('because its run is too short passes, and names a duration with which it fails', async () => {
     const remarks = await remarksOf(keeps(workers('1h', false), { ...BASE_PLAN, durationMs: 4000 }));
     const seconds = defined(/A run of 4.0 s is too short.* A duration of (\d+)s/.exec(remarks)?.[1], remarks);
