@@ -151,8 +151,9 @@ class SeedsReport {
   text(verdict: SeriesVerdict): string {
     this.#summary.verdict = verdict;
     const summary = this.#summary.text(this.#style);
-    if (this.#reports.size === 0) return joinLines(summary);
-    const end = joinLines([...this.#others, printable(this.#summary.countText)]);
+    const command = this.#style.palette.strong(this.#summary.command);
+    if (this.#reports.size === 0) return joinLines([...summary, command]);
+    const end = joinLines([...this.#others, printable(this.#summary.countText), command]);
     return [joinLines(summary), ...this.#reports.values(), end].join('\n');
   }
 }

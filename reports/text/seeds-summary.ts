@@ -142,7 +142,12 @@ export class SeedsSummary {
       '',
       ...wrap(this.countText, style.columns).map(style.palette.strong),
     ];
-    return [...findingsLines(this.findings, style, SCREEN_LINES - rest.length), ...rest];
+    // The reporter prints the command as the last line, where scripts and readers of a log look for it.
+    const findings = this.findings.map(({ commands = [], ...finding }) => ({
+      ...finding,
+      commands: commands.filter((command) => command !== this.command),
+    }));
+    return [...findingsLines(findings, style, SCREEN_LINES - rest.length - 1), ...rest];
   }
 
   /** `failover.yaml: 20 seeds (1..20): 3 failed, 17 passed.` */

@@ -47,7 +47,13 @@ export function stripLines({ plan, result, timeline }: RunRecord, { columns, pal
   }));
   const faultsMs = result.faults.flatMap(({ atMs, struck }) => (struck.length > 0 ? atMs : []));
   const events = cells.map((cell) => (has(cell, brokenMs) ? '✘' : has(cell, faultsMs) ? '▼' : ' ')).join('');
-  const writes = cells.map((cell) => (hasService(cell, result.outages, result.leaders[0]?.atMs) ? '▇' : ' '));
+  // The first start is no outage, but has no writes either.
+  const start = cells.findIndex((_, at) =>
+    lanes.some(({ states }) => MARKS.get(states[at] ?? 'DOWN') === '━'),
+  );
+  const writes = cells.map((cell, at) =>
+    start >= 0 && at >= start && hasService(cell, result.outages) ? '▇' : ' ',
+  );
   const rows = [
     ...(events.trim() === '' ? [] : [['events', palette.fault(events.trimEnd())]]),
     ...lanes.map(({ host, states }) => [
@@ -75,8 +81,7 @@ export function stripLines({ plan, result, timeline }: RunRecord, { columns, pal
 const has = ([from, to]: Cell, times: readonly number[]): boolean =>
   times.some((ms) => from <= ms && ms < to);
 
-const hasService = ([from, to]: Cell, outages: readonly Outage[], firstMs = 0): boolean =>
-  from >= firstMs &&
+const hasService = ([from, to]: Cell, outages: readonly Outage[]): boolean =>
   !outages.some(({ ensemble, fromMs, ms }) => ensemble && fromMs < to && from < fromMs + ms);
 
 /** A state lasts until the next row. Where the timeline has left rows out, the state is unknown. */

@@ -23,7 +23,7 @@ import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
 import { partText } from '../outcome-text.ts';
 import { fuzzCommand, regressionCommand, repeatCommand, replayRunCommand, runOfFile } from '../reproduce.ts';
 import { doubt, javaDoubts, uncontrolledDoubts } from './doubts.ts';
-import { type Finding, firstLines, ranked } from './finding.ts';
+import { failingStrictly, type Finding, firstLines, ranked } from './finding.ts';
 import { blameOf, whatBroke } from './promise-findings.ts';
 
 /** An error is a run without a verdict. */
@@ -71,11 +71,11 @@ export function campaignFindings(report: CampaignReport, isVerbose = false): rea
     ...failureFinding(first, report),
     also: later.map((failure) => `${subjectOf(failure)} fails in the same run: ${failure.evidence[0] ?? ''}`),
   }));
-  return [
-    ...joined,
-    ...campaignFailures(report).filter(({ isError }) => isError),
-    ...campaignRemarks(report, isVerbose),
-  ];
+  const failing = report.failsStrict ? untestedRuns(report).map(({ name }) => name) : [];
+  const remarks = campaignRemarks(report, isVerbose).map((remark) =>
+    failing.includes(remark.subject) ? failingStrictly(remark) : remark,
+  );
+  return [...joined, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(remarks)];
 }
 
 export function failureFinding(failure: Failure, report: CampaignReport): Finding {

@@ -1,4 +1,5 @@
 /** Turns the result of a run into its ranked findings. */
+import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -33,7 +34,11 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const voided = violations
     .filter((finding) => !isFailure(finding))
     .map((finding) => ({ ...finding, isExpected }));
-  const troubles = [...voided, ...(isBeside ? [] : troublesOf(run))];
+  // Whoever expects a promise not to hold also expects what follows from that.
+  const following = (isBeside ? [] : troublesOf(run)).map((trouble) =>
+    isExpected ? { ...trouble, isExpected } : trouble,
+  );
+  const troubles = [...voided, ...following];
   const [first, ...others] = ranked([
     ...withTroubles(
       failures,
@@ -170,10 +175,12 @@ export function balanceText(result: RunResult, [first]: Findings): string {
   const kept = promises.filter(({ outcome }) => outcome === 'held').length;
   const missed = new Set(result.promises.flatMap((promise) => (promise.kept ? [] : promise.name)));
   const idle = promises.filter(({ name, outcome }) => outcome === 'notTested' && !missed.has(name));
+  const newer = newerReleaseText(result.release);
   const other = promises.some(({ name }) => missed.has(name)) ? 'other ' : '';
   return [
     ...(first.kind === 'held' || isFailure(first) ? [] : ['That does not fail the run.']),
     ...(first.kind === 'held' || missed.size > 0 ? [] : [...heldTexts(result), ...intactTexts(result)]),
+    ...(newer === undefined ? [] : [`${newer}.`]),
     ...(kept === 0 ? [] : [`ZooKeeper kept the ${counted(kept, `${other}promise`)} that this run tests.`]),
     ...(idle.length === 0 || isFailure(first)
       ? []

@@ -25,8 +25,8 @@ describe('zabsim run with a release that breaks a promise', () => {
   it('names the responsible defect, the releases that repaired it, and the command that shows it', async () => {
     const { stdout, status } = await zabsim(RUN);
     expect(status).toBe(1);
-    expect(oneLine(stdout)).toContain(
-      'watches was broken by ZOOKEEPER-1667 (fixed in 3.4.6): npx zabsim history ZOOKEEPER-1667 ',
+    expect(oneLine(stdout)).toMatch(
+      /watches was broken by ZOOKEEPER-1667 \(fixed in 3.4.6\).* npx zabsim history ZOOKEEPER-1667 /,
     );
   });
 
@@ -40,7 +40,7 @@ describe('zabsim run with a release that breaks a promise', () => {
   it('still prints the run if the user interrupts the search', async () => {
     const { stdout, status } = await zabsim(RUN, { interruptWhen: afterSteps(5) });
     expect(status).toBe(130);
-    expect(stdout).toContain('ZooKeeper broke the promise watches.');
+    expect(stdout).toContain('watches is broken');
     expect(stdout).not.toContain('was broken by');
   });
 });
@@ -73,7 +73,7 @@ describe('the text about responsible defects', () => {
   it('names all releases that repaired a defect, and says so if no known defect is responsible', () => {
     const result = resultWith(1, broken('atomicity', 'ZOOKEEPER-3911'), broken('watches'));
     const text = oneLine(runText(recordOf(minorityCutOff(), planOf(), result), STYLE));
-    expect(text).toContain('ZooKeeper broke the promises atomicity and watches.');
+    expect(text).toMatch(/✘ atomicity is broken.*✘ watches is broken/);
     expect(text).toContain('atomicity was broken by ZOOKEEPER-3911 (fixed in 3.5.10 and 3.6.3)');
     expect(text).toContain(
       'No known defect explains why watches was broken: without the known defects, the same run breaks it too.',
@@ -91,8 +91,8 @@ describe('the text about responsible defects', () => {
           ...(seed % 2 ? [broken('watches')] : []),
         ),
       });
-    expect(oneLine(summary.text(STYLE).join(' '))).toContain(
-      '9 broke a promise (seeds 1, 2, 3, 4, 5, 6, 7, 8, 9): atomicity in 9 (ZOOKEEPER-3911), watches in 5.',
+    expect(oneLine(summary.text(STYLE).join(' '))).toMatch(
+      /✘ atomicity is broken. Runs 9 of 9 .*ZOOKEEPER-3911.*✘ watches is broken. Runs 5 of 9 \(seeds 1, 3, 5, 7, 9\)/,
     );
   });
 });

@@ -22,9 +22,9 @@ const zabsim = (command: string, disk: Readonly<Record<string, string>> = DISK) 
 describe('zabsim run with a folder', () => {
   it('gives a pass one line and a failure its report, and ends with one summary', async () => {
     const { status, stdout } = await zabsim('run all --seed 1');
-    expect(stdout).toMatch(/^✔ all\/a.yaml: seed 1: every promise was kept\.\n\nall\/b.yml\nResult +✘/);
+    expect(stdout).toMatch(/^✔ all\/a.yaml: No promise was broken\..*\n\nall\/b.yml\n✘/);
     expect(stdout.split('\n').slice(-5)).toEqual([
-      '✔ all/deep/c.yaml: seed 1: every promise was kept.',
+      expect.stringContaining('✔ all/deep/c.yaml: No promise was broken.'),
       '',
       '✘ 3 scenarios: 1 failed, 2 passed.',
       'npx zabsim run all/b.yml --seed 1',
@@ -45,12 +45,12 @@ describe('zabsim run with a folder', () => {
     ['--bail', 1],
   ])('with %s prints %i whole reports', async (option, reports) => {
     const { stdout } = await zabsim(`run all --seed 1 ${option}`);
-    expect(stdout.match(/^Result /gm)).toHaveLength(reports);
+    expect(stdout.match(/^npx zabsim view /gm)).toHaveLength(reports);
   });
 
   it('with --bail starts no run after the first that fails, and says what is left', async () => {
     const { stdout } = await zabsim('run all --seeds 1..3 --bail');
-    expect(stdout).toContain('✘ all/b.yml: 1 of 3 seeds (1..3), then stopped');
+    expect(stdout).toContain('all/b.yml: 1 of 3 seeds (1..3), then stopped');
     expect(stdout).toContain('✘ 3 scenarios: 1 failed, 1 passed, 1 not run to the end.');
   });
 

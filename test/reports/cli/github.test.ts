@@ -21,15 +21,18 @@ describe('zabsim run in a GitHub workflow', () => {
       IN_WORKFLOW,
     );
     const command = `npx zabsim run unlucky.yaml --seed ${first} --release ZOOKEEPER-1667`;
-    expect(stderr).toMatch(new RegExp(`^::error title=zabsim%3A watches::.*%0A${command}\\n$`));
+    expect(stderr).toMatch(new RegExp(`^::error title=zabsim%3A watches::.*%0A +${command}%0A.*\\n$`));
     expect(stdout).not.toContain('::error');
     const summary = files.get('summary.md');
     expect(summary).toContain(`before\n### zabsim run: ${Number(third) - 3} of ${third} runs passed\n\n`);
-    expect(summary).toContain(
-      `unlucky.yaml: ${third} seeds (1..${third}): 3 failed (a wrong answer in 3 runs)`,
-    );
-    expect(summary).toContain(`**watches**: broken in unlucky.yaml with seed ${first}, and in 2 more runs\n`);
-    expect(summary).toContain(`${command}\n\`\`\`\n`);
+    expect(summary).toContain(`unlucky.yaml: ${third} seeds (1..${third}): 3 failed`);
+    expect(summary).toContain('**watches**: A wrong answer.');
+    expect(summary).toMatch(new RegExp(`Runs +3 of ${third} .* This is the seed ${first}[^]*${command}\\n`));
+  });
+
+  it('points an annotation at the line of a missed expectation', async () => {
+    const { stderr } = await zabsim('run demanding.yaml --seed 1', IN_WORKFLOW);
+    expect(stderr).toMatch(/^::error title=[^,]*,file=demanding.yaml,line=\d+::/);
   });
 
   it('only writes a summary if everything passed, and nothing outside of a workflow', async () => {
@@ -64,8 +67,12 @@ describe('the report for GitHub', () => {
       expectations: [{ text: 'two leaders in all', met: false, seen: 'one' }],
     });
     expect(annotations(reportOn(failed('1'), { seed: '2' }, failed('3')))).toEqual([
-      '::error title=zabsim%3A atomicity::100 %25 of /a, lost with seed 1%0Anpx zabsim view first --seed 1%0Anpx zabsim run first --seed 1',
-      '::error title=zabsim%3A two leaders in all::seen instead: one%0Anpx zabsim view first --seed 1%0Anpx zabsim run first --seed 1',
+      expect.stringMatching(
+        /^::error title=zabsim%3A atomicity::.*npx zabsim run first --seed 1%0A.*100 %25 of \/a, lost with seed 1$/,
+      ),
+      expect.stringMatching(
+        /^::error title=zabsim%3A two leaders in all::.*seen instead: one.*npx zabsim run first --seed 1$/,
+      ),
     ]);
   });
 
@@ -78,8 +85,12 @@ describe('the report for GitHub', () => {
     };
     const report = reportOn(run);
     const summary = jobSummary(report);
-    expect(summary).toContain(String.raw`**&lt;img src=x&gt; \[a\](http\://b) \*c\* \# d  \[31m**: missed`);
-    expect(summary).toContain('````text\nseen instead: ``` : :error::forged ## [error]too\n');
+    expect(summary).toContain(
+      String.raw`**&lt;img src=x&gt; \[a\](http\://b) \*c\* \# d  \[31m**: The run missed`,
+    );
+    expect(summary).toContain(String.raw`seen instead: \`\`\` : :error::forged \#\# \[error\]too`);
+    const promises = [{ name: 'atomicity', kept: false, checked: 1, evidence: ['```'] }];
+    expect(jobSummary(reportOn({ promises }))).toMatch(/\n````text\n[^]* ```\n````\n/);
     expect(summary.replace(/^(`{3,})text$.*?^\1$/gms, '')).not.toContain('<');
     expect(summary + annotations(report).join('\n')).not.toContain('\u001b');
     expect(runText(record(run), { columns: 100, palette: PLAIN })).not.toMatch(/::error|##\[/);

@@ -40,14 +40,14 @@ describe('a paused leader that costs most clients their session', () => {
   it('is said in the first lines of the summary of seeds, which has no tick', async () => {
     const { status, stdout } = await zabsim('run paused.yaml --seeds 1..2', FILES);
     expect(status).toBe(0);
-    expect(firstLines(stdout, 2)).toMatch(/^! .* up to [6-9]\d of 100 clients lost their session/);
+    expect(firstLines(stdout, 2)).toMatch(/^! Harm: [6-9]\d of 100 clients lost their session/);
     expect(oneLine(stdout)).toMatch(/longest outage: in 2 runs, zk\d \(the leader\) was paused/);
     expect(stdout).not.toContain('✔');
   });
 
   it('is said in the first lines of the report of a run, which has no tick', async () => {
     const { stdout } = await zabsim('run paused.yaml --seed 1', FILES);
-    expect(firstLines(stdout, 2)).toMatch(/Result ! [6-9]\d of 100 clients lost their session\./);
+    expect(firstLines(stdout, 2)).toMatch(/^! Harm: [6-9]\d of 100 clients lost their session\./);
     expect(stdout).not.toContain('✔');
   });
 });
@@ -56,11 +56,11 @@ describe('a follower that synchronizes twice in a rolling restart of 3.8.4', () 
   it('breaks a promise with no harm to clients, in the first lines and in JUnit', async () => {
     const { status, stdout, files } = await zabsim('run rolling.yaml --seed 5 --junit run.xml', FILES);
     expect(status).toBe(1);
-    expect(firstLines(stdout, 2)).toContain(
-      '✘ ZooKeeper broke the promise legal-packets, with no harm to clients.',
+    expect(firstLines(stdout, 2)).toContain('✘ A server could not handle a packet');
+    expect(firstLines(stdout, 2)).toContain('synchronize again. No acknowledged write was lost');
+    expect(files.get('run.xml')).toMatch(
+      /<failure message="A server could not handle[^"]*no client got a wrong answer/,
     );
-    expect(firstLines(stdout, 5)).toContain('synchronize again. No acknowledged write was lost');
-    expect(files.get('run.xml')).toContain('<failure message="No harm to clients. A server could not handle');
   });
 });
 
@@ -69,7 +69,7 @@ describe('writes that are lost with a disk', () => {
     const { status, stdout } = await zabsim('run wiped-voter --seed 1 --verbose');
     expect(status).toBe(0);
     expect(firstLines(stdout, 4)).toMatch(
-      /Result ! Data lost\..* without 40 writes that had been acknowledged/,
+      /^✔ .* As the scenario expects: Data lost\..* without 40 writes that had been acknowledged/,
     );
     expect(stdout).not.toMatch(/VOID|Void|EXEMPT/);
   });

@@ -11,9 +11,10 @@ duration: 12s`,
 });
 const LOSS = withFaults('{ at: 5s, wipe: all, restartAfter: 1s }');
 
-it('the summary of several scenarios counts those that lost data', async () => {
+it('the summary of several scenarios names and counts those that lost data', async () => {
   const { status, stdout } = await zabsim('run one.yaml quiet.yaml --seed 1', LOSS);
-  expect([status, lastLine(stdout)]).toEqual([0, '! 2 scenarios: 2 passed (1 with data lost).']);
+  expect([status, lastLine(stdout)]).toEqual([0, '! 2 scenarios: 2 passed (1 with harm).']);
+  expect(stdout).toContain('! one.yaml: Harm: Data lost.');
 });
 
 it('a strict run with lost data counts the writes, and prints a command that fails again', async () => {
@@ -28,7 +29,10 @@ it('a fault that strikes with only some seeds is tested', async () => {
     '{ at: 5s, crash: any follower, restartAfter: 1s }, { at: 5500ms, pause: zk1, for: 100ms }',
   );
   const { status, stdout } = await zabsim('run one.yaml --seeds 1..10 --strict', faults);
-  expect([status, stdout]).toEqual([0, expect.stringContaining('no effect of')]);
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringMatching(/^Faults +In \d runs?, .*No (effect of|target for)/m),
+  ]);
 });
 
 it('a restart that stops a process again and again gets a note, and a single one does not', async () => {

@@ -36,7 +36,7 @@ describe('`zabsim run majority-lost --config` with the zoo.cfg of five servers',
     const { status, stdout, stderr } = ended;
     const worst = Math.max(...results.flatMap(({ outages }) => outages.map(({ ms }) => ms)));
     expect({ status, stderr }).toEqual({ status: 0, stderr: expect.not.stringContaining('error') as string });
-    expect(stdout).toContain('Faults        crash: majority, power: lost, restartAfter: 24s');
+    expect(stdout).toMatch(/zk\d, zk\d and zk\d\s+lost\s+power/);
     expect(stdout).toMatch(/median 2\d\.\d s.* worst\s2\d\.\d\ss/s);
     expect(stdout).toContain((worst / 1000).toFixed(1));
     expect(stdout).toContain(`npx zabsim run majority-lost --config ${CONFIG} --seeds 1..3`);

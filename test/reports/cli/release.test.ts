@@ -52,14 +52,14 @@ describe('zabsim run --release', () => {
     expect(run.stderr).toContain(says);
   });
 
-  it('is printed at the top of the report and in the command that reproduces the run', async () => {
-    const run = await zabsim(OLD);
+  it('is printed above the timeline and in the command that reproduces the run', async () => {
+    const run = await zabsim(`${OLD} --timeline`);
     expect(run.stdout).toMatch(/^seed 1 · zoo.cfg: .* · release 3\.4\.13$/m);
     expect(lastLine(run.stdout)).toContain(`npx zabsim ${OLD}  # fingerprint`);
   });
 
   it('is printed with the version that it was taken for, if that is not the same text', async () => {
-    const run = await zabsim('run quiet.yaml --seed 1 --release 3.8');
+    const run = await zabsim('run quiet.yaml --seed 1 --release 3.8 --timeline');
     expect(run.stdout).toMatch(/ · release 3\.8 \(3\.8\.7\)$/m);
     expect(lastLine(run.stdout)).toContain('--release 3.8 ');
   });

@@ -18,7 +18,7 @@ it('two jobs give the JSON, the report and the status of one', async () => {
     return { status, text: withoutWallTimes(`${stdout}${files.get('report.txt')}`) };
   };
   const alone = await outputOf(1);
-  expect(alone.text).toMatch(/\d failed, the other \d passed/);
+  expect(alone.text).toMatch(/[1-7] failed, [1-7] passed/);
   expect(await outputOf(2)).toEqual(alone);
 });
 

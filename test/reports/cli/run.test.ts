@@ -75,9 +75,9 @@ describe('--json', () => {
 describe('zabsim run --seeds', () => {
   it('prints one summary and the command that repeats it if all runs pass', async () => {
     const run = await zabsim('run quiet.yaml --seeds 1..20');
-    expect(run.stdout).toContain('✔ quiet.yaml: 20 seeds (1..20): every promise was kept');
+    expect(run.stdout).toMatch(/^✔ All 20 runs passed[^]*quiet.yaml: 20 seeds \(1..20\): 0 failed/);
     expect(run.stdout).not.toContain('Promises');
-    expect(run.stdout.split('\n').length).toBeLessThan(10);
+    expect(run.stdout.split('\n').length).toBeLessThan(15);
     expect(lastLine(run.stdout)).toBe('npx zabsim run quiet.yaml --seeds 1..20');
   });
 
@@ -86,27 +86,27 @@ describe('zabsim run --seeds', () => {
     const disk = { 'idle.yaml': `${QUIET}timeline: ${timeline}\n` };
     const many = await zabsim('run idle.yaml --seeds 1..3', { disk });
     expect(many.stdout.replaceAll('\n', ' ')).toMatch(
-      /^! idle.yaml: .*: not tested: the fault `crash: leader` \(it found no target\)/,
+      /^! Not tested: the fault `crash: leader` \(it found no target\)/,
     );
-    expect(many.stdout).toContain('No target for crash: leader in 3 runs.\n');
-    expect(many.stdout).toContain('The event of `when` never came for crash: slave01 in 3 runs.\n');
+    expect(many.stdout.replace(/\s+/g, ' ')).toMatch(
+      /In 3 runs, .*No target for crash: leader.*The event of `when` never came for crash: slave01/,
+    );
     const one = await zabsim('run idle.yaml --seed 1', { disk });
-    expect(one.stdout).toContain('The event of `when` never came for crash: slave01.\n');
+    expect(one.stdout).toMatch(/`crash: slave01` \(its\s+moment never came/);
   });
 
   const failing = unluckySeeds(20);
 
-  it('prints the summary first, then the report of a failed run, and the command for the first of them', async () => {
+  it('prints a finding once, with its seeds, and ends with the command for the first of them', async () => {
     const [first, second] = failing;
     const run = await zabsim(`run unlucky.yaml --seeds 1..${second}`);
-    expect(run.stdout).toMatch(/^✘ unlucky.yaml: \d+ seeds .*: 2 failed/);
-    expect(run.stdout.match(/^Clients /gm)).toHaveLength(1);
-    expect(run.stdout.replace(/\s+/g, ' ')).toContain(`2 broke a promise (seeds ${first}, ${second})`);
+    expect(run.stdout.match(/^✘ .*/gm)).toEqual([expect.stringContaining('missed a watch event')]);
+    expect(run.stdout).toContain(`2 of ${second} (seeds ${first}, ${second})`);
     expect(lastLine(run.stdout)).toBe(`npx zabsim run unlucky.yaml --seed ${first} --release ZOOKEEPER-1667`);
   });
 
-  it('prints one report for runs that failed in the same way, and only the commands for the others', async () => {
-    const run = await zabsim(`run unlucky.yaml --seeds 1..${failing[4]}`);
+  it('with --verbose prints one report for runs that failed in the same way, and only the commands for the others', async () => {
+    const run = await zabsim(`run unlucky.yaml --seeds 1..${failing[4]} --verbose`);
     expect(run.stdout.match(/^Clients /gm)).toHaveLength(1);
     for (const seed of failing.slice(1, 5))
       expect(run.stdout).toContain(`npx zabsim run unlucky.yaml --seed ${seed} --release ZOOKEEPER-1667\n`);
@@ -161,7 +161,7 @@ describe('--report', () => {
     const run = await zabsim(
       'run quiet.yaml --seed 1 --report json=a.json --report junit=b.xml --report text=c.txt'.split(' '),
     );
-    expect(run.stdout).toMatch(/^Result +✔/m);
+    expect(run.stdout).toMatch(/^✔ /);
     expect(JSON.parse(run.files.get('a.json') ?? '')).toMatchObject({ seed: '1', verdict: 'kept' });
     expect(run.files.get('b.xml')).toContain('<testsuite name="quiet.yaml (seed 1)"');
     expect(run.files.get('c.txt')).toContain('npx zabsim run quiet.yaml --seed 1');
@@ -203,6 +203,15 @@ describe('zabsim', () => {
   it('--version prints the version as its first word, and then the build', async () => {
     const run = await zabsim('--version');
     expect(run.stdout).toBe(`${VERSION} (build ${BUILD_ID})\n`);
+  });
+
+  it.each([
+    ['-h', 'run, fuzz, replay'],
+    ['run -h', '--seed --seeds'],
+  ])('%s is short', async (words, text) => {
+    const { status, stdout } = await zabsim(words);
+    expect([status, stdout]).toEqual([0, expect.stringContaining(text)]);
+    expect(stdout.split('\n').length).toBeLessThan(15);
   });
 
   it('--help lists the commands and the exit statuses', async () => {

@@ -114,7 +114,7 @@ describe.each(['e4e61dac', 'c3c72a9d/simulated', 'e67cf68d/simulated'])('the fil
     ['hunt.tape', 'mutual-exclusion'],
   ])('can be replayed: %s breaks %s', async (file, promise) => {
     const { status, stdout } = await zabsim('replay', at(file));
-    expect([status, stdout]).toEqual([1, expect.stringMatching(`✘ ${promise} +BROKEN`)]);
+    expect([status, stdout]).toEqual([1, expect.stringMatching(`^✘ [^]* ${promise} is broken: `)]);
   });
 
   it('can be resumed and merged', async () => {

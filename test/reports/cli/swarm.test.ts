@@ -10,7 +10,7 @@ const drawnBy = (seed: string): Readonly<Record<string, string>> =>
 
 describe('zabsim run --swarm', () => {
   it('runs the plan that the seed draws, and prints what was drawn and the command that reproduces it', async () => {
-    const run = await zabsim('run --swarm --seed 7');
+    const run = await zabsim('run --swarm --seed 7 --timeline');
     expect(run.status).toBe(0);
     expect(run.stdout).toContain('npx zabsim run --swarm --seed 7');
     expect(run.stdout).toMatch(new RegExp(`servers +${drawnBy('7').servers}`));

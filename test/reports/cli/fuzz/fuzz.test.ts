@@ -39,7 +39,7 @@ describe('zabsim fuzz without a failure', () => {
 
   it('passes, and prints the situations with --verbose, how much ran, and the verdict last', () => {
     expect(run.stdout).toMatch(/^How often runs reached each situation\n[^]*^4 runs from the seed 4 in /m);
-    expect(run.stdout).toMatch(/\n✔ Every promise was kept in all 4 runs\.\n$/);
+    expect(run.stdout).toMatch(/^✔ Every promise was kept in all 4 runs\.\n/);
     expect([run.status, [...run.files.keys()]]).toEqual([0, [JOURNAL, 'found.html']]);
   });
 
@@ -100,7 +100,7 @@ describe('zabsim fuzz with a failure', () => {
 
   it('writes an annotation for GitHub, and appends to the summary of the job', () => {
     expect(run.stderr).toMatch(
-      /^::error title=zabsim%3A legal-packets::Service down\. .*%0Aserver .*%0Anpx zabsim view/m,
+      /^::error title=zabsim%3A legal-packets::✘ Service down\. .*npx zabsim view.*Seen +server /m,
     );
     expect(run.files.get('summary.md')).toMatch(/^before\n### zabsim fuzz: 1 failure: legal-packets /);
   });

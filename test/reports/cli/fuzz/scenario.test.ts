@@ -153,8 +153,8 @@ describe('one failure at a time', () => {
 
 describe('a red run of many seeds', () => {
   it.each([
-    ['missed', `${STURDY}expect: [{ znode: /none, data: x }]`, /`.*\/none.*` was missed in 2 runs/],
-    ['never tested', `${STURDY}  - { at: 3s, resume: zk1 }`, /not tested: the fault `resume/],
+    ['missed', `${STURDY}expect: [{ znode: /none, data: x }]`, /missed `.*\/none.*`[^]*Runs +2 of 2/],
+    ['never tested', `${STURDY}  - { at: 3s, resume: zk1 }`, /^✘ Not tested: the fault `resume/],
   ])('names what was %s, and has a command in JSON and JUnit', async (_, text, words) => {
     const run = 'run mine.yaml --seeds 4..5 --strict';
     expect((await zabsim(run, text)).stdout).toMatch(words);
@@ -182,7 +182,7 @@ describe('a campaign around a scenario', () => {
     [' --strict', 1, '<failure'],
   ])('gets no tick if no run tests it, and with "%s" the status %i', async (flag, expected, element) => {
     const { status, stdout, files } = await zabsim(`${FUZZ} --runs 3 --junit j.xml${flag}`, waitingFor(99));
-    expect(stdout).toContain('not tested in any of 3 runs: the fault');
+    expect(stdout).toMatch(/Not tested: the fault[^]*not tested in any of 3 runs/);
     expect([status, stdout.includes('✔'), files.get('j.xml')]).toEqual([
       expected,
       false,
@@ -235,7 +235,7 @@ describe('a campaign around a scenario', () => {
     const [text, words] = [await tighterInit(), `${FUZZ} --only 18`];
     const { status, stdout } = await zabsim(words, text);
     expect([status, stdout.includes('✔')]).toEqual([0, false]);
-    expect(stdout).toMatch(/not tested: the expectation[^]*--one-at-a-time/);
+    expect(stdout).toMatch(/Not tested: the expectation[^]*--one-at-a-time/);
   });
 
   it('passes with the file of init, although some runs leave no chance to meet half of its limit', async () => {
@@ -255,7 +255,7 @@ describe('a campaign around a scenario', () => {
     const again = await zabsim(reproduce, text);
     expect([again.status, again.stdout]).toEqual([1, expect.stringMatching(/✘ With --strict.*data lost/)]);
     for (const output of [again.stdout, found.files.get('j.xml')])
-      expect(output).toContain(`${seed}\n${reproduce}`);
+      expect(output?.replace(/^ +Next +/m, '')).toContain(`${seed}\n${reproduce}`);
   });
 
   it.each([
