@@ -288,11 +288,9 @@ export function operationsText(result: RunResult, isHandWritten = true): readonl
 
 function tooEarlyText({ failedBeforeService: count, leaders: [first], outages }: RunResult): string {
   const what = `${grouped(count)} of them came before the servers had started`;
-  // A later beginning does not help if the first leader came only after the scenario.
-  const neverServed = outages.some(
-    ({ ensemble, fromMs, toMs }) => ensemble && toMs === undefined && fromMs < (first?.atMs ?? 0),
-  );
-  if (first === undefined || neverServed) return `${what}.`;
+  // A later beginning would only hide a start that is an outage itself.
+  const wasLate = outages.some(({ ensemble, fromMs }) => ensemble && fromMs < (first?.atMs ?? 0));
+  if (first === undefined || wasLate) return `${what}.`;
   return `${what} and elected their first leader, at ${duration(first.atMs)}. Let ${count === 1 ? 'it' : 'them'} begin later, with \`at\` or \`from\`.`;
 }
 
