@@ -57,7 +57,10 @@ export class ServerLanes {
   }
 
   #verifierOf(voters: readonly Sid[]): QuorumVerifier {
-    const servers = this.#ensemble.servers.filter(({ sid }) => voters.includes(sid));
+    // A voter may have been an observer in the first zoo.cfg.
+    const servers = this.#ensemble.servers
+      .filter(({ sid }) => voters.includes(sid))
+      .map((server) => ({ ...server, learnerType: 'PARTICIPANT' as const }));
     return createVerifier({ ...initialConfiguration({ ...this.#ensemble, servers }), servers });
   }
 

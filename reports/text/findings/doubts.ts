@@ -97,6 +97,13 @@ export function uncontrolledDoubts({ uncontrolled = [] }: Pick<RunResult, 'uncon
   return [doubt(what, { subject: 'uncontrolled calls', evidence: firstLines(calls, 0, true) })];
 }
 
+/** Another build or release has other timing, so a failure file may pass with its own seed by chance. */
+export function absentFailureDoubts({ recorded, real }: RunPlan, { seed, verdict }: RunResult): Finding[] {
+  if (recorded?.promise === undefined || recorded.seed !== seed || verdict !== 'kept' || real) return [];
+  const next = ['One run proves no repair. `replay` says in its last lines whether the failure is fixed.'];
+  return [doubt(`This run lacks the failure that the file was written for: ${recorded.promise}.`, { next })];
+}
+
 export const gapDoubts = ({ promises }: RunResult): Finding[] =>
   promises.flatMap(({ name, knownGap }) =>
     knownGap === undefined

@@ -8,6 +8,7 @@ import { unrepeatableText } from '../java-reports/words.ts';
 import { outagesText } from '../outages-text.ts';
 import { sideEffectsText } from '../summary-text.ts';
 import {
+  absentFailureDoubts,
   doubt,
   gapDoubts,
   javaDoubts,
@@ -29,7 +30,8 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const violations = violationsOf(run);
   const failures = violations.filter(isFailure);
   // Drawn faults are meant to hurt, and shrinking cuts a run off in the middle. Neither is news beside a failure.
-  const isBeside = failures.length > 0 && !isHandWritten(plan);
+  const isBeside =
+    (failures.length > 0 || absentFailureDoubts(plan, result).length > 0) && !isHandWritten(plan);
   const isExpected = expectsVoidPromise(run);
   const voided = violations
     .filter((finding) => !isFailure(finding))
@@ -110,6 +112,7 @@ function withTroubles(
 }
 
 const doubtsOf = ({ plan, result }: WholeRun): Finding[] => [
+  ...absentFailureDoubts(plan, result),
   ...javaDoubts({ ...result, ...result.javaClients }),
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => doubt(text)),
   ...(areCallsTelling(result) ? uncontrolledDoubts(result) : []),

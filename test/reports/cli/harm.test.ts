@@ -64,6 +64,11 @@ describe('a follower that synchronizes twice in a rolling restart of 3.8.4', () 
   });
 });
 
+it('the picture gives a leader its quorum after observers have become voters', async () => {
+  const { stdout } = await zabsim('run observer-move-in-steps --seed 24 --no-causes');
+  expect(stdout).toMatch(/^ {2}new\d .*━$/m);
+});
+
 describe('writes that are lost with a disk', () => {
   it('are the first thing that the report says, although the run passes', async () => {
     const { status, stdout } = await zabsim('run wiped-voter --seed 1 --verbose');
