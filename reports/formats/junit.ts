@@ -5,6 +5,7 @@ import { findingLines } from '../text/findings/findings-text.ts';
 import { roundFindings } from '../text/findings/round-findings.ts';
 import { UNWRAPPED } from '../text/znode-history-text.ts';
 import { meaningTexts } from '../text/harm-text.ts';
+import { finderBy } from '../../sim/kernel/get-or-add.ts';
 import type { PromiseResult } from '../../sim/trace/result.ts';
 import type { Reporter, Write } from '../text/reporter.ts';
 import { differenceText } from '../text/java-reports/words.ts';
@@ -17,7 +18,10 @@ import { untestedLines } from '../text/outcome-text.ts';
 export function runSuite(record: Pick<RunRecord, 'plan' | 'result' | 'real'>): Suite {
   const { result, real } = record;
   const { scenario, seed, version, fingerprint, release, wallMs } = result;
-  const run = { ...record, failures: roundFindings(record).filter(isFailure) };
+  const failures = roundFindings(record)
+    .filter(isFailure)
+    .map((finding) => ({ ...finding, lines: findingLines(finding, UNWRAPPED) }));
+  const run = { ...record, failures };
   const splitBrain = splitBrainText(result)?.sentence;
   const absentServers = absentServersText(result).join(' ');
   return {
@@ -52,7 +56,10 @@ const realProperties = ({
   ...(folder !== undefined && { 'real.folder': folder }),
 });
 
-type Run = Pick<RunRecord, 'result' | 'real'> & { readonly failures: readonly Finding[] };
+type Failure = Finding & { readonly lines: readonly string[] };
+type Run = Pick<RunRecord, 'result' | 'real'> & { readonly failures: readonly Failure[] };
+
+const failuresAbout = finderBy<Failure, string>(subjectsOf);
 
 /** The checks of user code keep the class name that CI servers know them by. */
 const namesOf = ({ kind, name }: PartOutcome, scenario: string): TestCase => ({
@@ -65,7 +72,7 @@ function caseOf(part: PartOutcome, promise: PromiseResult | undefined, run: Run)
   const { outcome, why = '', remark } = part;
   const base = namesOf(part, result.scenario);
   const meaning = meaningTexts(promise ?? {});
-  if (outcome === 'failed') return { ...base, problem: failureOf(part, run) };
+  if (outcome === 'failed') return { ...base, problem: failureOf(part, promise, run) };
   if (outcome === 'held')
     return promise?.knownGap
       ? { ...base, output: ['missed, but not promised:', ...promise.knownGap].join('\n') }
@@ -99,13 +106,14 @@ function neverTestedSuites(
 }
 
 /** CI servers know each part as a test of its own. So a consequence fails too, and shows the finding that covers it. */
-function failureOf({ name, why = '' }: PartOutcome, run: Run): Problem {
-  const finding = run.failures.find((each) => subjectsOf(each).includes(name));
+function failureOf({ name, why = '' }: PartOutcome, promise: PromiseResult | undefined, run: Run): Problem {
+  const [finding] = failuresAbout(run.failures, name);
   if (finding === undefined) return failure(why, run);
-  return failure(finding.subject === name ? titleOf(finding) : why, run, findingLines(finding, UNWRAPPED));
+  if (finding.subject === name) return failure(titleOf(finding), run, finding.lines);
+  return failure(why, run, [...(promise?.evidence ?? []), ...finding.lines]);
 }
 
-const failure = (message: string, run: Run, lines = [message]): Problem => ({
+const failure = (message: string, run: Run, lines: readonly string[] = [message]): Problem => ({
   kind: 'failure',
   message: message.split('\n', 1).join(),
   text: [...lines, ...Object.values(nextCommands(run))].join('\n'),

@@ -5,6 +5,21 @@ export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, create: () 
   return value;
 }
 
+/** Finds the items of a list that have a key. Each list is indexed at its first use, so it must not change later. */
+export function finderBy<T, K>(
+  keysOf: (item: T) => readonly K[],
+): (items: readonly T[], key: K) => readonly T[] {
+  const indexes = new WeakMap<readonly T[], Map<K, T[]>>();
+  return (items, wanted) => {
+    let index = indexes.get(items);
+    if (index === undefined) {
+      indexes.set(items, (index = new Map<K, T[]>()));
+      for (const item of items) for (const key of keysOf(item)) getOrAdd(index, key, () => []).push(item);
+    }
+    return index.get(wanted) ?? [];
+  };
+}
+
 /** Node 20 lacks `Map.groupBy`. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
   const groups = new Map<K, [T, ...T[]]>();

@@ -4,8 +4,7 @@ import { parseTraceFilter } from '../../reports/formats/trace/trace-filter.ts';
 import { traceText } from '../../reports/formats/trace/trace-formats.ts';
 import { RunRecorder } from '../../reports/page/engine/run-recorder.ts';
 import { MESSAGE_KINDS } from '../../reports/page/model/message-kinds.ts';
-import { unreachableLines } from '../../reports/text/java-reports/unreachable-text.ts';
-import { UNWRAPPED } from '../../reports/text/znode-history-text.ts';
+import { javaDoubts } from '../../reports/text/findings/doubts.ts';
 import { joinTested, type Tested } from '../../scenarios/fuzz/campaign/tested.ts';
 import { runSimulation } from '../../sim/run/simulation.ts';
 import { call, connect, LISTEN, runPrograms, send } from '../support/stream-programs.ts';
@@ -52,6 +51,8 @@ it('names each address that the runs of a campaign could not reach once', () => 
     uncontrolled: [],
     unreachable: addresses.map((address) => ({ client, address, hint: 'add it' })),
   });
-  const lines = unreachableLines(joinTested(run('b', 'x:1', 'y:2'), run('a', 'x:1')) ?? {}, UNWRAPPED);
-  expect(lines).toEqual(['a could not reach x:1', '  add it', 'b could not reach y:2', '  add it']);
+  expect(javaDoubts(joinTested(run('b', 'x:1', 'y:2'), run('a', 'x:1')) ?? {})).toMatchObject([
+    { what: 'a could not reach x:1.', why: ['add it'] },
+    { what: 'b could not reach y:2.', why: ['add it'] },
+  ]);
 });

@@ -1,7 +1,7 @@
 import { waitingText } from '../../../sim/checkers/user-code/waits.ts';
 import { untestedIn } from '../../../sim/trace/outcome.ts';
 import { isBroken, stateOfPromise, type PromiseResult, type RunResult } from '../../../sim/trace/result.ts';
-import { printable } from '../../text/display-width.ts';
+import { printableLines } from '../../text/display-width.ts';
 import { gapDoubts, untestedFindings } from '../../text/findings/doubts.ts';
 import { expectationFindings } from '../../text/findings/expectation-findings.ts';
 import type { Finding } from '../../text/findings/finding.ts';
@@ -34,7 +34,7 @@ export function explain(result: RunResult, { test, folder = '', ...others }: Exp
     return [
       'kept: no promise was broken, and no expectation was missed',
       ...linesOf(findingsOf(result)),
-      ...waiting.map((client) => printable(`  ${waitingText(client)}`)),
+      ...waiting.map((client) => printableLines(waitingText(client)).replace(/^/gm, '  ')),
     ].join('\n');
   const { testPath, currentTestName } = runningTest();
   return failureText(result, { testPath, currentTestName: test ?? currentTestName, folder });
@@ -53,7 +53,7 @@ const runOf = (result: RunResult): Run => ({ result, plan: originOf(result)?.pla
 function findingsOf(result: RunResult): readonly Finding[] {
   const { plan } = runOf(result);
   if (plan !== undefined) return runFindings({ result, plan });
-  const { outcomes = [] }: Partial<RunResult> = result;
+  const outcomes = (result as Partial<RunResult>).outcomes ?? [];
   return [
     ...violationsOf({ result }),
     ...untestedFindings(untestedIn(outcomes), plan, result.failsStrict),

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/kernel/get-or-add.ts';
+import { finderBy, groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { cutList, duration } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { Expectation } from '../../../sim/plan/plan.ts';
@@ -29,16 +29,9 @@ const MOST_NAMED = 2;
 export function expectationFindings(run: Run): Finding[] {
   const misses = run.result.expectations.flatMap((expectation, index): Miss[] => {
     const planned = run.plan?.expectations[index];
-    return expectation.met
-      ? []
-      : [
-          {
-            ...expectation,
-            planned,
-            outage: planned && outageBehind(planned, run),
-            sessions: sessionsBehind(planned, run),
-          },
-        ];
+    if (expectation.met) return [];
+    const outage = planned && outageBehind(planned, run);
+    return [{ ...expectation, planned, outage, sessions: sessionsBehind(planned, run) }];
   });
   const keyOf = ({ outage, sessions, planned, text }: Miss): unknown => {
     if (outage?.ensemble === true) return outage;
@@ -77,6 +70,7 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
     ? outageReasons(outage, run, limit !== undefined)
     : reasonsOf(miss, run);
   const texts = others.map((other) => other.text);
+  const quoted = texts.map((other) => `\`${other}\``);
   const isByHand = isHandWritten(run.plan);
   return {
     kind: 'failed',
@@ -86,15 +80,7 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
     place: isByHand ? planned?.source : undefined,
     ...reasons,
     next: [...next, ...(isByHand ? ['If this result is acceptable, change the expectation.'] : [])],
-    also:
-      texts.length === 0
-        ? []
-        : [
-            `It missed ${cutList(
-              texts.map((other) => `\`${other}\``),
-              MOST_NAMED,
-            )} too.`,
-          ],
+    also: texts.length === 0 ? [] : [`It missed ${cutList(quoted, MOST_NAMED)} too.`],
   };
 }
 
@@ -106,11 +92,12 @@ function limitText({ planned, outage }: Miss, { result }: Run): string | undefin
   return `${lackText(outage, result)} for ${length}; you expected at most ${timeText(planned.maxMs)}.`;
 }
 
+const sessionsOf = finderBy(({ client, ephemerals }: ExpiredSession) => [undefined, client, ...ephemerals]);
+
 function sessionsBehind(planned: Expectation | undefined, { result }: Run): readonly ExpiredSession[] {
-  if (planned?.kind === 'znode' && planned.exists)
-    return result.expiredSessions.filter(({ ephemerals }) => ephemerals.includes(planned.path));
+  if (planned?.kind === 'znode' && planned.exists) return sessionsOf(result.expiredSessions, planned.path);
   if (planned?.kind !== 'session' || planned.state !== 'Expired' || planned.min > 0) return [];
-  return result.expiredSessions.filter(({ client }) => (planned.client ?? client) === client);
+  return sessionsOf(result.expiredSessions, planned.client);
 }
 
 /** The subjects of the troubles that the cause of this miss has told. */

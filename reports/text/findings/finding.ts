@@ -1,4 +1,5 @@
 /** Every report of a run, of many runs and of a campaign shows one ranked list of findings. */
+import { type Meaning, SEVERITIES } from '../../../sim/catalogues/harm.ts';
 
 /** The kinds of finding, the most important first. `!` has three meanings, so each of them has a label. */
 export const KINDS = {
@@ -20,6 +21,8 @@ export interface Finding extends Reasons {
   /** The subjects that this finding tells too, so that they need no finding of their own. */
   readonly covers?: readonly string[];
   readonly what: string;
+  /** It ranks the findings of one kind. Those without it come last. */
+  readonly harm?: Meaning['harm'] | undefined;
   /** In the user's scenario or code. */
   readonly place?: string | undefined;
   /** Which of many runs have this finding. */
@@ -52,7 +55,8 @@ export const firstLines = (texts: readonly string[], rank = 0, isWhole = false):
 export const lastLines = (texts: readonly string[], rank: number): Evidence[] =>
   texts.map((text, index) => ({ text, rank: rank + (index === 0 ? 0 : texts.length - 1 - index) }));
 
-export const rankOf = ({ kind }: Pick<Finding, 'kind'>): number => Object.keys(KINDS).indexOf(kind);
+export const rankOf = ({ kind, harm }: Finding): number =>
+  Object.keys(KINDS).indexOf(kind) * (SEVERITIES.length + 1) + [...SEVERITIES, undefined].indexOf(harm);
 
 export const ranked = <Item extends Finding>(findings: readonly Item[]): Item[] =>
   findings.toSorted((a, b) => rankOf(a) - rankOf(b));

@@ -1,6 +1,6 @@
 /** The findings on promises of ZooKeeper and on checks of the user's code that have not held. */
 import { fixedText } from '../../../scenarios/history/defect-releases.ts';
-import { bySeverity, worstOf } from '../../../sim/catalogues/harm.ts';
+import { worstOf } from '../../../sim/catalogues/harm.ts';
 import { isBuiltIn, isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts';
 import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
 import { consequenceOf } from '../../../sim/evidence/consequences.ts';
@@ -19,7 +19,7 @@ import { checkHistoryLines, UNWRAPPED } from '../znode-history-text.ts';
 import { type Evidence, type Finding, firstLines, lastLines, type Reasons, withFullStop } from './finding.ts';
 import { faultsText, type Run } from './reasons.ts';
 
-/** Promises that fail for the same reason are one finding. Harm to clients comes before a harmless violation. */
+/** Promises that fail for the same reason are one finding. */
 export function promiseFindings(run: Run): Finding[] {
   const missed = run.result.promises
     .filter(({ kept }) => !kept)
@@ -32,22 +32,14 @@ export function promiseFindings(run: Run): Finding[] {
       promise.libraryDefect?.id,
     ].join(),
   );
-  return [...groups.values()]
-    .map((group) => ({ group, main: mainOf(group) }))
-    .toSorted((a, b) => Number(isKnown(a.main)) - Number(isKnown(b.main)) || bySeverity(a.main, b.main))
-    .map(({ group, main }) =>
-      promiseFinding(
-        main,
-        run,
-        group.filter((other) => other !== main),
-      ),
-    );
+  return [...groups.values()].map((group) => {
+    const main = mainOf(group);
+    return promiseFinding(main, run, group.toSpliced(group.indexOf(main), 1));
+  });
 }
 
 const sharesDefect = (a: PromiseResult, b: PromiseResult): boolean =>
   a.brokenBy?.defects.some((issue) => b.brokenBy?.defects.includes(issue)) === true;
-
-const isKnown = ({ libraryDefect }: PromiseResult): boolean => libraryDefect !== undefined;
 
 /** The first failure of the user's code tells most. Of ZooKeeper's, the one that counts the lost writes does. */
 function mainOf(group: readonly [PromiseResult, ...PromiseResult[]]): PromiseResult {
@@ -71,13 +63,22 @@ export function promiseFinding(
     run.result.splitBrains?.map(stepText)[0],
   );
   const clues = cluesOf(promise);
+  // The clues of a checker are one argument, which the faults must not interrupt.
+  const leading = Math.max(1, clues.length - (promise.story?.clues.length ?? 0));
+  const further = others.flatMap(({ name: other, brokenBy }) =>
+    brokenBy?.defects.some((issue) => !promise.brokenBy?.defects.includes(issue))
+      ? causeText([other], brokenBy, run.result.release)
+      : [],
+  );
   const context = split?.details ?? (voidedBy === undefined ? faultsText(run, atMs) : []);
   return {
     ...base,
     kind: voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'doubt' : 'harm',
     what: split?.sentence ?? whatBroke(promise),
+    // The known defect of a library matters less than any other failure.
+    harm: promise.libraryDefect ? undefined : (promise.harm ?? 'unknown'),
     place: isPromise(name) ? undefined : placeOf(promise, run),
-    why: [why, clues.slice(0, 1), context, clues.slice(1)].flat().map(withFullStop),
+    why: [why, clues.slice(0, leading), context, clues.slice(leading), further].flat().map(withFullStop),
     ...steps,
     evidence: evidenceOf(promise, others, run),
   };
@@ -148,7 +149,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     return { ...defectReasons(brokenBy.defects, release), why };
   const suspect = stepRule ? "Zabsim's model" : 'ZooKeeper or of Zabsim';
   return {
-    why,
+    why: stepRule ? [`${suspect} broke a step rule of ${name}.`, ...why] : why,
     next: [`Check your changes to the servers. Without any, report this as a defect of ${suspect}.`],
   };
 }
@@ -182,6 +183,7 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
   const { result } = run;
   const promise = withCluesFirst(given);
   const { story } = promise;
+  const hasClue = typedLinesOf(given).some(({ kind }) => kind === 'clue');
   const { slice = [] } = plainEvidence(promise);
   const threads = isPromise(promise.name)
     ? javaLines(result, UNWRAPPED).filter(Boolean)
@@ -193,7 +195,8 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
       RANKS.others,
     ),
     ...firstLines(threads, RANKS.threads, true),
-    ...firstLines(story?.awaits ?? [], RANKS.awaits),
+    // The clue of a checker is about who waits for whom, and the waits have the places in the code.
+    ...firstLines(story?.awaits ?? [], hasClue ? RANKS.others : RANKS.awaits),
     ...(story === undefined ? [] : stepsOf(story, concernedIn(promise, run))),
     ...lastLines(
       slice.length === 0 ? [] : ['what led to it:', ...slice.map((line) => `  ${line}`)],

@@ -1,5 +1,6 @@
 /** The causes and next steps that findings of several kinds share. */
 import { defined } from '../../../protocol/assert.ts';
+import { finderBy } from '../../../sim/kernel/get-or-add.ts';
 import { cutList, duration } from '../../../sim/kernel/numbers.ts';
 import { timeText } from '../../../sim/kernel/quantities.ts';
 import { withAddresses } from '../../../sim/faults/timeline.ts';
@@ -50,10 +51,11 @@ function clauseOf({ key, text, struck }: FaultResult, plan: RunPlan | undefined)
 function sidesStruck({ fault }: TimelineEntry, struck: readonly string[], plan: RunPlan): string[][] {
   const sides = sidesOf(fault);
   if (sides.length === 1 && struck.length <= MOST_FAULTS) return [[...struck]];
-  const [client, other] = plan.clients.filter(({ name }) => struck.includes(name));
+  const [names, nameOf] = [new Set(struck), partyNamesOf(plan)];
+  const [client, other] = plan.clients.filter(({ name }) => names.has(name));
   return sides.map((side) =>
     side.map((target) =>
-      target.kind === 'thatProcess' && client && !other ? client.name : nounOf(target, partyNamesOf(plan)),
+      target.kind === 'thatProcess' && client && !other ? client.name : nounOf(target, nameOf),
     ),
   );
 }
@@ -61,19 +63,18 @@ function sidesStruck({ fault }: TimelineEntry, struck: readonly string[], plan: 
 export const longestOf = (outages: readonly Outage[]): Outage | undefined =>
   outages.toSorted((a, b) => b.ms - a.ms)[0];
 
+const outagesOf = finderBy(({ clients }: Outage) => [undefined, ...clients]);
+
 /** The outages of a client, or of anybody, that touch a period. */
 export const outagesIn = (
-  outages: readonly Outage[],
+  all: readonly Outage[],
   client?: string,
-  fromMs = 0,
-  untilMs = Infinity,
-): Outage[] =>
-  outages.filter(
-    (outage) =>
-      (client === undefined || outage.clients.includes(client)) &&
-      outage.fromMs <= untilMs &&
-      (outage.toMs ?? Infinity) >= fromMs,
-  );
+  fromMs?: number,
+  untilMs?: number,
+): Outage[] => outagesOf(all, client).filter((outage) => touches(outage, fromMs, untilMs));
+
+export const touches = (outage: Outage, fromMs = 0, untilMs = Infinity): boolean =>
+  outage.fromMs <= untilMs && (outage.toMs ?? Infinity) >= fromMs;
 
 /** `No write was committed`, `alice could not read`. */
 export function lackText(outage: Outage, { readOutages }: RunResult): string {

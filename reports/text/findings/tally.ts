@@ -9,7 +9,7 @@ interface Count {
   readonly names: string[];
 }
 
-/** A finding as the first run that had it tells it, with the number and the first names of all such runs. */
+/** A finding as the first of its worst runs tells it, with the number and the first names of all its runs. */
 export interface Counted extends Readonly<Count> {
   readonly finding: Finding;
   readonly toldBy: string;
@@ -21,8 +21,11 @@ export class Tally {
   readonly #counts = new Map<string, Count>();
 
   add(name: string, findings: readonly Finding[]): void {
-    for (const finding of findings)
-      getOrAdd(this.#firsts, `${finding.kind} ${finding.subject}`, () => ({ finding, toldBy: name }));
+    for (const finding of findings) {
+      const key = `${finding.kind} ${finding.subject}`;
+      const earlier = this.#firsts.get(key)?.finding;
+      if (!earlier || rankOf(finding) < rankOf(earlier)) this.#firsts.set(key, { finding, toldBy: name });
+    }
     const keys = findings.flatMap((finding) =>
       subjectsOf(finding).flatMap((subject) => [subject, keyOf({ ...finding, subject })]),
     );

@@ -1,5 +1,6 @@
 /** What has happened to clients and servers, although ZooKeeper may have kept every promise. */
 import { remedyAction } from '../../../sim/catalogues/remedies.ts';
+import { finderBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import type { Outage, RunResult } from '../../../sim/trace/result.ts';
@@ -9,7 +10,7 @@ import { splitBrainText } from '../split-brain-text.ts';
 import { rolloutsText, supervisionTroubles, supervisorText } from '../supervision-text.ts';
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
-import { faultsText, lackText, longestOf, outageReasons, outagesIn, sessionReasons } from './reasons.ts';
+import { faultsText, lackText, longestOf, outageReasons, sessionReasons, touches } from './reasons.ts';
 
 export interface WholeRun {
   readonly plan: RunPlan;
@@ -25,10 +26,19 @@ export const troublesOf = (run: WholeRun): readonly Trouble[] =>
     (find) => find(run) ?? [],
   );
 
-const expects = ({ plan, result }: WholeRun, fits: (expectation: Expectation) => boolean): boolean =>
-  plan.expectations.some(
-    (expectation, index) => result.expectations[index]?.met === true && fits(expectation),
-  );
+const metIn = ({ plan, result }: WholeRun): Expectation[] =>
+  plan.expectations.filter((_, index) => result.expectations[index]?.met === true);
+
+const expects = (run: WholeRun, fits: (expectation: Expectation) => boolean): boolean =>
+  metIn(run).some(fits);
+
+const wishesOf = finderBy((wish: Expectation) => [
+  wish.kind === 'znode' ? wish.path : 'client' in wish ? wish.client : undefined,
+]);
+
+/** The expectations about these clients or znodes, and the general ones. A run may have thousands of others. */
+const wishesAbout = (wishes: readonly Expectation[], names: readonly string[]): Expectation[] =>
+  [undefined, ...names].flatMap((name) => wishesOf(wishes, name));
 
 const expectsEvent = (run: WholeRun, ...events: readonly string[]): boolean =>
   expects(run, (wish) => wish.kind === 'event' && events.includes(wish.event) && wish.min > 0);
@@ -37,18 +47,15 @@ export const expectsVoidPromise = (run: WholeRun): boolean =>
   expects(run, (wish) => wish.kind === 'promise' && wish.is === 'void');
 
 /** A scenario expects an outage if it allows one of that length, or if it wants requests to fail at that time. */
-const expectsOutage = (run: WholeRun, outage: Outage): boolean =>
-  expects(run, (wish) => {
+const expectsOutage = (met: readonly Expectation[], outage: Outage): boolean =>
+  wishesAbout(met, outage.clients).some((wish) => {
     if (wish.kind === 'live') return !wish.live && outage.toMs === undefined;
     if (wish.kind === 'outage')
-      return (
-        wish.requests !== 'reads' &&
-        (wish.client === undefined ? outage.ensemble : outage.clients.includes(wish.client))
-      );
+      return wish.requests !== 'reads' && (wish.client !== undefined || outage.ensemble);
     if (wish.kind !== 'answers') return false;
     const wantsFailure =
       wish.result === 'ok' ? wish.max === 0 : wish.min > 0 && WITHOUT_SERVICE.includes(wish.result);
-    return wantsFailure && outagesIn([outage], wish.client, wish.fromMs, wish.untilMs).length > 0;
+    return wantsFailure && touches(outage, wish.fromMs, wish.untilMs);
   });
 
 const shareOf = (count: number, { plan: { clients } }: WholeRun): string =>
@@ -104,7 +111,8 @@ function ofOutages(
   outages: readonly Outage[],
   run: WholeRun,
 ): { outage: Outage | undefined; isExpected: boolean } {
-  const unexpected = outages.filter((outage) => !expectsOutage(run, outage));
+  const met = metIn(run);
+  const unexpected = outages.filter((outage) => !expectsOutage(met, outage));
   const told = unexpected.length > 0 ? unexpected : outages;
   const outage = longestOf(told.filter(({ ensemble }) => ensemble)) ?? longestOf(told);
   return { outage, isExpected: outage !== undefined && unexpected.length === 0 };
@@ -139,12 +147,13 @@ export const clientsWithLostSession = ({ expiredSessions }: RunResult): number =
 function lostSessions(run: WholeRun): Trouble | undefined {
   const lost = run.result.expiredSessions.filter(({ abandoned }) => !abandoned);
   if (lost.length === 0) return undefined;
+  const met = metIn(run);
   const unexpected = lost.filter(
     ({ client, ephemerals }) =>
-      !expects(run, (wish) =>
+      !wishesAbout(met, [client, ...ephemerals]).some((wish) =>
         wish.kind === 'session'
-          ? wish.state === 'Expired' && wish.min > 0 && (wish.client ?? client) === client
-          : wish.kind === 'znode' && !wish.exists && ephemerals.includes(wish.path),
+          ? wish.state === 'Expired' && wish.min > 0
+          : wish.kind === 'znode' && !wish.exists,
       ),
   );
   const count = clientsWithLostSession(run.result);

@@ -42,7 +42,7 @@ describe('the explanation of a race', () => {
 
   it('names the culprit and the source locations, as in the manual', async () => {
     expect(text).toMatch(
-      /→ \w+ deleted \/locks\/a at .* \(tidy-lock.ts:10:\d+\), between \w+'s mkdirp .* and its create /,
+      /Why +\w+ deleted \/locks\/a at .* \(tidy-lock.ts:10:\d+\), between \w+'s mkdirp .* and its create /,
     );
     const shown = text.slice(0, text.indexOf('  saved')).replaceAll(resolve('test/reports/api'), '/project');
     const manual = resolve('reports/manual/repeat-a-failure.md');
@@ -216,7 +216,7 @@ it('node:test gets the reason of the verdict `failed`, the file and its own comm
   writeFileSync(join(folder, 'a.mjs'), test);
   const { stdout } = node(folder, '--test', 'a.mjs');
   expect(stdout).toMatch(
-    /missed: a setData of alice succeeds .*code has replaced whatever the scenario lets alice do/,
+    /missed `a setData of alice succeeds .*code has replaced whatever the scenario lets alice do/,
   );
   expect(stdout).toMatch(/in any checkout:\n.* node --test a.mjs$/m);
   expect(stdout).toContain(`${readdirSync(join(folder, '.zabsim/failures')).join()} --seed 4`);
@@ -226,9 +226,9 @@ it('no line in the message of a check looks like a stack frame', async () => {
   const alice: ClientFunction = (_zk, { report }) => report('done');
   const checks = { mine: () => 'at first (/a.js:1:2)\n  at second (/a.js:3:4)' };
   const result = await simulate(planWith(), { clients: { alice }, checks });
-  expect(explain(result, { folder: newFolder() })).toContain(
-    '\n  ↳ at first (/a.js:1:2)\n    ↳ at second (/a.js:3:4)\n',
-  );
+  const text = explain(result, { folder: newFolder() });
+  expect(text).toMatch(/\n +↳ at first \(\/a.js:1:2\)\n +↳ at second \(\/a.js:3:4\)\n/);
+  expect(text).not.toMatch(/^\s*at /m);
 });
 
 describe('the evidence of a check of the user', () => {
@@ -241,7 +241,7 @@ describe('the evidence of a check of the user', () => {
 
   it('has its name in quotes, and no note about what `zk` did in an older Zabsim', async () => {
     const evidence = await evidenceOf((zk) => zk.get('no-slash').catch(() => null));
-    expect(evidence).toMatch(/^"no znode is left" is broken\n.*\n {2}\/a is left\n {2}what led to it/);
+    expect(evidence).toMatch(/Seen +"no znode is left" is broken: .*\n +\/a is left\n +what led to it/);
   });
 
   it.each<[string, string, () => unknown, string?]>([

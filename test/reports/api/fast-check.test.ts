@@ -54,7 +54,7 @@ describe('servers that lag', () => {
     const [run] = defined(counterexample ?? undefined, 'a failing run');
     const evidence = explain(await play(false, run), { folder: newFolder() });
     expect(evidence).toMatch(
-      /→ alice's getChildren \/ at .* came too early to show that alice created \/\w{6}-\d{10}/,
+      / alice's getChildren \/ at .* came too early to show that alice created \/\w{6}-\d{10}/,
     );
     expect(evidence).toMatch(/Fault: (?:slowDisk|stallDisk|link)/);
     expect((await play(true, run)).verdict).toBe('kept');

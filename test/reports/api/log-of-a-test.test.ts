@@ -50,7 +50,7 @@ function inFreshCheckout(line: string, isRepaired = false): string {
 describe.skipIf(process.platform === 'win32')('the log of a failed property in Vitest', () => {
   const commandsIn = (log: string): readonly string[] => log.match(/^ +ZABSIM_REPEAT=.*$/gm) ?? [];
   const evidenceIn = (log: string): string | undefined =>
-    /code-survives is broken.*?any checkout:/s.exec(log)?.[0].replace(/(?:↳ at|saved|view) .*/g, '');
+    /Error: ✘ .*?any checkout:/s.exec(log)?.[0].replace(/(?:Where|saved|view) .*/g, '');
   let log = '';
   beforeAll(() => {
     log = inFreshCheckout('npx vitest run a.test.js');
@@ -58,7 +58,7 @@ describe.skipIf(process.platform === 'win32')('the log of a failed property in V
 
   it('has the evidence once, above the lines of fast-check, with one command and one seed', () => {
     const [first = ''] = log.split('[1/2]');
-    expect(first).toMatch(/^Error: code-survives is broken\n[^]*^Property failed after/m);
+    expect(first).toMatch(/^Error: ✘ [^]*code-survives is broken[^]*^Property failed after/m);
     const withoutCode = first.replace(/^ +\d+\| .*/gm, '');
     expect(withoutCode.match(/is broken|\bseed\b|ZABSIM_REPEAT/g)).toEqual([
       'is broken',

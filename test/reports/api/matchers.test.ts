@@ -34,8 +34,8 @@ const kept = (): RunResult => simulate('first', { seed: 1 });
 describe('a matcher that fails', () => {
   it('prints the promise, the evidence, the events, and the command that repeats the run', () => {
     const message = messageOf(() => expect(broken()).toKeepEveryPromise());
-    expect(message).toMatch(/^legal-packets is broken\n {2}\S/);
-    expect(message).toContain('\n  what led to it:\n    ');
+    expect(message).toMatch(/^✘ .*\n {2}Seen +legal-packets is broken: \S/s);
+    expect(message).toContain('  what led to it:\n           ');
     expect(message).toMatch(/\n {4}npx zabsim run ZOOKEEPER-4685 --seed 1 --release ZOOKEEPER-4685$/);
   });
 
@@ -53,7 +53,9 @@ describe('a matcher that fails', () => {
     const { pass, message } = matchers.toMeetEveryExpectation.call({ folder }, result);
     expect(pass).toBe(false);
     expect(result.expectations[0]?.seen).toBeDefined();
-    expect(message()).toContain(`missed: ${expectation.text} (${String(result.expectations[0]?.seen)})`);
+    expect(message()).toContain(
+      `missed \`${expectation.text}\`; seen instead: ${String(result.expectations[0]?.seen)}`,
+    );
     expect(savedFiles()).toHaveLength(1);
   });
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { junitXml, runSuite } from '../../../reports/formats/junit.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
-import { resultOf } from '../../support/reports/report-runs.ts';
+import { planOf, resultOf } from '../../support/reports/report-runs.ts';
 
 const xmlOf = (...results: readonly RunResult[]): string =>
-  junitXml(results.map((result) => runSuite(result)));
+  junitXml(results.map((result) => runSuite({ plan: planOf(), result })));
 
 describe('the JUnit report', () => {
   it('has one suite per run, and one test case per promise and expectation', async () => {
@@ -45,7 +45,7 @@ describe('the JUnit report', () => {
     const promises = [{ name: 'linearizable-writes', kept: false, checked: 3, unknown: 'too many <states>' }];
     const xml = xmlOf(resultOf({ verdict: 'failed', promises, expectations: [] }));
     expect(xml).toContain('failures="1" errors="0" skipped="0"');
-    expect(xml).toContain('<failure message="not judged: too many &lt;states&gt;">');
+    expect(xml).toMatch(/<failure message="Not judged: linearizable-writes\.">[^<]*too many &lt;states&gt;/);
   });
 
   it('passes a promise with a known gap, and describes the gap', () => {
@@ -68,13 +68,28 @@ describe('the JUnit report', () => {
     ];
     const xml = xmlOf(resultOf({ verdict: 'broken', release: '3.4.13', promises, expectations: [] }));
     expect(/<failure[^>]*>([^<]*)/.exec(xml)?.[1]?.split('\n')).toEqual([
-      'gone',
-      '1.0s zk1 crashed',
-      expect.stringMatching(/^watches was broken by ZOOKEEPER-1419 .*: npx zabsim history ZOOKEEPER-1419$/),
+      '✘ watches is broken.',
+      expect.stringMatching(/^ {2}Why +watches was broken by ZOOKEEPER-1419 /),
+      expect.stringContaining('at 5.0 s, slave02 crashed'),
+      '  Next   Use a release without the defect, or a way around it.',
+      '         npx zabsim history ZOOKEEPER-1419',
+      '  Seen   watches is broken: gone',
+      '         what led to it:',
+      '           1.0s zk1 crashed',
       'npx zabsim view first --seed 1 --release 3.4.13',
       'npx zabsim run first --seed 1 --release 3.4.13',
     ]);
     expect(xml).toContain('<property name="release" value="3.4.13"/>');
+  });
+
+  it('fails a consequence with its own evidence, and with the finding that covers it', () => {
+    const promises = ['atomicity', 'watches'].map((name) => ({
+      name,
+      kept: false,
+      checked: 1,
+      evidence: ['gone', `more on ${name}`],
+    }));
+    expect(xmlOf(resultOf({ promises }))).toContain('more on watches\n✘ atomicity is broken.');
   });
 
   it('contains no character that XML 1.0 forbids', () => {

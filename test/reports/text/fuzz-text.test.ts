@@ -4,6 +4,7 @@ import { jobSummary } from '../../../reports/formats/github.ts';
 import { junitXml } from '../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { fuzzText } from '../../../reports/text/fuzz-text.ts';
+import { harmSentence } from '../../../reports/text/harm-text.ts';
 import type { CampaignReport, ReportedFailure } from '../../../scenarios/fuzz/campaign/report.ts';
 import type { Harm } from '../../../sim/catalogues/harm.ts';
 import { reportOf } from '../../support/scenarios/campaigns.ts';
@@ -28,26 +29,27 @@ describe('the text of a campaign', () => {
       /\s+/g,
       ' ',
     );
-    expect(shown).toMatch(/not judged in 2 runs of .*, first with the seed 1\/7: overload\. .*--only 7/);
+    expect(shown).toMatch(/Not judged: overload\. .* in 2 runs of .*, first with the seed 1\/7 .*--only 7/);
     expect(shown).toContain('No promise was broken');
   });
 
-  it('says how much ran, lists the situations only if it is verbose, and has the verdict last', () => {
+  it('says how much ran, lists the situations only if it is verbose, and begins with a pass', () => {
     expect(text({})).toMatch(
-      /^8 runs from the seed 7 in .*: 8\.0+ s of virtual time, 1 of 2 situations reached/,
+      /^8 runs from the seed 7 in .*: 8\.0+ s of virtual time, 1 of 2 situations reached/m,
     );
     expect(text({})).not.toContain('TRUNC');
     expect(text({}, true)).toMatch(/^ *3 {2}TRUNC$/m);
     for (const verbose of [false, true])
-      expect(text({}, verbose)).toMatch(/\n✔ Every promise was kept in all 8 runs\.\n$/);
+      expect(text({}, verbose)).toMatch(/^✔ Every promise was kept in all 8 runs\.\n/);
   });
 
   it('has the broken promise, the number of runs, the evidence and the command', () => {
     const printed = text({ failures: [FAILURE] });
-    expect(printed).toContain(
-      '✘ nothing-committed-lost: broken in 2 runs of 8, first with the seed 7/3\n    server 1 lost 0x100000007',
+    expect(printed).toMatch(
+      /^✘ nothing-committed-lost is broken\.\n.* in 2 runs of 8, first with the seed 7\/3\n/,
     );
-    expect(printed).toContain(`\nnpx zabsim replay ${FILE}\n`);
+    expect(printed).toContain('Seen   server 1 lost 0x100000007');
+    expect(printed).toContain(` npx zabsim replay ${FILE}\n`);
   });
 
   it('has the command that needs no file, like the JUnit report and the summary of a job', () => {
@@ -55,7 +57,9 @@ describe('the text of a campaign', () => {
     const report = { release: '3.6.3', failures: [FAILURE], troubles };
     for (const printed of [text(report), junit(report), jobSummary(fuzzJob(reportOf(report)))])
       for (const index of [3, 1])
-        expect(printed).toContain(`Without the file: npx zabsim replay 7/${index} --release 3.6.3\n`);
+        expect(printed).toMatch(
+          new RegExp(`Without the file: npx zabsim replay 7/${index} --release 3.6.3[\n<]`),
+        );
     expect(text({ failures: [UNSAVED] }).match(/--only 3/g)).toHaveLength(1);
   });
 
@@ -75,14 +79,13 @@ describe('the text of a campaign', () => {
       failure('nothing-committed-lost', 5, 'dataLost'),
     ];
 
-    it('shows the worst one first, and gives each other one a line with the worst harm of its run', () => {
-      const printed = text({ failures });
-      expect(printed).toMatch(/^✘ nothing-committed-lost: broken/);
-      expect(printed.split('\n\n')[1]?.split('\n')).toEqual([
-        '3 more failures (--verbose shows the evidence)',
-        '✘ liveness        service down        2 runs  npx zabsim replay 7/2',
-        '✘ legal-packets   service down        2 runs  npx zabsim replay 7/2',
-        '✘ quorum-commits  no harm to clients  2 runs  npx zabsim replay 7/1',
+    it('shows the worst one first, and each one with its harm, its runs and a command', () => {
+      const findings = text({ failures }).matchAll(/^(✘ .*)\n.* in 2 runs [^✘]*npx zabsim replay (7\/\d)/gm);
+      expect(Array.from(findings, ([, headline, seed]) => [headline, seed])).toEqual([
+        [`✘ ${harmSentence('dataLost')} About nothing-committed-lost.`, '7/5'],
+        [`✘ ${harmSentence('serviceDown')} About liveness.`, '7/2'],
+        ['✘ About quorum-commits.', '7/1'],
+        ['✘ About legal-packets.', '7/2'],
       ]);
     });
 
@@ -98,8 +101,9 @@ describe('the text of a campaign', () => {
       failures: [{ ...FAILURE, brokenBy: { defects: ['ZOOKEEPER-3911'] } }],
     });
     expect(printed).toContain(
-      'nothing-committed-lost was broken by ZOOKEEPER-3911 (fixed in 3.5.10 and 3.6.3): npx zabsim history ZOOKEEPER-3911',
+      'nothing-committed-lost was broken by ZOOKEEPER-3911 (fixed in 3.5.10 and 3.6.3).',
     );
+    expect(printed).toContain(' npx zabsim history ZOOKEEPER-3911\n');
     expect(printed).toMatch(/\n✘ 1 failure: nothing-committed-lost \(ZOOKEEPER-3911\)\.\n$/);
   });
 
@@ -118,11 +122,11 @@ describe('the text of a campaign', () => {
     ] as const;
     const printed = text({ failures: [FAILURE], troubles });
     expect(printed).toContain(
-      'run 7/1: did not end: stopped after 60 s\nnpx zabsim fuzz --seed 7 --only 1\n',
+      'run 7/1: did not end: stopped after 60 s\n  Next   npx zabsim fuzz --seed 7 --only 1\n',
     );
     expect(printed).toContain('run 7/2: used too much memory');
     expect(printed).toContain(
-      'run 7/4: failed an assertion of Zabsim: no such zxid\n    Without the file: npx zabsim replay 7/4\nnpx zabsim run threw.yaml --seed 7/4',
+      'run 7/4: failed an assertion of Zabsim: no such zxid\n  Next   npx zabsim run threw.yaml --seed 7/4\n         Without the file: npx zabsim replay 7/4',
     );
     expect(printed).toMatch(/\n✘ 1 failure, 3 runs with an error: nothing-committed-lost\.\n$/);
   });
@@ -134,7 +138,10 @@ describe('the text of a campaign', () => {
       { state: 'fixed', promise: 'atomicity', movedTo: 'fixed/a.yaml' },
       '✔ fixed: fixed/a.yaml no longer breaks atomicity',
     ],
-    [{ state: 'troubled', ...HUNG }, `✘ ${FILE}: did not end: stopped after 60 s\nnpx zabsim replay ${FILE}`],
+    [
+      { state: 'troubled', ...HUNG },
+      `✘ ${FILE}: did not end: stopped after 60 s\n  Next   npx zabsim replay ${FILE}`,
+    ],
     [{ state: 'troubled', ...HUNG }, '\n✘ 1 run with an error.\n'],
     [
       { state: 'otherRelease', release: '3.4.13' },
@@ -167,9 +174,11 @@ describe('the JUnit report of a campaign', () => {
     });
     expect(xml).toContain('tests="2" failures="1" errors="1"');
     expect(xml).toContain('name="nothing-committed-lost"');
-    expect(xml).toContain('<failure message="server 1 lost 0x100000007 at 12.5 ms">');
-    expect(xml).toContain(
-      '<error message="did not end: stopped after 60 s">Without the file: npx zabsim replay 7/1\nnpx zabsim run hung.yaml --seed 7/1<',
+    expect(xml).toMatch(
+      /<failure message="nothing-committed-lost is broken\.">[^<]*server 1 lost 0x100000007/,
+    );
+    expect(xml).toMatch(
+      /<error message="run 7\/1: did not end: stopped after 60 s">[^<]*npx zabsim run hung.yaml --seed 7\/1\n +Without the file: npx zabsim replay 7\/1</,
     );
   });
 

@@ -17,7 +17,9 @@ it.each([
   ['a write that fails', doing('delete: /none'), `No promise was broken. ${UNTESTED}`],
   ['a write', doing('create: /a'), 'No acknowledged write was lost, and no client got a wrong answer.'],
 ])('a run with %s claims only what it has tested', async (_title, clients, claim) => {
-  expect(await reportOf(clients, '--seed 1')).toContain(`${claim} Clients`);
+  expect(await reportOf(clients, '--seed 1')).toMatch(
+    new RegExp(`(✔|fail the run\\.) ${claim} (Story|ZooKeeper kept)`),
+  );
 });
 
 it('many seeds without a write do not claim that none was lost', async () => {

@@ -31,7 +31,7 @@ const COMMAND = 'npx zabsim run story --real';
 function reported(
   rounds: readonly Round[],
   plan: RunPlan = PLAN,
-  open: (write: Write) => Reporter = (write) => roundsReporter(write, STYLE, true),
+  open: (write: Write) => Reporter = (write) => roundsReporter(write, STYLE),
 ): string {
   let text = '';
   const reporter = open((piece) => (text += piece));
@@ -44,44 +44,45 @@ function reported(
   return text;
 }
 
+const verbosely = (write: Write): Reporter => roundsReporter(write, { ...STYLE, verbose: true });
+const unwrapped = (text: string): string => text.replace(/\s+/g, ' ');
+const LOSS = { ...BROKEN, harm: 'dataLost', meaning: 'A leader lacked a write.' } as const;
+
 describe('the report about rounds on real servers', () => {
-  it('begins with the lost write, and names the folder of each failed round', () => {
+  it('begins with the broken promise, and names the lost write and the folder of each failed round', () => {
     const text = reported(roundsOf([LOST, LOST], [LOST]));
     expect(text).toMatch(
-      /^Real servers, ZooKeeper 3.8.0: the write to \/lost was lost in 2 of 2 rounds, as in the simulator.\n/,
+      /^✘ nothing-committed-lost .*\n.*ZooKeeper 3.8.0: in 2 of 2 rounds, as in the simulator/,
     );
+    expect(text).toContain('The write to /lost was lost.');
     expect(text).toContain('of round 2 are in .zabsim/real/story-2');
     expect(text).not.toContain('--seed');
   });
 
   it('begins with the harm, also after a fault that ZooKeeper does not promise to survive', () => {
-    const wiped = observationOf({ promises: [{ ...BROKEN, voidedBy: 'wipe: zk1', harm: 'dataLost' }] });
-    expect(
-      reported(roundsOf([wiped], [QUIET]))
-        .split('\n\n')[0]
-        ?.replaceAll('\n', ' '),
-    ).toBe(
-      'Real servers, ZooKeeper 3.8.0: after a fault that ZooKeeper does not promise to survive, the promise ' +
-        'nothing-committed-lost did not hold (data lost) in 1 of 1 round, but in the simulator with 0 of 1 seed.',
-    );
+    const wiped = observationOf({ promises: [{ ...LOSS, voidedBy: 'wipe: zk1' }] });
+    expect(reported(roundsOf([wiped], [QUIET])).split('\n', 3)).toEqual([
+      '! Harm: Data lost. A leader lacked a write.',
+      '  Runs   Real servers, ZooKeeper 3.8.0: in 1 of 1 round, but in the simulator with 0 of 1 seed.',
+      '  Why    ZooKeeper does not promise to survive this fault: wipe: zk1.',
+    ]);
   });
 
   it('states a difference, side by side and with the moment at which the runs part', () => {
     const real = { ...LOST, milestones: [synchronization('zk1', 'SNAP', 4200)] };
     const simulated = observationOf({}, [synchronization('zk1', 'DIFF', 4100)]);
-    expect(reported(roundsOf([simulated, real], [simulated]))).toMatchInlineSnapshot(`
-      "Real servers, ZooKeeper 3.8.0: the write to /lost was lost in 1 of 2 rounds, but in the simulator with 0 of 1 seed.
-
-      Round 2 of 2
-      Promises of ZooKeeper
-        ✘ nothing-committed-lost  BROKEN, checked 3 times
-            zk3 truncated its log
-
-        Side by side                    real, 2 rounds          simulated, 1 seed
+    const rounds = roundsOf([simulated, real], [simulated]);
+    expect(reported(rounds)).toMatch(
+      /in 1 of 2 rounds, but in the simulator with 0 of 1 seed.*differ in promises or expectations.*part at 4\.100 s/s,
+    );
+    const text = reported(rounds, PLAN, verbosely);
+    expect(text.slice(text.indexOf('  Side by side'), text.indexOf('This is round 2')))
+      .toMatchInlineSnapshot(`
+      "  Side by side                    real, 2 rounds          simulated, 1 seed
       ≠ promise nothing-committed-lost  kept in 1, broken in 1  kept
-        all triggers                    fired                   fired
+        trigger of \`crash: leader\`      fired                   fired
         time without writes             0.00 s                  0.00 s
-        expired sessions                0                       0
+        expired sessions of alice       0                       0
       ≠ synchronizations of zk1         DIFF in 1, SNAP in 1    DIFF
         synchronizations of zk2         none                    none
         synchronizations of zk3         none                    none
@@ -91,32 +92,32 @@ describe('the report about rounds on real servers', () => {
         ≠ synchronization of zk1 with zk3 in epoch 2: SNAP on real servers, but DIFF in the simulator
         The runs part at 4.100 s: on real servers zk1 got a SNAP from zk3 in epoch 2 (4.200 s); in the simulator with seed 1
         zk1 got a DIFF from zk3 in epoch 2 (4.100 s).
-      ≠ Real servers and the simulator differ in promises or expectations, in 1 of 2 rounds.
-      The logs, data, trace and page of round 2 are in .zabsim/real/story-2
-      npx zabsim run story --real  # new rounds; none repeats
-      ✘ Real servers, ZooKeeper 3.8.0, round 2 of 2: ZooKeeper broke the promise nothing-committed-lost. The simulator differs.
       "
     `);
   });
 
   it('does not take a failure that did not show for one that does not exist', () => {
     const plan = { ...PLAN, recorded: { seed: '7', version: '0.2.0', promise: BROKEN.name } };
-    const text = reported(roundsOf([QUIET, observationOf({ faults: [] })], [LOST]), plan);
-    expect(text).toContain('every promise was kept in 2 of 2 rounds, but in the simulator with 0 of 1 seed.');
+    const text = unwrapped(reported(roundsOf([QUIET, observationOf({ faults: [] })], [LOST]), plan));
+    expect(text).toMatch(/in 2 of 2 rounds.*kept on real servers, but broken in the simulator/);
     expect(text).toContain('did not show in 2 rounds, which does not prove that it cannot happen');
     expect(text).toContain('In round 2, the trigger of `crash: leader` never fired');
   });
 
   it('never calls a promise kept that was not judged', () => {
-    const text = reported(roundsOf([observationOf({ promises: [UNKNOWN], verdict: 'failed' })], [QUIET]));
-    expect(text).toContain('Not judged, and so neither kept nor broken: nothing-committed-lost.');
+    const text = reported(
+      roundsOf([observationOf({ promises: [UNKNOWN], verdict: 'failed' })], [QUIET]),
+      PLAN,
+      verbosely,
+    );
+    expect(text).toMatch(/^\? Not judged: nothing-committed-lost\./);
     expect(text).toMatch(/promise nothing-committed-lost +not judged +kept/);
-    expect(text).not.toContain('every promise was kept');
+    expect(text).not.toMatch(/ZooKeeper kept|No acknowledged write was lost/);
   });
 
   it('calls a promise not promised after a fault outside the model', () => {
     const promises = [{ ...BROKEN, voidedBy: 'wipe: zk3' }];
-    expect(reported(roundsOf([observationOf({ promises })], [QUIET]))).toMatch(
+    expect(reported(roundsOf([observationOf({ promises })], [QUIET]), PLAN, verbosely)).toMatch(
       /promise nothing-committed-lost +not promised +kept/,
     );
   });
@@ -126,12 +127,12 @@ describe('the report about rounds on real servers', () => {
     expect(reported(rounds)).toContain('may be the cause: ZOOKEEPER-4643.');
   });
 
-  it('names the defect whose sign the trace has in its second line, and then no suspects', () => {
+  it('names the defect whose sign the trace has as the first cause, and then no suspects', () => {
     const signs = [{ promise: BROKEN.name, defect: 'ZOOKEEPER-4643' }];
     const text = reported(
       roundsOf([LOST], [QUIET]).map((round) => ({ ...round, signs, suspects: ['ZABSIM-1'] })),
     );
-    expect(text.split('\n')[1]).toMatch(/a known defect of this release.* ZOOKEEPER-4643/);
+    expect(text).toMatch(/Why .*a known defect of this release.* ZOOKEEPER-4643/);
     expect(text).not.toContain('ZABSIM-1');
   });
 
@@ -141,7 +142,7 @@ describe('the report about rounds on real servers', () => {
       release: '3.9.9',
       simulatedRelease: '3.9.5',
     }));
-    expect(reported(rounds)).toContain('The simulator does not know 3.9.9. It ran as 3.9.5');
+    expect(unwrapped(reported(rounds))).toContain('The simulator does not know 3.9.9. It ran as 3.9.5');
   });
 
   it('has the comparison in JSON and JUnit, and no command that would repeat a seed', () => {
@@ -160,42 +161,47 @@ describe('the report about rounds on real servers', () => {
   });
 });
 
-describe('the last line about real servers', () => {
+describe('the first finding about real servers', () => {
   const harm = 'dataLost';
-  const lost = observationOf({ promises: [{ ...BROKEN, harm }], verdict: 'broken', harm });
-  const wiped = observationOf({ promises: [{ ...BROKEN, harm, voidedBy: 'wipe: zk1' }], harm });
+  const lost = observationOf({ promises: [LOSS], verdict: 'broken', harm });
+  const wiped = observationOf({ promises: [{ ...LOSS, voidedBy: 'wipe: zk1' }], harm });
 
   it.each([
-    ['lost data, although the simulator agrees', [lost], [lost], /^✘ .* lost\.$/],
-    ['the worst round', [QUIET, lost, QUIET], [QUIET, lost], /^✘ .*round 2 of 3: .* lost\.$/],
-    ['a loss that no promise covers', [withOutage(20_000), wiped], [wiped], /^! .*round 2 of 2: .* lost\./],
-    ['very different outages', [withOutage(1000)], [withOutage(9000)], /^! .* The simulator differs\.$/],
+    ['lost data, although the simulator agrees', [lost], [lost], /^✘ Data lost\./],
+    ['the worst round', [QUIET, lost, QUIET], [QUIET, lost], /^✘ Data lost\..*round 2 of 3/s],
+    [
+      'a loss that no promise covers',
+      [withOutage(20_000), wiped],
+      [wiped],
+      /^! Harm: Data lost\..*round 2 of 2/s,
+    ],
+    ['very different outages', [withOutage(1000)], [withOutage(9000)], /^! .* the simulator differ widely/s],
   ])('names %s, and no line has a tick', (_, real, simulated, line) => {
     const text = reported(roundsOf(real, simulated));
-    expect(lastLine(text)).toMatch(line);
+    expect(text).toMatch(line);
     expect(text).not.toContain('✔');
   });
 
   it('has a tick if all went well', () => {
-    expect(lastLine(reported(roundsOf([QUIET], [QUIET])))).toMatch(/^✔ Real servers/);
+    expect(reported(roundsOf([QUIET], [QUIET]))).toMatch(/^✔ .*\n +Runs +Real servers/);
   });
 
   it('names both releases of an upgrade', () => {
     const rounds = roundsOf([QUIET], [QUIET]).map((round) => ({ ...round, otherReleases: ['3.9.6'] }));
-    expect(lastLine(reported(rounds))).toContain('ZooKeeper 3.8.0 and 3.9.6:');
+    expect(unwrapped(reported(rounds))).toContain('ZooKeeper 3.8.0 and 3.9.6:');
   });
 
   it.each([
-    ['nothing-committed-lost', 'ZABSIM-1 showed.'],
-    ['liveness', 'ZABSIM-1 did not show.'],
+    ['nothing-committed-lost', 'ZABSIM-1 (nothing-committed-lost) showed'],
+    ['liveness', 'ZABSIM-1 (liveness) did not show'],
   ] as const)('says after lost data in the scenario of a defect that breaks %s: %s', (breaks, says) => {
     const plan = { ...PLAN, history: { issue: 'ZABSIM-1', title: 'A title', breaks } };
-    expect(lastLine(reported(roundsOf([lost], [lost]), plan))).toContain(says);
+    expect(unwrapped(reported(roundsOf([lost], [lost]), plan))).toContain(says);
   });
 
   it('covers all scenarios', () => {
     const text = reported(roundsOf([lost, QUIET], [lost, QUIET]), PLAN, (write) => {
-      const reporter = roundsReporter(write, STYLE, true);
+      const reporter = roundsReporter(write, STYLE);
       return {
         ...reporter,
         onRun(record) {
@@ -204,7 +210,7 @@ describe('the last line about real servers', () => {
         },
       };
     });
-    expect(lastLine(text)).toMatch(/^✘ On real servers, 1 of 2 scenarios failed/);
+    expect(lastLine(text)).toBe('✘ 2 scenarios: 1 failed, 1 passed.');
   });
 });
 
@@ -252,14 +258,16 @@ describe('the report of a campaign in real time', () => {
 
   it('keeps stable differences, failures and errors apart, with commands that work in real time', () => {
     expect(fuzzText(report, STYLE)).toMatchInlineSnapshot(`
-      "✘ liveness: broken in 1 run of 9, first with the seed 1/3
-          Without the file: npx zabsim fuzz --seed 1 --only 3 --real-time
-      npx zabsim run fuzz-3/scenario.yaml --seed 1/3 --real-time
+      "✘ liveness is broken.
+        Runs   liveness: broken in 1 run of 9, first with the seed 1/3
+        Next   Check your changes to the servers. Without any, report this as a defect of ZooKeeper or of Zabsim.
+               npx zabsim run fuzz-3/scenario.yaml --seed 1/3 --real-time
+               Without the file: npx zabsim fuzz --seed 1 --only 3 --real-time
 
       ✘ run 1/4: ended with an error
-          zk1 did not start
-          Without the file: npx zabsim fuzz --seed 1 --only 4 --real-time
-      npx zabsim run fuzz-4/scenario.yaml --seed 1/4 --real-time
+        Next   npx zabsim run fuzz-4/scenario.yaml --seed 1/4 --real-time
+               Without the file: npx zabsim fuzz --seed 1 --only 4 --real-time
+        Seen   zk1 did not start
 
       Real servers, ZooKeeper 3.8.0 in real time: 2 of 9 runs differed from the simulator, 1 of them in each of several
       rounds.

@@ -17,12 +17,12 @@ const MARK = /[┃!│┆?x=]/;
 
 describe('the report of a run on the terminal', () => {
   it('shows the crash of a leader, 80 columns wide', async () => {
-    const text = runText(recordOf(crashOfTheLeader()), { columns: 80, palette: PLAIN });
+    const text = runText(recordOf(crashOfTheLeader()), { columns: 80, palette: PLAIN, timeline: true });
     await expect(text).toMatchFileSnapshot('../../golden/report-crash-of-the-leader-80.txt');
   });
 
   it('shows a partition, 100 columns wide', async () => {
-    const text = runText(recordOf(minorityCutOff()), { columns: 100, palette: PLAIN });
+    const text = runText(recordOf(minorityCutOff()), { columns: 100, palette: PLAIN, timeline: true });
     await expect(text).toMatchFileSnapshot('../../golden/report-minority-cut-off-100.txt');
   });
 
@@ -32,7 +32,7 @@ describe('the report of a run on the terminal', () => {
       promises: [
         { name: 'one-leader-an-epoch', kept: true, checked: 2 },
         {
-          name: 'no-committed-txn-lost',
+          name: 'nothing-committed-lost',
           kept: false,
           checked: 17,
           evidence: [
@@ -45,14 +45,22 @@ describe('the report of a run on the terminal', () => {
       expectations: [{ text: 'the client sees no error', met: false, seen: '2 CONNECTIONLOSS' }],
     });
     const plan = planOf({ ensemble: ensembleNamed(['a', 'b', 'c', 'd', 'e'], 1) });
-    const text = runText(recordOf(minorityCutOff(), plan, result), { columns: 80, palette: PLAIN });
+    const text = runText(recordOf(minorityCutOff(), plan, result), {
+      columns: 80,
+      palette: PLAIN,
+      verbose: true,
+    });
     await expect(text).toMatchFileSnapshot('../../golden/report-broken-promise-80.txt');
   });
 
   it('says that every promise was kept, but an expectation was missed', () => {
     const result = resultOf({ verdict: 'failed', expectations: [{ text: 'a leader', met: false }] });
-    const text = runText(recordOf(minorityCutOff(), planOf(), result), { columns: 80, palette: PLAIN });
-    expect(text).toContain('Result        ✘ The run missed 1 expectation of the scenario.\n');
+    const text = runText(recordOf(minorityCutOff(), planOf(), result), {
+      columns: 80,
+      palette: PLAIN,
+      verbose: true,
+    });
+    expect(text).toMatch(/^✘ The run missed `a leader`\.\n/);
     expect(text).toContain('Promises      2 tested, in 1,952 checks: all kept. Nothing in this run tests');
     expect(text).toContain('Expectations  ✘ a leader\n');
   });
@@ -91,17 +99,16 @@ describe('the report of a run on the terminal', () => {
       `12.400 s zk2       crashed ${'lost=1 '.repeat(12)}`,
     ];
     const promises = [
-      { name: 'total-order', kept: false, checked: 17, evidence: ['it is gone'], slice, briefSlice },
+      { name: 'atomicity', kept: false, checked: 17, evidence: ['it is gone'], slice, briefSlice },
     ];
     const result = resultOf({ verdict: 'broken', promises });
     const text = runText(recordOf([], planOf(), result), { columns: 80, palette: PLAIN });
-    expect(text.slice(text.indexOf('  ✘ total-order')).split('\n').slice(0, 6)).toEqual([
-      '  ✘ total-order  BROKEN, checked 17 times',
-      '      it is gone',
-      '      what led to it:',
-      '        12.345 s zk1       established epoch=1',
-      '        12.400 s zk2       crashed lost=1 lost=1 lost=1 lost=1 lost=1 lost=1',
-      '            lost=1 lost=1 lost=1 lost=1 lost=1 lost=1',
+    expect(text.slice(text.indexOf('  Seen')).split('\n').slice(0, 5)).toEqual([
+      '  Seen   atomicity is broken: it is gone',
+      '         what led to it:',
+      '           12.345 s zk1       established epoch=1',
+      '           12.400 s zk2       crashed lost=1 lost=1 lost=1 lost=1 lost=1 lost=1',
+      '             lost=1 lost=1 lost=1 lost=1 lost=1 lost=1',
     ]);
   });
 
@@ -116,7 +123,7 @@ describe('the report of a run on the terminal', () => {
     const promises = [{ name: 'watches', kept: false, checked: 1, evidence, lines, slice, briefSlice }];
     const record = recordOf([], planOf(), resultOf({ verdict: 'broken', promises }));
     const text = runText(record, { columns: 120, palette: PLAIN });
-    expect(text).toContain("      alice's session had expired\n");
+    expect(text).toContain("watches is broken: alice's session had expired\n");
     expect(text).toContain('        1.500 s fault     crash: zk1\n');
     expect(text).toContain('        2.000 s zk2       proposed txn={zxid=0x2}\n');
     const raw = runText(record, { columns: 160, palette: PLAIN, verbose: true });
@@ -129,8 +136,8 @@ describe('the report of a run on the terminal', () => {
     ];
     const result = resultOf({ verdict: 'broken', promises });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
-    expect(text).toContain("✘ Zabsim's model broke a step rule of liveness.");
-    expect(text).not.toMatch(/ZooKeeper broke|Promises of ZooKeeper/);
+    expect(text).toContain("Zabsim's model broke a step rule of liveness.");
+    expect(text).not.toMatch(/(defect|Promises) of ZooKeeper/);
   });
 
   it('says how long after the faults writes came back, and why', () => {
@@ -149,9 +156,9 @@ describe('the report of a run on the terminal', () => {
       { name: 'linearizable-writes', kept: false, checked: 3, unknown: 'the search has a limit' },
     ];
     const result = resultOf({ verdict: 'failed', promises });
-    const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
+    const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN, verbose: true });
     expect(text).toContain('  ? linearizable-writes  NOT JUDGED, checked 3 times: the search has a limit\n');
-    expect(text).toContain('Result        ? Not judged: linearizable-writes.\n');
+    expect(text).toContain('? Not judged: linearizable-writes.\n');
     expect(text).toContain('Promises      2 tested, in 20 checks: 1 not judged, 1 kept.\n');
     expect(text).not.toContain('BROKEN');
   });
@@ -164,7 +171,7 @@ describe('the report of a run on the terminal', () => {
       { name: 'c', ...red, evidence: ['z'], voidedBy: 'wipe: zk1' },
     ];
     const result = resultOf({ verdict: 'broken', promises });
-    const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
+    const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN, verbose: true });
     expect(text).toContain(
       '3 tested, in 3 checks: 1 broken, 1 not judged, 1 not promised after that fault.\n',
     );
@@ -175,19 +182,21 @@ describe('the report of a run on the terminal', () => {
     const promises = [{ name: 'synced-reads', kept: true, checked: 3, knownGap }];
     const record = recordOf([], planOf(), resultOf({ promises }));
     const text = runText(record, { columns: 120, palette: PLAIN });
-    expect(text).toContain('  ✔ synced-reads  checked 3 times; missed what ZooKeeper does not promise');
-    expect(text).toContain('      alice read /a as of 0x1\n      bob had been told of 0x2\n');
-    expect(text).toContain('Result        ! A client saw something that ZooKeeper allows');
-    const coloured = runText(record, { columns: 120, palette: createPalette(1) });
-    expect(coloured).toContain('\u001b[33m  ✔ synced-reads');
+    expect(text).toMatch(/^! Caution: A client saw something that ZooKeeper allows/);
+    expect(text).toMatch(/alice read \/a as of 0x1\n +bob had been told of 0x2\n/);
+    expect(text).toContain('That does not fail the run.');
+    const coloured = runText(record, { columns: 120, palette: createPalette(1), verbose: true });
+    expect(coloured).toContain(
+      '\u001b[33m  ✔ synced-reads  checked 3 times; missed what ZooKeeper does not promise',
+    );
   });
 
   it('names the release at the top, and that of a server that has its own', () => {
     const plan = planOf({ release: '3.8.4', serverReleases: [{ sid: sid(2), release: '3.9.4' }] });
-    const text = runText(recordOf([], plan), { columns: 120, palette: PLAIN });
+    const text = runText(recordOf([], plan), { columns: 120, palette: PLAIN, timeline: true });
     expect(text).toContain(' · release 3.8.4\n');
     expect(text).toContain('servers: master01 (1) · slave01 (2, 3.9.4) · slave02 (3)\n');
-    const plain = runText(recordOf([], planOf()), { columns: 120, palette: PLAIN });
+    const plain = runText(recordOf([], planOf()), { columns: 120, palette: PLAIN, timeline: true });
     expect(plain).not.toContain('release');
   });
 
@@ -199,32 +208,36 @@ describe('the report of a run on the terminal', () => {
       liveness: { live: false, excuse },
       faults: [{ text: 'crash: observers', kind: 'crash', cause: 'at 3000 ms', atMs: 3000, struck: [] }],
     });
-    const text = runText(recordOf([], planOf(), result), { columns: 160, palette: PLAIN });
+    const text = runText(recordOf([], planOf(), result), { columns: 160, palette: PLAIN, verbose: true });
     expect(text).toContain(`  ~ liveness  not promised, because ${excuse}\n`);
     expect(text).toContain('Faults        No target for crash: observers at 3.000 s.\n');
   });
 
-  it('lists the servers only if their trees differ', () => {
+  it('lists the servers and the digests of their trees only with --verbose', () => {
     const [first, second] = resultOf().servers;
     const servers = first === undefined || second === undefined ? [] : [first, { ...second, digest: 'ff' }];
     const style = { columns: 80, palette: PLAIN };
-    const text = runText(recordOf(crashOfTheLeader(), planOf(), resultOf({ servers })), style);
+    const text = runText(recordOf(crashOfTheLeader(), planOf(), resultOf({ servers })), {
+      ...style,
+      verbose: true,
+    });
     expect(text).toContain(' (1)  following  0x20000012c  00000000deadbeef\n');
     expect(text).toContain(' (2)   leading    0x20000012c  ff\n');
     expect(runText(recordOf(crashOfTheLeader()), style)).not.toContain('deadbeef');
   });
 
   it('lists every promise, expectation and server with --verbose', () => {
-    const expectations = [1, 2, 3, 4, 5, 6].map((n) => ({
+    const promises = [{ name: 'atomicity', kept: true, checked: 1950 }];
+    const expectations = Array.from({ length: 20 }, (_, n) => ({
       text: `leader ${n}`,
       met: true,
       witness: `once, at ${n} s`,
     }));
-    const record = recordOf(crashOfTheLeader(), planOf(), resultOf({ expectations }));
+    const record = recordOf(crashOfTheLeader(), planOf(), resultOf({ expectations, promises }));
     const short = runText(record, { columns: 80, palette: PLAIN });
     const long = runText(record, { columns: 80, palette: PLAIN, verbose: true });
-    expect(short).toContain('✔ leader 5: once, at 5 s');
-    for (const detail of ['checked 1,950 times', '✔ leader 6: once, at 6 s', 'deadbeef']) {
+    expect(short).toContain('leader 5: once, at 5 s');
+    for (const detail of ['checked 1,950 times', 'leader 19: once, at 19 s', 'deadbeef']) {
       expect(long).toContain(detail);
       expect(short).not.toContain(detail);
     }
@@ -242,7 +255,7 @@ describe('the report of a run on the terminal', () => {
     } as const;
     const result = resultOf({ sessionsExpired: 1, expiredSessions: [session] });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
-    expect(text).toContain('Result        ! The client lost its session.\n');
+    expect(text).toContain('! Harm: The client lost its session.\n');
     expect(text).toContain(' alice, at 9.0 s: silent for 4 s, its timeout. Deleted with it: /lock.\n');
     expect(text).not.toContain('No session expired');
   });
@@ -260,9 +273,11 @@ describe('the report of a run on the terminal', () => {
     });
     const text = runText(recordOf([], planOf(), result), { columns: 120, palette: PLAIN });
     expect(text).toContain(
-      'Clients       No write was committed from 12.0 s on. The run does not tell why. Phases: 8.0 s without a quorum.\n',
+      'Why    No write was committed from 12.0 s on. The run does not tell why. Phases: 8.0 s without a quorum.\n',
     );
-    expect(text.replace(/\s+/g, ' ')).toContain('! The clients had no service at the end of the scenario.');
+    expect(text.replace(/\s+/g, ' ')).toContain(
+      '! Harm: The clients had no service at the end of the scenario.',
+    );
     expect(text).not.toContain('✔');
   });
 });
@@ -285,15 +300,16 @@ describe.each([60, 80, 100, 140])('at %i columns', (columns) => {
   ];
 
   it.each(plans)('no line is longer than that with %s', (_what, changes) => {
-    for (const trace of [crashOfTheLeader(), minorityCutOff()]) {
-      const text = runText(recordOf(trace, planOf(changes)), { columns, palette: PLAIN });
-      for (const line of text.split('\n')) expect(displayWidth(line), line).toBeLessThanOrEqual(columns);
-    }
+    for (const trace of [crashOfTheLeader(), minorityCutOff()])
+      for (const timeline of [false, true]) {
+        const text = runText(recordOf(trace, planOf(changes)), { columns, palette: PLAIN, timeline });
+        for (const line of text.split('\n')) expect(displayWidth(line), line).toBeLessThanOrEqual(columns);
+      }
   });
 
   it.each(plans)('the state marks of each server are in one column with %s', (_what, changes) => {
     const plan = planOf(changes);
-    const text = runText(recordOf(crashOfTheLeader(), plan), { columns, palette: PLAIN });
+    const text = runText(recordOf(crashOfTheLeader(), plan), { columns, palette: PLAIN, timeline: true });
     const lines = text.split('\n');
     const head = lines.findIndex((line) => line.startsWith('──────'));
     const rows = lines.slice(head + 1, lines.indexOf('', head));
@@ -306,7 +322,7 @@ describe.each([60, 80, 100, 140])('at %i columns', (columns) => {
 
 describe('the width of a report', () => {
   const widest = (columns: number): number => {
-    const text = runText(recordOf(minorityCutOff()), { columns, palette: PLAIN });
+    const text = runText(recordOf(minorityCutOff()), { columns, palette: PLAIN, timeline: true });
     return Math.max(...text.split('\n').map(displayWidth));
   };
 
@@ -324,14 +340,16 @@ describe('the report', () => {
 
   it.each([1, 2, 3] as const)('has the same text in colour at level %i', (level) => {
     const record = recordOf(minorityCutOff());
-    const coloured = runText(record, { columns: 100, palette: createPalette(level) });
-    expect(coloured).toContain('\u001b[');
-    expect(plain(coloured)).toBe(runText(record, { columns: 100, palette: PLAIN }));
+    for (const verbose of [false, true]) {
+      const coloured = runText(record, { columns: 100, palette: createPalette(level), verbose });
+      expect(coloured).toContain('\u001b[');
+      expect(plain(coloured)).toBe(runText(record, { columns: 100, palette: PLAIN, verbose }));
+    }
   });
 
   it('contains no control characters from a scenario', () => {
     const plan = planOf({ name: 'a\u001b[2Jb', description: '\u001b]0;title\u0007' });
-    const text = runText(recordOf([], plan), { columns: 80, palette: PLAIN });
+    const text = runText(recordOf([], plan), { columns: 80, palette: PLAIN, verbose: true });
     expect(text).not.toContain('\u001b');
     expect(text).not.toContain('\u0007');
   });

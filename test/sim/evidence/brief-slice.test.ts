@@ -21,10 +21,10 @@ function proposal(path: string): TraceRecord {
 }
 
 describe('the brief form of a slice', () => {
-  it('has milliseconds, and no ids, digests, wall-clock times or empty fields', () => {
+  it('has milliseconds and sentences, and no ids, digests, wall-clock times or empty fields', () => {
     expect(briefSlice([FAULT, proposal('/a')], false, nameOf)).toEqual([
       '1.500 s fault     crash: zk1',
-      '12.345 s zk2       proposed epoch=1 txn={zxid=0x100000002 body=create{path=/a parentCVersion=1}}',
+      '12.345 s zk2       proposes 0x100000002 create /a',
     ]);
   });
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { resultText } from '../../../reports/text/result-text.ts';
 import { loadText } from '../../../scenarios/format/loader.ts';
 import { definitionOf, FAULT_KINDS, type FaultKind } from '../../../sim/catalogues/fault-kinds.ts';
 import { fileKey } from '../../../sim/kernel/quantities.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { IdleReason } from '../../../sim/trace/idle-fault.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
+import { findingsText } from '../../support/reports/findings.ts';
 import { FILE, HEAD, placeOf, planOf, problemsOf } from '../../support/scenarios/scenario-text.ts';
 
 const STORY = `name: effects
@@ -240,12 +240,12 @@ describe('a fault that had no effect in the run', () => {
     ['{ at: 5s, fullBacklog: leader, for: 2s }', 'noAttempt'],
     ['{ at: 5s, link: [zk1, zk2], loss: 50% }', 'noTraffic'],
     ['{ at: 5s, crash: a }, { at: 6s, isolate: a }', 'noTraffic'],
-  ])('is named in the headline, which has no tick: %s', (timeline, why) => {
+  ])('is named in a finding, and the run has no tick: %s', (timeline, why) => {
     const result = run(timeline);
     expect(result.idleFaults).toMatchObject([{ why }]);
-    const { colour, headline } = resultText(result, 2);
-    expect(colour).toBe('warning');
-    expect(headline).toContain(`Not tested: the fault \`${result.idleFaults?.[0]?.text}\` (`);
+    const report = findingsText({ plan: planOf(withTimeline(timeline)), result });
+    expect(report).toMatch(/^! /);
+    expect(report).toContain(`Not tested: the fault \`${result.idleFaults?.[0]?.text}\` (`);
   });
 
   it('is not named if it repeats, and had an effect once', () => {

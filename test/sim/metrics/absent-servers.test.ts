@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { absentServersText } from '../../../reports/text/absent-servers-text.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
-import { resultText } from '../../../reports/text/result-text.ts';
 import { SeedsSummary } from '../../../reports/text/seeds-summary.ts';
 import { toMs } from '../../../sim/kernel/time.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { findingsText } from '../../support/reports/findings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 import { TraceRecorder } from '../../support/sim/trace-records.ts';
 
@@ -16,7 +16,12 @@ ensemble: { servers: [${servers}], tickTime: 500ms }
 timeline: [${timeline}]
 ${more}`);
   const result = runSimulation(plan, '1');
-  return { plan, result, absent: result.absentServers, headline: resultText(result, 0).headline };
+  return {
+    plan,
+    result,
+    absent: result.absentServers,
+    headline: findingsText({ plan, result }).split('\n')[0],
+  };
 }
 
 describe('a server that is killed again and again before it has loaded its data', () => {
@@ -27,7 +32,7 @@ describe('a server that is killed again and again before it has loaded its data'
   );
 
   it('is in the result, with the time that loading takes', () => {
-    expect(headline).toBe('! zk1 did not come back before the scenario ended.');
+    expect(headline).toBe('! Harm: zk1 did not come back before the scenario ended.');
     expect(absentServersText(result)).toEqual([
       expect.stringMatching(
         /^zk1 did not serve from 6\.0 s to the end of the scenario\. It was restarted 4 times\. It was killed 3 times while it loaded its data, after at most 3\.\d s\. Loading 2\d\d MB takes 6\.9 s\. At the end it was loading its data\./,
@@ -47,11 +52,11 @@ describe('a server that is killed again and again before it has loaded its data'
   });
 
   it('is in the summary of many seeds', () => {
-    const seeds = new SeedsSummary('absent', '1', 1);
-    seeds.add({ plan, result });
-    const lines = seeds.text({ columns: Infinity, palette: PLAIN });
-    expect(lines[0]).toMatch(/^! .*a server did not come back in 1 run/);
-    expect(lines.find((line) => line.startsWith('Servers'))).toContain('Loading');
+    const seeds = new SeedsSummary('absent', '1..2', 2);
+    for (const seed of ['1', '2']) seeds.add({ plan, result: { ...result, seed } });
+    expect(seeds.text({ columns: Infinity, palette: PLAIN }).join('\n')).toMatch(
+      /^! Harm: zk1 did not come back .*\n +Runs +2 of 2 .*\n +Why .*Loading/,
+    );
   });
 });
 

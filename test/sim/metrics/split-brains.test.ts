@@ -4,10 +4,10 @@ import { runJson } from '../../../reports/formats/json.ts';
 import { runSuite } from '../../../reports/formats/junit.ts';
 import { PLAIN } from '../../../reports/text/colours.ts';
 import { outagesText } from '../../../reports/text/outages-text.ts';
-import { resultText } from '../../../reports/text/result-text.ts';
 import { SeedsSummary } from '../../../reports/text/seeds-summary.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
+import { findingsText } from '../../support/reports/findings.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
 
 const FIVE = 'servers: [zk1, zk2, zk3, zk4, zk5]';
@@ -30,11 +30,11 @@ clients: ${clients}
 timeline: [${timeline}]
 ${more}`);
   const result = runSimulation(plan, '1', { slices: false });
-  return { plan, result, headline: resultText(result, plan.clients.length).headline };
+  return { plan, result, report: findingsText({ plan, result }) };
 }
 
 describe('two halves with different members', () => {
-  const { plan, result, headline } = run(SPLIT);
+  const { plan, result, report } = run(SPLIT);
   const sentence =
     /Split brain: zk2 and zk5 both led from 4\.\d s on, because the operator gave them different members \(restart: \[zk1, zk2\], members: \[zk1, zk2\] at 4\.000 s\)\./;
 
@@ -48,7 +48,7 @@ describe('two halves with different members', () => {
         step: { atMs: 4000, changed: 'members' },
       },
     ]);
-    expect(headline).toMatch(new RegExp(`^! ${sentence.source}`));
+    expect(report).toMatch(new RegExp(`^! Harm: ${sentence.source}`));
     expect(result.promises.filter(isBroken)).toEqual([]);
   });
 
@@ -75,11 +75,11 @@ describe('two halves with different members', () => {
   });
 
   it('are named alike by every format', () => {
-    const seeds = new SeedsSummary('split', '1', 1);
-    seeds.add({ plan, result });
-    const [first, ...lines] = seeds.text({ columns: Infinity, palette: PLAIN });
-    expect(first).toContain(': a split brain in 1 run;');
-    for (const text of [lines[0], runSuite(result).properties?.splitBrain, explain(result)])
+    const seeds = new SeedsSummary('split', '1..2', 2);
+    for (const seed of ['1', '2']) seeds.add({ plan, result: { ...result, seed } });
+    const [first, runs] = seeds.text({ columns: Infinity, palette: PLAIN });
+    expect(runs).toContain('2 of 2');
+    for (const text of [first, runSuite({ plan, result }).properties?.splitBrain, explain(result)])
       expect(text).toMatch(sentence);
     expect(JSON.parse(runJson(result))).toMatchObject({ splitBrains: result.splitBrains });
   });
@@ -98,18 +98,18 @@ describe('a split brain', () => {
   });
 
   it.each([true, false])('needs no write, with standaloneEnabled: %s', (standalone) => {
-    const { result, headline } = run('{ at: 3s, wipe: zk1 }, { at: 4s, restart: zk1, members: [zk1] }', {
+    const { result, report } = run('{ at: 3s, wipe: zk1 }, { at: 4s, restart: zk1, members: [zk1] }', {
       ensemble: `servers: [zk1, zk2, zk3], standaloneEnabled: ${String(standalone)}`,
       clients: '{ late: { start: 6s, servers: [zk1], does: [{ at: 8s, get: / }] } }',
     });
     expect(result.splitBrains).toMatchObject([
       { sides: [{ leader: 'zk1', learners: [] }, { leader: 'zk3' }], step: { changed: 'members' } },
     ]);
-    expect(headline).not.toContain('no service');
+    expect(report).not.toContain('no service');
   });
 
   it("is ZooKeeper's fault if a defect has caused it", () => {
-    const { headline } = run(
+    const { report } = run(
       `{ at: 3s, partition: [[zk3], [zk1, zk2]], for: 3s }, { at: 3200ms, disconnect: [zk3, [zk4, zk5]] },
        { at: 4500ms, crash: zk3 }, { at: 4500ms, partition: [[zk1, zk2], [zk4, zk5]] }`,
       {
@@ -118,18 +118,20 @@ describe('a split brain', () => {
         more: 'release: ZABSIM-14',
       },
     );
-    expect(headline).toMatch(/^✘ Split brain: zk2 and zk5 both led from [\d.]+ s on\. .*ZooKeeper broke/);
+    expect(report).toMatch(
+      /^✘ Split brain: zk2 and zk5 both led from [\d.]+ s on\.\n.*a defect of ZooKeeper.* is broken/s,
+    );
   });
 
   it('names the wipe after which a server has forgotten the new members', () => {
     const commit = 'when: { event: committed, since: 3s }';
-    const { headline } = run(
+    const { report } = run(
       `{ at: 2900ms, partition: [[zk1], [zk3, zk4, zk5]] }, { ${commit}, wipe: zk2, restartAfter: 1s },
        { ${commit}, partition: [[zk2], [zk3, zk4, zk5]] }`,
       { ensemble: JOINING, clients: REPLACING },
     );
-    expect(headline).toMatch(
-      /^! Split brain: zk1 and zk3 both led .*, after a server had lost data \(wipe: zk2/,
+    expect(report).toMatch(
+      /^! Harm: Split brain: zk1 and zk3 both led .*, after a server had lost data \(wipe: zk2/,
     );
   });
 
@@ -159,10 +161,10 @@ describe('a restart with other members', () => {
 
 describe('a client that only reads, and whose server has lost its leader at the end', () => {
   it('is not said to have seen no outage while the result says that it had no service', () => {
-    const { plan, result, headline } = run('{ at: 19s, partition: [[zk1], [zk2, zk3, zk4, zk5]] }', {
+    const { plan, result, report } = run('{ at: 19s, partition: [[zk1], [zk2, zk3, zk4, zk5]] }', {
       clients: '{ reader: { servers: [zk1], does: [{ every: 1s, from: 2s, get: / }] } }',
     });
-    expect(headline).toContain('had no service at the end');
+    expect(report).toContain('had no service at the end');
     expect(outagesText(plan, result)[0]).toMatch(/^reader could not write from 19\.0 s on/);
   });
 });

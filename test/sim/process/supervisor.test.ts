@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { resultText } from '../../../reports/text/result-text.ts';
 import { supervisorText } from '../../../reports/text/supervision-text.ts';
 import { BackOff } from '../../../sim/process/supervisor/back-off.ts';
 import { causesOf } from '../../../sim/trace/result.ts';
+import { findingsText } from '../../support/reports/findings.ts';
 import { HEAD, problemsOf } from '../../support/scenarios/scenario-text.ts';
 import { supervisedRun as run } from '../../support/scenarios/supervised-run.ts';
 
@@ -126,14 +126,14 @@ describe('an ordered start', () => {
   });
 
   it('gets no tick if the first pod needs a quorum to be ready', () => {
-    const { result } = run(`supervisor: { start: ordered, ${SERVING} }`);
+    const { plan, result } = run(`supervisor: { start: ordered, ${SERVING} }`);
     expect(result.blockedStart).toEqual({
       sinceMs: 0,
       waitsFor: [{ server: 'zk1', why: 'noLeader' }],
       left: ['zk2', 'zk3'],
     });
     expect(result.outcome).toBe('notTested');
-    expect(resultText(result, 0).headline).toContain('! The ordered start did not end.');
+    expect(findingsText({ plan, result })).toContain('! Harm: The ordered start did not end.');
   });
 
   it.each([
@@ -148,8 +148,8 @@ describe('an ordered start', () => {
 });
 
 it('a probe that was not read is named, and the run gets no tick', () => {
-  const { result } = run('supervisor: { unread: [livenessProbe] }', 5);
-  expect(resultText(result, 0).headline).toContain('! Not tested: the probe `livenessProbe`');
+  const { plan, result } = run('supervisor: { unread: [livenessProbe] }', 5);
+  expect(findingsText({ plan, result })).toContain('! Not tested: the probe `livenessProbe`');
 });
 
 it.each([

@@ -17,5 +17,5 @@ export function supervisedRun(lines: string, seconds = 30, ensemble = 'servers: 
       .filter((one) => one.type === type && one.party === sid && one.second < seconds)
       .map(({ second }) => second);
   const last = (type: TraceEventType, sid: number): number => secondsOf(type, sid).at(-1) ?? NaN;
-  return { result, secondsOf, last };
+  return { plan, result, secondsOf, last };
 }

@@ -60,10 +60,10 @@ export const pausedHolder: Recipe = {
     });
     return { alice: writer, bob: writer };
   },
-  culprit: /→ the (expiry|end) of (\w+)'s session deleted \/lock\/.*, but \2 still used/,
+  culprit: /the (expiry|end) of (\w+)'s session deleted \/lock\/.*, but \2 still used/,
 };
 
-const LOST_CREATE = /→ \w+ created \/lock.*nobody has deleted it: the answer was lost/;
+const LOST_CREATE = /\w+ created \/lock.*nobody has deleted it: the answer was lost/;
 
 const repeatedCreate: Recipe = {
   name: 'CURATOR-45',
@@ -118,7 +118,7 @@ const timedOut: Recipe = {
     'one place each': (reports) =>
       Number(reports.at(-1)?.value) > 1 ? 'a session is in the queue twice' : undefined,
   },
-  culprit: /→ (\w+) created \/lock.*nobody has deleted it: \1 went on to create/,
+  culprit: /(\w+) created \/lock.*nobody has deleted it: \1 went on to create/,
 };
 
 const cleanedParent: Recipe = {
@@ -136,7 +136,7 @@ const cleanedParent: Recipe = {
       await sleep(1000 + 20 * Math.random());
     }),
   ),
-  culprit: /→ \w+ deleted \/lock\/a .*between \w+'s create \/lock\/a .*and its create/,
+  culprit: /\w+ deleted \/lock\/a .*between \w+'s create \/lock\/a .*and its create/,
 };
 
 const oneZnode: Recipe = {
@@ -163,7 +163,7 @@ const oneZnode: Recipe = {
         await context.sleep('1s');
       }),
   ),
-  culprit: /→ \w+ created \/lock .*nobody has deleted it: (the answer was lost|\w+'s delete)/,
+  culprit: /\w+ created \/lock .*nobody has deleted it: (the answer was lost|\w+'s delete)/,
 };
 
 const failedRelease: Recipe = {
@@ -176,7 +176,7 @@ const failedRelease: Recipe = {
       await (version === 'wrong' ? zk.delete_(path, -1) : remove(zk, path));
     }),
   ),
-  culprit: /→ .*nobody has deleted it: \w+'s delete \/lock\S+ got CONNECTIONLOSS/,
+  culprit: /nobody has deleted it: \w+'s delete \/lock\S+ got CONNECTIONLOSS/,
 };
 
 /** A semaphore with one lease. */
@@ -196,7 +196,7 @@ const orphanedLease: Recipe = {
       await remove(zk, `/lock/${mine}`);
     }),
   ),
-  culprit: /→ .*nobody has deleted it: \w+'s getChildren \/lock got CONNECTIONLOSS/,
+  culprit: /nobody has deleted it: \w+'s getChildren \/lock got CONNECTIONLOSS/,
 };
 
 const byName: Blocker = (places, mine) => places.toSorted().findLast((name) => name < mine);
@@ -212,7 +212,7 @@ const sortedByName: Recipe = {
       await remove(zk, `/lock/${mine}`);
     }),
   ),
-  culprit: /→ \w+ entered `work` .*although its getChildren \/lock .* before its own/,
+  culprit: /\w+ entered `work` .*although its getChildren \/lock .* before its own/,
 };
 
 const sharing = (prefix: string, blockerOf: Blocker): ClientFunction =>

@@ -106,7 +106,7 @@ const registry: Recipe = {
       }),
     bob: (first) => eachSession(first, (zk) => inBackground(register(givingUp(zk), version))),
   }),
-  culprit: /→ the expiry of bob's session deleted \/provider .*bob's create \/provider .*NODEEXISTS/,
+  culprit: /the expiry of bob's session deleted \/provider .*bob's create \/provider .*NODEEXISTS/,
 };
 
 async function register(zk: ZooKeeper, version: Version): Promise<void> {
@@ -182,7 +182,7 @@ const barrier: Recipe = {
         ? 'one has passed alone'
         : undefined,
   },
-  culprit: /→ alice went on .*its watch on \/barrier\/ready, .*had not fired/,
+  culprit: /alice went on .*its watch on \/barrier\/ready, .*had not fired/,
 };
 
 export const WATCH_BUGS: readonly Recipe[] = [
@@ -190,19 +190,19 @@ export const WATCH_BUGS: readonly Recipe[] = [
     'missed change',
     overwriting,
     'only watches in a new session',
-    /→ alice changed \/config .*which bob has not read/,
+    /alice changed \/config .*which bob has not read/,
   ),
   configuration(
     'kazoo #58',
     replacing,
     'remembers a deleted znode',
-    /→ alice created \/config .*which bob has not read/,
+    /alice created \/config .*which bob has not read/,
   ),
   configuration(
     'Curator 127efd5e',
     replacing,
     'compares versions',
-    /→ alice deleted \/config .*between two reads of bob.*version 0/,
+    /alice deleted \/config .*between two reads of bob.*version 0/,
   ),
   registry,
   queue,

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { resultText } from '../../../../reports/text/result-text.ts';
+import { PLAIN } from '../../../../reports/text/colours.ts';
+import { roundsReporter } from '../../../../reports/text/java-reports/rounds-text.ts';
 import { compare } from '../../../../scenarios/apps/real-servers/comparison.ts';
 import { observeAtOnce } from '../../../../scenarios/apps/real-servers/observation.ts';
+import { recordOf } from '../../../support/reports/report-runs.ts';
 import { planOfText } from '../../../support/reports/small-scenarios.ts';
+import { roundsOf } from '../../../support/scenarios/observations.ts';
 
 /** A simulated release stands in for the real servers. */
 function compared(client: string, release: string, more = '') {
@@ -11,7 +14,7 @@ function compared(client: string, release: string, more = '') {
   );
   const real = observeAtOnce({ ...plan, release }, '1');
   const { agrees, differences } = compare(plan, real, [observeAtOnce(plan, '2')]);
-  return { agrees, result: real.result, differences: differences.filter(({ kind }) => kind === 'answer') };
+  return { agrees, plan, real, differences: differences.filter(({ kind }) => kind === 'answer') };
 }
 
 const MULTI = 'does: [{ at: 5s, multi: [{ create: /a }] }]';
@@ -26,13 +29,17 @@ describe('the answers of a round', () => {
   });
 
   it('are not called right if one differs', () => {
-    const round = compared(
+    const { plan, real, ...comparison } = compared(
       'does: [{ at: 4s, addWatch: /a }, { at: 5s, removeWatches: /a, type: persistent }]',
       'ZOOKEEPER-4472',
     );
-    const { headline, details } = resultText(round.result, 1, round);
-    expect(headline).toMatch(/^! A client got another answer/);
-    expect(details.join()).not.toContain('no client got a wrong answer');
+    let text = '';
+    const reporter = roundsReporter((piece) => (text += piece), { columns: 160, palette: PLAIN });
+    for (const round of roundsOf([real], [real]))
+      reporter.onRun({ ...recordOf([], plan, real.result), real: { ...round, ...comparison, command: '' } });
+    reporter.endScenario?.({ untested: [], failsStrict: false });
+    expect(text).toMatch(/^! Caution: Real servers and the simulator differ in an answer/);
+    expect(text).not.toContain('no client got a wrong answer');
   });
 
   it('differ if a watch event is missing', () => {

@@ -28,7 +28,7 @@ describe.each(['ensemble.config', '--config'])('a scenario with a manifest as %s
   ])('gets no ✔ because of the %s', async (words, changes) => {
     const text = await run(changes, '', way);
     expect(text).toContain(words);
-    expect(text).toMatch(/Result [^✔]/);
+    expect(text).toMatch(/^[!?✘] /);
   });
 
   it('lets the liveness probe kill a paused server', async () => {
@@ -43,8 +43,8 @@ describe.each(['ensemble.config', '--config'])('a scenario with a manifest as %s
   it('leaves crashed servers down, unless it has a supervisor', async () => {
     const changes = { container: { livenessProbe: RUOK }, env, set: PARALLEL };
     const crash = 'timeline: [{ at: 5s, crash: all }]\nexpect: [{ outage: { atMost: 30s } }]\n';
-    expect(await run(changes, crash, way)).toContain('Result ✘');
-    expect(await run(changes, `${crash}supervisor: {}`, way)).not.toContain('Result ✘');
+    expect(await run(changes, crash, way)).toMatch(/^✘ /);
+    expect(await run(changes, `${crash}supervisor: {}`, way)).not.toMatch(/^✘ /);
   });
 });
 
@@ -53,6 +53,6 @@ it('a rollout takes as many pods at once as the manifest says, unless the scenar
   const changes = { container: { readinessProbe: SERVING }, set };
   const story = (own: string): string =>
     `timeline: [{ at: 20s, rollout: all, restartAfter: 8s${own} }]\nexpect: [{ outage: { atMost: 5s } }]`;
-  expect(await run(changes, story(''))).toContain('Result ✘');
-  expect(await run(changes, story(', atOnce: 1'))).toContain('Result ✔');
+  expect(await run(changes, story(''))).toMatch(/^✘ /);
+  expect(await run(changes, story(', atOnce: 1'))).toMatch(/^✔ /);
 });

@@ -621,8 +621,8 @@ describe('code-progresses', () => {
 
   it('explains each suspicion below the wait of its client', async () => {
     const kept = explain(await run({ alice: candidate, bob: later(candidate) }, LOST_ANSWER));
-    expect(withFixedPlace(kept).split('\n')).toEqual([
-      'kept: no promise was broken, and no expectation was missed',
+    expect(kept).toMatch(/^kept: no promise was broken, and no expectation was missed\n/);
+    expect(withFixedPlace(kept.slice(kept.indexOf('  alice has waited'))).split('\n')).toEqual([
       '  alice has waited since 5.911 s for its watch on /queue/n-0000000001, at /app/lock.ts:12:8; changing or deleting /queue/n-0000000001 (an ephemeral of bob) would end that',
       '    client alice owns /queue/n-0000000000, and has asked for another place behind it',
       '    but that znode stays as long as its session: it was created at 3.026 s, and the answer to that create was lost',

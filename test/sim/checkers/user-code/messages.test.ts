@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest';
+import { defined } from '../../../../protocol/assert.ts';
 import type { ClientFunction } from '../../../../reports/api/index.ts';
-import { resultText } from '../../../../reports/text/result-text.ts';
+import { originOf } from '../../../../reports/api/simulate.ts';
+import { findingsText } from '../../../support/reports/findings.ts';
 import { run } from './waiting-code.ts';
+
+async function reportOf(clients: Record<string, ClientFunction>): Promise<string> {
+  const result = await run(clients);
+  return findingsText({ plan: defined(originOf(result), 'the origin').plan, result });
+}
 
 const throwing =
   (error: Error): ClientFunction =>
@@ -23,18 +30,18 @@ it.each<[string, ClientFunction]>([
     },
   ],
 ])('the headline begins with the first failure of the code: %s', async (sentence, alice) => {
-  expect(resultText(await run({ alice }), 3).worst).toBe(sentence);
+  expect((await reportOf({ alice })).split('\n')[0]).toBe(`✘ ${sentence}`);
 });
 
 it('a message cannot control the terminal', async () => {
-  const { headline } = resultText(await run({ alice: throwing(new Error('gone\u001b[2J')) }), 3);
-  expect([headline.includes('gone'), headline.includes('\u001b')]).toEqual([true, false]);
+  const report = await reportOf({ alice: throwing(new Error('gone\u001b[2J')) });
+  expect([report.includes('gone'), report.includes('\u001b')]).toEqual([true, false]);
 });
 
 it.each([
   [throwing(new Error('gone')), false],
   [() => undefined, true],
-])('the headline names an open deadline only if the code has not failed', async (bob, isNamed) => {
+])('the report names an open deadline only if the code has not failed', async (bob, isNamed) => {
   const alice: ClientFunction = (_zk, { within }) => within('1h', 'done');
-  expect(resultText(await run({ alice, bob }), 3).headline.includes('Not tested')).toBe(isNamed);
+  expect((await reportOf({ alice, bob })).includes('Not tested')).toBe(isNamed);
 });

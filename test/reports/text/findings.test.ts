@@ -1,0 +1,203 @@
+import { describe, expect, it } from 'vitest';
+import { PLAIN } from '../../../reports/text/colours.ts';
+import type { RunRecord } from '../../../reports/text/run-record.ts';
+import { SeedsSummary } from '../../../reports/text/seeds-summary.ts';
+import { stripLines } from '../../../reports/text/strip-text.ts';
+import { runText } from '../../../reports/text/terminal.ts';
+import { FoldedRounds, type Timeline } from '../../../reports/text/timeline-rows.ts';
+import { fromMs } from '../../../sim/kernel/time.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
+import { findingsText } from '../../support/reports/findings.ts';
+import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
+import { planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
+
+const STYLE = { columns: 100, palette: PLAIN };
+const headlinesIn = (text: string): readonly string[] => text.match(/^[✘?!✔] .*/gm) ?? [];
+const lineCount = (text: string): number => text.trimEnd().split('\n').length;
+const recordWith = (result: Partial<RunResult>): RunRecord =>
+  recordOf(crashOfTheLeader(), planOf({ idleFaults: 'reported' }), resultOf(result));
+const reportOf = (result: Partial<RunResult>): string => runText(recordWith(result), STYLE);
+
+const LOST: PromiseResult = {
+  name: 'nothing-committed-lost',
+  kept: false,
+  checked: 1,
+  atMs: 9000,
+  harm: 'dataLost',
+  meaning: 'A leader lacked a write.',
+  evidence: ['/a is gone'],
+};
+const LOSS = '✘ Data lost. A leader lacked a write.';
+const outages = [{ fromMs: 5000, toMs: 15_000, ms: 10_000, ensemble: true, clients: ['alice'], causes: [] }];
+const idleFaults = [{ text: 'crash: observers', why: 'noTarget' }] as const;
+
+const PAUSED_LEADER = `ensemble: { servers: 3, tickTime: 2s, initLimit: 10, syncLimit: 5 }
+clients:
+  app:
+    session: 6s
+    does: [{ every: 200ms, from: 2s, create: /job-, sequential: true }]
+timeline: [{ at: 5s, pause: leader, for: 15s }]
+duration: 30s
+expect: [{ outage: { atMost: 5s } }]`;
+
+describe('the findings of a run', () => {
+  it("state the README's outage once, with the line of the expectation, its setting and a tried remedy", async () => {
+    const { stdout } = await zabsim('run paused.yaml --seed 1', { disk: { 'paused.yaml': PAUSED_LEADER } });
+    expect(headlinesIn(stdout)).toEqual([
+      expect.stringMatching(/^✘ No write .* at most 5 ?s\. +paused\.yaml:8/),
+    ]);
+    const [length = ''] = /[\d.]+ s/.exec(stdout) ?? [];
+    expect(stdout.split(length)).toHaveLength(2);
+    expect(stdout.split('\n', 10).join(' ').replace(/ +/g, ' ')).toMatch(
+      /Why .*was paused .*syncLimit 5 × tickTime 2 ?s.* Next .*syncLimit.*: then it lasts up to \d\.\d s/,
+    );
+    expect(lineCount(stdout)).toBeLessThanOrEqual(30);
+  });
+
+  it('are only the broken promise if the file was shrunk, without advice on that file', async () => {
+    const { stdout, stderr } = await zabsim('replay 20/3 --release 3.4.13');
+    expect(stdout).toMatch(/^✘ .*quorum/);
+    expect(stdout + stderr).not.toMatch(/^! |warning|no service|begin later|\w=\[/im);
+    expect(lineCount(stdout)).toBeLessThanOrEqual(30);
+  });
+
+  it('tell a consequence with its cause', () => {
+    const later = { ...LOST, name: 'session-reads', atMs: 9500, evidence: ['alice missed /a'] };
+    const text = reportOf({ promises: [later, LOST], outages });
+    expect(headlinesIn(text)).toEqual([LOSS]);
+    expect(text).toMatch(/Also +No write was committed for 10\.0 s.*session-reads is broken: alice missed/s);
+  });
+
+  it('name a further defect that only a consequence needs', () => {
+    const first = { ...LOST, brokenBy: { defects: ['ZOOKEEPER-3911'] } };
+    const later = { ...LOST, name: 'watches', brokenBy: { defects: ['ZOOKEEPER-3911', 'ZOOKEEPER-1667'] } };
+    expect(reportOf({ promises: [first, later] })).toContain('ZOOKEEPER-1667');
+  });
+
+  it('keep the lines of one clue together', () => {
+    const lines = ['a waits for b', 'but b waits for a'].map((text) => ({ kind: 'clue' as const, text }));
+    expect(reportOf({ promises: [{ ...LOST, lines }] })).toMatch(/a waits for b\.\n +but b waits for a/);
+  });
+
+  it('say what each `!` means', () => {
+    const promises = [{ name: 'synced-reads', kept: true, checked: 1, knownGap: ['alice read old data'] }];
+    const labels = headlinesIn(reportOf({ promises, outages, idleFaults })).map((line) => line.split(':')[0]);
+    expect(labels).toEqual(['! Harm', '! Not tested', '! Caution']);
+  });
+
+  it('keep what was not tested in view behind many failures', () => {
+    const expectations = Array.from({ length: 20 }, (_, index) => ({ text: `wish ${index}`, met: false }));
+    expect(reportOf({ expectations, idleFaults })).toMatch(
+      /^! Not tested: the fault `crash: observers`.*\n--verbose shows 15 more findings/m,
+    );
+  });
+
+  it('fit in 30 lines with the last events before a failure, and --verbose has all events', () => {
+    const slice = Array.from({ length: 60 }, (_, index) => `event ${index}.`);
+    const record = recordWith({ promises: [{ ...LOST, slice }] });
+    expect(lineCount(runText(record, STYLE))).toBe(30);
+    expect(runText(record, STYLE)).toContain('event 59.');
+    expect(runText(record, { ...STYLE, verbose: true })).toContain('event 0.');
+  });
+
+  it.each([false, true])('let no text of the user control the terminal or CI (verbose: %s)', (verbose) => {
+    const text = 'mine\u001b[2J\n::error ##[group]';
+    const record = recordWith({
+      promises: [{ ...LOST, name: text, message: text, evidence: [text] }],
+      expectations: [{ text: `a ${text}`, met: false, seen: text }],
+      faults: [{ text, kind: 'crash', cause: '', atMs: 1, struck: [text] }],
+    });
+    const report = runText(record, { ...STYLE, verbose });
+    expect(report).toMatch(/^✘ mine /);
+    expect(report).not.toMatch(/\u001b|::error|##\[/);
+  });
+
+  it("show the log of Java clients without Spring's banner", () => {
+    const lines = [' =========|_|======|___/=/_/_/_/', ' :: Spring Boot ::   (v3.5.0)', 'took the lock'];
+    const log = lines.map((text) => ({ atMs: 6000, client: 'alice', text }));
+    const text = reportOf({ promises: [LOST], javaClients: { log, threads: [], droppedEntries: 0 } });
+    expect(text).toMatch(/up to the failure\n.*took the lock\n/);
+  });
+});
+
+describe('harm is a warning unless the scenario expects just that harm', () => {
+  const EXPIRY = '{ at: 3s, pause: [a, b], for: 7s }';
+  const OUTAGE = '{ at: 3s, crash: all, restartAfter: 11s }';
+
+  it.each([
+    [EXPIRY, '{ session: Expired }', '✔'],
+    [EXPIRY, '{ session: Expired, client: a }, { session: Expired, client: b }', '✔'],
+    [EXPIRY, '{ session: Expired, client: a }', '! Harm'],
+    [EXPIRY, '{ session: Disconnected }', '! Harm'],
+    [OUTAGE, '{ outage: { atMost: 15s } }', '✔'],
+    [OUTAGE, '{ leader: any }', '! Harm'],
+  ])('after %s, the expectation %s gives %s', (fault, wishes, mark) => {
+    const client = `{ session: ${fault === EXPIRY ? 4 : 20}s, does: [{ every: 1s, from: 2s, set: / }] }`;
+    const plan = planOfText(`ensemble: { servers: 3, tickTime: 1s }
+clients: { a: ${client}, b: ${client} }
+timeline: [${fault}]
+duration: 22s
+expect: [${wishes}]`);
+    expect(findingsText({ plan, result: runSimulation(plan, '1') })).toMatch(
+      new RegExp(`^${mark}.* (lost their session|No write was committed)`),
+    );
+  });
+});
+
+describe('the strip', () => {
+  const narrow = { ...STYLE, columns: 58 };
+
+  it('shows the faults, the failure, the state of each server and the time without writes', () => {
+    expect(['', ...stripLines(recordWith({ promises: [LOST], outages }), narrow)].join('\n'))
+      .toMatchInlineSnapshot(`
+      "
+        events              ▼       ✘
+        master01  ?─────────?─────────────────────────────
+        slave01   ?─────────?━━━━━━━━━━━━━━━━━━━━━━━━━━━━━
+        slave02   ?━━━━━━━━━xxxxxxxx?─────────────────────
+        writes     ▇▇▇▇▇▇▇▇▇                    ▇▇▇▇▇▇▇▇▇▇
+                  0 s                               20.0 s
+                  ─ following · ━ leading · x down · ? looking ·
+                  ▼ fault · ✘ broken"
+    `);
+  });
+
+  it('shows who was looking in the rounds that the timeline has folded', () => {
+    const rows: Timeline['rows'][number][] = [];
+    const rounds = new FoldedRounds((row) => rows.push(row));
+    for (let second = 0; second <= 18; second++) {
+      const state = second % 2 === 0 ? 'FOLLOWING' : 'LOOKING';
+      const at = fromMs(1000 * second);
+      rounds.add({ kind: 'moment', at, lanes: [state, 'FOLLOWING', 'LEADING'], faulty: false, cells: [] });
+    }
+    rounds.end();
+    const record = recordWith({ faults: [] });
+    const [first, second] = stripLines({ ...record, timeline: { ...record.timeline, rows } }, narrow);
+    expect(first).toMatch(/ ──\?{34}────$/);
+    expect(second).toMatch(/ ─{40}$/);
+  });
+});
+
+it('the findings of many seeds count their runs, also as a consequence, and the worst comes first', () => {
+  const missed = { verdict: 'failed', expectations: [{ text: 'a leader', met: false }] } as const;
+  const harmless = { verdict: 'broken', promises: [{ ...LOST, harm: 'none' }] } as const;
+  const results = [
+    { outages },
+    missed,
+    harmless,
+    { verdict: 'broken', promises: [LOST], outages },
+    missed,
+  ] as const;
+  const summary = new SeedsSummary('first', '1..5', 5);
+  results.forEach((result, index) => summary.add(recordWith({ ...result, seed: String(index + 1) })));
+  expect(summary.text(STYLE).filter((line) => /^(\S| {2}Runs)/.test(line) && !/^[A-Z]/.test(line))).toEqual([
+    LOSS,
+    '  Runs   2 of 5 (seeds 3, 4). This is the seed 4.',
+    '✘ The run missed `a leader`.',
+    '  Runs   2 of 5 (seeds 2, 5). This is the seed 2.',
+    '! Harm: No write was committed for 10.0 s.',
+    '  Runs   2 of 5 (seeds 1, 4). This is the seed 1.',
+    'first: 5 seeds (1..5): 4 failed, 1 passed.',
+  ]);
+});
