@@ -15,7 +15,7 @@ export interface JobReport {
 /** GitHub drops all further annotations of a step. */
 const MAX_ANNOTATIONS = 10;
 
-/** One workflow command for each failure. GitHub shows them at the top of the job, and beside the line of a scenario. */
+/** One workflow command for each failure. GitHub shows them at the top of the job, and beside the scenario's line. */
 export const annotations = ({ findings }: JobReport): string[] =>
   findings
     .filter(isFailure)

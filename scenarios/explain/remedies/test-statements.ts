@@ -333,13 +333,8 @@ class Tester {
         const effect = yield* this.#effectOf({ key, plan }, outage, kind);
         if (effect === undefined) continue;
         const { ms, ownMs, sessionsExpired } = effect;
-        const remedy = {
-          id,
-          ...(from !== undefined && { from, to }),
-          ms,
-          ...(ms - ownMs >= SHORTER.ms && { ownMs }),
-        };
-        passed.push({ remedy, sessionsExpired });
+        const lengths = { ms, ...(ms - ownMs >= SHORTER.ms && { ownMs }) };
+        passed.push({ remedy: { id, ...(from !== undefined && { from, to }), ...lengths }, sessionsExpired });
         break;
       }
     // Few operators can do with less data, so that remedy comes last.
