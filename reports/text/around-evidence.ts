@@ -1,6 +1,8 @@
 import type { Describe } from '../../scenarios/apps/campaigns/around-scenario.ts';
 import { partyNamesOf } from '../../sim/plan/text/names.ts';
 import { evidenceLines } from './evidence-text.ts';
+import { EXPECTATION } from '../../scenarios/explain/replay/failures.ts';
+import { cluesOf, promiseFinding } from './findings/promise-findings.ts';
 import { faultSentences } from './fault-sentences.ts';
 import { briefLogLines, briefThreadLines } from './java-reports/clients-text.ts';
 import { javaLines } from './java-reports/java-text.ts';
@@ -11,7 +13,9 @@ import { injectedIn } from '../../scenarios/apps/fuzz-scenario/strikes.ts';
 export const describeFailure: Describe = ({ plan, ownFaults, result, failure }) => {
   // The report itself names a known defect, and indents the lines.
   const { libraryDefect: _, ...broken } = failure;
+  const { place, evidence: excerpt } = promiseFinding(failure, { plan, result });
   return {
+    ...(failure.name !== EXPECTATION && { clues: cluesOf(failure), excerpt, ...(place && { place }) }),
     faults: faultSentences(injectedIn(plan, result.faults, ownFaults), partyNamesOf(plan)),
     details: [
       ...evidenceLines(broken, UNWRAPPED).map((line) => line.replace(/^ {6}/, '')),

@@ -290,7 +290,7 @@ function tooEarlyText({ failedBeforeService: count, leaders: [first], outages }:
   const what = `${grouped(count)} of them came before the servers had started`;
   // A later beginning would only hide a start that is an outage itself.
   const wasLate = outages.some(({ ensemble, fromMs }) => ensemble && fromMs < (first?.atMs ?? 0));
-  if (first === undefined || wasLate) return `${what}.`;
+  if (first === undefined || wasLate) return `${grouped(count)} of them came before any server served.`;
   return `${what} and elected their first leader, at ${duration(first.atMs)}. Let ${count === 1 ? 'it' : 'them'} begin later, with \`at\` or \`from\`.`;
 }
 

@@ -77,6 +77,12 @@ function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | unde
       facts: [change, read],
     };
   const watch = setsWatch(read.call) ? 'with a watch that fires only once' : 'without a watch';
+  const failed = facts.filter(isOutcome).findLast((fact) => fact.party === party && isRead(fact.call.body));
+  if (failed !== undefined && failed.at > last.at && failed.paths[0] === read.paths[0])
+    return {
+      text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its ${outcomeName(failed)} ${whenAndWhere(failed)} got no reply and set no watch, and it did not try again`,
+      facts: [failed, change],
+    };
   return {
     text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its last read${read === last ? '' : ' of the data'} was ${outcomeName(read)} ${whenAndWhere(read)}, ${watch}`,
     facts: [read, change],

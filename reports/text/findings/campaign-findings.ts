@@ -68,7 +68,7 @@ export function campaignFindings(report: CampaignReport, isVerbose = false): rea
       ? [failure.index, failure.brokenBy?.defects, failure.libraryDefect?.id].join()
       : failure;
   const joined = [...groupBy(failures, keyOf).values()].map(([first, ...later]) => ({
-    ...failureFinding(first, report),
+    ...(isVerbose ? failureFinding(first, report) : shortFinding(first, report)),
     also: later.map((failure) => `${subjectOf(failure)} fails in the same run: ${failure.evidence[0] ?? ''}`),
   }));
   const failing = report.failsStrict ? untestedRuns(report).map(({ name }) => name) : [];
@@ -76,6 +76,15 @@ export function campaignFindings(report: CampaignReport, isVerbose = false): rea
     failing.includes(remark.subject) ? failingStrictly(remark) : remark,
   );
   return [...joined, ...campaignFailures(report).filter(({ isError }) => isError), ...ranked(remarks)];
+}
+
+/** The first lines of a history are not those that tell most, so a short report takes the ranked excerpt. */
+function shortFinding(failure: Failure, report: CampaignReport): Finding {
+  const finding = failureFinding(failure, report);
+  const { place, clues = [], excerpt: evidence } = failure;
+  return evidence === undefined
+    ? finding
+    : { ...finding, place, why: [...(finding.why ?? []), ...clues], evidence };
 }
 
 export function failureFinding(failure: Failure, report: CampaignReport): Finding {

@@ -4,6 +4,8 @@ import { timeText } from '../../../sim/kernel/quantities.ts';
 import type { Expectation } from '../../../sim/plan/plan.ts';
 import type { ExpectationResult, ExpiredSession, Outage } from '../../../sim/trace/result.ts';
 import { absentServersText } from '../absent-servers-text.ts';
+import { untestedIn } from '../../../sim/trace/outcome.ts';
+import { partText } from '../outcome-text.ts';
 import { loadText } from '../load-text.ts';
 import type { Finding, Reasons } from './finding.ts';
 import {
@@ -111,7 +113,10 @@ function reasonsOf({ planned, sessions }: Miss, run: Run): Reasons {
   const { plan, result } = run;
   if (plan === undefined || planned === undefined) return { why: [faultsText(run)] };
   if (sessions.length > 0) return sessionReasons(sessions, run);
-  const why = [faultsText(run)];
+  const steps = untestedIn(result.outcomes)
+    .filter(({ kind }) => kind === 'clients')
+    .slice(0, 1);
+  const why = [...steps.map((step) => `Perhaps because of ${partText(step)}.`), faultsText(run)];
   if (planned.kind === 'latency')
     return { why: [...why, ...loadText(plan, result)], next: ['Try faster disks or links, or less load.'] };
   if ('path' in planned && planned.path !== undefined)

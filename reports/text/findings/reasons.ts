@@ -55,7 +55,9 @@ function sidesStruck({ fault }: TimelineEntry, struck: readonly string[], plan: 
   const [client, other] = plan.clients.filter(({ name }) => names.has(name));
   return sides.map((side) =>
     side.map((target) =>
-      target.kind === 'thatProcess' && client && !other ? client.name : nounOf(target, nameOf),
+      ['thatProcess', 'anyClient', 'anyHolder'].includes(target.kind) && client && !other
+        ? client.name
+        : nounOf(target, nameOf),
     ),
   );
 }
@@ -144,6 +146,9 @@ export function sessionReasons(sessions: readonly ExpiredSession[], run: Run): R
       hasCrashed
         ? 'The session of a crashed process always expires. A shorter timeout frees its ephemeral znodes sooner.'
         : 'Try a session timeout that outlasts such a fault, or let the application cope with a new session.',
+      ...(!hasCrashed && timeoutMs === run.plan?.ensemble.maxSessionTimeout
+        ? ['A longer timeout needs a higher maxSessionTimeout.']
+        : []),
     ],
   };
 }

@@ -132,9 +132,13 @@ function noServiceAtEnd(run: WholeRun): Trouble | undefined {
   const isOfAll = endedWithoutService(result);
   if (result.liveness.excuse !== undefined || (!isOfAll && clientsOf(open) === 0)) return undefined;
   const { outage, isExpected } = ofOutages(open, run);
+  const who = isOfAll ? 'The clients' : shareOf(clientsOf(open), run);
+  const couldRead =
+    run.plan.ensemble.readOnlyModeEnabled && result.readOutages.every(({ toMs }) => toMs !== undefined);
+  const lack = couldRead ? 'could not write' : 'had no service';
   return {
     subject: 'no service at the end',
-    what: `${isOfAll ? 'The clients' : shareOf(clientsOf(open), run)} had no service at the end of the scenario.`,
+    what: outage ? `${who} ${lack} at the end of the scenario.` : 'No client got anything done.',
     ...(outage ? outageReasons(outage, run) : { why: operationsText(result) }),
     isExpected,
   };

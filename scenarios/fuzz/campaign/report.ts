@@ -75,6 +75,10 @@ export interface DefectExplanation extends Partial<Meaning> {
   /** Only for a user's scenario: the added faults of the shrunk run as sentences, and the lines of its evidence. */
   readonly faults?: readonly string[] | undefined;
   readonly details?: readonly string[] | undefined;
+  /** Of the same run, for a short report. That shows the lines of the excerpt with the lowest ranks. */
+  readonly place?: string | undefined;
+  readonly clues?: readonly string[] | undefined;
+  readonly excerpt?: readonly { readonly text: string; readonly rank: number }[] | undefined;
   /** Only if two builds are compared. */
   readonly trial?: Trial | undefined;
   /** The repaired defect whose scenario the run is, or varies. */

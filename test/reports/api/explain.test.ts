@@ -118,6 +118,24 @@ describe('the first clue names', () => {
       'timeline: [{ when: { event: proposed, since: 4s }, disconnect: [alice, all] }]',
     ],
     [
+      'a lost read that was not tried again',
+      /^alice created \/a .* bob has not read: its exists \/a .* got no reply and set no watch/,
+      {
+        async alice(zk, { sleep }) {
+          await sleep('9s');
+          await zk.create('/a', '', 0);
+        },
+        async bob(zk, { sleep, report }) {
+          await zk.exists('/a', false).catch(() => undefined);
+          await sleep('3s');
+          await zk.exists('/a', true).catch(() => undefined);
+          await sleep('9s');
+          report('no progress');
+        },
+      },
+      'timeline: [{ at: 3s, hold: [bob, all], for: 2s }, { at: 4900ms, disconnect: [bob, all] }]',
+    ],
+    [
       'the end of the session of a holder',
       /^the expiry of alice's session deleted \/lock .* alice stayed in `work`/,
       {
