@@ -9,6 +9,7 @@ import { type Doubt, DOUBT_KINDS, Doubts } from './doubts.ts';
 import { Rivals, type Stay } from './rivals.ts';
 import { sectionOverlap } from './rules.ts';
 import { decideSections, type LongestOverlap, Section, witnessOf } from './sections.ts';
+import { UnnoticedCloses } from './unnoticed-closes.ts';
 import { CodeChecker } from './waits.ts';
 
 interface Visit extends Stay {
@@ -46,15 +47,17 @@ const allowedOverlap = (first: Visit, second: Visit): Micros => Math.max(first.o
  * Reads: when clients enter and leave sections; their requests, sessions, crashes and pauses; the committed txns.
  * Cost: a pass over the clients for each txn and each visit.
  * Allowed: a holder with a doubt shares the section for the `overlap` that one of the two has named. The time in which
- * either client is paused does not count. A crash ends a visit. A holder may enter again.
+ * either client is paused does not count, nor that in which the holder cannot tell that the fault `expire` has closed
+ * its session. A crash ends a visit. A holder may enter again.
  * Planted defects: the wrong recipes in test/reports/api/recipes.
  */
 export class MutualExclusion extends CodeChecker {
   readonly name = 'mutual-exclusion';
   readonly #doubts = new Doubts(this.context);
   readonly #rivals = new Rivals(this.context);
+  readonly #unnoticed = new UnnoticedCloses(this.context);
   readonly handlers: EventHandlers = {
-    parts: [this.#doubts.handlers, this.#rivals.handlers],
+    parts: [this.#doubts.handlers, this.#rivals.handlers, this.#unnoticed.handlers],
     entered: (party, event) => this.#enter(party, event),
     left: (party, { section }) => this.#leave(party, section),
     crashed: (party) => {
@@ -208,7 +211,8 @@ export class MutualExclusion extends CodeChecker {
   #countTime(): void {
     const running = this.#overlaps.filter((overlap) => this.#isCounted(overlap));
     for (const visit of new Set(running.map(({ late }) => late)))
-      visit.excused += this.now - this.#countedUntil;
+      visit.excused +=
+        this.now - this.#countedUntil - this.#unnoticed.timeOf(visit.party, this.#countedUntil);
     this.#countedUntil = this.now;
   }
 

@@ -416,6 +416,24 @@ describe('a holder that ignores the end of its session', () => {
   });
 });
 
+describe('a holder whose session is closed while it is cut off', () => {
+  const plan = planOf(`ensemble: { servers: 3, tickTime: 2s }
+clients: { worker: { count: 2, java: Textbook } }
+timeline:
+  - { when: { event: entered }, isolate: that process, for: 30s }
+  - { when: { event: entered }, after: 170ms, expire: that process }
+duration: 40s`);
+  const longWork: Edit = ['workMs = 10_000', 'workMs = 20_000'];
+  const right = variant('Textbook InterProcessSemaphoreMutex', longWork);
+  const deaf = variant('Textbook InterProcessSemaphoreMutex', longWork, ['state.isConnected()', 'true']);
+
+  it('may stay until its client notices the silence', () => expectToHold(running(right, plan), '1'));
+
+  it('is not excused if it stays after that', () => {
+    expect(firstFailure(running(deaf, plan), OVERLAP).libraryDefect).toBeUndefined();
+  });
+});
+
 describe('the bugs of Curator 5.4.0', () => {
   let old: ClientHost;
   beforeAll(async () => void (old = await hostOf('5.4.0')));

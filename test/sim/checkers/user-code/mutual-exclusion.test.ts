@@ -282,6 +282,27 @@ describe('an overlap of 100 ms', () => {
     expect(after(restMs + 1)).toMatch(/stayed in it for more than 0.100 s, until [\d.]+ s(?!\n`overlap`)/);
   });
 
+  describe('after the fault `expire`', () => {
+    const strikes: Steps = (t) => t.strike('expire', ALICE);
+    const reacts =
+      (ms: number): Steps =>
+      (t) =>
+        t.with(disconnects).wait(ms);
+
+    it.each<[string, boolean, Steps, Steps]>([
+      ['leaves soon after its connection has ended', false, strikes, reacts(99)],
+      ['leaves before its connection has ended', false, strikes, nothing],
+      ['leaves too long after that', true, strikes, reacts(100)],
+      ['waits for the news of the expiry', true, strikes, (t) => t.with(reacts(100)).is(ALICE, 'Expired')],
+      ['keeps a silent connection for longer than its session', true, strikes, (t) => t.wait(RUN_MS)],
+      ['had no connection anyway', true, (t) => t.with(strikes).with(disconnects), nothing],
+      ['was not the target', true, (t) => t.strike('expire', BOB).strike('isolate', ALICE), nothing],
+    ])('is used up by a holder that hears nothing for 900 ms, and %s: %s', (_, isBroken, before, after) => {
+      const trace = setUp().enter(ALICE, 100).with(before).with(expires).enter(BOB).wait(900);
+      expect(trace.with(after).leave(ALICE).breaks(NAME)).toBe(isBroken);
+    });
+  });
+
   it.each([
     [50, 'still in `work` when the run ended'],
     [200, 'broken'],

@@ -1,0 +1,67 @@
+import type { SessionId } from '../../../protocol/ids.ts';
+import { fromMs, type Micros } from '../../kernel/time.ts';
+import type { Party } from '../../trace/party.ts';
+import type { EventOf } from '../../trace/trace-events.ts';
+import type { CheckerContext } from '../state/context.ts';
+import { type EventHandlers, TraceReader } from '../trace-reader.ts';
+
+/**
+ * Knows when a client cannot tell that its session has ended. A client gives a silent connection up before its session
+ * can time out. But the fault `expire` closes a session at once, and another fault may keep that news from the client.
+ * This lasts until its connection ends, and at most for the timeout of the session.
+ */
+export class UnnoticedCloses extends TraceReader {
+  readonly handlers: EventHandlers = {
+    fault: (_party, { kind, struck }) => {
+      if (kind === 'expire') this.#onStruck(struck);
+    },
+    keeperState: (party, event) => this.#onState(party, event),
+    committed: () => this.#onCommitted(),
+    established: () => this.#onCommitted(),
+  };
+  readonly #context: CheckerContext;
+  readonly #timeouts = new Map<SessionId, Micros>();
+  readonly #struck = new Set<SessionId>();
+  /** The session with which each client takes itself for connected. */
+  readonly #connected = new Map<Party, SessionId>();
+  /** The last time in which each client could not tell. */
+  readonly #periods = new Map<Party, { readonly from: Micros; to: Micros }>();
+
+  constructor(context: CheckerContext) {
+    super();
+    this.#context = context;
+  }
+
+  /** For how much of the time from `since` until now the client could not tell. */
+  timeOf(party: Party, since: Micros): Micros {
+    const { from = 0, to = 0 } = this.#periods.get(party) ?? {};
+    return Math.max(0, Math.min(to, this.#context.now) - Math.max(from, since));
+  }
+
+  #onStruck(parties: readonly Party[]): void {
+    for (const [session, owner] of this.#context.clients.owners)
+      if (parties.includes(owner)) this.#struck.add(session);
+  }
+
+  #onState(party: Party, { state, sessionId }: EventOf<'keeperState'>): void {
+    if (state === 'SyncConnected') this.#connected.set(party, sessionId);
+    else if (this.#connected.get(party) === sessionId) this.#connected.delete(party);
+    const period = this.#periods.get(party);
+    if (period !== undefined) period.to = Math.min(period.to, this.#context.now);
+  }
+
+  #onCommitted(): void {
+    for (const { body, sessionId } of this.#context.log.added) {
+      if (body.type === 'createSession') this.#timeouts.set(sessionId, fromMs(body.timeOut));
+      if (body.type === 'closeSession') this.#onClosed(sessionId);
+    }
+  }
+
+  #onClosed(session: SessionId): void {
+    const { clients, now } = this.#context;
+    const owner = clients.ownerOf(session);
+    if (this.#struck.delete(session) && owner !== undefined && this.#connected.get(owner) === session)
+      this.#periods.set(owner, { from: now, to: now + (this.#timeouts.get(session) ?? 0) });
+    this.#timeouts.delete(session);
+  }
+}
