@@ -4,10 +4,11 @@ import type { Deadline } from '../../checkers/user-code/rules.ts';
 import type { ClientThreads } from '../../trace/java-evidence.ts';
 import type { Party } from '../../trace/party.ts';
 import { whyStale } from './cache-signs.ts';
+import { lacksConnection, lacksEvents, staysLost } from './connection-signs.ts';
 import type { DefectId } from './defects.ts';
 import { isInBackground, isListing, requestsOf } from './history.ts';
 import type { Process, Request, Scene, Statement } from './history.ts';
-import { isLeaderAt, whyNoLeader } from './latch-signs.ts';
+import { isLeaderAt, isNextToLead, whyNoLeader } from './latch-signs.ts';
 import { endedWithNullPath, keepsTrying, whyBlocked } from './lock-signs.ts';
 import { whyWrongChildren } from './result-signs.ts';
 
@@ -28,18 +29,19 @@ export function whyLate(deadline: Deadline, threadsOf: ThreadsOf, scene: Scene):
     ),
   );
   if (needsLeader(deadline, scene)) causes.push(...processes.map((process) => whyNoLeader(process, scene)));
-  if (processes.some(staysLost) && isRecurringOrNewest(deadline, processes, scene))
+  if (processes.filter(staysLost).some((one) => needsConnection(deadline, one, threadsOf(one.party), scene)))
     causes.push('curator/stays-lost');
   return causes.find((id) => id !== undefined);
 }
 
-/** ConnectionState.process has overwritten the state of the new session with that of the expired one. */
-const staysLost = ({ curatorStates }: Process): boolean =>
-  curatorStates.slice(-2).join() === 'RECONNECTED,LOST';
-
-/** Nothing shows that an older deadline, which was never met, depends on Curator. */
-const isRecurringOrNewest = (deadline: Deadline, processes: readonly Process[], scene: Scene): boolean =>
-  processes.some((process) => successesOf(process, deadline).length > 0) || isNewest(deadline, scene);
+/** The deadline waits for a thread that uses Curator, for a latch that should lead, or for a listener. */
+function needsConnection(deadline: Deadline, process: Process, threads: Threads, scene: Scene): boolean {
+  const due = dueThreads(deadline, process, threads, scene);
+  const successes = successesOf(process, deadline);
+  if (due.some((thread) => lacksConnection(thread, process, deadline.since, successes))) return true;
+  const shouldLead = needsLeader(deadline, scene) ? isNextToLead(process, scene) : undefined;
+  return shouldLead ?? (successes.length > 0 && due.some(lacksEvents));
+}
 
 const isProgress = ({ event }: Statement): boolean => event === 'entered' || event === 'reported';
 

@@ -138,7 +138,7 @@ export const CURATOR_DEFECTS = {
     classes: ['Heartbeat', 'App'],
     title:
       'If a new session connects while Curator still handles the expiry of the old one, Curator stays in the state LOST. Requests then wait for the connection timeout, or fail in the background.',
-    sign: 'Curator has last logged the state LOST, after RECONNECTED and on the same connection, which is still open.',
+    sign: 'The late thread needs Curator, which has logged RECONNECTED and then LOST on a connection that is still open.',
     workaround:
       'If the state stays LOST although the ZooKeeper handle is connected, call getZookeeperClient().reset().',
   },

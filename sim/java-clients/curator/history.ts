@@ -53,7 +53,9 @@ export interface Process {
   readonly resumedAt: Micros[];
   /** For each znode, when a watch has last reported its deletion. */
   readonly toldOfDeletionAt: Map<string, Micros>;
-  /** The states that Curator has logged since ZooKeeper's client has last changed its own. */
+  /** When ZooKeeper's client has last changed its state. */
+  stateChangedAt: Micros;
+  /** The states that Curator has logged since then. */
   curatorStates: string[];
   uncaught?: Uncaught;
 }
@@ -84,6 +86,7 @@ export class History {
       disconnectedAt: [],
       resumedAt: [],
       toldOfDeletionAt: new Map(),
+      stateChangedAt: 0,
       curatorStates: [],
     }));
   }
@@ -103,9 +106,7 @@ export class History {
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
-    if (event.type === 'keeperState') this.of(party).curatorStates = [];
-    if (event.type === 'keeperState' && event.state === 'Disconnected')
-      this.of(party).disconnectedAt.push(at);
+    if (event.type === 'keeperState') this.#onState(at, this.of(party), event);
     if (event.type === 'resumed') this.of(party).resumedAt.push(at);
     if (event.type === 'watchEvent' && event.eventType === 'NodeDeleted')
       this.of(party).toldOfDeletionAt.set(event.path, at);
@@ -115,6 +116,12 @@ export class History {
     if (event.type !== 'answered') return;
     const request = this.of(party).requests.get(event.op);
     if (request !== undefined) request.answer = event;
+  }
+
+  #onState(at: Micros, process: Process, { state }: EventOf<'keeperState'>): void {
+    process.stateChangedAt = at;
+    process.curatorStates = [];
+    if (state === 'Disconnected') process.disconnectedAt.push(at);
   }
 
   /** The change that the leader has proposed for a request, also if the answer was lost. */

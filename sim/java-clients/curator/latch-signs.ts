@@ -28,6 +28,14 @@ export function whyNoLeader(process: Process, scene: Scene): DefectId | undefine
   return takesPart ? whyForgotten(first, scene) : undefined;
 }
 
+/** Whether no other process is ahead of the latch of this one. Undefined if it has no latch. */
+export function isNextToLead(process: Process, scene: Scene): boolean | undefined {
+  const create = requestsOf(process).findLast(isLatchCreate);
+  if (create === undefined) return undefined;
+  const [first] = scene.childrenOf(parentPath(create.path));
+  return first === undefined || scene.history.creatorOf(first)?.process === process;
+}
+
 export const isLeaderAt = (process: Process, at: Micros): boolean => grantOf(process, at) !== undefined;
 
 /** The last listing up to this time, if it has shown the latch that its znode is the first. */

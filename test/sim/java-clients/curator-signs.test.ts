@@ -254,7 +254,75 @@ it.each([
     if (state === state.toUpperCase())
       history.onLog(ALICE, { logger: 'ConnectionStateManager', text: `State change: ${state}` });
     else history.onEvent(0, ALICE, { type: 'keeperState', state } as EventOf<'keeperState'>);
-  expect(lateAgain(history, [])).toBe(id);
+  expect(lateAgain(history, [], 'Curator-SafeNotifyService-0')).toBe(id);
+});
+
+describe('a missed deadline of a client that stays LOST from the time 5 on', () => {
+  interface Case {
+    readonly steps?: readonly Step[];
+    /** The thread has met the deadline at these times, and has last set it at `setAt`. */
+    readonly metAt?: readonly number[];
+    readonly setAt?: number;
+    readonly thread?: string;
+    readonly frames?: readonly string[];
+    readonly queue?: readonly string[];
+  }
+
+  function nameIn({ steps = [], metAt = [1, 3], setAt = 4, thread = 'main', frames = [], queue }: Case) {
+    const history = historyOf(steps);
+    history.onEvent(5, ALICE, { type: 'keeperState', state: 'SyncConnected' } as EventOf<'keeperState'>);
+    const { curatorStates, statements } = history.of(ALICE);
+    curatorStates.push('RECONNECTED', 'LOST');
+    statements.push(...metAt.map((at) => ({ event: 'reported', name: 'turn', thread, at })));
+    statements.push({ event: 'expected', name: 'turn', thread, at: setAt });
+    const stack = ['java.base/java.lang.Object.wait()', ...frames];
+    const violation = { rule: deadlineMissed, facts: { party: ALICE, name: 'turn', since: 4 } };
+    return nameOf(history, violation, queue, [{ name: thread, state: '', holds: [], stack }]);
+  }
+
+  const OWN = 'com.acme.Worker.run()';
+  const CONNECTS = 'org.apache.curator.CuratorZookeeperClient.blockUntilConnectedOrTimedOut()';
+  const QUEUES = 'org.apache.curator.framework.recipes.locks.LockInternals.internalLockLoop()';
+  const EVENTS = {
+    thread: 'main-EventThread',
+    frames: ['org.apache.zookeeper.ClientCnxn$EventThread.run()'],
+  };
+  const reads = (at: number): Step => ({ ...READ, methods: 'pathInForeground', at });
+  const latch = A.replace('-lock-', '-latch-');
+  const leads = [
+    {
+      op: 'create',
+      path: `/q/${latch.replace(/\d+$/, '')}`,
+      methods: 'CreateBuilderImpl',
+      changes: `/q/${latch}`,
+    },
+    list('', [latch]),
+  ] as const;
+
+  it.each<[string, Case]>([
+    ['waits for the connection', { frames: [CONNECTS, OWN] }],
+    ['waits for it at the first time', { frames: [CONNECTS, OWN], metAt: [] }],
+    ['sleeps between slow requests', { frames: [OWN], steps: [reads(6)] }],
+    ['goes on without its usual request', { frames: [OWN], steps: [reads(2)], setAt: 6 }],
+    [
+      'has let its turn pass',
+      { frames: [QUEUES], steps: [{ ...reads(6), op: 'delete', methods: 'releaseLock' }] },
+    ],
+    ['has no event for its listener', EVENTS],
+    ['needs a latch that should lead', { frames: [OWN], steps: leads, queue: [`/q/${latch}`] }],
+  ])('is named if its thread %s', (_, one) => expect(nameIn(one)).toBe('curator/stays-lost'));
+
+  it.each<[string, Case]>([
+    ['does not use Curator', { frames: [OWN], setAt: 6 }],
+    ['does not use it, and has never met the deadline', { frames: [OWN], setAt: 6, metAt: [] }],
+    ['has used it only at its start', { frames: [OWN], steps: [reads(0)], setAt: 6 }],
+    ['hangs in the program', { frames: [OWN], steps: [reads(2)] }],
+    ['hangs in a listener', { ...EVENTS, frames: [OWN, ...EVENTS.frames] }],
+    ['has never had a listener that meets it', { ...EVENTS, metAt: [] }],
+    ['waits for a holder that never releases', { frames: [QUEUES], steps: [reads(6)] }],
+    ['is that of a selector that does not queue again', { thread: 'Curator-LeaderSelector-0' }],
+    ['needs a latch that has another leader', { ...EVENTS, steps: leads, queue: [`/q/${B}`] }],
+  ])('gets no name if its thread %s', (_, one) => expect(nameIn(one)).toBeUndefined());
 });
 
 describe('a missed deadline beside a CuratorCache', () => {
