@@ -222,7 +222,7 @@ describe('the packed package', () => {
 
     it('shows a lost write on real servers', async () => {
       const { output } = await shell(folder, `${exec} zabsim history ZABSIM-1 --real --seed 1`);
-      expect(output).toContain('the write to /order was lost in 1 of 1 round');
+      expect(output).toMatch(/^✘ Data lost\..* in 1 of 1 round.* The write to \/order was lost/ms);
     });
 
     it('runs the Java client of `init --java`', async () => {

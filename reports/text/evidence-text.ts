@@ -25,7 +25,7 @@ export function evidenceLines(given: PromiseResult, style: TextStyle, raw = fals
   ];
 }
 
-const libraryDefectTexts = ({
+export const libraryDefectTexts = ({
   libraryDefect: defect,
 }: Pick<PromiseResult, 'libraryDefect'>): readonly string[] =>
   defect === undefined ? [] : [`This is the known defect ${defect.id}. ${defect.title} ${defect.workaround}`];

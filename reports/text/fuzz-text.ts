@@ -58,7 +58,9 @@ export function fuzzText(report: CampaignReport, given: TextStyle): string {
   ]);
   const findings = isPlainPass ? [passOf(report)] : found;
   const lines = findingsLines(findings, style, Math.max(LEAST_LINES, SCREEN_LINES - end.length - 1));
-  return joinLines(paragraphs([answer, lines, behaviourLines(report, style), end]));
+  const text = joinLines(paragraphs([answer, lines, behaviourLines(report, style), end]));
+  // The copies of Zabsim.java that 0.3.0 wrote find the failed run only in a line with this margin.
+  return report.around?.draws.java === undefined ? text : text.replace(/^ +(?=Without the file: )/gm, '    ');
 }
 
 const passOf = (report: CampaignReport): Finding => ({

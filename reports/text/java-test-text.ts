@@ -9,6 +9,7 @@ import { struckTexts, witnessesOf } from './around-text.ts';
 import { joinLines, printable, truncate } from './display-width.ts';
 import { evidenceLines } from './evidence-text.ts';
 import { campaignRemarks, errorText, failureFinding } from './findings/campaign-findings.ts';
+import { javaDoubts } from './findings/doubts.ts';
 import type { Finding } from './findings/finding.ts';
 import { findingsLines } from './findings/findings-text.ts';
 import { cluesOf, promiseFinding } from './findings/promise-findings.ts';
@@ -115,4 +116,5 @@ export const wholeLog = (result: RunResult): string =>
       '',
     ]),
     ...clientLines(result, UNWRAPPED),
+    ...linesOf(javaDoubts(result)),
   ]);

@@ -5,6 +5,7 @@ import { duration, sum } from '../../../sim/kernel/numbers.ts';
 import { truncate } from '../../text/display-width.ts';
 import { headlineOf, KINDS } from '../../text/findings/finding.ts';
 import { isSameRun } from '../model/compared-runs.ts';
+import { withoutYaml } from '../model/recorded-run.ts';
 import type { RunRequest } from '../run-request.ts';
 import { addressOf } from './address.ts';
 import { startTour } from './keyboard.ts';
@@ -164,10 +165,10 @@ function Verdict({ page, run }: RunProps): JSX.Element | null {
     <>
       <button
         class={`verdict ${CLASSES[KINDS[first.kind].colour]}`}
-        title={texts.join('\n\n')}
+        title={withoutYaml(run.drawn.run, texts.join('\n\n'))}
         onClick={() => show('promises')}
       >
-        {truncate(headlineOf(first), LONGEST_HEADLINE)}
+        {truncate(withoutYaml(run.drawn.run, headlineOf(first)), LONGEST_HEADLINE)}
         {findings.length > 1 && ` (+${findings.length - 1})`}
       </button>
       {outageMs > 0 && <button onClick={() => show('outages')}>No writes for {duration(outageMs)}</button>}

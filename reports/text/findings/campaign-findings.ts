@@ -17,6 +17,7 @@ import { bySeverity } from '../../../sim/catalogues/harm.ts';
 import { groupBy } from '../../../sim/kernel/get-or-add.ts';
 import { counted, grouped } from '../../../sim/kernel/numbers.ts';
 import { addedFaultsTexts, untestedRuns } from '../around-text.ts';
+import { libraryDefectTexts } from '../evidence-text.ts';
 import { exceptionLines, patchEvidenceTexts } from '../java-reports/patch-text.ts';
 import { trialTexts } from '../java-reports/standing-text.ts';
 import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
@@ -112,7 +113,7 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
     ],
     commands: [...(blame.commands ?? []), ...commandsOf(failure, report)],
     // The details are of the shrunk run, so they replace the evidence of the drawn one.
-    evidence: [...firstLines(details ?? evidence), ...firstLines(exceptionLines(failure), 0.5, true)],
+    evidence: [...firstLines(details ?? evidence), ...firstLines(exceptionLines(failure), -2.5, true)],
   };
 }
 
@@ -217,6 +218,8 @@ const allowedFindings = (report: CampaignReport): readonly Finding[] =>
       const what = `${failure.promise} is broken in ${where}, by a known defect that you have allowed.`;
       return {
         ...failureFinding(failure, report),
+        // Beside a failure, only the first cause may fit.
+        ...(failure.libraryDefect && { why: libraryDefectTexts(failure), next: [] }),
         kind: 'harm',
         what,
         runs: undefined,

@@ -46,7 +46,7 @@ function laterLines(findings: readonly Finding[], style: TextStyle, room: number
     return findingLines(
       {
         ...finding,
-        why: finding.runs === undefined ? finding.why?.slice(0, 1) : [],
+        why: commands.length === 0 ? finding.why?.slice(0, 1) : [],
         next: [],
         also: [],
         commands,

@@ -9,6 +9,7 @@ import { counted, cutList } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { isBroken } from '../../../sim/trace/result.ts';
 import { sameHarmText } from '../history/record-text.ts';
+import { deadlockTexts } from '../java-reports/java-text.ts';
 import {
   differenceText,
   partingText,
@@ -19,7 +20,7 @@ import {
 } from '../java-reports/words.ts';
 import type { RunRecord } from '../run-record.ts';
 import { doubt } from './doubts.ts';
-import { type Finding, ranked, subjectsOf } from './finding.ts';
+import { type Finding, ranked, rankOf, subjectsOf } from './finding.ts';
 import { defectReasons } from './promise-findings.ts';
 import { type Findings, runFindings } from './run-findings.ts';
 import type { Counted } from './tally.ts';
@@ -35,6 +36,10 @@ export interface Trial {
 /** The promise that a failure file or the scenario of a known defect is about. */
 const askedPromise = ({ recorded, history }: RunPlan): string | undefined =>
   recorded?.promise ?? history?.breaks;
+
+/** A failure that has come by chance must not hide the one that the reader has asked about. */
+export const rankIn = (plan: RunPlan, finding: Finding): number =>
+  finding.kind === 'failed' && subjectsOf(finding).includes(askedPromise(plan) ?? '') ? -1 : rankOf(finding);
 
 export const breaks = ({ result }: Observation, promise: string | undefined): boolean =>
   result.promises.some((one) => one.name === promise && isBroken(one));
@@ -76,7 +81,11 @@ function withDefects(finding: Finding, { observed, signs, suspects, simulatedRel
   return {
     ...finding,
     ...(known.commands.length > 0 && known),
-    why: [...(defects.length > 0 ? known.why : suspectsText(suspects)), ...(finding.why ?? [])],
+    why: [
+      ...deadlockTexts(observed.result),
+      ...(defects.length > 0 ? known.why : suspectsText(suspects)),
+      ...(finding.why ?? []),
+    ],
     also: [...(paths.length === 0 ? [] : [lost]), ...(finding.also ?? [])],
   };
 }
@@ -96,15 +105,15 @@ function disagreement(round: Round): Finding {
 
 /** Says of each finding how many rounds had it, and of the first one also how many simulated runs had it. */
 export function trialFindings(trial: Trial, all: readonly Counted[], untested: readonly Finding[]): Findings {
-  const { rounds, last } = trial;
+  const { plan, rounds, last } = trial;
   const found = all.filter(({ finding }) => finding.kind !== 'held' || untested.length === 0);
-  const [first, ...others] = ranked([
+  const [first, ...others] = [
     ...found.map(({ finding, count }) => ({
       ...finding,
       runs: `in ${count} of ${counted(rounds.length, 'round')}`,
     })),
     ...untested.map((finding) => ({ ...finding, runs: `in ${counted(rounds.length, 'round')}` })),
-  ]);
+  ].toSorted((a, b) => rankIn(plan, a) - rankIn(plan, b));
   const main = defined(first, 'the finding of a round');
   const runs = [
     `${realServersText(last)}: ${main.runs}${comparedText(main, trial)}.`,

@@ -29,6 +29,18 @@ export function javaLines(
   ];
 }
 
+/** The first deadlock as a sentence, with the line at which each thread waits. */
+export function deadlockTexts({ java = [] }: RunResult): string[] {
+  const deadlock = java.find(({ kind }) => kind === 'deadlock');
+  if (deadlock === undefined) return [];
+  const waits = deadlock.threads.map(({ name, state, stack }) =>
+    [`"${name}" ${state}`, ...stack.filter(isOfServer).slice(0, 1)].join(', at '),
+  );
+  return [`${titleOf(deadlock)}: ${waits.join('; ')}.`];
+}
+
+const isOfServer = (frame: string): boolean => frame.startsWith('org.apache.');
+
 /** Most uncontrolled calls of Java clients change nothing, so they matter only if a second run has differed. */
 export const areCallsTelling = ({ javaClients }: RunResult): boolean =>
   javaClients === undefined || javaClients.repeatable === false;
@@ -42,7 +54,7 @@ function titleOf({ kind, server, atMs }: JavaEvidence): string {
 /** Of a stuck server, each thread has only its innermost frame in ZooKeeper. Idle threads of pools have none. */
 function threadLines({ kind, threads }: JavaEvidence, verbose: boolean): string[] {
   return threads.flatMap(({ name, state, holds, stack }) => {
-    const own = stack.filter((frame) => frame.startsWith('org.apache.'));
+    const own = stack.filter(isOfServer);
     const frames = verbose ? stack : kind === 'stuck' ? own.slice(0, 1) : stack.slice(0, MOST.frames);
     const held = holds.length > 0 ? `, and holds ${holds.join(', ')}` : '';
     return frames.length === 0 && kind === 'stuck'

@@ -20,10 +20,11 @@ import type { RunRecord } from '../run-record.ts';
 import { tableRows } from '../table.ts';
 import { commandText, runLines } from '../terminal.ts';
 import { untestedFindings } from '../findings/doubts.ts';
-import { type Finding, rankOf } from '../findings/finding.ts';
+import type { Finding } from '../findings/finding.ts';
 import {
   caveatsOf,
   hasOtherAnswer,
+  rankIn,
   roundFindings,
   type Trial,
   trialFindings,
@@ -48,7 +49,7 @@ export function roundsReporter(write: Write, style: TextStyle): Reporter {
       // Each strict round must test everything, so one that fails for that says so itself.
       const findings = roundFindings(record, record.result.failsStrict !== true);
       tally.add(String(rounds.length), findings);
-      const rank = rankOf(findings[0]);
+      const rank = rankIn(record.plan, findings[0]);
       if (shown === undefined || rank < shown.rank) shown = { record, rank };
     },
     endScenario({ untested }) {

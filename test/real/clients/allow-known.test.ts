@@ -31,7 +31,9 @@ describe('a campaign that meets a known defect of Curator', () => {
 
   it('fails, and names the defect and the way around it once', async () => {
     const { status, report } = await fuzz(SCENARIO, '--bail');
-    expect([status, report.split(title).length - 1, report]).toEqual([1, 1, expect.stringContaining(NAMED)]);
+    expect(report).toContain(`the known defect curator/counted-twice. ${title}`);
+    expect(report).toContain(`Next ${workaround}`);
+    expect([status, report.split(title).length - 1]).toEqual([1, 1]);
   });
 
   it('makes all its runs and passes with --allow-known', async () => {

@@ -59,8 +59,8 @@ describe('--maven', () => {
 
 describe('a program that never reaches its peer', () => {
   it.each([
-    ['run --seed 1', /^Result +! app could not reach app:81/m],
-    ['run --seeds 1..2', /^! [^]*an\s+address\s+that\s+was\s+never\s+reached/im],
+    ['run --seed 1', /^! Caution: app could not reach app:81/m],
+    ['run --seeds 1..2', /^! Caution: app could not reach app:81[^]*Runs +2 of 2/m],
     ['fuzz --seed 1 --runs 2 --jobs 1', /^! Every promise was kept/m],
   ])('gets a warning in place of the tick from %s', async (command, verdict) => {
     const disk = {

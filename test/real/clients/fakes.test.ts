@@ -212,7 +212,7 @@ describe('a campaign around a setup', () => {
 
   it('warns if the processes share nothing, and if no check could fail', async () => {
     expect(await fuzz('ownCopies', 2)).toMatch(
-      /^0 ! The processes share nothing.* ! No check could fail.* ! [^✔]*$/,
+      /^0 ! Caution: The processes share nothing.* ! Caution: No check could fail.* ! [^✔]*$/,
     );
   });
 });
@@ -233,8 +233,8 @@ describe('a single run', () => {
   });
 
   it.each([
-    ['warns if no check could fail', 'ownCopies', /Result ! .*No check could fail/],
-    ['has a tick if an assertion fails in a control run', 'claims', /Result ✔/],
+    ['warns if no check could fail', 'ownCopies', /^! .*No check could fail/],
+    ['has a tick if an assertion fails in a control run', 'claims', /^✔/],
   ])('%s', async (_title, setup, result) => {
     const words = `run mine.yaml --seed 1 --class-path ${CLASS_PATH}`.split(' ');
     const { status, stdout } = await commandInFolder(words, { disk: { 'mine.yaml': scenarioOf(setup) } });

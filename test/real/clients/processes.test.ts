@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { clientsWithLostSession } from '../../../reports/text/result-text.ts';
+import { clientsWithLostSession } from '../../../reports/text/findings/troubles.ts';
 import { withJavaClients } from '../../../scenarios/apps/java-clients/with-java-clients.ts';
 import { writeScenario } from '../../../scenarios/format/scenario.ts';
 import { clientClasses } from '../../../sim/java-clients/client-classes.ts';
@@ -12,7 +12,7 @@ import { runSimulation } from '../../../sim/run/simulation.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { zabsimIn } from '../rounds/command.ts';
+import { unwrapped, zabsimIn } from '../rounds/command.ts';
 import { JAVA_25, runJdk } from '../rounds/java-25.ts';
 import { billingRuns, compileBilling } from './billing.ts';
 import { CURATOR, JUNIT, SIM_SOURCE } from './class-paths.ts';
@@ -429,9 +429,8 @@ describe('with --class-path', () => {
     async (words) => {
       const { status, stdout } = await zabsim(words, [HANGS, 'Logging, args: [0]']);
       expect(status).toBe(1);
-      expect(stdout).toContain(`for its watch on /ready, at ${lineOf('watches')}`);
-      expect(stdout).toContain(`)\n      at Script.main(${lineOf('hangs')})`);
-      expect(stdout).toMatch(/"main" waits on .*\n +at \S+CountDownLatch.await/);
+      expect(unwrapped(stdout)).toContain(`for its watch on /ready, at ${lineOf('watches')}`);
+      expect(stdout).toContain(`  at Script.main(${lineOf('hangs')})\n`);
       expect(stdout).toMatch(/2\.0\d\d s {2}b {2}INFO Logging: 1 2 3/);
       expect(stdout).not.toContain('\u001b');
       expect(stdout).not.toContain('/zookeeper/config');
@@ -439,6 +438,14 @@ describe('with --class-path', () => {
       expect(stdout).toMatch(/zabsim run s.yaml .*--class-path "?@path/);
     },
   );
+
+  it('run --verbose shows the whole stack of a hang', async () => {
+    const { stdout } = await zabsim('run --verbose', [HANGS, 'Logging, args: [0]']);
+    expect(stdout).toMatch(
+      /"main" waits on .*\n( +at .*\n)* +at \S+CountDownLatch.await.*\n +at Script.main/,
+    );
+    expect(stdout).not.toContain('\u001b');
+  });
 
   it('run and doctor say that a program depends on the real machine', async () => {
     const [ran, doctor] = [

@@ -18,8 +18,8 @@ beforeEach(() => {
 });
 
 it('real servers lose an acknowledged write', () => {
-  expect(outputOf(commandsWith('ZABSIM-1'), newFolder())).toContain(
-    'the write to /order was lost in 1 of 1 round',
+  expect(outputOf(commandsWith('ZABSIM-1'), newFolder())).toMatch(
+    /^✘ Data lost\..* in 1 of 1 round.* The write to \/order was lost/ms,
   );
 });
 

@@ -12,7 +12,7 @@ import { isBroken, type PromiseResult } from '../../../sim/trace/result.ts';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { planOf } from '../../support/scenarios/scenario-text.ts';
-import { zabsimIn } from '../rounds/command.ts';
+import { unwrapped, zabsimIn } from '../rounds/command.ts';
 import { JAVA_25 } from '../rounds/java-25.ts';
 import { CURATOR } from './class-paths.ts';
 import { compile, type Edit, RECIPES, variant } from './recipes/variants.ts';
@@ -459,8 +459,7 @@ describe('the report of a run', () => {
     const words = `run ${id} --class-path ${classes}:${CURATOR['5.9.0']} --seed ${seed}`;
     const { status, stdout } = await zabsimIn({ folder: '.', javaHome: JAVA_25 }, words);
     expect(status).toBe(1);
-    expect(stdout.replace(/\s+/g, ' ')).toContain(
-      `${id}. ${CURATOR_DEFECTS[id].title} ${CURATOR_DEFECTS[id].workaround}`,
-    );
+    expect(unwrapped(stdout)).toContain(`${id}. ${CURATOR_DEFECTS[id].title}`);
+    expect(unwrapped(stdout)).toContain(`Next ${CURATOR_DEFECTS[id].workaround}`);
   });
 });

@@ -39,6 +39,9 @@ export async function zabsimIn({ folder, javaHome, onStderr }: Options, words: s
   return { status, stdout, stderr };
 }
 
+/** The text without the line breaks and the margins of a report. */
+export const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
 /** The states of the processes that run in this folder or below it: `T` is stopped. */
 export function statesIn(folder: string): readonly string[] {
   return readdirSync('/proc').flatMap((pid) => {

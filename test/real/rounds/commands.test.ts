@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { findBrowser } from '../../reports/page/browser/find-browser.ts';
 import { PageDriver } from '../../reports/page/browser/page-driver.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
-import { zabsimIn } from './command.ts';
+import { unwrapped, zabsimIn } from './command.ts';
 
 const SHORT = `name: short
 description: A client writes once.
@@ -33,7 +33,7 @@ describe('on real servers in real time', () => {
     const { status, stdout, stderr, folder } = await zabsim(
       'run first --real --report html=page.html --report json=run.json',
     );
-    expect(stdout).toMatch(/^Real servers, ZooKeeper 3.8.0: .* in 1 of 1\s+round/s);
+    expect(stdout).toMatch(/^ +Runs +Real servers, ZooKeeper 3.8.0: in 1 of 1 round/m);
     expect(stdout).not.toContain('--seed');
     expect(stderr).toMatch(/^note: rounds take real time .* With a JDK 25/m);
     expect(stderr).toContain('round 1 of 1 on ZooKeeper 3.8.0');
@@ -65,8 +65,8 @@ describe('on real servers in real time', () => {
 
   it('history shows a defect of the release, and keeps the rounds that lose the write', async () => {
     const { status, stdout, folder } = await zabsim('history 4643 --real --rounds 3');
-    expect(stdout).toMatch(
-      /^Real servers, ZooKeeper 3.8.0: the write to \/lost was lost in [1-3] of 3 rounds/,
+    expect(unwrapped(stdout)).toMatch(
+      /^✘ Data lost\.[^✘]* Real servers, ZooKeeper 3.8.0: in [1-3] of 3 rounds[^✘]* The write to \/lost was lost/,
     );
     expect(status).toBe(1);
     expect(readdirSync(join(folder, '.zabsim/real/zookeeper-4643-1'))).toEqual(
@@ -78,7 +78,7 @@ describe('on real servers in real time', () => {
     const text = `${SHORT}release: 3.5.9\nrecorded: { seed: '7', version: 0.2.0, promise: watches, fingerprint: 0123456789abcdef }\n`;
     const { status, stdout, stderr } = await zabsim('replay failure.yaml --real', { 'failure.yaml': text });
     expect(stderr).toContain('failure.yaml names the release 3.5.9, but runs as 3.8.0');
-    expect(stdout).toContain('The recorded failure (watches) did not show in 1 round');
+    expect(unwrapped(stdout)).toContain('The recorded failure (watches) did not show in 1 round');
     expect(status).toBe(0);
   });
 

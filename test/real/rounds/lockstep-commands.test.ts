@@ -184,7 +184,7 @@ describe('a campaign on a patched ZooKeeper', () => {
     expect(readdirSync(join(folder, '.zabsim/real/quorum-commits-1'))).toEqual(
       expect.arrayContaining(['page.html', 'trace.txt']),
     );
-    const [, replay = ''] = /^npx zabsim (replay .*)/m.exec(found.stdout) ?? [];
+    const [, replay = ''] = /^ +npx zabsim (replay .*)/m.exec(found.stdout) ?? [];
     expect((await zabsim(replay)).stdout).toContain('reproduced bit for bit');
     const again = await zabsim(`fuzz --real --profile short.yaml --seed 2 --runs 1 --bail --json ${builds}`);
     expect((JSON.parse(again.stdout) as FuzzJson).remembered).toMatchObject([

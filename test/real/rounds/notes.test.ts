@@ -21,5 +21,5 @@ it('npx zabsim notes --real shows every statement on real servers of 3.4.13', as
 it('3.9.7 breaks no promise in the scenarios of the defects that it repairs', async () => {
   const { status, stdout } = await zabsim('run ZABSIM-11 ZABSIM-12 --real --zookeeper 3.9.7');
   expect(status).toBe(0);
-  expect(lastLine(stdout)).toContain('of 2 scenarios passed');
+  expect(lastLine(stdout)).toContain('2 scenarios: 2 passed');
 });

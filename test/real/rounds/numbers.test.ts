@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Cache } from '../../../sim/jvm/cache.ts';
 import { findJars } from '../../../sim/java-servers/installation.ts';
 import { type Ended, newFolder } from '../../support/reports/real-command-line.ts';
-import { zabsimIn } from './command.ts';
+import { unwrapped, zabsimIn } from './command.ts';
 import { DEBIANS_JAR, JAVA_25 } from './java-25.ts';
 
 const WRITES = `ensemble: { servers: [zk1, zk2, zk3], tickTime: 500ms }
@@ -29,7 +29,7 @@ const jarsOf = async (path: string): Promise<readonly string[]> =>
 describe('the number of a release', () => {
   it('runs the first example on 3.4.13, and stays in the printed command', async () => {
     const { status, stdout } = await zabsim('run first --real --zookeeper 3.4.13');
-    expect(stdout).toMatch(/^Real servers, ZooKeeper 3\.4\.13/);
+    expect(stdout).toMatch(/^ +Runs +Real servers, ZooKeeper 3\.4\.13/m);
     expect(stdout).toContain('zabsim run first --seed 1 --real --zookeeper 3.4.13 ');
     expect(status).toBe(0);
   });
@@ -39,7 +39,8 @@ describe('the number of a release', () => {
     const [, more = ''] = /Add (--zookeeper 3\.9\.4)/.exec(refused.stderr) ?? [];
     expect(refused.status).toBe(2);
     const { stdout } = await zabsim(`run upgrade.yaml --real --zookeeper ${DEBIANS_JAR} ${more}`);
-    expect(stdout).toMatch(/^[✔!] Real servers, ZooKeeper 3.8.0 and 3.9.4: No acknowledged write was lost/m);
+    expect(unwrapped(stdout)).toMatch(/^[✔!] .* Real servers, ZooKeeper 3.8.0 and 3.9.4: in 1 of 1 round/);
+    expect(unwrapped(stdout)).toContain('No acknowledged write was lost');
   });
 
   it('is the same build as its jars when it is the baseline', async () => {

@@ -23,7 +23,7 @@ interface Case {
   /** In seconds: the moment, and a time before it that is out of sight. */
   readonly at: number;
   readonly hidden: number;
-  readonly heading: string;
+  readonly heading: RegExp;
   readonly topLane: string;
   readonly fault: string;
   /** Only a run that fails has a reason. */
@@ -36,7 +36,7 @@ const CASES: readonly Case[] = [
     run: () => request('first'),
     at: 8,
     hidden: 0.9,
-    heading: '✔ Every promise was kept',
+    heading: /^✔ The run met (\d+) of \1 expectations\./,
     topLane: 'master01',
     fault: 'slave02 crashed, and restarted 6s later',
   },
@@ -45,7 +45,7 @@ const CASES: readonly Case[] = [
     run: () => request('ZOOKEEPER-2845'),
     at: 6.2,
     hidden: 0.5,
-    heading: '✘ 2 promises were broken: a wrong answer',
+    heading: /^✘ A wrong answer\. A server had other data/,
     topLane: 'zk1',
     fault: 'zk3 was cut off from everybody',
     reason: 'A server had other data',
@@ -55,7 +55,7 @@ const CASES: readonly Case[] = [
     run: () => expecting('{ outage: { atMost: 1s } }'),
     at: 8,
     hidden: 0.9,
-    heading: '✘ An expectation was missed',
+    heading: /^✘ No write was committed for .*; you expected at most 1 ?s\./,
     topLane: 'zk1',
     fault: 'ann was paused for 1s',
     reason: 'it was without writes for',
@@ -65,7 +65,7 @@ const CASES: readonly Case[] = [
     run: pausedHolder,
     at: 10,
     hidden: 4,
-    heading: "✘ The clients' code broke mutual-exclusion",
+    heading: /^✘ The clients' code let two clients into one critical section\./,
     topLane: 'ann',
     fault: 'ben was paused for 9s',
     reason: "the expiry of ben's session deleted /lock",
@@ -76,7 +76,7 @@ const CASES: readonly Case[] = [
       request('lock', { text: readFileSync('test/testdata/java-lock.yaml', 'utf8'), seed: '1733897633/1' }),
     at: 34.45,
     hidden: 26,
-    heading: "✘ The clients' code broke mutual-exclusion",
+    heading: /^✘ The clients' code let two clients into one critical section\./,
     topLane: 'worker-1',
     fault: 'another process took over the session of worker-2',
     reason: "the end of worker-2's session deleted",
@@ -124,7 +124,7 @@ function caseTests(driver: PageDriver, { run, at, hidden, heading, topLane, faul
   });
 
   it('names the code of clients, and puts its lanes on top, only if it has failed', async () => {
-    expect(await driver.page.locator('.verdict').innerText()).toBe(heading);
+    expect(await driver.page.locator('.verdict').innerText()).toMatch(heading);
     const names = (await canvasLabels(driver.page)).filter(({ left }) => left < 30);
     expect(names.toSorted((a, b) => a.top - b.top)[0]?.text).toBe(topLane);
   });
@@ -152,7 +152,8 @@ function caseTests(driver: PageDriver, { run, at, hidden, heading, topLane, faul
       await page.setViewportSize(PHONE);
       await driver.click('tab', 'Promises');
       await page.evaluate('scrollTo(0, 0)');
-      const { y = NaN, height = NaN } = (await page.getByText(reason).first().boundingBox()) ?? {};
+      const { y = NaN, height = NaN } =
+        (await page.locator('.summary').getByText(reason).first().boundingBox()) ?? {};
       expect(y + height).toBeLessThan(PHONE.height);
       const held = page.getByText('✔ one-leader-per-epoch');
       expect(await held.isVisible()).toBe(false);

@@ -29,11 +29,7 @@ export function outcomeTests(driver: PageDriver): void {
         await run('quiet.yaml --seed 1'),
       ] as const;
       const [one, seeds, folder] = all;
-      const marks = [
-        /Result +(.)/.exec(one.stdout)?.[1],
-        seeds.stdout[0],
-        /(.) 2 scenarios/.exec(folder.stdout)?.[1],
-      ];
+      const marks = [one.stdout[0], seeds.stdout[0], /(.) 2 scenarios/.exec(folder.stdout)?.[1]];
       expect(marks).toEqual([mark, mark, mark]);
       for (const ended of all)
         expect([ended.status, inJunit(ended.files.get('x.xml'))]).toEqual([status, junit]);

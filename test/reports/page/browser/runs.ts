@@ -78,7 +78,7 @@ export function runTests(driver: PageDriver): void {
 
   it('names a split brain once, and explains it in the panel', async () => {
     await driver.choose(SPLIT);
-    await driver.click('button', '✘ Split brain: zk2 and zk5 both led');
+    await driver.page.getByRole('button', { name: /^✘ Split brain: zk2 and zk5 both led/ }).click();
     expect(await driver.page.locator('.split-brain').textContent()).toContain('zk2 with zk1');
     expect((await driver.page.locator('main').innerText()).match(/both led/g)).toHaveLength(1);
   });

@@ -12,9 +12,9 @@ describe('the evidence of a broken promise', () => {
     expect(first?.steps.map(({ who, text }) => `${who ?? ''} ${text}`.trim())).toMatchInlineSnapshot(`
       [
         "zk2 becomes a follower",
-        "zk3 leads epoch 1, because a quorum has its history: zk3 and zk2",
+        "zk3 leads epoch 1, because a quorum has acknowledged its history: zk3 and zk2",
         "Fault: zk3 was cut off from everybody",
-        "zk2 leads epoch 2, because a quorum has its history: zk1 and zk2",
+        "zk2 leads epoch 2, because a quorum has acknowledged its history: zk1 and zk2",
         "Fault: zk3 crashed, and restarted 100ms later",
         "zk3 crashes",
         "zk3 reads its log up to 0x200000001, with acceptedEpoch 2 and currentEpoch 2",
