@@ -113,8 +113,11 @@ export class Names {
 
   readServer(word: Word, location: SourceLocation): Sid | undefined {
     const sid = this.sidOf(word);
-    if (sid === undefined) this.#reportUnknown('server', word, () => this.serverNames(), location);
-    return sid;
+    if (sid !== undefined) return sid;
+    if (this.#clientSet.has(String(word)))
+      location.problem(`\`${word}\` is a client, not a server`, listOf(this.serverNames()));
+    else this.#reportUnknown('server', word, () => this.serverNames(), location);
+    return undefined;
   }
 
   readClient(word: string, location: SourceLocation): string | undefined {

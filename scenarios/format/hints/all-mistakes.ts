@@ -4,6 +4,7 @@ import { SourceLocation } from '../source-location.ts';
 import { FEW_KEYS, validate } from '../yaml/validate.ts';
 import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { HARMLESS, isInside, mappingOf, take } from './guess.ts';
+import { withExample } from './kinds.ts';
 import { misplacedEntries } from './misplaced-entries.ts';
 import { correctPlace } from './misplaced-keys.ts';
 import { type Hint, lineAt, reword } from './rewording.ts';
@@ -26,7 +27,7 @@ export function allMistakes<Written>(
   const ofLists = [...misplacedEntries(source, schema)];
   const hints = [...reword(source, (item) => isMisspelled(source, item, found))];
   const ofPlaces = correctPlaces(source, schema);
-  const ofShape = correctShape(source, schema);
+  const ofShape = correctShape(source, schema).map((problem) => withExample(source, problem));
   const lines = hints.map((hint) => withLine(source, hint));
   const { written, gaps } = validPart(source, schema);
   // Whether a fault has an effect may depend on a part that is left out, so a file with gaps counts as generated.

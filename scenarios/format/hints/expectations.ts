@@ -32,7 +32,7 @@ export function meantExpectation(guess: unknown, file: Guess): Guess | undefined
   return meant && { ...meant, text: mappingOf(guess).text };
 }
 
-const isPath = (value: unknown): boolean => typeof value === 'string' && value.startsWith('/');
+export const isPath = (value: unknown): boolean => typeof value === 'string' && value.startsWith('/');
 
 /** Writes a guess about a read, a znode or the leader at a time in our words. Unlike a phrase, it keeps each detail. */
 export function meantState(guess: Guess): Guess | undefined {

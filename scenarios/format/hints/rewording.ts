@@ -10,6 +10,7 @@ import type { Path, YamlSource } from '../yaml/yaml-source.ts';
 import { meantFault, meantOperation } from './entries.ts';
 import { meantExpectation, meantState } from './expectations.ts';
 import { type Guess, guessText, isMapping, itemsOf, mappingOf, take } from './guess.ts';
+import { meantKind } from './kinds.ts';
 import { meantSites, siteKeyOf } from './sites.ts';
 import { CLIENT, ENSEMBLE, ourWord, TOP_LEVEL, type UsualWords } from './usual-words.ts';
 
@@ -45,9 +46,24 @@ export function* reword(source: YamlSource, isMisspelled: (item: Path) => boolea
   yield* rewordList(source, ['timeline'], (item) =>
     isMapping(item) && isWrong(item, timelineEntry) ? meantFault(item) : undefined,
   );
+  yield* rewordKinds(source);
   yield* rewordList(source, ['expect'], (item, path) =>
     isMisspelled(path) ? undefined : rewordExpectation(item, file),
   );
+}
+
+const INSTEAD = 'this line instead of the entry, if it says what you mean';
+
+/** This comes before the nearest words, which would lead `CONNECTED` to `Disconnected`. */
+function* rewordKinds(source: YamlSource): Generator<Hint> {
+  const items = itemsOf(source.at(['expect']));
+  for (const [index, item] of items.entries()) {
+    const meant = meantKind(mappingOf(item), mappingOf(source.data));
+    if (meant === undefined) continue;
+    const shown = ['expect', index];
+    items[index] = meant.line;
+    yield { problem: source.problem(shown, meant.reason, INSTEAD), shown };
+  }
 }
 
 function rewordExpectation(item: unknown, file: Guess): Guess | undefined {
@@ -113,14 +129,13 @@ function* rewordList(
 }
 
 function problemOfItem(source: YamlSource, path: Path, item: Guess, meant: Guess): Problem {
-  const expected = 'this line instead of the entry, if it says what you mean';
   const [first, second] = clashIn(item) ?? [];
   if (first !== undefined)
-    return source.keyProblem([...path, first], `\`${first}\` does not go with \`${second}\``, expected);
+    return source.keyProblem([...path, first], `\`${first}\` does not go with \`${second}\``, INSTEAD);
   const key = Object.keys(item).find((key) => key !== 'at' && !(key in meant));
   if (key === undefined || path[0] === 'expect')
-    return source.problem(path, 'this entry has another form in Zabsim', expected);
-  return source.keyProblem([...path, key], `\`${key}\` is not valid here`, expected);
+    return source.problem(path, 'this entry has another form in Zabsim', INSTEAD);
+  return source.keyProblem([...path, key], `\`${key}\` is not valid here`, INSTEAD);
 }
 
 /** Zones are guessed at the top level, in the ensemble, and as a key of each server or client. */

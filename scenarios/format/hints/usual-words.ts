@@ -95,6 +95,24 @@ export const ZNODE: UsualWords = {
   at: 'time',
 };
 
+export const WATCH_EVENT: UsualWords = {
+  NodeCreated: 'znodeCreated',
+  NodeDeleted: 'znodeDeleted',
+  NodeDataChanged: 'dataChanged',
+  NodeChildrenChanged: 'childrenChanged',
+};
+
+export const SESSION_STATE: UsualWords = {
+  SyncConnected: 'connected',
+  ConnectedReadOnly: 'readOnly readonly connectedreadonly',
+  Disconnected: 'suspended connecting',
+  Expired: 'lost',
+  Closed: 'close',
+  AuthFailed: 'authfailed',
+};
+
+export const SERVER_STATE: UsualWords = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observer' };
+
 export const TARGET: UsualWords = {
   all: 'everyone everything servers allServers ensemble cluster',
   'any server': 'any random randomServer',

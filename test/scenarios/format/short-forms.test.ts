@@ -84,7 +84,7 @@ it.each([
 it('the usual faults of the README run without a warning, and meet their expectations', () => {
   const text = blocksOf('README.md').find((block) => block.text.includes('next server'))?.text ?? '';
   expect(loadText('a.yaml', text).warnings).toEqual([]);
-  expect(runSimulation(planOf(text), '1').expectations.map(({ met }) => met)).toEqual(Array(9).fill(true));
+  expect(runSimulation(planOf(text), '1').expectations.map(({ met }) => met)).toEqual(Array(10).fill(true));
 });
 
 it('read-only mode gets a warning unless there are local sessions', () => {

@@ -178,7 +178,7 @@ describe('one message', () => {
 it.each([
   ['timeline: [{ at: 5s, link: zk1, loss: 100%, port: 3888 }]', 'refuse: zk1, port: election'],
   ['dataSize: 500MB', 'data: { size: 500MB }'],
-  ['expect: [{ answers: ok, at: 5s }]', 'what is counted has `from` and `until`'],
+  ['expect: [{ event: committed, at: 5s }]', 'what is counted has `from` and `until`'],
   ['expect: [{ znode: /a, ephemeral: true }]', '`owner` with the name of a client'],
 ])('%s is told the way', (guess, advice) => {
   expect(problemsOf(APP + guess)).toMatchObject([{ expected: expect.stringContaining(advice) as string }]);
