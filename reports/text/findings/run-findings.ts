@@ -135,7 +135,9 @@ function passOf(run: WholeRun, expected: readonly Trouble[]): Finding {
     covers: expected.map(({ subject }) => subject),
     what: [...heldTexts(result), ...(main ? expectedTexts(expected) : intactTexts(result))].join(' '),
     why: main?.why ?? storyOf(run),
-    next: main?.next ?? ['This was one seed. Try many, because each has other timing.'],
+    next: main?.next ?? [
+      `${run.plan.real ? 'Try more --rounds' : 'This was one seed. Try many'}, because each has other timing.`,
+    ],
     also: [...(main ? intactTexts(result) : []), ...sideEffectsText(run)],
     evidence: firstLines(asked.map(({ name, witness }) => `${name}: ${witness}`)),
   };
