@@ -55,7 +55,9 @@ export function faultWords({ fault, ending }: TimelineEntry, nameOf: NameOf, str
   const id = 'power' in fault && fault.power === 'lost' ? 'powerLoss' : definitionOf(fault.kind).cause;
   const [who = [], ...rest] = struck ?? sidesOf(fault).map((side) => side.map((one) => nounOf(one, nameOf)));
   const isPlural = who.some((noun) => /^(?:all|the) \w+s$/.test(noun));
-  const cause = { id: id ?? 'unknown', who, others: rest.length > 0 ? rest.flat() : undefined };
+  const detail =
+    fault.kind === 'partition' && rest.length > 1 ? `a split into ${rest.length + 1} groups` : undefined;
+  const cause = { id: id ?? 'unknown', detail, who, others: rest.length > 0 ? rest.flat() : undefined };
   const clause = (CLAUSES[fault.kind]?.(listed(who)) ?? causeClause(cause, isPlural)) + detailOf(fault);
   const restartMs = 'restartAfterMs' in fault ? fault.restartAfterMs : undefined;
   const restart = id === 'damagedData' ? 'with a restart' : 'and restarted';

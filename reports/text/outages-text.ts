@@ -274,9 +274,10 @@ export function operationsText(result: RunResult, isHandWritten = true): readonl
     codes.map(([name, count]) => `${grouped(count)} ${name}`),
     MAX_NAMES,
   );
+  const hadFlood = result.faults.some(({ kind }) => kind === 'flood');
   const all = counted(ok + failed + unknown, 'operation');
   const sentences = [
-    ...(sessionsExpired === 0 ? ['No session expired.'] : []),
+    ...(sessionsExpired === 0 ? [`No session ${hadFlood ? 'of a client ' : ''}expired.`] : []),
     ...(outcomes.length === 0 && ok > 0 ? [`${all} succeeded.`] : []),
     ...(outcomes.length === 0
       ? []

@@ -167,7 +167,7 @@ const NETWORK = {
   ),
   partition: down(
     'Some links carried nothing, in one direction or in both.',
-    ({ who, was, others }) => `${who} ${was} cut off from ${others}`,
+    ({ who, was, others, detail }) => `${who} ${was} cut off from ${others}${detail && ` (${detail})`}`,
     ...AGAINST_SILENCE,
   ),
   heldPackets: down(

@@ -1,12 +1,13 @@
 /** Correct code does these things too, so they become clues only if there is no stronger one. */
-import { isRead } from '../../protocol/client-packets.ts';
+import { isRead, needsTxn } from '../../protocol/client-packets.ts';
+import { ErrorCode } from '../../protocol/errors.ts';
 import { when } from '../checkers/words.ts';
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
 import { getOrAdd } from '../kernel/get-or-add.ts';
 import { fromMs } from '../kernel/time.ts';
 import type { Party } from '../trace/party.ts';
 import type { ZnodeChange, HistoryFact, CallOutcome } from './znode-history.ts';
-import { setsWatch } from './history-steps.ts';
+import { callText, setsWatch } from './history-steps.ts';
 import {
   type Clue,
   changeSentence,
@@ -27,7 +28,23 @@ export const weakClue = (context: ClueContext, party: Party): Clue | undefined =
   writeLoop(context, party) ??
   missedChange(context, party) ??
   sameVersion(context, party) ??
-  falseWakeUp(context, party);
+  falseWakeUp(context, party) ??
+  lostWrite(context, party);
+
+/** A write that is followed by more writes than this rarely causes the failure. */
+const LAST_WRITES = 3;
+
+/** Finds a suspect that could not know what had become of one of its last writes. */
+function lostWrite({ facts, suspects, nameOf }: ClueContext, party: Party): Clue | undefined {
+  const writes = facts.filter((fact) => fact.party === party && fact.call && needsTxn(fact.call.body));
+  const lost = writes
+    .slice(-LAST_WRITES)
+    .findLast(({ call }) => call?.answer?.err === ErrorCode.CONNECTIONLOSS);
+  if (lost?.call === undefined || !suspects.includes(party)) return undefined;
+  const effect = lost.call.hasChanged ? 'although it took effect' : 'and took no effect';
+  const text = `${nameOf(party)}'s ${callText(lost.call.body)} ${whenAndWhere(lost)} ended with CONNECTIONLOSS, ${effect}`;
+  return { text, facts: [lost] };
+}
 
 const readsOf = (facts: readonly HistoryFact[], party: Party): readonly CallOutcome[] =>
   facts

@@ -15,7 +15,7 @@ export function childrenText(children: Children): string {
   if (typeof children === 'number')
     return children === 1 ? 'one child' : `${children === 0 ? 'no' : children} children`;
   if (children.length === 0) return childrenText(0);
-  return `the ${children.length === 1 ? 'child' : 'children'} ${cutList(children, MOST_NAMES)}`;
+  return `only the ${children.length === 1 ? 'child' : 'children'} ${cutList(children, MOST_NAMES)}`;
 }
 
 /** Words the data that were seen, if others are wanted. */

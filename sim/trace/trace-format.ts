@@ -29,7 +29,7 @@ export function formatTraceEvent(
 export const formatTime = (at: Micros): string => `${(toMs(at) / 1000).toFixed(6)}s`;
 
 /** The type and the fields. */
-export const formatEvent = (event: TraceEvent, nameOf: PartyNames): string =>
+const formatEvent = (event: TraceEvent, nameOf: PartyNames): string =>
   `${event.type} ${formatFields(event, nameOf)}`.trimEnd();
 
 export function formatParty(party: Party): string {

@@ -50,6 +50,10 @@ function outageBehind(expectation: Expectation, { result }: Run): Outage | undef
     const outages = outagesIn(requests === 'reads' ? result.readOutages : result.outages, client);
     return longestOf(outages.filter(({ ensemble }) => ensemble || client !== undefined));
   }
+  if (expectation.kind === 'latency' && result.latency.writes?.causes === undefined) {
+    const { client, fromMs, untilMs, maxMs } = expectation;
+    return longestOf(outagesIn(result.outages, client, fromMs, untilMs).filter(({ ms }) => ms > maxMs));
+  }
   if (expectation.kind !== 'answers' || !wantsService(expectation)) return undefined;
   return longestOf(outagesIn(result.outages, expectation.client, expectation.fromMs, expectation.untilMs));
 }

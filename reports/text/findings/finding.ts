@@ -11,7 +11,7 @@ export const KINDS = {
   held: { mark: '✔', label: '', colour: 'good' },
 } as const;
 
-export type FindingKind = keyof typeof KINDS;
+type FindingKind = keyof typeof KINDS;
 
 /** The texts may quote the user, and are made printable when they are laid out. */
 export interface Finding extends Reasons {

@@ -70,7 +70,8 @@ export function promiseFinding(
       ? causeText([other], brokenBy, run.result.release)
       : [],
   );
-  const context = split?.details ?? (voidedBy === undefined ? faultsText(run, atMs) : []);
+  const context =
+    split?.details ?? (voidedBy === undefined ? faultsText(run, atMs) : furtherDamage(run, atMs));
   return {
     ...base,
     kind: voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'doubt' : 'harm',
@@ -83,6 +84,10 @@ export function promiseFinding(
     evidence: evidenceOf(promise, others, run),
   };
 }
+
+/** The first fault outside the fault model often does harm only together with others. */
+const furtherDamage = (run: Run, atMs: number | undefined): string[] =>
+  run.result.faults.length > 1 ? [faultsText(run, atMs)] : [];
 
 /** The likely mistakes in the user's code, the likeliest first. */
 export const cluesOf = (promise: PromiseResult): readonly string[] => [
@@ -114,7 +119,8 @@ export function whatBroke({ name, rule = '', harm, meaning, message, unknown }: 
 const REPAIRS: Readonly<Record<string, string>> = {
   'mutual-exclusion': 'Let the code enter only with the lock, and leave as soon as its connection is lost.',
   'rising-tokens': 'Take the token from ZooKeeper, and let the resource refuse an older one.',
-  'only-once': 'Make the step safe to repeat: a request may take effect although its answer is lost.',
+  'only-once':
+    'After a lost connection, let the code find out whether its own write took effect, before it goes on.',
   'deadlines-met': 'Check that the code retries, and renews its watches and ephemerals after a fault.',
   'code-progresses':
     'Check that the code reads and watches in one call, and again after each event or fault.',

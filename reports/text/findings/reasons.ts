@@ -31,10 +31,12 @@ export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
   const faults = result.faults.filter(({ atMs, struck }) => atMs <= untilMs && struck.length > 0);
   const when = untilMs === Infinity ? 'in this run' : 'before it';
   if (faults.length === 0) return `There was no fault ${when}.`;
-  const clauses = faults
+  // A restart mostly ends a fault, so it is the first to be left out.
+  const harmful = faults.filter(({ kind }) => kind !== 'restart' && kind !== 'heal');
+  const clauses = (faults.length > MOST_FAULTS && harmful.length > 0 ? harmful : faults)
     .slice(-MOST_FAULTS)
     .map((fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`);
-  const which = faults.length > MOST_FAULTS ? `The last of ${faults.length} faults` : 'Faults';
+  const which = faults.length > MOST_FAULTS ? `Some of the ${faults.length} faults` : 'Faults';
   return `${which} ${when}: ${clauses.join('; ')}.`;
 }
 
@@ -122,7 +124,7 @@ const AGAINST_PHASE: Readonly<Partial<Record<Obstacle, string>>> = {
   synchronization: 'less data, or faster disks and links',
   disk: 'a disk of its own for each transaction log',
   connection: 'to allow for the pause of a client between two attempts to connect',
-  election: 'to allow for an election, which every loss of the leader takes',
+  election: 'to keep the election ports open and fast; a usual election takes less than a second',
   serversDown: 'an earlier restart, or more servers in the connect string',
   serverLooking: 'more servers in the connect string',
   network: 'a second way from the client to the servers',
@@ -134,21 +136,25 @@ function untriedAdvice({ causes: [longest] }: Outage): string[] {
 }
 
 export function sessionReasons(sessions: readonly ExpiredSession[], run: Run): Reasons {
-  const { client, atMs, timeoutMs } = defined(sessions[0], 'an expired session');
+  const first = defined(sessions[0], 'an expired session');
+  const { client, atMs, timeoutMs } = first;
   const outage = longestOf(outagesIn(run.result.outages, client, atMs - timeoutMs, atMs - timeoutMs / 2));
-  const hasCrashed = run.result.faults.some(
-    (fault) => fault.kind === 'crash' && fault.atMs <= atMs && fault.struck.includes(client),
-  );
   const fault = outage?.cause?.fault === undefined ? [faultsText(run, atMs)] : outageReasons(outage, run).why;
   return {
     why: [...fault, ...expiredText(sessions).map((text) => `Expired: ${text}`)],
-    next: [
-      hasCrashed
-        ? 'The session of a crashed process always expires. A shorter timeout frees its ephemeral znodes sooner.'
-        : 'Try a session timeout that outlasts such a fault, or let the application cope with a new session.',
-      ...(!hasCrashed && timeoutMs === run.plan?.ensemble.maxSessionTimeout
-        ? ['A longer timeout needs a higher maxSessionTimeout.']
-        : []),
-    ],
+    next: [adviceAfter(first, run)],
   };
+}
+
+/** A longer timeout helps only a client that was alive, and whose session has timed out. */
+function adviceAfter({ client, atMs, timeoutMs, why }: ExpiredSession, { plan, result }: Run): string {
+  if (
+    result.faults.some(
+      (fault) => fault.kind === 'crash' && fault.atMs <= atMs && fault.struck.includes(client),
+    )
+  )
+    return 'The session of a crashed process always expires. A shorter timeout frees its ephemeral znodes sooner.';
+  if (why === 'takenOver' || why === 'refused') return 'Let the application cope with a new session.';
+  const limit = timeoutMs === plan?.ensemble.maxSessionTimeout ? ' (and a maxSessionTimeout)' : '';
+  return `Try a session timeout${limit} that outlasts such a fault, or let the application cope with a new session.`;
 }

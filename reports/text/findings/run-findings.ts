@@ -1,5 +1,7 @@
 /** Turns the result of a run into its ranked findings. */
 import { newerReleaseText } from '../../../protocol/release/release.ts';
+import { expectationText } from '../../../sim/expectations/catalogue.ts';
+import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
 import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
@@ -125,9 +127,6 @@ const expectedTexts = (troubles: readonly Trouble[]): string[] =>
 
 function passOf(run: WholeRun, expected: readonly Trouble[]): Finding {
   const { result } = run;
-  const asked = result.outcomes.filter(
-    ({ kind, witness }) => (kind === 'expectation' || kind === 'check') && witness,
-  );
   const [main] = expected;
   return {
     kind: 'held',
@@ -139,8 +138,17 @@ function passOf(run: WholeRun, expected: readonly Trouble[]): Finding {
       `${run.plan.real ? 'Try more --rounds' : 'This was one seed. Try many'}, because each has other timing.`,
     ],
     also: [...(main ? intactTexts(result) : []), ...sideEffectsText(run)],
-    evidence: firstLines(asked.map(({ name, witness }) => `${name}: ${witness}`)),
+    evidence: firstLines(witnessTexts(run)),
   };
+}
+
+/** A witness such as "never" answers Zabsim's sentence of an expectation, and may seem to deny the user's own text. */
+function witnessTexts({ plan, result }: WholeRun): string[] {
+  const nameOf = partyNamesOf(plan);
+  const sentences = new Map(plan.expectations.map((wish) => [wish.text, expectationText(wish, nameOf)]));
+  return result.outcomes
+    .filter(({ kind, witness }) => (kind === 'expectation' || kind === 'check') && witness)
+    .map(({ name, witness }) => `${sentences.get(name) ?? name}: ${witness}`);
 }
 
 /** The faults, and the longest outage. If a single fault has caused that outage, it is named only there. */

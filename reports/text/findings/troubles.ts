@@ -93,12 +93,13 @@ function supervision(run: WholeRun): Trouble | undefined {
 function noRecovery(run: WholeRun): Trouble | undefined {
   const { liveness, servers } = run.result;
   if (liveness.excuse === undefined) return undefined;
+  const outage = run.result.outages.find(({ ensemble, toMs }) => ensemble && toMs === undefined);
   return {
     subject: 'no recovery',
     what: `The ${servers.length === 1 ? 'server' : 'ensemble'} cannot recover without an operator.`,
     why: [
       `ZooKeeper promises no recovery, because ${liveness.excuse}.`,
-      faultsText(run),
+      ...(outage ? outageReasons(outage, run).why : [faultsText(run)]),
       ...absentServersText(run.result),
     ],
     next: ['Plan how you would bring a majority of the voters back, with their data.'],

@@ -21,7 +21,7 @@ export interface Fact {
   readonly server?: string;
 }
 
-export const NOT_JUDGED = 'not judged';
+const NOT_JUDGED = 'not judged';
 export const NEVER_FIRED = 'never fired';
 
 export interface Difference extends Omit<Fact, 'value'> {

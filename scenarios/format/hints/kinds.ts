@@ -104,9 +104,10 @@ function leader({ leader: who, ...others }: Guess): MeantKind | undefined {
   };
 }
 
+/** The end of a period tells more than its start, which is mostly before the faults. */
 const atOneMoment = ({ from, until, ...others }: Guess): Guess => ({
   ...others,
-  at: others.at ?? from ?? until,
+  at: others.at ?? until ?? from,
 });
 
 function existence(entry: Guess): MeantKind | undefined {

@@ -46,6 +46,8 @@ export class FaultLog {
       who: first.map(this.#nameOf),
       ...(others.length > 0 && { others: others.map(this.#nameOf) }),
       ...(leader !== undefined && [...first, ...others].includes(leader) && { leader: this.#nameOf(leader) }),
+      ...(fault.kind === 'partition' &&
+        rest.length > 1 && { detail: `a split into ${rest.length + 1} groups` }),
       fault: index,
     };
     this.#recent = this.#recent.filter((one) => one.injection.endedAt + this.#memory >= at);

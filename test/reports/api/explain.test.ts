@@ -136,6 +136,20 @@ describe('the first clue names', () => {
       'timeline: [{ at: 3s, hold: [bob, all], for: 2s }, { at: 4900ms, disconnect: [bob, all] }]',
     ],
     [
+      'a write that took effect without an answer',
+      /^bob's setData \/ .* ended with CONNECTIONLOSS, although it took effect$/,
+      {
+        alice: complains,
+        async bob(zk, { sleep, report }) {
+          await sleep('4s');
+          await zk.set('/', 'x', -1).catch(() => undefined);
+          await sleep('4s');
+          report('no progress');
+        },
+      },
+      'timeline: [{ when: { event: proposed, since: 4s }, disconnect: [bob, all] }]',
+    ],
+    [
       'the end of the session of a holder',
       /^the expiry of alice's session deleted \/lock .* alice stayed in `work`/,
       {

@@ -153,7 +153,7 @@ describe('the files of one command', () => {
     'check k8s',
     'check k8s/a.yaml k8s/b.yaml',
     'check k8s/a.yaml,k8s/b.yaml',
-    'run first --seed 1 --config k8s',
+    'run first --seed 1 --config k8s --timeline',
   ])('are read together by `%s`', async (line) => {
     const { status, stdout } = await commandInFolder(line.split(' '), { disk });
     expect([status, stdout]).toEqual([0, expect.stringMatching(/tickTime +(400|0\.4 s)/)]);

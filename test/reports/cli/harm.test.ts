@@ -69,6 +69,21 @@ it('the picture gives a leader its quorum after observers have become voters', a
   expect(stdout).toMatch(/^ {2}new\d .*━$/m);
 });
 
+it.each([
+  ['a split into three', 'partition: [[zk1], [zk2], [zk3]], for: 12s', '', 'a split into 3 groups'],
+  ['a closed session', 'expire: app', '', 'Next Let the application cope'],
+  ['a pause', 'pause: all, for: 3s', '{ latency: writes, atMost: 1s }', 'Why No write was'],
+  ['an own text', 'crash: zk1', '{ session: Expired, times: 0, text: it stays }', 'state Expired: never'],
+])('the report of %s fits it', async (_, fault, wish, words) => {
+  const text = `ensemble: { servers: 3 }
+clients: { app: { session: 30s, does: [{ every: 1s, from: 2s, set: /, data: x }] } }
+timeline: [{ at: 5s, ${fault} }]
+duration: 30s
+expect: [${wish}]`;
+  const { stdout } = await zabsim('run a.yaml --seed 1 --no-causes', { disk: { 'a.yaml': text } });
+  expect(oneLine(stdout)).toContain(words);
+});
+
 describe('writes that are lost with a disk', () => {
   it('are the first thing that the report says, although the run passes', async () => {
     const { status, stdout } = await zabsim('run wiped-voter --seed 1 --verbose');

@@ -26,7 +26,7 @@ it('each case is written as it was read', () => {
 it.each([
   ['server: zk1, state: DOWN, at: 5s', 'zk1 is DOWN at 5s'],
   ['znode: /a, owner: bob, at: 5s', '/a is an ephemeral of bob on every server that serves at 5s'],
-  ['znode: /a, children: [b, c], on: zk2', '/a has the children b and c on zk2 at the end'],
+  ['znode: /a, children: [b, c], on: zk2', '/a has only the children b and c on zk2 at the end'],
   ['znode: /a, exists: false, on: zk2, at: 5s', '/a is not on zk2 at 5s'],
   ['read: /a, data: x, client: bob, from: 5s', 'every read of /a by bob after 5s returns "x"'],
   ['read: /a, children: [], at: 5s', 'the first read of /a from 5s on returns no children'],

@@ -243,7 +243,7 @@ describe('the answer', () => {
     const dynamic = 'reconfigEnabled=true';
     const { folder } = await downtime(cfg(3, dynamic), cfg(4, dynamic), '--save', '.');
     const { stdout } = await commandInFolder(['run', 'change.yaml', '--seed', '1'], { folder });
-    expect(stdout).toMatch(/^Result +✔/m);
+    expect(stdout).toMatch(/^✔ /);
     expect(stdout).not.toMatch(/\d sessions? expired|lost (a|its) session/);
   });
 

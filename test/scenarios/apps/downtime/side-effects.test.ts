@@ -76,8 +76,8 @@ describe('snapshot.trust.empty', () => {
   });
 
   it.each([
-    ['3.6.3', /Result +! Real servers may fail here: ZOOKEEPER-3781/],
-    ['3.6.4', /Result +✔/],
+    ['3.6.3', /^! Caution: Real servers may fail here: ZOOKEEPER-3781/],
+    ['3.6.4', /^✔ /],
   ])('is ended in a run of %s with the result %s', async (release, result) => {
     const scenario = `ensemble: { servers: [zk1, zk2, zk3], release: 3.4.14 }
 timeline:
@@ -184,7 +184,7 @@ clients:
 timeline: [{ at: 8s, crash: zk1, restartAfter: 1s }]
 duration: 12s`;
   const disk = { 'a.yaml': scenario, 'zoo.cfg': cfg('reconfigEnabled=true skipACL=yes') };
-  const { stdout, stderr } = await commandInFolder(['run', 'a.yaml', '--seed', '1'], { disk });
+  const { stdout, stderr } = await commandInFolder(['run', 'a.yaml', '--seed', '1', '--verbose'], { disk });
   expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(
     /longer election.*not in the peer list.*dynamic configuration file/,
   );

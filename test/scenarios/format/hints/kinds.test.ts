@@ -32,7 +32,7 @@ it.each([
   ['leader: none, at: 12s', 'answers: ok, to: writes, times: 0, from: 12s, until: 13s', 'no write'],
   ['read: /e, exists: true, client: a, at: 18s', 'znode: /e, exists: true, at: 18s', '`answers`'],
   ['read: /e, exists: false, from: 3s', 'znode: /e, exists: false, at: 3s', '`answers`'],
-  ['server: zk1, state: LEADING, from: 3s, until: 9s', 'server: zk1, state: LEADING, at: 3s', 'each moment'],
+  ['server: zk1, state: LEADING, from: 3s, until: 9s', 'server: zk1, state: LEADING, at: 9s', 'each moment'],
   ['server: zk1, role: leader, from: 3s', 'server: zk1, state: LEADING, at: 3s', 'each moment'],
   ['znode: /a, ownedBy: a, until: 9s', 'znode: /a, owner: a, at: 9s', 'each moment'],
 ])('{ %s } is led to { %s }', (guess, line, reason) => {
