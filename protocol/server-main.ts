@@ -112,9 +112,7 @@ export abstract class ServerMain implements ServerProcess {
   }
 
   /** The data, the names of the children and the owner of a znode in this server's tree, if it has that znode. */
-  znode(
-    path: string,
-  ):
+  znode(path: string):
     | {
         readonly data: Uint8Array | null;
         readonly children: readonly string[];
