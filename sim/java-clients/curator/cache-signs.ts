@@ -58,12 +58,17 @@ function isUnreported(reads: readonly Request[]): boolean {
   const newest = statOf(reads.at(-1));
   const before = reads.findLast((read) => statOf(read)?.mzxid !== newest?.mzxid);
   if (before === undefined || statOf(before)?.version !== newest?.version) return false;
-  return !hasSeenDeletionSince(before);
+  return !hasSeenDeletionSince(before, reads[reads.indexOf(before) + 1]);
 }
 
-/** A client that gives its connection up at the end of a pause does not read the events that have arrived meanwhile. */
-function hasSeenDeletionSince({ process, path, at }: Request): boolean {
+/**
+ * A client that gives its connection up at the end of a pause does not read the events that have arrived meanwhile. Its
+ * thread may get to that a little later. The next read then tells, because a rebuild reads only what the cache has.
+ */
+function hasSeenDeletionSince({ process, path, at }: Request, next: Request | undefined): boolean {
   const toldAt = process.toldOfDeletionAt.get(path) ?? -1;
-  const isUnread = process.resumedAt.includes(toldAt) && process.disconnectedAt.includes(toldAt);
+  const lostAt = process.disconnectedAt.find((time) => time >= toldAt) ?? Infinity;
+  const wasKept = next !== undefined && next.at >= lostAt && isBy(next, REBUILD);
+  const isUnread = process.resumedAt.includes(toldAt) && (lostAt === toldAt || wasKept);
   return toldAt >= at && !isUnread;
 }

@@ -379,6 +379,19 @@ describe('a missed deadline beside a CuratorCache', () => {
     history.of(ALICE).disconnectedAt.push(1);
     expect(name()).toBe('curator/unreported-change');
   });
+
+  it.each([
+    ['still had the znode when it was rebuilt', 'curator/unreported-change', { at: 9 }],
+    ['has read the znode before that', undefined, { at: 3 }],
+    ['has found the znode anew', undefined, { at: 9, methods: '' }],
+  ])('that lost its connection some time after a pause, and %s, is named %s', (_, id, read) => {
+    const history = historyOf([loads(0, 1), { ...loads(0, 2), ...read }]);
+    const process = history.of(ALICE);
+    process.resumedAt.push(1);
+    process.toldOfDeletionAt.set('/q/a', 1);
+    process.disconnectedAt.push(5);
+    expect(lateAgain(history, ['/q/a'], 'Curator-SafeNotifyService-0')).toBe(id);
+  });
 });
 
 describe('a missed deadline beside a latch with a forgotten znode', () => {
