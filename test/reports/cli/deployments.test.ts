@@ -76,7 +76,10 @@ describe('a deployment in a simulation', () => {
   ])(
     'gives `--config` its servers and the release of its tag, unless another is named%s',
     async (flag, release) => {
-      const { status, stdout } = await zabsim(`run first --seed 1 --config zk.yaml${flag}`, manifest());
+      const { status, stdout } = await zabsim(
+        `run first --seed 1 --timeline --config zk.yaml${flag}`,
+        manifest(),
+      );
       expect([status, stdout]).toEqual([
         0,
         expect.stringContaining(`syncLimit 2 · ${release}\nservers: zk-0 (1)`),
