@@ -15,7 +15,7 @@ const TO_TEST: Readonly<Partial<Record<PartOutcome['kind'], string>>> = {
   fault: 'Give the fault a time and a target at which it has an effect.',
   expectation: 'Change the expectation or the timeline, so that the run could miss it.',
   check: 'Change the clients, so that the check could fail.',
-  clients: 'Change the clients, so that their steps succeed, or expect their errors.',
+  clients: 'Give the scenario clients whose steps succeed, or expect their errors.',
 };
 
 /** One finding for all these parts. Harm that was not expected has a finding of its own. */
