@@ -13,9 +13,8 @@ import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { printable } from '../text/display-width.ts';
 import { scenarioSeedNote } from '../text/fuzz-messages.ts';
-import { replayText } from '../text/replay-text.ts';
+import { otherSeedsFinding, replayText } from '../text/replay-text.ts';
 import { campaignRunIn, repeatCommand } from '../text/reproduce.ts';
-import type { RunRecord } from '../text/run-record.ts';
 import { filesOf } from './created-files.ts';
 import type { CommandLineDeps } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -68,27 +67,45 @@ async function replayFile(deps: CommandLineDeps, scenario: string, options: RunO
   if (loaded.ok) checkReplayable(scenario, loaded.plan, givenSeed(options, deps));
   const ofCampaign = recorded === undefined ? campaignRunIn(givenSeed(options, deps) ?? '') : undefined;
   if (ofCampaign !== undefined) deps.stderr.write(scenarioSeedNote(scenario, ofCampaign));
-  const runs: RunRecord[] = [];
-  const runStatus = await runScenarios(deps, [scenario], options, (run) => runs.push(run));
-  const [run] = runs;
-  // A run with another seed cannot be compared with the recorded one.
-  if (recorded === undefined || run?.result.seed !== recorded.seed) return runStatus;
-  const replay = { ...run, recorded, release: options.release, real: undefined };
-  return judgeAndPrint(deps, replay, options, isCut);
+  const judged: Judged[] = [];
+  const runStatus = await runScenarios(deps, [scenario], options, async (run) => {
+    // A run with another seed cannot be compared with the recorded one.
+    if (run.result.seed !== recorded?.seed) return run;
+    const replay = { ...run, recorded, release: options.release, real: undefined };
+    const outcome = await judge(deps, replay);
+    judged.push({ replay, outcome });
+    return isCut ? run : { ...run, ofOtherSeeds: otherSeedsFinding(replay, outcome) };
+  });
+  return judged[0] === undefined ? runStatus : print(deps, judged[0], options, isCut);
 }
 
-export async function judgeAndPrint(
+interface Judged {
+  readonly replay: Replay;
+  readonly outcome: ReplayOutcome;
+}
+
+export const judgeAndPrint = async (
   deps: CommandLineDeps,
   replay: Replay,
   options: RunOptions,
-  isCut = false,
-): Promise<ExitStatus> {
+): Promise<ExitStatus> => print(deps, { replay, outcome: await judge(deps, replay) }, options, false);
+
+function judge(deps: CommandLineDeps, replay: Replay): Promise<ReplayOutcome> {
   const { scenario } = replay.result;
-  const outcome = await withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
+  return withProgress(deps, `${scenario}  trying other seeds`, (progress) =>
     judgeReplay(replay, deps.interruptSignal(), (seed) =>
       progress.update(() => `${scenario}  seed ${seed} of ${OTHER_SEEDS.length} others`),
     ),
   );
+}
+
+function print(
+  deps: CommandLineDeps,
+  { replay, outcome }: Judged,
+  options: RunOptions,
+  isCut: boolean,
+): ExitStatus {
+  const { scenario } = replay.result;
   const status = replayStatus(replay, outcome);
   if (isCut && status !== ExitStatus.FAILED)
     throw new UsageError(

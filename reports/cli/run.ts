@@ -59,13 +59,13 @@ export interface RunOptions extends SeedOptions, OutputOptions, SourceOptions, T
 
 /**
  * `zabsim run`, and the runs of `zabsim replay`: every scenario with every seed. `onRun` gets each run that
- * has ended.
+ * has ended, and may add to it before it is reported.
  */
 export async function runScenarios(
   deps: CommandLineDeps,
   names: readonly string[],
   options: RunOptions,
-  onRun: (run: RunRecord) => void = () => undefined,
+  onRun: RunContext['onRun'] = (run) => Promise.resolve(run),
 ): Promise<ExitStatus> {
   checkOptions(names, options);
   const sources = loadSources(deps, scenariosIn(deps, names), options);
@@ -170,7 +170,7 @@ export interface RunContext {
   readonly bail?: boolean;
   readonly strict?: boolean;
   readonly workers?: RunsAhead | undefined;
-  readonly onRun: (run: RunRecord) => void;
+  readonly onRun: (run: RunRecord) => Promise<RunRecord>;
 }
 
 function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promise<SeriesEnd> {
@@ -187,15 +187,12 @@ function runSeeds(context: RunContext, source: PlanSource, seeds: Seeds): Promis
     signal: context.deps.interruptSignal(),
     async make(index) {
       const run = await runSeed(index);
-      if ('result' in run) return { ...run, result: await examine(run) };
+      if ('result' in run) return context.onRun({ ...run, result: await examine(run) });
       outputs.onInterrupted(run);
       return undefined;
     },
     simulated: ({ plan, result }) => ({ scenario, plan, seed: result.seed }),
-    onRun(record) {
-      outputs.onRun(record);
-      context.onRun(record);
-    },
+    onRun: (record) => outputs.onRun(record),
     onEnd(verdict) {
       progress.clear();
       outputs.endScenario(verdict);

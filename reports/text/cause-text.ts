@@ -25,7 +25,7 @@ export const PHASES: Readonly<Record<Obstacle, readonly [label: string, words: s
   connection: ['reconnecting', 'for reconnecting'],
   serversDown: ['servers down', 'without a running server'],
   network: ['network', 'without a server in reach'],
-  serverLooking: ['server without a leader', 'with only servers that had no leader'],
+  serverLooking: ['server without a leader', 'with only servers that were out of step with a leader'],
   refused: ['refused by its servers', 'of being refused'],
   gaveUp: ['has given up', 'without a session'],
 };
@@ -96,7 +96,7 @@ export function remedyText({ remedies = [] }: Outage): readonly string[] {
     if (one !== best && one !== ofDns && one.id !== 'deletePod') return [];
     const { price } = REMEDIES[one.id];
     const effect = one.ms < GONE_MS ? 'this outage does not happen' : `it lasts up to ${duration(one.ms)}`;
-    const own = one.ownMs === undefined ? [] : [`With this seed, it lasts ${duration(one.ownMs)}.`];
+    const own = one.ownMs === undefined ? [] : [`With this seed, it then lasts ${duration(one.ownMs)}.`];
     return [`${remedyAction(one)}: then ${effect}.`, ...own, ...(price === undefined ? [] : [price])];
   });
 }

@@ -65,7 +65,9 @@ export function eventLines(event: string, width: number, indent: number): string
 /** Undefined if the whole text fits. */
 function lastBlankWithin(text: string, columns: number): number | undefined {
   let at = text.length;
-  while (at > 0 && displayWidth(text.slice(0, at)) > columns) at = text.lastIndexOf(' ', at - 1);
+  const isBeforeUnit = (): boolean => /^\d s\b/.test(text.slice(at - 1, at + 3));
+  while (at > 0 && (displayWidth(text.slice(0, at)) > columns || isBeforeUnit()))
+    at = text.lastIndexOf(' ', at - 1);
   return at === text.length ? undefined : Math.max(0, at);
 }
 

@@ -18,7 +18,7 @@ import {
   failureCommand,
   subjectOf,
 } from './findings/campaign-findings.ts';
-import { javaDoubts } from './findings/doubts.ts';
+import { javaDoubts, remarksOnFile } from './findings/doubts.ts';
 import type { Finding } from './findings/finding.ts';
 import { findingsLines, SCREEN_LINES } from './findings/findings-text.ts';
 import { findingWords } from './harm-text.ts';
@@ -96,7 +96,8 @@ export function markOf(
 }
 
 const hasDoubts = ({ tested }: CampaignReport): boolean =>
-  tested?.repeatable === false || javaDoubts(tested ?? {}).length > 0;
+  tested?.repeatable === false ||
+  [...javaDoubts(tested ?? {}), ...remarksOnFile(tested?.parts ?? [])].length > 0;
 
 function coverageLines({ coverage }: CampaignReport, { palette }: TextStyle): string[] {
   const widest = Math.max(...Object.values(coverage).map((times) => grouped(times).length));
@@ -151,8 +152,10 @@ export function campaignVerdictText(report: CampaignReport): string {
   if (report.failures.length > 0 || report.remembered.length > regressions.length)
     return `No unexplained failure in ${counted(runs, 'run')}.`;
   const all = runs === 1 ? 'the run' : `all ${grouped(runs)} runs`;
+  const reservation =
+    remarksOnFile(report.tested?.parts ?? []).length > 0 ? 'what was not tested' : 'the caution';
   return report.notJudged === undefined && neverTestedIn(report).length === 0
-    ? `Every promise was kept in ${all}.${hasDoubts(report) ? ' But mind the caution.' : ''}`
+    ? `Every promise was kept in ${all}.${hasDoubts(report) ? ` But mind ${reservation}.` : ''}`
     : `No promise was broken in ${counted(runs, 'run')}.`;
 }
 

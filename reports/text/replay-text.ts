@@ -2,6 +2,8 @@ import { promiseWords } from '../../sim/checkers/promise-names.ts';
 import type { Replay, ReplayOutcome } from '../../scenarios/explain/replay/judge-replay.ts';
 import { OTHER_SEEDS } from '../../scenarios/explain/replay/other-seeds.ts';
 import type { RecordedClasses } from '../../sim/plan/plan.ts';
+import { listed } from '../../sim/kernel/numbers.ts';
+import type { Finding } from './findings/finding.ts';
 import { joinLines } from './display-width.ts';
 import { causeLines } from './history/broken-by-text.ts';
 import { buildText, serversText, codeOf, repeatCommand } from './reproduce.ts';
@@ -16,6 +18,35 @@ export function replayText(replay: Replay, outcome: ReplayOutcome): string {
       ? []
       : [`the clients did what the code of a test did. To run the code itself: ${test}`];
   return joinLines(['', ...outcomeLines(replay, outcome), ...code]);
+}
+
+/** The answer to "is it fixed?" comes first in the report, if the run itself cannot give it. */
+export function otherSeedsFinding(replay: Replay, outcome: ReplayOutcome): Finding | undefined {
+  if (outcome.kind !== 'fixed' && outcome.kind !== 'brokenWithOtherSeed') return undefined;
+  const [subject, words] = [outcome.promise, failureWords(outcome.promise)];
+  const changes = [
+    ...(replay.release === undefined ? [] : [`ZooKeeper ${replay.release}`]),
+    ...(replay.result.config === undefined ? [] : [`the ensemble of ${replay.result.config}`]),
+    ...(replay.plan.java?.recorded.classes === replay.recorded.java?.classes ? [] : ['changed classes']),
+    ...(replay.result.build === replay.recorded.build ? [] : ['another build of Zabsim']),
+  ];
+  const why = changes.length === 0 ? [] : [`This replay ran with ${listed(changes)}.`];
+  if (outcome.kind === 'fixed')
+    return {
+      kind: 'held',
+      subject,
+      what: `Fixed: ${words} is no longer broken, with the recorded seed or ${OTHER_SEEDS.length} others.`,
+      why,
+      next: ['Keep the file as a test. If the failure was rare, try more seeds.'],
+    };
+  return {
+    kind: 'failed',
+    subject,
+    what: `Not fixed: ${words} is still broken, now with the seed ${outcome.seed}.`,
+    why: [...why, 'That changes the timing, so the run below, with the recorded seed, passes.'],
+    next: ['Look at the run that fails.'],
+    commands: [repeatCommand('run', { ...fileOf(replay), seed: outcome.seed })],
+  };
 }
 
 const failureWords = (name: string): string => (name === EXPECTATION ? 'an expectation' : promiseWords(name));

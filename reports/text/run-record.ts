@@ -1,6 +1,7 @@
 import type { Round } from '../../scenarios/apps/real-servers/rounds.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import type { RunResult, StoryStep } from '../../sim/trace/result.ts';
+import type { Finding } from './findings/finding.ts';
 import type { Timeline } from './timeline-rows.ts';
 
 /**
@@ -15,6 +16,8 @@ export interface RunRecord {
   readonly drawn?: readonly (readonly [name: string, text: string])[];
   /** The znode history that `--path` asks for. */
   readonly znode?: { readonly path: string; readonly steps: readonly StoryStep[] };
+  /** What `replay` has found with other seeds, because this run lacks the failure of its file. */
+  readonly ofOtherSeeds?: Finding | undefined;
   /** Only for a round on real servers. `command` makes new rounds. */
   readonly real?: Round & { readonly command: string };
 }

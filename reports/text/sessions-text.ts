@@ -71,7 +71,7 @@ const WHY: Readonly<Record<WhyExpired, (timeout: string) => string>> = {
   silent: (timeout) => `silent for ${timeout}`,
   takenOver: () => 'closed by another process, which had taken it over',
   gaveUp: (timeout) => `given up by the client, as no server had answered for more than ${timeout}`,
-  refused: () => 'unknown to the server to which the client came',
+  refused: () => 'unknown to the server to which the client came, as a local or read-only session is',
 };
 
 /**

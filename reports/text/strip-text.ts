@@ -43,7 +43,10 @@ export function stripLines({ plan, result, timeline }: RunRecord, { columns, pal
   ]);
   const lanes = plan.ensemble.servers.map(({ host }, index) => ({
     host,
-    states: cells.map((cell) => stateIn(cell, timeline, index)),
+    states: cells.map((cell): LaneState => {
+      const state = stateIn(cell, timeline, index);
+      return state === 'LEADING' && lacksQuorum(cell, result.outages) ? 'NO_QUORUM' : state;
+    }),
   }));
   const faultsMs = result.faults.flatMap(({ atMs, struck }) => (struck.length > 0 ? atMs : []));
   const events = cells.map((cell) => (has(cell, brokenMs) ? '✘' : has(cell, faultsMs) ? '▼' : ' ')).join('');
@@ -83,6 +86,13 @@ const has = ([from, to]: Cell, times: readonly number[]): boolean =>
 
 const hasService = ([from, to]: Cell, outages: readonly Outage[]): boolean =>
   !outages.some(({ ensemble, fromMs, ms }) => ensemble && fromMs < to && from < fromMs + ms);
+
+/** The timeline knows only whom the servers follow, and those that are cut off still follow for a while. */
+const lacksQuorum = ([from, to]: Cell, outages: readonly Outage[]): boolean =>
+  outages.some(
+    ({ ensemble, fromMs, causes: [longest] }) =>
+      ensemble && longest?.why === 'noQuorum' && fromMs <= from && to <= fromMs + longest.ms,
+  );
 
 /** A state lasts until the next row. Where the timeline has left rows out, the state is unknown. */
 function stateIn([from, to]: Cell, { rows }: Timeline, index: number): LaneState {

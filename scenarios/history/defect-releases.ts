@@ -42,7 +42,7 @@ const isInNewest = (issue: string): boolean => versionsWith(issue).includes(NEWE
 /**
  * A repair in an old branch is no news to somebody whose release is unknown, if newer releases have the defect again.
  */
-const repairsOf = (issue: string, release: string | undefined): readonly string[] =>
+export const repairsOf = (issue: string, release: string | undefined): readonly string[] =>
   isInNewest(issue) && versionIn(release) === undefined ? [] : fixedIn(issue, release);
 
 /** Versions as people say them: `up to 3.3.4, 3.4.0–3.4.3`, `3.4.0 and newer`, `all`. */

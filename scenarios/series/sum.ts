@@ -1,6 +1,6 @@
 /** Adds up the outcomes of runs. Sums can be added too, and their order changes no outcome. */
 import { groupBy } from '../../sim/kernel/get-or-add.ts';
-import { type PartOutcome, rankOf, type SubjectOutcome } from '../../sim/trace/outcome.ts';
+import { isRemarkOnFile, type PartOutcome, rankOf, type SubjectOutcome } from '../../sim/trace/outcome.ts';
 import { ALL_NAMES, MOST_SUBJECTS, withSubjects } from '../../sim/trace/subjects.ts';
 
 /** The parts of the run with this number, or a sum whose parts have numbers of their own. */
@@ -9,12 +9,15 @@ interface Summand {
   readonly parts: readonly PartOutcome[];
 }
 
-/** One failure decides a part, and otherwise one test is enough. Remarks are left out. */
+/** Of the remarks, only those on expectations are added up. */
+export const isSummed = (part: PartOutcome): boolean => part.remark === undefined || isRemarkOnFile(part);
+
+/** One failure decides a part, and otherwise one test is enough. */
 export function sumOf(all: readonly Summand[]): readonly PartOutcome[] {
   const sum = new Map<string, PartOutcome>();
   for (const { index, parts } of all)
     for (const [key, part] of withKeys(parts))
-      if (part.remark === undefined) sum.set(key, joinPart(sum.get(key), numberedPart(part, index)));
+      if (isSummed(part)) sum.set(key, joinPart(sum.get(key), numberedPart(part, index)));
   return [...sum.values()];
 }
 
@@ -41,6 +44,7 @@ const numberedPart = (part: PartOutcome, index: number): PartOutcome => ({
 });
 
 function joinPart(known: PartOutcome | undefined, part: PartOutcome): PartOutcome {
+  if (known !== undefined && known.remark !== part.remark) return known.remark ? part : known;
   const joined = known === undefined ? part : join(known, part, measuredMs(known) - measuredMs(part));
   const subjects = [...(known?.subjects ?? []), ...(part.subjects ?? [])];
   return subjects.length === 0 ? joined : withSubjects(joined, joinSubjects(subjects));

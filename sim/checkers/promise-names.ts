@@ -67,3 +67,6 @@ export const JUDGED_BY = {
   somebodyWithin: 'deadlines-met',
   once: 'only-once',
 } as const;
+
+/** The message of a check of the user's that fails without a text of its own. */
+export const RETURNED_FALSE = 'the check has returned false';

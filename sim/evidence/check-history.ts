@@ -67,6 +67,7 @@ export function historyOfCheck(history: ZnodeHistory, scope: TraceScope): CheckS
   ]);
   return {
     clues: clues.map(({ text }) => text),
+    ...(clues[0] && { repair: clues[0].repair }),
     paths,
     steps: stepsOf(
       all.filter((fact) => shown.has(fact)),

@@ -25,6 +25,8 @@ export interface ClueContext {
 
 export interface Clue {
   readonly text: string;
+  /** How code usually avoids it, as whole sentences. */
+  readonly repair: string;
   /** The facts that the text refers to. */
   readonly facts: readonly HistoryFact[];
 }

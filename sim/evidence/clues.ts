@@ -1,6 +1,6 @@
 /**
- * Looks for the ways in which recipes usually go wrong. A clue states only what has happened, because Zabsim does not
- * know what the code was meant to do.
+ * Looks for the ways in which recipes usually go wrong. The text of a clue states only what has happened, because
+ * Zabsim does not know what the code was meant to do.
  */
 import { isRead } from '../../protocol/client-packets.ts';
 import { isSequential } from '../../protocol/database/path.ts';
@@ -69,6 +69,7 @@ function earlyRead({ facts, nameOf }: ClueContext, party: Party): Clue | undefin
     if (read !== undefined)
       return {
         text: `${nameOf(party)}'s ${outcomeName(read)} ${whenAndWhere(read)} came too early to show that ${changeSentence(write, nameOf)}. After a lost answer, only a \`sync\` makes a read wait for that write`,
+        repair: 'After a lost answer, call `sync` before you look for that write.',
         facts: [read, write],
       };
   }
@@ -115,8 +116,23 @@ function lostZnode(context: ClueContext, party: Party): Clue | undefined {
   const seenText = hasSeen ? `, and had seen it in ${outcomeName(listing)} ${whenAndWhere(listing)}` : '';
   return {
     text: `${changeSentence(deleted, nameOf)}, but ${nameOf(party)} ${act}. It had created this znode ${whenAndWhere(created)}${seenText}`,
+    repair: repairOfLoss(created, deleted),
     facts: [created, ...(hasSeen ? [listing] : []), entry, deleted],
   };
+}
+
+function repairOfLoss(created: ZnodeChange, deleted: ZnodeChange): string {
+  if (deleted.isExpiry)
+    return 'Stop the work as soon as the connection is lost. A paused process cannot, so let the resource check a token too.';
+  return deleted.party === created.party
+    ? 'Give the znode up only after the work has ended.'
+    : 'Let a client delete only its own znode. That of a dead holder goes with its session.';
+}
+
+function repairOfLeftover(isLost: boolean, hasFailedCall: boolean): string {
+  if (isLost) return 'After a lost answer, look for your own znode before you create another one.';
+  if (hasFailedCall) return 'After an error, try again to delete your znode, until it is gone.';
+  return 'Release the first znode before you queue again, or the client waits behind itself.';
 }
 
 /**
@@ -143,6 +159,7 @@ function deletedMeanwhile(context: ClueContext, party: Party): Clue | undefined 
   if (created === undefined || deleted === undefined) return undefined;
   return {
     text: `${changeSentence(deleted, nameOf)}, while ${nameOf(party)} was in \`${section}\`. ${nameOf(created.party)} had created this znode ${whenAndWhere(created)}`,
+    repair: repairOfLoss(created, deleted),
     facts: [created, entry, deleted],
   };
 }
@@ -176,6 +193,8 @@ function jumpedQueue(context: ClueContext, party: Party): Clue | undefined {
   if (first === undefined || own === undefined || first.party === party) return undefined;
   return {
     text: `${nameOf(party)} entered \`${section}\` ${when(entry.at)}, although its ${outcomeName(listing)} ${whenAndWhere(listing)} showed ${nameOf(first.party)}'s ${first.path}, whose number comes before its own ${own.path}`,
+    repair:
+      'Sort the queue by its sequence numbers, and read it again after each event. Only the first may enter.',
     facts: [first, own, listing, entry],
   };
 }
@@ -195,6 +214,8 @@ function inheritedZnode({ facts, nameOf }: ClueContext, party: Party): Clue | un
     if (created === undefined || created.zxid > zxidOf(refused)) continue;
     return {
       text: `${changeSentence(deleted, nameOf)}, and nobody has created it again. In another session, ${nameOf(party)}'s ${outcomeName(refused)} had got NODEEXISTS ${whenAndWhere(refused)}`,
+      repair:
+        'After NODEEXISTS, look at ephemeralOwner. If that is an old session, wait for the deletion, and create again.',
       facts: [created, refused, deleted],
     };
   }
@@ -243,6 +264,7 @@ function race({ facts, nameOf }: ClueContext, party: Party): Clue | undefined {
       : `between ${nameOf(party)}'s ${callText(earlier.call.body)}${locationSuffix(earlier)} and its`;
   return {
     text: `${changeSentence(change, nameOf)}, ${order} ${outcomeName(failed)}${locationSuffix(failed)}, which got ${errorText(failed.call)}`,
+    repair: `Handle ${errorText(failed.call)} there, because a znode can change between any two calls.`,
     facts: [...(earlier === undefined ? [] : [earlier]), change, failed],
   };
 }
@@ -304,6 +326,7 @@ function leftovers({ facts, nameOf }: ClueContext): readonly Clue[] {
     ].filter((reason) => typeof reason === 'string');
     clues.set(created.party, {
       text: `${changeSentence(created, nameOf)}, and nobody has deleted it: ${reasons.join(', and ')}`,
+      repair: repairOfLeftover(isLost, failedCall !== undefined),
       facts: [created, failedCall, next].filter((fact) => fact !== undefined),
     });
   }

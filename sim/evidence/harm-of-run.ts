@@ -117,7 +117,8 @@ function indirectHarm(checker: Checker, run: RunEvidence): Meaning {
   const later = harmful.filter((other) => timesOf(other).some((atMs) => atMs >= firstMs));
   const harm = directHarm(later, run);
   if (harm !== undefined) return { ...harm, meaning: `Then ${continued(harm.meaning)}` };
-  if (harmful.length > 0) return { harm: 'unknown', meaning: 'Clients had come to harm before that.' };
+  if (harmful.length > 0)
+    return { harm: 'unknown', meaning: 'An earlier failure hides what this one did to clients.' };
   if (!showsNoLoss(run))
     return { harm: 'unknown', meaning: 'The run does not show whether writes were lost.' };
   const intact = 'No acknowledged write was lost, and no client got a wrong answer';

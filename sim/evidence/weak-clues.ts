@@ -26,8 +26,10 @@ const LAST_SECOND = fromMs(1000);
 
 export const weakClue = (context: ClueContext, party: Party): Clue | undefined =>
   writeLoop(context, party) ??
+  lostUpdate(context, party) ??
   missedChange(context, party) ??
   sameVersion(context, party) ??
+  goneBeforeRead(context, party) ??
   falseWakeUp(context, party) ??
   lostWrite(context, party);
 
@@ -43,7 +45,11 @@ function lostWrite({ facts, suspects, nameOf }: ClueContext, party: Party): Clue
   if (lost?.call === undefined || !suspects.includes(party)) return undefined;
   const effect = lost.call.hasChanged ? 'although it took effect' : 'and took no effect';
   const text = `${nameOf(party)}'s ${callText(lost.call.body)} ${whenAndWhere(lost)} ended with CONNECTIONLOSS, ${effect}`;
-  return { text, facts: [lost] };
+  return {
+    text,
+    repair: 'After a lost connection, find out whether the write took effect, before you repeat it or go on.',
+    facts: [lost],
+  };
 }
 
 const readsOf = (facts: readonly HistoryFact[], party: Party): readonly CallOutcome[] =>
@@ -65,7 +71,24 @@ function writeLoop({ facts, until, nameOf }: ClueContext, party: Party): Clue | 
   if (often.length === 0) return undefined;
   return {
     text: `in the last second, ${nameOf(party)} ${often.map(([what, { length }]) => `${what} ${length} times`).join(', and ')}`,
+    repair: 'Wait for a watch, or pause, between two attempts.',
     facts: often.flatMap(([, changes]) => changes.slice(-1)),
+  };
+}
+
+/** Finds a client that has read a znode and then set it without a version, over a change of another client. */
+function lostUpdate({ facts, nameOf }: ClueContext, party: Party): Clue | undefined {
+  const changes = facts.filter(isChange);
+  const write = changes.findLast((change) => change.party === party);
+  if (write?.call?.body.op !== 'setData' || write.call.body.version !== -1) return undefined;
+  const read = readsOf(facts, party).findLast((fact) => fact.paths[0] === write.path && fact.at <= write.at);
+  const other = changes.findLast(({ path, zxid }) => path === write.path && zxid < write.zxid);
+  if (read === undefined || other === undefined || other.party === party || other.zxid <= zxidOf(read))
+    return undefined;
+  return {
+    text: `${changeSentence(other, nameOf)}, between ${nameOf(party)}'s ${outcomeName(read)} ${whenAndWhere(read)} and its write ${whenAndWhere(write)}, which asked for no version`,
+    repair: 'Write with the version that you have read, and begin again after BADVERSION.',
+    facts: [read, other, write],
   };
 }
 
@@ -91,18 +114,49 @@ function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | unde
   if (change.at < read.call.invokedAt)
     return {
       text: `${changeSentence(change, nameOf)}, but ${nameOf(party)}'s ${outcomeName(read)} ${whenAndWhere(read)} does not show that, because its server was behind. Only a \`sync\` makes a read wait for the writes of others`,
+      repair: 'Call `sync` before that read.',
       facts: [change, read],
     };
-  const watch = setsWatch(read.call) ? 'with a watch that fires only once' : 'without a watch';
+  const isNotified = facts.some(
+    (fact) =>
+      fact.kind === 'event' &&
+      fact.event.type === 'watchEvent' &&
+      fact.party === party &&
+      fact.at >= change.at &&
+      fact.paths.includes(change.path),
+  );
+  const withoutOwnWatch = isNotified
+    ? 'although another watch has told it of that change'
+    : 'without a watch';
+  const watch = setsWatch(read.call) ? 'with a watch that fires only once' : withoutOwnWatch;
   const failed = facts.filter(isOutcome).findLast((fact) => fact.party === party && isRead(fact.call.body));
   if (failed !== undefined && failed.at > last.at && failed.paths[0] === read.paths[0])
     return {
       text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its ${outcomeName(failed)} ${whenAndWhere(failed)} got no reply and set no watch, and it did not try again`,
+      repair: 'Repeat that read when the connection is back.',
       facts: [failed, change],
     };
   return {
     text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its last read${read === last ? '' : ' of the data'} was ${outcomeName(read)} ${whenAndWhere(read)}, ${watch}`,
+    repair: 'Read again after each event and each reconnection, and set the watch in that same call.',
     facts: [read, change],
+  };
+}
+
+/** Finds a client that looks for a znode which another client has created and deleted, and which it has never seen. */
+function goneBeforeRead({ facts, nameOf }: ClueContext, party: Party): Clue | undefined {
+  const reads = readsOf(facts, party);
+  const last = reads.at(-1);
+  if (last?.call.answer?.err !== ErrorCode.NONODE) return undefined;
+  const changes = facts.filter(isChange).filter(({ path }) => path === last.paths[0]);
+  const [created, deleted] = [changes.findLast(({ verb }) => verb === 'created'), changes.at(-1)];
+  if (created === undefined || created.party === party || deleted?.verb !== 'deleted') return undefined;
+  const before = reads.findLast((read) => read.paths[0] === created.path && zxidOf(read) < deleted.zxid);
+  if (before === undefined || zxidOf(before) >= created.zxid) return undefined;
+  return {
+    text: `${changeSentence(created, nameOf)}, and it was deleted ${whenAndWhere(deleted)}, between two reads of ${nameOf(party)}, which still looked for it ${whenAndWhere(last)}`,
+    repair: 'Keep the state in a znode that stays, so that a late reader still finds it.',
+    facts: [created, deleted, last],
   };
 }
 
@@ -123,6 +177,7 @@ function sameVersion({ facts, nameOf }: ClueContext, party: Party): Clue | undef
   return (
     deleted && {
       text: `${changeSentence(deleted, nameOf)}, and it was created again between two reads of ${nameOf(party)}, ${whenAndWhere(before)} and ${whenAndWhere(last)}. Both show version ${now.version}`,
+      repair: 'Compare mzxid, because the versions of a new znode begin at 0 again.',
       facts: [before, deleted, last],
     }
   );
@@ -147,6 +202,7 @@ function falseWakeUp({ facts, until, nameOf }: ClueContext, party: Party): Clue 
     state &&
     step && {
       text: `${nameOf(party)} went on ${when(until)}, just when the state of its connection changed, but its watch on ${watch.paths[0]}, set ${whenAndWhere(watch)}, had not fired`,
+      repair: 'Let the watcher look at the type of its event, or check the condition again.',
       facts: [watch, state, step],
     }
   );

@@ -78,6 +78,10 @@ export type Lack = 'rival' | 'meeting';
 export const untestedIn = (parts: readonly PartOutcome[]): readonly PartOutcome[] =>
   parts.filter(({ outcome, remark }) => outcome === 'notTested' && remark === undefined);
 
+/** The run could not have missed this expectation, but the file may well mean what it says. */
+export const isRemarkOnFile = ({ kind, remark }: PartOutcome): boolean =>
+  kind === 'expectation' && remark === true;
+
 /** A summary is never better than its worst part. */
 export function worstOutcome(parts: readonly PartOutcome[]): Outcome {
   if (parts.some(({ outcome }) => outcome === 'failed')) return 'failed';

@@ -215,6 +215,8 @@ export interface EvidenceLine {
 export interface CheckStory {
   /** The operations that most likely broke the check, as sentences. */
   readonly clues: readonly string[];
+  /** How code usually avoids what the first clue tells. */
+  readonly repair?: string;
   /** The answers and watch events that clients without code awaited. The evidence has those with code. */
   readonly awaits: readonly string[];
   /** The znodes involved, with those below them. */

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { messageOf } from '../kernel/errors.ts';
+import { RETURNED_FALSE } from '../checkers/promise-names.ts';
 import type { CodeAction } from '../plan/client-plan.ts';
 
 /** One call of `report` by the code of a client. */
@@ -65,7 +66,7 @@ export function objectionOf(check: () => unknown): string | undefined {
   try {
     const result = check() ?? true;
     if (typeof result === 'string') return result;
-    if (typeof result === 'boolean') return result ? undefined : 'the check has returned false';
+    if (typeof result === 'boolean') return result ? undefined : RETURNED_FALSE;
     if (result instanceof Promise) result.catch(() => undefined);
     const what = result instanceof Promise ? 'a Promise' : inspect(result);
     return `the check has returned ${what}; expected a text that says what is wrong, a boolean, or nothing`;

@@ -23,7 +23,7 @@ import { trialTexts } from '../java-reports/standing-text.ts';
 import { suspectsText, unrepeatableText } from '../java-reports/words.ts';
 import { partText } from '../outcome-text.ts';
 import { fuzzCommand, regressionCommand, repeatCommand, replayRunCommand, runOfFile } from '../reproduce.ts';
-import { doubt, javaDoubts, uncontrolledDoubts } from './doubts.ts';
+import { doubt, javaDoubts, remarksOnFile, uncontrolledDoubts } from './doubts.ts';
 import { failingStrictly, type Finding, firstLines, ranked } from './finding.ts';
 import { blameOf, whatBroke } from './promise-findings.ts';
 
@@ -194,6 +194,7 @@ export const campaignRemarks = (report: CampaignReport, isVerbose = false): read
     ...notJudgedFindings(report),
     ...allowedFindings(report),
     ...untestedFindings(report),
+    ...remarksOnFile(report.tested?.parts ?? []),
     ...javaDoubts(report.tested ?? {}),
     ...secondRunDoubts(report, isVerbose),
     ...(report.around?.remarks ?? []).map((text) => doubt(text)),

@@ -3,7 +3,7 @@ import { behavioursWith, versionIn, versionsWith } from '../../../protocol/relea
 import { zooCfgChangeOf } from '../../../sim/catalogues/zoo-cfg-change.ts';
 import { counted, cutList, listed } from '../../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import type { PartOutcome } from '../../../sim/trace/outcome.ts';
+import { isRemarkOnFile, type PartOutcome } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { partText } from '../outcome-text.ts';
 import { failingStrictly, type Finding, firstLines } from './finding.ts';
@@ -39,6 +39,9 @@ export function untestedFindings(
   };
   return [fails ? failingStrictly(finding) : finding];
 }
+
+export const remarksOnFile = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>
+  untestedFindings(parts.filter(isRemarkOnFile), plan);
 
 export const doubt = (what: string, details: Partial<Finding> = {}): Finding => ({
   kind: 'doubt',
@@ -100,7 +103,7 @@ export function uncontrolledDoubts({ uncontrolled = [] }: Pick<RunResult, 'uncon
 /** Another build or release has other timing, so a failure file may pass with its own seed by chance. */
 export function absentFailureDoubts({ recorded, real }: RunPlan, { seed, verdict }: RunResult): Finding[] {
   if (recorded?.promise === undefined || recorded.seed !== seed || verdict !== 'kept' || real) return [];
-  const next = ['One run proves no repair. `replay` says in its last lines whether the failure is fixed.'];
+  const next = ['One run proves no repair. `replay` tries other seeds too.'];
   return [doubt(`This run lacks the failure that the file was written for: ${recorded.promise}.`, { next })];
 }
 

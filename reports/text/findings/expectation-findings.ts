@@ -52,7 +52,9 @@ function outageBehind(expectation: Expectation, { result }: Run): Outage | undef
   }
   if (expectation.kind === 'latency' && result.latency.writes?.causes === undefined) {
     const { client, fromMs, untilMs, maxMs } = expectation;
-    return longestOf(outagesIn(result.outages, client, fromMs, untilMs).filter(({ ms }) => ms > maxMs));
+    // Over slow links, all requests are slow, and an outage is only the slowest of them.
+    const outages = outagesIn(result.outages, client, fromMs, untilMs);
+    return longestOf(outages.filter(({ ms, cause }) => ms > maxMs && cause?.id !== 'slowLink'));
   }
   if (expectation.kind !== 'answers' || !wantsService(expectation)) return undefined;
   return longestOf(outagesIn(result.outages, expectation.client, expectation.fromMs, expectation.untilMs));
@@ -72,6 +74,7 @@ const wantsService = ({ result, min, max }: Extract<Expectation, { kind: 'answer
 function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
   const { text, seen, planned, outage } = miss;
   const limit = limitText(miss, run);
+  const sentence = limit ?? expiryText(miss);
   const { next = [], ...reasons } = outage
     ? outageReasons(outage, run, limit !== undefined)
     : reasonsOf(miss, run);
@@ -82,7 +85,7 @@ function findingOf(miss: Miss, others: readonly Miss[], run: Run): Finding {
     kind: 'failed',
     subject: text,
     covers: [...texts, ...troublesTold(miss, run)],
-    what: limit ?? `The run missed \`${text}\`${seen === undefined ? '' : `; seen instead: ${seen}`}.`,
+    what: sentence ?? `The run missed \`${text}\`${seen === undefined ? '' : `; seen instead: ${seen}`}.`,
     place: isByHand ? planned?.source : undefined,
     ...reasons,
     next: [...next, ...(isByHand ? ['If this result is acceptable, change the expectation.'] : [])],
@@ -96,6 +99,13 @@ function limitText({ planned, outage }: Miss, { result }: Run): string | undefin
   if (outage.ms <= planned.maxMs || duration(outage.ms) === duration(planned.maxMs)) return undefined;
   const length = duration(outage.ms) + (outage.toMs === undefined ? ', until the end' : '');
   return `${lackText(outage, result)} for ${length}; you expected at most ${timeText(planned.maxMs)}.`;
+}
+
+/** A paused client does not see its expiry, so the general sentence of this expectation would not be true. */
+function expiryText({ planned, sessions: [first, second] }: Miss): string | undefined {
+  if (planned?.kind !== 'session' || planned.max > 0 || first === undefined || second !== undefined)
+    return undefined;
+  return `The session of ${first.client} expired at ${duration(first.atMs)}, so the run missed \`${planned.text}\`.`;
 }
 
 const sessionsOf = finderBy(({ client, ephemerals }: ExpiredSession) => [undefined, client, ...ephemerals]);
@@ -128,6 +138,19 @@ function reasonsOf({ planned, sessions }: Miss, run: Run): Reasons {
   const outage = longestOf(result.outages.filter(({ ensemble }) => ensemble));
   return {
     why: [...why, ...(outage ? outageReasons(outage, run).why : []), ...absentServersText(result)],
-    next: ['--timeline shows what each server did.'],
+    next: [adviceOn(planned, outage)],
   };
+}
+
+/** No run has confirmed this advice, so it comes without a figure. */
+function adviceOn(planned: Expectation, outage: Outage | undefined): string {
+  const isForbidden = 'min' in planned && planned.min === 0;
+  if (planned.kind === 'leader' && isForbidden && outage !== undefined)
+    return 'Allow for an election: a leader is replaced if it stops, or is silent for syncLimit × tickTime.';
+  if (planned.kind === 'leader' && planned.server !== undefined && !isForbidden)
+    return 'The newest data win an election, and then the highest id, so do not rely on one server as the leader.';
+  if (planned.kind === 'session' && planned.state === 'Disconnected' && isForbidden)
+    return 'Let the application cope with that: each election and each lost server closes connections.';
+  if (outage?.causes[0]?.why === 'noQuorum') return 'Keep a majority of the voters up and connected.';
+  return '`zabsim view` shows what each server did.';
 }

@@ -1,7 +1,9 @@
 /** The findings on promises of ZooKeeper and on checks of the user's code that have not held. */
-import { fixedText } from '../../../scenarios/history/defect-releases.ts';
+import { compareVersions } from '../../../protocol/release/versions.ts';
+import { factsOf as factsOfDefect } from '../../../scenarios/history/catalogue/facts.ts';
+import { fixedText, repairsOf } from '../../../scenarios/history/defect-releases.ts';
 import { worstOf } from '../../../sim/catalogues/harm.ts';
-import { isBuiltIn, isPromise, promiseWords } from '../../../sim/checkers/promise-names.ts';
+import { isBuiltIn, isPromise, promiseWords, RETURNED_FALSE } from '../../../sim/checkers/promise-names.ts';
 import { withCluesFirst } from '../../../sim/evidence/check-history.ts';
 import { consequenceOf } from '../../../sim/evidence/consequences.ts';
 import { typedLinesOf } from '../../../sim/evidence/evidence-lines.ts';
@@ -33,7 +35,7 @@ export function promiseFindings(run: Run): Finding[] {
     ].join(),
   );
   return [...groups.values()].map((group) => {
-    const main = mainOf(group);
+    const main = mainOf(group, run.plan?.recorded?.promise);
     return promiseFinding(main, run, group.toSpliced(group.indexOf(main), 1));
   });
 }
@@ -42,10 +44,16 @@ const sharesDefect = (a: PromiseResult, b: PromiseResult): boolean =>
   a.brokenBy?.defects.some((issue) => b.brokenBy?.defects.includes(issue)) === true;
 
 /** The first failure of the user's code tells most. Of ZooKeeper's, the one that counts the lost writes does. */
-function mainOf(group: readonly [PromiseResult, ...PromiseResult[]]): PromiseResult {
+function mainOf(
+  group: readonly [PromiseResult, ...PromiseResult[]],
+  recorded: string | undefined,
+): PromiseResult {
   if (!isPromise(group[0].name)) return group[0];
   const harmful = group.filter(({ harm }) => harm !== undefined);
-  return worstOf([...harmful.filter(({ rule }) => rule === 'leader-lacks-txn'), ...harmful]) ?? group[0];
+  const named = harmful.filter(({ name }) => name === recorded);
+  return (
+    worstOf([...harmful.filter(({ rule }) => rule === 'leader-lacks-txn'), ...named, ...harmful]) ?? group[0]
+  );
 }
 
 export function promiseFinding(
@@ -62,9 +70,9 @@ export function promiseFinding(
     run.result.release,
     run.result.splitBrains?.map(stepText)[0],
   );
-  const clues = cluesOf(promise);
+  const clues = [...cluesOf(promise), ...waitsOf(promise)];
   // The clues of a checker are one argument, which the faults must not interrupt.
-  const leading = Math.max(1, clues.length - (promise.story?.clues.length ?? 0));
+  const leading = Math.max(1, cluesOf(promise).length - (promise.story?.clues.length ?? 0));
   const further = others.flatMap(({ name: other, brokenBy }) =>
     brokenBy?.defects.some((issue) => !promise.brokenBy?.defects.includes(issue))
       ? causeText([other], brokenBy, run.result.release)
@@ -81,6 +89,7 @@ export function promiseFinding(
     place: isPromise(name) ? undefined : placeOf(promise, run),
     why: [why, clues.slice(0, leading), context, clues.slice(leading), further].flat().map(withFullStop),
     ...steps,
+    ...(!isPromise(name) && why.length === 0 && { next: [repairOf(promise, run)] }),
     evidence: evidenceOf(promise, others, run),
   };
 }
@@ -95,6 +104,14 @@ export const cluesOf = (promise: PromiseResult): readonly string[] => [
   ...(promise.story?.clues ?? []),
 ];
 
+const MOST_WAITS = 2;
+
+/** Without a clue, the best explanation of a hang is what the code waits for. */
+const waitsOf = (promise: PromiseResult): readonly string[] =>
+  ['code-progresses', 'deadlines-met'].includes(promise.name) && cluesOf(promise).length === 0
+    ? (withCluesFirst(promise).story?.awaits ?? []).slice(0, MOST_WAITS)
+    : [];
+
 /** The reason of `liveness` covers that of `servers-equal`, which comes before it. */
 const notJudged = (promises: readonly PromiseResult[]): Omit<Finding, 'subject'> => ({
   kind: 'notJudged',
@@ -108,6 +125,7 @@ type Broken = Omit<PromiseResult, 'kept' | 'checked'>;
 
 /** The harm of a check of user code is only a guess, so it is not told. */
 export function whatBroke({ name, rule = '', harm, meaning, message, unknown }: Broken): string {
+  if (message === RETURNED_FALSE) return `The check ${promiseWords(name)} has returned false.`;
   if (message !== undefined)
     return withFullStop(isBuiltIn(name) ? message : `${message} (check ${promiseWords(name)})`);
   if (harm === undefined || meaning === undefined)
@@ -121,10 +139,36 @@ const REPAIRS: Readonly<Record<string, string>> = {
   'rising-tokens': 'Take the token from ZooKeeper, and let the resource refuse an older one.',
   'only-once':
     'After a lost connection, let the code find out whether its own write took effect, before it goes on.',
-  'deadlines-met': 'Check that the code retries, and renews its watches and ephemerals after a fault.',
+  'deadlines-met':
+    'Check that the code retries, and renews its watches and ephemerals, and that nothing blocks it.',
   'code-progresses':
     'Check that the code reads and watches in one call, and again after each event or fault.',
 };
+
+const ANY_REPAIR = 'Repair the code, and run the test again. The steps below led to the failure.';
+
+/** The repair follows from the cause, if a clue tells it. The clue of a checker comes before those of the history. */
+function repairOf(promise: PromiseResult, run: Run): string {
+  const { name, story, atMs } = promise;
+  const ofClue = cluesOf(promise)[0] === story?.clues[0] ? story?.repair : undefined;
+  return ofClue ?? REPAIRS[name] ?? repairAfterFaults(run, atMs);
+}
+
+/** Zabsim does not know what a check of the user's means, but it knows what the code had to cope with before. */
+function repairAfterFaults({ result, plan }: Run, untilMs = Infinity): string {
+  const clients = new Set(plan?.clients.map(({ name }) => name));
+  const faults = result.faults.filter(({ atMs, struck }) => atMs <= untilMs && struck.length > 0);
+  const hasStruckClient = (wanted: string): boolean =>
+    faults.some(({ kind, struck }) => kind === wanted && struck.some((name) => clients.has(name)));
+  if (faults.length === 0) return ANY_REPAIR;
+  if (hasStruckClient('crash'))
+    return 'Repair the code. Check that it copes with what a crashed process has left half done: `multi` makes several writes one.';
+  if (result.expiredSessions.some(({ atMs, abandoned }) => atMs <= untilMs && !abandoned))
+    return 'Repair the code. Check that it stops acting on a lost session, and renews its ephemerals and watches.';
+  if (result.outages.some(({ fromMs }) => fromMs <= untilMs))
+    return 'Repair the code. Check that it finds out, after a lost connection, what took effect and what has changed.';
+  return ANY_REPAIR;
+}
 
 /** Says whose mistake it is, as far as that is known, and what to do about it. */
 export function blameOf(promise: Broken, release: string | undefined, namedStep?: string): Reasons {
@@ -148,7 +192,7 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
     };
   if (!isPromise(name))
     return {
-      next: [REPAIRS[name] ?? 'Repair the code, and run the test again. The steps below led to the failure.'],
+      next: [REPAIRS[name] ?? ANY_REPAIR],
     };
   const why = brokenBy === undefined ? [] : [`${causeText([name], brokenBy, release)}.`];
   if (brokenBy !== undefined && brokenBy.defects.length > 0)
@@ -167,9 +211,25 @@ export const defectReasons = (
   why: issues.map(
     (issue) => `The trace shows a known defect of this release: ${issue} (${fixedText(issue, release)}).`,
   ),
-  next: ['Use a release without the defect, or a way around it.'],
+  next: againstDefects(issues, release),
   commands: issues.map((issue) => `npx zabsim history ${issue}`),
 });
+
+/** An upgrade comes first, because no run has tested the ways around. */
+function againstDefects(issues: readonly string[], release: string | undefined): string[] {
+  const firsts = issues.flatMap((issue) => repairsOf(issue, release).slice(0, 1));
+  const upgrades = firsts
+    .toSorted(compareVersions)
+    .slice(-1)
+    .map((version) => `Upgrade to ${version}.`);
+  const ways = issues
+    .filter((issue) => repairsOf(issue, release).length === 0)
+    .map(
+      (issue) =>
+        factsOfDefect(issue).workaround ?? `Zabsim knows no way around ${issue}. Read when it strikes.`,
+    );
+  return [...new Set([...upgrades, ...ways])];
+}
 
 /** The line that has thrown, or else the last known line of a client that the failure is about. */
 function placeOf(promise: PromiseResult, run: Run): string | undefined {
@@ -202,7 +262,7 @@ function evidenceOf(given: PromiseResult, others: readonly PromiseResult[], run:
     ),
     ...firstLines(threads, RANKS.threads, true),
     // The clue of a checker is about who waits for whom, and the waits have the places in the code.
-    ...firstLines(story?.awaits ?? [], hasClue ? RANKS.others : RANKS.awaits),
+    ...firstLines(story?.awaits.slice(waitsOf(given).length) ?? [], hasClue ? RANKS.others : RANKS.awaits),
     ...(story === undefined ? [] : stepsOf(story, concernedIn(promise, run))),
     ...lastLines(
       slice.length === 0 ? [] : ['what led to it:', ...slice.map((line) => `  ${line}`)],

@@ -123,16 +123,17 @@ const AGAINST_PHASE: Readonly<Partial<Record<Obstacle, string>>> = {
   loading: 'less data, or faster disks',
   synchronization: 'less data, or faster disks and links',
   disk: 'a disk of its own for each transaction log',
-  connection: 'to allow for the pause of a client between two attempts to connect',
+  connection: 'retries in the application, because a client needs a moment to connect again',
   election: 'to keep the election ports open and fast; a usual election takes less than a second',
   serversDown: 'an earlier restart, or more servers in the connect string',
   serverLooking: 'more servers in the connect string',
   network: 'a second way from the client to the servers',
 };
 
-function untriedAdvice({ causes: [longest] }: Outage): string[] {
+function untriedAdvice({ cause, causes: [longest] }: Outage): string[] {
+  if (cause?.id === 'lateStart') return ['Start the servers before the clients need them.'];
   const change = longest && AGAINST_PHASE[longest.why];
-  return [change === undefined ? '--timeline shows what the servers did meanwhile.' : `Try ${change}.`];
+  return [change === undefined ? '`zabsim view` shows what the servers did meanwhile.' : `Try ${change}.`];
 }
 
 export function sessionReasons(sessions: readonly ExpiredSession[], run: Run): Reasons {
@@ -153,7 +154,7 @@ function adviceAfter({ client, atMs, timeoutMs, why }: ExpiredSession, { plan, r
       (fault) => fault.kind === 'crash' && fault.atMs <= atMs && fault.struck.includes(client),
     )
   )
-    return 'The session of a crashed process always expires. A shorter timeout frees its ephemeral znodes sooner.';
+    return 'The session of a crashed process always expires. Its timeout decides how long its ephemeral znodes stay.';
   if (why === 'takenOver' || why === 'refused') return 'Let the application cope with a new session.';
   const limit = timeoutMs === plan?.ensemble.maxSessionTimeout ? ' (and a maxSessionTimeout)' : '';
   return `Try a session timeout${limit} that outlasts such a fault, or let the application cope with a new session.`;

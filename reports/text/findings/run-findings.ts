@@ -3,7 +3,7 @@ import { newerReleaseText } from '../../../protocol/release/release.ts';
 import { expectationText } from '../../../sim/expectations/catalogue.ts';
 import { partyNamesOf } from '../../../sim/plan/text/names.ts';
 import { counted, grouped, listed } from '../../../sim/kernel/numbers.ts';
-import { type PartOutcome, untestedIn } from '../../../sim/trace/outcome.ts';
+import { untestedIn } from '../../../sim/trace/outcome.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 import { areCallsTelling } from '../java-reports/java-text.ts';
 import { unrepeatableText } from '../java-reports/words.ts';
@@ -14,6 +14,7 @@ import {
   doubt,
   gapDoubts,
   javaDoubts,
+  remarksOnFile,
   uncontrolledDoubts,
   unsimulatedDoubts,
   untestedFindings,
@@ -53,7 +54,7 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
     ...(isOneOfMany || isBeside || result.promises.some(({ message }) => message !== undefined)
       ? []
       : untestedFindings(untestedIn(result.outcomes), plan, result.failsStrict && failures.length === 0)),
-    ...(isBeside ? [] : untestedFindings(result.outcomes.filter(isRemarkOnFile), plan)),
+    ...(isBeside ? [] : remarksOnFile(result.outcomes, plan)),
     ...doubtsOf(run),
   ]);
   const expected = troubles.filter((trouble) => trouble.isExpected);
@@ -61,8 +62,6 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const story = first.kind === 'notTested' || first.kind === 'doubt' ? storyOf(run) : [];
   return [{ ...first, also: [...(first.also ?? []), ...expectedTexts(expected), ...story] }, ...others];
 }
-
-const isRemarkOnFile = ({ kind, remark }: PartOutcome): boolean => kind === 'expectation' && remark === true;
 
 /** The promises and expectations that have not held. The wish for a promise belongs to the finding of that promise. */
 export function violationsOf(run: Run): Finding[] {
@@ -113,8 +112,8 @@ function withTroubles(
   return [...failures, result.failsStrict ? failingStrictly(joined) : joined];
 }
 
-const doubtsOf = ({ plan, result }: WholeRun): Finding[] => [
-  ...absentFailureDoubts(plan, result),
+const doubtsOf = ({ plan, result, ofOtherSeeds }: WholeRun): Finding[] => [
+  ...absentFailureDoubts(plan, result).map((absent) => ofOtherSeeds ?? absent),
   ...javaDoubts({ ...result, ...result.javaClients }),
   ...unrepeatableText('The run', result.javaClients ?? {}, true).map((text) => doubt(text)),
   ...(areCallsTelling(result) ? uncontrolledDoubts(result) : []),

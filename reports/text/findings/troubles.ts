@@ -15,6 +15,7 @@ import { faultsText, lackText, longestOf, outageReasons, sessionReasons, touches
 export interface WholeRun {
   readonly plan: RunPlan;
   readonly result: RunResult;
+  readonly ofOtherSeeds?: Finding | undefined;
 }
 
 /** Harm that the scenario expects is told, but is no warning. */

@@ -1,4 +1,5 @@
 import { defined } from '../../../protocol/assert.ts';
+import { isSummed } from '../../series/sum.ts';
 import { isPromise } from '../../../sim/checkers/promise-names.ts';
 import { ClientHost } from '../../../sim/java-clients/client-host.ts';
 import { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
@@ -85,7 +86,7 @@ export class AroundScenario implements CampaignKind {
       broken: this.#failuresOf(plan, result, signs),
       tested: {
         index,
-        parts: outcomes.filter(({ remark }) => remark === undefined),
+        parts: outcomes.filter(isSummed),
         uncontrolled,
         ...(uncontrolled.length > 0 && {
           leastControlled: { index, calls: uncontrolled.length, fingerprint: result.fingerprint },

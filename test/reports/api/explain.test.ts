@@ -44,6 +44,7 @@ describe('the explanation of a race', () => {
     expect(text).toMatch(
       /Why +\w+ deleted \/locks\/a at .* \(tidy-lock.ts:10:\d+\), between \w+'s mkdirp .* and its create /,
     );
+    expect(text).toMatch(/Next +Handle NONODE there/);
     const shown = text.slice(0, text.indexOf('  saved')).replaceAll(resolve('test/reports/api'), '/project');
     const manual = resolve('reports/manual/repeat-a-failure.md');
     const command = 'npx vitest run test/reports/api/explain.test.ts -u';
@@ -174,6 +175,54 @@ describe('the first clue names', () => {
           await zk.create('/a', '', 0);
           for (let round = 0; round < 30; round++) await zk.set('/a', '', -1);
           report('too many');
+        },
+      },
+    ],
+    [
+      'a znode that came and went between two reads',
+      /^alice created \/a .* and it was deleted .* between two reads of bob, which still looked for it/,
+      {
+        async alice(zk, { sleep }) {
+          await sleep('4s');
+          await zk.create('/a', '', 0);
+          await zk.delete_('/a', -1);
+        },
+        async bob(zk, context) {
+          await zk.pathExists('/a', false);
+          await context.sleep('6s');
+          for (let round = 0; round < 5; round++) await zk.pathExists('/a', false);
+          await complains(zk, context);
+        },
+      },
+    ],
+    [
+      'a change that was missed in spite of a notification',
+      /its last read was exists \/a .* although another watch has told it of that change$/,
+      {
+        async alice(zk, { sleep }) {
+          await sleep('4s');
+          await zk.create('/a', '', 0);
+        },
+        async bob(zk, context) {
+          await zk.pathExists('/a', true);
+          await zk.pathExists('/a', false);
+          await complains(zk, context);
+        },
+      },
+    ],
+    [
+      'a lost update',
+      /^alice changed \/ .* between bob's getData \/ .* and its write .* which asked for no version$/,
+      {
+        async alice(zk, { sleep }) {
+          await sleep('4s');
+          await zk.set('/', 'a', -1);
+        },
+        async bob(zk, context) {
+          await zk.get('/', false);
+          await context.sleep('6s');
+          await zk.set('/', 'b', -1);
+          await complains(zk, context);
         },
       },
     ],

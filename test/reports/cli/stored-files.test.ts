@@ -63,7 +63,7 @@ describe.each([
   it('are failures whose replay says that the run differs, and finds them with another seed: failure.yaml', async () => {
     const { status, stdout, stderr } = await zabsim('replay', at('failure.yaml'));
     expect(stdout).toContain('not fixed: atomicity is kept with the recorded seed 1/41, but still broken');
-    expect(stdout).toMatch(/^! Caution: This run lacks the failure/);
+    expect(stdout).toMatch(/^✘ Not fixed: atomicity is still broken, now with the seed/);
     expect(stdout).toContain('another run than recorded');
     expect(stdout).toContain('recorded by Zabsim 0.1.0, an older build');
     expect(stderr).not.toContain('cut off');

@@ -71,7 +71,7 @@ describe('the JUnit report', () => {
       '✘ watches is broken.',
       expect.stringMatching(/^ {2}Why +watches was broken by ZOOKEEPER-1419 /),
       expect.stringContaining('at 5.0 s, slave02 crashed'),
-      '  Next   Use a release without the defect, or a way around it.',
+      '  Next   Zabsim knows no way around ZOOKEEPER-1419. Read when it strikes.',
       '         npx zabsim history ZOOKEEPER-1419',
       '  Seen   watches is broken: gone',
       '         what led to it:',

@@ -75,6 +75,37 @@ describe('the findings of a run', () => {
     expect(reportOf({ promises: [first, later] })).toContain('ZOOKEEPER-1667');
   });
 
+  it.each([
+    ['ZOOKEEPER-3911', 'Upgrade to 3.5.10.'],
+    ['ZOOKEEPER-1653', 'Once it has struck'],
+  ])('say what helps against %s', (issue, help) => {
+    const promises = [{ ...LOST, brokenBy: { defects: [issue] } }];
+    expect(reportOf({ release: '3.5.4', promises })).toContain(`Next   ${help}`);
+  });
+
+  it('explain a hang without a clue by what the code waits for, once', () => {
+    const story = { clues: [], paths: [], steps: [], awaits: ['alice awaits /lock'] };
+    const text = reportOf({ promises: [{ ...LOST, name: 'code-progresses', story }] });
+    expect(text.match(/.*alice awaits/g)).toEqual(['  Why    alice awaits']);
+  });
+
+  it("say what the code had to cope with before a check of the user's failed", () => {
+    const promises = [{ ...LOST, name: 'mine', message: 'the check has returned false' }];
+    expect(reportOf({ promises, outages })).toMatch(
+      /^✘ The check "mine" has .*Next .*after a lost connection/s,
+    );
+  });
+
+  it('give a campaign no tick for a limit that no run could miss, and do not fail it', async () => {
+    const text = `${PAUSED_LEADER.replace(/^expect.*/m, '')}expect: [{ latency: writes, atMost: 500m }]`;
+    const { stdout, status } = await zabsim('fuzz a.yaml --runs 1 --seed 1 --jobs 1', {
+      disk: { 'a.yaml': text },
+    });
+    expect(stdout).toMatch(/^! Not tested: .*500m/);
+    expect(stdout).not.toContain('✔');
+    expect(status).toBe(0);
+  });
+
   it('keep the lines of one clue together', () => {
     const lines = ['a waits for b', 'but b waits for a'].map((text) => ({ kind: 'clue' as const, text }));
     expect(reportOf({ promises: [{ ...LOST, lines }] })).toMatch(/a waits for b\.\n +but b waits for a/);
@@ -161,6 +192,11 @@ describe('the strip', () => {
                   ─ following · ━ leading · x down · ? looking ·
                   ▼ fault · ✘ broken"
     `);
+  });
+
+  it('shows that a leader has no quorum, also while the others still follow it', () => {
+    const cut = outages.map((outage) => ({ ...outage, causes: [{ why: 'noQuorum', ms: 10_000 } as const] }));
+    expect(stripLines(recordWith({ outages: cut }), narrow)[2]).toMatch(/\?!{19}━{10}$/);
   });
 
   it('shows who was looking in the rounds that the timeline has folded', () => {

@@ -31,7 +31,10 @@ describe('the text about expired sessions', () => {
       { ephemerals: ['/a', '/b', '/c', '/d'], sections: ['lock'] },
     ],
     ['remote, at 40.2 s: closed by another process, which had taken it over.', { why: 'takenOver' }],
-    ['remote, at 40.2 s: unknown to the server to which the client came.', { why: 'refused' }],
+    [
+      'remote, at 40.2 s: unknown to the server to which the client came, as a local or read-only session is.',
+      { why: 'refused' },
+    ],
     [
       'remote, at 40.2 s: given up by the client, as no server had answered for more than 4.5 s, its timeout. Deleted with it at 61.0 s: /a.',
       { why: 'gaveUp', timeoutMs: 4500, ephemerals: ['/a'], closedAtMs: 61_000 },
