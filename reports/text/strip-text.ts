@@ -31,11 +31,9 @@ type Cell = readonly [number, number];
 export function stripLines({ plan, result, timeline }: RunRecord, { columns, palette }: TextStyle): string[] {
   if (plan.ensemble.servers.length > MOST.servers || timeline.rows.length === 0) return [];
   const brokenMs = result.promises.filter(isBroken).flatMap(({ atMs = [] }) => atMs);
-  const firstMs = brokenMs.length === 0 ? 0 : Math.min(...brokenMs);
+  const lastMs = Math.max(0, ...brokenMs);
   const endMs =
-    firstMs < plan.durationMs
-      ? plan.durationMs
-      : Math.min(AFTER_FAILURE * firstMs, toMs(timeline.endedAt)) + 1;
+    lastMs < plan.durationMs ? plan.durationMs : Math.min(AFTER_FAILURE * lastMs, toMs(timeline.endedAt)) + 1;
   const count = Math.min(MOST.cells, columns - MOST.name - 4);
   const cells = Array.from({ length: count }, (_, at): Cell => [
     (at * endMs) / count,

@@ -1,5 +1,6 @@
 /** Correct code does these things too, so they become clues only if there is no stronger one. */
 import { isRead, needsTxn } from '../../protocol/client-packets.ts';
+import { isSequential } from '../../protocol/database/path.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { when } from '../checkers/words.ts';
 import { parentOf } from '../checkers/state/model/argument-rules.ts';
@@ -110,7 +111,7 @@ function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | unde
     .findLast(({ path, verb }) =>
       isOfChildren ? verb !== 'changed' && read.paths.includes(parentOf(path)) : read.paths.includes(path),
     );
-  if (change === undefined) return undefined;
+  if (change === undefined || hasLeftQueue(facts, read)) return undefined;
   if (change.at < read.call.invokedAt)
     return {
       text: `${changeSentence(change, nameOf)}, but ${nameOf(party)}'s ${outcomeName(read)} ${whenAndWhere(read)} does not show that, because its server was behind. Only a \`sync\` makes a read wait for the writes of others`,
@@ -138,10 +139,26 @@ function missedChange({ facts, nameOf }: ClueContext, party: Party): Clue | unde
     };
   return {
     text: `${changeSentence(change, nameOf)}, which ${nameOf(party)} has not read: its last read${read === last ? '' : ' of the data'} was ${outcomeName(read)} ${whenAndWhere(read)}, ${watch}`,
-    repair: 'Read again after each event and each reconnection, and set the watch in that same call.',
+    repair: 'If the code relies on that read, repeat it with a watch after each event and each reconnection.',
     facts: [read, change],
   };
 }
+
+/** A client that has deleted its own znode from a queue no longer waits for the one before it. */
+const hasLeftQueue = (
+  facts: readonly HistoryFact[],
+  { party, at, paths: [awaited = '/'] }: CallOutcome,
+): boolean =>
+  isSequential(awaited) &&
+  facts
+    .filter(isChange)
+    .some(
+      (own) =>
+        own.party === party &&
+        own.at > at &&
+        own.call?.body.op === 'delete' &&
+        parentOf(own.path) === parentOf(awaited),
+    );
 
 /** Finds a client that looks for a znode which another client has created and deleted, and which it has never seen. */
 function goneBeforeRead({ facts, nameOf }: ClueContext, party: Party): Clue | undefined {

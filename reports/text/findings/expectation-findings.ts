@@ -123,6 +123,14 @@ function troublesTold({ outage, sessions }: Miss, { result }: Run): readonly str
   return [outage.toMs === undefined ? 'no service at the end' : 'a long outage'];
 }
 
+const AGAINST_SLOWNESS = {
+  disks: 'Try faster disks, with one of its own for each transaction log.',
+  network: 'Try faster links, or a quorum that is close together.',
+  cpu: 'Give the servers CPU time that no other program takes.',
+  defect: 'Try a release without that defect.',
+  unknown: 'Try faster disks, links or CPUs, or less load.',
+};
+
 function reasonsOf({ planned, sessions }: Miss, run: Run): Reasons {
   const { plan, result } = run;
   if (plan === undefined || planned === undefined) return { why: [faultsText(run)] };
@@ -132,7 +140,10 @@ function reasonsOf({ planned, sessions }: Miss, run: Run): Reasons {
     .slice(0, 1);
   const why = [...steps.map((step) => `Perhaps because of ${partText(step)}.`), faultsText(run)];
   if (planned.kind === 'latency')
-    return { why: [...why, ...loadText(plan, result)], next: ['Try faster disks or links, or less load.'] };
+    return {
+      why: [...why, ...loadText(plan, result)],
+      next: [AGAINST_SLOWNESS[result.latency.writes?.causes?.[0]?.id ?? 'unknown']],
+    };
   if ('path' in planned && planned.path !== undefined)
     return { why, next: [`--path ${planned.path} shows who changed that znode, and when.`] };
   const outage = longestOf(result.outages.filter(({ ensemble }) => ensemble));

@@ -70,7 +70,9 @@ export function promiseFinding(
     run.result.release,
     run.result.splitBrains?.map(stepText)[0],
   );
-  const clues = [...cluesOf(promise), ...waitsOf(promise)];
+  // Two waits may be a deadlock, so no report shows only the first of them.
+  const waits = waitsOf(promise).join('. ').replace(CURATOR_ID, '…');
+  const clues = waits === '' ? cluesOf(promise) : [waits];
   // The clues of a checker are one argument, which the faults must not interrupt.
   const leading = Math.max(1, cluesOf(promise).length - (promise.story?.clues.length ?? 0));
   const further = others.flatMap(({ name: other, brokenBy }) =>
@@ -89,10 +91,14 @@ export function promiseFinding(
     place: isPromise(name) ? undefined : placeOf(promise, run),
     why: [why, clues.slice(0, leading), context, clues.slice(leading), further].flat().map(withFullStop),
     ...steps,
+    ...(further.length > 0 && { next: againstDefects(defectsOf([promise, ...others]), run.result.release) }),
     ...(!isPromise(name) && why.length === 0 && { next: [repairOf(promise, run)] }),
     evidence: evidenceOf(promise, others, run),
   };
 }
+
+const defectsOf = (promises: readonly PromiseResult[]): string[] =>
+  promises.flatMap(({ brokenBy }) => brokenBy?.defects ?? []);
 
 /** The first fault outside the fault model often does harm only together with others. */
 const furtherDamage = (run: Run, atMs: number | undefined): string[] =>
@@ -105,6 +111,8 @@ export const cluesOf = (promise: PromiseResult): readonly string[] => [
 ];
 
 const MOST_WAITS = 2;
+/** Curator puts this before the name of a protected znode. The number at the end tells the znode as well. */
+const CURATOR_ID = /_c_[\da-f-]{36}/g;
 
 /** Without a clue, the best explanation of a hang is what the code waits for. */
 const waitsOf = (promise: PromiseResult): readonly string[] =>
@@ -151,6 +159,8 @@ const ANY_REPAIR = 'Repair the code, and run the test again. The steps below led
 function repairOf(promise: PromiseResult, run: Run): string {
   const { name, story, atMs } = promise;
   const ofClue = cluesOf(promise)[0] === story?.clues[0] ? story?.repair : undefined;
+  if (waitsOf(promise).length > 0)
+    return 'Find out who should end that wait, and why it does not: it may have crashed, given up, or wait itself.';
   return ofClue ?? REPAIRS[name] ?? repairAfterFaults(run, atMs);
 }
 

@@ -33,11 +33,18 @@ export function faultsText({ result, plan }: Run, untilMs = Infinity): string {
   if (faults.length === 0) return `There was no fault ${when}.`;
   // A restart mostly ends a fault, so it is the first to be left out.
   const harmful = faults.filter(({ kind }) => kind !== 'restart' && kind !== 'heal');
-  const clauses = (faults.length > MOST_FAULTS && harmful.length > 0 ? harmful : faults)
-    .slice(-MOST_FAULTS)
-    .map((fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`);
+  const clauses = mostTelling(faults.length > MOST_FAULTS && harmful.length > 0 ? harmful : faults).map(
+    (fault) => `at ${duration(fault.atMs)}, ${clauseOf(fault, plan)}`,
+  );
   const which = faults.length > MOST_FAULTS ? `Some of the ${faults.length} faults` : 'Faults';
   return `${which} ${when}: ${clauses.join('; ')}.`;
+}
+
+/** The last fault of each kind gets a place first, so that many broken connections do not hide a crash. */
+function mostTelling(faults: readonly FaultResult[]): readonly FaultResult[] {
+  const lasts = new Set(new Map(faults.map((fault) => [fault.kind, fault])).values());
+  const chosen = faults.toSorted((a, b) => Number(lasts.has(a)) - Number(lasts.has(b))).slice(-MOST_FAULTS);
+  return faults.filter((fault) => chosen.includes(fault));
 }
 
 function clauseOf({ key, text, struck }: FaultResult, plan: RunPlan | undefined): string {
@@ -143,7 +150,11 @@ export function sessionReasons(sessions: readonly ExpiredSession[], run: Run): R
   const fault = outage?.cause?.fault === undefined ? [faultsText(run, atMs)] : outageReasons(outage, run).why;
   return {
     why: [...fault, ...expiredText(sessions).map((text) => `Expired: ${text}`)],
-    next: [adviceAfter(first, run)],
+    // No timeout outlasts an outage without an end.
+    next:
+      outage?.toMs === undefined && outage?.causes[0]?.why === 'serversDown'
+        ? untriedAdvice(outage)
+        : [adviceAfter(first, run)],
   };
 }
 

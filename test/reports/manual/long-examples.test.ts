@@ -18,7 +18,10 @@ it('the fuzzer finds the mistake of change-the-protocol.md in a clone that was b
   const [edit = '', commands = '', shown = ''] = blocksOf(page).map(({ text }) => text);
   const [right = '', wrong = ''] = edit.split('\n').map((line) => line.slice(1));
   const clone = mkdtempSync(join(tmpdir(), 'zabsim-changed-'));
-  cpSync('.', clone, { recursive: true, filter: (path) => !/^(\.git|dist|node_modules|test)$/.test(path) });
+  cpSync('.', clone, {
+    recursive: true,
+    filter: (path) => !/^(\.git|\.zabsim|dist|node_modules|test)$/.test(path),
+  });
   symlinkSync(resolve('node_modules'), join(clone, 'node_modules'), 'junction');
   const source = 'protocol/quorum.ts';
   writeFileSync(join(clone, source), readFileSync(source, 'utf8').replace(right, wrong));

@@ -84,9 +84,9 @@ describe('the findings of a run', () => {
   });
 
   it('explain a hang without a clue by what the code waits for, once', () => {
-    const story = { clues: [], paths: [], steps: [], awaits: ['alice awaits /lock'] };
+    const story = { clues: [], paths: [], steps: [], awaits: ['alice awaits /b', 'bob awaits /a'] };
     const text = reportOf({ promises: [{ ...LOST, name: 'code-progresses', story }] });
-    expect(text.match(/.*alice awaits/g)).toEqual(['  Why    alice awaits']);
+    expect(text.match(/.*awaits.*/g)).toEqual(['  Why    alice awaits /b. bob awaits /a.']);
   });
 
   it("say what the code had to cope with before a check of the user's failed", () => {
@@ -104,6 +104,19 @@ describe('the findings of a run', () => {
     expect(stdout).toMatch(/^! Not tested: .*500m/);
     expect(stdout).not.toContain('✔');
     expect(status).toBe(0);
+  });
+
+  it('name a crash, however many other faults follow it', () => {
+    const faults = ['crash', 'pause', 'pause', 'pause', 'pause'].map((kind, atMs) => ({
+      text: kind,
+      kind,
+      cause: '',
+      atMs,
+      struck: ['zk1'],
+    }));
+    expect(reportOf({ faults } as Partial<RunResult>)).toMatch(
+      /Some of the 5 faults in this run: at .* `crash`/,
+    );
   });
 
   it('keep the lines of one clue together', () => {
@@ -197,6 +210,12 @@ describe('the strip', () => {
   it('shows that a leader has no quorum, also while the others still follow it', () => {
     const cut = outages.map((outage) => ({ ...outage, causes: [{ why: 'noQuorum', ms: 10_000 } as const] }));
     expect(stripLines(recordWith({ outages: cut }), narrow)[2]).toMatch(/\?!{19}━{10}$/);
+  });
+
+  it('reaches the last failure, also after the end of the scenario', () => {
+    const record = recordWith({ promises: [LOST, { ...LOST, name: 'servers-equal', atMs: 50_000 }] });
+    const timeline = { ...record.timeline, endedAt: fromMs(50_000) };
+    expect(stripLines({ ...record, timeline }, narrow)[0]).toMatch(/✘ +✘$/);
   });
 
   it('shows who was looking in the rounds that the timeline has folded', () => {
