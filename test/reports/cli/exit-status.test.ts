@@ -61,7 +61,11 @@ describe('the exit status', () => {
     [
       'an interrupt while a replay tries other seeds',
       'replay found.yaml --release default',
-      { ...recorded({ build: '0' }), interruptWhen: ({ stdout }) => stdout !== '' },
+      {
+        ...recorded({ build: '0' }),
+        clockStepMs: 1000,
+        interruptWhen: ({ stderr }) => stderr.includes('of 100 others'),
+      },
       130,
     ],
     ['a replay with its seed', 'replay quiet.yaml --seed 1', {}, 0],
