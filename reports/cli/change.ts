@@ -10,6 +10,8 @@ import {
   type Tried,
   verdictOf,
 } from '../../scenarios/apps/downtime/change/rehearsal.ts';
+import { isInLockstep } from '../../scenarios/apps/real-servers/servers.ts';
+import { failsStrictly } from '../../scenarios/series/strictness.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
@@ -32,6 +34,8 @@ export interface Options extends ChangeOptions, RealOptions {
   /** The folder that gets the scenarios. */
   readonly save?: string;
   readonly to?: string;
+  readonly strict?: boolean;
+  readonly credentials?: string;
 }
 
 /** `zabsim downtime OLD --to NEW`: what the change from one file to the other does to the clients. */
@@ -58,7 +62,9 @@ export function showRealChange(
   return withServers(deps, options, async (servers) => {
     const release = servers.simulatedRelease;
     const toRelease = before.release === after.release ? release : after.release;
-    const rehearsal = await simulate(deps, loadChange(file, to, { ...options, release, toRelease }), options);
+    const lockstep = isInLockstep(servers) ? { credentials: options.credentials ?? '' } : undefined;
+    const change = { ...loadChange(file, to, { ...options, release, toRelease }), lockstep };
+    const rehearsal = await simulate(deps, change, options);
     const repeat = (tried: Tried): Promise<Tried> =>
       withProgress(deps, 'downtime', (progress) =>
         withRealCourses(rehearsal.change, tried, rounds, {
@@ -92,13 +98,21 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
   return rehearsal;
 }
 
-function report(deps: CommandLineDeps, found: ChangeReport, { json = false, save }: Options): ExitStatus {
+const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as const;
+
+function report(
+  deps: CommandLineDeps,
+  given: ChangeReport,
+  { json = false, save, strict }: Options,
+): ExitStatus {
+  const outcome = OUTCOMES[verdictOf(given)];
+  const found: ChangeReport = failsStrictly(outcome, strict) ? { ...given, failsStrict: true } : given;
   deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
   if (save !== undefined) {
     saveWorstRun(deps, found.given, join(save, 'change.yaml'));
     if (found.offered) saveWorstRun(deps, found.offered, join(save, 'instead.yaml'));
   }
-  return verdictOf(found) === 'unsafe' ? ExitStatus.FAILED : ExitStatus.PASSED;
+  return outcome === 'failed' || found.failsStrict ? ExitStatus.FAILED : ExitStatus.PASSED;
 }
 
 function saveWorstRun(deps: CommandLineDeps, { route, courses }: Tried, path: string): void {

@@ -9,6 +9,7 @@ import {
   REPORT_FORMATS,
   reportFile,
   seedRange,
+  credentialFacts,
   sessionTimeouts,
   wholeNumber,
   znodePath,
@@ -308,6 +309,12 @@ export const downtime = (command: Command): Command =>
         '--save <folder>',
         'also write the scenario of each failure or of the change, for `zabsim run` and `zabsim view`',
       )
+      .option(
+        '--credentials <facts>',
+        'with --to and --real: what your certificates and logins are like, such as "names=hosts mechanism=DIGEST-MD5"',
+        credentialFacts,
+      )
+      .option('--strict', 'also fail if the answer is unknown')
       .option(...JSON_OBJECT),
     'also let each failure happen to real ZooKeeper servers, and compare',
     'how often each failure happens; by default once',

@@ -5,6 +5,7 @@ import { type LoadedSetup, loadSetup } from '../../scenarios/apps/downtime/setup
 import { type Row, simulateRow } from '../../scenarios/apps/downtime/table.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
 import { UsageError } from '../../scenarios/io/errors.ts';
+import { failsStrictly } from '../../scenarios/series/strictness.ts';
 import { neverEnds, withStart } from '../../scenarios/apps/downtime/start.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { downtimeJson } from '../formats/downtime-json.ts';
@@ -25,6 +26,7 @@ export async function showDowntime(
   file: string,
   options: Options,
 ): Promise<ExitStatus> {
+  refuseCredentials(options);
   try {
     if (options.to !== undefined) return await showChange(deps, file, options.to, options);
     const loaded = await loadStarted(deps, file, options);
@@ -43,6 +45,7 @@ export async function showRealDowntime(
   options: Options,
 ): Promise<ExitStatus> {
   if (options.to !== undefined) return showRealChange(deps, file, options.to, options);
+  refuseCredentials(options);
   // A mistake in the input is reported before Java is looked for.
   loadSetup(file, options);
   const { seeds, rounds = 1 } = options;
@@ -67,6 +70,10 @@ export async function showRealDowntime(
     }
     return report(deps, { file, setup, seeds, rows, realRelease: servers.release }, options);
   });
+}
+
+function refuseCredentials({ credentials }: Options): void {
+  if (credentials !== undefined) throw new UsageError('--credentials needs --to and --real');
 }
 
 async function loadStarted(deps: CommandLineDeps, file: string, options: Options): Promise<LoadedSetup> {
@@ -98,13 +105,22 @@ function simulateRows(
 const positionText = ({ setup, failures }: LoadedSetup, failure: Failure): string =>
   printable(`${failures.indexOf(failure) + 1} of ${failures.length}: ${failureTitle(failure, setup)}`);
 
-function report(deps: CommandLineDeps, table: DowntimeTable, { json = false, save }: Options): ExitStatus {
+function report(
+  deps: CommandLineDeps,
+  table: DowntimeTable,
+  { json = false, save, strict }: Options,
+): ExitStatus {
   deps.stdout.write(json ? downtimeJson(table) : downtimeText(table, tableStyle(deps)));
   if (save !== undefined) saveScenarios(deps, table, save);
   const losesWrites = table.rows.some(
     ({ figures, real }) => figures.runsWithLostWrites + (real?.runsWithLostWrites ?? 0) > 0,
   );
-  return losesWrites || neverEnds(table.setup.failedStart) ? ExitStatus.FAILED : ExitStatus.PASSED;
+  const { failedStart, assumed = [] } = table.setup;
+  if (losesWrites || neverEnds(failedStart)) return ExitStatus.FAILED;
+  if (!failsStrictly(failedStart || assumed.length > 0 ? 'notTested' : 'held', strict))
+    return ExitStatus.PASSED;
+  deps.stderr.write('With --strict, this fails, because a part of the file was not read or not run.\n');
+  return ExitStatus.FAILED;
 }
 
 function saveScenarios(deps: CommandLineDeps, { setup, rows }: DowntimeTable, folder: string): void {

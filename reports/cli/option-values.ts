@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from 'commander';
+import { definitionOf } from '../../protocol/settings.ts';
 import type { WorkerLimits } from '../../scenarios/fuzz/campaign/worker-jobs.ts';
 import { isValidPath } from '../../protocol/database/path.ts';
 import type { Shard } from '../../scenarios/fuzz/campaign/shard.ts';
@@ -120,4 +121,11 @@ export function shard(text: string): Shard | AutoShard {
   if (part === undefined || of === undefined || part < 1 || part > of)
     throw new InvalidArgumentError('Expected I/N, such as 2/4 for the second of four; or auto, or auto/N.');
   return { part, of };
+}
+
+export function credentialFacts(text: string): string {
+  const { value } = definitionOf('credentials');
+  if (value.type === 'text' && !value.pattern.test(text))
+    throw new InvalidArgumentError(`Expected ${value.expected}.`);
+  return text.trim();
 }

@@ -15,6 +15,7 @@ export function changeJson(report: ChangeReport): string {
       leader: nameOf(sid),
       runs: own.length,
       worstSeed: worstOf(own)?.seed,
+      credentials: worstOf(own)?.plan.ensemble.credentials || undefined,
       ...figuresOf(own),
     }));
   const routeJson = (tried: Tried): object => ({
@@ -37,6 +38,7 @@ export function changeJson(report: ChangeReport): string {
     realRelease: report.realRelease,
     seeds: report.seeds.text,
     verdict: verdictOf(report),
+    failsStrict: report.failsStrict,
     errors: [...mistakes, ...hurdles],
     newWarnings: newWarnings(change),
     reasons: reasonsOf(report),

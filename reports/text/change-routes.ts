@@ -2,11 +2,13 @@
 import type { Sid } from '../../protocol/ids.ts';
 import { type Change, deployedAs, sidsOf } from '../../scenarios/apps/downtime/change/change.ts';
 import {
+  givenRoute,
   needsOwnRestart,
   type Route,
   type Step,
   votersOf,
 } from '../../scenarios/apps/downtime/change/routes.ts';
+import { isParallel, PAUSE_NEEDS_RELEASE } from '../../scenarios/apps/downtime/change/side-effects.ts';
 import { BY_HAND, type Pace } from '../../scenarios/apps/downtime/plans.ts';
 import { listed } from '../../sim/kernel/numbers.ts';
 import { scenarioNames } from '../../sim/plan/text/names.ts';
@@ -18,6 +20,7 @@ export const namesIn = ({ before, after }: Change): ((sid: Sid) => string) =>
 
 export const ROUTE_WORDS: Readonly<Record<Route['id'], string>> = {
   statefulSet: 'the update of the StatefulSet',
+  workloads: '`kubectl apply`, which updates all changed workloads at once',
   compose: '`docker compose up -d --remove-orphans`',
   inTurn: 'one server after the other',
   stopFirst: 'stop the removed servers, and then `reconfig`',
@@ -85,7 +88,8 @@ function byHandText({ steps }: Route, change: Change): readonly string[] {
     return [
       `Replace each container by itself, as in \`docker compose up -d --no-deps ${needsOwnRestart(change) ? '--force-recreate ' : ''}${name}\`.`,
     ];
-  if (after.setup.update === undefined) return [];
+  if (after.setup.update === undefined)
+    return givenRoute(change).id === 'workloads' ? ['Apply each workload by itself.'] : [];
   const strategy = after.setup.update.onDelete
     ? 'With the updateStrategy OnDelete, Kubernetes replaces no pod.'
     : 'Set updateStrategy to OnDelete.';
@@ -96,6 +100,7 @@ export function stepLines(route: Route, change: Change): readonly string[] {
   const { steps } = route;
   return [
     ...byHandText(route, change),
+    ...(route.id === 'minReady' && isParallel(change.after) ? [PAUSE_NEEDS_RELEASE] : []),
     ...steps.map((step, index) => `${steps.length > 1 ? `${index + 1}. ` : ''}${stepText(step, change)}`),
   ];
 }

@@ -7,6 +7,7 @@ import {
   type Tried,
   verdictOf,
 } from '../../scenarios/apps/downtime/change/rehearsal.ts';
+import { credentialsToTry } from '../../scenarios/apps/downtime/change/real-courses.ts';
 import { heldBackIn, needsOwnRestart } from '../../scenarios/apps/downtime/change/routes.ts';
 import { graveRisk, newWarnings, risksOf } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { neverEnds } from '../../scenarios/apps/downtime/start.ts';
@@ -28,6 +29,7 @@ import type { TableStyle } from './table.ts';
 export interface ChangeReport extends Rehearsal {
   readonly seeds: Seeds;
   readonly realRelease?: string;
+  readonly failsStrict?: true;
 }
 
 export function changeText(report: ChangeReport, style: TableStyle): string {
@@ -54,7 +56,12 @@ export function changeText(report: ChangeReport, style: TableStyle): string {
   const blocks = [
     [
       ...prose([headline(report)]).map(paint),
-      ...prose([...caveatText(report), ...figuresText(report), ...offerText(report)]),
+      ...prose([
+        ...credentialsText(report),
+        ...caveatText(report),
+        ...figuresText(report),
+        ...offerText(report),
+      ]),
     ].map(strong),
     problemsText([...mistakes, ...hurdles])
       .split('\n')
@@ -95,7 +102,8 @@ function headline(report: ChangeReport): string {
   const files = endsText(change);
   const verdict = verdictOf(report);
   if (verdict === 'safe') return `✔ The change from ${files} is safe, whichever server leads.`;
-  if (verdict === 'unknown') return `? It is unknown whether the change from ${files} is safe: see below.`;
+  if (verdict === 'unknown')
+    return `? It is unknown whether the change from ${files} is safe: see below.${report.failsStrict ? ' With --strict, that fails.' : ''}`;
   const runs = allRuns(given);
   const ofRuns =
     figuresOf(runs).troubles.length > 0
@@ -111,6 +119,20 @@ const forText = (ms: number): string => (ms === Infinity ? 'for good' : `for up 
 
 const outageText = (ms: number): string =>
   ms === 0 ? 'Some client can always write.' : `Writes stop ${forText(ms)}.`;
+
+/** Says for which stand-ins the answer holds. */
+function credentialsText({ change, given: { real } }: ChangeReport): readonly string[] {
+  const tried = credentialsToTry(change).filter(Boolean);
+  if (real === undefined || tried.length === 0) return [];
+  const sentences = tried.map((credentials) => {
+    const runs = real.filter(({ plan }) => plan.ensemble.credentials === credentials);
+    const troubles =
+      figuresOf(runs).troubles.length === 0 ? 'real servers had no trouble' : troublesText(runs);
+    return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
+  });
+  const areStated = tried[0] === change.lockstep?.credentials;
+  return [...sentences, ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.'])];
+}
 
 function caveatText({ change, given, hurdles, notRehearsed }: ChangeReport): readonly string[] {
   if (given.courses.length === 0) return [];
@@ -296,6 +318,9 @@ export function gapsOf({
     .find(({ unknown }) => unknown);
   return [
     ...notRehearsed,
+    ...(given.real?.length === 0 && given.courses.length > 0
+      ? ['the change on real servers, which did not start']
+      : []),
     ...(given.route.steps.length === 0
       ? ['the new template, because `partition` keeps it from all pods']
       : []),

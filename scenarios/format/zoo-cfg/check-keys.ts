@@ -84,7 +84,7 @@ function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, com
 }
 
 /** Whether a real ensemble does something else with this value than the simulation. */
-function hasEffect(value: string, use: { readonly unless?: string; readonly only?: string }): boolean {
+export function hasEffect(value: string, use: { readonly unless?: string; readonly only?: string }): boolean {
   const isValue = (other: string | undefined): boolean => value.toLowerCase() === other?.toLowerCase();
   return !isValue(use.unless) && (use.only === undefined || isValue(use.only));
 }

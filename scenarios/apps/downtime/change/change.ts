@@ -6,6 +6,7 @@ import { FORMS } from '../../../format/deployment/deployment.ts';
 import { idOf } from '../../../format/deployment/findings.ts';
 import type { Server } from '../../../format/deployment/server.ts';
 import { withShortHosts } from '../../../format/names.ts';
+import { type OwnFile, ownerOf } from '../../../format/zoo-cfg/own-file.ts';
 import { BadInput, UsageError } from '../../../io/errors.ts';
 import type { Setup } from '../plans.ts';
 import { checkLimits, type DowntimeOptions, type Input, readInput, setupOf } from '../setup.ts';
@@ -24,6 +25,8 @@ export interface Version extends Input {
 export interface Change {
   readonly before: Version;
   readonly after: Version;
+  /** Present if real servers in lockstep repeat the runs, with what the user has stated of their credentials. */
+  readonly lockstep?: { readonly credentials: string } | undefined;
 }
 
 export const sidsOf = ({ servers }: Pick<EnsembleConfig, 'servers'>): readonly Sid[] =>
@@ -36,6 +39,27 @@ export const onlyIn = (one: EnsembleConfig, other: EnsembleConfig): readonly Sid
 /** The container of a member, with its settings. */
 export const deployedAs = ({ deployment, config }: Input, sid: Sid): Server | undefined =>
   deployment?.servers.find((one) => isStandalone(config) || idOf(one) === String(sid));
+
+export const serversOf = ({ deployment }: Input): readonly Server[] => deployment?.servers ?? [];
+
+/** A single zoo.cfg stands for those of all servers. */
+export const fileOf = ({ files }: Input, sid: Sid): OwnFile =>
+  files.find((file) => ownerOf(file) === sid) ?? files[0];
+
+/** The old and the new zoo.cfg of each server. Files that do not tell their server are paired by their order. */
+export function filePairs({ before, after }: Change): readonly (readonly [old: OwnFile, next: OwnFile])[] {
+  const pairs = [
+    ...sidsOf(after.ensemble).map((sid) => [fileOf(before, sid), fileOf(after, sid)] as const),
+    ...after.files.flatMap((next, index) =>
+      ownerOf(next) === undefined ? [[before.files[index] ?? before.files[0], next] as const] : [],
+    ),
+  ];
+  return pairs.filter(([old, next], index) => pairs.findIndex(([a, b]) => a === old && b === next) === index);
+}
+
+export const keysOf = (...maps: readonly ReadonlyMap<string, unknown>[]): readonly string[] => [
+  ...new Set(maps.flatMap((map) => [...map.keys()])),
+];
 
 const kindOf = ({ deployment }: Input): string => (deployment ? FORMS[deployment.form] : 'a zoo.cfg');
 

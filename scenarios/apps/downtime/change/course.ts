@@ -163,9 +163,8 @@ function troublesOf(
   outages: readonly Outage[],
 ): readonly Trouble[] {
   const { result, broken, endMs } = course;
-  // One or two servers cannot be restarted without the loss of their quorum.
-  const hasSpare =
-    survivalOf(change.before.ensemble).servers > 0 && votersOf(change.after.ensemble).length > 2;
+  // A lost quorum counts, however short, unless each restart of the old ensemble loses it too.
+  const hasSpare = survivalOf(change.before.ensemble).servers > 0;
   const splitBrain = (result.splitBrains ?? []).some(({ fromMs }) => fromMs < endMs);
   const has: Record<Trouble, boolean> = {
     lostWrites: broken.some(({ harm }) => harm === 'dataLost'),

@@ -5,8 +5,8 @@ import { mountOf } from '../../../format/deployment/findings.ts';
 import { nameOf } from '../../../format/deployment/objects.ts';
 import { type Server, settingOf } from '../../../format/deployment/server.ts';
 import type { Value } from '../../../format/deployment/value.ts';
-import { type Change, deployedAs, sidsOf, type Version } from './change.ts';
-import { documentsOf } from './differences.ts';
+import { type Change, deployedAs, fileOf, sidsOf, type Version } from './change.ts';
+import { documentsOf } from './differences/fields.ts';
 
 export interface MovedData {
   /** These start without snapshots and txn logs. */
@@ -48,7 +48,7 @@ function foldersIn(version: Version): ReadonlyMap<Sid, readonly Folder[]> {
     sidsOf(version.ensemble).map((sid, index) => {
       const server = deployedAs(version, sid) ?? version.deployment?.servers[index];
       const [data = '', logs = data] = ['dataDir', 'dataLogDir'].map((key) =>
-        server ? settingOf(server, key)?.text.trim() : version.files[0].lines.get(key)?.value,
+        server ? settingOf(server, key)?.text.trim() : fileOf(version, sid).lines.get(key)?.value,
       );
       return [sid, [data, logs].map((path) => folderAt(normalPath(path), server, project))];
     }),

@@ -1,21 +1,41 @@
 /** Tells the warnings that a change brings from those that both files have. */
 import { CAUSES } from '../../../../sim/catalogues/causes.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { isRoutine } from '../../../format/deployment/zoo-cfgs.ts';
 import type { Problem } from '../../../io/problem.ts';
-import type { Change } from './change.ts';
+import type { Change, Version } from './change.ts';
 
-const textOf = ({ message }: Problem): string => message.replace(/ \(also in line .*/, '');
+/** The subject of a warning is its cause, or else what the user has written in its line. */
+function bySubject({
+  warnings,
+  files,
+  deployment,
+}: Version): ReadonlyMap<string | undefined, readonly Problem[]> {
+  const written = deployment?.text.split('\n');
+  const settings = new Map(
+    files.flatMap(({ lines }) =>
+      [...lines].map(([key, { value, at }]) => [`${at.line} ${at.file}`, `${key}=${value}`]),
+    ),
+  );
+  return groupBy(
+    warnings,
+    ({ cause, file, line }) => cause ?? settings.get(`${line} ${file}`) ?? written?.[line - 1]?.trim(),
+  );
+}
 
+/** A warning that only gets worse is not new. The field that makes it worse is run or named, as any difference is. */
 export function newWarnings({ before, after }: Change): readonly Problem[] {
-  const old = new Set(before.warnings.map(textOf));
-  return after.warnings.filter((one) => !old.has(textOf(one)));
+  const old = bySubject(before);
+  return [...bySubject(after)].flatMap(([subject, warnings]) =>
+    warnings.length > (old.get(subject)?.length ?? 0) ? warnings : [],
+  );
 }
 
 /** The new warnings with a harm. */
 export const risksOf = (change: Change): readonly Problem[] =>
   newWarnings(change).filter(({ cause }) => cause !== undefined && CAUSES[cause].harm !== 'none');
 
-/** The risk that makes a change unsafe. One that the old file has in other words may even have become smaller. */
+/** The risk that makes a change unsafe. One that the old file has too has only spread. */
 export const graveRisk = (change: Change): Problem | undefined =>
   risksOf(change).find(
     (one) =>

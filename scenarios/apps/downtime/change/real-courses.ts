@@ -1,29 +1,74 @@
 /** Repeats the runs of a route on real servers. */
+import { pairsIn } from '../../../../protocol/other-lines.ts';
 import { inRoundFolder } from '../../real-servers/round-folder.ts';
 import { makeRound } from '../../real-servers/rounds.ts';
 import { checkRealPlan, type RoundsControl } from '../real-rows.ts';
 import type { Change } from './change.ts';
-import { byLeader, type Course, fixedPlan, runCourse, worstOf } from './course.ts';
+import { byLeader, type Course, fixedPlan, isLasting, runCourse, worstOf } from './course.ts';
 import type { Tried } from './rehearsal.ts';
+
+/** A zoo.cfg does not tell the names in its certificates, or its mechanism. Unless the user does, each is tried. */
+export function credentialsToTry({ before, after, lockstep }: Change): readonly string[] {
+  if (lockstep === undefined) return [''];
+  const isOpen = (fact: string, key: string): boolean =>
+    !pairsIn(lockstep.credentials).has(fact) &&
+    [before, after].some(({ ensemble }) => pairsIn(ensemble.otherLines).get(key)?.toLowerCase() === 'true');
+  const mechanism = isOpen('mechanism', 'quorum.auth.enableSasl') ? 'mechanism=DIGEST-MD5' : '';
+  const names = isOpen('names', 'sslQuorum') ? ['names=hosts,addresses', 'names=hosts'] : [''];
+  return names.map((name) => [lockstep.credentials, mechanism, name].filter(Boolean).join(' '));
+}
 
 /** Rejects with the reason of the signal, with UsageError, or with RealServersError. */
 export async function withRealCourses(
   change: Change,
   tried: Tried,
   rounds: number,
-  { servers, signal, onProgress }: RoundsControl,
+  control: RoundsControl,
 ): Promise<Tried> {
+  const worst = byLeader(tried.courses).flatMap(([, courses]) => worstOf(courses) ?? []);
+  const cases = worst.flatMap((course) =>
+    Array.from({ length: rounds }, (_, index) => ({ course, number: index + 1 })),
+  );
   const real: Course[] = [];
-  for (const course of byLeader(tried.courses).flatMap(([, courses]) => worstOf(courses) ?? [])) {
-    const run = { scenario: course.plan.name, plan: fixedPlan(course), seed: course.seed };
-    checkRealPlan(run.plan, servers);
-    for (let number = 1; number <= rounds; number++) {
-      const options = { number, signal, onProgress: (atMs: number) => onProgress(real.length + 1, atMs) };
-      const { plan } = await inRoundFolder(run.scenario, signal, (folder) =>
-        makeRound(run, servers, { ...options, folder }),
+  for (const credentials of credentialsToTry(change))
+    for (const { course, number } of cases) {
+      const made = await realCourse(
+        change,
+        course,
+        { credentials, number, position: real.length + 1 },
+        control,
       );
-      real.push(await runCourse(change, { ...course, plan }, { signal }));
+      // The old ensemble runs in production, so credentials with which it does not start are not the user's.
+      if (credentials !== '' && made.leader === undefined) break;
+      real.push(made);
+      // Servers that refuse each other do so under any leader, and such runs are long.
+      if (credentials !== '' && made.troubles.some(isLasting)) break;
     }
-  }
   return { ...tried, real };
+}
+
+interface Round {
+  readonly credentials: string;
+  readonly number: number;
+  /** Its place among all rounds of the route. */
+  readonly position: number;
+}
+
+async function realCourse(
+  change: Change,
+  course: Course,
+  { credentials, number, position }: Round,
+  { servers, signal, onProgress }: RoundsControl,
+): Promise<Course> {
+  const fixed = fixedPlan(course);
+  const run = {
+    scenario: fixed.name,
+    plan: { ...fixed, ensemble: { ...fixed.ensemble, credentials } },
+    seed: course.seed,
+  };
+  checkRealPlan(run.plan, servers);
+  const { plan } = await inRoundFolder(run.scenario, signal, (folder) =>
+    makeRound(run, servers, { number, signal, folder, onProgress: (atMs) => onProgress(position, atMs) }),
+  );
+  return runCourse(change, { ...course, plan }, { signal });
 }

@@ -145,5 +145,7 @@ export function verdictOf(rehearsal: Rehearsal): 'safe' | 'unsafe' | 'unknown' {
   const hasGaps =
     notRehearsed.length + untried.length + risksOf(rehearsal.change).length > 0 ||
     (lateNames ?? failedStarts.before ?? failedStarts.after) !== undefined;
-  return hasGaps || runs.length === 0 || !runs.every(isJudged) ? 'unknown' : 'safe';
+  return hasGaps || given.real?.length === 0 || runs.length === 0 || !runs.every(isJudged)
+    ? 'unknown'
+    : 'safe';
 }

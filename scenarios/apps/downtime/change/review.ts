@@ -1,20 +1,21 @@
 /** What the two files tell of a change without a run, and which parts of it no run has. */
-import { isStandalone } from '../../../../protocol/config.ts';
+import { isStandalone, type ServerSpec } from '../../../../protocol/config.ts';
 import { createVerifier } from '../../../../protocol/quorum.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
 import { compareVersions, lineOf, NEWEST } from '../../../../protocol/release/versions.ts';
 import { SETTING_NAMES } from '../../../../protocol/settings.ts';
 import { listed } from '../../../../sim/kernel/numbers.ts';
 import { idOf, listedServers, mountOf } from '../../../format/deployment/findings.ts';
+import { isKind } from '../../../format/deployment/objects.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
 import { hazard } from '../../../format/zoo-cfg/hazards.ts';
 import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
 import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
-import { type Change, imageOf, onlyIn, sidsOf, type Version } from './change.ts';
-import { unrunDifferences } from './differences.ts';
+import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
+import { openDifferences } from './differences/account.ts';
 import { movedData, type MovedData } from './moved-data.ts';
-import { votersOf } from './routes.ts';
+import { heldBackIn, votersOf } from './routes.ts';
 import { droppedLogs, sideEffectsOf } from './side-effects.ts';
 
 export interface Review {
@@ -45,8 +46,11 @@ export function review(change: Change): Review {
   const moved = movedData(change);
   const unrun = [
     ...sideEffects.flatMap(({ doubt }) => doubt ?? []),
-    ...unrunDifferences(change).map((part) => `the change of ${part}`),
-    ...otherAddresses(change),
+    ...openDifferences(change),
+    ...surgingPods(change),
+    ...staleTemplates(change).map(
+      ({ host }) => `the start of ${host} from the old template, because of \`partition\``,
+    ),
     ...otherImage(change),
     ...(moved.isUnknown
       ? ['the move of the data to other folders or volumes; a server without its files starts empty']
@@ -55,8 +59,8 @@ export function review(change: Change): Review {
   return {
     moved,
     hasUnrunParts: unrun.length > 0,
-    sideEffects: sideEffects.map(({ text }) => text),
-    mistakes: [...mistakesOf(after), ...inFile(droppedLogs(change))],
+    sideEffects: [...new Set(sideEffects.map(({ text }) => text))],
+    mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
     hurdles: inFile(hurdles),
     notRehearsed: [
       ...new Set([
@@ -164,18 +168,37 @@ const halfLostData = (version: Version): readonly Problem[] =>
     ? []
     : version.warnings.filter(({ cause }) => cause === 'noLastingVolume');
 
-function otherAddresses({ before, after }: Change): readonly string[] {
-  const haveHosts = !isStandalone(before.config) && !isStandalone(after.config);
-  return after.config.servers.flatMap(({ sid, host, clientPort }) => {
-    const old = before.config.servers.find((one) => one.sid === sid);
-    return [
-      ...(old && haveHosts && old.host !== host
-        ? [`the move of server ${sid} from ${old.host} to ${host}`]
-        : []),
-      ...(old && old.clientPort !== clientPort ? [`the new client port ${clientPort}`] : []),
-    ];
-  });
+/** A new pod below the partition gets the old template (newVersionedStatefulSetPod). */
+function staleTemplates(change: Change): readonly ServerSpec[] {
+  const { before, after } = change;
+  if (revisionOf(before) === revisionOf(after)) return [];
+  const stale = onlyIn(after.ensemble, before.ensemble).filter((sid) => heldBackIn(change).includes(sid));
+  return after.config.servers.filter(({ sid }) => stale.includes(sid));
 }
+
+const revisionOf = (version: Version): string => serversOf(version)[0]?.container.revision ?? '';
+
+/** If the server lines stand in the template, the old one has none for a new pod (QuorumPeer.start). */
+const unlistedPods = (change: Change): readonly Problem[] =>
+  staleTemplates(change).flatMap(({ sid, host }) => {
+    const { name, pod } = deployedAs(change.after, sid)?.container ?? {};
+    if (pod === undefined || !revisionOf(change.after).includes(host)) return [];
+    return toProblem(
+      pod.workload.get('spec.updateStrategy.rollingUpdate.partition').at,
+      `${name} is below the partition, so it gets the old template, which has no server line for it`,
+      `a partition of at most ${change.before.ensemble.servers.length}`,
+    );
+  });
+
+/** The default strategy of a Deployment starts the new pod while the old one still runs, with the same id. */
+const surgingPods = ({ after }: Change): readonly string[] =>
+  serversOf(after).flatMap(({ container: { pod } }) => {
+    if (pod === undefined || !isKind(pod.workload, 'Deployment')) return [];
+    const strategy = pod.workload.get('spec.strategy');
+    const stopsFirst =
+      strategy.get('type').text === 'Recreate' || /^0%?$/.test(strategy.get('rollingUpdate.maxSurge').text);
+    return stopsFirst ? [] : ['an old and a new pod of one server side by side; set the strategy Recreate'];
+  });
 
 /** The runs have no failure beside the change, and with one, these quorums could each elect a leader. */
 function twoQuorums({ before, after }: Change): readonly string[] {

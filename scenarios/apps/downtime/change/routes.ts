@@ -4,6 +4,7 @@ import type { Sid } from '../../../../protocol/ids.ts';
 import { versionIn } from '../../../../protocol/release/release.ts';
 import { compareVersions, NEWEST } from '../../../../protocol/release/versions.ts';
 import { changesMembers, changeTo, withMembers } from '../../../../sim/catalogues/zoo-cfg-change.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { survivalOf } from '../../../format/zoo-cfg/survival.ts';
 import { BY_HAND, findingMs, type Pace, paceOf } from '../plans.ts';
 import { type Change, deployedAs, onlyIn, sidsOf } from './change.ts';
@@ -25,6 +26,7 @@ export interface Step {
 export interface Route {
   readonly id:
     | 'statefulSet'
+    | 'workloads'
     | 'compose'
     | 'inTurn'
     | 'minReady'
@@ -62,6 +64,12 @@ export function givenRoute(change: Change): Route {
     return { id: 'compose', steps: step('apply', all, to) };
   if (setup.update?.onDelete === false)
     return { id: 'statefulSet', steps: step('apply', all, to, paceOf(setup)) };
+  const [first = [], ...later] = wavesOf(change);
+  if (first.length > 0) {
+    const waves = [[...added, ...removed, ...first], ...later];
+    const paceIn = (wave: readonly Sid[]): Pace => ({ ...together(wave), waitFor: 'ready', minReadyMs: 0 });
+    return { id: 'workloads', steps: waves.flatMap((wave) => step('apply', wave, to, paceIn(wave))) };
+  }
   const stop = step('stop', removed, to);
   if (deployment === undefined && canReconfigure(change)) {
     const { start, reconfig, restart } = reconfigSteps(change, BY_HAND);
@@ -75,6 +83,21 @@ export function givenRoute(change: Change): Route {
     id: 'inTurn',
     steps: [...step('start', added, to), ...stop, ...step('restart', keptIn(from, to), to, pace)],
   };
+}
+
+/**
+ * No controller waits for another, so all changed workloads replace their first pods together. Differs: a workload
+ * waits here for the others before its next pod, and makes no pause.
+ */
+function wavesOf(change: Change): readonly (readonly Sid[])[] {
+  const workloadOf = (sid: Sid) => deployedAs(change.after, sid)?.container.pod?.workload;
+  if (new Set(sidsOf(change.after.ensemble).map(workloadOf)).size < 2) return [];
+  const redefined = redefinedIn(change);
+  if (redefined.every((sid) => workloadOf(sid)?.get('spec.updateStrategy.type').text === 'OnDelete'))
+    return [];
+  const placeOf = (sid: Sid): number =>
+    redefined.filter((other) => workloadOf(other) === workloadOf(sid)).indexOf(sid);
+  return [...groupBy(redefined, placeOf).values()];
 }
 
 const redefinedIn = ({ before, after }: Change): readonly Sid[] =>

@@ -8,7 +8,8 @@ import type { Pod } from '../../../format/deployment/container.ts';
 import { type OwnFile, placeOf, propertyOf } from '../../../format/zoo-cfg/own-file.ts';
 import { adminPort, hasAdminServer } from '../../../format/zoo-cfg/own-ports.ts';
 import { type Problem, toProblem } from '../../../io/problem.ts';
-import { type Change, imageOf, onlyIn, type Version } from './change.ts';
+import { type Change, filePairs, imageOf, onlyIn, type Version } from './change.ts';
+import { leftOutKeys } from './differences/lines.ts';
 
 export interface SideEffect {
   /** Whole sentences: what changes, and what keeps the old behaviour. */
@@ -85,17 +86,17 @@ const DIFFERENCES: readonly Difference[] = [
     doubt: 'whether the certificates pass in FIPS mode',
   },
   {
+    // ZKDatabase.addCommittedProposal.
+    isNewer: without('replayCrossesHoles'),
+    on: 'upgrade',
+    text: 'A server whose txn log has an old gap exits with "Committed proposal cached out of order". Upgrade the next server only when the last one serves.',
+  },
+  {
     // SerializeUtils.deserializeTxn.
     isNewer: without('reconfigIsUnknown'),
     on: 'downgrade',
     text: 'A server cannot read the txns of create2, containers, TTL znodes and `reconfig`: with one in the log that it replays, it exits with "Unsupported Txn". No setting helps, so try the old release on a copy of the data.',
     doubt: 'whether the logs and the clients have operations of 3.5',
-  },
-  {
-    isNewer: hasAdminServer,
-    on: 'downgrade',
-    when: (old) => adminPort(old) > 0,
-    text: 'There is no AdminServer any more. Monitoring needs the four-letter words instead.',
   },
   {
     // SnapStream.
@@ -114,11 +115,15 @@ const DIFFERENCES: readonly Difference[] = [
 
 export function sideEffectsOf(change: Change): readonly SideEffect[] {
   const { before, after } = change;
-  const [old, next] = [before.files[0], after.files[0]];
   const areKnown = [before, after].every(({ release }) => versionIn(release) !== undefined);
-  const ofRelease = [refusedWords, ignoredKeys, differences, trustedLogs];
+  const finders = [
+    ...(areKnown || before.release === after.release ? [refusedWords, lostAdminServer] : []),
+    ...(areKnown ? [ignoredKeys, differences, trustedLogs] : []),
+  ];
   return [
-    ...(areKnown ? ofRelease.flatMap((find) => find(old, next)) : []),
+    ...ignoredPause(change),
+    ...finders.flatMap((find) => filePairs(change).flatMap(([old, next]) => find(old, next))),
+    ...leftOut(change),
     ...newRefusals(change),
     ...endOfTrust(change),
     ...keptVolumes(change),
@@ -151,6 +156,29 @@ function refusedWords(old: OwnFile, next: OwnFile): readonly SideEffect[] {
     },
   ];
 }
+
+const lostAdminServer = (old: OwnFile, next: OwnFile): readonly SideEffect[] =>
+  adminPort(old) > 0 && adminPort(next) === 0
+    ? [{ text: 'There is no AdminServer any more. Monitoring needs the four-letter words instead.' }]
+    : [];
+
+/** With another release, these keys are among what is not rehearsed. */
+function leftOut(change: Change): readonly SideEffect[] {
+  const keys = change.before.release === change.after.release ? leftOutKeys(change) : [];
+  return keys.length === 0 ? [] : [{ text: `Both files have ${listed(keys)}, which the runs do not test.` }];
+}
+
+/** Before that release, the loop of updateStatefulSet that replaces pods waited only until each was ready. */
+export const PAUSE_NEEDS_RELEASE =
+  'The pause needs Kubernetes 1.34 or later. With podManagementPolicy Parallel, older releases ignore minReadySeconds.';
+
+export const isParallel = ({ setup: { update, supervisor } }: Version): boolean =>
+  update?.onDelete === false && supervisor?.start !== 'ordered';
+
+const ignoredPause = ({ after }: Change): readonly SideEffect[] =>
+  isParallel(after) && after.setup.update?.minReadyMs !== 0
+    ? [{ text: `${PAUSE_NEEDS_RELEASE} For those, rehearse the change without that key.` }]
+    : [];
 
 function ignoredKeys(old: OwnFile, next: OwnFile): readonly SideEffect[] {
   const lost = next.ignoredKeys.filter((key) => old.lines.has(key));

@@ -82,9 +82,21 @@ describe('the change of a zoo.cfg', () => {
 
   it('is not called safe if a whole quorum leaves at once', async () => {
     expect(await answer(cfg(3), cfg(0))).toMatchObject({
-      verdict: 'unknown',
+      verdict: 'unsafe',
       notRehearsed: [expect.stringContaining('a server that lags')],
     });
+  });
+
+  it('from three servers to two loses the quorum, which counts as in any other change', async () => {
+    expect((await answer(cfg(3), cfg(2))).given?.troubles).toEqual(['noQuorum']);
+  });
+
+  it.each([
+    ['oraclePath=/oracle', [], 0],
+    ['oraclePath=/oracle', ['--strict'], 1],
+    ['maxClientCnxns=100', ['--strict'], 0],
+  ])('to %s with %j has the status %i', async (line, words, status) => {
+    expect(await downtime(cfg(0), cfg(0, line), ...words)).toMatchObject({ status });
   });
 
   it('by reconfig never ends if the second of two servers is stopped first', async () => {
@@ -276,10 +288,19 @@ describe('`zabsim downtime`', () => {
     ['15 at most', cfg(16), []],
     ['gets the new number 7', cfg(3).replace('server.3', 'server.7'), []],
     ['cannot be used with', cfg(3), ['--site', 'zk1']],
+    ['needs --to and --real', cfg(3), ['--credentials', 'names=hosts']],
     ['3.44', cfg(3), ['--to-release', '3.44']],
   ])('refuses a change with "%s"', async (message, after, words) => {
     const { status, stderr } = await downtime(cfg(3), after, ...words);
     expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
+
+  it('fails its table with --strict if a probe is not read', async () => {
+    const disk = { zk: alone(1).replace('port: 2181', 'port: 7') };
+    const { status, stderr } = await commandInFolder(['downtime', 'zk', '--seeds', '1..1', '--strict'], {
+      disk,
+    });
+    expect([status, stderr]).toEqual([1, expect.stringContaining('With --strict')]);
   });
 
   it('says first that the ensemble of its table never starts', async () => {

@@ -52,6 +52,7 @@ describe('another release', () => {
   it.each([
     ['3.5.10', '3.6.0', 'replies of 1 MB'],
     ['3.6.0', '3.5.10', 'persistent watches'],
+    ['3.9.3', '3.9.4', 'an old gap'],
     ['3.7.2', '3.8.99', 'NOAUTH'],
   ])('from %s to %s mentions %s, and the way back does not', (from, to, words) => {
     expect(reviewOf(from, to, '').sideEffects.join()).toContain(words);

@@ -1,0 +1,196 @@
+/** The differences in the zoo.cfg of each server, and their judges. */
+import { isDeepStrictEqual } from 'node:util';
+import { hostIn, isStandalone } from '../../../../../protocol/config.ts';
+import type { Sid } from '../../../../../protocol/ids.ts';
+import { inLockstep, pairsIn } from '../../../../../protocol/other-lines.ts';
+import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../../../protocol/settings.ts';
+import { listed } from '../../../../../sim/kernel/numbers.ts';
+import { hasEffect, rowOf } from '../../../../format/zoo-cfg/check-keys.ts';
+import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
+import { membersOf, type OwnFile, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
+import { adminPort } from '../../../../format/zoo-cfg/own-ports.ts';
+import { type Change, fileOf, filePairs, keysOf, onlyIn, sidsOf } from '../change.ts';
+
+/** A key in the files of one server. A system property of ZooKeeper counts as a line. */
+interface Line {
+  readonly key: string;
+  readonly old: OwnFile;
+  readonly next: OwnFile;
+}
+
+type Judge = (line: Line, change: Change) => boolean;
+
+const valuesOf = ({ key, old, next }: Line): readonly (string | undefined)[] =>
+  [old, next].map((file) => propertyOf(file, key));
+
+const isChanged = (line: Line): boolean => new Set(valuesOf(line)).size > 1;
+
+/** The lines that no judge removes, changed or not. */
+function unjudged(change: Change): readonly Line[] {
+  const lines = filePairs(change).flatMap(([old, next]) => {
+    const flags = keysOf(old.flags, next.flags).map((name) => name.replace(/^zookeeper\./, ''));
+    return [...keysOf(old.lines, next.lines), ...flags.filter(rowOf)].map((key) => ({ key, old, next }));
+  });
+  return lines.filter((line) => !JUDGES.some((judge) => judge(line, change)));
+}
+
+const keysIn = (lines: readonly Line[]): readonly string[] => [...new Set(lines.map(({ key }) => key))];
+
+/** Another release may do something else with any line. A new server needs certificates and passwords of its own. */
+export function openLines(change: Change): readonly string[] {
+  const { before, after } = change;
+  const lines = unjudged(change);
+  const kept = keysIn(lines.filter((line) => !isChanged(line)));
+  const ofPeers = kept.filter((key) => key === 'sslQuorum' || key === 'quorum.auth.enableSasl');
+  return [
+    ...keysIn(lines.filter(isChanged)).map((key) => `the change of ${key}`),
+    ...otherAddresses(change),
+    ...(before.release !== after.release && kept.length > 0
+      ? [`what the new release does with ${listed(kept)}`]
+      : []),
+    ...(onlyIn(after.ensemble, before.ensemble).length > 0 && ofPeers.length > 0
+      ? [`whether the others accept a new server, with ${listed(ofPeers)}`]
+      : []),
+  ];
+}
+
+/** The keys that both files have, and with which real servers do something else than the runs. */
+export const leftOutKeys = (change: Change): readonly string[] =>
+  keysIn(unjudged(change).filter((line) => !isChanged(line) && insteadOf(line.key) !== undefined));
+
+// ------------------------------------------------------------------------------------------------ addresses
+
+/** QuorumPeerConfig.setupClientPort takes the address of the server line, or else those of the two keys. */
+function clientSideOf(
+  { config, lines, isDistributed }: OwnFile,
+  sid: Sid,
+): readonly [host: string, port: string] {
+  const own = config.servers.find((server) => server.sid === sid || !isDistributed);
+  return [
+    lines.get('clientPortAddress')?.value ?? hostIn(own?.clientAddress ?? '0.0.0.0:'),
+    lines.get('clientPort')?.value ?? (own?.clientAddress === undefined ? 'none' : String(own.clientPort)),
+  ];
+}
+
+/** In the runs, a server keeps its name and its client port, and all clients reach it. */
+function otherAddresses(change: Change): readonly string[] {
+  const { before, after } = change;
+  const haveHosts = !isStandalone(before.config) && !isStandalone(after.config);
+  const moves = after.config.servers.flatMap(({ sid, host }) => {
+    const old = before.config.servers.find((server) => server.sid === sid);
+    return old && haveHosts && old.host !== host
+      ? [`the move of server ${sid} from ${old.host} to ${host}`]
+      : [];
+  });
+  const kept = sidsOf(after.ensemble).filter((sid) => sidsOf(before.ensemble).includes(sid));
+  const ofClients = kept.flatMap((sid) => {
+    const [oldHost, oldPort] = clientSideOf(fileOf(before, sid), sid);
+    const [host, port] = clientSideOf(fileOf(after, sid), sid);
+    return [
+      ...(oldHost === host ? [] : [`whether all clients reach the new client address ${host}`]),
+      ...(oldPort === port ? [] : [`the new client port ${port}`]),
+    ];
+  });
+  return [...moves, ...ofClients];
+}
+
+// ------------------------------------------------------------------------------------------------ judges
+
+function insteadOf(key: string): Parameters<typeof hasEffect>[1] | undefined {
+  const use = rowOf(key)?.use;
+  return typeof use === 'object' && 'instead' in use ? use : undefined;
+}
+
+/** The line only spells out what the runs do anyway. A new class or a misspelled word is no such value. */
+const isDefault: Judge = (line) => {
+  const use = insteadOf(line.key);
+  const isPlain = (value: string): boolean =>
+    use?.only === undefined || !isChanged(line) || /^(true|false|yes|no)$/.test(value);
+  return (
+    use !== undefined &&
+    valuesOf(line).every((value) => value === undefined || (!hasEffect(value, use) && isPlain(value)))
+  );
+};
+
+/** All servers of a run have one value before, and one after. */
+const isSimulated: Judge = ({ key, old, next }, { before, after }) =>
+  SETTING_NAMES.some((name) => {
+    const { inZooKeeper } = definitionOf(name);
+    const isRun = old.config[name] === before.ensemble[name] && next.config[name] === after.ensemble[name];
+    return isRun && (zooCfgKey(inZooKeeper) ?? inZooKeeper.property) === key;
+  });
+
+/** The runs have the members of the first file, each with its first address. The server lines override `peerType`. */
+const isOfMembers: Judge = (line, { after: { files } }) =>
+  /^((server|group|weight)\.\d+|dynamicConfigFile|peerType|version)$/.test(line.key) &&
+  !valuesOf(line).some((value) => value?.includes('|')) &&
+  isDeepStrictEqual(membersOf(line.next, files), membersOf(files[0], files));
+
+/** `movedData` and `otherAddresses` compare these for each server whose file is known. */
+const isComparedByServer: Judge = (line, { before, after }) =>
+  [...FOLDERS, 'clientPort', 'clientPortAddress'].includes(line.key) &&
+  (!isChanged(line) ||
+    sidsOf(after.ensemble).some(
+      (sid) =>
+        fileOf(after, sid) === line.next &&
+        (fileOf(before, sid) === line.old || !sidsOf(before.ensemble).includes(sid)),
+    ));
+
+/** The side effects tell the words that a server loses. The probes of the runs meet the whitelist of the first one. */
+const isWhitelist: Judge = ({ key, next }, { after }) =>
+  key === '4lw.commands.whitelist' &&
+  (after.setup.supervisor === undefined ||
+    isDeepStrictEqual(next.fourLetterWords, after.files[0].fourLetterWords));
+
+/** The side effects tell of an AdminServer that goes, or that a release brings. Any other new port may be taken. */
+const opensNoAdminPort: Judge = (line) =>
+  /^admin\.(enableServer|serverPort)$/.test(line.key) &&
+  (!isChanged(line) || [0, adminPort(line.old)].includes(adminPort(line.next)));
+
+/** These only change what is logged, or let the kernel probe idle connections. */
+const isHarmless: Judge = ({ key, next }) =>
+  /^(fsync\.warningthresholdms|jvm\.pause\..+|audit\.enable|leader\.ackLoggingFrequency|(t|clientT)cpKeepAlive)$/.test(
+    key,
+  ) && /^(\d+|true|false|)$/.test(propertyOf(next, key) ?? '');
+
+/** The clients of a run are few, and neither encrypt nor log in. So a run tests only what acts between servers. */
+const BETWEEN_SERVERS =
+  /^(sslQuorum|portUnification|fips-mode|observerMasterPort|serverCnxnFactory|leaderServes|(ssl\.quorum|quorum|learner|snapshot\.compression)\..+)$/;
+
+/** Real servers get the line of the first file. A stand-in takes the place of one key store, but not of two. */
+const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
+  const { key, old, next } = line;
+  if (lockstep === undefined || !BETWEEN_SERVERS.test(key)) return false;
+  if (key.startsWith('quorum.auth.') && pairsIn(lockstep.credentials).get('mechanism') !== 'DIGEST-MD5')
+    return false;
+  if (
+    key === 'fips-mode' &&
+    keysOf(next.lines).some((other) => /^(authProvider|secureClientPort)/.test(other))
+  )
+    return false;
+  const hasOneValue = new Set(valuesOf(line).filter((value) => value !== undefined)).size === 1;
+  return (
+    [
+      [old, before],
+      [next, after],
+    ] as const
+  ).every(([file, { ensemble, files }]) => {
+    const value = propertyOf(file, key);
+    if (value === undefined) return propertyOf(files[0], key) === undefined;
+    const fate = inLockstep(key, value, file.version);
+    return fate === 'replaced'
+      ? hasOneValue && propertyOf(next, key) !== undefined
+      : fate === 'passedOn' && pairsIn(ensemble.otherLines).get(key) === value;
+  });
+};
+
+const JUDGES: readonly Judge[] = [
+  isDefault,
+  isSimulated,
+  isOfMembers,
+  isComparedByServer,
+  isWhitelist,
+  opensNoAdminPort,
+  isHarmless,
+  isRunByRealServers,
+];
