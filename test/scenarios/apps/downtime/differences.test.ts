@@ -36,8 +36,8 @@ const cfg = (lines = ''): string =>
 const cfgs = (lines = '', at = 2): string[] => [0, 1, 2].map((index) => cfg(index === at ? lines : ''));
 const gapsOf = (change: Change): string => review(change).notRehearsed.join();
 
-/** Whether the change is refused or named, or reaches what the simulator is given. */
-function isNoticed(before: Files, after: Files): boolean {
+/** Whether the change is named, or reaches what the simulator is given. Undefined if the new file is refused. */
+function isNoticed(before: Files, after: Files): boolean | undefined {
   try {
     const change = changeOf(before, after);
     const { mistakes, hurdles, notRehearsed, sideEffects, moved } = review(change);
@@ -48,7 +48,7 @@ function isNoticed(before: Files, after: Files): boolean {
     const told = [mistakes, hurdles, notRehearsed, sideEffects, moved.emptied, risksOf(change)].flat();
     return told.length > 0 || !isDeepStrictEqual(old, next);
   } catch (error) {
-    if (error instanceof BadInput || error instanceof UsageError) return true;
+    if (error instanceof BadInput || error instanceof UsageError) return undefined;
     throw error;
   }
 }
@@ -83,12 +83,15 @@ describe('the change of any one field of any one server is run, known to be harm
       .filter((key) => !harmless.test(key));
     expect(isNoticed(cfgs(), cfgs())).toBe(false);
     fc.assert(
-      fc.property(fc.constantFrom(...keys), fc.nat(2), (key, server) =>
-        // One of two numbers, and one of the four words of a flag, is not the default.
-        ['777', '778', 'true', 'false', 'yes', 'no'].some((value) =>
-          isNoticed(cfgs(), cfgs(`${key}=${value}`, server)),
-        ),
-      ),
+      fc.property(fc.constantFrom(...keys), fc.nat(2), (key, server) => {
+        const isNoticedWith = (value: string) => isNoticed(cfgs(), cfgs(`${key}=${value}`, server));
+        // A flag reads a number as its default, so it needs one of its own words.
+        return (
+          isNoticedWith('777') === true ||
+          ['true', 'false', 'yes', 'no'].some(isNoticedWith) ||
+          isNoticedWith('777') === undefined
+        );
+      }),
       {
         numRuns: 300,
         examples: [
@@ -113,8 +116,10 @@ describe('the change of any one field of any one server is run, known to be harm
     const paths = pathsIn(documents).filter((path) => !harmless.test(path.join('.')));
     expect(isNoticed(textOf(documents), textOf(documents))).toBe(false);
     fc.assert(
-      fc.property(fc.constantFrom(...paths), fc.constantFrom<unknown>(7, 'other'), (path, value) =>
-        isNoticed(textOf(documents), textOf(withValue(documents, path, value))),
+      fc.property(
+        fc.constantFrom(...paths),
+        fc.constantFrom<unknown>(7, 'other'),
+        (path, value) => isNoticed(textOf(documents), textOf(withValue(documents, path, value))) ?? true,
       ),
       { numRuns: 150 },
     );

@@ -42,21 +42,23 @@ const reachesContainer: Judge = (field, { before, after }) => {
   );
 };
 
+const PACE =
+  /^spec\.(minReadySeconds=\d*|updateStrategy\.(type=(RollingUpdate|OnDelete)?|rollingUpdate\.(partition=\d*|maxUnavailable=([1-9]\d*%?)?)))$/;
+
 /** The route has the number of pods, and the pace of a single StatefulSet. The review refuses another policy. */
 const isInRoute: Judge = (field, { after }) =>
   isAt(field, 'workload', /^spec\.(replicas|podManagementPolicy)$/) ||
-  (after.setup.update !== undefined &&
-    isAt(
-      field,
-      'workload',
-      /^spec\.(minReadySeconds|updateStrategy\.(type|rollingUpdate\.(partition|maxUnavailable)))$/,
-    ) &&
-    /^(\d{1,5}%?|RollingUpdate|OnDelete|)$/.test(field.next?.text ?? ''));
+  (field.of === 'workload' &&
+    after.setup.update !== undefined &&
+    PACE.test(`${field.path}=${field.next?.text ?? ''}`));
+
+const READ_OF_PROBE =
+  /^(startup|liveness|readiness)Probe\.(exec\.command|tcpSocket\.port|httpGet\.(port|path)|(initialDelay|period|timeout)Seconds|(failure|success)Threshold)$/;
 
 /** A probe is run, or named as not read. But one that kills during a long election needs a failure to show that. */
 const isRunAsProbe: Judge = (field, change) =>
-  isAt(field, 'container', /^(startup|readiness)Probe(\.|$)/) ||
-  (isAt(field, 'container', /^livenessProbe(\.|$)/) && !warnsOf(change, 'probeKill'));
+  isAt(field, 'container', READ_OF_PROBE) &&
+  !(field.path.startsWith('liveness') && warnsOf(change, 'probeKill'));
 
 /** The platform writes these itself, or only keeps them. */
 const isBookkeeping: Judge = (field) =>

@@ -5,9 +5,11 @@ import type { Sid } from '../../../../../protocol/ids.ts';
 import { inLockstep, pairsIn } from '../../../../../protocol/other-lines.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../../../protocol/settings.ts';
 import { listed } from '../../../../../sim/kernel/numbers.ts';
+import { placed } from '../../../../format/deployment/zoo-cfgs.ts';
+import { toProblem } from '../../../../io/problem.ts';
 import { hasEffect, rowOf } from '../../../../format/zoo-cfg/check-keys.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
-import { membersOf, type OwnFile, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
+import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { adminPort } from '../../../../format/zoo-cfg/own-ports.ts';
 import { type Change, fileOf, filePairs, keysOf, onlyIn, sidsOf } from '../change.ts';
 
@@ -112,13 +114,25 @@ const isDefault: Judge = (line) => {
   );
 };
 
+/** The reader warns of a value that it cannot take as it is written. */
+function isMisread({ key, next }: Line, { after: { warnings, deployment } }: Change): boolean {
+  const here = [toProblem(placeOf(next, key), '', '')];
+  const [at] = deployment ? placed(here, deployment) : here;
+  return warnings.some(
+    ({ file, line, cause, expected }) => !cause && expected !== '' && file === at?.file && line === at.line,
+  );
+}
+
 /** All servers of a run have one value before, and one after. */
-const isSimulated: Judge = ({ key, old, next }, { before, after }) =>
-  SETTING_NAMES.some((name) => {
+const isSimulated: Judge = (line, change) => {
+  const [{ key, old, next }, { before, after }] = [line, change];
+  if (isChanged(line) && isMisread(line, change)) return false;
+  return SETTING_NAMES.some((name) => {
     const { inZooKeeper } = definitionOf(name);
     const isRun = old.config[name] === before.ensemble[name] && next.config[name] === after.ensemble[name];
     return isRun && (zooCfgKey(inZooKeeper) ?? inZooKeeper.property) === key;
   });
+};
 
 /** The runs have the members of the first file, each with its first address. The server lines override `peerType`. */
 const isOfMembers: Judge = (line, { after: { files } }) =>
