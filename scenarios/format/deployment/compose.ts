@@ -1,5 +1,7 @@
 /** Finds the containers of a Compose file, as the Compose Specification defines them. */
 import type { FileText } from '../../io/files.ts';
+import { FALSE, flagOf, TRUE } from './booleans.ts';
+import { composeWords } from './command-words.ts';
 import {
   type Container,
   isIn,
@@ -14,7 +16,7 @@ import {
 } from './container.ts';
 import { interpolator } from './interpolation.ts';
 import { HARMLESS_IN_SERVICE, mayHoldData, NETWORK, PROJECT, SERVICE, unknownKeys, VOLUME } from './known.ts';
-import { flagOf, Value, type Word } from './value.ts';
+import { Value, type Word } from './value.ts';
 
 /** Reads a file whose path is relative to the Compose file. */
 export type OpenBeside = (path: string) => FileText & { readonly file: string };
@@ -71,7 +73,7 @@ export function readCompose(
   return {
     containers: servers.slice(0, MOST_CONTAINERS + 1).map((server) => ({
       ...server,
-      helpers: helpers.filter((one) => writesTo(server, one)).map(({ script }) => script),
+      helpers: helpers.filter((one) => writesTo(server, one)),
     })),
     merged: [
       ...mergedFiles(project, servers, companions),
@@ -167,6 +169,7 @@ function containerOf(name: string, service: Value, project: Project): Container 
     ].join('\n'),
     publishedPorts: service.get('ports').items.flatMap((port) => publishedPort(port, filled) ?? []),
     readOnlyRoot: flagOf(service, 'read_only'),
+    command: ['entrypoint', 'command'].flatMap((key) => composeWords(service.get(key), filled)),
     script: { text: command.map(({ text }) => text).join(' '), at: (command[0] ?? service).at },
     keepsEntrypoint: !service.get('entrypoint').exists,
     files: filesOf(service, volumes, project),
@@ -235,7 +238,9 @@ function networksOf(networks: Value): readonly string[] {
 function variablesOf(service: Value, { read, filled, assigned }: Project): Pick<Container, 'env' | 'hidden'> {
   const sources = service.get('env_file').items;
   const files = sources.map((one) => read(filled(one.entries.get('path') ?? one).text));
-  const missing = sources.find((one, index) => !files[index] && one.get('required').text !== 'false');
+  const missing = sources.find(
+    (one, index) => !files[index] && !FALSE.test(filled(one.get('required')).text),
+  );
   const environment = service.get('environment');
   const listed = environment.items.filter(({ text }) => text !== '').map(assignment);
   // A name without a value takes that of the shell.
@@ -280,7 +285,7 @@ function partsOf(
 ): { source: string; path: string; isReadOnly: boolean } {
   const textOf = (key: string): string => filled(volume.get(key)).text;
   if (volume.get('target').exists)
-    return { source: textOf('source'), path: textOf('target'), isReadOnly: textOf('read_only') === 'true' };
+    return { source: textOf('source'), path: textOf('target'), isReadOnly: TRUE.test(textOf('read_only')) };
   const [first = '', second, mode = ''] = filled(volume).text.split(/(?<!^[A-Za-z]):/);
   return {
     source: second === undefined ? '' : first,

@@ -22,8 +22,8 @@ export interface Container {
   readonly mayBeInSwarm?: boolean;
   /** The parts of its definition that are on no list of the reader, in words. */
   readonly unknown: readonly Word[];
-  /** The commands of other containers that can write to its volumes. */
-  readonly helpers: readonly Word[];
+  /** The other containers that can write to its volumes. */
+  readonly helpers: readonly Process[];
   /** The pod's own DNS name begins with this. That name gets another address when the pod is replaced. */
   readonly podHost?: string;
   readonly pod?: Pod | undefined;
@@ -43,7 +43,9 @@ export interface Container {
   readonly secretSource?: Word | undefined;
   /** Where the file says how many such containers run. */
   readonly countAt: Place;
-  /** The command that runs instead of the image's own, with the scripts that it names. */
+  /** The words of the command that runs instead of the image's own. */
+  readonly command: readonly string[];
+  /** That command as one text, with the scripts that it names. */
   readonly script: Word;
   /** The same for the init containers of a pod. */
   readonly preparation?: string;
@@ -57,6 +59,12 @@ export interface Container {
   /** How a user runs a command in it: `docker compose exec zk1`. */
   readonly exec: string;
 }
+
+/** What decides how the command of a container runs. */
+export type Process = Pick<Container, 'command' | 'script' | 'env' | 'files' | 'hostname'>;
+
+export const textsOf = (env: Container['env']): ReadonlyMap<string, string> =>
+  new Map([...env].map(([name, { text }]) => [name, text]));
 
 /** The definition of a container in a manifest. */
 export interface Pod {

@@ -5,7 +5,7 @@ import { hazard } from '../zoo-cfg/hazards.ts';
 import { isLocal } from '../zoo-cfg/addresses.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { isIn, type Mount, type Platform } from './container.ts';
-import { followScript } from './start-script.ts';
+import { startOf } from './start-script.ts';
 import { type Server, settingOf } from './server.ts';
 
 export const mebibytes = (bytes: number): number => Math.round(bytes / 2 ** 20);
@@ -32,12 +32,22 @@ export const idOf = (server: Server): string | undefined =>
 export const serverFindings = (server: Server, isDocker: boolean): readonly Problem[] => [
   ...(server.exits === undefined ? [] : [hazard('imageExits', server.container.image.at, server.exits)]),
   ...unwritableConfig(server),
+  ...misplacedId(server),
   ...lostFolders(server, isDocker),
   ...foldersOfNode(server),
   ...heapAboveLimit(server),
   ...noPurge(server),
   ...ignoredVariables(server),
 ];
+
+/** A member of an ensemble exits without the file myid in its dataDir (QuorumPeerConfig.checkValidity). */
+function misplacedId(server: Server): readonly Problem[] {
+  const { myid, image } = server;
+  const dataDir = settingOf(server, 'dataDir');
+  if (!myid?.strayFolder || !image || !dataDir || listedServers(server).length < 2) return [];
+  const message = `${image.title} writes the file myid to ${myid.strayFolder}, but the server needs it in ${dataDir.text}, and does not start on a new volume`;
+  return [hazard('wrongId', dataDir.at, message)];
+}
 
 function unwritableConfig({
   image,
@@ -256,7 +266,7 @@ export function separateReplicas(servers: readonly Server[]): readonly Problem[]
       !one.declined &&
       !one.hasUnknownMembers &&
       one.image !== undefined &&
-      followScript(one.container.script.text, one.container).isUnderstood &&
+      startOf(one.container).isUnderstood &&
       listedServers(one).length < 2 &&
       !settingOf(one, 'dynamicConfigFile'),
   );

@@ -1,12 +1,9 @@
 /** The catalogue of images: how the start script of each one makes a zoo.cfg and the options of the JVM. */
 import { compareVersions, versionNamed } from '../../../protocol/release/versions.ts';
 import { withoutSecrets } from '../zoo-cfg/secrets.ts';
-
-/** The value of a variable. Undefined if it is not set. */
-export type Env = (name: string) => string | undefined;
-
-/** A line of the zoo.cfg, and the variable that it comes from. */
-export type Line = readonly [text: string, variable: string];
+import { bitnamiRefusal } from './bitnami-refusals.ts';
+import { bitnamiSecurity, CONFLUENT_SECURITY } from './image-security.ts';
+import { entriesOf, type Env, isYes, type Line, orUnset, settings } from './image-variables.ts';
 
 export interface Image {
   readonly title: string;
@@ -21,6 +18,8 @@ export interface Image {
   readonly overwrites?: true;
   /** The variable for `myid`, and its default. */
   readonly id: readonly [string, string?];
+  /** The folder into which it writes `myid`, if the zoo.cfg can name another dataDir. */
+  idFolder?(env: Env): string;
   /** Docker gives each of these an anonymous volume, also below a folder that is mounted. */
   readonly volumes: readonly string[];
   /** The variables that it reads, apart from those that `lines` and `flags` ask for. */
@@ -33,21 +32,8 @@ export interface Image {
   lines(env: Env, release: string, names: readonly string[]): readonly Line[];
   flags(env: Env, release: string, hasOwnFile: boolean): string;
   /** Why the start script ends the container. */
-  exits?(env: Env): string | undefined;
+  exits?(env: Env, hasOwnFile: boolean): string | undefined;
 }
-
-/** Reads a table of `VARIABLE:setting=default`. A setting without a value is not written. */
-const settings = (prefix: string, table: string, env: Env): Line[] =>
-  [...table.matchAll(/(\w*):([\w.]+)(?:=(\S+))?/g)].flatMap(([, name, key, fallback]) => {
-    const value = (name === '' ? undefined : env(prefix + (name ?? ''))) ?? fallback;
-    return value === undefined ? [] : [[`${key}=${value}`, prefix + (name ?? '')] as const];
-  });
-
-/** In a shell, `${NAME:-default}` takes an empty variable for one that is not set. */
-const orUnset =
-  (env: Env): Env =>
-  (name) =>
-    env(name) === '' ? undefined : env(name);
 
 const pieces = (env: Env, name: string, separator: RegExp): string[] =>
   orUnset(env)(name)?.trim().split(separator) ?? [];
@@ -82,6 +68,7 @@ const OFFICIAL: Image = {
   start: /docker-entrypoint\.sh/,
   preparesAnyCommand: true,
   id: ['ZOO_MY_ID', '1'],
+  idFolder: (env) => env('ZOO_DATA_DIR') ?? '/data',
   volumes: ['/data', '/datalog'],
   alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_(USER|DATA_DIR|DATA_LOG_DIR))$`),
   isUncertain: (assignment, release) =>
@@ -112,6 +99,8 @@ const BITNAMI_VARIABLES =
   (CLIENT|QUORUM_LEARNER)_(USER|PASSWORD) (QUORUM_)?SERVER_(USERS|PASSWORDS) ADMIN_SERVER_ADDRESS HC_TIMEOUT FIPS_MODE
   PEER_TYPE DATA_LOG_DIR SERVER_ID CONF_FILE`.replace(/\s+/g, '|');
 
+const BITNAMI_DATA = '/bitnami/zookeeper/data';
+
 /** libzookeeper.sh. */
 const BITNAMI: Image = {
   title: "Bitnami's image",
@@ -119,30 +108,30 @@ const BITNAMI: Image = {
   config: '/opt/bitnami/zookeeper/conf/zoo.cfg',
   start: /entrypoint\.sh.{0,200}\/run\.sh|^\S*\/run\.sh/,
   id: ['ZOO_SERVER_ID', '1'],
+  idFolder: () => BITNAMI_DATA,
   list: 'ZOO_SERVERS',
   volumes: [],
   alsoReads: new RegExp(`^(${SCRIPT_VARIABLES}|ZOO_(${BITNAMI_VARIABLES})(_FILE)?)$`),
   isUncertain: (assignment, release) =>
     CHANGES_START.test(assignment) ||
-    /^ZOO_(DATA_DIR=|(TLS_QUORUM_ENABLE|ENABLE_QUORUM_AUTH)=(?!no|false))/.test(assignment) ||
+    assignment.startsWith('ZOO_DATA_DIR=') ||
+    // Newer builds override this option with ZOO_FIPS_MODE or its default.
+    /^(SERVER_)?JVMFLAGS=.*fips-mode=false|^ZOO_FIPS_MODE=.*\$\{/s.test(assignment) ||
     (assignment.startsWith('ZOO_CFG_') && !isSince('3.8.0', release)),
   // The tag of a line that still gets releases does not tell which of them Bitnami has built last.
   release: (tag) => (/^3\.[89](?!\.)/.test(tag) ? undefined : versionNamed(tag)),
   lines(given, _release, names) {
     const env: Env = (name) =>
       name.endsWith('_ENABLED') && !given(name)?.includes('${')
-        ? String(/^(yes|true|1)$/i.test(given(name) ?? ''))
+        ? String(isYes(given(name)))
         : orUnset(given)(name);
-    const table = `:dataDir=/bitnami/zookeeper/data DATA_LOG_DIR:dataLogDir PORT_NUMBER:clientPort=2181 TICK_TIME:tickTime=2000
+    const table = `:dataDir=${BITNAMI_DATA} DATA_LOG_DIR:dataLogDir PORT_NUMBER:clientPort=2181 TICK_TIME:tickTime=2000
       INIT_LIMIT:initLimit=10 SYNC_LIMIT:syncLimit=5 MAX_SESSION_TIMEOUT:maxSessionTimeout=40000 PRE_ALLOC_SIZE:preAllocSize=65536
       SNAPCOUNT:snapCount=100000 MAX_CNXNS:maxCnxns=0 MAX_CLIENT_CNXNS:maxClientCnxns=60 AUTOPURGE_INTERVAL:autopurge.purgeInterval=0
       AUTOPURGE_RETAIN_COUNT:autopurge.snapRetainCount=3 RECONFIG_ENABLED:reconfigEnabled LISTEN_ALLIPS_ENABLED:quorumListenOnAllIPs
       4LW_COMMANDS_WHITELIST:4lw.commands.whitelist=srvr,mntr PEER_TYPE:peerType`;
-    // The script reads only the first line, and writes no line for a single server.
-    const entries = withoutSecrets(env('ZOO_SERVERS') ?? '')
-      .replace(/\n[^]*/, '')
-      .split(/[\s,;]+/)
-      .filter(Boolean);
+    // The script writes no line for a single server.
+    const entries = entriesOf(withoutSecrets(env('ZOO_SERVERS') ?? ''));
     const servers = entries.map((entry, index): Line => {
       const [address, id = index + 1] = entry.split('::');
       return [`server.${id}=${address};${env('ZOO_PORT_NUMBER') ?? 2181}`, 'ZOO_SERVERS'];
@@ -151,10 +140,12 @@ const BITNAMI: Image = {
     return [
       ...settings('ZOO_', table, env),
       ...(servers.length > 1 ? servers : []),
+      ...bitnamiSecurity(given, 'ZOO_TLS_CLIENT_ENABLE', 'ZOO_TLS_QUORUM_ENABLE'),
       ...own.map((name): Line => [
         `${name.slice('ZOO_CFG_'.length).replaceAll('_', '.')}=${given(name) ?? ''}`,
         name,
       ]),
+      ...bitnamiSecurity(given, 'ZOO_ENABLE_AUTH', 'ZOO_ENABLE_QUORUM_AUTH'),
     ];
   },
   flags(env, release, hasOwnFile) {
@@ -162,14 +153,10 @@ const BITNAMI: Image = {
     if (hasOwnFile) return flags;
     const size = orUnset(env)('ZOO_HEAP_SIZE') ?? 1024;
     const hasHeap = (env('JVMFLAGS')?.match(/-Xm[sx]/g) ?? []).length > 1;
-    return `${flags} ${hasHeap ? '' : `-Xmx${size}m -Xms${size}m`} -Dzookeeper.electionPortBindRetry=0`;
+    const fips = env('ZOO_FIPS_MODE') ? `-Dzookeeper.fips-mode=${isYes(env('ZOO_FIPS_MODE'))}` : '';
+    return `${flags} ${fips} ${hasHeap ? '' : `-Xmx${size}m -Xms${size}m`} -Dzookeeper.electionPortBindRetry=0`;
   },
-  exits: (env) =>
-    ['ALLOW_ANONYMOUS_LOGIN', 'ALLOW_EMPTY_PASSWORD', 'ZOO_ENABLE_AUTH'].some((name) =>
-      /^(yes|true|1)$|\$\{/i.test(env(name) ?? ''),
-    )
-      ? undefined
-      : "most builds of Bitnami's image exit without ALLOW_ANONYMOUS_LOGIN=yes or ZOO_ENABLE_AUTH=yes",
+  exits: bitnamiRefusal,
 };
 
 /** For each line of Confluent's platform: from which patch on it has which ZooKeeper (confluentinc/common, pom.xml). */
@@ -204,13 +191,9 @@ function confluentRelease(tag: string): string | undefined {
   return versionNamed(steps.findLast(([first]) => Number(first) <= Number(patch))?.[1] ?? '');
 }
 
-/** The template really spells OCSP as OCPS. */
 const CONFLUENT_VARIABLES =
-  `SSL_(QUORUM_)?((KEY|TRUST)STORE_(LOCATION|PASSWORD|TYPE)|CLIENT_AUTH|ENABLED_PROTOCOLS|CRL|OCPS)
-  SSL_(QUORUM_)?(CIPHER_SUITES|CONTEXT_SUPPLIER_CLASS|HOSTNAME_VERIFICATION|HANDSHAKE_DETECTION_TIMEOUT_MILLIS)
-  SSL_(QUORUM|AUTH_PROVIDER) AUTH_PROVIDER_(X509|SASL) X509_AUTHENTICATION_PROVIDER_SUPER_USER (LOG4J|TOOLS)_\\w+
-  ADMIN_(ENABLE_SERVER|SERVER_(ADDRESS|PORT)|IDLE_TIMEOUT|COMMAND_URL) (CLIENT|SERVER)_CNXN_SOCKET SERVER_CNXN_FACTORY
-  TRACE_FILE CLIENT_PORT_UNIFICATION`.replace(/\s+/g, '|');
+  `(LOG4J|TOOLS)_\\w+ ADMIN_(ENABLE_SERVER|SERVER_(ADDRESS|PORT)|IDLE_TIMEOUT|COMMAND_URL)
+  (CLIENT|SERVER)_CNXN_SOCKET TRACE_FILE`.replace(/\s+/g, '|');
 
 /** zookeeper.properties.template. */
 const CONFLUENT: Image = {
@@ -223,9 +206,7 @@ const CONFLUENT: Image = {
   volumes: ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'],
   alsoReads: new RegExp(`^(ZOOKEEPER_(${CONFLUENT_VARIABLES})|EXTRA_ARGS|KAFKA_JVM_PERFORMANCE_OPTS)$`),
   isUncertain: (assignment) =>
-    /^ZOOKEEPER_SSL_QUORUM=true|^(EXTRA_ARGS|KAFKA_(JMX|JVM_PERFORMANCE|LOG4J)_OPTS)=.*-(Xmx|Djute|Dzookeeper)/s.test(
-      assignment,
-    ),
+    /^(EXTRA_ARGS|KAFKA_(JMX|JVM_PERFORMANCE|LOG4J)_OPTS)=.*-(Xmx|Djute|Dzookeeper)/s.test(assignment),
   release: confluentRelease,
   lines(env) {
     const numbered = (name: string, key: string): Line[] =>
@@ -243,7 +224,7 @@ const CONFLUENT: Image = {
       FSYNC_WARNING_THRESHOLDMS:fsync.warningthresholdms CNX_TIMEOUT:cnxTimeout ELECTION_ALG:electionAlg LEADER_SERVES:leaderServes
       QUORUM_LISTEN_ON_ALL_IPS:quorumListenOnAllIPs SKIP_ACL:skipACL JUTE_MAX_BUFFER:jute.maxbuffer`;
     return [
-      ...settings('ZOOKEEPER_', table, env),
+      ...settings('ZOOKEEPER_', `${table} ${CONFLUENT_SECURITY}`, env),
       ...servers,
       ...numbered('ZOOKEEPER_GROUPS', 'group'),
       ...numbered('ZOOKEEPER_WEIGHTS', 'weight'),

@@ -1,4 +1,5 @@
 /** Lists what the reader understands or knows to be harmless. Everything else is named as not read. */
+import { FALSE, TRUE } from './booleans.ts';
 import type { Value, Word } from './value.ts';
 
 /** A key may have any value, a text that matches, or further keys. `*` stands for the names that a user chooses. */
@@ -35,7 +36,7 @@ export const SERVICE: Keys = {
   env_file: any('path required'),
   network_mode: /^(host|bridge|default)$/,
   networks: { '*': any('aliases ipv4_address ipv6_address mac_address priority gw_priority') },
-  read_only: /^(true|false)$/,
+  read_only: new RegExp(`${TRUE.source}|${FALSE.source}`, 'i'),
   scale: /^1$/,
   volumes: {
     ...any('source target read_only bind tmpfs consistency'),
@@ -72,8 +73,8 @@ export const POD: Keys = {
     subdomain terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes`),
   dnsConfig: any('options searches'),
   dnsPolicy: /^ClusterFirst/,
-  hostNetwork: /^false$/,
-  setHostnameAsFQDN: /^false$/,
+  hostNetwork: FALSE,
+  setHostnameAsFQDN: FALSE,
 };
 
 export const POD_CONTAINER: Keys = {
@@ -131,8 +132,7 @@ export const HARMLESS_PATH =
 export const mayHoldData = (path: string): boolean =>
   !/^\/(etc|logs|run|var\/(run|log)|usr\/share)(\/|$)|\/(conf|secrets|certs)$|\.[a-z]\w*$/.test(path);
 
-/** These commands change no file that a server reads. The two conditions are those of Bitnami's chart. */
-export const HARMLESS_COMMAND =
-  oneOf(`(set|echo|sleep|mkdir|chown|chmod|ulimit|umask|ls|id|date|exit)\\b([^>|&\`(]|>&2)*
-  then else fi true export(\\s\\w+)* rm\\s-\\w+\\s\\S*/lost\\+found unset\\s\\w*_(PORT|SERVICE)\\w*
-  if\\s\\[+\\s(!\\s)?-f\\s\\S*/myid\\s\\]+ if\\s\\[\\[\\s\\S+\\s=~\\s\\(\\.\\*\\)-\\(\\[0-9\\]\\+\\)\\$\\s\\]\\]`);
+/** These commands change no file that a server reads, and are assumed to succeed. */
+export const HARMLESS_COMMAND = oneOf(
+  `(sleep|mkdir|chown|chmod)\\s.+ (ulimit|umask|ls|id|date)(\\s.*)? rm\\s-\\w+\\s\\S*/lost\\+found`,
+);

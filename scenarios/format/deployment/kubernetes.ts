@@ -1,4 +1,6 @@
 /** Finds the pods of a manifest, with their names, variables, files and mounts. */
+import { flagOf, flagsForTexts, isTrue, textsForFlags } from './booleans.ts';
+import { withReferences } from './command-words.ts';
 import {
   CONFIG_FILE,
   type Container,
@@ -25,7 +27,7 @@ import {
   templateOf,
 } from './objects.ts';
 import { risksOf } from './pod-risks.ts';
-import { flagOf, type Value, type Word } from './value.ts';
+import type { Value, Word } from './value.ts';
 
 const KINDS =
   /\bkind"?: *["']?(StatefulSet|Deployment|Pod|Service|ConfigMap|PodDisruptionBudget|HorizontalPodAutoscaler|Kustomization)\b/;
@@ -121,7 +123,12 @@ function podsOf(
     const container = containerIn(fixedName);
     return {
       ...container,
-      unknown: [...container.unknown, ...scalers],
+      unknown: [
+        ...container.unknown,
+        ...scalers,
+        ...textsForFlags(selecting, 'spec.publishNotReadyAddresses'),
+      ],
+      helpers: container.helpers.map((helper) => ({ ...helper, hostname })),
       name,
       hostname,
       answersTo: (address) =>
@@ -192,8 +199,17 @@ function unknownPartsOf(container: Value, workload: Value): readonly Word[] {
     ...unknownKeys(pod, POD),
     ...unknownKeys(container, POD_CONTAINER),
     ...container.get('volumeMounts').items.flatMap(ofMount),
+    ...['hostNetwork', 'setHostnameAsFQDN'].flatMap((key) => textsForFlags([pod], key)),
+    ...textsForFlags([container], 'securityContext.readOnlyRootFilesystem'),
+    ...textsForFlags(container.get('volumeMounts').items, 'readOnly'),
+    ...textsForFlags([...volumes.values()], 'persistentVolumeClaim.readOnly'),
+    ...textsForFlags(container.get('envFrom').items, 'configMapRef.optional'),
+    ...flagsForTexts(container),
   ];
 }
+
+const wordsOf = (container: Value): readonly string[] =>
+  [...container.get('command').items, ...container.get('args').items].map(({ text }) => text);
 
 function containerOf(container: Value, workload: Value, manifest: Manifest, podName?: string): Container {
   const pod = templateOf(workload).get('spec');
@@ -204,9 +220,16 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
   const filesIn = (one: Value) =>
     new Map(mountsOf(one).flatMap(({ mount, volume }) => (volume ? filesOf(mount, volume, manifest) : [])));
   const scriptOf = (one: Value): string => {
-    const command = [...one.get('command').items, ...one.get('args').items].map(({ text }) => text).join(' ');
+    const command = wordsOf(one).join(' ');
     const named = [...filesIn(one)].filter(([path]) => !CONFIG_FILE.test(path) && command.includes(path));
     return [command, ...named.map(([, { text }]) => text)].join('\n');
+  };
+  const processOf = (one: Value, { at }: Value) => {
+    const variables = variablesOf(one, fieldsOf(workload, manifest, podName), manifest);
+    const valueOf = (name: string): string | undefined =>
+      variables.env.has(name) ? manifest.valueOf(name, variables.env.get(name)?.text) : undefined;
+    const command = wordsOf(one).map((word) => withReferences(word, valueOf));
+    return { ...variables, command, script: { text: scriptOf(one), at }, files: filesIn(one) };
   };
   const writtenBy = (one: Value): string[] =>
     mountsOf(one)
@@ -231,17 +254,12 @@ function containerOf(container: Value, workload: Value, manifest: Manifest, podN
     unknown: unknownPartsOf(container, workload),
     helpers: [...pod.get('initContainers').items, ...sidecars]
       .filter((one) => writtenBy(one).some((name) => written.has(name)))
-      .map((one) => ({ text: scriptOf(one), at: one.at })),
+      .map((one) => processOf(one, one)),
     image: container.get('image'),
     countAt: workload.at,
-    ...variablesOf(container, fieldsOf(workload, manifest, podName), manifest),
-    script: {
-      text: scriptOf(container),
-      at: container.get(container.get('command').exists ? 'command' : 'args').at,
-    },
+    ...processOf(container, container.get(container.get('command').exists ? 'command' : 'args')),
     preparation: pod.get('initContainers').items.map(scriptOf).join('\n'),
     keepsEntrypoint: !container.get('command').exists,
-    files: filesIn(container),
     mounts: mountsOf(container).map(({ mount, volume }) =>
       mountFrom(mount, claims.has(mount.get('name').text) ? undefined : volume, workload),
     ),
@@ -275,7 +293,7 @@ const hasFiles = (volume?: Value): boolean =>
 
 const isReadOnly = (mount: Value, volume?: Value): boolean =>
   hasFiles(volume) ||
-  [mount, volume?.get('persistentVolumeClaim')].some((one) => one?.get('readOnly').text === 'true');
+  [mount, volume?.get('persistentVolumeClaim')].some((one) => isTrue(one?.get('readOnly')));
 
 /** The files of a ConfigMap at their paths. A Secret, or a ConfigMap that the manifest lacks, may have a zoo.cfg. */
 function filesOf(mount: Value, volume: Value, { dataOf }: Manifest): (readonly [string, Word])[] {

@@ -5,7 +5,7 @@ import { withoutSecrets } from '../zoo-cfg/secrets.ts';
 import { isIn } from './container.ts';
 import { idOf, isAt, listedServers, shareNetwork } from './findings.ts';
 import { HARMLESS_PATH, PROGRAM_PATH } from './known.ts';
-import { followScript } from './start-script.ts';
+import { idsOfHelper, startOf } from './start-script.ts';
 import { copyText, type Server, settingOf } from './server.ts';
 import type { Word } from './value.ts';
 
@@ -52,10 +52,11 @@ function differingProfiles(servers: readonly Server[]): readonly Problem[] {
 }
 
 function unknownScripts({ container }: Server): readonly Word[] {
-  const isUnknown = ({ text }: Word): boolean => !followScript(text, container).isUnderstood;
-  const helpers = container.helpers.filter((one) => one.text === '' || isUnknown(one));
+  const helpers = container.helpers.filter((helper) => !idsOfHelper(helper)).map(({ script }) => script);
   return [
-    ...[container.script].filter(isUnknown).map(({ at }) => ({ text: 'the command of the server', at })),
+    ...(startOf(container).isUnderstood
+      ? []
+      : [{ text: 'the command of the server', at: container.script.at }]),
     ...helpers.map(({ at }) => ({ text: 'what another container does to a volume of the server', at })),
   ];
 }
@@ -109,7 +110,7 @@ function unknownId(server: Server): readonly Word[] {
 function unknownAddresses(server: Server, servers: readonly Server[]): readonly Word[] {
   const members = listedServers(server);
   const { hostname, redirected } = server.container;
-  const bindsOwnAddress = settingOf(server, 'quorumListenOnAllIPs')?.text !== 'true';
+  const bindsOwnAddress = settingOf(server, 'quorumListenOnAllIPs')?.text.toLowerCase() !== 'true';
   const isOneMachine = new Set(members.map(({ host }) => host).filter((host) => !isLocal(host))).size === 1;
   const unknown = members.find(({ id, host, ports }) => {
     const target = servers.find((one) => idOf(one) === id);

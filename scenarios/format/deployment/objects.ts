@@ -1,5 +1,6 @@
 /** The objects of a manifest, and how they find each other by names, namespaces and labels. */
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
+import { isTrue } from './booleans.ts';
 import { boundedValues, type Value } from './value.ts';
 
 /** The objects that a workload can refer to. */
@@ -50,10 +51,9 @@ export function manifestsOf(objects: readonly Value[], namespace?: string): (wor
 }
 
 export const publishesUnready = (service: Value): boolean =>
-  [
-    service.get('spec.publishNotReadyAddresses'),
-    service.get('metadata.annotations').entries.get('service.alpha.kubernetes.io/tolerate-unready-endpoints'),
-  ].some((one) => one?.text === 'true');
+  isTrue(service.get('spec.publishNotReadyAddresses')) ||
+  service.get('metadata.annotations').entries.get('service.alpha.kubernetes.io/tolerate-unready-endpoints')
+    ?.text === 'true';
 
 /** The only node on which the pods can run. */
 export function nodeOf(workload: Value): string | undefined {

@@ -1,5 +1,5 @@
 /** The parts of a server's answers that probes look for. */
-import { notUnderstood } from './probe-shell.ts';
+import { notUnderstood } from './shell/system.ts';
 
 /** `closed`: the process runs, and has not opened its ports yet. `looking`: it has no role. */
 export type ServerState = 'closed' | 'looking' | 'leader' | 'follower' | 'observer' | 'standalone';

@@ -1,11 +1,12 @@
 /** Reads a probe of a container as one of the questions that the simulation has. */
 import { compareVersions, NEWEST } from '../../../protocol/release/versions.ts';
 import { type HealthProbe, PROBE_DEFAULTS } from '../../../sim/catalogues/health-probes.ts';
-import type { Pod } from './container.ts';
+import { withReferences } from './command-words.ts';
+import type { Container, Pod } from './container.ts';
 import type { ServerState } from './probe-answers.ts';
 import { type ProbedServer, tryCommand } from './probe-programs.ts';
-import { NotUnderstood, notUnderstood } from './probe-shell.ts';
 import { type Server, settingOf } from './server.ts';
+import { ifUnderstood, notUnderstood } from './shell/system.ts';
 import type { Value } from './value.ts';
 
 type Question = Pick<HealthProbe, 'ask' | 'word'> & { readonly limitMs?: number };
@@ -28,7 +29,7 @@ export function readProbe(
     if (!/^\d{0,5}$/.test(text)) notUnderstood();
     return Number(text) * (key.endsWith('Seconds') ? 1000 : 1) || PROBE_DEFAULTS[name];
   };
-  try {
+  return ifUnderstood(() => {
     const { limitMs = Infinity, ...question } = questionOf(commandOf(probe, server), probed, roles);
     return {
       ...question,
@@ -38,22 +39,24 @@ export function readProbe(
       failureThreshold: numberOf('failureThreshold', 'failureThreshold'),
       successThreshold: numberOf('successThreshold', 'successThreshold'),
     };
-  } catch (error) {
-    if (error instanceof NotUnderstood) return undefined;
-    throw error;
-  }
+  });
+}
+
+/** In the command of a probe, only a reference to a short value that stands in the container's `env` is read. */
+function referredValue(name: string, { env, pod }: Container): string | undefined {
+  const text = env.get(name)?.text;
+  const entry = pod?.container.get('env').items.findLast((one) => one.get('name').text === name);
+  return text === entry?.get('value').text && (text ?? '').length <= 100 ? text : notUnderstood();
 }
 
 /** Returns a command that does what the kubelet does for this probe. */
 function commandOf(probe: Value, server: Server): readonly string[] {
-  const { env, pod } = server.container;
+  const { pod } = server.container;
   const [tcp, http] = [probe.get('tcpSocket'), probe.get('httpGet')];
   if (!tcp.exists && !http.exists)
     return probe
       .get('exec.command')
-      .items.map(({ text }) =>
-        text.replace(/\$\((\w+)\)/g, (all, name: string) => env.get(name)?.text.slice(0, 100) ?? all),
-      );
+      .items.map(({ text }) => withReferences(text, (name) => referredValue(name, server.container)));
   const handler = tcp.exists ? tcp : http;
   // The kubelet comes from outside, so it does not reach a port that is bound to another address than the pod's.
   const bound = tcp.exists
@@ -83,7 +86,7 @@ function questionOf(
   roles: readonly ServerState[],
 ): Question {
   const passes = (state: ServerState, allowsWords = true): boolean =>
-    tryCommand(command, server, state, allowsWords).succeeds;
+    tryCommand(command, server, state, allowsWords).status === 0;
   const attempts = (['looking', ...roles] as const).map((state) => tryCommand(command, server, state));
   const words = new Set(attempts.flatMap(({ asked }) => [...asked]));
   const limitMs =

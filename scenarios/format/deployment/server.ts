@@ -4,10 +4,14 @@ import { PROBE_KINDS } from '../../../sim/catalogues/health-probes.ts';
 import { type Problem, toProblem } from '../../io/problem.ts';
 import type { Place } from '../zoo-cfg/own-file.ts';
 import { linesWithoutSecrets, withoutSecrets } from '../zoo-cfg/secrets.ts';
-import { CONFIG_FILE, type Container, isIn, JVM_FILES, memoryLimitOf, normalPath } from './container.ts';
-import { type Env, type Image, imageNamed, type Line, scriptFlags } from './images.ts';
+import { CONFIG_FILE, type Container, JVM_FILES, memoryLimitOf } from './container.ts';
+import { SECURITY_VARIABLE } from './image-security.ts';
+import type { Env, Line } from './image-variables.ts';
+import { type Image, imageNamed, scriptFlags } from './images.ts';
 import { HARMLESS_VARIABLE, KNOWN_FLAG, SETTING_VARIABLE, START_VARIABLE } from './known.ts';
-import { followScript, OWN_NAME_REPLACED } from './start-script.ts';
+import { type Myid, myidOf } from './myid.ts';
+import { INHERITED_PATH } from './shell/programs.ts';
+import { OWN_NAME_REPLACED, startOf } from './start-script.ts';
 import { linesOf, unknownIn, type Word } from './value.ts';
 
 export interface Server {
@@ -15,7 +19,7 @@ export interface Server {
   readonly image: Image | undefined;
   /** `release`, `myid` and `heap` are undefined if the file does not tell them. */
   readonly release: string | undefined;
-  readonly myid?: Word | undefined;
+  readonly myid?: Myid | undefined;
   readonly heap?: Container['memoryLimit'];
   /** Only the options for the heap and for ZooKeeper are kept, because others may have secrets. */
   readonly jvmFlags: string;
@@ -57,7 +61,12 @@ export function serverIn(container: Container, version: string | undefined): Ser
   const { valueOf, unread } = variablesOf(container);
   const placeOf = (name: string): Place => (container.env.get(name) ?? container.image).at;
   const assumed = version ?? release ?? NEWEST;
-  const made = own ? [] : lastOfEach(maker?.lines(valueOf, assumed, [...container.env.keys()]) ?? []);
+  const names = [...(startOf(container).variables ?? container.env).keys()];
+  const all = own ? [] : lastOfEach(maker?.lines(valueOf, assumed, names) ?? []);
+  const untold = all.filter(
+    ([text, name]) => SECURITY_VARIABLE.test(name) && unknownIn(withoutSecrets(text)),
+  );
+  const made = all.filter((line) => !untold.includes(line));
   const written = own ? linesOf(own) : made.map(([text, name]) => ({ text, at: placeOf(name) }));
   const shown = linesWithoutSecrets(written.map(({ text }) => text.replace(/[\r\n]/g, ' ')));
   const lines = written.map(({ at }, index) => ({ text: shown[index] ?? '', at }));
@@ -77,25 +86,28 @@ export function serverIn(container: Container, version: string | undefined): Ser
     ) ?? [];
   const list = own ? undefined : maker?.list;
   const hasUnknownMembers = list !== undefined && unknownIn(valueOf(list) ?? '') !== undefined;
+  // A variable that the image only checks still has no effect, so this comes before `exits`.
+  const unused = unread();
   return {
     ...server,
     lines,
     hasUnknownMembers,
-    myid: myidOf(container, maker, normalPath(`${settingOf({ lines }, 'dataDir')?.text ?? ''}/myid`)),
+    myid: myidOf(container, maker, settingOf({ lines }, 'dataDir')?.text ?? '', valueOf),
     heap: hasJvmFile(container) ? undefined : heapOf(flags, container.image.at),
     jvmFlags: flags
       .filter((flag) => SERVER_FLAG.test(flag) && !unknownIn(flag))
       .map(withoutSecrets)
       .join(' '),
-    exits: container.secretSource ? undefined : maker?.exits?.(valueOf),
+    exits: container.secretSource ? undefined : maker?.exits?.(valueOf, own !== undefined),
     writesConfig: own === undefined,
-    ignored: maker ? unread().filter((name) => isIgnored(name, container, maker, lines)) : [],
+    ignored: maker ? unused.filter((name) => isIgnored(name, container, maker, lines)) : [],
     unknown: [
       ...(hasUnknownMembers
         ? [{ text: `the members in \`${list}\`; a simulation lacks all the others`, at: placeOf(list) }]
         : []),
       ...unknownStart(container, image, ownFile),
-      ...unknownVariables(container, image, assumed, unread()),
+      ...unknownVariables(container, image, assumed, unused),
+      ...untold.map(([, name]) => ({ text: `the variable \`${name}\``, at: placeOf(name) })),
       ...unknownFlags(flags, container),
     ],
   };
@@ -109,8 +121,10 @@ const isIgnored = (name: string, { env }: Container, maker: Image, lines: readon
   !(name === 'ZOO_PORT' && env.get(name)?.text === settingOf({ lines }, 'clientPort')?.text);
 
 /** The file that a command passes to the server. */
-const namedFile = ({ script }: Container): string | undefined =>
-  /(?:start-foreground|server-start\S*) +["']?([^\s"';&]+)/.exec(script.text)?.[1];
+const namedFile = (container: Container): string | undefined =>
+  /(?:start-foreground|server-start\S*) +["']?([^\s"';&]+)/.exec(
+    startOf(container).line ?? container.script.text,
+  )?.[1];
 
 function unknownStart(
   container: Container,
@@ -134,7 +148,11 @@ function unknownVariables(
   unread: readonly string[],
 ): readonly Word[] {
   const { env, script } = container;
-  const { exported } = followScript(script.text, container);
+  const exported = new Map(
+    [...(startOf(container).variables ?? [])].filter(
+      ([name, text]) => name !== 'HOSTNAME' && text !== INHERITED_PATH && text !== env.get(name)?.text,
+    ),
+  );
   const unused = new Set([...unread, ...exported.keys()]);
   return [...env, ...[...exported].map(([name, text]) => [name, { text, at: script.at }] as const)]
     .filter(
@@ -180,17 +198,16 @@ function mountedFile(container: Container, image?: Image, maker?: Image): string
 }
 
 /**
- * A variable that a script sets is known only if the whole script is understood, and has no branch. `unread` lists
- * those that neither the image, a script nor a probe uses.
+ * A variable that a script sets is known only if the reader can follow the whole script. `unread` lists those that
+ * neither the image, a script nor a probe uses.
  */
 function variablesOf(container: Container): {
   readonly valueOf: Env;
   readonly unread: () => readonly string[];
 } {
-  const { env, files, script, pod } = container;
+  const { env, files, pod } = container;
   const scripts = scriptsOf(container);
-  const { exported, isUnderstood } = followScript(script.text, container);
-  const computed = isUnderstood && !/\bif\b/.test(script.text) ? exported : undefined;
+  const { variables } = startOf(container);
   const probes = PROBE_KINDS.map((kind) => pod?.container.get(`${kind}Probe`).canonical);
   const assigned = new Set(scripts.match(/\b\w+(?==)/g));
   const read = new Set(
@@ -200,35 +217,12 @@ function variablesOf(container: Container): {
   );
   const valueOf: Env = (name) => {
     read.add(name).add(`${name}_FILE`);
-    if (env.has(`${name}_FILE`)) return `\${${name}}`;
-    return assigned.has(name) ? (computed?.get(name) ?? `\${${name}}`) : env.get(name)?.text;
+    if ((variables ?? env).has(`${name}_FILE`)) return `\${${name}}`;
+    // An assignment without `export` counts if the image has exported that variable, so its effect is unknown.
+    if (variables && (variables.has(name) || !assigned.has(name))) return variables.get(name);
+    return assigned.has(name) ? `\${${name}}` : env.get(name)?.text;
   };
   return { valueOf, unread: () => [...env.keys()].filter((name) => !read.has(name)) };
-}
-
-/** The images keep a file `myid` that exists, so the id is unknown if something else may have written one. */
-function myidOf(container: Container, maker: Image | undefined, path: string): Word | undefined {
-  const { script, helpers, files, mounts, env, image } = container;
-  const computed = (text = ''): Word | undefined =>
-    /^\d+$/.test(text) ? { text, at: script.at, isComputed: true } : undefined;
-  const scripts = [...helpers, script].map(({ text }) => followScript(text, container));
-  const isUnderstood = scripts.every((one) => one.isUnderstood);
-  const stored = scripts.findLast(({ ids }) => ids.has(path))?.ids.get(path) ?? files.get(path)?.text.trim();
-  if (stored !== undefined && !maker?.overwrites) return isUnderstood ? computed(stored) : undefined;
-  if (maker === undefined || env.has(`${maker.id[0]}_FILE`)) return undefined;
-  const [name, fallback] = maker.id;
-  if (script.text.includes(`${name}=`))
-    return isUnderstood ? computed(scripts.at(-1)?.exported.get(name)) : undefined;
-  if ([scriptsOf(container), ...mounts.map((one) => one.path)].some((text) => text.includes('myid')))
-    return undefined;
-  const given = env.get(name);
-  if (given) return /^$|\$\{\w+\}/.test(given.text) ? undefined : given;
-  const mayExist = mounts.some(({ path: folder, shared = '', isOnAnyNode }) =>
-    isOnAnyNode ? isIn(folder, path) : /^[./~$]/.test(shared),
-  );
-  return mayExist || container.secretSource || fallback === undefined
-    ? undefined
-    : { text: fallback, at: image.at };
 }
 
 /** Extra lines are meant to replace the defaults. Two lines for one server stay, as they are a mistake. */

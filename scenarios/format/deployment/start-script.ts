@@ -1,75 +1,142 @@
-/**
- * Follows the few shell commands with which containers compute their id and start a server. Nothing is executed.
- * Unlike `probe-shell.ts`, it decides no condition and reads on after an unknown command, because the id may follow.
- */
-import type { Container } from './container.ts';
+/** Works out with which variables and which id the command of a container starts its server. */
+import { type Container, normalPath, type Process, textsOf } from './container.ts';
+import { type Image, imageNamed } from './images.ts';
 import { HARMLESS_COMMAND } from './known.ts';
-import { boundedValues } from './value.ts';
+import { endOfCommand } from './shell/programs.ts';
+import {
+  type Call,
+  type Ended,
+  ended,
+  ifUnderstood,
+  notUnderstood,
+  UNKNOWN,
+  type Variables,
+} from './shell/system.ts';
 
-interface Script {
-  /** The variables that it passes on. A part that cannot be computed stays as it is written. */
-  readonly exported: ReadonlyMap<string, string>;
-  /** What it writes into files called `myid`, by their paths. */
-  readonly ids: ReadonlyMap<string, string>;
+/** What a command writes into files called `myid`, by their paths. */
+type Ids = ReadonlyMap<string, string>;
+
+interface Start {
   readonly isUnderstood: boolean;
+  /** All variables of the server. Undefined if the reader cannot follow the command. */
+  readonly variables?: Variables;
+  /** The command that starts the server in the end. */
+  readonly line?: string;
+  readonly ids?: Ids;
+}
+
+/** What one run of a command has done. */
+interface Run {
+  readonly ids: Map<string, string>;
+  /** The variables with which the official entrypoint has written its files, if it has run before the server. */
+  prepared?: Variables | undefined;
+  /** It waits for good, which only a helper may do. */
+  isAsleep?: boolean;
+  server?: { readonly line: string; readonly variables: Variables };
 }
 
 /** Confluent's chart replaces the server's own name in the list by 0.0.0.0, and changes nothing else. */
 export const OWN_NAME_REPLACED =
   /ZOOKEEPER_SERVERS=`echo \$ZOOKEEPER_SERVERS \| sed -e "\$ZK_FIX_HOST_REGEX"`/;
-const START =
-  /^(exec )?(\/(docker-|opt\/bitnami\/\S+)?entrypoint\.sh ?)?(\S*zkServer\.sh start-foreground( \S+)?|(\/opt\/bitnami\S+)?\/run\.sh|\/etc\/confluent\/docker\/run|\S*zookeeper-server-start\S* \S+)?$/;
 
-/** In the quoted value of an assignment, these private characters stand for a space and a semicolon. */
-const [SPACE, SEMICOLON] = ['\uE000', '\uE001'];
+const STARTS_SERVER =
+  /^(\/(docker-|opt\/bitnami\/\S+)?entrypoint\.sh )?(\S*zkServer\.sh start-foreground( \S+)?|(\/opt\/bitnami\S+)?\/run\.sh|\/etc\/confluent\/docker\/run|\S*zookeeper-server-start\S* \S+)$/;
 
-const commandsOf = (text: string): readonly string[] =>
-  text
-    .replace(OWN_NAME_REPLACED, '')
-    .replace(/(?<=\w=)("[^"'`(\n]*"|'[^"'$\n]*')/g, (value) =>
-      value.replaceAll(' ', SPACE).replaceAll(';', SEMICOLON),
-    )
-    .replace(/^(\S*\/)?(ba)?sh\s+(-\w+\s+)*|^[ \t]*#.*|\\\n|["']/gm, '')
-    .split(/\n|;|&&/)
-    .map((command) =>
-      command
-        .trim()
-        .replace(/\s+/g, ' ')
-        .replace(/^then /, ''),
-    );
+/** This stands for the id that an earlier start has written. */
+const STORED_ID = '${myid}';
 
-export function followScript(text: string, { env, files, hostname }: Container): Script {
-  const variables = new Map([...env].map(([name, word]) => [name, word.text]));
-  if (hostname !== undefined) variables.set('HOSTNAME', hostname);
-  const bounded = boundedValues();
-  const [exported, ids] = [new Map<string, string>(), new Map<string, string>()];
-  let isUnderstood = true;
-  for (const written of commandsOf(text)) {
-    // Bitnami's chart takes the id that an earlier start has written, which is the computed one.
-    if (/^export \w+=\$\(cat \S+\/myid\)$/.test(written)) continue;
-    const command = expanded(written, (name) => bounded(name, variables.get(name)));
-    const [, exports, name, value = '', rest = ''] = /^(?:(export )?(\w+)=(\S*) ?)?(.*)/s.exec(command) ?? [];
-    if (name !== undefined) variables.set(name, value);
-    if (name !== undefined && (exports || rest || env.has(name)))
-      exported.set(name, value.replaceAll(SPACE, ' ').replaceAll(SEMICOLON, ';'));
-    if (/\$\(|`/.test(value)) isUnderstood = false;
-    const [, id = '', path] = /^echo (?:-n )?([^\s>]+) ?> ?(\S+\/myid)$/.exec(rest) ?? [];
-    if (path !== undefined) ids.set(path, id);
-    else
-      isUnderstood &&= START.test(rest) || HARMLESS_COMMAND.test(rest) || files.get(rest)?.isBlock === true;
-  }
-  return { exported, ids, isUnderstood };
+const STARTS = new WeakMap<Container, Start>();
+
+export function startOf(container: Container): Start {
+  const start = STARTS.get(container) ??
+    ifUnderstood(() => followStart(container)) ?? { isUnderstood: false };
+  STARTS.set(container, start);
+  return start;
 }
 
-/** Fills in variables, the number at the end of a name, and sums. */
-function expanded(command: string, valueOf: (name: string) => string): string {
-  const numberOf = (term: string): number => Number(/^\d+$/.test(term) ? term : valueOf(term));
-  return command
-    .replace(/\$\(hostname( -s)?\)|`hostname( -s)?`/g, '${HOSTNAME}')
-    .replace('${BASH_REMATCH[2]}', '${HOSTNAME##*-}')
-    .replace(/\$\{(\w+)##\*-\}/g, (_, name: string) => valueOf(name).replace(/^.*-/, ''))
-    .replace(/\$\{(\w+)\}|\$(\w+)/g, (_, braced?: string, plain = '') => valueOf(braced ?? String(plain)))
-    .replace(/\$\(\( ?(\w+) ?\+ ?(\w+) ?\)\)/g, (all, a: string, b: string) =>
-      String(numberOf(a) + numberOf(b) || all),
-    );
+/** Undefined if the command of this other container is not understood, or fails. */
+export const idsOfHelper = (helper: Process): Ids | undefined =>
+  ifUnderstood(() => {
+    const [first, later] = followTwice(helper, undefined);
+    return first.server || later.server ? undefined : first.ids;
+  });
+
+function followStart(container: Container): Start {
+  const env = textsOf(container.env);
+  if (container.command.length === 0) return { isUnderstood: true, variables: env };
+  const { image } = imageNamed(container.image.text);
+  const [{ server, prepared, ids }, later] = followTwice(
+    container,
+    image?.preparesAnyCommand && container.keepsEntrypoint ? env : undefined,
+  );
+  if (server === undefined || later.server?.line !== server.line) notUnderstood();
+  const { line, variables } = server;
+  // The entrypoint keeps the files that it has written, so a variable that is set after it comes too late.
+  const isLate = [...variables].some(
+    ([name, text]) => prepared && /^ZOO_(?!LOG)/.test(name) && prepared.get(name) !== text,
+  );
+  const skipsEntrypoint = !prepared && image?.start.test(container.script.text) && !image.start.test(line);
+  return {
+    isUnderstood: !isLate && !skipsEntrypoint,
+    variables: inEveryStart(variables, later.server.variables, image),
+    line,
+    ids,
+  };
+}
+
+/** A variable that has another value in later starts is unknown. Most images take the id only in the first start. */
+function inEveryStart(first: Variables, later: Variables, image: Image | undefined): Variables {
+  const variables = new Map(first);
+  for (const name of [...first.keys(), ...later.keys()]) {
+    const isKept = name === image?.id[0] && (!image.overwrites || later.get(name) === STORED_ID);
+    if (!isKept && first.get(name) !== later.get(name)) variables.set(name, `\${${name}}`);
+  }
+  return variables;
+}
+
+/** Follows the first start, and a later one that finds the file myid. */
+function followTwice(process: Process, prepared: Variables | undefined): readonly [Run, Run] {
+  const [first, later] = [follow(process, prepared, false), follow(process, prepared, true)];
+  if ([...later.ids].some(([path, id]) => id !== STORED_ID && id !== first.ids.get(path))) notUnderstood();
+  return [first, later];
+}
+
+function follow(
+  { command, env, files, hostname }: Process,
+  prepared: Variables | undefined,
+  isRestart: boolean,
+): Run {
+  const run: Run = { ids: new Map(), prepared };
+  const idFile = (path: string): string => (/^\S*\/myid$/.test(path) ? normalPath(path) : notUnderstood());
+  const idIn = (path: string): string | undefined =>
+    run.ids.get(idFile(path)) ??
+    files.get(path)?.text.trim() ??
+    (isRestart || run.prepared ? STORED_ID : undefined);
+  const { status } = endOfCommand(command, textsOf(env), {
+    hostname,
+    files,
+    program: (name, call) =>
+      name === 'cat'
+        ? ended(true, `${idIn(call.args.join(' ')) ?? notUnderstood()}\n`)
+        : endOfProgram(name, call, run, hostname),
+    hasFile: (path) => idIn(path) !== undefined,
+    // The server has read its id before the commands after it run.
+    write: (path, text) => run.ids.set(run.server ? notUnderstood() : idFile(path), text.replace(/\n$/, '')),
+    canSearch: () => true,
+  });
+  return status === 0 || run.server ? run : notUnderstood();
+}
+
+function endOfProgram(name: string, { args, input, variables }: Call, run: Run, hostname = ''): Ended {
+  const line = [name, ...args].join(' ');
+  // Confluent's chart lets a server listen at 0.0.0.0 instead of its own name. The members stay the same.
+  if (line === `sed -e s/${hostname}\\.[^:]*:/0.0.0.0:/g`) return ended(true, input);
+  // Quotes around a whole command make it the name of one program.
+  const hasBlanks = [name, ...args].some((word) => /\s/.test(word));
+  if (line === '/docker-entrypoint.sh') run.prepared ??= variables;
+  else if (line.startsWith('sleep inf')) run.isAsleep = true;
+  else if (STARTS_SERVER.test(line) && !hasBlanks && !run.server && !run.isAsleep)
+    run.server = { line, variables };
+  else if (!HARMLESS_COMMAND.test(line) || /\s/.test(name)) notUnderstood();
+  return ended(true, UNKNOWN);
 }

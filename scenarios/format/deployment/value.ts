@@ -18,10 +18,6 @@ export interface Word {
 /** The first part of a text that the file does not tell. */
 export const unknownIn = (text: string): string | undefined => /\$\{[^}]{0,100}\}?/.exec(text)?.[0];
 
-/** The key of a flag, if the flag is set. */
-export const flagOf = (value: Value, key: string): Word | undefined =>
-  value.get(key).text === 'true' ? { text: key, at: value.get(key).at } : undefined;
-
 export const linesOf = ({ text, at, isBlock = false }: Word): Word[] =>
   text.split(/\r\n|\r|\n/).map((line, index) => ({
     text: line,
@@ -63,9 +59,19 @@ export class Value implements Word {
     return isScalar(this.#node) ? this.#node.value !== null : isNode(this.#node);
   }
 
-  /** A scalar as it is written, so that `3.10` is no number. */
+  /** A scalar as it is written, so that `3.10` is no number. But `True` is `true`, as Compose passes it on. */
   get text(): string {
-    return isScalar(this.#node) && this.exists ? (this.#node.source ?? '') : '';
+    const written = isScalar(this.#node) && this.exists ? (this.#node.source ?? '') : '';
+    return this.isPlain && /^(True|TRUE|False|FALSE)$/.test(written) ? written.toLowerCase() : written;
+  }
+
+  /** It is a scalar without quotes, and no tag makes it a text. */
+  get isPlain(): boolean {
+    return isScalar(this.#node) && this.#node.type === 'PLAIN' && !this.#node.tag?.endsWith(':str');
+  }
+
+  get isList(): boolean {
+    return isSeq(this.#node);
   }
 
   get isBlock(): boolean {

@@ -62,9 +62,9 @@ export function mergedByMessage(problems: readonly Problem[]): readonly Problem[
 export const isRoutine = ({ cause }: Problem): boolean =>
   cause === 'noPurge' || cause === 'noDisruptionBudget' || cause === 'mayShareNode';
 
-/** With such a finding, the start script of the image ends the container. */
+/** With such a warning, the container ends before its server runs. */
 export const endsContainer = ({ cause }: Problem): boolean =>
-  cause === 'imageExits' || cause === 'readOnlyRoot';
+  cause === 'imageExits' || cause === 'readOnlyRoot' || cause === 'wrongId';
 
 /** With such a finding, new pods never become an ensemble that stays ready. */
 export const blocksStart = ({ cause }: Problem): boolean =>

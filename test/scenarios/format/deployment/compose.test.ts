@@ -125,6 +125,51 @@ describe('the settings of a service', () => {
   });
 });
 
+describe('the variables for TLS and SASL', () => {
+  const TLS = {
+    ZOO_TLS_QUORUM_ENABLE: 'yes',
+    ZOO_TLS_QUORUM_KEYSTORE_FILE: '/k.jks',
+    ZOO_TLS_QUORUM_KEYSTORE_PASSWORD: '${SECRET}',
+    ZOO_TLS_QUORUM_TRUSTSTORE_FILE: '/t.jks',
+  };
+  const linesIn = (file: string) => read(file)?.deployment?.servers[0]?.lines.map(({ text }) => text);
+
+  it.each([
+    [
+      'sslQuorum=true ssl.quorum.trustStore.location=/t.jks ssl.quorum.keyStore.password=(hidden)',
+      bitnami(TLS),
+    ],
+    ['sslQuorum=false', bitnami({ ...TLS, ZOO_CFG_sslQuorum: false })],
+    ['secureClientPort=3181 ssl.clientAuth=need', bitnami({ ZOO_TLS_CLIENT_ENABLE: 1 })],
+    ['quorum.auth.serverRequireSasl=true', bitnami({ ZOO_ENABLE_QUORUM_AUTH: 'yes' })],
+    [
+      'sslQuorum=true ssl.quorum.ocsp=true',
+      confluent({ ZOOKEEPER_SSL_QUORUM: true, ZOOKEEPER_SSL_QUORUM_OCPS: true }),
+    ],
+  ])('become %s', (lines, text) => {
+    expect(linesIn(text)).toEqual(expect.arrayContaining(lines.split(' ')));
+    expect(read(text)).toMatchObject({ problems: [], deployment: { notRead: [] } });
+  });
+
+  it('write nothing without their switch', () => {
+    expect(linesIn(bitnami({ ...TLS, ZOO_TLS_QUORUM_ENABLE: 'no' }))).toEqual(linesIn(bitnami()));
+  });
+
+  it('end the container if a store is missing', () => {
+    expect(told(bitnami({ ...TLS, ZOO_TLS_QUORUM_TRUSTSTORE_FILE: '' }))).toContainEqual(
+      expect.stringMatching(/^imageExits: .*needs ZOO_TLS_QUORUM_TRUSTSTORE_FILE/),
+    );
+  });
+
+  it.each(['ZOO_TLS_QUORUM_ENABLE', 'ZOO_TLS_QUORUM_KEYSTORE_FILE'])(
+    'are no error if %s is unknown',
+    (name) => {
+      const { problems, deployment } = read(bitnami({ ...TLS, [name]: '${VALUE}' })) ?? {};
+      expect([problems, deployment?.notRead[0]?.message]).toEqual([[], `not read: the variable \`${name}\``]);
+    },
+  );
+});
+
 describe('a Compose file', () => {
   const oneOf =
     (fields: Fields): ((id: number) => Fields) =>
@@ -153,6 +198,16 @@ describe('a Compose file', () => {
     [compose({ ZOO_PORT: 2182 }), /^ignoredVariable: the official image ignores ZOO_PORT .*@ ZOO_PORT: 2182/],
     [bitnami({ ZOO_MY_ID: 1 }), /^ignoredVariable: Bitnami's image ignores ZOO_MY_ID/],
     [bitnami({ ALLOW_ANONYMOUS_LOGIN: 'no' }), /^imageExits: .*ALLOW_ANONYMOUS_LOGIN/],
+    [
+      bitnami({ ZOO_SERVERS: ADDRESSES.join().replace(',', '::1,') }),
+      /^imageExits: .*entry 2 of ZOO_SERVERS/,
+    ],
+    [bitnami({ ZOO_PORT_NUMBER: 7000 }), /^imageExits: .*the same port/],
+    [bitnami({ ZOO_TLS_CLIENT_AUTH: 'all' }), /^imageExits: .*none, want and need/],
+    [bitnami({ ZOO_SERVER_USERS: 'a,b', ZOO_SERVER_PASSWORDS: 'c' }), /^imageExits: .*number of entries/],
+    [compose({ ZOO_CFG_EXTRA: 'dataDir=/data/zk' }), /^wrongId: .*myid to \/data, .* @ ZOO_CFG_EXTRA/],
+    [bitnami({ ZOO_CFG_dataDir: '/bitnami/zk' }), /^wrongId: .*needs it in \/bitnami\/zk/],
+    [compose({}, { read_only: 'Yes' }), /^readOnlyRoot/],
     [confluent({ ZOOKEEPER_SERVER_ID: undefined }), /^imageExits: .*ZOOKEEPER_SERVER_ID/],
     [
       confluent({ ZOOKEEPER_GROUPS: '1:2:3', ZOOKEEPER_WEIGHTS: '5;1;1' }),
@@ -182,6 +237,8 @@ describe('a Compose file', () => {
 
   it.each([
     ['a heap below the limit', compose({ ZK_SERVER_HEAP: 256 }, { mem_limit: '512m' })],
+    ['a data folder that the image knows', compose({ ZOO_DATA_DIR: '/data/zk/' })],
+    ['passwords that it does not tell', bitnami({ ZOO_SERVER_USERS: 'a,b', ZOO_SERVER_PASSWORDS: '${ALL}' })],
     ['an unknown limit', compose({}, { mem_limit: '${MEMORY}' })],
     ['volumes of another container', compose({}, { volumes: undefined, volumes_from: ['store'] })],
     [

@@ -124,6 +124,18 @@ describe('a manifest', () => {
     expect(told(manifest(changes))).toEqual([]);
   });
 
+  it('has the ids of a command that also replaces its own name in the list', () => {
+    const script = `ZOOKEEPER_SERVERS=$(echo $ZOOKEEPER_SERVERS | sed -e "s/$HOSTNAME\\.[^:]*:/0.0.0.0:/g") \\
+      ZOOKEEPER_SERVER_ID=$((1 + \${HOSTNAME##*-})) /etc/confluent/docker/run`;
+    const env = [
+      { name: 'ZOOKEEPER_CLIENT_PORT', value: '2181' },
+      { name: 'ZOOKEEPER_SERVERS', value: [0, 1, 2].map((pod) => `zk-${pod}.peers:2888:3888`).join(';') },
+    ];
+    const container = { image: 'confluentinc/cp-zookeeper:7.8.0', command: ['bash', '-c', script], env };
+    const { servers = [], notRead } = read(manifest({ container }))?.deployment ?? {};
+    expect([servers.map(({ myid }) => myid?.text), notRead]).toEqual([['1', '2', '3'], []]);
+  });
+
   it('gives all pods one id if nothing sets another', () => {
     expect(told(manifest({ container: { command: undefined } }))[0]).toMatch(
       /^wrongId: zk-1 has the id 1, as zk-0/,

@@ -33,6 +33,7 @@ describe('a list of servers that the variables lack', () => {
 
   it.each([
     ['a branch', starting(`if [ -f /data/myid ]; then ${exported}; fi`)],
+    ['the image', starting(exported.replace('export ', ''))],
     ['another script', starting('source /settings.sh')],
     ['a Secret', manifest({ container: { env: [], envFrom: [{ secretRef: { name: 'a' } }] } })],
     ['the shell of the user', single('bitnami/zookeeper:3.9.3', { ZOO_SERVERS: '${LIST}' })],

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../protocol/assert.ts';
 import { tryCommand } from '../../../../scenarios/format/deployment/probe-programs.ts';
-import { NotUnderstood } from '../../../../scenarios/format/deployment/probe-shell.ts';
+import { NotUnderstood } from '../../../../scenarios/format/deployment/shell/system.ts';
 import {
   BUDGET,
   type Changes,
@@ -62,6 +62,7 @@ describe('a probe of a manifest', () => {
     ['tcp', inBash('zkServer.sh status; echo done')],
     ['tcp', inBash('echo | grep -v imok')],
     ['ruok', RUOK],
+    ['ruok', inBash('echo ruok | nc $(hostname -f) 2181 | grep imok && nc -z $HOSTNAME 2181')],
     ['ruok', inBash('echo "ruok" | timeout 2 nc -w 2 localhost $ZK_PORT | grep -q imok || exit 1')],
     ['ruok', exec('sh', '-c', '[ "imok" = "$(echo ruok | nc -w1 127.0.0.1 2181)" ]')],
     ['ruok', inBash('[[ `nc localhost 2181 <<< ruok` == *imok* ]]')],
@@ -106,6 +107,12 @@ describe('a probe of a manifest', () => {
     inBash('zkServer.sh status && ! echo srvr | nc localhost 2181 | grep -q Outstanding'),
     inBash('zkServer.sh status && [ -f /tmp/ready ]'),
     inBash('zkServer.sh status || own-check'),
+    inBash('[ "$(echo ruok | nc localhost 2181)" -eq imok ]'),
+    inBash('[[ $(echo ruok | nc localhost 2181) == "*imok*" ]]'),
+    inBash('zkServer.sh status;; true'),
+    inBash('echo ruok | nc "localhost 2181" | grep imok'),
+    inBash('[[ $(zkServer.sh status) == Mode* ]]'),
+    inBash('PATH=/none; zkServer.sh status'),
   ])('is not read with %j', (probe) => {
     expect(asked(probe)).toBe('the readinessProbe');
   });
@@ -159,11 +166,13 @@ describe('a probe of a manifest', () => {
     const scripts = fc.array(fc.constantFrom(...pieces.split(' '), 'nc localhost 2181'), { maxLength: 8 });
     const endOf = (script: string): unknown => {
       try {
-        return tryCommand(
-          ['bash', '-c', script],
-          { container, clientPort: '2181', adminPort: undefined },
-          'leader',
-        ).succeeds;
+        return (
+          tryCommand(
+            ['bash', '-c', script],
+            { container, clientPort: '2181', adminPort: undefined },
+            'leader',
+          ).status === 0
+        );
       } catch (error) {
         return error instanceof NotUnderstood || error;
       }
@@ -172,7 +181,7 @@ describe('a probe of a manifest', () => {
       fc.property(scripts, (words) => {
         expect(endOf(words.join(' '))).toBeTypeOf('boolean');
       }),
-      { numRuns: 2000 },
+      { seed: 1, numRuns: 2000 },
     );
     for (const piece of ['"$(', 'if ', '"$(a)', 'A=x$A$A;', '${'])
       expect(endOf(`A=x;${piece.repeat(3900 / piece.length)}`)).toBeTypeOf('boolean');

@@ -22,6 +22,7 @@ function factsOf(path: string) {
     servers: deployment?.servers.map(({ lines, myid, container }) => [
       lines.map(({ text }) => text),
       myid?.text,
+      container.command,
       container.memoryLimit?.bytes,
     ]),
   };
@@ -50,6 +51,17 @@ const TICKS = [
 it.each<readonly [string, string]>([
   ...TICKS.map((ZOO_TICK_TIME) => [ZOO_TICK_TIME, compose({ ZOO_TICK_TIME })] as const),
   ['env files', compose({}, { env_file: ['zk.env', { path: 'lost.env', required: false }] })],
+  [
+    'other spellings of booleans',
+    compose(
+      { ZOO_STANDALONE_ENABLED: false },
+      { read_only: 'yEs', env_file: [{ path: 'lost.env', required: 'Off' }] },
+    ).replaceAll('false', 'FALSE'),
+  ],
+  [
+    'a command in one text',
+    compose({}, { command: `sh -c "echo \\"$$A\\" '$SET'; zkServer.sh start-foreground" a\\ b 'c\\d' ''` }),
+  ],
   ['a memory limit', compose({}, { deploy: { resources: { limits: { memory: '0.5g' } } } })],
   [
     'two spellings of a folder',

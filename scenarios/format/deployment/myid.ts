@@ -1,0 +1,62 @@
+/** Works out what the file myid of a server holds. */
+import { type Container, isIn, normalPath } from './container.ts';
+import type { Env } from './image-variables.ts';
+import type { Image } from './images.ts';
+import { idsOfHelper, startOf } from './start-script.ts';
+import { unknownIn, type Word } from './value.ts';
+
+export interface Myid extends Word {
+  /** The image writes the file into this folder, in which the server does not look. */
+  readonly strayFolder?: string;
+}
+
+/**
+ * `maker` is the image, if its start script runs. The images keep a file `myid` that exists, so the id is unknown if
+ * something else may have written one.
+ */
+export function myidOf(
+  container: Container,
+  maker: Image | undefined,
+  dataDir: string,
+  env: Env,
+): Myid | undefined {
+  const path = normalPath(`${dataDir.trim()}/myid`);
+  const written = [...container.helpers.map(idsOfHelper), startOf(container).ids];
+  const stored =
+    written.findLast((ids) => ids?.has(path))?.get(path) ?? container.files.get(path)?.text.trim();
+  if (stored !== undefined && !maker?.overwrites) return computed(stored, container);
+  const id = maker && idInVariable(container, maker, path);
+  const folder = maker?.idFolder?.(env);
+  if (id === undefined || folder === undefined || normalPath(`${folder}/myid`) === path) return id;
+  const isCertain = isUnderstood(container) && !mayExist(container, path) && !unknownIn(folder);
+  return isCertain && !container.secretSource ? { ...id, strayFolder: folder } : undefined;
+}
+
+function idInVariable(container: Container, { id: [name, fallback] }: Image, path: string): Word | undefined {
+  const { script, preparation = '', helpers, mounts, env, image } = container;
+  const { variables } = startOf(container);
+  const given = env.get(name);
+  if (env.has(`${name}_FILE`)) return undefined;
+  if (script.text.includes(`${name}=`) || (variables && variables.get(name) !== given?.text))
+    return computed(variables?.get(name) ?? '', container);
+  const others = [...helpers.map((helper) => helper.script.text), ...mounts.map((mount) => mount.path)];
+  if ([script.text, preparation, ...others].some((text) => text.includes('myid'))) return undefined;
+  if (given) return /^$|\$\{\w+\}/.test(given.text) ? undefined : given;
+  return mayExist(container, path) || container.secretSource || fallback === undefined
+    ? undefined
+    : { text: fallback, at: image.at };
+}
+
+const isUnderstood = (container: Container): boolean =>
+  startOf(container).isUnderstood && container.helpers.every((helper) => idsOfHelper(helper));
+
+const computed = (text: string, container: Container): Word | undefined =>
+  /^\d+$/.test(text) && isUnderstood(container)
+    ? { text, at: container.script.at, isComputed: true }
+    : undefined;
+
+/** A folder of the machine may have the file already. */
+const mayExist = ({ mounts }: Container, path: string): boolean =>
+  mounts.some(({ path: folder, shared = '', isOnAnyNode }) =>
+    isOnAnyNode ? isIn(folder, path) : /^[./~$]/.test(shared),
+  );

@@ -1,0 +1,85 @@
+/** Draws scripts from the reader's grammar and from just outside of it. */
+import fc from 'fast-check';
+
+type Text = fc.Arbitrary<string>;
+
+/** The choices stand between middle dots or line ends, because they have every other separator. */
+const oneOf = (choices: string): Text => fc.constantFrom(...choices.split(/ · |\n\s*/));
+const joined = (...parts: readonly (Text | string)[]): Text =>
+  fc
+    .tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)))
+    .map((all) => all.join(''));
+
+const piece =
+  oneOf(`imok · 0 · 1 · 01 · "" · 'a  b' · a\\ b · -n · *mok · "*mok" · $A · "$A" · '$A' · "\\$A" · $B · "$B"
+  $EMPTY · \${EMPTY:-1} · \${C:-no} · $? · \${HOSTNAME##*-} · $((N + 1)) · $((\${HOSTNAME##*-}-$N)) · $(false) · a#
+  \`hostname -s\` · $(echo ruok | nc localhost 2181) · "$(echo srvr | nc localhost 2181 | grep Mode)" · "$(echo ' a ')"`);
+const word = fc.oneof(piece, piece, joined(piece, piece));
+const assignment = joined(oneOf('A · B · C · N'), '=', word);
+const condition = fc.oneof(
+  joined(word, ' ', oneOf('= · != · == · -eq · -ne · =~'), ' ', word),
+  joined(oneOf(' · -n · -z · ! -z · !'), ' ', word),
+);
+
+/** A new shell sees only what is exported. */
+const SHOWS_EXPORTS = `sh -c 'echo "$A,$B,\${C:-none},$N"'`;
+
+const search = joined(
+  oneOf('echo ruok · printf srvr · echo -n isro · echo "mntr"'),
+  ' | nc localhost 2181 | grep ',
+  oneOf(' · -q · -v · -x · -w · -i · -E · -qe'),
+  ' ',
+  oneOf(`imok · mok · mode · 'Mode: ' · "^imok$" · 'leader\\|rw' · 'leader|rw' · 'state\\s*l'`),
+);
+
+const command = fc.oneof(
+  assignment,
+  joined('export ', assignment, ' ', fc.oneof(assignment, oneOf('C · '))),
+  joined(assignment, ' ', assignment, oneOf('  ·  exec '), SHOWS_EXPORTS),
+  joined(
+    'echo ',
+    word,
+    ' ',
+    word,
+    ' ',
+    oneOf(' ·  · >&2 · >/dev/null · 2>&1 >&2 · 2>/dev/null · &>/dev/null'),
+  ),
+  joined('[ ', condition, ' ]'),
+  joined('[[ ', condition, ' ]]'),
+  search,
+  oneOf(`true · false · false · : · exit · exit 3 · exit 256 · exec true · set -e · set +e · set -u · set -a
+    ZK_PORT=1 && unset ZK_PORT && echo \${ZK_PORT:-none}
+    false | true · exit 2 | A=1 · nc localhost 2181 <<< ruok · [[ $HOSTNAME =~ (.*)-([0-9]+)$ ]] && N=\${BASH_REMATCH[2]}`),
+);
+
+const pipeline = joined(fc.constantFrom('', '', '', '! '), command);
+const chain = fc.oneof(
+  pipeline,
+  joined(pipeline, fc.constantFrom(' && ', ' || ', ' &&\n', ' \\\n||'), pipeline),
+);
+const end = fc.constantFrom('; ', '\n', ' # a\n');
+const otherwise = fc.oneof(
+  fc.constant(''),
+  joined('else ', chain, end),
+  joined('elif ', chain, '; then A=2', end),
+);
+const statement = fc.oneof(chain, chain, joined('if ', chain, end, 'then ', chain, end, otherwise, 'fi'));
+
+const whole = joined(
+  fc.constantFrom('', '', 'set -e\n', 'set -eu -o pipefail\n'),
+  statement,
+  end,
+  fc.oneof(statement, fc.constant('echo $?')),
+  fc.constantFrom('', `\necho $? "\${C:-none}"; ${SHOWS_EXPORTS}`),
+);
+
+/** A typing error can make a pipe whose reader ends first. With `pipefail`, its status would depend on a race. */
+const mistyped = fc
+  .tuple(whole, fc.nat(), fc.constantFrom('', '', ' ', ';', '\n', '"', "'", '\\', '\\\n', '$', '#', '(', '!'))
+  .map(([script, place, typed]) => {
+    const text = script.replace(' -o pipefail', '');
+    const index = place % text.length;
+    return text.slice(0, index) + typed + text.slice(typed === '' ? index + 1 : index);
+  });
+
+export const scripts = fc.oneof(whole, mistyped);
