@@ -1,8 +1,19 @@
 import { existingRelease } from '../../scenarios/format/existing-release.ts';
 import { deploymentsAmong } from '../../scenarios/format/loader.ts';
-import { type CheckOptions, checkTogether, deploymentOf } from '../../scenarios/apps/load/check-file.ts';
+import {
+  type CheckOptions,
+  checkTogether,
+  deploymentOf,
+  mayNotStart,
+} from '../../scenarios/apps/load/check-file.ts';
 import { checkedFileJson } from '../formats/command-json.ts';
-import { checkedFilesText, checkedFileText, derivedFilesText, shownWarnings } from '../text/check-text.ts';
+import {
+  checkedFilesText,
+  checkedFileText,
+  derivedFilesText,
+  shownWarnings,
+  strictFailureText,
+} from '../text/check-text.ts';
 import { problemsText } from '../text/problem-text.ts';
 import type { Terminal } from './deps.ts';
 import { ExitStatus } from './exit-status.ts';
@@ -15,8 +26,9 @@ export function checkFiles(
   {
     json = false,
     print = false,
+    strict = false,
     ...options
-  }: CheckOptions & { readonly json?: boolean; readonly print?: boolean },
+  }: CheckOptions & { readonly json?: boolean; readonly print?: boolean; readonly strict?: boolean },
 ): ExitStatus {
   if (options.release !== undefined) existingRelease(options.release);
   const { stdout, stderr } = terminal;
@@ -24,6 +36,7 @@ export function checkFiles(
   let wrong = 0;
   let zooCfgs = 0;
   let notRead = 0;
+  const failed: string[] = [];
   for (const [name, checked] of checkTogether(names, options)) {
     const deployment = deploymentOf(checked);
     if (deployment && deployment.notRead.length > 0) notRead++;
@@ -34,11 +47,16 @@ export function checkFiles(
       stdout.write(print && deployment ? derivedFilesText(deployment) : checkedFileText(name, checked));
     }
     if (checked.problems.length > 0) wrong++;
+    else if (strict && mayNotStart(checked)) failed.push(name);
   }
   if (zooCfgs > 1 && !json)
     stderr.write(
       'note: each file was checked alone. To compare the files of one ensemble, join their names with commas.\n',
     );
+  if (wrong === 0 && failed.length > 0) {
+    if (!json) stderr.write(strictFailureText(failed));
+    return ExitStatus.FAILED;
+  }
   if (names.length > 1 && !json) stdout.write(checkedFilesText(names.length, wrong, notRead));
   return wrong === 0 ? ExitStatus.PASSED : ExitStatus.USAGE;
 }

@@ -137,6 +137,7 @@ export const check = (command: Command): Command =>
     .option('--release <version>', 'read a zoo.cfg as this release of ZooKeeper does')
     .option(...JVM_FLAGS)
     .option('--print', 'for a Compose file or a manifest: print the zoo.cfg of each server')
+    .option('--strict', 'also fail if a part was not read, or the ensemble may never start')
     .option('--json', 'print one line of JSON per file, and nothing else');
 
 export const why = (command: Command): Command =>

@@ -25,7 +25,7 @@ import {
 } from '../../scenarios/format/zoo-cfg/own-file.ts';
 import type { Survival } from '../../scenarios/format/zoo-cfg/survival.ts';
 import type { QuorumPeerConfig } from '../../scenarios/format/zoo-cfg/verdict.ts';
-import { counted, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
+import { counted, cutList, duration, grouped, listed } from '../../sim/kernel/numbers.ts';
 import type { RunPlan } from '../../sim/plan/plan.ts';
 import { CAUSES } from '../../sim/catalogues/causes.ts';
 import { printable, shortened } from './display-width.ts';
@@ -65,6 +65,12 @@ export function checkedFilesText(files: number, wrong: number, notRead: number):
     return `Parts of ${grouped(notRead)} of ${counted(files, 'file')} were not read. The rest has no error.\n`;
   return `${KEPT} No error in ${counted(files, 'file')}.\n`;
 }
+
+export const strictFailureText = (names: readonly string[]): string =>
+  `${BROKEN} --strict: the ensemble is not known to start with ${cutList(
+    names.map((name) => printable(name)),
+    5,
+  )}.\n`;
 
 /** For a stack without any volume, one line replaces the findings that matter only in production. */
 export const shownWarnings = (checked: CheckedFile): readonly Problem[] =>

@@ -57,7 +57,7 @@ function assumptionsOf({ servers, notRead, mistakes, warnings }: Deployment): re
   const message = servers.some(({ hasUnknownMembers }) => hasUnknownMembers)
     ? 'The members are not read, so Zabsim simulates only one of them, and no figure holds for an ensemble'
     : `Zabsim has assumed that each member runs once, with its own data and the id and address of its server line${rest}`;
-  return [toProblem(first, message, ''), ...mergedByMessage(notRead)];
+  return [{ ...toProblem(first, message, ''), isAssumption: true }, ...mergedByMessage(notRead)];
 }
 
 /** Probes depend on ports, roles and the whitelist, so they are read after the zoo.cfg files. */

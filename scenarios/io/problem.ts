@@ -15,6 +15,8 @@ export interface Problem {
   readonly suggestion?: string;
   /** The row of the catalogue of causes that says what the mistake does, and what helps. */
   readonly cause?: CauseId;
+  /** This warning says what a simulation takes for granted, although the files do not show it. */
+  readonly isAssumption?: true;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

@@ -46,6 +46,19 @@ const HIDES_SURVIVAL: ReadonlySet<CauseId> = new Set([
 export const deploymentOf = (checked: CheckedFile): Deployment | undefined =>
   checked.kind === 'zooCfg' ? checked.loaded.deployment : undefined;
 
+const leavesStartOpen = (warning: Problem): boolean =>
+  warning.isAssumption === true ||
+  endsContainer(warning) ||
+  blocksStart(warning) ||
+  (warning.cause !== undefined && HIDES_SURVIVAL.has(warning.cause));
+
+/** Whether a file without an error fails `--strict`: its ensemble never starts, or it is unknown whether it does. */
+export function mayNotStart(checked: CheckedFile): boolean {
+  if (checked.kind !== 'zooCfg') return checked.warnings.some(leavesStartOpen);
+  const { survival, loaded } = checked;
+  return survival === undefined || survival.servers < 0 || loaded.missingFlag !== undefined;
+}
+
 /** A Compose file or manifest without a server is no mistake if another file of the command has one. */
 export function checkTogether(
   names: readonly string[],
@@ -111,11 +124,7 @@ function checkedZooCfg(name: string, loaded: LoadedZooCfg, version: string | und
         ...mergedByMessage(placed(hazards, deployment)).filter(({ cause }) => cause !== 'temporaryData'),
       ])
     : [...loaded.warnings, ...hazards, ...snapshotWarnings(name, loaded)];
-  const isUnknown =
-    notRead.length > 0 ||
-    warnings.some(endsContainer) ||
-    warnings.some(blocksStart) ||
-    warnings.some(({ cause }) => cause !== undefined && HIDES_SURVIVAL.has(cause));
+  const isUnknown = notRead.length > 0 || warnings.some(leavesStartOpen);
   return {
     kind: 'zooCfg',
     loaded,

@@ -7,11 +7,42 @@ import {
   objectOf,
   objectsOf,
   serverLines,
+  SERVING,
 } from '../../scenarios/format/deployment/files.ts';
 import { commandInFolder, type EndedInFolder } from '../../support/reports/real-command-line.ts';
 
 const zabsim = (line: string, text: string): Promise<EndedInFolder> =>
   commandInFolder(line.split(' '), { disk: { 'zk.yaml': text } });
+
+describe('`zabsim check --strict`', () => {
+  const unread = compose({}, { invented: 1 });
+  const neverStarts = manifest({ container: { readinessProbe: SERVING } });
+
+  it.each([
+    ['a warning', 'zk.yaml', compose({ ZOO_AUTOPURGE_PURGEINTERVAL: 0 }), [0, 0]],
+    ['a single server', 'zk.yaml', 'dataDir=/data\nclientPort=2181\n', [0, 0]],
+    ['a part that is not read', 'zk.yaml --json', unread, [0, 1]],
+    ['pods that wait for each other', 'zk.yaml', neverStarts, [0, 1]],
+    ['an image that exits', 'zk.yaml', compose({}, { read_only: true }), [0, 1]],
+    ['an error', 'zk.yaml', manifest({ set: { replicas: 1 } }), [2, 2]],
+    ['a scenario', 'first --config zk.yaml', compose(), [0, 0]],
+    ['a scenario whose ensemble is not read', 'first --config zk.yaml', unread, [0, 1]],
+    ['a scenario whose ensemble never starts', 'first --config zk.yaml', neverStarts, [0, 1]],
+  ])('has the right status for %s, as has the command without the flag', async (_, args, text, statuses) => {
+    const [plain, strict] = [
+      await zabsim(`check ${args}`, text),
+      await zabsim(`check ${args} --strict`, text),
+    ];
+    expect([plain.status, strict.status]).toEqual(statuses);
+    expect(strict.stdout).toBe(plain.stdout);
+  });
+
+  it('names the file that fails, and prints no tick', async () => {
+    const { stdout, stderr } = await zabsim('check first zk.yaml --strict', neverStarts);
+    expect(stderr).toContain('not known to start with zk.yaml.');
+    expect(stdout).not.toContain('No error');
+  });
+});
 
 describe('`zabsim check` with a deployment', () => {
   it('reads the standard input, and gives the line, the harm and the remedy', () => {
