@@ -6,6 +6,7 @@ import { CONFIGURATION } from './configuration-causes.ts';
 import type { Harm } from './harm.ts';
 import { OPERATION } from './operation-causes.ts';
 import type { RemedyId } from './remedies.ts';
+import { SECURITY } from './security-causes.ts';
 
 /** One occurrence of a cause in a run. */
 export interface Cause {
@@ -399,6 +400,7 @@ const CATALOGUE = {
   ...CLIENTS,
   ...CONFIGURATION,
   ...OPERATION,
+  ...SECURITY,
   unknown: down('The evidence does not tell.', undefined),
 } as const;
 

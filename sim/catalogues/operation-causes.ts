@@ -13,8 +13,6 @@ export const OPERATION = {
   openFiles: down('A server has as many open files and connections as its process may have.'),
   wrongRuntime: down('The JVM or the class path does not fit the release.'),
   releasesDiffer: down('Servers do not understand each other, because their releases differ too much.'),
-  tlsFailed: down('A TLS connection could not be set up.'),
-  saslFailed: down('Authentication with SASL or Kerberos failed.'),
   txnTooLong: down(
     'A txn or packet was longer than the jute.maxbuffer of the server that read it.',
     'raiseServerMaxBuffer',
