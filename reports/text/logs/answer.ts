@@ -43,7 +43,7 @@ export function outageWords(
   { logs, incident: { span, isStandalone } }: Analysis,
   outage: LoggedOutage,
 ): Words {
-  const { from, hadLeader, leaderAt, firstWriteAt, because, isCutOff } = outage;
+  const { from, hadLeader, leaderAt, firstWriteAt, because, advice, isCutOff } = outage;
   const to = hadLeader ? outage.to : (leaderAt ?? outage.to);
   const later = (at: number): string => timeText(logs, at, [from]);
   const times =
@@ -52,6 +52,7 @@ export function outageWords(
       : `to ${later(to)} (${isCutOff ? 'at least ' : ''}${lengthText(to - from)})`;
   const rest = [
     because === undefined ? '. Zabsim cannot tell why.' : `, because ${because}.`,
+    ...(advice === undefined ? [] : [advice]),
     ...(isCutOff ? ['The logs have only a part of this outage.'] : []),
     ...(firstWriteAt === undefined || hadLeader ? [] : [`The first write came at ${later(firstWriteAt)}.`]),
   ];

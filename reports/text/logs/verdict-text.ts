@@ -52,9 +52,19 @@ function leaderlessWords({ incident }: Analysis, stretch: Leaderless): Words {
     isOnlyLog && !stretch.hasOnlyRefused ? 'These lines do not show whether the others had one.' : NOT_TOLD;
   return {
     title: titleOf(`${server(stretch.sid)} ${leaderlessPhrase(stretch)}`),
-    rest: `.${others.length === 0 ? '' : ` ${also}`} ${open}`,
+    rest: ['.', stretch.advice, others.length > 0 && also, open].filter(Boolean).join(' '),
   };
 }
+
+/** The longest time in which TLS or SASL kept a server out, unless an outage at that time tells of it. */
+const keptOutOf = ({ incident: { leaderless, outages } }: Analysis): Leaderless | undefined =>
+  leaderless
+    .filter((stretch) => stretch.advice !== undefined && (stretch.isOpen || spanMs(stretch) >= REJOIN_MS))
+    .filter(
+      ({ from, to }) =>
+        !outages.some((outage) => outage.advice !== undefined && outage.from <= to && from <= outage.to),
+    )
+    .sort((a, b) => spanMs(b) - spanMs(a))[0];
 
 /** What was seen, the gravest first. A short election that ends well comes after all trouble. */
 function seenWords(analysis: Analysis): Words {
@@ -62,7 +72,7 @@ function seenWords(analysis: Analysis): Words {
   const rest = incident.isStandalone ? '.' : `. ${NOT_TOLD}`;
   const told = (clause: string): Words => ({ title: titleOf(clause), rest });
   const stretches = incident.leaderless.toSorted((a, b) => spanMs(b) - spanMs(a));
-  const grave = stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
+  const grave = keptOutOf(analysis) ?? stretches.find((one) => one.isExplained || spanMs(one) >= REJOIN_MS);
   if (grave !== undefined) return leaderlessWords(analysis, grave);
   // A finding says more than a symptom of the same entries, but only timed entries have one.
   const cause = logs.symptoms.find(
@@ -95,12 +105,18 @@ function seenWords(analysis: Analysis): Words {
   );
 }
 
-/** The title of the page, and the first paragraph of the text. It includes warnings of data loss, and known defects. */
+/**
+ * The title of the page, and the first paragraph of the text. It includes a server that TLS or SASL keeps out, warnings
+ * of data loss, and known defects.
+ */
 export function verdictWords(analysis: Analysis): Words {
   const { verdict, symptoms, findings } = analysis.incident;
   const { title, rest } = plainWords(analysis);
   const issues = verdict === 'unknown' ? findings.flatMap(({ issue }) => issue ?? []) : [];
+  const keptOut = verdict === 'unknown' ? undefined : keptOutOf(analysis);
   const cautions = new Set([
+    keptOut && sentence(`${server(keptOut.sid)} ${leaderlessPhrase(keptOut)}`),
+    keptOut?.advice,
     ...symptoms.map(({ warning }) => warning),
     ...issues.map((issue) => `This may be the known defect ${issue}.`),
   ]);

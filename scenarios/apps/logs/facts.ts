@@ -72,6 +72,16 @@ export type Meaning =
   | { readonly type: 'noVotes'; readonly ms: number }
   /** An election connection broke, or could not be opened. */
   | ({ readonly type: 'peerLost' | 'noChannel'; readonly peer: Sid } & LoggedError)
+  /** TLS or SASL failed on a port for servers. The same entry may give another fact too. */
+  | {
+      readonly type: 'handshakeFailed';
+      readonly cause: 'tlsFailed' | 'saslFailed';
+      /** The name of the row in the table of symptoms. */
+      readonly symptom: string;
+      /** The other side is a member. Otherwise this server has accepted the connection, which anybody can open. */
+      readonly isWithMember: boolean;
+      readonly other: Sid | undefined;
+    }
   /** The server's configuration lacks this peer. */
   | { readonly type: 'stranger'; readonly peer: Sid }
   | { readonly type: 'reconfig' }

@@ -67,6 +67,8 @@ export interface Leaderless extends Span {
   readonly isExplained: boolean;
   /** A clause for people, about the server as "it". Undefined if its lines do not tell why. */
   readonly because: string | undefined;
+  /** What to do, if failures of TLS or SASL kept the server out. */
+  readonly advice?: string | undefined;
 }
 
 /** A time in which nobody could write. */
@@ -81,6 +83,8 @@ export interface LoggedOutage extends Span {
   readonly firstWriteAt: number | undefined;
   /** A clause for people that follows "because". Code uses `causes` instead. Undefined if the cause is unknown. */
   readonly because: string | undefined;
+  /** What to do, if failures of TLS or SASL are among the causes. */
+  readonly advice?: string | undefined;
   /** First what began the outage, then what prolonged it. */
   readonly causes: readonly Cause[];
   /** The servers that caused the outage. */
@@ -107,6 +111,8 @@ export type Cause = Extract<
   | 'cannotFollow'
   | 'noConnection'
   | 'membersDiffer'
+  | 'tlsFailed'
+  | 'saslFailed'
   | 'unknown'
 >;
 

@@ -1,6 +1,7 @@
 /** The symptoms of clients: what single lines show, whatever the library. */
 import { NEWEST } from '../../../../protocol/release/versions.ts';
 import type { CauseId } from '../../../../sim/catalogues/causes.ts';
+import { remedyAdvice } from '../../../../sim/catalogues/remedies.ts';
 import { fitted } from '../symptoms/advice.ts';
 import type { Severity } from '../symptoms/symptom.ts';
 import { CODES } from './codes.ts';
@@ -107,6 +108,11 @@ const TABLE = {
       error:
         /EOF|EPIPE|ECONNRESET|EndOfStream|onnection reset|[Bb]roken pipe|connection broken|Host is down|forcibly closed|connection was aborted|连接被对方重设|远程主机强迫关闭/,
     },
+  ),
+  digestInFipsMode: fatal(
+    'saslFailed',
+    'FIPS mode (zookeeper.fips-mode) forbids its login with DIGEST-MD5',
+    `${remedyAdvice('allowDigest')} The setting belongs to the JVM of the client.`,
   ),
   authFailed: fatal(
     'authFailed',

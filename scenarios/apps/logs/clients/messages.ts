@@ -115,6 +115,7 @@ const TABLE: Readonly<Record<Library, readonly Row[]>> = {
     [r`Unable to resolve address: ${SERVER}`, 'cannotConnect', { failure: 'unresolved' }],
     [r`StaticHostProvider\.(?:<init>|init|resolve\w*)\(`, 'cannotConnect', { failure: 'unresolved' }],
     [r`Unable to canonicalize address (?=${SERVER} because)`, 'cannotConnect'],
+    [r`Client will not use DIGEST-MD5`, 'cannotConnect', { failure: 'digestInFipsMode' }],
     [
       r`SASL authentication (?:with Zookeeper Quorum member failed|failed using login context)`,
       'failed',

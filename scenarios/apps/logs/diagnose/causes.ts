@@ -8,6 +8,8 @@ import { countOf, type Span } from '../facts.ts';
 import type { LoggedFault, LoggedOutage } from '../incident.ts';
 import { distinct, type FactIndex, type FactOf } from './fact-index.ts';
 import { type Diagnosis, followersThatLeft } from './faults.ts';
+import { handshakesOfOutage } from './handshakes.ts';
+import { lateRestartsOf } from './late-restarts.ts';
 import { obstaclesIn } from './leaderless.ts';
 import type { Term } from './term-index.ts';
 import { ELECTION_MS, LACKS_VOTES_TIMEOUT_MS, REJOIN_MS, SAME_EVENT_MS } from './thresholds.ts';
@@ -286,9 +288,10 @@ interface Blame {
  */
 function blameOf(diagnosis: Diagnosis, span: Span, term: Term | undefined, leaderHadError: boolean): Blame {
   const { ensemble, faults } = diagnosis;
+  const restarts = new Set(lateRestartsOf(diagnosis, span));
   const present = faults
     .during(span.from - 1, Math.max(span.to - 1, span.from + SHORTEST_SEARCH_MS))
-    .filter(({ sid }) => !ensemble.observers.has(sid));
+    .filter((fault) => !ensemble.observers.has(fault.sid) && !restarts.has(fault));
   // A slow disk of the leader is harmless unless its followers left, because they commit without the leader's disk.
   const followersLeft =
     term !== undefined && term.to <= span.to && followersThatLeft(diagnosis, term).length > 0;
@@ -318,14 +321,15 @@ export function explain(
   diagnosis: Diagnosis,
   span: Span,
   term: Term | undefined,
-): Pick<LoggedOutage, 'because' | 'causes' | 'servers' | 'faults'> {
+): Pick<LoggedOutage, 'because' | 'advice' | 'causes' | 'servers' | 'faults'> {
   const hasEnded = term !== undefined && term.to <= span.to;
   const error = hasEnded ? errorOfLeader(diagnosis, term) : undefined;
   const blame = blameOf(diagnosis, span, term, error !== undefined);
   const { ofLeader, ofOthers, lacksQuorum, explainsBeginning } = blame;
   const faults = [...ofLeader, ...ofOthers];
   const strayVotes = votesOfIsolatedLeader(diagnosis, span, ofLeader);
-  const attempts = failedAttempts(diagnosis, span, lacksQuorum || strayVotes !== undefined);
+  const handshakes = term === undefined || hasEnded ? handshakesOfOutage(diagnosis, span) : undefined;
+  const attempts = handshakes ?? failedAttempts(diagnosis, span, lacksQuorum || strayVotes !== undefined);
   const explainsLength = lacksQuorum || strayVotes !== undefined || attempts !== undefined;
   const isElectionStuck = !explainsLength && (term === undefined || electionDragged(diagnosis, span));
   const reasons = [
@@ -345,6 +349,7 @@ export function explain(
     .filter((one, _, all) => one.id !== 'cannotFollow' || one === all.find(({ id }) => id === one.id));
   return {
     because: reasons.length === 0 ? undefined : becauseText(reasons, diagnosis.ensemble.isStandalone),
+    advice: handshakes?.advice,
     causes: reasons.length === 0 ? ['unknown'] : distinct(reasons.map(({ id }) => id)),
     servers: idsOf(reasons.flatMap(({ who, blamed = who }) => blamed)),
     faults: faults.filter(({ sid }) => sid >= 0),

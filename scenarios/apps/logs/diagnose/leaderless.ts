@@ -5,9 +5,11 @@ import { causeClause, type Occurrence } from '../../../../sim/catalogues/cause-c
 import type { CauseId } from '../../../../sim/catalogues/causes.ts';
 import { lastTimeOf, type Logs, type Span } from '../facts.ts';
 import type { Leaderless } from '../incident.ts';
+import { EXITING } from '../messages/exceptions.ts';
 import type { Symptom } from '../symptoms/symptom.ts';
 import { type FactOf, named, Series } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
+import { handshakesOfServer } from './handshakes.ts';
 import { isLeaderless, type Join, type ServiceChange } from './service.ts';
 import {
   LACKS_VOTES_TIMEOUT_MS,
@@ -15,7 +17,7 @@ import {
   LONGEST_SILENCE_MS,
   SAME_EVENT_MS,
 } from './thresholds.ts';
-import { INSTANT_MS, servers, withError } from './words.ts';
+import { idsOf, INSTANT_MS, type Reason, servers, withError } from './words.ts';
 
 /** FastLeaderElection.maxNotificationInterval. */
 const LONGEST_WAIT_MS = 60_000;
@@ -40,8 +42,6 @@ const isSameElection = (signs: readonly FactOf[], { type }: FactOf): boolean => 
 /** Symptoms with these causes keep a server from its leader, although they do not end its process. */
 const OBSTACLES = new Set<CauseId>([
   'unresolved',
-  'tlsFailed',
-  'saslFailed',
   'membersDiffer',
   'wrongId',
   'releasesDiffer',
@@ -49,10 +49,11 @@ const OBSTACLES = new Set<CauseId>([
   'openFiles',
 ]);
 
-/** The symptoms that can explain a time without a leader, the worst first. */
+/** The symptoms that can explain a time without a leader, the worst first. `handshakes.ts` judges TLS and SASL. */
 export const obstaclesIn = ({ symptoms }: Logs, { from, to }: Span): Symptom[] =>
   symptoms.filter(
-    ({ severity, cause, firstAt = from, lastAt = to }) =>
+    ({ severity, cause, quote, firstAt = from, lastAt = to }) =>
+      (cause !== 'tlsFailed' || EXITING.test(quote)) &&
       (severity === 'fatal' || (severity === 'trouble' && OBSTACLES.has(cause))) &&
       firstAt <= to + SAME_EVENT_MS &&
       lastAt >= from - SAME_EVENT_MS,
@@ -83,6 +84,14 @@ function reasonOf(signs: readonly FactOf[]): string | undefined {
   return reasons.length > 0 ? reasons.join(', and ') : undefined;
 }
 
+const handshakeClause = ({ id, detail, others = [] }: Reason): string =>
+  causeClause({
+    id,
+    detail,
+    who: ['it'],
+    others: idsOf(others).length === 0 ? undefined : [servers(others)],
+  });
+
 /** Since when a line shows that its server had no leader. The length of an election counts unless a join refutes it. */
 function sinceOf(fact: FactOf, joins: Series<Join>): number {
   if (fact.type !== 'role' || fact.electionMs === undefined) return fact.at;
@@ -108,7 +117,8 @@ function extendBack(stretches: Stretch[], since: number): void {
 /**
  * A stretch ends when the server serves or starts anew, or when it is silent for longer than one without a leader is.
  */
-function stretchesOf({ facts }: Diagnosis, sid: Sid, joins: Series<Join>): Leaderless[] {
+function stretchesOf(diagnosis: Diagnosis, sid: Sid, joins: Series<Join>): Leaderless[] {
+  const { facts } = diagnosis;
   const stretches: Stretch[] = [];
   for (const fact of facts.own(sid)) {
     const last = stretches.at(-1);
@@ -138,6 +148,13 @@ function stretchesOf({ facts }: Diagnosis, sid: Sid, joins: Series<Join>): Leade
     );
     // A new leader may open its port late, which is no reason if the server has joined it after all.
     const failures = signs.filter(({ type }) => type !== 'noLeaderPort' || join === undefined);
+    // Another thread connects, so its failure may follow the last line of the election.
+    const handshakes = handshakesOfServer(diagnosis, sid, {
+      from,
+      to: Math.min(to + SAME_EVENT_MS, join?.at ?? Infinity),
+    });
+    const explanation =
+      handshakes === undefined ? obstacle && `it ${obstacle.predicate}` : handshakeClause(handshakes);
     return {
       sid: shown,
       from,
@@ -149,8 +166,9 @@ function stretchesOf({ facts }: Diagnosis, sid: Sid, joins: Series<Join>): Leade
       isFirstStart: signs.some(
         (fact) => (fact.type === 'election' || fact.type === 'vote') && fact.zxid === NO_TXNS,
       ),
-      because: obstacle === undefined ? reasonOf(failures) : `it ${obstacle.predicate}`,
-      isExplained: obstacle !== undefined,
+      because: explanation ?? reasonOf(failures),
+      advice: handshakes?.advice,
+      isExplained: explanation !== undefined,
     };
   });
 }

@@ -7,6 +7,7 @@ import { explain, failedToSynchronize } from './causes.ts';
 import { isFinalStop } from './crashes.ts';
 import { distinct, type FactOf } from './fact-index.ts';
 import type { Diagnosis } from './faults.ts';
+import { lateRestartsOf } from './late-restarts.ts';
 import { isLeaderless, LEADERLESS } from './service.ts';
 import type { Term } from './term-index.ts';
 import { rivalOf } from './terms.ts';
@@ -287,12 +288,14 @@ function firstWriteAfter({ facts }: Diagnosis, { from, after }: Interruption): n
  * Divides the time without a leader into phases. Each phase ends where the next begins, and some may be absent.
  * - detection: until the first running server looks for a leader.
  * - waiting for servers: until the last restarted server looks for one.
- * - failed attempts: until the last leader gives up that got no quorum within initLimit.
+ * - failed attempts: until the last leader gives up that got no quorum within initLimit, or until servers are back
+ *   that were restarted because they got no leader.
  * - election: until the new leader, or else a follower, takes its role.
  * - synchronization: until the new term begins.
  */
-function phasesOf({ facts }: Diagnosis, { from, to, before, after }: Interruption): LoggedOutage['phases'] {
+function phasesOf(diagnosis: Diagnosis, { from, to, before, after }: Interruption): LoggedOutage['phases'] {
   if (before === undefined || after === undefined) return [];
+  const { facts } = diagnosis;
   const roles = facts.of('role').between(from, to);
   const noticed = roles.find(({ role }) => role === 'LOOKING');
   const decided =
@@ -304,17 +307,24 @@ function phasesOf({ facts }: Diagnosis, { from, to, before, after }: Interruptio
   const electedAt = Math.max(noticed.at, firstOfRole.at);
   const followsStart = ({ sid, at }: FactOf): boolean =>
     facts.of(['started', 'role'], sid).last(from, at - 1)?.type === 'started';
-  const returned = roles.findLast(
+  const returns = roles.filter(
     (role) => role.role === 'LOOKING' && role.at <= electedAt && followsStart(role),
   );
+  const restarts = new Set(lateRestartsOf(diagnosis, { from, to }));
+  const wasAwaited = ({ sid, at }: FactOf): boolean => {
+    const fault = diagnosis.faults.during(from, at - 1).findLast((other) => other.sid === sid);
+    return fault === undefined || !restarts.has(fault);
+  };
+  const returned = returns.findLast(wasAwaited);
+  const restarted = returns.at(-1) === returned ? undefined : returns.at(-1);
   const failed = facts
     .of('gaveUp')
-    .between(returned?.at ?? noticed.at, electedAt)
+    .between(returns.at(-1)?.at ?? noticed.at, electedAt)
     .findLast(missedInitLimit);
   const ends = [
     { name: 'detection', at: followsStart(noticed) ? undefined : noticed.at },
     { name: 'waiting for servers', at: returned?.at },
-    { name: 'failed attempts', at: failed?.at },
+    { name: 'failed attempts', at: (failed ?? restarted)?.at },
     { name: 'election', at: electedAt },
     { name: 'synchronization', at: to },
   ].flatMap(({ name, at }) => (at === undefined ? [] : [{ name, at }]));

@@ -78,6 +78,8 @@ export interface Reason extends Pick<Occurrence, 'sign' | 'detail' | 'limit'> {
   readonly during?: 'a garbage collection' | 'an fsync' | undefined;
   readonly attempts?: number;
   readonly error?: string;
+  /** What to do, in whole sentences. */
+  readonly advice?: string;
   /** The cause follows only from the other reasons, so it gets no clause. */
   readonly isImplied?: boolean;
 }

@@ -5,7 +5,8 @@ import { type ClientEntry, namesZooKeeper } from '../clients/reader.ts';
 import type { LogEntry } from '../facts.ts';
 import { errorOf, isFrame, mentions } from '../messages/exceptions.ts';
 import { meaningOf } from '../messages/messages.ts';
-import { signOf } from '../symptoms/match.ts';
+import { failedHandshakeOf } from '../symptoms/handshake.ts';
+import { type Sign, signOf } from '../symptoms/match.ts';
 import { EXCERPT_LINES } from '../symptoms/symptom.ts';
 import type { Place } from '../symptoms/tally.ts';
 import { type Line, LineParser, TRACE } from './collectors.ts';
@@ -225,14 +226,27 @@ export class FileReader {
     if (named !== undefined && origin.sids.size < 2) origin.sids.add(named);
     if (stamp === undefined || (meaning ?? level ?? head.myid ?? head.logger) === undefined) {
       this.#seen.timeless ||= isServers && stamp === undefined;
-      return this.#noteSymptom(origin, head, entry, { source: origin, sid: named, at: undefined, line });
+      this.#noteSymptom(origin, head, entry, { source: origin, sid: named, at: undefined, line });
+      return;
     }
     const { stream, at } = this.#streamAndTime(origin, stamp);
     stream.hasInfo ||= level !== 'WARN' && level !== 'ERROR' && level !== 'FATAL';
     stream.isOfServer ||= isServers;
     const sid = limited(named, stream);
     this.#store.noteActivity(stream, sid, at);
-    this.#noteSymptom(origin, head, entry, { source: stream, sid, at, line });
+    const sign = this.#noteSymptom(origin, head, entry, { source: stream, sid, at, line });
+    const failure = sign && failedHandshakeOf(sign.row, entry, meaning);
+    if (failure !== undefined)
+      this.#store.note(stream, {
+        meaning: failure,
+        thread,
+        line,
+        beacon: undefined,
+        sid,
+        at,
+        until: at,
+        count: 1,
+      });
     if (meaning === undefined) return;
     // This line helps to compare clocks: Follower.processPacket logs it about a proposal, which all followers get at
     // once.
@@ -250,7 +264,7 @@ export class FileReader {
   }
 
   /** An error of a client or of another program has no symptom, but is quoted. */
-  #noteSymptom(origin: Origin, head: Head, entry: LogEntry, place: Place<Stream | Origin>): void {
+  #noteSymptom(origin: Origin, head: Head, entry: LogEntry, place: Place<Stream | Origin>): Sign | undefined {
     const error = errorOf(entry);
     const isClients =
       isOfClient(head) || (error !== '' && CLIENT_FRAMES.some((words) => mentions(entry, words)));
@@ -262,12 +276,13 @@ export class FileReader {
       !origin.hasServer &&
       (isError || entry.level === 'WARN' || entry.more.some(isFrame)) &&
       namesZooKeeper([head.logger ?? '', entry.text, ...entry.more]);
-    if (sign === undefined && !isError && !isComplaint && !this.#isAskedAbout(head, entry)) return;
+    if (sign === undefined && !isError && !isComplaint && !this.#isAskedAbout(head, entry)) return undefined;
     origin.hasComplaint ||= isComplaint;
     origin.hasClient ||= isClients;
     origin.hasServer ||= sign?.isOwn === true || mentions(entry, 'org.apache.zookeeper.server.');
     this.#seen.symptom ||= origin.hasServer || (sign !== undefined && !origin.hasOthers);
     this.#store.tally.note(sign?.row, entry, error, place);
+    return sign;
   }
 
   /** A server's warning in an excerpt, which tells nothing to the timeline either. */

@@ -71,6 +71,8 @@ const WITHOUT_FAULT: Partial<Record<Cause, string>> = {
   initLimit: 'what made a synchronization exceed initLimit',
   cannotFollow: 'what kept a server from following',
   noConnection: 'what kept servers from connecting',
+  tlsFailed: 'the failed TLS handshakes',
+  saslFailed: 'the failed SASL logins',
   membersDiffer: 'the different lists of members',
 };
 

@@ -25,9 +25,16 @@ export interface Row {
   readonly only?: RegExp;
   /** Every election may leave such entries, so they are only an effect if they end soon. */
   readonly isUsualIfBrief?: boolean;
+  /** For TLS and SASL: a clause on why the handshake failed, if the entry tells that. */
+  readonly reason?: string;
+  /** For TLS and SASL: the advice if both sides are known to be servers, where it differs from `advice`. */
+  readonly betweenServers?: string;
 }
 
-type Options = Pick<Row, 'value' | 'isGeneric' | 'only' | 'isUsualIfBrief' | 'warning'>;
+type Options = Pick<
+  Row,
+  'value' | 'isGeneric' | 'only' | 'isUsualIfBrief' | 'warning' | 'reason' | 'betweenServers'
+>;
 
 const row =
   (severity: Severity) =>

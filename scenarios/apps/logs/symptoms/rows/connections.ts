@@ -1,5 +1,6 @@
 /** Symptoms of connections that a server refuses or cannot open. */
 import { fatal, harmless, trouble } from '../row.ts';
+import { ONE_SIDED_TLS } from './security.ts';
 
 /** A server takes the first four bytes of a connection for a length, and logs them as a number. */
 const asLengths = (beginnings: readonly string[]): string =>
@@ -13,6 +14,8 @@ const TLS = asLengths(
     ['\x00', '\x01', '\x02', '\x06', '\x07'].map((size) => `\x16\x03${minor}${size}`),
   ),
 );
+/** QuorumCnxManager.handleConnection takes the first eight bytes for an id. For TLS, it begins with these digits. */
+const TLS_AS_ID = '158611';
 /**
  * The lines in which the releases of LearnerHandler.run read the first packet. Only 3.4.3 reads later ones in one of
  * them.
@@ -41,9 +44,10 @@ export const CONNECTIONS = {
   ),
   tlsOnPlainPort: trouble(
     'tlsFailed',
-    `Len error | Unreasonable length + ${TLS}`,
+    [`Len error | Unreasonable length + ${TLS}`, `Connection broken for id + ~for id ${TLS_AS_ID}`],
     'got a TLS handshake on a port without TLS',
     'The number is the beginning of the handshake, so do not raise jute.maxbuffer. A client must use secureClientPort{ensemble:, and all servers must agree on sslQuorum}.',
+    ONE_SIDED_TLS,
   ),
   requestTooLong: trouble(
     'requestTooLong',

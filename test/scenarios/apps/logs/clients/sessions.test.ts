@@ -218,6 +218,7 @@ describe('single lines of clients', () => {
     startTimeout: 'ZkTimeoutException: Unable to connect to zookeeper server within timeout: 4000',
     authEvent: 'ERROR [ZooKeeperClient Kafka server] Auth failed.',
     oldServer: 'Connected to an old server; r-o mode will be unavailable',
+    digestInFipsMode: 'Client will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
     noJaas: "SASL configuration failed: No JAAS configuration section named 'Client' was found",
     noSasl:
       'Opening socket connection to server a:2181. Will not attempt to authenticate using SASL (unknown error)',

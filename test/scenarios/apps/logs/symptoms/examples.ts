@@ -72,6 +72,9 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   unsuccessfulHandshake: 'Unsuccessful handshake with session 0x0',
   kerberos: 'Client failed to SASL authenticate: javax.security.sasl.SaslException: GSS initiate failed',
   jaas: "Unexpected exception, exiting abnormally\njava.io.IOException: No JAAS configuration section named 'Server' was found",
+  digestInFipsMode: 'QuorumLearner will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
+  quorumPassword:
+    'Failed to authenticate using SASL\njavax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.',
   quorumSasl:
     'Exception handling connection\njavax.security.sasl.SaslException: Learner not trying to authenticate and authentication is required',
   clientAuth: 'cnxn.saslServer is null: cnxn object did not initialize its saslServer properly.',
