@@ -129,16 +129,6 @@ const CATALOGUE = {
   disruptionBudget: { action: 'Add a PodDisruptionBudget with maxUnavailable: 1' },
   antiAffinity: { action: 'Require podAntiAffinity with the topologyKey kubernetes.io/hostname' },
   publishNames: { action: 'Set publishNotReadyAddresses: true in the headless service' },
-  validCertificates: {
-    action:
-      'Give each server an unexpired certificate with its name and address, from an issuer that all trust',
-  },
-  tlsInSteps: {
-    action:
-      'Switch TLS on in three rolling restarts: portUnification=true, sslQuorum=true, portUnification=false',
-  },
-  sameLogins: { action: 'Give QuorumLearner a login that QuorumServer accepts, in all JAAS files' },
-  allowDigest: { action: 'Set -Dzookeeper.fips-mode=false, or use Kerberos instead of DIGEST-MD5' },
 } as const satisfies Record<string, RemedyDefinition>;
 
 export type RemedyId = keyof typeof CATALOGUE;

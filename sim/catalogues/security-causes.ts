@@ -9,12 +9,12 @@ const failedIn =
 
 export const SECURITY = {
   tlsFailed: {
-    ...down('A TLS connection could not be set up.', 'validCertificates', 'tlsInSteps'),
+    ...down('A TLS connection could not be set up.'),
     weight: 'decisive',
     says: failedIn('TLS handshakes'),
   },
   saslFailed: {
-    ...down('Authentication with SASL or Kerberos failed.', 'sameLogins', 'allowDigest'),
+    ...down('Authentication with SASL or Kerberos failed.'),
     weight: 'decisive',
     says: failedIn('SASL logins'),
   },

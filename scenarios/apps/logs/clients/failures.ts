@@ -1,8 +1,8 @@
 /** The symptoms of clients: what single lines show, whatever the library. */
 import { NEWEST } from '../../../../protocol/release/versions.ts';
 import type { CauseId } from '../../../../sim/catalogues/causes.ts';
-import { remedyAdvice } from '../../../../sim/catalogues/remedies.ts';
 import { fitted } from '../symptoms/advice.ts';
+import { ALLOW_DIGEST } from '../symptoms/rows/security.ts';
 import type { Severity } from '../symptoms/symptom.ts';
 import { CODES } from './codes.ts';
 import type { Session } from './session.ts';
@@ -112,7 +112,7 @@ const TABLE = {
   digestInFipsMode: fatal(
     'saslFailed',
     'FIPS mode (zookeeper.fips-mode) forbids its login with DIGEST-MD5',
-    `${remedyAdvice('allowDigest')} The setting belongs to the JVM of the client.`,
+    `${ALLOW_DIGEST} The setting belongs to the JVM of the client.`,
   ),
   authFailed: fatal(
     'authFailed',

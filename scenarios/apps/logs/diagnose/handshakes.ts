@@ -116,7 +116,7 @@ function reasonOf(diagnosis: Diagnosis, failures: readonly Failure[]): Reason | 
   };
 }
 
-/** Failed handshakes are a cause of an outage if, at some time, they left no server with a quorum that it could lead. */
+/** Failed handshakes are a cause of an outage if they ever left no server with a quorum that it could lead. */
 export function handshakesOfOutage(diagnosis: Diagnosis, span: Span): Reason | undefined {
   const { facts, ensemble } = diagnosis;
   const failures = failuresIn(diagnosis, span);

@@ -1,11 +1,18 @@
 /** Symptoms of TLS and SASL. */
-import { remedyAdvice } from '../../../../../sim/catalogues/remedies.ts';
 import { effect, fatal, trouble } from '../row.ts';
 
-export const ONE_SIDED_TLS = { reason: 'only one side used TLS', betweenServers: remedyAdvice('tlsInSteps') };
+export const ALLOW_DIGEST = 'Set -Dzookeeper.fips-mode=false, or use Kerberos instead of DIGEST-MD5.';
+const VALID_CERTIFICATES =
+  'Give each server an unexpired certificate with its name and address, from an authority that all trust.';
+
+export const ONE_SIDED_TLS = {
+  reason: 'only one side used TLS',
+  betweenServers:
+    'Switch TLS on in three rolling restarts: portUnification=true, sslQuorum=true, portUnification=false.',
+};
 
 /** The server that accepts a connection logs no reason: UnifiedSocket.detectMode only asks for the session. */
-const UNTOLD = `${remedyAdvice('validCertificates')} -Djavax.net.debug=ssl:handshake on the other side shows what it rejects.`;
+const UNTOLD = `${VALID_CERTIFICATES} -Djavax.net.debug=ssl:handshake on the other side shows what it rejects.`;
 
 export const SECURITY = {
   plainOnTlsPort: trouble(
@@ -17,7 +24,7 @@ export const SECURITY = {
   ),
   certificateName: trouble(
     'tlsFailed',
-    'Failed to verify host | Failed to verify both host | ~No subject alternative | ~No name matching | ~match any of the subject alternative names | ~match common name',
+    'Failed to verify host | Failed to verify both host | ~No subject alternative | ~No name matching | ~Endpoint Identification Algorithm | ~match any of the subject alternative names | ~match common name',
     'rejected a TLS certificate that does not have the name or address of its sender',
     'Put the names and addresses into the subject alternative names. A server checks a peer that connects by its address and by the reverse lookup of that.',
     {
@@ -56,7 +63,7 @@ export const SECURITY = {
     '~Empty client certificate chain | ~Empty server certificate chain | ~null cert chain | No certificate chain available',
     'got no TLS certificate from the other side',
     'Give that side a key store, or relax ssl.clientAuth.',
-    { reason: 'one side sent no certificate', betweenServers: remedyAdvice('validCertificates') },
+    { reason: 'one side sent no certificate', betweenServers: VALID_CERTIFICATES },
   ),
   keyStore: fatal(
     'tlsFailed',
@@ -143,7 +150,7 @@ export const SECURITY = {
       '~NullPointerException + ~SaslClient.hasInitialResponse + SaslQuorumAuthLearner',
     ],
     'refused DIGEST-MD5 in FIPS mode',
-    remedyAdvice('allowDigest'),
+    ALLOW_DIGEST,
     { reason: 'FIPS mode forbids DIGEST-MD5' },
   ),
   // DigestMD5Server.validateClientResponse of the JDK has these words.
@@ -151,7 +158,7 @@ export const SECURITY = {
     'saslFailed',
     '~Mismatched response | ~cannot acquire password + Failed to authenticate using SASL',
     "refused another server's password",
-    remedyAdvice('sameLogins'),
+    'Give the section QuorumLearner a user and a password that QuorumServer has, in all JAAS files.',
     { reason: 'the user or the password was wrong' },
   ),
   // QuorumCnxManager.receiveConnection logs the last sign for the exception of SaslQuorumAuthServer.authenticate.
