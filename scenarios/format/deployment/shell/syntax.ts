@@ -9,6 +9,8 @@
  *     command   = { NAME=word } { word | redirection } | "[[" condition "]]"
  *     word      = { text | 'text' | "text and expansions" | expansion }
  *     expansion = $NAME | ${NAME} | ${NAME:-text} | ${NAME##*-} | $? | $(chain) | `chain` | $((sum))
+ *
+ * An expansion that cuts off or replaces any other pattern gives an unknown text.
  */
 import { type Dialect, notUnderstood, UNKNOWN } from './system.ts';
 
@@ -76,7 +78,7 @@ const BLANKS = /(?:[ \t]|\\\n)*(?:#[^\n]*)?/y;
 const ENDS_COMMAND = /[\n;|)]|&&|$/y;
 const REDIRECTION = /(?:1?>&2|2>&1)(?=[ \t\n;&|)]|$)|[12&]?>|<<</y;
 const VARIABLE =
-  /\$(?:([A-Za-z_]\w*|[\d?$#])|\{([A-Za-z_]\w*|[1-9]|BASH_REMATCH\[\d\])(:-[\w./-]*|##\*-)?\})/y;
+  /\$(?:([A-Za-z_]\w*|[\d?$#])|\{([A-Za-z_]\w*|[1-9]|BASH_REMATCH\[\d\])(:-[\w./-]*|[#%/][\w#%/*.-]*)?\})/y;
 const PLAIN = /[^\s;&|()<>'"`\\$~{}]+/y;
 const PLAIN_PATTERN = /(?:[\w.*+^:|-]|\([\w.*+:|[\]-]+\))+\$?(?= )/y;
 
@@ -241,7 +243,7 @@ class Parser {
       return { kind: 'output', chain: parser.toEnd(parser.#chain()) };
     }
     const [, plain, braced, operation = ''] = this.#take(VARIABLE) ?? [];
-    if (this.#dialect === 'sh' && braced?.endsWith(']')) notUnderstood();
+    if (this.#dialect === 'sh' && (braced?.endsWith(']') === true || operation.startsWith('/'))) notUnderstood();
     const name = plain ?? braced;
     return name === undefined ? undefined : { kind: 'variable', name, operation };
   }

@@ -46,7 +46,7 @@ function valueOf(name: string, operation: string, { variables, options }: Scope)
   if (operation.startsWith(':-')) return given === undefined || given === '' ? operation.slice(2) : given;
   if (given === undefined) return options.has('nounset') ? notUnderstood() : `\${${name}}`;
   if (operation === '') return given;
-  return given.includes('${') ? UNKNOWN : given.slice(given.lastIndexOf('-') + 1);
+  return given.includes('${') || operation !== '##*-' ? UNKNOWN : given.slice(given.lastIndexOf('-') + 1);
 }
 
 /** A number with a leading zero is octal in a sum, and is not understood. */

@@ -13,6 +13,7 @@ const joined = (...parts: readonly (Text | string)[]): Text =>
 const piece =
   oneOf(`imok · 0 · 1 · 01 · "" · 'a  b' · a\\ b · -n · *mok · "*mok" · $A · "$A" · '$A' · "\\$A" · $B · "$B"
   $EMPTY · \${EMPTY:-1} · \${C:-no} · $? · \${HOSTNAME##*-} · $((N + 1)) · $((\${HOSTNAME##*-}-$N)) · $(false) · a#
+  \${HOSTNAME%-*} · \${A/o/0}
   \`hostname -s\` · $(echo ruok | nc localhost 2181) · "$(echo srvr | nc localhost 2181 | grep Mode)" · "$(echo ' a ')"`);
 const word = fc.oneof(piece, piece, joined(piece, piece));
 const assignment = joined(oneOf('A · B · C · N'), '=', word);
