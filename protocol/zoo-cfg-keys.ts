@@ -1,4 +1,4 @@
-import { definitionOf, type OwnKey, SETTING_NAMES, zooCfgKey } from './settings.ts';
+import { definitionOf, isSimulated, type OwnKey, SETTING_NAMES, zooCfgKey } from './settings.ts';
 
 /**
  * What a key of a zoo.cfg means for the simulation. A test compares the keys with the list of ZooKeeper's settings.
@@ -13,8 +13,21 @@ type Use =
   /** ZooKeeper ignores it in a zoo.cfg. `write`: what has the intended effect. */
   | { readonly write: string };
 
+/** Real servers in lockstep get the user's line, if the value and the jars fit. */
+interface PassedOn {
+  readonly values: RegExp;
+  /** The first release that Zabsim can run with it. */
+  readonly since?: string;
+  readonly needsNetty?: true;
+}
+
 export interface ZooCfgKey {
   readonly use: Use;
+  /**
+   * What real servers in lockstep get for a key that is not simulated. With `replaced`, they get Zabsim's own folder or
+   * stand-in. Without this column the key is withheld, so that no new row lets a file name a class, a path or a host.
+   */
+  readonly real?: PassedOn | 'replaced';
   /** QuorumPeerConfig refuses a value that is not of this type. */
   readonly type?: 'int' | 'long' | 'boolean';
 }
@@ -30,6 +43,22 @@ const write = (right: string): ZooCfgKey => ({ use: { write: right } });
 const int = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'int' });
 const long = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'long' });
 const boolean = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'boolean' });
+
+const replaced = (key: ZooCfgKey): ZooCfgKey => ({ ...key, real: 'replaced' });
+const passed = (key: ZooCfgKey, how: Partial<PassedOn> = {}): ZooCfgKey => ({ ...key, real: { values: /^(-?[\d.]+|true|false|yes|no)$/i, ...how } });
+
+const SINCE_3_6 = { since: '3.6.0' };
+const QUORUM_TLS = { since: '3.5.5', needsNetty: true } as const;
+const WORD = { values: /^\w+$/ };
+/** With any other value, a server would ask an authority, or watch files in real time. */
+const ONLY_OFF = { values: /^false$/i };
+/** Java 25 refuses older protocols, which the user's Java may accept. */
+const PROTOCOLS = { values: /^TLS$|TLSv1\.[23]/ };
+/** The stand-in keys are elliptic. Suites of TLS 1.3 fit any key. */
+const CIPHER_SUITES = { values: /TLS_ECDHE_ECDSA_WITH_(AES|CHACHA)|^(TLS_(AES|CHACHA)\w+(,|$))+$/ };
+const classes = (...names: readonly string[]): Pick<PassedOn, 'values'> => ({
+  values: new RegExp(`^org.apache.zookeeper.server.(${names.join('|')})$`.replaceAll('.', '\\.')),
+});
 
 const NO_TLS = 'connections have no TLS';
 const NO_AUTHENTICATION = 'clients need no authentication';
@@ -48,8 +77,8 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   version: unless('0', 'the configuration of the ensemble has version 0'),
   peerType: NO_EFFECT, // The server lines decide.
   oraclePath: always('there is no oracle'),
-  observerMasterPort: int(unless('0', 'observers connect to the leader')),
-  'observerMaster.sizeLimit': NO_EFFECT,
+  observerMasterPort: passed(int(unless('0', 'observers connect to the leader')), SINCE_3_6),
+  'observerMaster.sizeLimit': passed(NO_EFFECT, SINCE_3_6),
   'follower.skipLearnerRequestToNextProcessor': NO_EFFECT, // Only for the learners of an observer master.
   'multiAddress.enabled': boolean(only('true', 'each server has one address')),
   'multiAddress.reachabilityCheckEnabled': boolean(NO_EFFECT),
@@ -58,17 +87,18 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   // times
   electionAlg: NO_EFFECT, // Only one value is valid.
   quorumCnxnTimeoutMs: unless('-1', 'election connections have a timeout of syncLimit ticks'),
-  'quorum.cnxn.threads.size': int(NO_EFFECT),
+  'quorum.cnxn.threads.size': passed(int(NO_EFFECT)),
   maxTimeToWaitForEpoch: write('leader.maxTimeToWaitForEpoch'),
-  'observer.reconnectDelayMs': unless('0', 'an observer connects to the leader at once'),
+  'observer.reconnectDelayMs': passed(unless('0', 'an observer connects to the leader at once'), SINCE_3_6),
   tcpKeepAlive: only('true', 'connections between servers are not probed'),
   clientTcpKeepAlive: only('true', 'connections to clients are not probed'),
   'nio.sessionlessCnxnTimeout': unless('10000', 'a connection without a session is closed after 10 s'),
 
   // disks
-  dataDir: NO_EFFECT,
-  dataLogDir: NO_EFFECT,
-  'snapshot.compression.method': unless('', 'snapshots are not compressed'),
+  dataDir: replaced(NO_EFFECT),
+  dataLogDir: replaced(NO_EFFECT),
+  // Snappy unpacks native code outside of the server's folder.
+  'snapshot.compression.method': passed(unless('', 'snapshots are not compressed'), { ...SINCE_3_6, values: /^(gz)?$/ }),
   'serializeLastProcessedZxid.enabled': NO_EFFECT,
   'datadir.autocreate': NO_EFFECT,
   syncEnabled: boolean(only('false', 'observers write a log and snapshots')),
@@ -77,38 +107,39 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
 
   // requests
   'commitProcessor.numWorkerThreads': always(ONE_THREAD),
-  'commitProcessor.maxReadBatchSize': unless('-1', ONE_THREAD),
-  'commitProcessor.maxCommitBatchSize': unless('1', ONE_THREAD),
+  'commitProcessor.maxReadBatchSize': passed(unless('-1', ONE_THREAD), SINCE_3_6),
+  'commitProcessor.maxCommitBatchSize': passed(unless('1', ONE_THREAD), SINCE_3_6),
   'commitProcessor.shutdownTimeout': NO_EFFECT,
-  leaderServes: only('no', 'the leader has clients too'),
+  leaderServes: passed(only('no', 'the leader has clients too')),
   forward_learner_requests_to_commit_processor_disabled: only(
     'true',
     "the leader's commit processor sees the requests of learners; the release ZABSIM-6 has the difference",
   ),
-  'learner.asyncSending': only('true', 'a learner never waits for its connection to the leader'),
+  'learner.asyncSending': passed(only('true', 'a learner never waits for its connection to the leader'), { since: '3.7.0' }),
   'learner.closeSocketAsync': NO_EFFECT, // To close a connection takes no time.
   'leader.closeSocketAsync': NO_EFFECT,
   'leader.ackLoggingFrequency': NO_EFFECT,
   forceSnapshotSync: only('true', 'a learner gets a snapshot only if txns are not enough'),
-  'leader.maxConcurrentSnapSyncs': unless('10', 'any number of observers synchronize at the same time'),
+  'leader.maxConcurrentSnapSyncs': passed(unless('10', 'any number of observers synchronize at the same time'), SINCE_3_6),
   maxConcurrentSnapSyncs: write('leader.maxConcurrentSnapSyncs'),
-  'leader.maxConcurrentDiffSyncs': unless('100', 'any number of observers synchronize at the same time'),
+  'leader.maxConcurrentDiffSyncs': passed(unless('100', 'any number of observers synchronize at the same time'), SINCE_3_6),
   maxConcurrentDiffSyncs: write('leader.maxConcurrentDiffSyncs'),
-  request_throttle_max_requests: unless('0', 'requests are not throttled'),
+  request_throttle_max_requests: passed(unless('0', 'requests are not throttled'), SINCE_3_6),
   requestThrottleLimit: write('request_throttle_max_requests'),
-  request_throttle_stall_time: NO_EFFECT, // These need request_throttle_max_requests.
+  request_throttle_stall_time: passed(NO_EFFECT, SINCE_3_6), // These need request_throttle_max_requests.
   requestThrottleStallTime: write('request_throttle_stall_time'),
-  request_throttle_drop_stale: NO_EFFECT,
+  request_throttle_drop_stale: passed(NO_EFFECT, SINCE_3_6),
   requestThrottleDropStale: write('request_throttle_drop_stale'),
-  request_stale_latency_check: NO_EFFECT,
+  request_stale_latency_check: passed(NO_EFFECT, SINCE_3_6),
   requestStaleLatencyCheck: write('request_stale_latency_check'),
-  request_stale_connection_check: NO_EFFECT,
+  request_stale_connection_check: passed(NO_EFFECT, SINCE_3_6),
   requestStaleConnectionCheck: write('request_stale_connection_check'),
   'request_throttler.shutdownTimeout': NO_EFFECT,
+  // The checkers do not know the error THROTTLEDOP.
   throttled_op_wait_time: unless('0', 'no request is refused because it had to wait'),
   throttledOpWaitTime: write('throttled_op_wait_time'),
-  largeRequestThreshold: unless('-1', 'large requests have no limit of their own'),
-  largeRequestMaxBytes: NO_EFFECT, // It needs largeRequestThreshold.
+  largeRequestThreshold: passed(unless('-1', 'large requests have no limit of their own'), SINCE_3_6),
+  largeRequestMaxBytes: passed(NO_EFFECT, SINCE_3_6), // It needs largeRequestThreshold.
   'jute.maxbuffer.extrasize': always('packets between servers have the usual limit'),
   'closeSessionTxn.enabled': only('false', 'the txn that closes a session lists its ephemeral znodes'),
   'digest.enabled': NO_EFFECT,
@@ -121,39 +152,53 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   secureClientPort: int(always(NO_TLS)),
   secureClientPortAddress: NO_EFFECT,
   clientPortListenBacklog: int(unless('-1', '51 connections can wait to be accepted')),
-  maxCnxns: unless('0', 'only the connections of one host are limited'),
-  connection_throttle_tokens: unless('0', 'connections are not throttled'),
+  maxCnxns: passed(unless('0', 'only the connections of one host are limited'), SINCE_3_6),
+  connection_throttle_tokens: passed(unless('0', 'connections are not throttled'), SINCE_3_6),
   connectionMaxTokens: write('connection_throttle_tokens'),
-  'connection_throttle_*': NO_EFFECT, // These need connection_throttle_tokens.
+  'connection_throttle_*': passed(NO_EFFECT, SINCE_3_6), // These need connection_throttle_tokens.
   connectionTokenFillTime: write('connection_throttle_fill_time'),
   connectionTokenFillCount: write('connection_throttle_fill_count'),
   connectionFreezeTime: write('connection_throttle_freeze_time'),
   connectionDropIncrease: write('connection_throttle_drop_increase'),
   connectionDropDecrease: write('connection_throttle_drop_decrease'),
   connectionDecreaseRatio: write('connection_throttle_decrease_ratio'),
-  serverCnxnFactory: only(
+  serverCnxnFactory: passed(only(
     'org.apache.zookeeper.server.NettyServerCnxnFactory',
     'servers accept connections as NIOServerCnxnFactory does',
-  ),
+  ), { ...SINCE_3_6, needsNetty: true, ...classes('NettyServerCnxnFactory', 'NIOServerCnxnFactory') }),
 
   // security
   enableEagerACLCheck: only('true', 'only the leader checks the ACLs of writes'),
   sessionRequireClientSASLAuth: only('true', NO_AUTHENTICATION),
   'enforce.auth.enabled': only('true', NO_AUTHENTICATION),
   'enforce.auth.schemes': NO_EFFECT,
-  sslQuorum: boolean(only('true', NO_TLS)),
-  sslQuorumReloadCertFiles: boolean(NO_EFFECT),
-  portUnification: boolean(NO_EFFECT),
-  'quorum.auth.enableSasl': boolean(only('true', 'servers do not authenticate each other')),
-  'quorum.auth.serverRequireSasl': boolean(NO_EFFECT), // These need quorum.auth.enableSasl.
-  'quorum.auth.learnerRequireSasl': boolean(NO_EFFECT),
+  sslQuorum: passed(boolean(only('true', NO_TLS)), QUORUM_TLS),
+  sslQuorumReloadCertFiles: passed(boolean(NO_EFFECT), ONLY_OFF),
+  portUnification: passed(boolean(NO_EFFECT), QUORUM_TLS),
+  'quorum.auth.enableSasl': passed(boolean(only('true', 'servers do not authenticate each other'))),
+  'quorum.auth.serverRequireSasl': passed(boolean(NO_EFFECT)), // These need quorum.auth.enableSasl.
+  'quorum.auth.learnerRequireSasl': passed(boolean(NO_EFFECT)),
+  'quorum.auth.learner.saslLoginContext': replaced(NO_EFFECT),
+  'quorum.auth.server.saslLoginContext': replaced(NO_EFFECT),
   'quorum.auth.*': NO_EFFECT,
   // These need TLS or authentication, which other keys turn on.
+  'ssl.quorum.keyStore.*': replaced(NO_EFFECT),
+  'ssl.quorum.trustStore.*': replaced(NO_EFFECT),
+  'ssl.quorum.protocol': passed(NO_EFFECT, PROTOCOLS),
+  'ssl.quorum.enabledProtocols': passed(NO_EFFECT, PROTOCOLS),
+  'ssl.quorum.ciphersuites': passed(NO_EFFECT, CIPHER_SUITES),
+  'ssl.quorum.clientAuth': passed(NO_EFFECT, WORD),
+  'ssl.quorum.hostnameVerification': passed(NO_EFFECT),
+  'ssl.quorum.clientHostnameVerification': passed(NO_EFFECT),
+  'ssl.quorum.allowReverseDnsLookup': passed(NO_EFFECT),
+  'ssl.quorum.handshakeDetectionTimeoutMillis': passed(NO_EFFECT),
+  'ssl.quorum.crl': passed(NO_EFFECT, ONLY_OFF),
+  'ssl.quorum.ocsp': passed(NO_EFFECT, ONLY_OFF),
   'ssl.*': NO_EFFECT,
   'client.*': NO_EFFECT,
   'sasl.*': NO_EFFECT,
   'kerberos.*': NO_EFFECT,
-  'authProvider.*': NO_EFFECT,
+  'authProvider.*': passed(NO_EFFECT, classes('auth.SASLAuthenticationProvider')),
   authProvider: NO_EFFECT,
   'DigestAuthenticationProvider.enabled': only('false', 'clients can use the scheme digest'),
   'DigestAuthenticationProvider.digestAlg': unless('SHA1', 'digests are made with SHA1'),
@@ -166,7 +211,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   letAnySaslUserDoX: NO_EFFECT,
   requireKerberosConfig: NO_EFFECT,
   'security.auth_to_local': NO_EFFECT,
-  'fips-mode': NO_EFFECT,
+  'fips-mode': passed(NO_EFFECT),
 
   // the process
   '4lw.commands.whitelist': NO_EFFECT, // Only `zabsim serve` obeys it.
@@ -178,7 +223,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   'jvm.pause.sleep.time.ms': long(NO_EFFECT),
   'messageTracker.*': NO_EFFECT,
   'metricsProvider.*': NO_EFFECT,
-  'netty.*': NO_EFFECT,
+  'netty.*': passed(NO_EFFECT, SINCE_3_6),
   advancedFlowControlEnabled: write('netty.advancedFlowControl.enabled'),
   'outstandingHandshake.limit': write('netty.server.outstandingHandshake.limit'),
   'nio.*': NO_EFFECT,
@@ -195,7 +240,7 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
 };
 
 /** The settings that servers obey. Some are only options of the JVM. */
-const ownKeys = SETTING_NAMES.map((name): readonly [string, ZooCfgKey] => {
+const ownKeys = SETTING_NAMES.filter(isSimulated).map((name): readonly [string, ZooCfgKey] => {
   const { value, inZooKeeper } = definitionOf(name);
   const { property = '' } = inZooKeeper;
   const key = zooCfgKey(inZooKeeper);
@@ -207,3 +252,12 @@ export const ZOO_CFG_KEYS: ReadonlyMap<string, ZooCfgKey> = new Map([
   ...ownKeys,
   ...Object.entries(OTHER_KEYS),
 ]);
+
+const FAMILIES = [...ZOO_CFG_KEYS.keys()].filter((name) => name.endsWith('*'));
+
+/** The row of a setting: its own, or that of its family. */
+export function rowOf(key: string): ZooCfgKey | undefined {
+  const family = FAMILIES.find((name) => key.startsWith(name.slice(0, -1)));
+  return ZOO_CFG_KEYS.get(key) ?? (family === undefined ? undefined : ZOO_CFG_KEYS.get(family));
+}
+

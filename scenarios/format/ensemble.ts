@@ -153,6 +153,7 @@ export function readEnsemble(
         'read-only mode needs a further setting: without local sessions, a read-only server opens no session',
         '`localSessionsEnabled: true` in the ensemble; ephemeral znodes then need `localSessionsUpgradingEnabled: true`',
       );
+  if (settingsIn(written).otherLines) location.at('otherLines').onlyForRealServers();
   const constants: Constants | undefined = written.constants;
   return config && { ...config, ...(constants && { constants }) };
 }

@@ -15,6 +15,10 @@ const DEFECTS = 'history';
 /** Names in alphabetical order. */
 export const libraryNames = (files: FileReader = DISK): string[] => namesIn(libraryFolder(files), files);
 
+/** The scenarios that only real servers can run, with their folder: `tls/on-at-once`. */
+export const tlsNames = (files: FileReader = DISK): string[] =>
+  namesIn(joinPath(libraryFolder(files), 'tls'), files).map((name) => `tls/${name}`);
+
 /** The known defects, by their issues: `ZOOKEEPER-1419`. */
 export const defectNames = (files: FileReader = DISK): string[] =>
   namesIn(joinPath(libraryFolder(files), DEFECTS), files);
@@ -40,6 +44,7 @@ export const libraryPath = (name: string, files: FileReader = DISK): string =>
 /** The path of a scenario of the library or of a known defect, whose folder may be left out. */
 export function namedPath(name: string, files: FileReader = DISK): string | undefined {
   if (libraryNames(files).includes(name)) return libraryPath(name, files);
+  if (name.startsWith('tls/') && tlsNames(files).includes(name)) return libraryPath(name, files);
   const bare = name.startsWith(`${DEFECTS}/`) ? name.slice(DEFECTS.length + 1) : name;
   const folders = /^(curator\/|CURATOR-)/.test(bare) ? [`${DEFECTS}/curator`] : [DEFECTS, `${DEFECTS}/real`];
   const file = bare.replace(/^curator\//, '');
@@ -50,7 +55,7 @@ export function namedPath(name: string, files: FileReader = DISK): string | unde
 }
 
 export function listLibrary(files: FileReader = DISK): LibraryEntry[] {
-  return libraryNames(files).map((name) => ({ name, title: titleOf(libraryPath(name, files), files) }));
+  return [...libraryNames(files), ...tlsNames(files)].map((name) => ({ name, title: titleOf(libraryPath(name, files), files) }));
 }
 
 function titleOf(path: string, files: FileReader): string {

@@ -18,6 +18,7 @@ import { type OpenFile, readZooCfg } from './zoo-cfg-files.ts';
 import { isWildcard } from './zoo-cfg/addresses.ts';
 import type { OwnFile } from './zoo-cfg/own-file.ts';
 import type { Launch } from './zoo-cfg/zoo-cfg.ts';
+import { joinedLines } from '../../protocol/other-lines.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -81,7 +82,9 @@ function readFile(
   const known = 'reason' in asRelease ? undefined : asRelease;
   location.warnings.push(...(known?.problems ?? []));
   const own = entry.settings as Launch['settings'];
-  return withSettings(known?.config ?? read.own.config, { ...keptProperties(read.own, settings), ...own });
+  const config = known?.config ?? read.own.config;
+  const otherLines = joinedLines(`${settings?.otherLines ?? ''} ${config.otherLines}`, own?.otherLines);
+  return withSettings(config, { ...keptProperties(read.own, settings), ...own, otherLines });
 }
 
 /** The other servers still use the name of one that calls itself 0.0.0.0. */

@@ -76,6 +76,12 @@ export class SourceLocation implements Findings {
     if (!this.isGenerated) this.warnings.push(this.#file.keyProblem(this.#path, message, expected));
   }
 
+  onlyForRealServers(): void {
+    if (this.isGenerated) return;
+    const warning = this.#file.keyProblem(this.#path, 'these lines have no effect in the simulation', '--real');
+    this.warnings.push({ ...warning, isOfOtherLines: true });
+  }
+
   warning(message: string, expected: string, suggestion?: string): void {
     this.warnings.push(this.#file.problem(this.#path, message, expected, suggestion));
   }

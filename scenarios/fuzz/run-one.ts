@@ -88,12 +88,14 @@ export const brokenPromiseOf = ({
   rule,
   shape = name,
   libraryDefect,
+  givenUpBy,
 }: PromiseResult): BrokenPromise => ({
   promise: name,
   evidence,
   ...(rule !== undefined && { rule }),
   shape,
   ...(libraryDefect && { libraryDefect }),
+  ...(givenUpBy === 'refused handshakes' && { givenUpBy }),
 });
 
 const reached = (coverage: Coverage): Readonly<Record<string, number>> =>

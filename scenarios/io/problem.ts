@@ -15,6 +15,8 @@ export interface Problem {
   readonly suggestion?: string;
   /** The row of the catalogue of causes that says what the mistake does, and what helps. */
   readonly cause?: CauseId;
+  /** It says that the simulator lacks one of the `otherLines`, so it does not concern a run on real servers. */
+  readonly isOfOtherLines?: true;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

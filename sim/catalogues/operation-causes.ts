@@ -1,4 +1,4 @@
-/** The part of the catalogue of causes that only the logs of real servers show, as symptoms. */
+/** The part of the catalogue of causes that only real servers show, mostly as symptoms in their logs. */
 import type { RemedyId } from './remedies.ts';
 
 export const down = (meaning: string, ...helps: RemedyId[]) =>
@@ -15,6 +15,11 @@ export const OPERATION = {
   releasesDiffer: down('Servers do not understand each other, because their releases differ too much.'),
   tlsFailed: down('A TLS connection could not be set up.'),
   saslFailed: down('Authentication with SASL or Kerberos failed.'),
+  handshakeRefused: {
+    ...down('Real servers refused each other in TLS or SASL.'),
+    weight: 'decisive',
+    says: ({ who, detail }: Readonly<Record<'who' | 'detail', string>>) => `${who} refused ${detail}`,
+  },
   txnTooLong: down(
     'A txn or packet was longer than the jute.maxbuffer of the server that read it.',
     'raiseServerMaxBuffer',

@@ -1,5 +1,6 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
+import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import type { Sid } from '../../protocol/ids.ts';
 import type { Release } from '../../protocol/release/release.ts';
 import type { DurableState } from '../../protocol/storage/durable-state.ts';
@@ -25,6 +26,8 @@ type Folder = readonly DataFile[];
 const CHUNK = 64 * 1024;
 /** From the start of a log record to the last byte of its time. A flipped bit there spoils nothing but the checksum. */
 const TIME_IN_RECORD = 8 + 4 + 8 + 4 + 8 + 7;
+/** The checksum of a snapshot covers this byte of its header, which nothing else reads. */
+const DATABASE_ID = 15;
 
 /** Does to the folder `version-2` of a real server what crashes and faults do. */
 export class DataFiles {
@@ -76,9 +79,9 @@ export class DataFiles {
       case 'loseSnapshot':
         return this.#delete(folder, newest('snapshot'));
       case 'flipBit snapshot': {
-        // The checksum covers the id of the database in the header, which nothing else reads.
         const file = filesOf(folder, 'snapshot').findLast(isWholeSnapshot);
-        return file && this.#flipBit(folder, file, 15);
+        if (file === undefined) return undefined;
+        return isCompressed(file) ? this.#flipCompressedBit(folder, file) : this.#flipBit(folder, file, DATABASE_ID);
       }
       case 'flipBit log': {
         const records = filesOf(folder, 'log').flatMap((file) =>
@@ -103,6 +106,14 @@ export class DataFiles {
     if (file === undefined) return undefined;
     fs.rmSync(join(this.#folder, file.name));
     return folder.filter((other) => other !== file);
+  }
+
+  #flipCompressedBit(folder: Folder, file: DataFile): Folder {
+    const content = contentOf(file);
+    content[DATABASE_ID] = (content[DATABASE_ID] ?? 0) ^ 1;
+    const bytes = gzipSync(content);
+    fs.writeFileSync(join(this.#folder, file.name), bytes);
+    return folder.map((other) => (other === file ? { ...file, bytes, length: bytes.length } : other));
   }
 
   /** Writes only that byte, because the server may be appending to the file. */
@@ -161,7 +172,7 @@ const zxidOf = ({ name }: DataFile): Zxid => Number.parseInt(name.split('.')[1] 
 /** Oldest first. */
 const filesOf = (folder: Folder, kind: 'log' | 'snapshot'): Folder =>
   folder
-    .filter((file) => file.name === `${kind}.${zxidOf(file).toString(16)}`)
+    .filter((file) => file.name.replace(/\.gz$/, '') === `${kind}.${zxidOf(file).toString(16)}`)
     .sort((a, b) => zxidOf(a) - zxidOf(b));
 
 export function durableStateOf(folder: Folder): DurableState {
@@ -177,14 +188,26 @@ export function durableStateOf(folder: Folder): DurableState {
   };
 }
 
+const isCompressed = ({ name }: DataFile): boolean => name.endsWith('.gz');
+
+/** Of a compressed file that was not written to its end, this is the beginning or nothing. */
+function contentOf(file: DataFile): Buffer {
+  if (!isCompressed(file)) return file.bytes;
+  try {
+    return gunzipSync(file.bytes, { finishFlush: constants.Z_SYNC_FLUSH });
+  } catch {
+    return Buffer.alloc(0);
+  }
+}
+
 /** SnapStream.isValidSnapshot: otherwise the file was not written to its end. */
-const isWholeSnapshot = ({ bytes }: DataFile): boolean =>
-  bytes.subarray(-5).toString('latin1') === '\0\0\0\x01/';
+const isWholeSnapshot = (file: DataFile): boolean =>
+  contentOf(file).subarray(-5).toString('latin1') === '\0\0\0\x01/';
 
 function snapshotOf(file: DataFile): readonly Snapshot[] {
   if (!isWholeSnapshot(file)) return [];
   try {
-    return [readSnapshotFile(file.bytes, zxidOf(file))];
+    return [readSnapshotFile(contentOf(file), zxidOf(file))];
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     return [{ zxid: zxidOf(file), sessions: new Map(), nodes: [], isDamaged: true }];

@@ -5,6 +5,7 @@ import { Cache } from '../jvm/cache.ts';
 import { runJava } from '../jvm/jdk.ts';
 import { compileFor, prepareJdk, prepareProgram, type Program } from '../jvm/prepare.ts';
 import { type Jars, javaSources, weave } from './installation.ts';
+import type { ServerBuild } from '../plan/real-recording.ts';
 
 /** All that a process needs to start a JVM for lockstep. It is plain data, so that workers can get it. */
 export interface LockstepClasses {
@@ -13,7 +14,7 @@ export interface LockstepClasses {
   /** The options of the JVM, with its class path. */
   readonly options: readonly string[];
   /** The first is that of the ensemble. Each hash leaves out the hooks. */
-  readonly releases: readonly (Program & { readonly release: string })[];
+  readonly releases: readonly (Program & ServerBuild)[];
   /** The system properties that the user gives each server. */
   readonly properties?: readonly string[];
 }
@@ -36,7 +37,9 @@ export async function lockstepClasses(
       fs.writeFileSync(join(to, 'release'), release);
     });
     const release = fs.readFileSync(join(folder, 'release'), 'utf8');
-    releases.push({ ...program, release, folder, classPath: [join(folder, 'woven.jar'), ...one.entries] });
+    // Weaver.main writes this file.
+    const hasNetty = fs.existsSync(join(folder, 'woven.jar.netty'));
+    releases.push({ ...program, release, hasNetty, folder, classPath: [join(folder, 'woven.jar'), ...one.entries] });
   }
   return { jdk: jdk.version, options: jdk.options, releases };
 }

@@ -3,6 +3,7 @@ import type { Channel } from '../../protocol/host.ts';
 import type { ConnectionId, Sid } from '../../protocol/ids.ts';
 import type { Micros } from '../kernel/time.ts';
 import type { DnsPlan, StatedDataPlan } from './environment-plan.ts';
+import type { TimelineEntry } from './fault-plan.ts';
 
 /**
  * Everything that the JVMs of real servers have reported in one round. The rest of such a run is simulated, so the
@@ -26,12 +27,20 @@ export type Lockstep = {
   readonly round: number;
   /** The servers of the longer run that follows an outage which is open at the end of this one. */
   readonly longer?: Lockstep;
+  readonly builds?: readonly ServerBuild[];
   readonly onReached?: OnReached | undefined;
 } & ({ readonly open: (plan: ServersPlan) => AskServer } | { readonly answers: readonly string[] });
+
+/** What the jars of one release can run. */
+export interface ServerBuild {
+  readonly release: string;
+  readonly hasNetty: boolean;
+}
 
 /** What the JVM needs of a plan. */
 export interface ServersPlan {
   readonly ensemble: EnsembleConfig;
+  readonly timeline: readonly TimelineEntry[];
   readonly data?: StatedDataPlan | undefined;
   readonly dns?: DnsPlan | undefined;
   readonly preempt?: readonly string[] | undefined;

@@ -28,7 +28,7 @@ export interface RealRefusal {
 type Reason = string | false;
 
 /** All servers run on this machine. */
-const MAX_SERVERS = 15;
+export const MAX_SERVERS = 15;
 /** Each server has the stated data in its heap and on the disk. */
 const MAX_DATA = { bytes: 2 ** 31, znodes: 10_000_000 };
 export const HOUR_MS = 3_600_000;

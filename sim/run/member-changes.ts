@@ -12,14 +12,12 @@ import type { SplitBrain } from '../trace/server-findings.ts';
 import type { EventOf, TraceEvent, TraceEventType, TraceSink } from '../trace/trace-events.ts';
 import type { Cluster } from './cluster.ts';
 import type { FaultModel } from './fault-model.ts';
+import { NO_SERVICE } from '../evidence/refusals.ts';
 
 interface Step extends Pick<OutsideFault, 'fault' | 'atMs'> {
   /** The restarts of a rolling change have the same members, and count once. */
   readonly members: string;
 }
-
-/** The rules that servers break if they do not serve at the end. */
-const NO_SERVICE = ['no-write', 'no-leader', 'not-serving'];
 
 const READ: readonly TraceEventType[] = [
   'fault',

@@ -14,6 +14,7 @@ import { type Decision, failed, held, notTested, type PartOutcome, worstOutcome 
 import type { FaultResult, PromiseResult, RunResult } from '../trace/result.ts';
 import { type Unfinished, waitText } from '../trace/supervision.ts';
 import type { TraceEventType } from '../trace/trace-events.ts';
+import { lockstepSettingsOf } from '../plan/real-settings.ts';
 
 /** What a run knows besides its result. */
 export interface RunFacts {
@@ -64,6 +65,7 @@ export function outcomesOf(
     ...harmParts(plan, result),
     ...unfinishedParts(plan, result),
     ...unreadProbeParts(plan),
+    ...credentialParts(plan),
   ];
   return { outcome: worstOutcome(outcomes), outcomes };
 }
@@ -283,4 +285,9 @@ function unfinishedParts(
 function unreadProbeParts(plan: RunPlan): readonly PartOutcome[] {
   const names = new Set(allProbes(plan).flatMap(({ unread = [] }) => unread));
   return [...names].map((name) => ({ kind: 'probe', name, ...notTested('Zabsim has not read it') }));
+}
+
+function credentialParts(plan: RunPlan): readonly PartOutcome[] {
+  const why = lockstepSettingsOf(plan).whyCredentialsAreIgnored;
+  return why === undefined ? [] : [{ kind: 'setting', name: 'credentials', ...notTested(why) }];
 }

@@ -34,6 +34,8 @@ import { valuesOf } from '../plan/plan-settings.ts';
 import { OutageLimits } from './expectations/outage-limits.ts';
 import { outcomesOf } from './outcomes.ts';
 import { VERSION } from './version.ts';
+import { Refusals } from '../evidence/refusals.ts';
+import { whyNoHandshakes } from '../plan/real-settings.ts';
 
 export { type Redraw, SimulationFailure } from './judged-run.ts';
 
@@ -90,6 +92,7 @@ export class Simulation {
   readonly #absent: AbsentServers;
   readonly #storms: VoteStorms;
   readonly #unsynced = new UnsyncedLoss();
+  readonly #refusals: Refusals;
   #result: RunResult | undefined = undefined;
 
   constructor(plan: RunPlan, seed: string, options: SimulationOptions = {}) {
@@ -105,8 +108,10 @@ export class Simulation {
     );
     this.#observers = new ObserverLags(plan);
     this.#storms = new VoteStorms(plan);
+    this.#refusals = new Refusals(partyNames(plan));
     const sinks = [
       this.#storms,
+      this.#refusals,
       this.#watched,
       this.#summary,
       this.#sessions,
@@ -238,6 +243,7 @@ export class Simulation {
       this.#run.checkers === undefined ? [] : javaEvidenceOf(processes.servers, this.#run.settling);
     const judged = this.#run
       .judge((promise, scope) => this.#excerptOf(promise, scope))
+      .map((promise) => this.#refusals.blamed(promise))
       .map((promise) => this.#run.memberChanges.blamed(this.#unsynced.blamed(promise)));
     const { liveness } = this.#run.settling;
     const outages = this.#outages.of('writes');
@@ -254,9 +260,9 @@ export class Simulation {
     const expiredSessions = this.#sessions.result;
     const readOutages = this.#outages.of('reads');
     this.#watched.finish({ outages, readOutages });
-    const { whyCutOff } = this.#run;
+    const whyNot = this.#run.whyCutOff ?? whyNoHandshakes(this.#plan);
     const decide =
-      whyCutOff === undefined ? this.#expectations : () => untestedExpectations(this.#plan, whyCutOff);
+      whyNot === undefined ? this.#expectations : () => untestedExpectations(this.#plan, whyNot);
     const decided = decide({
       outages,
       promises,
@@ -319,6 +325,7 @@ export class Simulation {
       ...(blockedStart && { blockedStart }),
       ...(kills.length > 0 && { probeKills: kills }),
       ...(java.length > 0 && { java }),
+      ...(this.#refusals.all.length > 0 && { refusals: this.#refusals.all }),
       ...unreachableIn(processes.servers, this.#run.java),
       ...uncontrolledIn(processes.servers, this.#run.java),
       faults: this.#summary.faults.map((fault, index) => ({

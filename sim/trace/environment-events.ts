@@ -23,6 +23,7 @@ import { packet, packetText, requestText } from './packet-kinds.ts';
 import type { PartyNames } from './party.ts';
 import type { CodeEvent, EventOf, EnvironmentEvent } from './trace-events.ts';
 import type { Definitions } from './event-definition.ts';
+import { REFUSAL_REASONS, REFUSALS } from '../catalogues/refusals.ts';
 
 export const CLIENT_EVENTS: Definitions<ClientEvent> = {
   invoked: {
@@ -202,6 +203,12 @@ export const ENVIRONMENT_EVENTS: Definitions<EnvironmentEvent> = {
     mattersTo: 'process',
     isNarrated: true,
     sentence: ({ threads }) => `is in a deadlock: ${threads}`,
+  },
+  handshakeRefused: {
+    fields: { reason: words(REFUSAL_REASONS) },
+    kind: 'connections',
+    mattersTo: 'process',
+    sentence: ({ reason }) => `refuses ${REFUSALS[reason].what}`,
   },
   dataLoaded: {
     fields: {},

@@ -20,6 +20,7 @@ import type {
   UncontrolledCall,
 } from './java-evidence.ts';
 import type { UnreachableAddress } from './unreachable.ts';
+import type { HandshakeRefusal } from '../catalogues/refusals.ts';
 
 /** The result of a run, as `--json` prints it. Fields may be added but not renamed. */
 export interface RunResult {
@@ -111,6 +112,7 @@ export interface RunResult {
   readonly unreachable?: readonly UnreachableAddress[];
   /** Only with Java clients, or on real servers in lockstep. Missing if there is none. */
   readonly uncontrolled?: readonly UncontrolledCall[];
+  readonly refusals?: readonly HandshakeRefusal[];
   /** All faults that were injected, in order. */
   readonly faults: readonly FaultResult[];
   /** Absent if there are none, or if the plan does not ask for them. */
@@ -183,7 +185,7 @@ export interface PromiseResult extends Partial<Meaning> {
   /** A fault that ZooKeeper does not promise to survive, and that came before: `wipe: zk3 at 12.000 s`. */
   readonly voidedBy?: string;
   /** The configuration with which the ensemble has given this promise up. */
-  readonly givenUpBy?: 'forceSync=no' | 'a disagreement about the voters';
+  readonly givenUpBy?: 'forceSync=no' | 'a disagreement about the voters' | 'refused handshakes';
   /** The known defects of the release that have broken the promise. Missing if that was not examined. */
   readonly brokenBy?: BrokenBy;
   /** Only for Java clients: the known defect of Curator whose exact signs explain every contradiction. */

@@ -9,6 +9,7 @@ import type { Micros } from '../kernel/time.ts';
 import type { FaultKind } from '../catalogues/fault-kinds.ts';
 import type { ProbeKind } from '../catalogues/health-probes.ts';
 import type { Party } from './party.ts';
+import type { RefusalReason } from '../catalogues/refusals.ts';
 
 /**
  * Events of the simulated environment. Together with the events that servers and clients emit, they are the
@@ -60,6 +61,8 @@ export type EnvironmentEvent =
   | { readonly type: 'dataLoaded' }
   /** Threads of a real server wait for each other's locks. */
   | { readonly type: 'deadlock'; readonly threads: string }
+  /** A real server refuses TLS or SASL with another one. */
+  | { readonly type: 'handshakeRefused'; readonly reason: RefusalReason }
   /** All log records up to `zxid` are durable on this server. */
   | { readonly type: 'logFlushed'; readonly zxid: Zxid }
   /** This server's log now ends at `zxid`. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../protocol/assert.ts';
 import { DEFAULT_CONFIG } from '../../protocol/config.ts';
-import { definitionOf, SETTING_NAMES, type SettingName, zooCfgKey } from '../../protocol/settings.ts';
+import { definitionOf, isSimulated, SETTING_NAMES, type SettingName, zooCfgKey } from '../../protocol/settings.ts';
 import { settingText } from '../../sim/plan/text/settings.ts';
 import { fileKey, sizeText } from '../../sim/kernel/quantities.ts';
 import { code, table, withTables } from '../support/manual/readme-table.ts';
@@ -26,7 +26,7 @@ function rowOf(name: SettingName): readonly string[] {
   const key = `${zooCfgKey(inZooKeeper) ?? `-D${property}`}${word === undefined ? '' : `=${word}`}`;
   const inZooCfg = unit === undefined ? code(key) : `${code(key)} in ${unit}`;
   const setting = code(fileKey(name));
-  const names = inZooCfg === setting ? setting : `${setting} (${inZooCfg})`;
+  const names = inZooCfg === setting || !isSimulated(name) ? setting : `${setting} (${inZooCfg})`;
   return [names, defaultText(name), boundsText(name), since, description];
 }
 
@@ -48,7 +48,7 @@ function boundsText(name: SettingName): string {
 }
 
 describe('a setting of the catalogue', () => {
-  it.each(SETTING_NAMES)('is obeyed by the servers: %s', (name) => {
+  it.each(SETTING_NAMES.filter(isSimulated))('is obeyed by the servers: %s', (name) => {
     expect(CODE).toMatch(new RegExp(`\\b${name}\\b`));
   });
 

@@ -4,7 +4,7 @@ import type { CommandLineDeps } from '../deps.ts';
 import type { ExitStatus } from '../exit-status.ts';
 import { flagOf } from '../option-values.ts';
 import { fillFailureFolders, fillKeptRound } from './kept-round.ts';
-import { realRuns, withServers } from './servers.ts';
+import { realRuns, settingNotes, withServers } from './servers.ts';
 import { checkFlags, type FuzzFlags, fuzzOn } from '../fuzz/fuzz.ts';
 import type { CampaignOptions } from '../../../scenarios/fuzz/campaign/options.ts';
 import { realTimeWorkers } from '../../../scenarios/apps/real-servers/real-time-worker.ts';
@@ -59,6 +59,7 @@ export async function fuzzOnRealServers(
     return withBuilds(deps, { servers, neededBy, hasTour }, flags, async (builds) => {
       if (scenario === undefined) return fuzz(builds.campaign, builds);
       const [run] = realRuns(deps, [scenario], flags, servers);
+      deps.stderr.write(settingNotes(run, servers));
       return withAround(deps, { run, servers: builds.host }, flags, (options) =>
         fuzz({ ...builds.campaign, ...options }, builds),
       );

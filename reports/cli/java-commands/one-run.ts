@@ -15,7 +15,7 @@ import { withProgress } from '../progress.ts';
 import { textStyle } from '../terminal-output.ts';
 import { showPage } from '../view.ts';
 import { explainAndPrint, type WhyOptions } from '../why.ts';
-import { hostOf, type RealOptions, realRuns, withServers } from './servers.ts';
+import { hostOf, type RealOptions, realRuns, settingNotes, withServers } from './servers.ts';
 
 type Options = OneRunOptions & RealOptions;
 
@@ -27,9 +27,11 @@ const withRealRun = (
   work: (run: RunRequest, servers: RealServers) => Promise<ExitStatus>,
 ): Promise<ExitStatus> => {
   realRuns(deps, [scenario], options);
-  return withServers(deps, options, (servers) =>
-    work(realRuns(deps, [scenario], options, servers)[0], servers),
-  );
+  return withServers(deps, options, (servers) => {
+ const [run] = realRuns(deps, [scenario], options, servers);
+ deps.stderr.write(settingNotes(run, servers));
+ return work(run, servers);
+});
 };
 
 export function roundWithProgress(

@@ -22,9 +22,11 @@ import { problemsText } from '../../text/problem-text.ts';
 import { DEFAULT_REAL_SEED, propertiesText } from '../../text/reproduce.ts';
 import type { CommandLineDeps } from '../deps.ts';
 import { ExitStatus } from '../exit-status.ts';
-import { loadSources, type OneRunOptions } from '../load.ts';
+import type { OneRunOptions } from '../load.ts';
 import { whilePreparing } from '../progress.ts';
 import { givenSeed } from '../seeds.ts';
+import { LockstepSettings } from '../../../sim/plan/real-settings.ts';
+import { assumedTexts, withheldTexts } from '../../text/findings/setting-findings.ts';
 
 /** The options that all commands have for real servers. */
 export interface RealOptions extends ServerOptions {
@@ -73,10 +75,9 @@ export function realRuns(
   servers?: RealServers,
 ): readonly [RunRequest, ...RunRequest[]] {
   const { config, java } = options;
-  const sources =
-    servers === undefined
-      ? loadSources(deps, names, { config, java })
-      : loadPlanSources(names, { config, java, release: servers.simulatedRelease }).sources;
+  const { sources, warnings } = loadPlanSources(names, { config, java, release: servers?.simulatedRelease });
+  if (servers === undefined)
+    deps.stderr.write(problemsText(warnings.filter(({ isOfOtherLines }) => !isOfOtherLines), 'warning'));
   const runs = sources.map((source): RunRequest => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };
@@ -134,4 +135,10 @@ function releaseNote({ scenario, plan }: RunRequest, servers: RealServers): stri
       : `${printable(`note: ${scenario} names the release ${named}, but runs as ${real}, which the real servers have`)}\n`;
   const ofRestarts = otherReleasesIn(plan).map((named) => note(named, releases[jarFor(named, releases)]));
   return [note(plan.release, servers.release), ...ofRestarts].join('');
+}
+
+/** For commands whose reports are not those of rounds, which say this themselves. */
+export function settingNotes({ plan }: RunRequest, servers: RealServers): string {
+  const { summary } = new LockstepSettings(plan, isInLockstep(servers) ? servers.runner.builds : undefined);
+  return [...withheldTexts(summary), ...assumedTexts(summary)].map((text) => `note: ${text}\n`).join('');
 }

@@ -117,9 +117,10 @@ export function failureFinding(failure: Failure, report: CampaignReport): Findin
   };
 }
 
-const meaningOf = ({ harm, meaning, message, libraryDefect }: Failure) => ({
+const meaningOf = ({ harm, meaning, message, libraryDefect, givenUpBy }: Failure) => ({
   ...(harm !== undefined && meaning !== undefined && { harm, meaning }),
   ...(libraryDefect && { libraryDefect }),
+  ...(givenUpBy && { givenUpBy }),
   message,
 });
 

@@ -8,6 +8,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import { partText } from '../outcome-text.ts';
 import { failingStrictly, type Finding, firstLines } from './finding.ts';
 import { isHandWritten } from './reasons.ts';
+import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
 
 const MOST_NAMED = 3;
 
@@ -34,7 +35,7 @@ export function untestedFindings(
     covers: parts.map(({ name }) => name),
     what: `${cutList(parts.map(partText), MOST_NAMED)}.`,
     place: written?.find(({ text }) => text === first.name)?.source,
-    next: written ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
+    next: written && !(plan && whyNoHandshakes(plan)) ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
     evidence: firstLines(parts.slice(MOST_NAMED).map(partText)),
   };
   return [fails ? failingStrictly(finding) : finding];

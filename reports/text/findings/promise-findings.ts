@@ -20,6 +20,7 @@ import { splitBrainText, stepText } from '../split-brain-text.ts';
 import { checkHistoryLines, UNWRAPPED } from '../znode-history-text.ts';
 import { type Evidence, type Finding, firstLines, lastLines, type Reasons, withFullStop } from './finding.ts';
 import { faultsText, type Run } from './reasons.ts';
+import { refusalReasons } from './setting-findings.ts';
 
 /** Promises that fail for the same reason are one finding. */
 export function promiseFindings(run: Run): Finding[] {
@@ -65,7 +66,8 @@ export function promiseFinding(
   const base = { subject: name, covers: others.map((other) => other.name) };
   if (stateOfPromise(promise) === 'unknown') return { ...base, ...notJudged([promise, ...others]) };
   const split = isPromise(name) ? splitBrainText(run.result) : undefined;
-  const { why = [], ...steps } = blameOf(
+  const refused = promise.givenUpBy === 'refused handshakes' ? refusalReasons(run.result) : undefined;
+  const { why = [], ...steps } = refused ?? blameOf(
     promise,
     run.result.release,
     run.result.splitBrains?.map(stepText)[0],
@@ -84,6 +86,7 @@ export function promiseFinding(
     split?.details ?? (voidedBy === undefined ? faultsText(run, atMs) : furtherDamage(run, atMs));
   return {
     ...base,
+    ...(refused && { covers: [...base.covers, 'refused handshakes'] }),
     kind: voidedBy === undefined ? 'failed' : (split ?? promise.harm ?? 'none') === 'none' ? 'doubt' : 'harm',
     what: split?.sentence ?? whatBroke(promise),
     // The known defect of a library matters less than any other failure.
@@ -195,6 +198,8 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
       why: [`This is the known defect ${libraryDefect.id}. ${libraryDefect.title}`],
       next: [libraryDefect.workaround],
     };
+  if (givenUpBy === 'refused handshakes')
+    return { why: ['The servers refused each other in TLS or SASL.'], next: ['Repair their credentials. A replay names the reason.'] };
   if (givenUpBy !== undefined)
     return {
       why: [`With ${givenUpBy}, the ensemble gives ${name} up.`],

@@ -13,6 +13,7 @@ import { faultWords, nounOf } from '../fault-sentences.ts';
 import { noWriteText, periodText } from '../outages-text.ts';
 import { expiredText } from '../sessions-text.ts';
 import type { Reasons } from './finding.ts';
+import { refusalReasons } from './setting-findings.ts';
 
 /** A result that a test has read from JSON comes without its plan. */
 export interface Run {
@@ -104,7 +105,8 @@ export function outageReasons(
     ? becauseText(outage, 'own')
     : `${lackText(outage, result)} ${periodText(outage)}${becauseText(outage)}`;
   const hasSuspects = isNamed && outage.tested === undefined && result.faults.length > 1;
-  const remedies = remedyText(outage);
+  const refused = outage.cause?.id === 'handshakeRefused' ? refusalReasons(result) : undefined;
+  const remedies = refused?.next ?? remedyText(outage);
   return {
     why: [
       [cause, ...phasesText(outage), ...syncLimitTexts(outage, plan)].join(' '),

@@ -24,6 +24,9 @@ import { type Finding, ranked, rankOf, subjectsOf } from './finding.ts';
 import { defectReasons } from './promise-findings.ts';
 import { type Findings, runFindings } from './run-findings.ts';
 import type { Counted } from './tally.ts';
+import { assumedTexts, passedOnTexts, withheldTexts } from './setting-findings.ts';
+import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
+import { valuesOf } from '../../../sim/plan/plan-settings.ts';
 
 /** The rounds of one scenario. There is at least one. */
 export interface Trial {
@@ -51,6 +54,9 @@ const shows = ({ observed, signs }: Round, promise: string, issue: string | unde
 export const hasOtherAnswer = ({ differences }: Round): boolean =>
   differences.some(({ kind }) => kind === 'answer');
 
+/** The simulator has no handshakes, so it is no news that such a round differs from it. */
+const hasRefusals = ({ observed }: Round): boolean => observed.result.refusals !== undefined;
+
 /** The findings of a run, with what only a round on real servers knows. */
 export function roundFindings(
   run: Pick<RunRecord, 'plan' | 'result' | 'real'>,
@@ -61,7 +67,8 @@ export function roundFindings(
   if (round === undefined) return findings;
   const [first = findings[0], ...others] = ranked([
     ...findings.filter(({ kind }) => kind !== 'held').map((finding) => withDefects(finding, round)),
-    ...(round.agrees && !hasOtherAnswer(round) ? [] : [disagreement(round)]),
+    ...(round.settings ? withheldTexts(round.settings) : []).map((text) => doubt(text)),
+    ...((round.agrees && !hasOtherAnswer(round)) || hasRefusals(round) ? [] : [disagreement(round)]),
     ...unrepeatableText(`Round ${round.number}`, round).map((text) => doubt(text)),
   ]);
   return [first, ...others];
@@ -122,8 +129,13 @@ export function trialFindings(trial: Trial, all: readonly Counted[], untested: r
   return [{ ...main, runs }, ...others];
 }
 
-function comparedText({ kind, subject }: Finding, { plan, last: { simulated } }: Trial): string {
-  if (kind === 'doubt') return '';
+/** The simulator tests nothing that depends on credentials. */
+export const isComparable = (plan: RunPlan, round: Round): boolean =>
+  !hasRefusals(round) && whyNoHandshakes({ ...plan, real: undefined }) === undefined && [...valuesOf(plan, 'credentials')].join('') === '';
+
+function comparedText({ kind, subject }: Finding, { plan, last }: Trial): string {
+  if (kind === 'doubt' || !isComparable(plan, last)) return '';
+  const { simulated } = last;
   const alike = simulated.filter(({ result }) =>
     runFindings({ plan, result }).flatMap(subjectsOf).includes(subject),
   );
@@ -142,6 +154,7 @@ export const caveatsOf = ({ plan, rounds, last }: Trial): readonly string[] => [
       ),
   ),
   ...unknownReleaseText(last),
+  ...(last.settings ? [...passedOnTexts(last.settings), ...assumedTexts(last.settings)] : []),
 ];
 
 /** Whether the recorded failure or the known defect has shown. */

@@ -5,12 +5,13 @@ import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import type { Outage, RunResult } from '../../../sim/trace/result.ts';
 import { absentServersText, neverBack, serverNames } from '../absent-servers-text.ts';
-import { endedWithoutService, operationsText } from '../outages-text.ts';
+import { endedWithoutService, operationsText, periodText } from '../outages-text.ts';
 import { splitBrainText } from '../split-brain-text.ts';
 import { rolloutsText, supervisionTroubles, supervisorText } from '../supervision-text.ts';
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
 import { faultsText, lackText, longestOf, outageReasons, sessionReasons, touches } from './reasons.ts';
+import { refusalReasons } from './setting-findings.ts';
 
 export interface WholeRun {
   readonly plan: RunPlan;
@@ -23,7 +24,7 @@ export type Trouble = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
 
 /** A trouble comes before those that may follow from it. */
 export const troublesOf = (run: WholeRun): readonly Trouble[] =>
-  [splitBrain, supervision, noRecovery, limit, noServiceAtEnd, lostSessions, longOutage, absence].flatMap(
+  [splitBrain, refusal, supervision, noRecovery, limit, noServiceAtEnd, lostSessions, longOutage, absence].flatMap(
     (find) => find(run) ?? [],
   );
 
@@ -73,6 +74,19 @@ function splitBrain(run: WholeRun): Trouble | undefined {
   if (split === undefined || run.result.harm !== undefined) return undefined;
   const next = [`${remedyAction({ id: 'sameMembers' })}.`];
   return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected: false };
+}
+
+function refusal(run: WholeRun): Trouble | undefined {
+  const reasons = refusalReasons(run.result);
+  if (reasons === undefined) return undefined;
+  const outage = longestOf(run.result.outages.filter(({ cause }) => cause?.id === 'handshakeRefused'));
+  return {
+    subject: 'refused handshakes',
+    what: 'Servers refused each other.',
+    why: [...reasons.why, ...(outage ? [`${lackText(outage, run.result)} ${periodText(outage)}.`] : [])],
+    next: reasons.next,
+    isExpected: expectsEvent(run, 'handshakeRefused'),
+  };
 }
 
 function supervision(run: WholeRun): Trouble | undefined {

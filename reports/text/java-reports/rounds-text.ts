@@ -24,6 +24,7 @@ import type { Finding } from '../findings/finding.ts';
 import {
   caveatsOf,
   hasOtherAnswer,
+  isComparable,
   rankIn,
   roundFindings,
   type Trial,
@@ -79,7 +80,7 @@ function roundsText(trial: Trial, findings: Findings, shown: RunRecord, style: T
     ...(rounds.length > 1 ? [`This is round ${real?.number ?? 1} of ${rounds.length}.`] : []),
     // The checkers allow an answer that the simulator would not give, so nothing vouches for it.
     ...(rounds.some(hasOtherAnswer) ? [] : [balanceText(result, findings)]),
-    ...(rounds.every(({ agrees }) => agrees)
+    ...(rounds.every((round) => round.agrees && isComparable(trial.plan, round))
       ? ['Real servers and the simulator agree in promises and expectations.']
       : []),
     ...caveatsOf(trial),

@@ -107,8 +107,12 @@ function withoutFailureTexts(report: CampaignReport): readonly string[] {
   ];
 }
 
-const knownText = (report: CampaignReport): string =>
-  `${counted(failuresOf(report, 'unexplained').length, 'unexplained failure')}, and ${failuresOf(report, 'known').length} that known defects of the release explain.`;
+function knownText(report: CampaignReport): string {
+  const others = failuresOf(report, 'unexplained');
+  const refused = others.filter(({ givenUpBy }) => givenUpBy !== undefined).length;
+  const ofRefusals = refused === 0 ? '' : `, ${refused} because the servers refused each other`;
+  return `${counted(others.length - refused, 'unexplained failure')}${ofRefusals}, and ${failuresOf(report, 'known').length} that known defects of the release explain.`;
+}
 
 const trialText = ({ patch, baseline }: Trial): string =>
   `${patch.failed} of ${counted(patch.seeds, 'try', 'tries')} with the patch, ${baseline.failed} of ${baseline.seeds} without it`;

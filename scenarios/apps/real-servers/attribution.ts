@@ -113,7 +113,7 @@ export function besideSimulator(run: RealRun, budget = SEEDS): readonly BrokenPr
   const harmful = new Map<PromiseResult, readonly string[]>();
   let areAllKnown = true;
   const defectsOf = (broken: PromiseResult): readonly string[] => {
-    if (run.signs.isOwnBug(broken)) return [];
+    if (run.signs.isOwnBug(broken) || broken.givenUpBy === 'refused handshakes') return [];
     const shown = run.signs.defectsOf(broken);
     if (shown.length > 0) return shown;
     const earlier = [...harmful]

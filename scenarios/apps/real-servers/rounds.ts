@@ -13,6 +13,7 @@ import { Signs } from './signs.ts';
 import { brokenInOrder, suspectsOf } from './suspects.ts';
 import type { TraceSink } from '../../../sim/trace/trace-events.ts';
 import { repeatRound, inNewJvm } from './repeat.ts';
+import { lockstepSettingsOf, type SettingsOfRun } from '../../../sim/plan/real-settings.ts';
 
 /** A run on real servers that has ended, and how it compares with the simulator. */
 export interface Round extends Comparison, Pick<RealServers, 'release' | 'simulatedRelease'> {
@@ -32,6 +33,7 @@ export interface Round extends Comparison, Pick<RealServers, 'release' | 'simula
   readonly wallMs: number;
   /** Only in lockstep: what has to be the same for the same run. */
   readonly lockstep?: RecordedServers | undefined;
+  readonly settings?: SettingsOfRun | undefined;
   /** Only for a failure in lockstep: whether a new JVM has made the same run. */
   readonly repeatable?: boolean | undefined;
   /** Where the logs and data of the servers are kept. Only if the round has failed or differs. */
@@ -80,7 +82,7 @@ export async function makeRound(
   const live = runner.attach(run.plan, { round: number, answers, longerAnswers });
   const observed = await observe({ ...run, plan: live }, options.signal, options.onProgress);
   const longer = { round: number, answers: longerAnswers };
-  const real = { reports: [], lagMs: 0, lockstep: { round: number, answers, longer } };
+  const real = { reports: [], lagMs: 0, lockstep: { round: number, builds: runner.builds, answers, longer } };
   return { plan: { ...run.plan, real }, observed, wallMs: wallMs() };
 }
 
@@ -119,8 +121,10 @@ export class Rounds {
         signal,
         onProgress: (atMs) => onProgress({ atMs }),
       });
-      const comparison = await this.compare(observed, onProgress);
+      // No simulated seed refuses a handshake, so further ones would explain nothing.
+      const comparison = await this.compare(observed, onProgress, observed.result.refusals ? 1 : MOST_SEEDS);
       const suspects = await suspectsOf(plan, observed.result, signal);
+      const settings = lockstepSettingsOf(plan).summary;
       const lagMs = plan.real?.lagMs ?? 0;
       const isKept = observed.result.verdict !== 'kept' || comparison.differences.length > 0;
       const repeatable = isKept ? this.#repeat(observed, number, folder) : undefined;
@@ -133,6 +137,7 @@ export class Rounds {
         simulatedRelease,
         number,
         lockstep: runner instanceof LockstepHost ? runner.recorded : undefined,
+        settings: settings.passedOn.length + settings.withheld.length > 0 ? settings : undefined,
         observed,
         repeatable,
         suspects,

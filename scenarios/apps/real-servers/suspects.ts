@@ -26,7 +26,7 @@ export async function suspectsOf(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const [broken] = brokenInOrder(result);
-  if (broken === undefined) return [];
+  if (broken === undefined || broken.givenUpBy === 'refused handshakes') return [];
   const suspects: string[] = [];
   for (const issue of knownDefectsOf(plan)) {
     await setImmediate();

@@ -51,8 +51,8 @@ export function replaceEnsemble(
   const replaced: RunPlan = {
     ...stretched,
     config,
-    // The zxids that a scenario begins with are no setting of a real ensemble.
-    ensemble: { ...ensemble, initialCounter: own.initialCounter },
+    // The zxids that a scenario begins with, and its credentials, are in no zoo.cfg.
+    ensemble: { ...ensemble, initialCounter: own.initialCounter, credentials: own.credentials },
     clocks: clocks.map((clock) => ({ ...clock, sid: substituteOf(clock.sid) })),
     ...(sites && { sites: sites.map((site) => ({ ...site, servers: site.servers.map(substituteOf) })) }),
     ...(startLater && { startLater: startLater.map(substituteOf) }),

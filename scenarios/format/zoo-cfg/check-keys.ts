@@ -1,4 +1,4 @@
-import { type ZooCfgKey, ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
+import { rowOf, type ZooCfgKey, ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
 import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { quotedKey } from './java-text.ts';
@@ -6,8 +6,8 @@ import { type Complaints, FILE_START } from './problem.ts';
 import type { Property } from './properties.ts';
 import { neededRelease, type Rules } from './rules.ts';
 import type { Settings } from './settings.ts';
+import { isOtherKey, otherKeyOf } from '../../../protocol/other-lines.ts';
 
-const FAMILIES = [...ZOO_CFG_KEYS.keys()].filter((name) => name.endsWith('*'));
 const NUMBERED = ['server', 'group', 'weight'];
 
 /** What was probably meant by an unknown key is one of these. */
@@ -15,11 +15,7 @@ const SETTINGS = [...ZOO_CFG_KEYS].flatMap(([name, { use }]) =>
   name.endsWith('*') || (typeof use === 'object' && 'write' in use) ? [] : [name],
 );
 
-/** The row of a setting: its own, or that of its family. */
-export function rowOf(key: string): ZooCfgKey | undefined {
-  const family = FAMILIES.find((name) => key.startsWith(name.slice(0, -1)));
-  return ZOO_CFG_KEYS.get(key) ?? (family === undefined ? undefined : ZOO_CFG_KEYS.get(family));
-}
+export { rowOf };
 
 /** Leaves out the keys of later releases: an older one neither checks nor obeys them. */
 export function knownTo(
@@ -63,7 +59,7 @@ export function checkFlags(settings: Settings, complaints: Complaints): void {
         `\`${key}=${value}\` in the zoo.cfg`,
       );
     else if (typeof use === 'object' && 'instead' in use && hasEffect(value, use))
-      complaints.note(FILE_START, `-D${name}=${value} has no effect in the simulation: ${use.instead}`);
+      complaints.note(FILE_START, `-D${name}=${value} has no effect in the simulation: ${use.instead}`, otherKeyOf(name) !== undefined);
   }
 }
 
@@ -80,7 +76,7 @@ function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, com
   if (use.only === 'no' && /^(false|off|0)$/i.test(value))
     settings.warn(key, `${key}=${value} has no effect`, '`no`');
   if (!hasEffect(value, use)) return;
-  complaints.note(position, `${key}=${value} has no effect in the simulation: ${use.instead}`);
+  complaints.note(position, `${key}=${value} has no effect in the simulation: ${use.instead}`, isOtherKey(key));
 }
 
 /** Whether a real ensemble does something else with this value than the simulation. */

@@ -72,8 +72,8 @@ export class Complaints {
     this.warnings.push({ ...this.#at(position, message, expected), cause });
   }
 
-  note(position: Position, message: string): void {
-    this.notes.push(this.#at(position, message, ''));
+  note(position: Position, message: string, isOfOtherLines = false): void {
+    this.notes.push({ ...this.#at(position, message, ''), ...(isOfOtherLines && { isOfOtherLines }) });
   }
 
   /** Turns the problems of this line into warnings. */

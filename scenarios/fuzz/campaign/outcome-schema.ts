@@ -46,6 +46,7 @@ export const isBrokenPromise = objectWith({
   shape: optional(isText),
   origin: optional(isOrigin),
   defects: optional(listOf(isText)),
+  givenUpBy: optional(isText),
   libraryDefect: optional(objectWith({ id: isText, title: isText, workaround: isText })),
   ...EXPLANATION,
 });

@@ -112,6 +112,7 @@ export interface Attribution {
   readonly defects?: readonly string[];
   /** The same for the library of Java clients. */
   readonly libraryDefect?: LibraryDefect;
+  readonly givenUpBy?: 'refused handshakes';
 }
 
 /** For each build: with how many seeds it has run a shrunk scenario, and with how many of these it has failed. */

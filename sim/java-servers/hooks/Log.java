@@ -73,12 +73,27 @@ final class Log {
     // The message is always made, because the code of ZooKeeper that it calls may wait for a lock.
     if (file != null) print(entry(logger, level, message, cause));
     if (cause != null) onException.run();
+    if (isOfHandshake(logger, level, cause)) reportHandshake(message, cause);
     // A ZooKeeperThread only warns of the error that ends it.
     if (logger.endsWith(".ZooKeeperThread")) MissingJar.check(cause);
     // ServiceUtils logs an error of its own just before the process ends.
     if (level.equals("ERROR") && !logger.endsWith(".ServiceUtils")) {
       Link.report("error: message", cause == null ? withoutFolder(message) : describe(cause));
     }
+  }
+
+  /** SaslQuorumAuthServer.authenticate only warns if it keeps the connection. */
+  private static boolean isOfHandshake(String logger, String level, Throwable cause) {
+    if (logger.endsWith(".SaslQuorumAuthServer")) return level.equals("ERROR");
+    if (logger.endsWith(".SecurityUtils")) return level.equals("WARN");
+    return cause instanceof IOException && "Blocked insecure connection attempt".equals(cause.getMessage());
+  }
+
+  /** refusals.ts decides whether the text tells of a refusal, or only of a broken connection. */
+  static void reportHandshake(String message, Throwable cause) {
+    StringBuilder text = new StringBuilder(String.valueOf(message));
+    for (Throwable inner = cause; inner != null; inner = inner.getCause()) text.append("; ").append(inner);
+    Link.report("handshakeFailed: text", text.toString());
   }
 
   private static String entry(String logger, String level, String message, Throwable cause) {

@@ -128,7 +128,7 @@ final class TreeHooks {
   private static boolean hasServed() throws IOException {
     File epoch = new File(DATA, "currentEpoch");
     if (epoch.exists()) return !Files.readString(epoch.toPath()).equals("0");
-    return new File(DATA, "snapshot.0").exists();
+    return new File(DATA, "snapshot.0").exists() || new File(DATA, "snapshot.0.gz").exists();
   }
 
   private static void onChange(String path) {

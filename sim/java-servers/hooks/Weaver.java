@@ -44,6 +44,7 @@ public final class Weaver {
     try {
       Hooks.register();
       writeJar(arguments[0], arguments[1]);
+      if (NettyHooks.hasNetty()) new File(arguments[1] + ".netty").createNewFile();
     } catch (Members.Misfit e) {
       System.out.println("misfit " + e.getMessage());
     } catch (NoClassDefFoundError e) {

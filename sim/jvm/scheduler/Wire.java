@@ -37,6 +37,9 @@ public interface Wire {
   /** A call has failed, because it leads out of the simulation. Tcp.unreachable lists the reasons. */
   void onUnreachable(String why, String address, String place);
 
+  /** This process ends a TLS connection with an alert. Each argument may be null. */
+  default void onTlsFailure(String diagnostic, Throwable cause) {}
+
   /** Is called before the threads of a turn. Returns false for a command that it leaves to them. */
   default boolean obey(String command) {
     return false;

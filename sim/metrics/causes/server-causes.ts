@@ -11,6 +11,7 @@ import { type Party, partySid, serverParty, type PartyNames } from '../../trace/
 import type { EventOf, TraceEvent } from '../../trace/trace-events.ts';
 import { disagreementOf } from './disagreement.ts';
 import { distinct, type FaultLog } from './fault-log.ts';
+import { REFUSALS } from '../../catalogues/refusals.ts';
 
 const SUPERVISION_EVENTS = ['killed', 'heldBack', 'probeFailed', 'ready', 'notReady'] as const;
 
@@ -25,6 +26,7 @@ export const SERVER_EVENTS = [
     'exited',
     'connectFailed',
     'loadingData',
+    'handshakeRefused',
   ] as const),
 ];
 
@@ -62,6 +64,7 @@ export class ServerCauses {
   readonly #zooCfgs = new Map<Party, EnsembleConfig>();
   readonly #running = new Set<Party>();
   #lastStartOrEnd: Micros = 0;
+  #lastRefusal: Cause | undefined;
   readonly #records = new Map<Party, ServerRecord>();
   /** The last server that has been established as the leader, or that runs standalone. */
   leader: Party | undefined;
@@ -110,6 +113,10 @@ export class ServerCauses {
     return who ? [{ id: 'votersDiffer', atMs: toMs(this.#lastStartOrEnd), who, others }] : [];
   }
 
+  refusalsSince(since: Micros): readonly Cause[] {
+    return this.#lastRefusal !== undefined && this.#lastRefusal.atMs >= toMs(since) ? [this.#lastRefusal] : [];
+  }
+
   /** Why the server does not serve, or has left its role since that time. Empty if neither is so. */
   whyLeft(server: Party, since: Micros): readonly Cause[] {
     const { phase, leftAt, causes } = this.#record(server);
@@ -152,6 +159,9 @@ export class ServerCauses {
         return;
       case 'serving':
         record.phase = 'serving';
+        return;
+      case 'handshakeRefused':
+        this.#lastRefusal = sign('handshakeRefused', REFUSALS[event.reason].what);
         return;
       case 'protocolError':
         record.signs.push(sign('cannotFollow', event.what));

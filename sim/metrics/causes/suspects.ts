@@ -81,6 +81,8 @@ export class Suspects implements TraceSink {
   ofEnsemble(now: Micros, why: Obstacle, since: Micros): readonly Cause[] {
     const divided = this.#servers.whyDivided(now);
     if (divided.length > 0) return divided;
+    const isStuck = (why === 'election' || why === 'synchronization') && now - since >= USUAL_ELECTION;
+    const refusals = isStuck ? this.#servers.refusalsSince(since) : [];
     const { leader } = this.#servers;
     const ofLeader =
       leader === undefined
@@ -94,7 +96,7 @@ export class Suspects implements TraceSink {
       ...this.#servers.whyUseless(server, server, now),
       ...voters.flatMap((other) => (other < server ? this.#faults.between(server, other, now) : [])),
     ]);
-    return [...ofLeader, ...ofOthers, ...(leader === undefined ? this.lateStarts.ofEnsemble() : [])];
+    return [...refusals, ...ofLeader, ...ofOthers, ...(leader === undefined ? this.lateStarts.ofEnsemble() : [])];
   }
 }
 

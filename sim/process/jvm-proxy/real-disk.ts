@@ -152,7 +152,7 @@ export class RealDisk extends Device {
    * Differs: a loss of power could destroy these too, and the server would then refuse to start.
    */
   #onCreated({ file, replaces, durable }: Of<'createFile'>): void {
-    const countsAsDurable = isSnapshot(file) && (replaces || file === 'snapshot.0');
+    const countsAsDurable = isSnapshot(file) && (replaces || /^snapshot\.0(\.gz)?$/.test(file));
     if (isLog(file)) this.#logFiles.set(file, { end: LOG_HEADER, written: 0 });
     else this.#durableAt.set(file, countsAsDurable ? this.now : this.now + WRITE_BACK);
     this.#durableBytes.set(file, durable);

@@ -42,7 +42,7 @@ describe('the table of settings', () => {
     // The servers are in one of the two files.
     const here = line.startsWith('dynamicConfigFile') ? ZOO_CFG.replace(/server.*\n/g, '') : ZOO_CFG;
     const result = parseZooCfg(`${here}${line}`, () => ({ ok: true, file: '', text: 'server.1=a:1:2' }));
-    return result.ok ? JSON.stringify(result.config) : configOf('');
+    return result.ok ? JSON.stringify({ ...result.config, otherLines: '' }) : configOf('');
   };
   const hasEffect = (name: string): boolean =>
     VALUES.some((value) => configOf(`${name}=${value}`) !== configOf(''));

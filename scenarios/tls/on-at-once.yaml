@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: tls-on-at-once
+description: >
+  With --real: one rollout switches TLS on, and the quorum is lost. The first server cannot join the others
+  again, but the script only waits for its process, and stops the second one.
+ensemble:
+  servers: [zk1, zk2, zk3]
+clients:
+  alice:
+    start: 2s
+    session: 30s
+    does:
+      - { every: 500ms, from: 3s, create: '/job-{n}' }
+timeline:
+  - at: 5s
+    rollout: all
+    waitFor: started
+    minReady: 3s
+    restartAfter: 5s
+    settings: { otherLines: sslQuorum=true }
+duration: 35s
+expect:
+  - { event: handshakeRefused, with: { reason: noTls } }
+  - { answers: ok, to: create, client: alice, from: 15s, until: 18s, times: 0 }
+  - { answers: ok, to: create, client: alice, from: 18s }
