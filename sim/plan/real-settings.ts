@@ -9,7 +9,7 @@ import type { ServerBuild } from './real-recording.ts';
 type Plan = Pick<RunPlan, 'ensemble' | 'timeline' | 'tape'>;
 export type Lines = ReadonlyMap<string, string>;
 
-const isOn = (lines: Lines, key: string): boolean => lines.get(key)?.toLowerCase() === 'true';
+export const isOn = (lines: Lines, key: string): boolean => lines.get(key)?.toLowerCase() === 'true';
 export const hasTls = (lines: Lines): boolean => isOn(lines, 'sslQuorum') || isOn(lines, 'portUnification');
 export const hasSasl = (lines: Lines): boolean => isOn(lines, 'quorum.auth.enableSasl');
 
@@ -53,7 +53,7 @@ export class LockstepSettings {
       passedOn: [...new Set(this.#files.flatMap((lines) => [...this.passedOn(lines).keys()]))],
       withheld: [...withheld].map(([key, why]) => ({ key, why })),
       assumed: [
-        this.#runs(hasTls) && !this.#states('names') && 'certificates with host names and addresses',
+        this.#runs(hasTls) && !this.#states('names') && 'both host name and address in each certificate',
         this.#runs(hasTls) && !this.#states('issuer', 'trusts') && 'one trusted authority',
         this.#runs(hasTls) && !this.#states('expires') && 'no expiry',
         this.#runs(hasSasl) && !this.#states('mechanism') && 'DIGEST-MD5',
@@ -91,7 +91,8 @@ export class LockstepSettings {
     if (builds === undefined) return ONLY_IN_LOCKSTEP;
     if (builds.some(({ release }) => inLockstep(key, value, release) === 'withheld'))
       return `Zabsim runs it from ZooKeeper ${real.since} on`;
-    if (real.needsNetty && builds.some(({ hasNetty }) => !hasNetty)) return 'the jars lack a Netty that Zabsim fits';
+    if (real.needsNetty && builds.some(({ hasNetty }) => !hasNetty))
+      return 'the jars lack a Netty that Zabsim fits';
     const { servers } = this.#plan.ensemble;
     if (key === 'observerMasterPort' && new Set(servers.map(({ host }) => host)).size < servers.length)
       return 'several servers on one host would open this port';
@@ -100,12 +101,14 @@ export class LockstepSettings {
 
   /** A zoo.cfg does not tell the mechanism. DIGEST-MD5 is assumed only where that guess cannot be what fails the run. */
   #whyNoSasl(builds: readonly ServerBuild[]): string | undefined {
-    if (this.#credentials.some((stated) => stated.get('mechanism') === 'Kerberos')) return 'Kerberos is not run';
+    if (this.#credentials.some((stated) => stated.get('mechanism') === 'Kerberos'))
+      return 'Kerberos is not run';
     if (!this.#files.every(isWholeSasl)) return 'no server would start with these lines';
     if (this.#states('mechanism', 'login')) return undefined;
     // SecurityUtils.createSaslClient refuses DIGEST-MD5 in FIPS mode, which is then the default.
     const refusesByDefault = builds.some(({ release }) => compareVersions(release, '3.9.4') >= 0);
-    const refuses = (lines: Lines): boolean => (lines.has('fips-mode') ? isOn(lines, 'fips-mode') : refusesByDefault);
+    const refuses = (lines: Lines): boolean =>
+      lines.has('fips-mode') ? isOn(lines, 'fips-mode') : refusesByDefault;
     return this.#files.filter(hasSasl).some(refuses)
       ? 'FIPS mode allows only Kerberos, which is not run; if you use passwords, state `credentials: mechanism=DIGEST-MD5`'
       : undefined;
@@ -116,13 +119,17 @@ const ONLY_IN_LOCKSTEP = 'that needs real servers in lockstep: --real, with Java
 
 /** QuorumPeerConfig.parseProperties refuses other lines. A scenario with them only gets a warning, and must still run. */
 const isWholeSasl = (lines: Lines): boolean =>
-  isOn(lines, 'quorum.auth.learnerRequireSasl') ? hasSasl(lines) : !isOn(lines, 'quorum.auth.serverRequireSasl');
+  isOn(lines, 'quorum.auth.learnerRequireSasl')
+    ? hasSasl(lines)
+    : !isOn(lines, 'quorum.auth.serverRequireSasl');
 
-export const lockstepSettingsOf = (plan: RunPlan): LockstepSettings => new LockstepSettings(plan, plan.real?.lockstep?.builds);
+export const lockstepSettingsOf = (plan: RunPlan): LockstepSettings =>
+  new LockstepSettings(plan, plan.real?.lockstep?.builds);
 
 /** A scenario that counts refusals is about TLS or SASL. Without these it tells another story, and tests no expectation. */
 export function whyNoHandshakes(plan: RunPlan): string | undefined {
-  if (!plan.expectations.some((wish) => wish.kind === 'event' && wish.event === 'handshakeRefused')) return undefined;
+  if (!plan.expectations.some((wish) => wish.kind === 'event' && wish.event === 'handshakeRefused'))
+    return undefined;
   if (plan.real?.lockstep === undefined) return ONLY_IN_LOCKSTEP;
   return lockstepSettingsOf(plan).hasHandshakes ? undefined : 'no server runs with TLS or SASL';
 }

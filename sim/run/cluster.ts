@@ -201,14 +201,21 @@ function createServers(
     round: plan.real.lockstep.round,
     onReached: plan.real.lockstep.onReached,
   };
-  return config.servers.map((spec) => {
+  const servers: Server[] = config.servers.map((spec) => {
     const clock = clocks.find(({ sid }) => sid === spec.sid);
     const release = releaseOfServer(plan, spec.sid);
     const init = { spec, config, release, disks, processes, clock, ...shared };
     if (plan.real === undefined) return new SimulatedServer(init);
     const releaseName = plan.serverReleases?.find(({ sid }) => sid === spec.sid)?.release;
-    return new RealServer({ ...init, jvm: lockstep ?? jvmOf(spec.sid), proposals, releaseName });
+    return new RealServer({
+      ...init,
+      jvm: lockstep ?? jvmOf(spec.sid),
+      proposals,
+      releaseName,
+      servers: () => servers,
+    });
   });
+  return servers;
 }
 
 function createClients(

@@ -35,10 +35,15 @@ export function untestedFindings(
     covers: parts.map(({ name }) => name),
     what: `${cutList(parts.map(partText), MOST_NAMED)}.`,
     place: written?.find(({ text }) => text === first.name)?.source,
-    next: written && !(plan && whyNoHandshakes(plan)) ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
+    next: written ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
     evidence: firstLines(parts.slice(MOST_NAMED).map(partText)),
   };
-  return [fails ? failingStrictly(finding) : finding];
+  const why = plan && whyNoHandshakes(plan);
+  const told =
+    why === undefined
+      ? finding
+      : { ...finding, what: `what the scenario expects (${why}).`, next: [], evidence: [] };
+  return [fails ? failingStrictly(told) : told];
 }
 
 export const remarksOnFile = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>

@@ -24,9 +24,17 @@ export type Trouble = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
 
 /** A trouble comes before those that may follow from it. */
 export const troublesOf = (run: WholeRun): readonly Trouble[] =>
-  [splitBrain, refusal, supervision, noRecovery, limit, noServiceAtEnd, lostSessions, longOutage, absence].flatMap(
-    (find) => find(run) ?? [],
-  );
+  [
+    splitBrain,
+    refusal,
+    supervision,
+    noRecovery,
+    limit,
+    noServiceAtEnd,
+    lostSessions,
+    longOutage,
+    absence,
+  ].flatMap((find) => find(run) ?? []);
 
 const metIn = ({ plan, result }: WholeRun): Expectation[] =>
   plan.expectations.filter((_, index) => result.expectations[index]?.met === true);
@@ -98,7 +106,9 @@ function supervision(run: WholeRun): Trouble | undefined {
     subject: 'the supervisor',
     what: sentences.join(' '),
     why: [...supervisorText(result), ...rolloutsText(result)],
-    next: outage ? outageReasons(outage, run).next : ['Check what the probes ask, and how long they wait.'],
+    next: outage
+      ? outageReasons(outage, run).next
+      : (refusalReasons(result)?.next ?? ['Check what the probes ask, and how long they wait.']),
     isExpected:
       result.outcomes.every(({ kind }) => kind !== 'harm') &&
       (result.probeKills === undefined || expectsEvent(run, 'probeFailed')),

@@ -73,7 +73,7 @@ final class Log {
     // The message is always made, because the code of ZooKeeper that it calls may wait for a lock.
     if (file != null) print(entry(logger, level, message, cause));
     if (cause != null) onException.run();
-    if (isOfHandshake(logger, level, cause)) reportHandshake(message, cause);
+    if (isOfHandshake(logger, level, message, cause)) reportHandshake(message, cause);
     // A ZooKeeperThread only warns of the error that ends it.
     if (logger.endsWith(".ZooKeeperThread")) MissingJar.check(cause);
     // ServiceUtils logs an error of its own just before the process ends.
@@ -83,9 +83,9 @@ final class Log {
   }
 
   /** SaslQuorumAuthServer.authenticate only warns if it keeps the connection. */
-  private static boolean isOfHandshake(String logger, String level, Throwable cause) {
+  private static boolean isOfHandshake(String logger, String level, String message, Throwable cause) {
     if (logger.endsWith(".SaslQuorumAuthServer")) return level.equals("ERROR");
-    if (logger.endsWith(".SecurityUtils")) return level.equals("WARN");
+    if (message != null && message.contains("will not use DIGEST-MD5")) return true;
     return cause instanceof IOException && "Blocked insecure connection attempt".equals(cause.getMessage());
   }
 

@@ -188,7 +188,7 @@ export const samplePackets: { readonly [T in PacketType]: Packet & { readonly ty
   COMMIT: { type: 'COMMIT', zxid },
   INFORM: { type: 'INFORM', txn },
   COMMITANDACTIVATE: { type: 'COMMITANDACTIVATE', zxid, designatedLeader: sid(2) },
-  handshake: { type: 'handshake', length: 517 },
+  handshake: { type: 'handshake', protocol: 'tls', length: 517 },
   INFORMANDACTIVATE: { type: 'INFORMANDACTIVATE', txn, designatedLeader: sid(2) },
   PING: { type: 'PING', zxid, touched: [{ sessionId: SESSION, timeOut: 4000 }] },
   REQUEST: { type: 'REQUEST', sessionId: SESSION, cxid: 2, body: request, authInfo },

@@ -1,0 +1,82 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { defined } from '../../../protocol/assert.ts';
+import { runFindings } from '../../../reports/text/findings/run-findings.ts';
+import { tlsNames } from '../../../scenarios/format/library.ts';
+import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
+import type { RunPlan } from '../../../sim/plan/plan.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { NETTY, planWith, SASL, TLS } from '../../support/sim/other-lines.ts';
+import { shareHost } from './shared-host.ts';
+
+let host: LockstepHost;
+shareHost(['3.9.7'], (opened) => (host = opened));
+
+function run(written: RunPlan, hasLogs = false) {
+  const plan = host.attach(written, { hasLogs });
+  return { plan, result: runSimulation(plan, '1', { slices: false }) };
+}
+
+const folderOf = (sid: number): string => defined(host.serverFolders[sid - 1], 'the folder of a server');
+const logOf = (sid: number): string => readFileSync(join(folderOf(sid), 'zookeeper.log'), 'utf8');
+const restart = (settings: object) => [{ at: '2s', restart: 'zk1', settings }];
+
+describe('real servers in lockstep', () => {
+  it.each(tlsNames())('meet the expectations of %s', (name) => {
+    expect(run(libraryPlan(name)).result.outcome).toBe('held');
+  });
+
+  it('run TLS, SASL, Netty and an observer master, and leave the leader without clients', () => {
+    const otherLines = `${TLS} ${SASL} ${NETTY} fips-mode=false observerMasterPort=2191 leaderServes=no`;
+    const { result } = run(
+      planWith({ otherLines, observers: 1 }, { clients: { app: { count: 8, start: '2s' } } }),
+      true,
+    );
+    expect([result.outcome, result.uncontrolled, result.refusals]).toEqual(['held', undefined, undefined]);
+    expect(logOf(4)).toMatch(/Observing .*:2191/);
+    const ofLeader = logOf(defined(result.leaders[0], 'a leader').sid);
+    for (const words of [
+      'Accepted TLS connection',
+      'completed the authentication using SASL',
+      'NettyServerCnxn',
+      'ZK down',
+    ])
+      expect(ofLeader).toContain(words);
+  });
+
+  it('throttle connections', () => {
+    const otherLines = 'connection_throttle_tokens=1 connection_throttle_fill_time=1000';
+    run(planWith({ otherLines, servers: 1 }, { clients: { app: { count: 4, start: '1s' } } }), true);
+    expect(logOf(1)).toContain('Connection throttle rejected connection');
+  });
+
+  it('write compressed snapshots, which faults can damage', () => {
+    const timeline = [
+      { at: '3s', crash: 'zk1', restartAfter: '200ms' },
+      { at: '3100ms', flipBit: 'zk1', in: 'snapshot' },
+    ];
+    const { result } = run(
+      planWith({ otherLines: 'snapshot.compression.method=gz', snapCount: 4 }, { timeline }),
+      true,
+    );
+    expect(result.outcome).toBe('held');
+    expect(readdirSync(join(folderOf(1), 'data/version-2'))).toContain('snapshot.0.gz');
+    expect(logOf(1)).toContain('CRC corruption');
+  });
+
+  const DIGEST = { otherLines: `${SASL} fips-mode=false` };
+  it.each([
+    ['a certificate without the name or the address', { otherLines: TLS, credentials: 'names=hosts' }, []],
+    ['to use DIGEST-MD5', { otherLines: SASL, credentials: 'mechanism=DIGEST-MD5' }, []],
+    ['the SASL password', DIGEST, restart({ credentials: 'login=B' })],
+    ['a connection without SASL', DIGEST, restart({ otherLines: '' })],
+    ['a connection with TLS', {}, restart({ otherLines: TLS })],
+  ])('refuse %s, and the report names that as the cause', (words, ensemble, timeline) => {
+    const [first] = runFindings(run(planWith(ensemble, { timeline })));
+    expect(first.kind).toBe('failed');
+    expect(first.why?.join(' ')).toContain(`refused ${words}`);
+    expect(first.next?.join(' ')).not.toContain('defect');
+  });
+});

@@ -1,0 +1,107 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { assert } from '../../../protocol/assert.ts';
+import { inLockstep, otherLinesOf, pairsIn } from '../../../protocol/other-lines.ts';
+import { tlsNames } from '../../../scenarios/format/library.ts';
+import { parseZooCfg } from '../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
+import { refusalIn } from '../../../sim/catalogues/refusals.ts';
+import { LockstepSettings } from '../../../sim/plan/real-settings.ts';
+import { runSimulation } from '../../../sim/run/simulation.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
+import { NETTY, planWith, SASL, TLS } from '../../support/sim/other-lines.ts';
+
+describe('a line of a zoo.cfg', () => {
+  it.each([
+    ['tickTime', '100', 'passedOn'],
+    ['leaderServes', 'no', 'passedOn'],
+    ['ssl.quorum.keyStore.location', '/etc/key.jks', 'replaced'],
+    ['serverCnxnFactory', 'org.apache.zookeeper.server.Other', 'withheld'],
+    ['authProvider.1', 'com.example.Provider', 'withheld'],
+    ['ssl.quorum.context.supplier.class', 'com.example.Supplier', 'withheld'],
+    ['ssl.quorum.ocsp', 'true', 'withheld'],
+    ['ssl.quorum.ciphersuites', 'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'withheld'],
+    ['ssl.quorum.protocol', 'TLSv1.3\ndataDir=a', 'withheld'],
+    ['snapshot.compression.method', 'snappy', 'withheld'],
+    ['sessionRequireClientSASLAuth', 'true', 'withheld'],
+    ['unknown', '1', 'withheld'],
+  ])('with %s=%j is %s', (key, value, fate) => {
+    expect(inLockstep(key, value, '3.9.6')).toBe(fate);
+  });
+
+  it('joins the options of the JVM and the lines of the scenario, without secrets and foreign classes', () => {
+    const text =
+      'dataDir=/zk\nclientPort=2181\nmaxCnxns=5\nauthProvider.1=a.B\nssl.quorum.keyStore.password=secret';
+    const jvmFlags = '-Dzookeeper.fips-mode=false -Dzookeeper.maxCnxns=9 -Dzookeeper.sslQuorum=true';
+    const read = parseZooCfg(text, undefined, 'zoo.cfg', {
+      jvmFlags,
+      settings: { otherLines: 'leaderServes=no' },
+    });
+    assert(read.ok, 'the file is valid');
+    expect(read.config.otherLines).toBe('authProvider.1=? fips-mode=false leaderServes=no maxCnxns=5');
+  });
+
+  it('stays one line that a scenario can hold, whatever its value is', () => {
+    const key = 'ssl.quorum.protocol';
+    const values = fc.string({ unit: fc.constantFrom('TLSv1.3', 'a', '=', ' ', '\n', '\\', ',', '/') });
+    const property = fc.property(values, (value) => {
+      const { otherLines } = planWith({ otherLines: otherLinesOf([[key, value]]) }).ensemble;
+      expect([...pairsIn(otherLines).keys()]).toEqual([key]);
+    });
+    fc.assert(property, { seed: 1, numRuns: 50 });
+  });
+});
+
+describe('the real servers of a run', () => {
+  it.each([
+    [SASL, '', '3.9.3', true],
+    [SASL, '', '3.9.3,3.9.4', false],
+    [`${SASL} fips-mode=false`, '', '3.9.4', true],
+    [SASL, 'mechanism=DIGEST-MD5', '3.9.4', true],
+    [SASL, 'mechanism=Kerberos', '3.9.3', false],
+    ['quorum.auth.serverRequireSasl=true', '', '3.9.3', false],
+    [NETTY, '', '3.5.10', false],
+    [TLS, '', '3.5.10,3.4.14', false],
+    ['dataDir=elsewhere', '', '3.9.6', false],
+  ])('get `%s` with the credentials `%s` on %s: %s', (otherLines, credentials, releases, isRun) => {
+    const builds = releases.split(',').map((release) => ({ release, hasNetty: true }));
+    const { passedOn, withheld } = new LockstepSettings(planWith({ otherLines, credentials }), builds)
+      .summary;
+    expect([passedOn.length > 0, withheld.length === 0]).toEqual([isRun, isRun]);
+  });
+
+  it.each([[undefined], [[{ release: '3.9.6', hasNetty: false }]]])(
+    'get no TLS with the builds %j',
+    (builds) => {
+      expect(new LockstepSettings(planWith({ otherLines: TLS }), builds).summary.passedOn).toEqual([]);
+    },
+  );
+
+  it('assume only what is not stated', () => {
+    const plan = planWith({ otherLines: TLS, credentials: 'names=hosts issuer=B' });
+    expect(new LockstepSettings(plan, [{ release: '3.9.6', hasNetty: true }]).summary.assumed).toEqual([
+      'no expiry',
+    ]);
+  });
+
+  it('have refused nobody if a connection between servers with TLS has ended before its first byte', () => {
+    const text = 'java.io.IOException: Blocked insecure connection attempt';
+    expect([refusalIn(text, () => false), refusalIn(text, () => true)]).toEqual([undefined, 'noTls']);
+  });
+});
+
+describe('the simulator', () => {
+  it('does not test stated credentials, and makes the same run with them', () => {
+    const plain = runSimulation(planWith({}), '1');
+    const stated = runSimulation(planWith({ otherLines: TLS, credentials: 'expires=1s' }), '1');
+    expect([plain.outcome, stated.outcome, stated.fingerprint]).toEqual([
+      'held',
+      'notTested',
+      plain.fingerprint,
+    ]);
+  });
+
+  it.each(tlsNames())('tests no expectation of %s', (name) => {
+    const parts = runSimulation(libraryPlan(name), '1').outcomes.filter(({ kind }) => kind === 'expectation');
+    expect(new Set(parts.map(({ outcome }) => outcome))).toEqual(new Set(['notTested']));
+  });
+});
