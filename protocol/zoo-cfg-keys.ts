@@ -45,9 +45,13 @@ const long = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'long' });
 const boolean = (key: ZooCfgKey): ZooCfgKey => ({ ...key, type: 'boolean' });
 
 const replaced = (key: ZooCfgKey): ZooCfgKey => ({ ...key, real: 'replaced' });
-const passed = (key: ZooCfgKey, how: Partial<PassedOn> = {}): ZooCfgKey => ({ ...key, real: { values: /^(-?[\d.]+|true|false|yes|no)$/i, ...how } });
+const passed = (key: ZooCfgKey, how: Partial<PassedOn> = {}): ZooCfgKey => ({
+  ...key,
+  real: { values: /^(-?[\d.]+|true|false|yes|no)$/i, ...how },
+});
 
 const SINCE_3_6 = { since: '3.6.0' };
+const SINCE_3_7 = { since: '3.7.0' };
 const QUORUM_TLS = { since: '3.5.5', needsNetty: true } as const;
 const WORD = { values: /^\w+$/ };
 /** With any other value, a server would ask an authority, or watch files in real time. */
@@ -98,7 +102,10 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   dataDir: replaced(NO_EFFECT),
   dataLogDir: replaced(NO_EFFECT),
   // Snappy unpacks native code outside of the server's folder.
-  'snapshot.compression.method': passed(unless('', 'snapshots are not compressed'), { ...SINCE_3_6, values: /^(gz)?$/ }),
+  'snapshot.compression.method': passed(unless('', 'snapshots are not compressed'), {
+    ...SINCE_3_6,
+    values: /^(gz)?$/,
+  }),
   'serializeLastProcessedZxid.enabled': NO_EFFECT,
   'datadir.autocreate': NO_EFFECT,
   syncEnabled: boolean(only('false', 'observers write a log and snapshots')),
@@ -115,14 +122,23 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
     'true',
     "the leader's commit processor sees the requests of learners; the release ZABSIM-6 has the difference",
   ),
-  'learner.asyncSending': passed(only('true', 'a learner never waits for its connection to the leader'), { since: '3.7.0' }),
-  'learner.closeSocketAsync': NO_EFFECT, // To close a connection takes no time.
-  'leader.closeSocketAsync': NO_EFFECT,
+  'learner.asyncSending': passed(
+    only('true', 'a learner never waits for its connection to the leader'),
+    SINCE_3_7,
+  ),
+  'learner.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7), // To close a simulated connection takes no time.
+  'leader.closeSocketAsync': passed(NO_EFFECT, SINCE_3_7),
   'leader.ackLoggingFrequency': NO_EFFECT,
   forceSnapshotSync: only('true', 'a learner gets a snapshot only if txns are not enough'),
-  'leader.maxConcurrentSnapSyncs': passed(unless('10', 'any number of observers synchronize at the same time'), SINCE_3_6),
+  'leader.maxConcurrentSnapSyncs': passed(
+    unless('10', 'any number of observers synchronize at the same time'),
+    SINCE_3_6,
+  ),
   maxConcurrentSnapSyncs: write('leader.maxConcurrentSnapSyncs'),
-  'leader.maxConcurrentDiffSyncs': passed(unless('100', 'any number of observers synchronize at the same time'), SINCE_3_6),
+  'leader.maxConcurrentDiffSyncs': passed(
+    unless('100', 'any number of observers synchronize at the same time'),
+    SINCE_3_6,
+  ),
   maxConcurrentDiffSyncs: write('leader.maxConcurrentDiffSyncs'),
   request_throttle_max_requests: passed(unless('0', 'requests are not throttled'), SINCE_3_6),
   requestThrottleLimit: write('request_throttle_max_requests'),
@@ -162,10 +178,13 @@ const OTHER_KEYS: Readonly<Record<string, ZooCfgKey>> & Partial<Record<OwnKey, n
   connectionDropIncrease: write('connection_throttle_drop_increase'),
   connectionDropDecrease: write('connection_throttle_drop_decrease'),
   connectionDecreaseRatio: write('connection_throttle_decrease_ratio'),
-  serverCnxnFactory: passed(only(
-    'org.apache.zookeeper.server.NettyServerCnxnFactory',
-    'servers accept connections as NIOServerCnxnFactory does',
-  ), { ...SINCE_3_6, needsNetty: true, ...classes('NettyServerCnxnFactory', 'NIOServerCnxnFactory') }),
+  serverCnxnFactory: passed(
+    only(
+      'org.apache.zookeeper.server.NettyServerCnxnFactory',
+      'servers accept connections as NIOServerCnxnFactory does',
+    ),
+    { ...SINCE_3_6, needsNetty: true, ...classes('NettyServerCnxnFactory', 'NIOServerCnxnFactory') },
+  ),
 
   // security
   enableEagerACLCheck: only('true', 'only the leader checks the ACLs of writes'),
@@ -260,4 +279,3 @@ export function rowOf(key: string): ZooCfgKey | undefined {
   const family = FAMILIES.find((name) => key.startsWith(name.slice(0, -1)));
   return ZOO_CFG_KEYS.get(key) ?? (family === undefined ? undefined : ZOO_CFG_KEYS.get(family));
 }
-

@@ -31,7 +31,7 @@ export class Refusals implements TraceSink {
     if (event.type !== 'handshakeRefused') return;
     const { reason } = event;
     const { servers: earlier = [], firstMs = toMs(at) } = this.#byReason.get(reason) ?? {};
-    const servers = [...new Set([...earlier, this.#nameOf(party)])].sort();
+    const servers = [...new Set([...earlier, this.#nameOf(party)])].sort((a, b) => (a < b ? -1 : 1));
     this.#byReason.set(reason, { reason, servers, firstMs, lastMs: toMs(at) });
     this.#persists = true;
   }

@@ -53,11 +53,11 @@ export class LockstepSettings {
       passedOn: [...new Set(this.#files.flatMap((lines) => [...this.passedOn(lines).keys()]))],
       withheld: [...withheld].map(([key, why]) => ({ key, why })),
       assumed: [
-        this.#runs(hasTls) && !this.#states('names') && 'both host name and address in each certificate',
-        this.#runs(hasTls) && !this.#states('issuer', 'trusts') && 'one trusted authority',
-        this.#runs(hasTls) && !this.#states('expires') && 'no expiry',
-        this.#runs(hasSasl) && !this.#states('mechanism') && 'DIGEST-MD5',
-        this.#runs(hasSasl) && !this.#states('login') && 'one password',
+        this.runs(hasTls) && !this.#states('names') && 'both host name and address in each certificate',
+        this.runs(hasTls) && !this.#states('issuer', 'trusts') && 'one trusted authority',
+        this.runs(hasTls) && !this.#states('expires') && 'no expiry',
+        this.runs(hasSasl) && !this.#states('mechanism') && 'DIGEST-MD5',
+        this.runs(hasSasl) && !this.#states('login') && 'one password',
       ].filter((words) => words !== false),
     };
   }
@@ -66,16 +66,13 @@ export class LockstepSettings {
   get whyCredentialsAreIgnored(): string | undefined {
     if (this.#credentials.every(({ size }) => size === 0)) return undefined;
     if (this.#builds === undefined) return ONLY_IN_LOCKSTEP;
-    if (this.#states(...TLS_FACTS) && !this.#runs(hasTls)) return 'no server runs with sslQuorum=true';
-    if (!this.#states('mechanism', 'login') || this.#runs(hasSasl)) return undefined;
+    if (this.#states(...TLS_FACTS) && !this.runs(hasTls)) return 'no server runs with sslQuorum=true';
+    if (!this.#states('mechanism', 'login') || this.runs(hasSasl)) return undefined;
     return this.#whyNoSasl(this.#builds) ?? 'no server runs with quorum.auth.enableSasl=true';
   }
 
-  get hasHandshakes(): boolean {
-    return this.#runs(hasTls) || this.#runs(hasSasl);
-  }
-
-  #runs(has: (lines: Lines) => boolean): boolean {
+  /** Whether some server gets such lines at some time. */
+  runs(has: (lines: Lines) => boolean): boolean {
     return this.#files.some((lines) => has(this.passedOn(lines)));
   }
 
@@ -92,14 +89,16 @@ export class LockstepSettings {
     if (builds.some(({ release }) => inLockstep(key, value, release) === 'withheld'))
       return `Zabsim runs it from ZooKeeper ${real.since} on`;
     if (real.needsNetty && builds.some(({ hasNetty }) => !hasNetty))
-      return 'the jars lack a Netty that Zabsim fits';
+      return 'these jars lack parts of Netty; name a release, as in --zookeeper 3.9';
     const { servers } = this.#plan.ensemble;
     if (key === 'observerMasterPort' && new Set(servers.map(({ host }) => host)).size < servers.length)
       return 'several servers on one host would open this port';
     return key.startsWith('quorum.auth.') ? this.#whyNoSasl(builds) : undefined;
   }
 
-  /** A zoo.cfg does not tell the mechanism. DIGEST-MD5 is assumed only where that guess cannot be what fails the run. */
+  /**
+   * A zoo.cfg does not tell the mechanism. DIGEST-MD5 is assumed only where that guess cannot be what fails the run.
+   */
   #whyNoSasl(builds: readonly ServerBuild[]): string | undefined {
     if (this.#credentials.some((stated) => stated.get('mechanism') === 'Kerberos'))
       return 'Kerberos is not run';
@@ -117,7 +116,9 @@ export class LockstepSettings {
 
 const ONLY_IN_LOCKSTEP = 'that needs real servers in lockstep: --real, with Java 25';
 
-/** QuorumPeerConfig.parseProperties refuses other lines. A scenario with them only gets a warning, and must still run. */
+/**
+ * QuorumPeerConfig.parseProperties refuses other lines. A scenario with them only gets a warning, and must still run.
+ */
 const isWholeSasl = (lines: Lines): boolean =>
   isOn(lines, 'quorum.auth.learnerRequireSasl')
     ? hasSasl(lines)
@@ -126,10 +127,14 @@ const isWholeSasl = (lines: Lines): boolean =>
 export const lockstepSettingsOf = (plan: RunPlan): LockstepSettings =>
   new LockstepSettings(plan, plan.real?.lockstep?.builds);
 
-/** A scenario that counts refusals is about TLS or SASL. Without these it tells another story, and tests no expectation. */
+/**
+ * A scenario that counts refusals is about TLS or SASL. Without these it tells another story, and tests no expectation.
+ */
 export function whyNoHandshakes(plan: RunPlan): string | undefined {
   if (!plan.expectations.some((wish) => wish.kind === 'event' && wish.event === 'handshakeRefused'))
     return undefined;
   if (plan.real?.lockstep === undefined) return ONLY_IN_LOCKSTEP;
-  return lockstepSettingsOf(plan).hasHandshakes ? undefined : 'no server runs with TLS or SASL';
+  return lockstepSettingsOf(plan).runs((lines) => hasTls(lines) || hasSasl(lines))
+    ? undefined
+    : 'no server runs with TLS or SASL';
 }

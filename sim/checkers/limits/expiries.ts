@@ -15,6 +15,8 @@ import { type ProcessClocks, ROUNDING, toleranceOf } from './process-clocks.ts';
 import { ExpectedSessionTracker } from './expected-session-tracker.ts';
 import { LearnerReports } from './learner-reports.ts';
 import * as rules from './sessions.rules.ts';
+import { lockstepSettingsOf } from '../../plan/real-settings.ts';
+import type { RunPlan } from '../../plan/plan.ts';
 
 /** A server closes the connection for an operation that its release does not know. All releases know these. */
 const OLDEST_OPERATIONS: ReadonlySet<OpName> = new Set([
@@ -117,6 +119,9 @@ export class Expiries extends CheckerPart {
   /** The servers that do not read from the connection of a session. */
   readonly #throttled: Multimap<SessionId, Party> = new Map();
   readonly #tolerance = toleranceOf(this.context.plan);
+  readonly #hasObserverMasters = isSet(this.context.plan, 'observerMasterPort');
+  /** RequestThrottler.run holds back or drops a request before it touches its session, which no event shows. */
+  readonly #holdsRequests = isSet(this.context.plan, 'request_throttle_max_requests');
   /** By how much a time in the trace may differ from the server's clock. */
   readonly #skew = this.context.plan.real === undefined ? ROUNDING : 2 * fromMs(REAL_CLOCK_SKEW_MS);
 
@@ -185,6 +190,7 @@ export class Expiries extends CheckerPart {
     const session = this.#sessionOn.get(connection);
     if (session === undefined) return;
     const isCertain =
+      !this.#holdsRequests &&
       this.#throttled.get(session)?.has(server) !== true &&
       OLDEST_OPERATIONS.has(packet.body.op) &&
       frameLength(packet) <= zooCfgs.of(server).juteMaxBuffer;
@@ -204,7 +210,12 @@ export class Expiries extends CheckerPart {
   #onPing(server: Party, from: Party, { touched }: Extract<Packet, { type: 'PING' }>): void {
     const { now } = this.context;
     const tracker = this.#leaders.get(server);
-    if (tracker === undefined) return this.#reportsOf(server).onPing(from, now);
+    if (tracker === undefined) {
+      // A follower reports the sessions of its observers as its own (ObserverMaster.touch).
+      if (this.#hasObserverMasters)
+        for (const { sessionId } of touched) this.#learnerMayTouch(server, sessionId);
+      return this.#reportsOf(server).onPing(from, now);
+    }
     for (const session of this.#reportsOf(from).onAnswer(server, touched))
       if (!this.#hasEnded(session)) tracker.touch(session, now);
   }
@@ -278,6 +289,7 @@ export class Expiries extends CheckerPart {
   }
 
   #checkLifetime(party: Party, tracker: ExpectedSessionTracker, session: SessionId, timeOut: number): void {
+    if (this.#holdsRequests) return;
     const { now, zooCfgs } = this.context;
     const silence = tracker.silence(session, now);
     // ExpiryQueue rounds the time of an expiry up to a whole tick.
@@ -305,3 +317,6 @@ export class Expiries extends CheckerPart {
 }
 
 const newReports = (): LearnerReports => new LearnerReports();
+
+const isSet = (plan: RunPlan, key: string): boolean =>
+  lockstepSettingsOf(plan).runs((lines) => Number(lines.get(key)) > 0);

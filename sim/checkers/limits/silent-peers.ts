@@ -7,6 +7,8 @@ import { type EventHandlers, type Expect, CheckerPart } from '../checker.ts';
 import type { CheckerContext } from '../state/context.ts';
 import { type ProcessClocks, toleranceOf } from './process-clocks.ts';
 import * as rules from './silent-peers.rules.ts';
+import { hasTls, isOn, lockstepSettingsOf } from '../../plan/real-settings.ts';
+import type { RunPlan } from '../../plan/plan.ts';
 
 /** The contacts of a server with the others, in its present role. Times are on its own clock. */
 interface Contacts {
@@ -20,6 +22,13 @@ interface Contacts {
   /** A leader's learners. */
   readonly learners: Map<Party, { heardAt: Micros; isSynchronized: boolean }>;
 }
+
+/**
+ * The close of a TLS socket can wait for a silent peer, and the server serves meanwhile (Learner.closeSocket).
+ * ZooKeeper's guide says so, and gives no limit for that time.
+ */
+const closesSlowly = (plan: RunPlan, role: 'learner' | 'leader'): boolean =>
+  lockstepSettingsOf(plan).runs((lines) => hasTls(lines) && !isOn(lines, `${role}.closeSocketAsync`));
 
 /**
  * A server that has lost touch with its ensemble stops serving, so that its clients go elsewhere: a learner after
@@ -71,6 +80,8 @@ export class SilentPeers extends CheckerPart {
   /** The last large txn of each leader. A learner also hears the parts of its packet, which the trace does not show. */
   readonly #lastLarge = new Map<Party, Zxid>();
   readonly #tolerance = toleranceOf(this.context.plan);
+  readonly #learnersCloseSlowly = closesSlowly(this.context.plan, 'learner');
+  readonly #leadersCloseSlowly = closesSlowly(this.context.plan, 'leader');
   readonly #clocks: ProcessClocks;
 
   constructor(context: CheckerContext, expect: Expect, clocks: ProcessClocks) {
@@ -92,6 +103,7 @@ export class SilentPeers extends CheckerPart {
   }
 
   #checkLeader(party: Party, heardAt: Micros): void {
+    if (this.#learnersCloseSlowly) return;
     const { now, zooCfgs } = this.context;
     const { syncLimit, tickTime } = zooCfgs.of(party);
     const silence = this.#clocks.of(party).runningSince(heardAt, now);
@@ -103,6 +115,7 @@ export class SilentPeers extends CheckerPart {
 
   /** The leader counts in whole ticks, and looks at them once per tick. */
   #checkQuorum(party: Party, { learners }: Contacts, servingSince: Micros): void {
+    if (this.#leadersCloseSlowly) return;
     const { now, zooCfgs, quorums } = this.context;
     const { initLimit, syncLimit, tickTime } = zooCfgs.of(party);
     const clock = this.#clocks.of(party);

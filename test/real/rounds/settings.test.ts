@@ -41,9 +41,27 @@ describe('real servers in lockstep', () => {
       'Accepted TLS connection',
       'completed the authentication using SASL',
       'NettyServerCnxn',
-      'ZK down',
+      'because the server is not ready',
     ])
       expect(ofLeader).toContain(words);
+  });
+
+  it('may serve beyond syncLimit while they close a socket of TLS 1.3', () => {
+    const timeline = [{ at: '2s', isolate: 'zk1' }];
+    const otherLines = `${TLS} ssl.quorum.protocol=TLSv1.3`;
+    const late = { event: 'stoppedServing', on: 'zk1', from: '6s' };
+    expect(run(planWith({ otherLines }, { timeline, duration: '8s', expect: [late] })).result.outcome).toBe(
+      'held',
+    );
+  });
+
+  it('keep a session alive through an observer master', () => {
+    const clients = { app: { start: '2s', session: '2s', servers: ['zk4'] } };
+    const plan = planWith(
+      { otherLines: 'observerMasterPort=2191', observers: 1 },
+      { clients, duration: '12s' },
+    );
+    expect(run(plan).result).toMatchObject({ outcome: 'held', sessionsExpired: 0 });
   });
 
   it('throttle connections', () => {

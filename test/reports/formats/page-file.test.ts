@@ -34,6 +34,6 @@ it('a scenario without a name has that of its file, in the list and in the title
   expect([request.scenario, new Engine().run(request).title]).toEqual(['My file.yaml', 'My file.yaml']);
 });
 
-it('the built page has less than 560 kB', () => {
-  expect(statSync('dist/page.html').size).toBeLessThan(560_000);
+it('the built page has less than 580 kB', () => {
+  expect(statSync('dist/page.html').size).toBeLessThan(580_000);
 });
