@@ -3,7 +3,7 @@ import { type Change, type ChangeOptions, loadChange } from '../../scenarios/app
 import { fixedPlan, worstOf } from '../../scenarios/apps/downtime/change/course.ts';
 import { newWarnings } from '../../scenarios/apps/downtime/change/new-warnings.ts';
 import { withOperatorClosing } from '../../scenarios/apps/downtime/change/plan.ts';
-import { withRealCourses } from '../../scenarios/apps/downtime/change/real-courses.ts';
+import { withRealCourses, withRealRoute } from '../../scenarios/apps/downtime/change/real-courses.ts';
 import {
   type Rehearsal,
   rehearse,
@@ -79,7 +79,7 @@ export function showRealChange(
       );
     const given = await repeat(rehearsal.given);
     const offered = rehearsal.offered && (await repeat(rehearsal.offered));
-    return report(deps, { ...rehearsal, given, offered, seeds, realRelease: servers.release }, options);
+    return report(deps, { ...withRealRoute(rehearsal, given), offered, seeds, realRelease: servers.release }, options);
   });
 }
 
@@ -94,7 +94,8 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
       onSlice: () => progress.update(() => position),
     });
   });
-  if (rehearsal.mistakes.length === 0) deps.stderr.write(problemsText(newWarnings(change), 'warning'));
+  const warnings = newWarnings(change).filter(({ isOfOtherLines }) => !(isOfOtherLines && change.lockstep));
+  if (rehearsal.mistakes.length === 0) deps.stderr.write(problemsText(warnings, 'warning'));
   return rehearsal;
 }
 

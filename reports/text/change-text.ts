@@ -19,10 +19,12 @@ import { behavioursWith, fixedIn, versionIn } from '../../protocol/release/relea
 import { factsOf } from '../../scenarios/history/catalogue/facts.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { counted, cutList, duration, listed } from '../../sim/kernel/numbers.ts';
+import { lockstepSettingsOf } from '../../sim/plan/real-settings.ts';
 import { namesIn, routeText, stepLines } from './change-routes.ts';
 import { awayText, courseText, TROUBLE_WORDS } from './change-troubles.ts';
 import { joinLines, printable, wrap } from './display-width.ts';
 import { assumedText, type Line, painted, plain, PROSE_WIDTH, seconds } from './downtime-text.ts';
+import { withheldTexts } from './findings/setting-findings.ts';
 import { problemsText } from './problem-text.ts';
 import type { TableStyle } from './table.ts';
 
@@ -123,7 +125,9 @@ const outageText = (ms: number): string =>
 /** Says for which stand-ins the answer holds. */
 function credentialsText({ change, given: { real } }: ChangeReport): readonly string[] {
   const tried = credentialsToTry(change).filter(Boolean);
-  if (real === undefined || tried.length === 0) return [];
+  const withheld = real?.[0] ? withheldTexts(lockstepSettingsOf(real[0].plan).summary) : [];
+  const areIgnored = real?.some(({ plan }) => lockstepSettingsOf(plan).whyCredentialsAreIgnored !== undefined);
+  if (real === undefined || tried.length === 0 || areIgnored === true) return withheld;
   const sentences = tried.map((credentials) => {
     const runs = real.filter(({ plan }) => plan.ensemble.credentials === credentials);
     const troubles =
@@ -131,7 +135,7 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
     return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
   });
   const areStated = tried[0] === change.lockstep?.credentials;
-  return [...sentences, ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.'])];
+  return [...withheld, ...sentences, ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.'])];
 }
 
 function caveatText({ change, given, hurdles, notRehearsed }: ChangeReport): readonly string[] {
@@ -202,7 +206,7 @@ function offerText({ change, offered, rejected, hurdles, hasUnrunParts }: Change
       ? `That helped in ${counted(runs.length, 'run')}, but it is safe only on the same conditions`
       : `That had no trouble in ${counted(runs.length, 'run')}`;
   const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${troublesText(runs)}`;
-  return [`Instead: ${routeText(offered.route)}. ${outcome}.`];
+  return [`${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${routeText(offered.route)}. ${outcome}.`];
 }
 
 // ------------------------------------------------------------------------------------------------ the table

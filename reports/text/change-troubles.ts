@@ -4,6 +4,7 @@ import type { Watched } from '../../scenarios/apps/downtime/watch.ts';
 import { counted, duration, listed } from '../../sim/kernel/numbers.ts';
 import { awaitedText } from '../../sim/trace/supervision.ts';
 import { becauseText, phasesText } from './cause-text.ts';
+import { refusalReasons } from './findings/setting-findings.ts';
 import { splitBrainText } from './split-brain-text.ts';
 import { supervisorText } from './supervision-text.ts';
 
@@ -90,7 +91,10 @@ export function courseText(course: Course): readonly string[] {
   const local = plan.ensemble.localSessionsEnabled
     ? ' A local session ends when its server stops serving.'
     : '';
+  const { why = [], next = [] } = refusalReasons(result) ?? {};
   return [
+    ...why,
+    ...next,
     ...stepsText(course),
     ...(split ? [`${split.title}. ${split.details}`] : []),
     ...(worst && !split ? [`${worst.name} did not hold. ${worst.meaning ?? ''}`] : []),

@@ -17,6 +17,8 @@ export interface Problem {
   readonly cause?: CauseId;
   /** This warning says what a simulation takes for granted, although the files do not show it. */
   readonly isAssumption?: true;
+  /** It says that the simulator lacks one of the `otherLines`, so it does not concern a run on real servers. */
+  readonly isOfOtherLines?: true;
 }
 
 /** With more mistakes than this, a file is not examined to its end. */

@@ -1,4 +1,4 @@
-/** The part of the catalogue of causes that only the logs of real servers show, as symptoms. */
+/** The part of the catalogue of causes that only real servers show, mostly as symptoms in their logs. */
 import type { RemedyId } from './remedies.ts';
 
 export const down = (meaning: string, ...helps: RemedyId[]) =>
@@ -13,6 +13,11 @@ export const OPERATION = {
   openFiles: down('A server has as many open files and connections as its process may have.'),
   wrongRuntime: down('The JVM or the class path does not fit the release.'),
   releasesDiffer: down('Servers do not understand each other, because their releases differ too much.'),
+  handshakeRefused: {
+    ...down('Real servers refused each other in TLS or SASL.'),
+    weight: 'decisive',
+    says: ({ who, detail }: Readonly<Record<'who' | 'detail', string>>) => `${who} refused ${detail}`,
+  },
   txnTooLong: down(
     'A txn or packet was longer than the jute.maxbuffer of the server that read it.',
     'raiseServerMaxBuffer',

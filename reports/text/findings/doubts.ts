@@ -8,6 +8,7 @@ import type { RunResult } from '../../../sim/trace/result.ts';
 import { partText } from '../outcome-text.ts';
 import { failingStrictly, type Finding, firstLines } from './finding.ts';
 import { isHandWritten } from './reasons.ts';
+import { whyNoHandshakes } from '../../../sim/plan/real-settings.ts';
 
 const MOST_NAMED = 3;
 
@@ -37,7 +38,12 @@ export function untestedFindings(
     next: written ? [...new Set(parts.flatMap(({ kind }) => TO_TEST[kind] ?? []))] : [],
     evidence: firstLines(parts.slice(MOST_NAMED).map(partText)),
   };
-  return [fails ? failingStrictly(finding) : finding];
+  const why = plan && whyNoHandshakes(plan);
+  const told =
+    why === undefined
+      ? finding
+      : { ...finding, what: `what the scenario expects (${why}).`, next: [], evidence: [] };
+  return [fails ? failingStrictly(told) : told];
 }
 
 export const remarksOnFile = (parts: readonly PartOutcome[], plan?: RunPlan): Finding[] =>

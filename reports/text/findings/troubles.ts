@@ -5,12 +5,13 @@ import { counted, duration, grouped } from '../../../sim/kernel/numbers.ts';
 import type { Expectation, RunPlan } from '../../../sim/plan/plan.ts';
 import type { Outage, RunResult } from '../../../sim/trace/result.ts';
 import { absentServersText, neverBack, serverNames } from '../absent-servers-text.ts';
-import { endedWithoutService, operationsText } from '../outages-text.ts';
+import { endedWithoutService, operationsText, periodText } from '../outages-text.ts';
 import { splitBrainText } from '../split-brain-text.ts';
 import { rolloutsText, supervisionTroubles, supervisorText } from '../supervision-text.ts';
 import { WITHOUT_SERVICE } from './expectation-findings.ts';
 import type { Finding } from './finding.ts';
 import { faultsText, lackText, longestOf, outageReasons, sessionReasons, touches } from './reasons.ts';
+import { refusalReasons } from './setting-findings.ts';
 
 export interface WholeRun {
   readonly plan: RunPlan;
@@ -23,9 +24,17 @@ export type Trouble = Omit<Finding, 'kind'> & { readonly isExpected: boolean };
 
 /** A trouble comes before those that may follow from it. */
 export const troublesOf = (run: WholeRun): readonly Trouble[] =>
-  [splitBrain, supervision, noRecovery, limit, noServiceAtEnd, lostSessions, longOutage, absence].flatMap(
-    (find) => find(run) ?? [],
-  );
+  [
+    splitBrain,
+    refusal,
+    supervision,
+    noRecovery,
+    limit,
+    noServiceAtEnd,
+    lostSessions,
+    longOutage,
+    absence,
+  ].flatMap((find) => find(run) ?? []);
 
 const metIn = ({ plan, result }: WholeRun): Expectation[] =>
   plan.expectations.filter((_, index) => result.expectations[index]?.met === true);
@@ -75,6 +84,19 @@ function splitBrain(run: WholeRun): Trouble | undefined {
   return { subject: 'a split brain', what: split.sentence, why: [split.details], next, isExpected: false };
 }
 
+function refusal(run: WholeRun): Trouble | undefined {
+  const reasons = refusalReasons(run.result);
+  if (reasons === undefined) return undefined;
+  const outage = longestOf(run.result.outages.filter(({ cause }) => cause?.id === 'handshakeRefused'));
+  return {
+    subject: 'refused handshakes',
+    what: 'Servers refused each other.',
+    why: [...reasons.why, ...(outage ? [`${lackText(outage, run.result)} ${periodText(outage)}.`] : [])],
+    next: reasons.next,
+    isExpected: expectsEvent(run, 'handshakeRefused'),
+  };
+}
+
 function supervision(run: WholeRun): Trouble | undefined {
   const { result } = run;
   const sentences = supervisionTroubles(result);
@@ -84,7 +106,9 @@ function supervision(run: WholeRun): Trouble | undefined {
     subject: 'the supervisor',
     what: sentences.join(' '),
     why: [...supervisorText(result), ...rolloutsText(result)],
-    next: outage ? outageReasons(outage, run).next : ['Check what the probes ask, and how long they wait.'],
+    next: outage
+      ? outageReasons(outage, run).next
+      : (refusalReasons(result)?.next ?? ['Check what the probes ask, and how long they wait.']),
     isExpected:
       result.outcomes.every(({ kind }) => kind !== 'harm') &&
       (result.probeKills === undefined || expectsEvent(run, 'probeFailed')),

@@ -1,20 +1,22 @@
 /** Repeats the runs of a route on real servers. */
 import { pairsIn } from '../../../../protocol/other-lines.ts';
+import { hasSasl, hasTls, type Lines, lockstepSettingsOf } from '../../../../sim/plan/real-settings.ts';
 import { inRoundFolder } from '../../real-servers/round-folder.ts';
 import { makeRound } from '../../real-servers/rounds.ts';
 import { checkRealPlan, type RoundsControl } from '../real-rows.ts';
 import type { Change } from './change.ts';
 import { byLeader, type Course, fixedPlan, isLasting, runCourse, worstOf } from './course.ts';
-import type { Tried } from './rehearsal.ts';
+import type { Rehearsal, Tried } from './rehearsal.ts';
+import { review } from './review.ts';
 
 /** A zoo.cfg does not tell the names in its certificates, or its mechanism. Unless the user does, each is tried. */
 export function credentialsToTry({ before, after, lockstep }: Change): readonly string[] {
   if (lockstep === undefined) return [''];
-  const isOpen = (fact: string, key: string): boolean =>
+  const isOpen = (fact: string, has: (lines: Lines) => boolean): boolean =>
     !pairsIn(lockstep.credentials).has(fact) &&
-    [before, after].some(({ ensemble }) => pairsIn(ensemble.otherLines).get(key)?.toLowerCase() === 'true');
-  const mechanism = isOpen('mechanism', 'quorum.auth.enableSasl') ? 'mechanism=DIGEST-MD5' : '';
-  const names = isOpen('names', 'sslQuorum') ? ['names=hosts,addresses', 'names=hosts'] : [''];
+    [before, after].some(({ ensemble }) => has(pairsIn(ensemble.otherLines)));
+  const mechanism = isOpen('mechanism', hasSasl) ? 'mechanism=DIGEST-MD5' : '';
+  const names = isOpen('names', hasTls) ? ['names=hosts,addresses', 'names=hosts'] : [''];
   return names.map((name) => [lockstep.credentials, mechanism, name].filter(Boolean).join(' '));
 }
 
@@ -45,6 +47,15 @@ export async function withRealCourses(
       if (credentials !== '' && made.troubles.some(isLasting)) break;
     }
   return { ...tried, real };
+}
+
+/** The review counts on real servers. It stands only if they have had every line, under every leader. */
+export function withRealRoute(rehearsal: Rehearsal, given: Tried): Rehearsal {
+  const { courses, real = [] } = given;
+  const isWhole =
+    real.every(({ plan }) => lockstepSettingsOf(plan).summary.withheld.length === 0) &&
+    (byLeader(real).length === byLeader(courses).length || real.some(({ troubles }) => troubles.length > 0));
+  return { ...rehearsal, given, ...(!isWhole && review({ ...rehearsal.change, lockstep: undefined })) };
 }
 
 interface Round {

@@ -3,6 +3,7 @@ import { exactName, releaseNamed } from '../../../../protocol/release/release.ts
 import {
   definitionOf,
   type ServerSettings,
+  isSimulated,
   SETTING_NAMES,
   type SettingName,
   zooCfgKey,
@@ -26,7 +27,7 @@ type Parsed = WhatIf | { readonly problem: string };
 
 /** A setting may be called as in a scenario, as in a zoo.cfg, or as a Java property. */
 const NAMES: ReadonlyMap<string, SettingName> = new Map(
-  SETTING_NAMES.flatMap((name) => {
+  SETTING_NAMES.filter(isSimulated).flatMap((name) => {
     const { inZooKeeper } = definitionOf(name);
     const words = [fileKey(name), zooCfgKey(inZooKeeper), inZooKeeper.property];
     return words.flatMap((word) => (word === undefined ? [] : [[word, name] as const]));

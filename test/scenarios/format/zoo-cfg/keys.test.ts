@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
-import { rowOf } from '../../../../scenarios/format/zoo-cfg/check-keys.ts';
+import { rowOf, ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
 import { parseZooCfg } from '../../../../scenarios/format/zoo-cfg/zoo-cfg.ts';
 
 const ZOO_CFG = `tickTime=2000
@@ -42,7 +41,7 @@ describe('the table of settings', () => {
     // The servers are in one of the two files.
     const here = line.startsWith('dynamicConfigFile') ? ZOO_CFG.replace(/server.*\n/g, '') : ZOO_CFG;
     const result = parseZooCfg(`${here}${line}`, () => ({ ok: true, file: '', text: 'server.1=a:1:2' }));
-    return result.ok ? JSON.stringify(result.config) : configOf('');
+    return result.ok ? JSON.stringify({ ...result.config, otherLines: '' }) : configOf('');
   };
   const hasEffect = (name: string): boolean =>
     VALUES.some((value) => configOf(`${name}=${value}`) !== configOf(''));

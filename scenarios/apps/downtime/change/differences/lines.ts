@@ -4,10 +4,12 @@ import { hostIn, isStandalone } from '../../../../../protocol/config.ts';
 import type { Sid } from '../../../../../protocol/ids.ts';
 import { inLockstep, pairsIn } from '../../../../../protocol/other-lines.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../../../protocol/settings.ts';
+import { rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
 import { listed } from '../../../../../sim/kernel/numbers.ts';
+import { hasSasl, hasTls } from '../../../../../sim/plan/real-settings.ts';
 import { placed } from '../../../../format/deployment/zoo-cfgs.ts';
 import { toProblem } from '../../../../io/problem.ts';
-import { hasEffect, rowOf } from '../../../../format/zoo-cfg/check-keys.ts';
+import { hasEffect } from '../../../../format/zoo-cfg/check-keys.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
 import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { adminPort } from '../../../../format/zoo-cfg/own-ports.ts';
@@ -169,7 +171,9 @@ const isHarmless: Judge = ({ key, next }) =>
 
 /** The clients of a run are few, and neither encrypt nor log in. So a run tests only what acts between servers. */
 const BETWEEN_SERVERS =
-  /^(sslQuorum|portUnification|fips-mode|observerMasterPort|serverCnxnFactory|leaderServes|(ssl\.quorum|quorum|learner|snapshot\.compression)\..+)$/;
+  /^(sslQuorum|portUnification|fips-mode|observerMasterPort|serverCnxnFactory|(ssl\.quorum|quorum|learner|snapshot\.compression)\..+)$/;
+
+const hadCredentials = ({ config }: OwnFile): boolean => [hasTls, hasSasl].some((has) => has(pairsIn(config.otherLines)));
 
 /** Real servers get the line of the first file. A stand-in takes the place of one key store, but not of two. */
 const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
@@ -182,6 +186,7 @@ const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
     keysOf(next.lines).some((other) => /^(authProvider|secureClientPort)/.test(other))
   )
     return false;
+  if (key.startsWith('ssl.quorum.') && !hasTls(pairsIn(after.ensemble.otherLines))) return false;
   const hasOneValue = new Set(valuesOf(line).filter((value) => value !== undefined)).size === 1;
   return (
     [
@@ -193,7 +198,7 @@ const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
     if (value === undefined) return propertyOf(files[0], key) === undefined;
     const fate = inLockstep(key, value, file.version);
     return fate === 'replaced'
-      ? hasOneValue && propertyOf(next, key) !== undefined
+      ? hasOneValue && propertyOf(next, key) !== undefined && !(isChanged(line) && hadCredentials(old))
       : fate === 'passedOn' && pairsIn(ensemble.otherLines).get(key) === value;
   });
 };
