@@ -279,3 +279,9 @@ export function rowOf(key: string): ZooCfgKey | undefined {
   const family = FAMILIES.find((name) => key.startsWith(name.slice(0, -1)));
   return ZOO_CFG_KEYS.get(key) ?? (family === undefined ? undefined : ZOO_CFG_KEYS.get(family));
 }
+
+/** Whether a real ensemble does something else with this value than the simulation. */
+export function hasEffect(value: string, use: { readonly unless?: string; readonly only?: string }): boolean {
+  const isValue = (other: string | undefined): boolean => value.toLowerCase() === other?.toLowerCase();
+  return !isValue(use.unless) && (use.only === undefined || isValue(use.only));
+}

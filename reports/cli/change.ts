@@ -13,6 +13,7 @@ import {
 import { isInLockstep } from '../../scenarios/apps/real-servers/servers.ts';
 import { failsStrictly } from '../../scenarios/series/strictness.ts';
 import { writeScenario } from '../../scenarios/format/scenario.ts';
+import { UsageError } from '../../scenarios/io/errors.ts';
 import type { Seeds } from '../../scenarios/io/seeds.ts';
 import { duration } from '../../sim/kernel/numbers.ts';
 import { changeJson } from '../formats/change-json.ts';
@@ -62,6 +63,8 @@ export function showRealChange(
   return withServers(deps, options, async (servers) => {
     const release = servers.simulatedRelease;
     const toRelease = before.release === after.release ? release : after.release;
+    if (options.credentials !== undefined && !isInLockstep(servers))
+      throw new UsageError('--credentials needs servers in lockstep, and so Java 25');
     const lockstep = isInLockstep(servers) ? { credentials: options.credentials ?? '' } : undefined;
     const change = { ...loadChange(file, to, { ...options, release, toRelease }), lockstep };
     const rehearsal = await simulate(deps, change, options);
@@ -79,7 +82,11 @@ export function showRealChange(
       );
     const given = await repeat(rehearsal.given);
     const offered = rehearsal.offered && (await repeat(rehearsal.offered));
-    return report(deps, { ...withRealRoute(rehearsal, given), offered, seeds, realRelease: servers.release }, options);
+    return report(
+      deps,
+      { ...withRealRoute(rehearsal, given), offered, seeds, realRelease: servers.release },
+      options,
+    );
   });
 }
 

@@ -126,7 +126,9 @@ const outageText = (ms: number): string =>
 function credentialsText({ change, given: { real } }: ChangeReport): readonly string[] {
   const tried = credentialsToTry(change).filter(Boolean);
   const withheld = real?.[0] ? withheldTexts(lockstepSettingsOf(real[0].plan).summary) : [];
-  const areIgnored = real?.some(({ plan }) => lockstepSettingsOf(plan).whyCredentialsAreIgnored !== undefined);
+  const areIgnored = real?.some(
+    ({ plan }) => lockstepSettingsOf(plan).whyCredentialsAreIgnored !== undefined,
+  );
   if (real === undefined || tried.length === 0 || areIgnored === true) return withheld;
   const sentences = tried.map((credentials) => {
     const runs = real.filter(({ plan }) => plan.ensemble.credentials === credentials);
@@ -134,8 +136,14 @@ function credentialsText({ change, given: { real } }: ChangeReport): readonly st
       figuresOf(runs).troubles.length === 0 ? 'real servers had no trouble' : troublesText(runs);
     return `With the credentials \`${credentials}\`, ${runs.length === 0 ? 'the old ensemble does not start' : troubles}.`;
   });
-  const areStated = tried[0] === change.lockstep?.credentials;
-  return [...withheld, ...sentences, ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.'])];
+  const { assumed = [] } = real[0] ? lockstepSettingsOf(real[0].plan).summary : {};
+  const areStated = assumed.length === 0 && tried[0] === change.lockstep?.credentials;
+  return [
+    ...withheld,
+    ...sentences,
+    ...(assumed.length === 0 ? [] : [`The stand-ins also assume ${listed(assumed)}.`]),
+    ...(areStated ? [] : ['State yours with --credentials. Kerberos is not run.']),
+  ];
 }
 
 function caveatText({ change, given, hurdles, notRehearsed }: ChangeReport): readonly string[] {
@@ -206,7 +214,9 @@ function offerText({ change, offered, rejected, hurdles, hasUnrunParts }: Change
       ? `That helped in ${counted(runs.length, 'run')}, but it is safe only on the same conditions`
       : `That had no trouble in ${counted(runs.length, 'run')}`;
   const outcome = figuresOf(runs).troubles.length === 0 ? success : `Even then, ${troublesText(runs)}`;
-  return [`${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${routeText(offered.route)}. ${outcome}.`];
+  return [
+    `${hurdles.length > 0 ? 'Once the errors are dealt with' : 'Instead'}: ${routeText(offered.route)}. ${outcome}.`,
+  ];
 }
 
 // ------------------------------------------------------------------------------------------------ the table

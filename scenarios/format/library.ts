@@ -55,7 +55,10 @@ export function namedPath(name: string, files: FileReader = DISK): string | unde
 }
 
 export function listLibrary(files: FileReader = DISK): LibraryEntry[] {
-  return [...libraryNames(files), ...tlsNames(files)].map((name) => ({ name, title: titleOf(libraryPath(name, files), files) }));
+  return [...libraryNames(files), ...tlsNames(files)].map((name) => ({
+    name,
+    title: titleOf(libraryPath(name, files), files),
+  }));
 }
 
 function titleOf(path: string, files: FileReader): string {

@@ -78,7 +78,11 @@ export class SourceLocation implements Findings {
 
   onlyForRealServers(): void {
     if (this.isGenerated) return;
-    const warning = this.#file.keyProblem(this.#path, 'these lines have no effect in the simulation', '--real');
+    const warning = this.#file.keyProblem(
+      this.#path,
+      'these lines have no effect in the simulation',
+      '--real',
+    );
     this.warnings.push({ ...warning, isOfOtherLines: true });
   }
 

@@ -8,7 +8,17 @@ import { isIPv4, isIPv6 } from 'node:net';
 /** The last time that a UTCTime can hold. */
 const NEVER_MS = Date.UTC(2049, 11, 31);
 
-const TAGS = { bits: 3, octets: 4, text: 12, time: 0x17, sequence: 0x30, set: 0x31, dnsName: 0x82, address: 0x87, extensions: 0xa3 };
+const TAGS = {
+  bits: 3,
+  octets: 4,
+  text: 12,
+  time: 0x17,
+  sequence: 0x30,
+  set: 0x31,
+  dnsName: 0x82,
+  address: 0x87,
+  extensions: 0xa3,
+};
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 const ED25519 = hex('300506032b6570');
@@ -27,8 +37,10 @@ function der(tag: keyof typeof TAGS, ...parts: readonly Buffer[]): Buffer {
 }
 
 const sequence = (...parts: readonly Buffer[]): Buffer => der('sequence', ...parts);
-const nameOf = (name: string): Buffer => sequence(der('set', sequence(COMMON_NAME, der('text', Buffer.from(name)))));
-const timeOf = (ms: number): Buffer => der('time', Buffer.from(`${new Date(ms).toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
+const nameOf = (name: string): Buffer =>
+  sequence(der('set', sequence(COMMON_NAME, der('text', Buffer.from(name)))));
+const timeOf = (ms: number): Buffer =>
+  der('time', Buffer.from(`${new Date(ms).toISOString().replace(/\D/g, '').slice(2, 14)}Z`));
 const secretOf = (name: string): Buffer => createHash('sha256').update(name).digest();
 
 /** An authority signs with Ed25519, which draws no random number. */
@@ -53,7 +65,12 @@ function alternativeName(name: string): Buffer {
   const [head = '', tail = ''] = new URL(`tcp://[${name}]`).hostname
     .slice(1, -1)
     .split('::')
-    .map((half) => half.split(':').map((group) => group.padStart(4, '0')).join(''));
+    .map((half) =>
+      half
+        .split(':')
+        .map((group) => group.padStart(4, '0'))
+        .join(''),
+    );
   return der('address', hex(head + tail.padStart(32 - head.length, '0')));
 }
 
@@ -62,7 +79,12 @@ interface Issue {
   readonly expiresMs?: number | undefined;
 }
 
-function certificate(subject: string, key: KeyObject, extension: Buffer, { issuer, expiresMs = NEVER_MS }: Issue): string {
+function certificate(
+  subject: string,
+  key: KeyObject,
+  extension: Buffer,
+  { issuer, expiresMs = NEVER_MS }: Issue,
+): string {
   const body = sequence(
     VERSION_AND_SERIAL,
     ED25519,
@@ -76,11 +98,14 @@ function certificate(subject: string, key: KeyObject, extension: Buffer, { issue
   return `-----BEGIN CERTIFICATE-----\n${signed.toString('base64')}\n-----END CERTIFICATE-----\n`;
 }
 
-export const authorityPem = (name: string): string => certificate(name, authorityKey(name), IS_AUTHORITY, { issuer: name });
+export const authorityPem = (name: string): string =>
+  certificate(name, authorityKey(name), IS_AUTHORITY, { issuer: name });
 
 /** The key and the certificate. Its subject is no host name, because Java would accept that instead of the `names`. */
 export function serverPem(host: string, names: readonly string[], issue: Issue): string {
   const key = serverKey(host);
   const extension = sequence(ALTERNATIVE_NAMES, der('octets', sequence(...names.map(alternativeName))));
-  return String(key.export({ type: 'pkcs8', format: 'pem' })) + certificate('a stand-in', key, extension, issue);
+  return (
+    String(key.export({ type: 'pkcs8', format: 'pem' })) + certificate('a stand-in', key, extension, issue)
+  );
 }

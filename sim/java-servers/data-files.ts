@@ -81,7 +81,9 @@ export class DataFiles {
       case 'flipBit snapshot': {
         const file = filesOf(folder, 'snapshot').findLast(isWholeSnapshot);
         if (file === undefined) return undefined;
-        return isCompressed(file) ? this.#flipCompressedBit(folder, file) : this.#flipBit(folder, file, DATABASE_ID);
+        return isCompressed(file)
+          ? this.#flipCompressedBit(folder, file)
+          : this.#flipBit(folder, file, DATABASE_ID);
       }
       case 'flipBit log': {
         const records = filesOf(folder, 'log').flatMap((file) =>

@@ -39,7 +39,13 @@ export async function lockstepClasses(
     const release = fs.readFileSync(join(folder, 'release'), 'utf8');
     // Weaver.main writes this file.
     const hasNetty = fs.existsSync(join(folder, 'woven.jar.netty'));
-    releases.push({ ...program, release, hasNetty, folder, classPath: [join(folder, 'woven.jar'), ...one.entries] });
+    releases.push({
+      ...program,
+      release,
+      hasNetty,
+      folder,
+      classPath: [join(folder, 'woven.jar'), ...one.entries],
+    });
   }
   return { jdk: jdk.version, options: jdk.options, releases };
 }

@@ -1,7 +1,7 @@
 /** Decides which of the `otherLines` the real servers of a run get. */
 import { inLockstep, isAllowed, pairsIn } from '../../protocol/other-lines.ts';
 import { compareVersions } from '../../protocol/release/versions.ts';
-import { rowOf } from '../../protocol/zoo-cfg-keys.ts';
+import { hasEffect, rowOf } from '../../protocol/zoo-cfg-keys.ts';
 import { valuesOf } from './plan-settings.ts';
 import type { RunPlan } from './plan.ts';
 import type { ServerBuild } from './real-recording.ts';
@@ -47,7 +47,7 @@ export class LockstepSettings {
     const withheld = new Map<string, string>();
     for (const [key, value] of this.#files.flatMap((lines) => [...lines])) {
       const why = this.#whyWithheld(key, value);
-      if (why !== undefined) withheld.set(key, why);
+      if (why !== undefined && !isDefault(key, value)) withheld.set(key, why);
     }
     return {
       passedOn: [...new Set(this.#files.flatMap((lines) => [...this.passedOn(lines).keys()]))],
@@ -112,6 +112,12 @@ export class LockstepSettings {
       ? 'FIPS mode allows only Kerberos, which is not run; if you use passwords, state `credentials: mechanism=DIGEST-MD5`'
       : undefined;
   }
+}
+
+/** A server does the same without such a line. */
+function isDefault(key: string, value: string): boolean {
+  const use = rowOf(key)?.use;
+  return typeof use === 'object' && 'instead' in use && isAllowed(key, value) && !hasEffect(value, use);
 }
 
 const ONLY_IN_LOCKSTEP = 'that needs real servers in lockstep: --real, with Java 25';

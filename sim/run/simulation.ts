@@ -261,8 +261,7 @@ export class Simulation {
     const readOutages = this.#outages.of('reads');
     this.#watched.finish({ outages, readOutages });
     const whyNot = this.#run.whyCutOff ?? whyNoHandshakes(this.#plan);
-    const decide =
-      whyNot === undefined ? this.#expectations : () => untestedExpectations(this.#plan, whyNot);
+    const decide = whyNot === undefined ? this.#expectations : () => untestedExpectations(this.#plan, whyNot);
     const decided = decide({
       outages,
       promises,

@@ -3,7 +3,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../protocol/assert.ts';
 import { DEFAULT_CONFIG } from '../../protocol/config.ts';
-import { definitionOf, isSimulated, SETTING_NAMES, type SettingName, zooCfgKey } from '../../protocol/settings.ts';
+import {
+  definitionOf,
+  isSimulated,
+  SETTING_NAMES,
+  type SettingName,
+  zooCfgKey,
+} from '../../protocol/settings.ts';
 import { settingText } from '../../sim/plan/text/settings.ts';
 import { fileKey, sizeText } from '../../sim/kernel/quantities.ts';
 import { code, table, withTables } from '../support/manual/readme-table.ts';

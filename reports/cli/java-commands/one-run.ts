@@ -28,10 +28,10 @@ const withRealRun = (
 ): Promise<ExitStatus> => {
   realRuns(deps, [scenario], options);
   return withServers(deps, options, (servers) => {
- const [run] = realRuns(deps, [scenario], options, servers);
- deps.stderr.write(settingNotes(run, servers));
- return work(run, servers);
-});
+    const [run] = realRuns(deps, [scenario], options, servers);
+    deps.stderr.write(settingNotes(run, servers));
+    return work(run, servers);
+  });
 };
 
 export function roundWithProgress(

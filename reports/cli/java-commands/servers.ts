@@ -77,7 +77,12 @@ export function realRuns(
   const { config, java } = options;
   const { sources, warnings } = loadPlanSources(names, { config, java, release: servers?.simulatedRelease });
   if (servers === undefined)
-    deps.stderr.write(problemsText(warnings.filter(({ isOfOtherLines }) => !isOfOtherLines), 'warning'));
+    deps.stderr.write(
+      problemsText(
+        warnings.filter(({ isOfOtherLines }) => !isOfOtherLines),
+        'warning',
+      ),
+    );
   const runs = sources.map((source): RunRequest => {
     const seed = options.seed ?? source.recorded?.seed ?? givenSeed(options, deps) ?? DEFAULT_REAL_SEED;
     return { scenario: source.scenario, seed, plan: source.planOf(seed).plan };

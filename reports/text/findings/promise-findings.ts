@@ -67,11 +67,8 @@ export function promiseFinding(
   if (stateOfPromise(promise) === 'unknown') return { ...base, ...notJudged([promise, ...others]) };
   const split = isPromise(name) ? splitBrainText(run.result) : undefined;
   const refused = promise.givenUpBy === 'refused handshakes' ? refusalReasons(run.result) : undefined;
-  const { why = [], ...steps } = refused ?? blameOf(
-    promise,
-    run.result.release,
-    run.result.splitBrains?.map(stepText)[0],
-  );
+  const { why = [], ...steps } =
+    refused ?? blameOf(promise, run.result.release, run.result.splitBrains?.map(stepText)[0]);
   // Two waits may be a deadlock, so no report shows only the first of them.
   const waits = waitsOf(promise).join('. ').replace(CURATOR_ID, '…');
   const clues = waits === '' ? cluesOf(promise) : [waits];
@@ -199,7 +196,10 @@ export function blameOf(promise: Broken, release: string | undefined, namedStep?
       next: [libraryDefect.workaround],
     };
   if (givenUpBy === 'refused handshakes')
-    return { why: ['The servers refused each other in TLS or SASL.'], next: ['Repair their credentials. A replay names the reason.'] };
+    return {
+      why: ['The servers refused each other in TLS or SASL.'],
+      next: ['Repair their credentials. A replay names the reason.'],
+    };
   if (givenUpBy !== undefined)
     return {
       why: [`With ${givenUpBy}, the ensemble gives ${name} up.`],

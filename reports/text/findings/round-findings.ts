@@ -131,7 +131,9 @@ export function trialFindings(trial: Trial, all: readonly Counted[], untested: r
 
 /** The simulator tests nothing that depends on credentials. */
 export const isComparable = (plan: RunPlan, round: Round): boolean =>
-  !hasRefusals(round) && whyNoHandshakes({ ...plan, real: undefined }) === undefined && [...valuesOf(plan, 'credentials')].join('') === '';
+  !hasRefusals(round) &&
+  whyNoHandshakes({ ...plan, real: undefined }) === undefined &&
+  [...valuesOf(plan, 'credentials')].join('') === '';
 
 function comparedText({ kind, subject }: Finding, { plan, last }: Trial): string {
   if (kind === 'doubt' || !isComparable(plan, last)) return '';

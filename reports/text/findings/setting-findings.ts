@@ -6,20 +6,29 @@ import type { SettingsOfRun } from '../../../sim/plan/real-settings.ts';
 import type { RunResult } from '../../../sim/trace/result.ts';
 
 /** Undefined if no server has refused another one. The latest reason comes first. */
-export function refusalReasons({ refusals }: RunResult): Record<'why' | 'next', readonly string[]> | undefined {
+export function refusalReasons({
+  refusals,
+}: RunResult): Record<'why' | 'next', readonly string[]> | undefined {
   if (refusals === undefined) return undefined;
   const sorted = refusals.toSorted((a, b) => b.lastMs - a.lastMs);
   return {
-    why: sorted.map(({ servers, reason, firstMs }) => `${listed(servers)} refused ${REFUSALS[reason].what}, first at ${duration(firstMs)}.`),
+    why: sorted.map(
+      ({ servers, reason, firstMs }) =>
+        `${listed(servers)} refused ${REFUSALS[reason].what}, first at ${duration(firstMs)}.`,
+    ),
     next: sorted.map(({ reason }) => REFUSALS[reason].next),
   };
 }
 
 export const withheldTexts = ({ withheld }: SettingsOfRun): string[] =>
-  [...groupBy(withheld, ({ why }) => why)].map(([why, lines]) => `The real servers run without ${listed(lines.map(({ key }) => key))} (${why}).`);
+  [...groupBy(withheld, ({ why }) => why)].map(
+    ([why, lines]) => `The real servers run without ${listed(lines.map(({ key }) => key))} (${why}).`,
+  );
 
 export const assumedTexts = ({ assumed }: SettingsOfRun): string[] =>
-  assumed.length === 0 ? [] : [`Zabsim's stand-ins assume ${listed(assumed)}; the setting \`credentials\` states yours.`];
+  assumed.length === 0
+    ? []
+    : [`Zabsim's stand-ins assume ${listed(assumed)}; the setting \`credentials\` states yours.`];
 
 const MOST_KEYS = 4;
 

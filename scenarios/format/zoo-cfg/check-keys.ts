@@ -1,4 +1,4 @@
-import { rowOf, type ZooCfgKey, ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
+import { hasEffect, rowOf, type ZooCfgKey, ZOO_CFG_KEYS } from '../../../protocol/zoo-cfg-keys.ts';
 import { definitionOf, SETTING_NAMES } from '../../../protocol/settings.ts';
 import { nearestWord } from '../../../sim/kernel/nearest-word.ts';
 import { quotedKey } from './java-text.ts';
@@ -14,7 +14,6 @@ const NUMBERED = ['server', 'group', 'weight'];
 const SETTINGS = [...ZOO_CFG_KEYS].flatMap(([name, { use }]) =>
   name.endsWith('*') || (typeof use === 'object' && 'write' in use) ? [] : [name],
 );
-
 
 /** Leaves out the keys of later releases: an older one neither checks nor obeys them. */
 export function knownTo(
@@ -58,7 +57,11 @@ export function checkFlags(settings: Settings, complaints: Complaints): void {
         `\`${key}=${value}\` in the zoo.cfg`,
       );
     else if (typeof use === 'object' && 'instead' in use && hasEffect(value, use))
-      complaints.note(FILE_START, `-D${name}=${value} has no effect in the simulation: ${use.instead}`, otherKeyOf(name) !== undefined);
+      complaints.note(
+        FILE_START,
+        `-D${name}=${value} has no effect in the simulation: ${use.instead}`,
+        otherKeyOf(name) !== undefined,
+      );
   }
 }
 
@@ -75,13 +78,11 @@ function checkKey(key: string, { use, type }: ZooCfgKey, settings: Settings, com
   if (use.only === 'no' && /^(false|off|0)$/i.test(value))
     settings.warn(key, `${key}=${value} has no effect`, '`no`');
   if (!hasEffect(value, use)) return;
-  complaints.note(position, `${key}=${value} has no effect in the simulation: ${use.instead}`, isOtherKey(key));
-}
-
-/** Whether a real ensemble does something else with this value than the simulation. */
-export function hasEffect(value: string, use: { readonly unless?: string; readonly only?: string }): boolean {
-  const isValue = (other: string | undefined): boolean => value.toLowerCase() === other?.toLowerCase();
-  return !isValue(use.unless) && (use.only === undefined || isValue(use.only));
+  complaints.note(
+    position,
+    `${key}=${value} has no effect in the simulation: ${use.instead}`,
+    isOtherKey(key),
+  );
 }
 
 /** ZooKeeper turns an unknown key into an unused Java property, so that a typing error has no effect. */

@@ -2,6 +2,7 @@ import { configText, type EnsembleConfig } from '../../../protocol/config.ts';
 import type { Sid } from '../../../protocol/ids.ts';
 import type { Problem } from '../../io/problem.ts';
 import { addressOf, isLocal, isWildcard, machineOf } from './addresses.ts';
+import type { Secrets } from './secrets.ts';
 
 export type Place = Pick<Problem, 'file' | 'line' | 'column'>;
 
@@ -13,6 +14,7 @@ export interface OwnFile {
   readonly isDistributed: boolean;
   /** The lines that count, by their keys, with those of the dynamic configuration file. */
   readonly lines: ReadonlyMap<string, { readonly value: string; readonly at: Place }>;
+  readonly secrets: Secrets;
   /** The servers whose file this may be. */
   readonly owners: readonly Sid[];
   /** Of the ZooKeeper that reads it. */

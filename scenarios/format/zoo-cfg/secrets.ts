@@ -38,6 +38,30 @@ export function linesWithoutSecrets(lines: readonly string[]): readonly string[]
   });
 }
 
+/** The lines of a file that are hidden. They can be compared with those of another file, but not printed. */
+export class Secrets {
+  readonly #text: string;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  equals(other: Secrets): boolean {
+    return this.#hidden() === other.#hidden();
+  }
+
+  #hidden(): string {
+    const lines = this.#text.split(/\r\n|\r|\n/);
+    const shown = linesWithoutSecrets(lines);
+    const hidden = lines.filter((line, index) => line !== shown[index] && !COMMENT.test(line));
+    return hidden
+      .map((line) => line.trim())
+      .filter(Boolean)
+      .sort((a, b) => (a < b ? -1 : 1))
+      .join('\n');
+  }
+}
+
 /** An unknown key counts as a setting if it looks like one, so that a typing error is still found. */
 const isSetting = (line: string): boolean =>
   /^$|^([a-z][A-Za-z]+|\w+\.[\w.-]+)\s*=\s*[^\s=]|^\w+\.\d+[\s:]|^\$\{/.test(line) ||

@@ -14,6 +14,7 @@ import type { OwnFile } from './own-file.ts';
 import { Complaints, FILE_START, firstError } from './problem.ts';
 import { parseProperties, type Property } from './properties.ts';
 import { neededRelease, rulesOf } from './rules.ts';
+import { Secrets } from './secrets.ts';
 import type { ServerLine } from './server-line.ts';
 import { readServerSettings } from './server-settings.ts';
 import { Settings } from './settings.ts';
@@ -128,6 +129,7 @@ export function parseZooCfg(
     config,
     isDistributed: isDistributed(lines, settings),
     lines: new Map(written),
+    secrets: new Secrets(text),
     owners,
     version: rules.version,
     ignoredKeys: parsed.map(({ key }) => key).filter((key) => neededRelease(key, rules)),

@@ -87,7 +87,17 @@ export class CampaignTotals {
     if (error !== undefined) this.#errors.push(error);
     const { index, seed, notJudged: why } = outcome;
     if (why !== undefined) this.notJudged = joinNotJudged(this.notJudged, { runs: 1, index, seed, why });
-    for (const { promise, rule, shape, evidence, origin, defects, libraryDefect, givenUpBy, saved } of outcome.broken)
+    for (const {
+      promise,
+      rule,
+      shape,
+      evidence,
+      origin,
+      defects,
+      libraryDefect,
+      givenUpBy,
+      saved,
+    } of outcome.broken)
       this.#groups.add({
         promise,
         ...(rule !== undefined && { rule }),
@@ -95,7 +105,7 @@ export class CampaignTotals {
         ...(origin !== undefined && { origin }),
         ...(defects !== undefined && { defects }),
         ...(libraryDefect && { libraryDefect }),
-  ...(givenUpBy && { givenUpBy }),
+        ...(givenUpBy && { givenUpBy }),
         ...saved,
         index,
         seed,

@@ -114,7 +114,9 @@ export class ServerCauses {
   }
 
   refusalsSince(since: Micros): readonly Cause[] {
-    return this.#lastRefusal !== undefined && this.#lastRefusal.atMs >= toMs(since) ? [this.#lastRefusal] : [];
+    return this.#lastRefusal !== undefined && this.#lastRefusal.atMs >= toMs(since)
+      ? [this.#lastRefusal]
+      : [];
   }
 
   /** Why the server does not serve, or has left its role since that time. Empty if neither is so. */

@@ -96,7 +96,12 @@ export class Suspects implements TraceSink {
       ...this.#servers.whyUseless(server, server, now),
       ...voters.flatMap((other) => (other < server ? this.#faults.between(server, other, now) : [])),
     ]);
-    return [...refusals, ...ofLeader, ...ofOthers, ...(leader === undefined ? this.lateStarts.ofEnsemble() : [])];
+    return [
+      ...refusals,
+      ...ofLeader,
+      ...ofOthers,
+      ...(leader === undefined ? this.lateStarts.ofEnsemble() : []),
+    ];
   }
 }
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { newFolder } from '../../support/reports/real-command-line.ts';
+import { SASL } from '../../support/sim/other-lines.ts';
 import { zabsimIn } from './command.ts';
 import { JAVA_25 } from './java-25.ts';
 
@@ -12,4 +13,21 @@ it('real servers lose writes if one grows to three at once, and none on the rout
     given: { real: [{ troubles: expect.arrayContaining(['lostWrites']) as unknown }] },
     offered: { real: [{ troubles: [] }] },
   });
+});
+
+it('real servers show that passwords between servers stop working in FIPS mode', async () => {
+  const fips =
+    `initLimit=10 syncLimit=5 tickTime=500 dataDir=/data clientPort=2181 server.1=zk1:2888:3888 server.2=zk2:2888:3888 ${SASL}`.replaceAll(
+      ' ',
+      '\n',
+    );
+  const options = { folder: newFolder({ old: `${fips}\nfips-mode=false`, fips }), javaHome: JAVA_25 };
+  const { status, stdout } = await zabsimIn(
+    options,
+    'downtime old --to fips --seeds 1..1 --real --zookeeper 3.9.7',
+  );
+  expect([status, stdout]).toEqual([
+    1,
+    expect.stringMatching(/`mechanism=DIGEST-MD5`, it does not end.*Set fips-mode=false/s),
+  ]);
 });

@@ -1,5 +1,6 @@
 /** Repeats the runs of a route on real servers. */
 import { pairsIn } from '../../../../protocol/other-lines.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-add.ts';
 import { hasSasl, hasTls, type Lines, lockstepSettingsOf } from '../../../../sim/plan/real-settings.ts';
 import { inRoundFolder } from '../../real-servers/round-folder.ts';
 import { makeRound } from '../../real-servers/rounds.ts';
@@ -52,9 +53,12 @@ export async function withRealCourses(
 /** The review counts on real servers. It stands only if they have had every line, under every leader. */
 export function withRealRoute(rehearsal: Rehearsal, given: Tried): Rehearsal {
   const { courses, real = [] } = given;
+  const sets = [...groupBy(real, ({ plan }) => plan.ensemble.credentials).values()];
   const isWhole =
+    sets.length > 0 &&
     real.every(({ plan }) => lockstepSettingsOf(plan).summary.withheld.length === 0) &&
-    (byLeader(real).length === byLeader(courses).length || real.some(({ troubles }) => troubles.length > 0));
+    (sets.every((runs) => byLeader(runs).length === byLeader(courses).length) ||
+      real.some(({ troubles }) => troubles.length > 0));
   return { ...rehearsal, given, ...(!isWhole && review({ ...rehearsal.change, lockstep: undefined })) };
 }
 

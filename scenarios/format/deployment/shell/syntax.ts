@@ -243,7 +243,8 @@ class Parser {
       return { kind: 'output', chain: parser.toEnd(parser.#chain()) };
     }
     const [, plain, braced, operation = ''] = this.#take(VARIABLE) ?? [];
-    if (this.#dialect === 'sh' && (braced?.endsWith(']') === true || operation.startsWith('/'))) notUnderstood();
+    if (this.#dialect === 'sh' && (braced?.endsWith(']') === true || operation.startsWith('/')))
+      notUnderstood();
     const name = plain ?? braced;
     return name === undefined ? undefined : { kind: 'variable', name, operation };
   }

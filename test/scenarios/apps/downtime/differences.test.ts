@@ -144,6 +144,25 @@ describe('a line', () => {
     expect(gapsOf(changeOf(cfg('4lw.commands.whitelist=ruok'), cfg()))).toContain('four-letter words');
   });
 
+  it('with a secret is compared, although it is hidden', () => {
+    const [one, other] = [cfg('ssl.keyStore.password=one'), cfg('ssl.keyStore.password=other')];
+    expect([gapsOf(changeOf(one, one)), gapsOf(changeOf(one, other))]).toEqual([
+      '',
+      'the change of a secret',
+    ]);
+  });
+
+  it('for Netty is not tested by real servers if clients need it for TLS', () => {
+    const netty = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory';
+    const gapsWith = (line: string): string =>
+      gapsOf({ ...changeOf(cfg(`${line} ${netty}`), cfg(line)), lockstep: { credentials: '' } });
+    expect([gapsWith(''), gapsWith('secureClientPort=2281')]).toEqual([
+      '',
+      'the change of serverCnxnFactory',
+    ]);
+  });
+
+  const TLS = 'sslQuorum=true ssl.quorum.keyStore.location=/key ssl.quorum.trustStore.location=/trust';
   const UPGRADE = { release: '3.9.3', toRelease: '3.9.4' };
 
   it('that no run has is told, and is a gap with another release or a new server', () => {
@@ -157,7 +176,9 @@ describe('a line', () => {
   });
 
   it.each([
-    ['sslQuorum=true', '', true],
+    [TLS, '', true],
+    ['sslQuorum=true', '', false],
+    [`${TLS} ssl.quorum.ciphersuites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256`, '', false],
     ['quorum.auth.enableSasl=true', 'mechanism=DIGEST-MD5', true],
     ['quorum.auth.enableSasl=true', 'mechanism=Kerberos', false],
     ['quorum.auth.enableSasl=true', '', false],

@@ -89,7 +89,12 @@ describe('the reader of deployments', () => {
       `the boolean ${word}`,
       manifest({ pod: { hostNetwork: 'No' } }).replace('Addresses: true', `Addresses: ${word}`),
     ]),
-    ['an unknown text that nothing needs', starting('A=${HOSTNAME%-*}${HOSTNAME/z/y}; export ZOO_TICK_TIME=500 ZOO_MY_ID=$((${HOSTNAME##*-} + 1))')],
+    [
+      'an unknown text that nothing needs',
+      starting(
+        'A=${HOSTNAME%-*}${HOSTNAME/z/y}; export ZOO_TICK_TIME=500 ZOO_MY_ID=$((${HOSTNAME##*-} + 1))',
+      ),
+    ],
     ['an id that is exported later', starting('ZOO_MY_ID=$((${HOSTNAME##*-} + 1)); export ZOO_MY_ID')],
     ['an id behind the escape of Kubernetes', starting('export ZOO_MY_ID=$$(($${HOSTNAME##*-} + 1))')],
     [

@@ -118,12 +118,15 @@ const allowsMore: Judge = (field, { after }) => {
 const isSufficientBudget: Judge = ({ of }, change) =>
   of === 'budget' && !warnsOf(change, 'noDisruptionBudget');
 
-/** Docker starts the container again in more cases, or keeps another amount of its log. */
-const isCareOfDocker: Judge = ({ of, path, next }) =>
+/** Docker starts the container again in more cases. */
+const restartsMore: Judge = (field) =>
+  isAt(field, 'service', /^restart$/) && /^(always|unless-stopped)$/.test(field.next?.text ?? '');
+
+/** Docker refuses an option that the driver of the log lacks, so only one that was already there may change. */
+const keepsOtherAmountOfLog: Judge = ({ of, path, old, next }) =>
   of === 'service' &&
-  /^(restart=(always|unless-stopped)|logging\.(driver=(json-file|local)|options\.max-(size=[1-9]\d*[kmg]|file=[1-9]\d*)))$/.test(
-    `${path}=${next?.text}`,
-  );
+  old !== undefined &&
+  /^logging\.options\.max-(size=[1-9]\d*[kmg]|file=[1-9]\d*)$/.test(`${path}=${next?.text}`);
 
 export const FIELD_JUDGES: readonly Judge[] = [
   reachesContainer,
@@ -133,5 +136,6 @@ export const FIELD_JUDGES: readonly Judge[] = [
   isOnlyDescription,
   allowsMore,
   isSufficientBudget,
-  isCareOfDocker,
+  restartsMore,
+  keepsOtherAmountOfLog,
 ];

@@ -4,12 +4,11 @@ import { hostIn, isStandalone } from '../../../../../protocol/config.ts';
 import type { Sid } from '../../../../../protocol/ids.ts';
 import { inLockstep, pairsIn } from '../../../../../protocol/other-lines.ts';
 import { definitionOf, SETTING_NAMES, zooCfgKey } from '../../../../../protocol/settings.ts';
-import { rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
+import { hasEffect, rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
 import { listed } from '../../../../../sim/kernel/numbers.ts';
-import { hasSasl, hasTls } from '../../../../../sim/plan/real-settings.ts';
+import { hasSasl, hasTls, isOn } from '../../../../../sim/plan/real-settings.ts';
 import { placed } from '../../../../format/deployment/zoo-cfgs.ts';
 import { toProblem } from '../../../../io/problem.ts';
-import { hasEffect } from '../../../../format/zoo-cfg/check-keys.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
 import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
 import { adminPort } from '../../../../format/zoo-cfg/own-ports.ts';
@@ -45,9 +44,14 @@ export function openLines(change: Change): readonly string[] {
   const { before, after } = change;
   const lines = unjudged(change);
   const kept = keysIn(lines.filter((line) => !isChanged(line)));
-  const ofPeers = kept.filter((key) => key === 'sslQuorum' || key === 'quorum.auth.enableSasl');
+  const ofPeers = ['sslQuorum', 'quorum.auth.enableSasl'].filter((key) =>
+    isOn(pairsIn(after.ensemble.otherLines), key),
+  );
   return [
     ...keysIn(lines.filter(isChanged)).map((key) => `the change of ${key}`),
+    ...(filePairs(change).every(([old, next]) => old.secrets.equals(next.secrets))
+      ? []
+      : ['the change of a secret']),
     ...otherAddresses(change),
     ...(before.release !== after.release && kept.length > 0
       ? [`what the new release does with ${listed(kept)}`]
@@ -173,20 +177,26 @@ const isHarmless: Judge = ({ key, next }) =>
 const BETWEEN_SERVERS =
   /^(sslQuorum|portUnification|fips-mode|observerMasterPort|serverCnxnFactory|(ssl\.quorum|quorum|learner|snapshot\.compression)\..+)$/;
 
-const hadCredentials = ({ config }: OwnFile): boolean => [hasTls, hasSasl].some((has) => has(pairsIn(config.otherLines)));
+const hadCredentials = ({ config }: OwnFile): boolean =>
+  [hasTls, hasSasl].some((has) => has(pairsIn(config.otherLines)));
+
+/** The runs have no Kerberos and no secure clients. They always have key stores, whose keys are elliptic. */
+function dependsOnWhatIsNotRun({ key, next }: Line, credentials: string): boolean {
+  if (key.startsWith('quorum.auth.')) return pairsIn(credentials).get('mechanism') !== 'DIGEST-MD5';
+  if (key === 'fips-mode' || key === 'serverCnxnFactory')
+    return keysOf(next.lines).some((other) =>
+      /^(authProvider|secureClientPort|client\.portUnification)/.test(other),
+    );
+  if (!/^(ssl|portUnification)/.test(key)) return false;
+  const hasStores = ['key', 'trust'].every((kind) => propertyOf(next, `ssl.quorum.${kind}Store.location`));
+  return !hasStores || !hasTls(pairsIn(next.config.otherLines)) || key === 'ssl.quorum.ciphersuites';
+}
 
 /** Real servers get the line of the first file. A stand-in takes the place of one key store, but not of two. */
 const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
   const { key, old, next } = line;
   if (lockstep === undefined || !BETWEEN_SERVERS.test(key)) return false;
-  if (key.startsWith('quorum.auth.') && pairsIn(lockstep.credentials).get('mechanism') !== 'DIGEST-MD5')
-    return false;
-  if (
-    key === 'fips-mode' &&
-    keysOf(next.lines).some((other) => /^(authProvider|secureClientPort)/.test(other))
-  )
-    return false;
-  if (key.startsWith('ssl.quorum.') && !hasTls(pairsIn(after.ensemble.otherLines))) return false;
+  if (dependsOnWhatIsNotRun(line, lockstep.credentials)) return false;
   const hasOneValue = new Set(valuesOf(line).filter((value) => value !== undefined)).size === 1;
   return (
     [

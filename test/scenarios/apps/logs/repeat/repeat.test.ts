@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defined } from '../../../../../protocol/assert.ts';
 import { DEFAULT_CONFIG } from '../../../../../protocol/config.ts';
 import { sid } from '../../../../../protocol/ids.ts';
-import { SETTING_NAMES } from '../../../../../protocol/settings.ts';
+import { isSimulated, SETTING_NAMES } from '../../../../../protocol/settings.ts';
 import { NO_TXNS } from '../../../../../protocol/zxid.ts';
 import { repeatIncident, type RepetitionOptions } from '../../../../../scenarios/apps/logs/repeat/repeat.ts';
 import type { Incident } from '../../../../../scenarios/apps/logs/incident.ts';
@@ -205,7 +205,7 @@ describe('--what-if', () => {
 
   it('takes every setting as a scenario has it', () => {
     const config = { ...DEFAULT_CONFIG, superDigest: 'super:abc=' };
-    for (const name of SETTING_NAMES) {
+    for (const name of SETTING_NAMES.filter(isSimulated)) {
       const value = JSON.stringify(settingText(name, config)).replaceAll('"', '');
       expect(parseWhatIf(`${fileKey(name)}=${value}`)).toEqual({ settings: { [name]: config[name] } });
     }
