@@ -15,7 +15,7 @@ export function changeJson(report: ChangeReport): string {
       leader: nameOf(sid),
       runs: own.length,
       worstSeed: worstOf(own)?.seed,
-      credentials: worstOf(own)?.plan.ensemble.credentials || undefined,
+      credentials: worstOf(own)?.plan.ensemble.credentials,
       ...figuresOf(own),
     }));
   const routeJson = (tried: Tried): object => ({

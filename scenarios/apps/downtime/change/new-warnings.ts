@@ -11,7 +11,7 @@ function bySubject({
   files,
   deployment,
 }: Version): ReadonlyMap<string | undefined, readonly Problem[]> {
-  const written = deployment?.text.split('\n');
+  const written = deployment?.text?.split('\n');
   const settings = new Map(
     files.flatMap(({ lines }) =>
       [...lines].map(([key, { value, at }]) => [`${at.line} ${at.file}`, `${key}=${value}`]),
