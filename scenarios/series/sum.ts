@@ -44,7 +44,11 @@ const numberedPart = (part: PartOutcome, index: number): PartOutcome => ({
 });
 
 function joinPart(known: PartOutcome | undefined, part: PartOutcome): PartOutcome {
-  if (known !== undefined && known.remark !== part.remark) return known.remark ? part : known;
+  if (known !== undefined && known.remark !== part.remark) {
+    // An expectation with a remark was met, so it keeps a strict series from failing.
+    const [remarked, plain] = known.remark ? [known, part] : [part, known];
+    return plain.outcome === 'notTested' ? remarked : plain;
+  }
   const joined = known === undefined ? part : join(known, part, measuredMs(known) - measuredMs(part));
   const subjects = [...(known?.subjects ?? []), ...(part.subjects ?? [])];
   return subjects.length === 0 ? joined : withSubjects(joined, joinSubjects(subjects));

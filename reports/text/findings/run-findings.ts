@@ -36,12 +36,13 @@ export function runFindings(run: WholeRun, isOneOfMany = false): Findings {
   const isBeside =
     (failures.length > 0 || absentFailureDoubts(plan, result).length > 0) && !isHandWritten(plan);
   const isExpected = expectsVoidPromise(run);
+  const expectsAll = isExpected && result.outcomes.every(({ kind }) => kind !== 'harm');
   const voided = violations
     .filter((finding) => !isFailure(finding))
     .map((finding) => ({ ...finding, isExpected }));
   // Whoever expects a promise not to hold also expects what follows from that.
   const following = (isBeside ? [] : troublesOf(run)).map((trouble) =>
-    isExpected ? { ...trouble, isExpected } : trouble,
+    expectsAll ? { ...trouble, isExpected } : trouble,
   );
   const troubles = [...voided, ...following];
   const [first, ...others] = ranked([

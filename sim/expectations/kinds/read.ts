@@ -12,7 +12,7 @@ import {
   textOfData,
 } from '../contents.ts';
 import type { Definition, Judge } from '../definition.ts';
-import { isHealed } from '../requests.ts';
+import { isHealed, missedFaults } from '../requests.ts';
 import type { EndedRequest, RunObserver } from '../run-observer.ts';
 import { timesText } from '../sentences.ts';
 import { beyondScenario, DURING, isInWindow, type Window, windowText } from '../window.ts';
@@ -109,6 +109,8 @@ class Reads {
           (count === 1 ? '' : `; ${grouped(this.#wrong)} of ${grouped(count)} replies differed`),
       );
     if (count === 0) return notTested(this.#whyNoReply());
+    if (this.#wanted.atMs === undefined && missedFaults(this.#wanted, this.#lastMs, this.#run))
+      return notTested('no reply came after the first fault');
     const lost = this.#lost === 0 ? '' : `; ${counted(this.#lost, 'read')} got no reply`;
     const witness = `${timesText(count)}, ${count === 1 ? '' : 'the last '}at ${duration(this.#lastMs)}${lost}`;
     return beyondScenario(this.#wanted, this.#run.endMs) ?? held(witness, { count, atMs: this.#lastMs });

@@ -11,6 +11,7 @@ import type { PromiseResult, RunResult } from '../../../sim/trace/result.ts';
 import { findingsText } from '../../support/reports/findings.ts';
 import { crashOfTheLeader, planOf, recordOf, resultOf } from '../../support/reports/report-runs.ts';
 import { planOfText, zabsim } from '../../support/reports/small-scenarios.ts';
+import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 
 const STYLE = { columns: 100, palette: PLAIN };
 const headlinesIn = (text: string): readonly string[] => text.match(/^[✘?!✔] .*/gm) ?? [];
@@ -187,6 +188,15 @@ expect: [${wishes}]`);
       new RegExp(`^${mark}.* (lost their session|No write was committed)`),
     );
   });
+});
+
+it('a scenario that expects a void promise gets no tick for a rollout that does not end', () => {
+  const written = libraryPlan('wiped-voter');
+  const [rollout] = planOfText(`ensemble: { servers: 3 }
+timeline: [{ at: ${written.durationMs - 100}ms, rollout: all, waitFor: serving, restartAfter: 5s }]
+duration: 10m`).timeline;
+  const plan = { ...written, timeline: written.timeline.concat(rollout ?? []) };
+  expect(findingsText({ plan, result: runSimulation(plan, '1') })).toMatch(/^! Harm: The rollout/m);
 });
 
 describe('the strip', () => {

@@ -67,3 +67,11 @@ it.each<[string, SubjectOutcome, SubjectOutcome[], RegExp]>([
       expect(`${part?.outcome}: ${part?.why ?? part?.witness}`).toMatch(text);
   },
 );
+
+it('counts an expectation that was met with a remark above one that was not tested, and below one that has held', () => {
+  const wish = { kind: 'expectation', name: 'a limit' } as const;
+  const remarked = [{ ...wish, ...notTested('too wide'), remark: true }] as const;
+  const [idle, met] = [[{ ...wish, ...notTested('no reply') }], [{ ...wish, ...held('met', { count: 1 }) }]];
+  expect([sum(idle, remarked), sum(remarked, idle)]).toMatchObject([remarked, remarked]);
+  expect([sum(met, remarked), sum(remarked, met)]).toMatchObject([met, met]);
+});

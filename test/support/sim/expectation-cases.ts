@@ -94,6 +94,7 @@ export const CASES: Readonly<Record<ExpectationKind, readonly Case[]>> = {
     ['read: /app, data: blue, client: alice, until: 1m', '! the scenario ends before its time does'],
     ['read: /app, data: red, client: carol', '! there was no such read; let carol do `get: /app`'],
     ['read: /app, children: [a, c], at: 4s', '✔ once'],
+    ['read: /app, children: [a, c], until: 9s', '! no reply came after the first fault'],
     ['read: /app, children: 2', '✘ at 11.0 s, alice got 1 child'],
     ["read: /none, data: ''", '✘ at 11.0 s, alice got NONODE'],
   ],
