@@ -13,7 +13,6 @@ const joined = (...parts: readonly (Text | string)[]): Text =>
 const piece =
   oneOf(`imok · 0 · 1 · 01 · "" · 'a  b' · a\\ b · -n · *mok · "*mok" · $A · "$A" · '$A' · "\\$A" · $B · "$B"
   $EMPTY · \${EMPTY:-1} · \${C:-no} · $? · \${HOSTNAME##*-} · $((N + 1)) · $((\${HOSTNAME##*-}-$N)) · $(false) · a#
-  \${HOSTNAME%-*} · \${A/o/0}
   \`hostname -s\` · $(echo ruok | nc localhost 2181) · "$(echo srvr | nc localhost 2181 | grep Mode)" · "$(echo ' a ')"`);
 const word = fc.oneof(piece, piece, joined(piece, piece));
 const assignment = joined(oneOf('A · B · C · N'), '=', word);
@@ -49,6 +48,7 @@ const command = fc.oneof(
   joined('[[ ', condition, ' ]]'),
   search,
   oneOf(`true · false · false · : · exit · exit 3 · exit 256 · exec true · set -e · set +e · set -u · set -a
+    A=\${HOSTNAME%-*} · B=\${A/o/0}
     ZK_PORT=1 && unset ZK_PORT && echo \${ZK_PORT:-none}
     false | true · exit 2 | A=1 · nc localhost 2181 <<< ruok · [[ $HOSTNAME =~ (.*)-([0-9]+)$ ]] && N=\${BASH_REMATCH[2]}`),
 );
