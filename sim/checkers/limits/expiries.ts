@@ -120,8 +120,12 @@ export class Expiries extends CheckerPart {
   readonly #throttled: Multimap<SessionId, Party> = new Map();
   readonly #tolerance = toleranceOf(this.context.plan);
   readonly #hasObserverMasters = isSet(this.context.plan, 'observerMasterPort');
-  /** RequestThrottler.run holds back or drops a request before it touches its session, which no event shows. */
   readonly #holdsRequests = isSet(this.context.plan, 'request_throttle_max_requests');
+  /**
+   * RequestThrottler.run holds a request back before it touches the session, and no event shows for how long. So with
+   * that throttle, a session may be touched until the requests on its newest connection are answered.
+   */
+  readonly #unanswered = new Map<SessionId, { readonly connection: number; readonly xids: number[] }>();
   /** By how much a time in the trace may differ from the server's clock. */
   readonly #skew = this.context.plan.real === undefined ? ROUNDING : 2 * fromMs(REAL_CLOCK_SKEW_MS);
 
@@ -146,6 +150,7 @@ export class Expiries extends CheckerPart {
     for (const tracker of [...this.#leaders.values(), ...this.#learners.values()]) tracker.forget(session);
     for (const reports of this.#reports.values()) reports.forget(session);
     this.#throttled.delete(session);
+    this.#unanswered.delete(session);
     for (const connection of this.#connectionsOf.get(session) ?? []) this.#sessionOn.delete(connection);
     this.#connectionsOf.delete(session);
   }
@@ -189,6 +194,7 @@ export class Expiries extends CheckerPart {
     const { now, plan, zooCfgs } = this.context;
     const session = this.#sessionOn.get(connection);
     if (session === undefined) return;
+    if (this.#holdsRequests) this.#onHeldRequest(session, connection, packet.xid);
     const isCertain =
       !this.#holdsRequests &&
       this.#throttled.get(session)?.has(server) !== true &&
@@ -204,7 +210,22 @@ export class Expiries extends CheckerPart {
 
   #onReply({ from, connection }: EventOf<'delivered'>, xid: number): void {
     const session = this.#sessionOn.get(connection);
-    if (session !== undefined) this.#reports.get(from)?.onReply(session, xid, this.context.now);
+    if (session === undefined) return;
+    this.#reports.get(from)?.onReply(session, xid, this.context.now);
+    if (this.#holdsRequests) this.#onHeldReply(session, connection, xid);
+  }
+
+  #onHeldRequest(session: SessionId, connection: number, xid: number): void {
+    const held = this.#unanswered.get(session);
+    if (held?.connection === connection) held.xids.push(xid);
+    else this.#unanswered.set(session, { connection, xids: [xid] });
+  }
+
+  #onHeldReply(session: SessionId, connection: number, xid: number): void {
+    const held = this.#unanswered.get(session);
+    if (held?.connection === connection && held.xids.includes(xid))
+      held.xids.splice(held.xids.indexOf(xid), 1);
+    for (const server of [...this.#leaders.keys(), ...this.#learners.keys()]) this.#mayTouch(server, session);
   }
 
   #onPing(server: Party, from: Party, { touched }: Extract<Packet, { type: 'PING' }>): void {
@@ -289,7 +310,7 @@ export class Expiries extends CheckerPart {
   }
 
   #checkLifetime(party: Party, tracker: ExpectedSessionTracker, session: SessionId, timeOut: number): void {
-    if (this.#holdsRequests) return;
+    if (this.#unanswered.get(session)?.xids.length) return;
     const { now, zooCfgs } = this.context;
     const silence = tracker.silence(session, now);
     // ExpiryQueue rounds the time of an expiry up to a whole tick.

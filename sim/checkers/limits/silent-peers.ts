@@ -1,4 +1,6 @@
+import type { Packet } from '../../../protocol/packets.ts';
 import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
+import { frameLength } from '../../../protocol/wire/frame-length.ts';
 import { NO_TXNS, type Zxid } from '../../../protocol/zxid.ts';
 import { fromMs, type Micros } from '../../kernel/time.ts';
 import { MAX_SEGMENT } from '../../network/segments.ts';
@@ -20,12 +22,18 @@ interface Contacts {
   /** The last txn that a learner has got. */
   received: Zxid;
   /** A leader's learners. */
-  readonly learners: Map<Party, { heardAt: Micros; isSynchronized: boolean }>;
+  readonly learners: Map<Party, { heardAt: Micros; sentBytes: number; isSynchronized: boolean }>;
+  /** The size of a leader's proposals, or of the requests that a learner has got since it last heard its leader. */
+  sentBytes: number;
 }
 
+/** Half of what a socket in lockstep takes before a write waits (Tcp.BUFFER). The rest may be on its way. */
+const SEND_BUFFER_BYTES = 128 * 1024;
+
 /**
- * The close of a TLS socket can wait for a silent peer, and the server serves meanwhile (Learner.closeSocket).
- * ZooKeeper's guide says so, and gives no limit for that time.
+ * A server serves while it closes the TLS socket of a silent peer (Learner.closeSocket, LearnerHandler.ping), as
+ * ZooKeeper's guide says. SSLSocketImpl.close waits for a write that a full buffer has stopped, however long that takes.
+ * Unless another thread is reading, as a LearnerHandler is, it then waits for one more timeout of the socket.
  */
 const closesSlowly = (plan: RunPlan, role: 'learner' | 'leader'): boolean =>
   lockstepSettingsOf(plan).runs((lines) => hasTls(lines) && !isOn(lines, `${role}.closeSocketAsync`));
@@ -39,19 +47,23 @@ const closesSlowly = (plan: RunPlan, role: 'learner' | 'leader'): boolean =>
 export class SilentPeers extends CheckerPart {
   readonly handlers: EventHandlers = {
     delivered: (party, { from, packet }, at) => {
-      if (!isServer(party) || !isServer(from) || packet.type === 'notification') return;
+      if (!isServer(party) || packet.type === 'notification') return;
+      if (!isServer(from)) return this.#learnersCloseSlowly ? this.#onClientPacket(party, packet) : undefined;
       const contacts = this.#contacts.get(party);
       if (contacts === undefined) return;
       const heardAt = this.#clocks.of(party).elapsed(at);
       if (packet.type === 'UPTODATE') contacts.leader = from;
       if ('txn' in packet) contacts.received = packet.txn.zxid;
-      if (from === contacts.leader) contacts.heardAt = heardAt;
-      else if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
-        contacts.learners.set(from, { heardAt, isSynchronized: false });
+      if (from === contacts.leader) {
+        contacts.heardAt = heardAt;
+        contacts.sentBytes = 0;
+      } else if (packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO')
+        contacts.learners.set(from, { heardAt, sentBytes: contacts.sentBytes, isSynchronized: false });
       else {
         const learner = contacts.learners.get(from);
         if (learner === undefined) return;
         learner.heardAt = heardAt;
+        learner.sentBytes = contacts.sentBytes;
         learner.isSynchronized ||= packet.type === 'PING';
       }
     },
@@ -62,6 +74,7 @@ export class SilentPeers extends CheckerPart {
         heardAt: 0,
         received: NO_TXNS,
         learners: new Map(),
+        sentBytes: 0,
       }),
     serving: (party, { lastZxid }, at) => {
       const contacts = this.#contacts.get(party);
@@ -70,7 +83,9 @@ export class SilentPeers extends CheckerPart {
       if (lastZxid > contacts.received) contacts.received = lastZxid;
     },
     proposed: (party, { txn }) => {
-      if (sizeOfTxn(txn) > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
+      const [size, contacts] = [sizeOfTxn(txn), this.#contacts.get(party)];
+      if (size > MAX_SEGMENT / 2) this.#lastLarge.set(party, txn.zxid);
+      if (contacts !== undefined) contacts.sentBytes += size;
     },
     stoppedServing: (party) => this.#onEnd(party),
     crashed: (party) => this.#onEnd(party),
@@ -93,29 +108,39 @@ export class SilentPeers extends CheckerPart {
     for (const party of this.#contacts.keys()) this.#onEnd(party);
   }
 
+  #onClientPacket(server: Party, packet: Packet): void {
+    const contacts = this.#contacts.get(server);
+    if (contacts?.leader !== undefined && packet.type === 'request')
+      contacts.sentBytes += frameLength(packet);
+  }
+
   #onEnd(party: Party): void {
     const contacts = this.#contacts.get(party);
     this.#contacts.delete(party);
     if (contacts?.servingSince === undefined) return;
     if (contacts.leader === undefined) this.#checkQuorum(party, contacts, contacts.servingSince);
     else if ((this.#lastLarge.get(contacts.leader) ?? NO_TXNS) <= contacts.received)
-      this.#checkLeader(party, Math.max(contacts.heardAt, contacts.servingSince));
+      this.#checkLeader(party, Math.max(contacts.heardAt, contacts.servingSince), contacts.sentBytes);
   }
 
-  #checkLeader(party: Party, heardAt: Micros): void {
-    if (this.#learnersCloseSlowly) return;
+  #checkLeader(party: Party, heardAt: Micros, sentBytes: number): void {
+    if (this.#learnersCloseSlowly && sentBytes >= SEND_BUFFER_BYTES) return;
+    const timeouts = this.#learnersCloseSlowly ? 2 : 1;
     const { now, zooCfgs } = this.context;
     const { syncLimit, tickTime } = zooCfgs.of(party);
     const silence = this.#clocks.of(party).runningSince(heardAt, now);
-    this.expect(silence <= fromMs(syncLimit * tickTime) + this.#tolerance, () => [
+    this.expect(silence <= fromMs(timeouts * syncLimit * tickTime) + this.#tolerance, () => [
       { parties: [party] },
       rules.servesWithoutLeader.with({ server: party, silence }),
     ]);
   }
 
   /** The leader counts in whole ticks, and looks at them once per tick. */
-  #checkQuorum(party: Party, { learners }: Contacts, servingSince: Micros): void {
-    if (this.#leadersCloseSlowly) return;
+  #checkQuorum(party: Party, { learners, sentBytes }: Contacts, servingSince: Micros): void {
+    const mayBeFull = [...learners.values()].some(
+      (heard) => sentBytes - heard.sentBytes >= SEND_BUFFER_BYTES,
+    );
+    if (this.#leadersCloseSlowly && mayBeFull) return;
     const { now, zooCfgs, quorums } = this.context;
     const { initLimit, syncLimit, tickTime } = zooCfgs.of(party);
     const clock = this.#clocks.of(party);

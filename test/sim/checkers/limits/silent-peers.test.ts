@@ -3,7 +3,8 @@ import { sid } from '../../../../protocol/ids.ts';
 import type { Packet } from '../../../../protocol/packets.ts';
 import { NO_TXNS } from '../../../../protocol/zxid.ts';
 import type { RunPlan } from '../../../../sim/plan/plan.ts';
-import { setDataTxn, TraceBuilder } from '../../../support/sim/trace-builder.ts';
+import { IN_LOCKSTEP, TLS } from '../../../support/sim/other-lines.ts';
+import { ALICE, setDataTxn, TraceBuilder } from '../../../support/sim/trace-builder.ts';
 
 const NAME = 'servers-equal';
 const [LEADER, FOLLOWER] = [1, 2];
@@ -13,8 +14,11 @@ const from = (party: number, packet: Packet) =>
   ({ type: 'delivered', from: party, connection: 1, packet }) as const;
 
 /** A leader and its follower serve. syncLimit is 10 s, initLimit 20 s, and a tick 2 s. */
-function serving(plan: Partial<RunPlan> = {}): TraceBuilder {
-  const trace = new TraceBuilder({ config: { tickTime: 2000, syncLimit: 5, initLimit: 10 }, plan });
+function serving(plan: Partial<RunPlan> = {}, otherLines = ''): TraceBuilder {
+  const trace = new TraceBuilder({
+    config: { tickTime: 2000, syncLimit: 5, initLimit: 10, otherLines },
+    plan,
+  });
   for (const party of [LEADER, FOLLOWER])
     trace.emit(party, {
       type: 'elected',
@@ -85,5 +89,35 @@ describe('a leader that hears nothing from its followers', () => {
   it('may serve for initLimit more while a follower synchronizes', () => {
     expect(stop(serving().wait(32_000), LEADER)).toBe('');
     expect(stop(serving().wait(33_100), LEADER)).toContain('it had heard from no quorum');
+  });
+});
+
+describe('a real server that closes the TLS socket of a silent peer', () => {
+  const ASYNC = `${TLS} learner.closeSocketAsync=true leader.closeSocketAsync=true`;
+
+  it.each([
+    [TLS, 20_000, 0, false],
+    [TLS, 21_000, 0, true],
+    [TLS, 60_000, 200_000, false],
+    [ASYNC, 11_000, 0, true],
+    [ASYNC, 11_000, 200_000, true],
+  ])(
+    'as a learner with %s, after %i ms and a request of %i bytes, is late: %s',
+    (lines, ms, bytes, isLate) => {
+      const body = { op: 'setData', path: '/a', data: new Uint8Array(bytes), version: -1 } as const;
+      const trace = serving(IN_LOCKSTEP, lines).wait(5000).emit(FOLLOWER, from(LEADER, PING));
+      trace.emit(FOLLOWER, from(ALICE, { type: 'request', xid: 1, body }));
+      expect(stop(trace.wait(ms), FOLLOWER).includes('heard nothing from its leader')).toBe(isLate);
+    },
+  );
+
+  it.each([
+    [TLS, 0, true],
+    [TLS, 200_000, false],
+    [ASYNC, 200_000, true],
+  ])('as a leader with %s, after a txn of %i bytes, is late as any other: %s', (lines, bytes, isLate) => {
+    const trace = serving(IN_LOCKSTEP, lines).wait(5000).emit(LEADER, from(FOLLOWER, PING));
+    trace.propose({ ...setDataTxn('/a', 1), data: new Uint8Array(bytes) });
+    expect(stop(trace.wait(13_000), LEADER).includes('heard from no quorum')).toBe(isLate);
   });
 });

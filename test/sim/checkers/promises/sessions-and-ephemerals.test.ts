@@ -4,7 +4,9 @@ import type { TxnBody } from '../../../../protocol/database/txn.ts';
 import { ErrorCode } from '../../../../protocol/errors.ts';
 import { NO_SESSION, sessionId, type SessionId } from '../../../../protocol/ids.ts';
 import { makeZxid, type Zxid } from '../../../../protocol/zxid.ts';
+import type { RunPlan } from '../../../../sim/plan/plan.ts';
 import { SESSION_HIJACKER } from '../../../../sim/trace/party.ts';
+import { IN_LOCKSTEP } from '../../../support/sim/other-lines.ts';
 import { ALICE, BOB, createTxn, errorTxn, TraceBuilder } from '../../../support/sim/trace-builder.ts';
 
 const NAME = 'sessions-and-ephemerals';
@@ -15,9 +17,9 @@ const BOB_SESSION = sessionId('0x2');
  * Server 1 leads. Alice has the ephemerals /e1 and /e2, Bob has none. Sessions time out after 10 s, and a tick is 2
  * s.
  */
-function setUp(config: Partial<EnsembleConfig> = {}): TraceBuilder {
+function setUp(config: Partial<EnsembleConfig> = {}, plan: Partial<RunPlan> = {}): TraceBuilder {
   // The library of Alice is not simulated, so she need not ping or notice silence.
-  const trace = new TraceBuilder({ config, clients: [{ external: true }, {}] }).lead(1, 1);
+  const trace = new TraceBuilder({ config, plan, clients: [{ external: true }, {}] }).lead(1, 1);
   connectAlice(trace, 1);
   trace.session(BOB, 2);
   commit(trace, ALICE_SESSION, createTxn('/e1', 1, true), 1);
@@ -259,6 +261,25 @@ describe(`${NAME} on the leader`, () => {
   it('is kept when a silent session has not expired because the leader was paused', () => {
     const trace = setUp().emit(1, { type: 'paused' }).wait(20_000).emit(1, { type: 'resumed' });
     expect(trace.wait(5000).end().broken).toEqual([]);
+  });
+});
+
+describe(`${NAME} on a real leader that throttles requests`, () => {
+  const packet = { type: 'reply', xid: 9, zxid: makeZxid(1, 4), err: ErrorCode.OK } as const;
+  const answer = { type: 'delivered', from: 1, connection: 1, packet } as const;
+  const asked = (): TraceBuilder => {
+    const trace = setUp({ otherLines: 'request_throttle_max_requests=1' }, IN_LOCKSTEP);
+    return commit(trace, BOB_SESSION, closeTxn(), 1).emit(1, aliceAsks).wait(20_000);
+  };
+
+  it('is kept while a request of a silent session waits', () => {
+    expect(asked().emit(1, stopped).evidence(NAME)).toBe('');
+  });
+
+  it('is broken when the session has not expired a tick after the timeout that the answer began', () => {
+    const after = (ms: number): string =>
+      asked().emit(ALICE, answer).wait(ms).emit(1, stopped).evidence(NAME);
+    expect([after(11_900), after(13_000)]).toEqual(['', expect.stringContaining('had not expired')]);
   });
 });
 
