@@ -16,6 +16,10 @@ export interface Image {
   readonly preparesAnyCommand?: true;
   /** It writes its zoo.cfg at each start, also over a mounted one. */
   readonly overwrites?: true;
+  /** It has Apache's distribution, whose jars include the provider of metrics for Prometheus from 3.6 on. */
+  readonly hasPrometheus?: true;
+  /** The folder for text logs that belongs to its user. */
+  readonly logFolder?: string;
   /** The variable for `myid`, and its default. */
   readonly id: readonly [string, string?];
   /** The folder into which it writes `myid`, if the zoo.cfg can name another dataDir. */
@@ -67,6 +71,8 @@ const OFFICIAL: Image = {
   config: '/conf/zoo.cfg',
   start: /docker-entrypoint\.sh/,
   preparesAnyCommand: true,
+  hasPrometheus: true,
+  logFolder: '/logs',
   id: ['ZOO_MY_ID', '1'],
   idFolder: (env) => env('ZOO_DATA_DIR') ?? '/data',
   volumes: ['/data', '/datalog'],
@@ -107,6 +113,7 @@ const BITNAMI: Image = {
   repository: /(^|\/)bitnami(legacy|secure)?\/zookeeper$/,
   config: '/opt/bitnami/zookeeper/conf/zoo.cfg',
   start: /entrypoint\.sh.{0,200}\/run\.sh|^\S*\/run\.sh/,
+  hasPrometheus: true,
   id: ['ZOO_SERVER_ID', '1'],
   idFolder: () => BITNAMI_DATA,
   list: 'ZOO_SERVERS',

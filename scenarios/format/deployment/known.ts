@@ -3,7 +3,7 @@ import { FALSE, TRUE } from './booleans.ts';
 import type { Value, Word } from './value.ts';
 
 /** A key may have any value, a text that matches, or further keys. `*` stands for the names that a user chooses. */
-interface Keys {
+export interface Keys {
   readonly [key: string]: true | RegExp | Keys;
 }
 
@@ -100,10 +100,15 @@ export const KEEPS_PODS: Keys = {
 
 const oneOf = (patterns: string): RegExp => new RegExp(`^(${patterns.split(/\s+/).join('|')})$`);
 
+/** Such variables tell where a container runs, and no known image reads them. */
+export const DESCRIBING_VARIABLE = oneOf(
+  `(POD|MY|NODE|K8S|OTEL|DD|APP|DEPLOY(MENT|ED)?)_.* NAMESPACE ENVIRONMENT CLUSTER(_NAME)? REGION TEAM`,
+);
+
 /** The catalogue of images decides about the variables that begin with ZOO_, ZOOKEEPER_ or ZK_. */
 export const HARMLESS_VARIABLE =
-  oneOf(`(ZOO|ZOOKEEPER|ZK|KAFKA|CONFLUENT|ALLOW|POD|MY|NODE|K8S|SERVICE|LC|OTEL|DD)_.*
-  TZ TIME_?ZONE LANG LANGUAGE TERM NAMESPACE P?[UG]ID .*_(PROXY|DEBUG|PASSWORD) JMX.* LOG.* (SERVER_|CLIENT_)?JVMFLAGS
+  oneOf(`${DESCRIBING_VARIABLE.source} (ZOO|ZOOKEEPER|ZK|KAFKA|CONFLUENT|ALLOW|SERVICE|LC)_.*
+  TZ TIME_?ZONE LANG LANGUAGE TERM P?[UG]ID .*_(PROXY|DEBUG|PASSWORD) JMX.* LOG.* (SERVER_|CLIENT_)?JVMFLAGS
   JAVA_OPTS EXTRA_ARGS COMPOSE_.* [a-z].*`);
 
 /** Some image or other takes a setting, or options of the JVM, from such a variable. */

@@ -13,7 +13,7 @@ import { separateQuorums } from '../../../format/zoo-cfg/separate-quorums.ts';
 import { placeOf } from '../../../format/zoo-cfg/own-file.ts';
 import { endsContainer, placed } from '../../../format/deployment/zoo-cfgs.ts';
 import { type Change, deployedAs, imageOf, onlyIn, serversOf, sidsOf, type Version } from './change.ts';
-import { openDifferences } from './differences/account.ts';
+import { accountOf } from './differences/account.ts';
 import { movedData, type MovedData } from './moved-data.ts';
 import { heldBackIn, votersOf } from './routes.ts';
 import { droppedLogs, sideEffectsOf } from './side-effects.ts';
@@ -44,9 +44,10 @@ export function review(change: Change): Review {
     after.deployment ? placed(problems, after.deployment) : problems;
   const sideEffects = sideEffectsOf(change);
   const moved = movedData(change);
+  const { open, conditions } = accountOf(change);
   const unrun = [
     ...sideEffects.flatMap(({ doubt }) => doubt ?? []),
-    ...openDifferences(change),
+    ...open,
     ...surgingPods(change),
     ...staleTemplates(change).map(
       ({ host }) => `the start of ${host} from the old template, because of \`partition\``,
@@ -59,7 +60,7 @@ export function review(change: Change): Review {
   return {
     moved,
     hasUnrunParts: unrun.length > 0,
-    sideEffects: [...new Set(sideEffects.map(({ text }) => text))],
+    sideEffects: [...new Set([...sideEffects.map(({ text }) => text), ...conditions])],
     mistakes: [...mistakesOf(after), ...unlistedPods(change), ...inFile(droppedLogs(change))],
     hurdles: inFile(hurdles),
     notRehearsed: [
@@ -67,9 +68,7 @@ export function review(change: Change): Review {
         ...unrun,
         ...twoQuorums(change),
         ...leavingQuorum(change),
-        ...(before.setup.dns?.onlyReady === after.setup.dns?.onlyReady
-          ? []
-          : ['the change of how pods get their names; it holds at once, so it can stop this rollout too']),
+        ...laterNames(change),
         ...[before, after].flatMap(unequalServers),
         ...[before, after]
           .flatMap(({ deployment }) => deployment?.notRead ?? [])
@@ -217,6 +216,12 @@ const leavingQuorum = ({ before, after }: Change): readonly string[] =>
   )
     ? ['a server that lags: those that leave are a quorum, so only they may have the last writes']
     : [];
+
+/** Names that come earlier only help the pods to find each other. */
+const laterNames = ({ before: { setup: old }, after: { setup: next } }: Change): readonly string[] =>
+  old.dns?.onlyReady === next.dns?.onlyReady || (next.dns !== undefined && next.dns.onlyReady !== true)
+    ? []
+    : ['the change of how pods get their names; it holds at once, so it can stop this rollout too'];
 
 const otherImage = ({ before, after }: Change): readonly string[] =>
   imageOf(before) !== imageOf(after) && (before.release === undefined || after.release === undefined)

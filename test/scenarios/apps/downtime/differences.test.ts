@@ -1,40 +1,14 @@
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ZOO_CFG_KEYS } from '../../../../protocol/zoo-cfg-keys.ts';
-import {
-  type Change,
-  type ChangeOptions,
-  loadChange,
-} from '../../../../scenarios/apps/downtime/change/change.ts';
 import { risksOf } from '../../../../scenarios/apps/downtime/change/new-warnings.ts';
 import { review } from '../../../../scenarios/apps/downtime/change/review.ts';
 import { givenRoute } from '../../../../scenarios/apps/downtime/change/routes.ts';
 import { BadInput, UsageError } from '../../../../scenarios/io/errors.ts';
-import { newFolder } from '../../../support/reports/real-command-line.ts';
 import { compose, manifest, objectsOf, POD_LINES, serverLines } from '../../format/deployment/files.ts';
-
-/** A text is one file, and a list has the file of each server. */
-type Files = string | readonly string[];
-
-function changeOf(before: Files, after: Files, options: ChangeOptions = {}): Change {
-  const pathOf = (files: Files): string => {
-    const named = [files].flat().map((text, index) => [`zk${index + 1}`, text] as const);
-    const folder = newFolder(Object.fromEntries(named));
-    return named.map(([name]) => join(folder, name)).join();
-  };
-  return loadChange(pathOf(before), pathOf(after), options);
-}
-
-const cfg = (lines = ''): string =>
-  `tickTime=2000 initLimit=10 syncLimit=5 dataDir=/data clientPort=2181 ${serverLines('')} ${lines}`.replaceAll(
-    ' ',
-    '\n',
-  );
-const cfgs = (lines = '', at = 2): string[] => [0, 1, 2].map((index) => cfg(index === at ? lines : ''));
-const gapsOf = (change: Change): string => review(change).notRehearsed.join();
+import { cfg, cfgs, changeOf, type Files, gapsOf } from './changes.ts';
 
 /** Whether the change is named, or reaches what the simulator is given. Undefined if the new file is refused. */
 function isNoticed(before: Files, after: Files): boolean | undefined {
@@ -77,7 +51,8 @@ const textOf = (documents: unknown): string =>
 
 describe('the change of any one field of any one server is run, known to be harmless, or named', () => {
   it('in a zoo.cfg', () => {
-    const harmless = /^(peerType|version|fsync\.warn|jvm\.pause|leader\.ackLogging|\w+KeepAlive|4lw)/;
+    const harmless =
+      /^(peerType|version|fsync\.warn|jvm\.pause|leader\.(ackLogging|maxConcurrent)|\w+KeepAlive|4lw|\w+CacheSize|clientPortListenBacklog)/;
     const keys = [...ZOO_CFG_KEYS.keys(), 'madeUp']
       .map((key) => key.replace('*', '3'))
       .filter((key) => !harmless.test(key));
@@ -202,7 +177,8 @@ describe('in a manifest', () => {
 
   it.each([
     ['8Gi', '-Xmx1g', true],
-    ['3Gi', '-Xmx1g', false],
+    ['3Gi', '-Xmx1g', true],
+    ['1100Mi', '-Xmx1g', false],
     ['4Gi', '-Xms2g -Xmx2g', true],
     ['4Gi', '-Xms3g -Xmx2g', false],
     ['4Gi', '-Xmx3900m', false],

@@ -3,11 +3,15 @@
  * whatever nobody has thought of remains, and is named. Only keys are named, because a value may be a secret.
  */
 import type { Change } from '../change.ts';
-import { openOfContainers } from './containers.ts';
-import { openFields } from './fields.ts';
-import { openLines } from './lines.ts';
+import { accountOfContainers } from './containers.ts';
+import { accountOfFields } from './fields.ts';
+import type { Account } from './judgement.ts';
+import { accountOfLines } from './lines.ts';
 
-export const openDifferences = (change: Change): readonly string[] => [
-  ...openLines(change),
-  ...[...openOfContainers(change), ...openFields(change)].map((part) => `the change of ${part}`),
-];
+export function accountOf(change: Change): Account {
+  const [lines, ...around] = [accountOfLines(change), accountOfContainers(change), accountOfFields(change)];
+  return {
+    open: [...lines.open, ...around.flatMap(({ open }) => open).map((part) => `the change of ${part}`)],
+    conditions: [lines, ...around].flatMap(({ conditions }) => conditions),
+  };
+}

@@ -2,69 +2,107 @@
 import { isDeepStrictEqual } from 'node:util';
 import { NEWEST } from '../../../../../protocol/release/versions.ts';
 import { definitionOf, SETTING_NAMES } from '../../../../../protocol/settings.ts';
+import { rowOf } from '../../../../../protocol/zoo-cfg-keys.ts';
+import { PROBE_KINDS } from '../../../../../sim/catalogues/health-probes.ts';
 import { idOf } from '../../../../format/deployment/findings.ts';
+import { DESCRIBING_VARIABLE } from '../../../../format/deployment/known.ts';
 import type { Server } from '../../../../format/deployment/server.ts';
 import { SECRET_NAME } from '../../../../format/zoo-cfg/secrets.ts';
 import { type Change, keysOf, serversOf } from '../change.ts';
+import { LOG_SETTINGS } from './field.ts';
+import { type Account, isUserPort, judged } from './judgement.ts';
+import { isHarmlessOption, JVM_VARIABLE } from './jvm-options.ts';
+import { judgeHeap } from './resources.ts';
 
-export const openOfContainers = ({ before, after }: Change): readonly string[] =>
-  serversOf(after).flatMap((next) => {
+export function accountOfContainers({ before, after }: Change): Account {
+  const pairs = serversOf(after).flatMap((next) => {
     const old = serversOf(before).find(({ container }) => container.name === next.container.name);
-    return old ? [...inVariables(old, next), ...inMountedFiles(old, next), ...inImage(old, next)] : [];
+    return old ? [[old, next] as const] : [];
   });
+  const heaps = judged(pairs, [(pair) => judgeHeap(...pair)]);
+  return {
+    open: [
+      ...pairs.flatMap((pair) => [inVariables, inMountedFiles, inImage].flatMap((find) => find(...pair))),
+      ...heaps.left.map(() => 'the size of the heap'),
+    ],
+    conditions: heaps.conditions,
+  };
+}
 
-const HARMLESS_VARIABLE = /^(TZ|BITNAMI_DEBUG|ZOO_LOG_LEVEL|ZOO_LOG4J_PROP|ZOOKEEPER_LOG4J_ROOT_LOGLEVEL)$/;
+/** These only change what is logged. */
+const LOG_VARIABLE =
+  /^(TZ|BITNAMI_DEBUG|ZOO_LOG_LEVEL|ZOO_LOG4J_PROP|ZOOKEEPER_(LOG4J_ROOT|TOOLS_LOG4J)_LOGLEVEL)$/;
 
-const RUN_OPTIONS = [
-  'zookeeper.4lw.commands.whitelist',
-  ...SETTING_NAMES.flatMap((name) => definitionOf(name).inZooKeeper.property ?? []),
-].map((property) => `-D${property}=`);
+/** Such a variable describes a container. No image reads it, but the user's script or probe may. */
+function onlyDescribes(name: string, { image, container: { script, pod, files } }: Server): boolean {
+  const probes = PROBE_KINDS.map((kind) => pod?.container.get(`${kind}Probe`).canonical ?? '');
+  const texts = [script, ...files.values()].map(({ text }) => text);
+  return (
+    image !== undefined &&
+    DESCRIBING_VARIABLE.test(name) &&
+    ![...texts, ...probes].some((text) => text.includes(name))
+  );
+}
+
+/** Bitnami's script writes the lines for Prometheus itself, and the server exits if their port is taken. */
+function opensMetrics(name: string, { container: { env, usesHostNetwork, pod }, lines }: Server): boolean {
+  const port = env.get('ZOO_PROMETHEUS_METRICS_PORT_NUMBER')?.text ?? '7000';
+  const adminPort = env.get('ZOO_ADMIN_SERVER_PORT_NUMBER')?.text ?? '8080';
+  const isAlone =
+    !usesHostNetwork && (pod?.workload.get('spec.template.spec.containers').items.length ?? 1) === 1;
+  return (
+    /^ZOO_(ENABLE_PROMETHEUS_METRICS|PROMETHEUS_METRICS_PORT_NUMBER)$/.test(name) &&
+    /^(yes|no|true|false)$/.test(env.get('ZOO_ENABLE_PROMETHEUS_METRICS')?.text ?? 'no') &&
+    isAlone &&
+    isUserPort(port) &&
+    port !== adminPort &&
+    !lines.some(({ text }) => text.split(/\D+/).includes(port))
+  );
+}
+
+const RUN_OPTIONS = SETTING_NAMES.flatMap((name) => definitionOf(name).inZooKeeper.property ?? []);
+
+/** The runs have the option, or lines.ts judges it. */
+function isSetting(word: string): boolean {
+  const [, property = '', key] = /^-D((?:zookeeper\.([^=]+))|[^=]+)=/.exec(word) ?? [];
+  return (
+    RUN_OPTIONS.includes(property) ||
+    (key !== undefined && rowOf(key) !== undefined && !SECRET_NAME.test(key))
+  );
+}
 
 /** The zoo.cfg of a container has its secrets hidden, so their change does not show there. */
 const secretsAmong = (texts: readonly string[]): readonly string[] =>
   texts.filter((text) => SECRET_NAME.test(text));
 
-/** The words of a variable that become neither a line of the zoo.cfg nor a simulated option of the JVM. */
+/** The words of a variable that become neither a line of the zoo.cfg nor a setting or a harmless option of the JVM. */
 function unrunWords(server: Server): (name: string) => readonly string[] {
   const { container, image, release = NEWEST, writesConfig, jvmFlags } = server;
   const { env } = container;
   const lines = writesConfig ? image?.lines((name) => env.get(name)?.text, release, [...env.keys()]) : [];
   const written = new Set(lines?.map(([, name]) => name));
-  const isRun = (word: string): boolean =>
-    RUN_OPTIONS.some((one) => word.startsWith(one)) && jvmFlags.includes(word);
+  const isJudged = (name: string, word: string): boolean =>
+    (isSetting(word) && jvmFlags.includes(word)) ||
+    (JVM_VARIABLE.test(name) && isHarmlessOption(word, server)) ||
+    (/^(ZOO_HEAP_SIZE|ZK_SERVER_HEAP)$/.test(name) && /^[1-9]\d*$/.test(word) && server.heap !== undefined);
   return (name) => {
     const words = env.get(name)?.text.match(/\S+/g) ?? [];
     return written.has(name)
       ? secretsAmong(words.map((word) => `${name}=${word}`))
-      : words.filter((word) => !isRun(word));
+      : words.filter((word) => !isJudged(name, word));
   };
 }
-
-/** The JVM needs memory beside its heap, so only this share of a limit counts as room. */
-const MOST_HEAP = 0.75;
-
-const hasRoomForMoreHeap = (old: Server, { heap, container }: Server): boolean =>
-  heap !== undefined &&
-  heap.bytes > (old.heap?.bytes ?? Infinity) &&
-  heap.bytes <= MOST_HEAP * (container.memoryLimit?.bytes ?? 0);
-
-/** The JVM does not start if -Xms is above -Xmx, so only an equal one goes with it. */
-const withoutHeap = (name: string, words: readonly string[]): readonly string[] =>
-  words.filter((word) =>
-    /^(ZOO_HEAP_SIZE|ZK_SERVER_HEAP)$/.test(name)
-      ? !/^\d+$/.test(word)
-      : !(/^-Xm[sx]\d+[mMgG]$/.test(word) && words.includes(word.replace('-Xms', '-Xmx'))),
-  );
 
 function inVariables(old: Server, next: Server): readonly string[] {
   const [oldWords, newWords] = [unrunWords(old), unrunWords(next)];
   const isSameId = (name: string): boolean => name === next.image?.id[0] && idOf(old) === idOf(next);
-  const isOnlyMoreHeap = (name: string): boolean =>
-    hasRoomForMoreHeap(old, next) &&
-    isDeepStrictEqual(withoutHeap(name, oldWords(name)), withoutHeap(name, newWords(name)));
+  const isHarmless = (name: string): boolean =>
+    LOG_VARIABLE.test(name) ||
+    (onlyDescribes(name, old) && onlyDescribes(name, next)) ||
+    opensMetrics(name, next);
   return keysOf(old.container.env, next.container.env)
-    .filter((name) => !HARMLESS_VARIABLE.test(name) && !isSameId(name))
-    .filter((name) => !isDeepStrictEqual(oldWords(name), newWords(name)) && !isOnlyMoreHeap(name))
+    .filter((name) => !isHarmless(name) && !isSameId(name))
+    .filter((name) => !isDeepStrictEqual(oldWords(name), newWords(name)))
     .map((name) => `the variable ${name}`);
 }
 
@@ -74,7 +112,9 @@ function inMountedFiles(old: Server, next: Server): readonly string[] {
     return path === ownFile ? secretsAmong(lines) : lines;
   };
   return keysOf(old.container.files, next.container.files)
-    .filter((path) => !isDeepStrictEqual(unrunLines(old, path), unrunLines(next, path)))
+    .filter(
+      (path) => !LOG_SETTINGS.test(path) && !isDeepStrictEqual(unrunLines(old, path), unrunLines(next, path)),
+    )
     .map((path) => `the file ${path}`);
 }
 

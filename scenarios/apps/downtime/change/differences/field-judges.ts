@@ -1,29 +1,19 @@
-/** The judges of changed fields in a Compose file or a manifest. */
-import type { Value } from '../../../../format/deployment/value.ts';
+/** The judges of changed fields that the runs have, or that only describe something. */
 import { type Change, serversOf } from '../change.ts';
-
-export interface Field {
-  /** What `path` begins at. A `workload`, a `container` and a `service` are those of a server. */
-  readonly of: 'object' | 'budget' | 'workload' | 'container' | 'project' | 'service';
-  readonly path: string;
-  readonly old: Value | undefined;
-  readonly next: Value | undefined;
-  /** The field in words. */
-  readonly name: string;
-}
-
-/** `selectors` is the text of all label selectors of the new file. */
-type Judge = (field: Field, change: Change, selectors: string) => boolean;
-
-const isAt = ({ of, path }: Field, wanted: Field['of'], paths: RegExp): boolean =>
-  of === wanted && paths.test(path);
+import { isAt, type Judge } from './field.ts';
 
 const warnsOf = ({ after }: Change, wanted: string): boolean =>
   after.warnings.some(({ cause }) => cause === wanted);
 
+/** Kubernetes refuses a `fieldRef` to most other fields. */
+const FIELD_OF_POD = /^(metadata\.(name|namespace|uid)|spec\.nodeName|status\.(pod|host)IP)$/;
+
 /** containers.ts compares the image, the variables and the files that each server ends up with. */
 const reachesContainer: Judge = (field, { before, after }) => {
-  if (isAt(field, 'container', /^(image|env\.[^.]*\.(name|value))$/)) return true;
+  if (isAt(field, 'container', /^(image|env\.[^.]*\.(name|value|valueFrom\.fieldRef\.apiVersion))$/))
+    return true;
+  if (isAt(field, 'container', /^env\.[^.]*\.valueFrom\.fieldRef\.fieldPath$/))
+    return field.old === undefined && FIELD_OF_POD.test(field.next?.text ?? '');
   if (isAt(field, 'service', /^(image|environment|env_file)(\.|$)/)) return true;
   if (!/^(data|configs)\./.test(field.path)) return false;
   return (
@@ -67,14 +57,14 @@ const isBookkeeping: Judge = (field) =>
   ) ||
   isAt(field, 'workload', /^spec\.revisionHistoryLimit$/) ||
   isAt(field, 'project', /^(version$|x-|volumes\.[^.]*$)/) ||
-  isAt(field, 'service', /^(labels(\.|$)|x-)/);
+  isAt(field, 'service', /^((labels|annotations)(\.|$)|x-)/);
 
 /** A key without a prefix is private to the user, and no controller changes a pod for one of these prefixes. */
 const PLAIN_KEY =
   /^((checksum|prometheus\.io|(app|kubectl)\.kubernetes\.io|(meta\.)?helm\.sh)\/.*|kubernetes\.io\/change-cause|[^/]*)$/;
 
 /** A selector that the file lacks may need the old value of a label, unless that changes with each release. */
-const isOnlyDescription: Judge = ({ of, path, old }, _, selectors) => {
+const isOnlyDescription: Judge = ({ of, path, old }, { selectors }) => {
   const [, ofPods, kind, key] = /^(spec\.template\.)?metadata\.(labels|annotations)\.(.+)/.exec(path) ?? [];
   if (key === undefined) return false;
   if (ofPods === undefined) return kind === 'labels' || PLAIN_KEY.test(key);
@@ -83,50 +73,9 @@ const isOnlyDescription: Judge = ({ of, path, old }, _, selectors) => {
   return kind === 'annotations' || (!isSelected && (old === undefined || /(^|\/)(chart|version)$/.test(key)));
 };
 
-const FACTORS: Readonly<Record<string, number>> = {
-  '': 1,
-  m: 1e-3,
-  M: 1e6,
-  G: 1e9,
-  Mi: 2 ** 20,
-  Gi: 2 ** 30,
-};
-
-/** A quantity of Kubernetes. Any other form gives NaN. */
-function amountOf(value: Value | undefined): number {
-  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)(m|[MG]i?)?$/.exec(value?.text ?? '') ?? [];
-  return Number(number) * (FACTORS[unit] ?? NaN);
-}
-
-const USUAL_GRACE_SECONDS = 30;
-
-/** A limit without a request is a request too, and a pod that requests more may find no node. */
-const allowsMore: Judge = (field, { after }) => {
-  const { path, old, next } = field;
-  if (isAt(field, 'workload', /^spec\.template\.spec\.terminationGracePeriodSeconds$/))
-    return amountOf(next) >= (old ? amountOf(old) : USUAL_GRACE_SECONDS);
-  return (
-    isAt(field, 'container', /^resources\.limits\.(cpu|memory)$/) &&
-    amountOf(next) >= amountOf(old) &&
-    serversOf(after).every(
-      ({ container }) => container.pod?.container.get(path.replace('limits', 'requests')).exists,
-    )
-  );
-};
-
 /** No rollout asks a budget, and the reader warns if it lets a drain take the quorum. */
 const isSufficientBudget: Judge = ({ of }, change) =>
   of === 'budget' && !warnsOf(change, 'noDisruptionBudget');
-
-/** Docker starts the container again in more cases. */
-const restartsMore: Judge = (field) =>
-  isAt(field, 'service', /^restart$/) && /^(always|unless-stopped)$/.test(field.next?.text ?? '');
-
-/** Docker refuses an option that the driver of the log lacks, so only one that was already there may change. */
-const keepsOtherAmountOfLog: Judge = ({ of, path, old, next }) =>
-  of === 'service' &&
-  old !== undefined &&
-  /^logging\.options\.max-(size=[1-9]\d*[kmg]|file=[1-9]\d*)$/.test(`${path}=${next?.text}`);
 
 export const FIELD_JUDGES: readonly Judge[] = [
   reachesContainer,
@@ -134,8 +83,5 @@ export const FIELD_JUDGES: readonly Judge[] = [
   isRunAsProbe,
   isBookkeeping,
   isOnlyDescription,
-  allowsMore,
   isSufficientBudget,
-  restartsMore,
-  keepsOtherAmountOfLog,
 ];

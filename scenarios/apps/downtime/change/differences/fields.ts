@@ -1,22 +1,34 @@
 /** Lists the changed fields of a Compose file or a manifest, also those that its reader skips. */
-import { isKind, nameOf, namespaceOf, objectsIn } from '../../../../format/deployment/objects.ts';
+import { isKind, nameOf, namespaceOf, objectsIn, templateOf } from '../../../../format/deployment/objects.ts';
 import { Value } from '../../../../format/deployment/value.ts';
 import { type Change, keysOf, serversOf, type Version } from '../change.ts';
-import { type Field, FIELD_JUDGES } from './field-judges.ts';
+import { COMPOSE_JUDGES } from './compose-judges.ts';
+import type { Field } from './field.ts';
+import { FIELD_JUDGES } from './field-judges.ts';
+import { type Account, judged } from './judgement.ts';
+import { OBJECT_JUDGES } from './object-judges.ts';
+import { POD_JUDGES } from './pod-judges.ts';
+import { RESOURCE_JUDGES } from './resources.ts';
 
-export function openFields(change: Change): readonly string[] {
+const JUDGES = [...FIELD_JUDGES, ...RESOURCE_JUDGES, ...POD_JUDGES, ...OBJECT_JUDGES, ...COMPOSE_JUDGES];
+
+export function accountOfFields(change: Change): Account {
   const { before, after } = change;
-  if (before.deployment?.text === after.deployment?.text) return [];
+  if (before.deployment?.text === after.deployment?.text) return { open: [], conditions: [] };
   const [old, next] = [documentsOf(before), documentsOf(after)];
-  if (old.problems.length + next.problems.length > 0) return ['a file that is not valid YAML throughout'];
-  const fields =
-    after.deployment?.form === 'compose'
-      ? inProject(change, childrenOf(old.values[0]), childrenOf(next.values[0]))
-      : inObjects(change, byTitle(old.values), byTitle(next.values));
-  const selectors = objectsIn(next.values).flatMap(selectorsIn).join();
-  return fields
-    .filter((field) => !FIELD_JUDGES.some((judge) => judge(field, change, selectors)))
-    .map(({ name }) => name);
+  if (old.problems.length + next.problems.length > 0)
+    return { open: ['a file that is not valid YAML throughout'], conditions: [] };
+  const isCompose = after.deployment?.form === 'compose';
+  const fields = isCompose
+    ? inProject(change, old.values[0], next.values[0])
+    : inObjects(change, byTitle(old.values), byTitle(next.values));
+  const siblings = isCompose ? [...servicesIn(next.values[0]).values()] : objectsIn(next.values);
+  const context = { ...change, siblings, selectors: siblings.flatMap(selectorsIn).join() };
+  const { left, conditions } = judged(
+    fields,
+    JUDGES.map((judge) => (field: Field) => judge(field, context)),
+  );
+  return { open: left.map(({ name }) => name), conditions };
 }
 
 export const documentsOf = ({ path, deployment }: Version): ReturnType<typeof Value.documents> =>
@@ -51,16 +63,37 @@ const differing = (old: Values, next: Values, above = ''): readonly Difference[]
     return below.length > 0 ? below : [{ path: above + key, old: one, next: other }];
   });
 
+/** Version 1 of the format has its services at the top level. */
+const servicesIn = (project: Value | undefined): Values =>
+  childrenOf(project?.get('services').exists ? project.get('services') : project);
+
+const besideServices = (project: Value | undefined): Values =>
+  new Map(project?.get('services').exists ? [...project.entries].filter(([key]) => key !== 'services') : []);
+
 /** The runs start and stop the services that only one file has as servers. */
-function inProject(change: Change, old: Values, next: Values): readonly Field[] {
+function inProject(change: Change, old: Value | undefined, next: Value | undefined): readonly Field[] {
   const names = [change.before, change.after].flatMap(serversOf).map(({ container }) => container.name);
-  return differing(old, next).flatMap((difference): Field[] => {
-    const inServices = difference.path.replace(/^services\./, '');
-    const [name, again] = names.filter((one) => inServices.startsWith(`${one}.`));
-    if (name === undefined) return [{ ...difference, of: 'project', name: difference.path }];
-    const path = inServices.slice(name.length + 1);
-    return again === undefined ? [] : [{ ...difference, of: 'service', path, name: `${path} of a server` }];
+  const [olds, nexts] = [servicesIn(old), servicesIn(next)];
+  const inServices = keysOf(olds, nexts).flatMap((key): Field[] => {
+    const owner = { old: olds.get(key), next: nexts.get(key), key };
+    const count = names.filter((name) => name === key).length;
+    if (count === 1 && (owner.old === undefined || owner.next === undefined)) return [];
+    if (owner.old?.canonical === owner.next?.canonical) return [];
+    if ([owner.old, owner.next].some((service) => service?.entries.size === 0))
+      return [{ ...owner, owner, of: 'project', path: `services.${key}`, name: `services.${key}` }];
+    return differing(childrenOf(owner.old), childrenOf(owner.next)).map((difference) =>
+      count === 2
+        ? { ...difference, owner, of: 'service', name: `${difference.path} of a server` }
+        : { ...difference, owner, of: 'neighbour', name: `services.${key}.${difference.path}` },
+    );
   });
+  const others = differing(besideServices(old), besideServices(next)).map((difference): Field => ({
+    ...difference,
+    owner: { old, next },
+    of: 'project',
+    name: difference.path,
+  }));
+  return [...inServices, ...others];
 }
 
 const titleOf = (object: Value): string =>
@@ -69,21 +102,29 @@ const titleOf = (object: Value): string =>
 const byTitle = (documents: readonly Value[]): Values =>
   new Map(objectsIn(documents).map((one) => [titleOf(one), one]));
 
+const containerIn = (workload: Value, name: string | undefined): Value | undefined =>
+  templateOf(workload)
+    .get('spec.containers')
+    .items.find((container) => container.get('name').text === name);
+
 function inObjects(change: Change, olds: Values, nexts: Values): readonly Field[] {
   const pods = serversOf(change.after).flatMap(({ container }) => container.pod ?? []);
   return keysOf(olds, nexts).flatMap((title): Field[] => {
     const [old, next] = [olds.get(title), nexts.get(title)];
+    const owner = { old, next };
     const pod = pods.find(({ workload }) => titleOf(workload) === title);
     const of = pod ? 'workload' : next && isKind(next, 'PodDisruptionBudget') ? 'budget' : 'object';
     if (old === undefined || next === undefined)
-      return [{ of, path: '', old, next, name: `${title}, which is ${old ? 'gone' : 'new'}` }];
-    const own = pod && `containers.${pod.container.get('name').text}.`;
+      return [{ of, path: '', old, next, owner, name: `${title}, which is ${old ? 'gone' : 'new'}` }];
+    const name = pod?.container.get('name').text;
+    const own = pod && `containers.${name}.`;
     return differing(old.entries, next.entries).map((difference) => {
       const short = difference.path.replace(/^spec\.(template\.spec\.)?/, '');
       if (own === undefined || !short.startsWith(own))
-        return { ...difference, of, name: `${short.replaceAll('..', '.')} of ${title}` };
+        return { ...difference, of, owner, name: `${short.replaceAll('..', '.')} of ${title}` };
       const path = short.slice(own.length);
-      return { ...difference, of: 'container', path, name: `${path} of a server` };
+      const containers = { old: containerIn(old, name), next: containerIn(next, name) };
+      return { ...difference, of: 'container', owner: containers, path, name: `${path} of a server` };
     });
   });
 }

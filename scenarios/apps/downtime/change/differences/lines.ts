@@ -11,43 +11,33 @@ import { placed } from '../../../../format/deployment/zoo-cfgs.ts';
 import { toProblem } from '../../../../io/problem.ts';
 import { FOLDERS } from '../../../../format/zoo-cfg/conflicts.ts';
 import { membersOf, type OwnFile, placeOf, propertyOf } from '../../../../format/zoo-cfg/own-file.ts';
-import { adminPort } from '../../../../format/zoo-cfg/own-ports.ts';
 import { type Change, fileOf, filePairs, keysOf, onlyIn, sidsOf } from '../change.ts';
-
-/** A key in the files of one server. A system property of ZooKeeper counts as a line. */
-interface Line {
-  readonly key: string;
-  readonly old: OwnFile;
-  readonly next: OwnFile;
-}
-
-type Judge = (line: Line, change: Change) => boolean;
-
-const valuesOf = ({ key, old, next }: Line): readonly (string | undefined)[] =>
-  [old, next].map((file) => propertyOf(file, key));
-
-const isChanged = (line: Line): boolean => new Set(valuesOf(line)).size > 1;
+import { HARMLESS_LINES, isChanged, type Line, type LineJudge, valuesOf } from './harmless-lines.ts';
+import { type Account, judged } from './judgement.ts';
 
 /** The lines that no judge removes, changed or not. */
-function unjudged(change: Change): readonly Line[] {
+function unjudged(change: Change): ReturnType<typeof judged<Line>> {
   const lines = filePairs(change).flatMap(([old, next]) => {
     const flags = keysOf(old.flags, next.flags).map((name) => name.replace(/^zookeeper\./, ''));
     return [...keysOf(old.lines, next.lines), ...flags.filter(rowOf)].map((key) => ({ key, old, next }));
   });
-  return lines.filter((line) => !JUDGES.some((judge) => judge(line, change)));
+  return judged(
+    lines,
+    JUDGES.map((judge) => (line: Line) => judge(line, change)),
+  );
 }
 
 const keysIn = (lines: readonly Line[]): readonly string[] => [...new Set(lines.map(({ key }) => key))];
 
 /** Another release may do something else with any line. A new server needs certificates and passwords of its own. */
-export function openLines(change: Change): readonly string[] {
+export function accountOfLines(change: Change): Account {
   const { before, after } = change;
-  const lines = unjudged(change);
+  const { left: lines, conditions } = unjudged(change);
   const kept = keysIn(lines.filter((line) => !isChanged(line)));
   const ofPeers = ['sslQuorum', 'quorum.auth.enableSasl'].filter((key) =>
     isOn(pairsIn(after.ensemble.otherLines), key),
   );
-  return [
+  const open = [
     ...keysIn(lines.filter(isChanged)).map((key) => `the change of ${key}`),
     ...(filePairs(change).every(([old, next]) => old.secrets.equals(next.secrets))
       ? []
@@ -60,11 +50,12 @@ export function openLines(change: Change): readonly string[] {
       ? [`whether the others accept a new server, with ${listed(ofPeers)}`]
       : []),
   ];
+  return { open, conditions };
 }
 
 /** The keys that both files have, and with which real servers do something else than the runs. */
 export const leftOutKeys = (change: Change): readonly string[] =>
-  keysIn(unjudged(change).filter((line) => !isChanged(line) && insteadOf(line.key) !== undefined));
+  keysIn(unjudged(change).left.filter((line) => !isChanged(line) && insteadOf(line.key) !== undefined));
 
 // ------------------------------------------------------------------------------------------------ addresses
 
@@ -80,7 +71,7 @@ function clientSideOf(
   ];
 }
 
-/** In the runs, a server keeps its name and its client port, and all clients reach it. */
+/** In the runs, a server keeps its name and its client port, and all clients reach it. They do at 0.0.0.0. */
 function otherAddresses(change: Change): readonly string[] {
   const { before, after } = change;
   const haveHosts = !isStandalone(before.config) && !isStandalone(after.config);
@@ -95,7 +86,9 @@ function otherAddresses(change: Change): readonly string[] {
     const [oldHost, oldPort] = clientSideOf(fileOf(before, sid), sid);
     const [host, port] = clientSideOf(fileOf(after, sid), sid);
     return [
-      ...(oldHost === host ? [] : [`whether all clients reach the new client address ${host}`]),
+      ...([oldHost, '0.0.0.0'].includes(host)
+        ? []
+        : [`whether all clients reach the new client address ${host}`]),
       ...(oldPort === port ? [] : [`the new client port ${port}`]),
     ];
   });
@@ -110,7 +103,7 @@ function insteadOf(key: string): Parameters<typeof hasEffect>[1] | undefined {
 }
 
 /** The line only spells out what the runs do anyway. A new class or a misspelled word is no such value. */
-const isDefault: Judge = (line) => {
+const isDefault: LineJudge = (line) => {
   const use = insteadOf(line.key);
   const isPlain = (value: string): boolean =>
     use?.only === undefined || !isChanged(line) || /^(true|false|yes|no)$/.test(value);
@@ -130,7 +123,7 @@ function isMisread({ key, next }: Line, { after: { warnings, deployment } }: Cha
 }
 
 /** All servers of a run have one value before, and one after. */
-const isSimulated: Judge = (line, change) => {
+const isSimulated: LineJudge = (line, change) => {
   const [{ key, old, next }, { before, after }] = [line, change];
   if (isChanged(line) && isMisread(line, change)) return false;
   return SETTING_NAMES.some((name) => {
@@ -141,13 +134,13 @@ const isSimulated: Judge = (line, change) => {
 };
 
 /** The runs have the members of the first file, each with its first address. The server lines override `peerType`. */
-const isOfMembers: Judge = (line, { after: { files } }) =>
+const isOfMembers: LineJudge = (line, { after: { files } }) =>
   /^((server|group|weight)\.\d+|dynamicConfigFile|peerType|version)$/.test(line.key) &&
   !valuesOf(line).some((value) => value?.includes('|')) &&
   isDeepStrictEqual(membersOf(line.next, files), membersOf(files[0], files));
 
 /** `movedData` and `otherAddresses` compare these for each server whose file is known. */
-const isComparedByServer: Judge = (line, { before, after }) =>
+const isComparedByServer: LineJudge = (line, { before, after }) =>
   [...FOLDERS, 'clientPort', 'clientPortAddress'].includes(line.key) &&
   (!isChanged(line) ||
     sidsOf(after.ensemble).some(
@@ -157,21 +150,10 @@ const isComparedByServer: Judge = (line, { before, after }) =>
     ));
 
 /** The side effects tell the words that a server loses. The probes of the runs meet the whitelist of the first one. */
-const isWhitelist: Judge = ({ key, next }, { after }) =>
+const isWhitelist: LineJudge = ({ key, next }, { after }) =>
   key === '4lw.commands.whitelist' &&
   (after.setup.supervisor === undefined ||
     isDeepStrictEqual(next.fourLetterWords, after.files[0].fourLetterWords));
-
-/** The side effects tell of an AdminServer that goes, or that a release brings. Any other new port may be taken. */
-const opensNoAdminPort: Judge = (line) =>
-  /^admin\.(enableServer|serverPort)$/.test(line.key) &&
-  (!isChanged(line) || [0, adminPort(line.old)].includes(adminPort(line.next)));
-
-/** These only change what is logged, or let the kernel probe idle connections. */
-const isHarmless: Judge = ({ key, next }) =>
-  /^(fsync\.warningthresholdms|jvm\.pause\..+|audit\.enable|leader\.ackLoggingFrequency|(t|clientT)cpKeepAlive)$/.test(
-    key,
-  ) && /^(\d+|true|false|)$/.test(propertyOf(next, key) ?? '');
 
 /** The clients of a run are few, and neither encrypt nor log in. So a run tests only what acts between servers. */
 const BETWEEN_SERVERS =
@@ -193,7 +175,7 @@ function dependsOnWhatIsNotRun({ key, next }: Line, credentials: string): boolea
 }
 
 /** Real servers get the line of the first file. A stand-in takes the place of one key store, but not of two. */
-const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
+const isRunByRealServers: LineJudge = (line, { before, after, lockstep }) => {
   const { key, old, next } = line;
   if (lockstep === undefined || !BETWEEN_SERVERS.test(key)) return false;
   if (dependsOnWhatIsNotRun(line, lockstep.credentials)) return false;
@@ -213,13 +195,12 @@ const isRunByRealServers: Judge = (line, { before, after, lockstep }) => {
   });
 };
 
-const JUDGES: readonly Judge[] = [
+const JUDGES: readonly LineJudge[] = [
   isDefault,
   isSimulated,
   isOfMembers,
   isComparedByServer,
   isWhitelist,
-  opensNoAdminPort,
-  isHarmless,
   isRunByRealServers,
+  ...HARMLESS_LINES,
 ];
