@@ -108,23 +108,22 @@ async function simulate(deps: CommandLineDeps, change: Change, { seeds }: Option
 
 const OUTCOMES = { safe: 'held', unsafe: 'failed', unknown: 'notTested' } as const;
 
-function report(
-  deps: CommandLineDeps,
-  given: ChangeReport,
-  { json = false, save, strict }: Options,
-): ExitStatus {
+function report(deps: CommandLineDeps, given: ChangeReport, options: Options): ExitStatus {
+  const { json = false, save, strict } = options;
   const outcome = OUTCOMES[verdictOf(given)];
   const found: ChangeReport = failsStrictly(outcome, strict) ? { ...given, failsStrict: true } : given;
   deps.stdout.write(json ? changeJson(found) : changeText(found, tableStyle(deps)));
   if (save !== undefined) {
-    saveWorstRun(deps, found.given, join(save, 'change.yaml'));
-    if (found.offered) saveWorstRun(deps, found.offered, join(save, 'instead.yaml'));
+    saveWorstRun(deps, found.given, join(save, 'change.yaml'), options);
+    if (found.offered) saveWorstRun(deps, found.offered, join(save, 'instead.yaml'), options);
   }
   return outcome === 'failed' || found.failsStrict ? ExitStatus.FAILED : ExitStatus.PASSED;
 }
 
-function saveWorstRun(deps: CommandLineDeps, { route, courses }: Tried, path: string): void {
-  const worst = worstOf(courses);
+/** A trouble of real servers comes first. Its scenario has their credentials, and its command their jars. */
+function saveWorstRun(deps: CommandLineDeps, tried: Tried, path: string, options: RealOptions): void {
+  const { route, courses, real = [] } = tried;
+  const worst = worstOf(real.some(({ troubles }) => troubles.length > 0) ? real : courses);
   if (worst === undefined) return deps.stderr.write('nothing was run, so no scenario is saved\n');
   const description = `From \`zabsim downtime --to\`: ${ROUTE_WORDS[route.id]}. Faults before ${duration(worst.fromMs)} only choose the leader.`;
   saveScenario(
@@ -132,5 +131,6 @@ function saveWorstRun(deps: CommandLineDeps, { route, courses }: Tried, path: st
     path,
     writeScenario({ ...withOperatorClosing(fixedPlan(worst), worst.result), description }),
   );
-  deps.stderr.write(`saved: ${repeatCommand('run', { scenario: path, seed: worst.seed })}\n`);
+  const run = { scenario: path, seed: worst.seed, real: worst.plan.real && options };
+  deps.stderr.write(`saved: ${repeatCommand('run', run)}\n`);
 }

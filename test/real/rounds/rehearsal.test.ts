@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../support/reports/real-command-line.ts';
 import { SASL } from '../../support/sim/other-lines.ts';
@@ -22,12 +24,14 @@ it('real servers show that passwords between servers stop working in FIPS mode',
       '\n',
     );
   const options = { folder: newFolder({ old: `${fips}\nfips-mode=false`, fips }), javaHome: JAVA_25 };
-  const { status, stdout } = await zabsimIn(
+  const { status, stdout, stderr } = await zabsimIn(
     options,
-    'downtime old --to fips --seeds 1..1 --real --zookeeper 3.9.7',
+    'downtime old --to fips --seeds 1..1 --real --zookeeper 3.9.7 --save saved',
   );
   expect([status, stdout]).toEqual([
     1,
     expect.stringMatching(/`mechanism=DIGEST-MD5`, it does not end.*Set fips-mode=false/s),
   ]);
+  expect(stderr).toContain('run saved/change.yaml --seed 1 --real --zookeeper 3.9.7');
+  expect(readFileSync(join(options.folder, 'saved/change.yaml'), 'utf8')).toContain('mechanism=DIGEST-MD5');
 });
