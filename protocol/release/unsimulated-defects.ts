@@ -51,6 +51,12 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     ['3.4.0', '3.4.12'],
     ['3.5.0', '3.5.3'],
   ),
+  defect(
+    4886,
+    'With quorum SASL, voters do not log in when they call an observer. So one with a lower id than theirs never finds the leader.',
+    ['3.5.4', '3.8.4'],
+    ['3.9.0', '3.9.3'],
+  ),
   // ------------------------------------------------------------------------------------- leader and learners
   defect(
     87,
@@ -329,5 +335,10 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     'ZABSIM-44',
     'While a rolling restart adds a server, a leader with the old zoo.cfg counts the acknowledgements of that server.',
     ['3.4.0', '3.4.14'],
+  ),
+  defect(
+    'ZABSIM-45',
+    'With quorum SASL, members do not log in when they call back a server that is not yet in their configuration. So a new server with a lower id than theirs never finds the leader.',
+    ['3.5.4', NEWEST],
   ),
 ];

@@ -119,7 +119,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   lockstep: {
     does: 'measures whether real servers in lockstep repeat, and agree with the simulator',
-    usage: 'twice|agreement',
+    usage: 'twice|agreement|settings',
     command: script('tools/lockstep'),
   },
   operators: {

@@ -6,7 +6,7 @@ import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { type Party, serverParty } from '../../../sim/trace/party.ts';
+import { type Party, partySid, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../history/responsible-defects.ts';
 import { DataFlow } from './data-flow.ts';
@@ -43,6 +43,9 @@ export class Signs implements TraceSink {
   /** When a server has first applied a commit twice. */
   #repeatedMs: number | undefined;
   readonly #requests = new TracedRequests();
+  /** The servers that have logged in to one with a higher id, which then has to call back. */
+  readonly #awaitingCall = new Set<Party>();
+  readonly #haveElected = new Set<Party>();
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
@@ -52,6 +55,7 @@ export class Signs implements TraceSink {
     const [ms, server] = [toMs(at), this.#server(party)];
     this.#scopes.follow(ms, party, event);
     this.#flow.follow(ms, party, event);
+    this.#followLogins(party, event);
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier)
       for (const sign of signsOfTxn(carrier.txn, this.#plan)) this.#scopes.add(ms, party, sign);
@@ -73,6 +77,22 @@ export class Signs implements TraceSink {
       server.wrongVotes = event.acks.flatMap((sid) => [
         ...defectsOfVote(this.#server(serverParty(sid)), server),
       ]);
+  }
+
+  #followLogins(party: Party, event: TraceEvent): void {
+    if (event.type === 'elected') this.#haveElected.add(party);
+    if (event.type !== 'delivered' || event.packet.type !== 'handshake') return;
+    if (event.packet.protocol === 'sasl' && partySid(event.from) < partySid(party))
+      this.#awaitingCall.add(event.from);
+  }
+
+  /** QuorumCnxManager.startConnection logs in only to a server of its view, which had only the voters at first. */
+  *#whyNotCalled(party: Party, { shape = '' }: Failure): Iterable<string> {
+    if (!shape.includes('/not-serving(up') || !this.#awaitingCall.has(party) || this.#haveElected.has(party))
+      return;
+    const spec = this.#plan.ensemble.servers.find(({ sid }) => serverParty(sid) === party);
+    if (spec?.joins === true) yield 'ZABSIM-45';
+    else if (spec?.learnerType === 'OBSERVER') yield 'ZOOKEEPER-4886';
   }
 
   #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {
@@ -163,7 +183,9 @@ export class Signs implements TraceSink {
   defectsOf(failure: Failure): readonly string[] {
     if (this.isOwnBug(failure)) return [];
     const stuck = [...this.#servers].flatMap(([party, server]) =>
-      keepsOut(party, failure) ? [...whyStuck(server, failure, this.#plan)] : [],
+      keepsOut(party, failure)
+        ? [...whyStuck(server, failure, this.#plan), ...this.#whyNotCalled(party, failure)]
+        : [],
     );
     const issues = [...this.#scopes.issuesOf(failure), ...stuck];
     return defectsOfRealServers(this.#plan).filter((issue) => issues.includes(issue));

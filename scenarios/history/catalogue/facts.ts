@@ -228,6 +228,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
     ],
     workaround: 'Start the new server only when all others have the new zoo.cfg.',
   },
+  'ZABSIM-45': {
+    signs: [
+      'A server that joins has logged in by SASL to a member with a higher id, and never finds a leader. That explains that it does not serve.',
+    ],
+    workaround: 'Give a new server a higher id than all members.',
+  },
   'ZOOKEEPER-710': { reach: 'answers', workaround: NEW_CLIENT },
   'ZOOKEEPER-1154': { workaround: NEW_DATA },
   'ZOOKEEPER-1277': { workaround: 'Restart the leader before the lower 32 bits of the zxid are used up.' },
@@ -371,6 +377,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
       'After a TRUNC, a server loads a snapshot with later txns. That explains a wrong tree, and the commit of what was kept.',
     ],
     workaround: NEW_DATA,
+  },
+  'ZOOKEEPER-4886': {
+    signs: [
+      'An observer has logged in by SASL to a member with a higher id, and never finds a leader. That explains that it does not serve.',
+    ],
+    workaround: 'Give observers higher ids than all voters.',
   },
   'ZOOKEEPER-4921': { reach: 'answers' },
   'ZOOKEEPER-4925': { workaround: NEW_DATA },

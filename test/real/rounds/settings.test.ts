@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { defined } from '../../../protocol/assert.ts';
 import { runFindings } from '../../../reports/text/findings/run-findings.ts';
+import { Signs } from '../../../scenarios/apps/real-servers/signs.ts';
 import { tlsNames } from '../../../scenarios/format/library.ts';
 import type { LockstepHost } from '../../../sim/java-servers/lockstep-host.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
 import { runSimulation } from '../../../sim/run/simulation.ts';
+import { isBroken } from '../../../sim/trace/result.ts';
 import { libraryPlan } from '../../support/scenarios/library-plan.ts';
 import { NETTY, planWith, SASL, TLS } from '../../support/sim/other-lines.ts';
 import { shareHost } from './shared-host.ts';
@@ -62,6 +64,18 @@ describe('real servers in lockstep', () => {
       { clients, duration: '12s' },
     );
     expect(run(plan).result).toMatchObject({ outcome: 'held', sessionsExpired: 0 });
+  });
+
+  it.each([
+    [0, ['ZABSIM-45']],
+    [9, []],
+  ])('with SASL, meet these defects if a server with the id %i joins: %j', (id, defects) => {
+    const servers = ['zk1', 'zk2', { name: 'zk3', id, joins: true }];
+    const ensemble = { otherLines: `${SASL} fips-mode=false`, servers, reconfigEnabled: true };
+    const plan = host.attach({ ...planWith(ensemble, { duration: '2s', settling: '3s' }), release: '3.9.7' });
+    const signs = new Signs(plan);
+    const { promises } = runSimulation(plan, '1', { slices: false, sinks: [signs] });
+    expect(promises.filter(isBroken).map((broken) => signs.defectsOf(broken).join())).toEqual(defects);
   });
 
   it('throttle connections', () => {

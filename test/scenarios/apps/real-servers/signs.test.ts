@@ -473,6 +473,29 @@ describe('the sign of a defect', () => {
     expect([from(1, 4), from(4), from(1, 2)]).toEqual([['ZABSIM-44'], [], []]);
   });
 
+  it.each([
+    [{ joins: true }, '3.9.4', 2, false, ['ZABSIM-45']],
+    [{ joins: true }, '3.9.4', 0, false, []],
+    [{ joins: true }, '3.9.4', 2, true, []],
+    [{ learnerType: 'OBSERVER' }, '3.9.3', 2, false, ['ZOOKEEPER-4886']],
+    [{ learnerType: 'OBSERVER' }, '3.9.4', 2, false, []],
+    [{}, '3.9.3', 2, false, []],
+  ] as const)(
+    'explains why server 1 with %j on %s does not serve after a login to server %i, and an election: %s',
+    (spec, release, peer, hasElected, defects) => {
+      const servers = PLAN.ensemble.servers.map((server) =>
+        server.sid === 1 ? { ...server, ...spec } : server,
+      );
+      const signs = new Signs({ ...PLAN, release, ensemble: { ...PLAN.ensemble, servers } });
+      const packet = { type: 'handshake', protocol: 'sasl', length: 8 } as const;
+      const vote = { leader: sid(2), round: 1, zxid: z(0), peerEpoch: 0, path: 'looking' } as const;
+      signs.onEvent(0, 1, { type: 'roundStarted', round: 1 });
+      signs.onEvent(0, peer, { type: 'delivered', from: 1, connection: 1, packet });
+      if (hasElected) signs.onEvent(0, 1, { type: 'elected', ...vote });
+      expect(signs.defectsOf({ shape: 'servers-equal/not-serving(up)', atMs: 1000 })).toEqual(defects);
+    },
+  );
+
   it('explains a failed TRUNC only if it goes to before a SNAP', () => {
     const to = (counter: number) =>
       defectsOf(
