@@ -341,4 +341,9 @@ export const UNSIMULATED_DEFECTS: readonly Behaviour[] = [
     'With quorum SASL, members do not log in when they call back a server that is not yet in their configuration. So a new server with a lower id than theirs never finds the leader.',
     ['3.5.4', NEWEST],
   ),
+  defect(
+    'ZABSIM-46',
+    'A follower applies a txn before its observer master passes it on. An observer that synchronizes in between gets the txn twice, and applies it twice.',
+    ['3.6.0', NEWEST],
+  ),
 ];

@@ -25,6 +25,12 @@ export const UNSETTLED = /\/(no-write|no-leader|not-serving)/;
 /** The shapes of the failures by which a server with a wrong tree is first noticed. */
 export const WRONG_TREE =
   /\/(digests-differ|digest-unlike-txn|delivered-out-of-order|trees-differ|impossible-txn|wrong-(read|reply|txn))/;
+
+export const appliedAgain = (issue: string): readonly Sign[] => [
+  [issue, /\/delivered-uncommitted/],
+  [issue, WRONG_TREE, 'untilSnap'],
+];
+
 /** These failures are in a txn itself, so they also concern the leader at the time of its proposal. */
 const OF_TXN =
   /\/(impossible-txn|wrong-(reply|txn)|txn-has-wrong-digest|digest-unlike-txn|requests-reordered|unexplained-answer)/;

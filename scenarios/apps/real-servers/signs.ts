@@ -6,7 +6,7 @@ import { sizeOfTxn } from '../../../protocol/storage/sizes.ts';
 import { getOrAdd } from '../../../sim/kernel/get-or-add.ts';
 import { type Micros, toMs } from '../../../sim/kernel/time.ts';
 import type { RunPlan } from '../../../sim/plan/plan.ts';
-import { type Party, partySid, serverParty } from '../../../sim/trace/party.ts';
+import { type Party, serverParty } from '../../../sim/trace/party.ts';
 import type { EventOf, TraceEvent, TraceSink } from '../../../sim/trace/trace-events.ts';
 import { defectsOfRealServers } from '../../history/responsible-defects.ts';
 import { DataFlow } from './data-flow.ts';
@@ -22,7 +22,8 @@ import {
   signsOfSynchronization,
   signsOfTruncation,
 } from './disk-signs.ts';
-import { type Failure, type Sign, SignScopes, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
+import { SettingSigns } from './setting-signs.ts';
+import { appliedAgain, type Failure, type Sign, SignScopes, UNSETTLED, WRONG_TREE } from './sign-scopes.ts';
 import { TracedRequests } from './traced-requests.ts';
 import { TracedServer } from './traced-server.ts';
 
@@ -43,19 +44,18 @@ export class Signs implements TraceSink {
   /** When a server has first applied a commit twice. */
   #repeatedMs: number | undefined;
   readonly #requests = new TracedRequests();
-  /** The servers that have logged in to one with a higher id, which then has to call back. */
-  readonly #awaitingCall = new Set<Party>();
-  readonly #haveElected = new Set<Party>();
+  readonly #settings: SettingSigns;
 
   constructor(plan: RunPlan) {
     this.#plan = plan;
+    this.#settings = new SettingSigns(plan, (party) => this.#server(party));
   }
 
   onEvent(at: Micros, party: Party, event: TraceEvent): void {
     const [ms, server] = [toMs(at), this.#server(party)];
     this.#scopes.follow(ms, party, event);
     this.#flow.follow(ms, party, event);
-    this.#followLogins(party, event);
+    for (const sign of this.#settings.signsIn(party, event)) this.#scopes.add(ms, party, sign);
     const carrier = event.type === 'delivered' ? event.packet : event;
     if ('txn' in carrier)
       for (const sign of signsOfTxn(carrier.txn, this.#plan)) this.#scopes.add(ms, party, sign);
@@ -77,22 +77,6 @@ export class Signs implements TraceSink {
       server.wrongVotes = event.acks.flatMap((sid) => [
         ...defectsOfVote(this.#server(serverParty(sid)), server),
       ]);
-  }
-
-  #followLogins(party: Party, event: TraceEvent): void {
-    if (event.type === 'elected') this.#haveElected.add(party);
-    if (event.type !== 'delivered' || event.packet.type !== 'handshake') return;
-    if (event.packet.protocol === 'sasl' && partySid(event.from) < partySid(party))
-      this.#awaitingCall.add(event.from);
-  }
-
-  /** QuorumCnxManager.startConnection logs in only to a server of its view, which had only the voters at first. */
-  *#whyNotCalled(party: Party, { shape = '' }: Failure): Iterable<string> {
-    if (!shape.includes('/not-serving(up') || !this.#awaitingCall.has(party) || this.#haveElected.has(party))
-      return;
-    const spec = this.#plan.ensemble.servers.find(({ sid }) => serverParty(sid) === party);
-    if (spec?.joins === true) yield 'ZABSIM-45';
-    else if (spec?.learnerType === 'OBSERVER') yield 'ZOOKEEPER-4886';
   }
 
   #onSync(sync: EventOf<'syncDecision'>, leader: TracedServer): void {
@@ -184,7 +168,7 @@ export class Signs implements TraceSink {
     if (this.isOwnBug(failure)) return [];
     const stuck = [...this.#servers].flatMap(([party, server]) =>
       keepsOut(party, failure)
-        ? [...whyStuck(server, failure, this.#plan), ...this.#whyNotCalled(party, failure)]
+        ? [...whyStuck(server, failure, this.#plan), ...this.#settings.whyStuck(party, failure)]
         : [],
     );
     const issues = [...this.#scopes.issuesOf(failure), ...stuck];
@@ -256,11 +240,6 @@ function* signsOfServing({ role, isTreeFuzzy }: TracedServer, { ensemble }: RunP
   if (role === 'OBSERVING' && isTreeFuzzy) yield ['ZABSIM-40', /\/digests-differ/];
   if (ensemble.snapSizeLimit === 0) yield CANNOT_LOG;
 }
-
-const appliedAgain = (issue: string): readonly Sign[] => [
-  [issue, /\/delivered-uncommitted/],
-  [issue, WRONG_TREE, 'untilSnap'],
-];
 
 /** The txn takes a zxid, and is in no log. A TRUNC fails if the server has no log at all. */
 const OWN_SESSION: readonly Sign[] = [

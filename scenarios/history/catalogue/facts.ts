@@ -234,6 +234,12 @@ const FACTS: Readonly<Record<string, Facts>> = {
     ],
     workaround: 'Give a new server a higher id than all members.',
   },
+  'ZABSIM-46': {
+    signs: [
+      'An observer applies the last txn of its SNAP or DIFF again, which a follower has sent once more. That explains a wrong tree until its next SNAP.',
+    ],
+    workaround: 'Remove observerMasterPort, so that observers connect to the leader.',
+  },
   'ZOOKEEPER-710': { reach: 'answers', workaround: NEW_CLIENT },
   'ZOOKEEPER-1154': { workaround: NEW_DATA },
   'ZOOKEEPER-1277': { workaround: 'Restart the leader before the lower 32 bits of the zxid are used up.' },

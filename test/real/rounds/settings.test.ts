@@ -21,6 +21,14 @@ function run(written: RunPlan, hasLogs = false) {
   return { plan, result: runSimulation(plan, '1', { slices: false }) };
 }
 
+/** For each broken promise, the defects whose signs explain it. */
+function defectsIn(written: RunPlan, seed = '1'): readonly string[] {
+  const plan = { ...written, release: '3.9.7' };
+  const signs = new Signs(plan);
+  const { promises } = runSimulation(host.attach(plan), seed, { slices: false, sinks: [signs] });
+  return promises.filter(isBroken).map((broken) => signs.defectsOf(broken).join());
+}
+
 const folderOf = (sid: number): string => defined(host.serverFolders[sid - 1], 'the folder of a server');
 const logOf = (sid: number): string => readFileSync(join(folderOf(sid), 'zookeeper.log'), 'utf8');
 const restart = (settings: object) => [{ at: '2s', restart: 'zk1', settings }];
@@ -72,10 +80,21 @@ describe('real servers in lockstep', () => {
   ])('with SASL, meet these defects if a server with the id %i joins: %j', (id, defects) => {
     const servers = ['zk1', 'zk2', { name: 'zk3', id, joins: true }];
     const ensemble = { otherLines: `${SASL} fips-mode=false`, servers, reconfigEnabled: true };
-    const plan = host.attach({ ...planWith(ensemble, { duration: '2s', settling: '3s' }), release: '3.9.7' });
-    const signs = new Signs(plan);
-    const { promises } = runSimulation(plan, '1', { slices: false, sinks: [signs] });
-    expect(promises.filter(isBroken).map((broken) => signs.defectsOf(broken).join())).toEqual(defects);
+    expect(defectsIn(planWith(ensemble, { duration: '2s', settling: '3s' }))).toEqual(defects);
+  });
+
+  it('let an observer apply a txn twice if its master is slow to pass it on', () => {
+    const clients = { app: { servers: ['zk1'], does: [{ every: '50ms', from: '1s', create: '/{n}' }] } };
+    const timeline = [{ every: '150ms', from: '1500ms', times: 14, disconnect: ['zk4', 'all'] }];
+    const suspend = ['ObserverMaster.proposalCommitted'];
+    const plan = planWith(
+      { otherLines: 'observerMasterPort=2191', observers: 1 },
+      { clients, timeline, suspend },
+    );
+    const seed = ['1', '2', '3', '4', '5', '6', '7', '8'].find((one) =>
+      defectsIn(plan, one).includes('ZABSIM-46'),
+    );
+    expect(seed).toBeDefined();
   });
 
   it('throttle connections', () => {

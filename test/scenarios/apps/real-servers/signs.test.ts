@@ -3,6 +3,7 @@ import type { TxnBody } from '../../../../protocol/database/txn.ts';
 import type { ApplyCause } from '../../../../protocol/events.ts';
 import { sessionId, sid } from '../../../../protocol/ids.ts';
 import { initialConfiguration } from '../../../../protocol/membership.ts';
+import type { Packet } from '../../../../protocol/packets.ts';
 import { makeZxid } from '../../../../protocol/zxid.ts';
 import { Signs } from '../../../../scenarios/apps/real-servers/signs.ts';
 import { fromMs } from '../../../../sim/kernel/time.ts';
@@ -493,6 +494,24 @@ describe('the sign of a defect', () => {
       signs.onEvent(0, peer, { type: 'delivered', from: 1, connection: 1, packet });
       if (hasElected) signs.onEvent(0, 1, { type: 'elected', ...vote });
       expect(signs.defectsOf({ shape: 'servers-equal/not-serving(up)', atMs: 1000 })).toEqual(defects);
+    },
+  );
+
+  it.each([
+    ['FOLLOWING', [5], ['ZABSIM-46']],
+    ['FOLLOWING', [6, 5], []],
+    ['FOLLOWING', [], []],
+    ['LEADING', [5], []],
+  ] as const)(
+    'explains the last txn of a synchronization that is applied again, from a %s server with INFORMs %j: %j',
+    (to, sent, defects) => {
+      const signs = new Signs(PLAN);
+      const got = (packet: Packet): TraceEvent => ({ type: 'delivered', from: 2, connection: 1, packet });
+      const informs = sent.map((counter) => got({ type: 'INFORM', txn: txn(counter) }));
+      signs.onEvent(0, 2, { type: 'state', from: 'LOOKING', to, reason: '' });
+      for (const event of [got({ type: 'DIFF', zxid: z(5) }), SNAP, ...informs, applied(5)])
+        signs.onEvent(0, 1, event);
+      expect(signs.defectsOf({ shape: 'p/delivered-out-of-order', atMs: 0 })).toEqual(defects);
     },
   );
 
